@@ -37,7 +37,9 @@ function forValid(check: (given: Draft, resolution: Resolution, list: string) =>
     fc.property(draft, (given) => {
       const resolution = resolve(draftText(given));
       const codes = new Set(
-        resolution.diagnostics.filter((each) => each.severity === 'error').map((each) => each.code),
+        resolution.diagnostics
+          .filter((diagnostic) => diagnostic.severity === 'error')
+          .map((diagnostic) => diagnostic.code),
       );
       expect([...codes].filter((code) => code !== 'resolve/append-to-non-list')).to.deep.equal([]);
       if (!resolution.valid) return;
@@ -66,7 +68,7 @@ function turned({ tags, services, hosts, ...rest }: Draft): Draft {
 function renamed(given: Draft): Draft {
   return {
     ...given,
-    tags: given.tags.map((tag, at) => ({ ...tag, name: `renamed${given.tags.length - at}` })),
+    tags: given.tags.map((tag, index) => ({ ...tag, name: `renamed${given.tags.length - index}` })),
   };
 }
 
@@ -162,8 +164,8 @@ describe('inventories', () => {
         '/inventory.yaml',
       );
       const idle = diagnostics
-        .filter((each) => each.code === 'resolve/marker-no-effect')
-        .map((each) => each.span.start);
+        .filter((diagnostic) => diagnostic.code === 'resolve/marker-no-effect')
+        .map((diagnostic) => diagnostic.span.start);
       const bare = idle
         .sort((a, b) => b - a)
         .reduce(

@@ -197,9 +197,9 @@ describe('files of 50 megabytes', () => {
     });
   }
   it('of hosts are read', async () => {
-    const host = (at: number): string =>
-      `  - {name: host${at}, tags: [home], vars: {note: "${'x'.repeat(900)}"}}\n`;
-    const text = `tags: {home: {vars: {a: 1}}}\nhosts:\n${Array.from({ length: size / 950 }, (_, at) => host(at)).join('')}`;
+    const host = (index: number): string =>
+      `  - {name: host${index}, tags: [home], vars: {note: "${'x'.repeat(900)}"}}\n`;
+    const text = `tags: {home: {vars: {a: 1}}}\nhosts:\n${Array.from({ length: size / 950 }, (_, index) => host(index)).join('')}`;
     const { code, stdout, stderr } = await runTool([write('large.yaml', text), 'validate']);
     expect({ code, stderr }).to.deep.equal({ code: 0, stderr: '' });
     expect(stdout).to.include(`${Math.floor(size / 950)} hosts`);
@@ -251,7 +251,7 @@ function worldOf(path: string): Readonly<Record<string, string>> {
   );
   return Object.fromEntries(
     files
-      .map((each) => join(each.parentPath, each.name))
+      .map((file) => join(file.parentPath, file.name))
       .map((file) => [`/${relative(path, file)}`, readFileSync(file, 'utf8')]),
   );
 }

@@ -37,8 +37,8 @@ keyed_groups: [{prefix: t, key: inventory_tags}, {prefix: c, key: colour}]
 const folder = temporaryFolder('carriers');
 writeFileSync(join(folder, 'made.constructed.yml'), constructed);
 const sourcesOf = (mode: (typeof modes)[number]): readonly string[] =>
-  [body, second].map((text, at) =>
-    writeInventory(folder, `${text}ansible: {variables: ${mode}}\n`, `${mode}${at}.yaml`),
+  [body, second].map((text, index) =>
+    writeInventory(folder, `${text}ansible: {variables: ${mode}}\n`, `${mode}${index}.yaml`),
   );
 const sources = { hosts: sourcesOf('hosts'), groups: sourcesOf('groups') };
 

@@ -105,10 +105,10 @@ const manyHosts: fc.Arbitrary<Draft> = fc
     ...each,
     hosts: each.hosts
       .flatMap((host) => new Array<Draft['hosts'][number]>(copies).fill(host))
-      .map((host, at) => ({
+      .map((host, index) => ({
         ...host,
-        name: `host${at}`,
-        vars: others.includes(at) ? `{a: of host ${at}}` : host.vars,
+        name: `host${index}`,
+        vars: others.includes(index) ? `{a: of host ${index}}` : host.vars,
       })),
   }));
 
@@ -138,7 +138,7 @@ describe('values on carrier groups', () => {
     >;
     const hosts = Array.from(
       { length: 100 },
-      (_, at) => `  - {name: web${at}, tags: [web], vars: ${own[at] ?? '{}'}}\n`,
+      (_, index) => `  - {name: web${index}, tags: [web], vars: ${own[index] ?? '{}'}}\n`,
     );
     const { resolved } = resolutionOf(`tags: {web: {vars: ${tag}}}\nhosts:\n${hosts.join('')}`);
     expectSame(resolved);

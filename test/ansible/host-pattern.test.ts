@@ -201,11 +201,13 @@ describe('host patterns', () => {
         JSON.parse(stdout) as { hosts: string[]; warnings: string[]; refused: boolean }[]
       ).map(({ hosts, warnings, refused }) => ({
         hosts: hosts.filter((host) => !implicit.has(host)),
-        unmatched: warnings.flatMap((each) => /ignoring: (.*)$/s.exec(each)?.[1] ?? []),
+        unmatched: warnings.flatMap((warning) => /ignoring: (.*)$/s.exec(warning)?.[1] ?? []),
         refused,
       }));
       const tell = (answers: readonly Answer[]): string[] =>
-        answers.map((answer, at) => `${JSON.stringify(cases[at])} → ${JSON.stringify(answer)}`);
+        answers.map(
+          (answer, index) => `${JSON.stringify(cases[index])} → ${JSON.stringify(answer)}`,
+        );
       const actual = await Promise.all(cases.map((each) => chosen(each, cwd)));
       expect(tell(actual).join('\n')).to.equal(tell(expected).join('\n'));
     });
@@ -219,7 +221,8 @@ async function chosen({ pattern, limit }: Case, cwd: string): Promise<Answer> {
     return {
       hosts: value,
       unmatched: diagnostics.flatMap(
-        (each) => /^`(.*)` does not match any host or group$/s.exec(each.message)?.[1] ?? [],
+        (diagnostic) =>
+          /^`(.*)` does not match any host or group$/s.exec(diagnostic.message)?.[1] ?? [],
       ),
       refused: hasErrors(diagnostics),
     };
@@ -284,7 +287,7 @@ describe('globs', () => {
     const outcome = await ansible?.run('python', ['-c', script], { input: JSON.stringify(globs) });
     const expected = JSON.parse(outcome?.stdout ?? '') as boolean[];
     expect(
-      globs.filter(([glob, text], at) => compileGlob(glob)(text) !== expected[at]),
+      globs.filter(([glob, text], index) => compileGlob(glob)(text) !== expected[index]),
     ).to.deep.equal([]);
     expect(expected.filter((each) => each).length).to.be.greaterThan(100);
   });
@@ -337,8 +340,8 @@ describe('any pattern of names and signs', () => {
         const hosts = chosenBy(names);
         expect(hosts).to.deep.equal([...new Set(hosts)]);
         const [regular, others] = [
-          names.filter((each) => !/^[!&]/.test(each)),
-          names.filter((each) => /^[!&]/.test(each)),
+          names.filter((name) => !/^[!&]/.test(name)),
+          names.filter((name) => /^[!&]/.test(name)),
         ];
         expect(chosenBy([...others, ...regular])).to.deep.equal(hosts);
       }),

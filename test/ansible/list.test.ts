@@ -133,8 +133,8 @@ describe('any inventory', () => {
       const inventory = writeInventory(temporaryFolder('random'), body);
       const emitted = asExported(parseInventory(await listOf(inventory)));
       const exports = await Promise.all(
-        versions.map((each) =>
-          quietly(each, 'ansible-inventory', ['-i', inventory, '--list', '--export']),
+        versions.map((version) =>
+          quietly(version, 'ansible-inventory', ['-i', inventory, '--list', '--export']),
         ),
       );
       for (const exported of exports)

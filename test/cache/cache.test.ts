@@ -224,7 +224,9 @@ describe('a second run', () => {
     const observer = observe(world1);
     resolvePath(observer.system, '/inventory.yaml');
     const observations = observer.observations() ?? [];
-    expect(observations.filter((each) => each.sha256 !== undefined)).to.have.length(1);
+    expect(observations.filter((observation) => observation.sha256 !== undefined)).to.have.length(
+      1,
+    );
     const edited = memorySystem(
       { '/inventory.yaml': 'hosts: [{name: lena}]\n' },
       { now: () => 9000, changedAt: 4000 },

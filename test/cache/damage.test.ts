@@ -7,8 +7,8 @@ import { plainCrc32 } from '../../src/cache/checksum.js';
 import { nodeDisk, type Disk } from '../../src/cache/disk.js';
 import { entryOf, fresh, host, list, run, world, type World } from '../support/cached.js';
 
-const names = Array.from({ length: 30 }, (_, at) => `host${at}`);
-const inventory = `hosts: [${names.map((name, at) => `{name: ${name}, vars: {at: ${at}}}`).join(', ')}]\n`;
+const names = Array.from({ length: 30 }, (_, index) => `host${index}`);
+const inventory = `hosts: [${names.map((name, index) => `{name: ${name}, vars: {at: ${index}}}`).join(', ')}]\n`;
 
 function warm(): World {
   const made = world({ 'inventory.yaml': inventory });
@@ -17,9 +17,9 @@ function warm(): World {
   return made;
 }
 
-function flipped(bytes: Buffer, at: number, bits: number): Buffer {
+function flipped(bytes: Buffer, index: number, bits: number): Buffer {
   const copy = Buffer.from(bytes);
-  copy[at] = (copy[at] ?? 0) ^ bits;
+  copy[index] = (copy[index] ?? 0) ^ bits;
   return copy;
 }
 

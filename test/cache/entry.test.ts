@@ -205,9 +205,9 @@ describe('an entry', () => {
   it('is written correctly if the output is larger than any buffer', () => {
     const folder = temporaryFolder('large');
     const path = join(folder, 'x.entry');
-    const chunks = [10, 300_000, 5, 100_000, 200_000, 1].map((length, at): Chunk => ({
-      text: `"h${at}": ${'€'.repeat(length)}`,
-      host: `h${at}`,
+    const chunks = [10, 300_000, 5, 100_000, 200_000, 1].map((length, index): Chunk => ({
+      text: `"h${index}": ${'€'.repeat(length)}`,
+      host: `h${index}`,
     }));
     const recording = recordEntry(nodeDisk, { folder, path }, chunks, header);
     const output = Buffer.concat([...(recording?.output ?? [])].map((piece) => Buffer.from(piece)));
@@ -221,9 +221,9 @@ describe('an entry', () => {
   });
 });
 
-function flipped(bytes: Buffer, at: number, bits: number): Buffer {
+function flipped(bytes: Buffer, index: number, bits: number): Buffer {
   const copy = Buffer.from(bytes);
-  copy[at] = (copy[at] ?? 0) ^ bits;
+  copy[index] = (copy[index] ?? 0) ^ bits;
   return copy;
 }
 

@@ -57,10 +57,10 @@ describe('cached output', () => {
   it('equals what was printed, for the list and every host: random inventories', () => {
     fc.assert(
       fc.property(inventory, ({ vars, names, tagged }) => {
-        const hosts = names.map((name, at) => ({
+        const hosts = names.map((name, index) => ({
           name,
-          tags: at % 2 === 0 ? ['Tag'] : [],
-          vars: { at },
+          tags: index % 2 === 0 ? ['Tag'] : [],
+          vars: { at: index },
         }));
         const made = world({
           'inventory.yaml': JSON.stringify({ hosts, vars, tags: { Tag: { vars: tagged } } }),

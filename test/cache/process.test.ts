@@ -7,7 +7,7 @@ import { expect } from 'chai';
 import { projectRoot, temporaryFolder, tool } from '../support/ansible.js';
 
 /** Some 300 kB of output: more than a pipe takes at once. */
-const large = `hosts: [${Array.from({ length: 1500 }, (_, at) => `{name: "host${at}"}`).join(', ')}]\nvars: {text: "${'x'.repeat(100)}"}\n`;
+const large = `hosts: [${Array.from({ length: 1500 }, (_, index) => `{name: "host${index}"}`).join(', ')}]\nvars: {text: "${'x'.repeat(100)}"}\n`;
 
 interface Place {
   readonly folder: string;

@@ -5,7 +5,7 @@ import { memorySystem } from '../support/memory-system.js';
 
 const warnings = (yaml: string): string[] =>
   validatePath(memorySystem({ '/inventory.yaml': yaml }), '/inventory.yaml')
-    .diagnostics.filter((each) => each.code === 'check/similar-variable')
+    .diagnostics.filter((diagnostic) => diagnostic.code === 'check/similar-variable')
     .map(({ span }) => span.source.text.slice(span.start, span.end));
 
 /** Two tags that set one variable each. */
@@ -92,7 +92,7 @@ describe('similar names of variables', () => {
         'tags:\n  a: {vars: {x: {deep: {cloud_name: 1}}}}\n  b: {vars: {x: {deep: {cluod_name: 1}}}}\nhosts: []\n',
       ),
     ).to.deep.equal(['cluod_name']);
-    const users = Array.from({ length: 400 }, (_, at) => `user${at}: 1`).join(', ');
+    const users = Array.from({ length: 400 }, (_, index) => `user${index}: 1`).join(', ');
     expect(
       warnings(
         `tags:\n  a: {vars: {users: {${users}, johnson: 1}}}\n  b: {vars: {users: {jhonson: 1}}}\nhosts: []\n`,

@@ -79,7 +79,7 @@ describe('completion SHELL', () => {
     expect({ status, stderr, stdout }).to.deep.equal({
       status: 0,
       stderr: '',
-      stdout: words.map((each) => `${each}\n`).join(''),
+      stdout: words.map((word) => `${word}\n`).join(''),
     });
   });
 

@@ -60,10 +60,10 @@ function offered(line: string): { readonly otherwise: string; readonly words: re
   const [otherwise = '', ...lines] = complete(system, words, '/usr/bin/inventory-script')
     .trimEnd()
     .split('\n');
-  return { otherwise, words: lines.map((each) => each.split('\t')[0] ?? '') };
+  return { otherwise, words: lines.map((line) => line.split('\t')[0] ?? '') };
 }
 
-const commandWords = usages.map((each) => each.name).filter((each) => each !== '');
+const commandWords = usages.map((usage) => usage.name).filter((each) => each !== '');
 
 describe('complete', () => {
   const rows: [line: string, otherwise: string, words: readonly string[]][] = [

@@ -87,7 +87,7 @@ describe('explain', () => {
   it('shortens the list of tags that include a tag', async () => {
     const names = Array.from({ length: 30 }, (_, number) => `t${number}`);
     const tags = names.map(
-      (name, at) => `  ${name}: {order: ${30 - at}, includes: [${names[at + 1] ?? ''}]}\n`,
+      (name, index) => `  ${name}: {order: ${30 - index}, includes: [${names[index + 1] ?? ''}]}\n`,
     );
     const { stdout } = await runCommandLine(
       memorySystem(

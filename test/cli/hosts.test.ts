@@ -20,7 +20,7 @@ describe('fixtures: hosts', () => {
           ...args,
         ]);
         told.push(
-          `$ hosts ${args.map((each) => (/^[\w,.*/@-]+$/.test(each) ? each : JSON.stringify(each))).join(' ')}\n${stdout}${stderr}${exitCode === 0 ? '' : `exit code ${exitCode}\n`}`,
+          `$ hosts ${args.map((arg) => (/^[\w,.*/@-]+$/.test(arg) ? arg : JSON.stringify(arg))).join(' ')}\n${stdout}${stderr}${exitCode === 0 ? '' : `exit code ${exitCode}\n`}`,
         );
       }
       expectGolden(join(folder, 'expected.txt'), told.join('\n'), folder);

@@ -134,8 +134,8 @@ describe('lint', () => {
         };
       }[];
     };
-    expect(runs[0]?.results.map((each) => each.level)).to.deep.equal(['warning', 'note']);
-    expect(runs[0]?.tool.driver.rules.map((each) => each.defaultConfiguration.level)).to.deep.equal(
+    expect(runs[0]?.results.map((result) => result.level)).to.deep.equal(['warning', 'note']);
+    expect(runs[0]?.tool.driver.rules.map((rule) => rule.defaultConfiguration.level)).to.deep.equal(
       ['warning', 'note'],
     );
   });

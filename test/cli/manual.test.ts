@@ -25,7 +25,7 @@ describe('--help', () => {
         [command.name, '--help'],
         [command.name, '-h', 'x'],
         ['--help', command.name],
-      ].map((words) => words.filter((each) => each !== ''))) {
+      ].map((words) => words.filter((word) => word !== ''))) {
         if (args[0] === 'x' || args[0] === '-h') continue;
         const { exitCode, stdout, stderr } = await runCommandLine(system, args);
         expect({ exitCode, stderr }).to.deep.equal({ exitCode: 0, stderr: '' });

@@ -31,7 +31,7 @@ function build(): void {
 
 const lines = 100_000;
 const lineBytes = (n: number): number => 64 + (63 - String(n).length);
-const allBytes = Array.from({ length: lines }, (_, at) => lineBytes(at + 1)).reduce(
+const allBytes = Array.from({ length: lines }, (_, index) => lineBytes(index + 1)).reduce(
   (sum, each) => sum + each,
   0,
 );

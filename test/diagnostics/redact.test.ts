@@ -13,14 +13,14 @@ function shown(text: string): string {
   let start = 0;
   for (const line of text.split('\n')) {
     const end = start + line.length;
-    let at = start;
+    let index = start;
     for (const range of secretRanges(source, start, end)) {
-      expect(range.start).to.be.at.least(at);
+      expect(range.start).to.be.at.least(index);
       expect(range.end).to.be.within(range.start + 1, end);
-      out += text.slice(at, range.start) + '█'.repeat(range.end - range.start);
-      at = range.end;
+      out += text.slice(index, range.start) + '█'.repeat(range.end - range.start);
+      index = range.end;
     }
-    out += `${text.slice(at, end)}\n`;
+    out += `${text.slice(index, end)}\n`;
     start = end + 1;
   }
   return out.slice(0, -1);

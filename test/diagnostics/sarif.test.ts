@@ -103,7 +103,10 @@ describe('renderSarif, beyond the limits of code scanning', () => {
   });
 
   it('reports omitted results on standard error', async () => {
-    const hosts = Array.from({ length: 25_001 }, (_, at) => `  - {name: h${at}, tags: [nope]}\n`);
+    const hosts = Array.from(
+      { length: 25_001 },
+      (_, index) => `  - {name: h${index}, tags: [nope]}\n`,
+    );
     const system = memorySystem({ '/inventory.yaml': `hosts:\n${hosts.join('')}` });
     for (const command of ['validate', 'lint']) {
       const { exitCode, stderr } = await runCommandLine(system, [command, '--format', 'sarif']);
@@ -126,11 +129,11 @@ describe('renderSarif', () => {
         results,
       },
     ] = sarif([unknown, warned, unknown]).runs;
-    expect(rules.map((each) => each.id)).to.deep.equal([
+    expect(rules.map((rule) => rule.id)).to.deep.equal([
       'check/unknown-tag',
       'check/include-order',
     ]);
-    expect(results.map((each) => [each.ruleId, each.ruleIndex, each.level])).to.deep.equal([
+    expect(results.map((result) => [result.ruleId, result.ruleIndex, result.level])).to.deep.equal([
       ['check/unknown-tag', 0, 'error'],
       ['check/include-order', 1, 'warning'],
       ['check/unknown-tag', 0, 'error'],

@@ -140,7 +140,7 @@ describe('diff: output formats', () => {
 
   it('--markdown is never longer than a comment may be, and counts omitted lines', () => {
     const many = (value: string): string =>
-      `hosts:\n${Array.from({ length: 3000 }, (_, at) => `  - {name: h${at}, vars: {v${at}: ${value}}}\n`).join('')}`;
+      `hosts:\n${Array.from({ length: 3000 }, (_, index) => `  - {name: h${index}, vars: {v${index}: ${value}}}\n`).join('')}`;
     const diff = diffOf(many('1'), many('2'));
     const side = { kind: 'path', name: 'x', commit: undefined, path: 'x', isThere: true } as const;
     const names: SideNames = { old: side, new: side };
@@ -163,7 +163,7 @@ describe('diff: output formats', () => {
 
 it('diff: --markdown shows something of every section, however long the others are', () => {
   const many = (from: number, value: string): string =>
-    `tags:\n${Array.from({ length: 900 }, (_, at) => `  t${from + at}: {}\n`).join('')}vars:\n${Array.from({ length: 900 }, (_, at) => `  v${at}: ${value.repeat(90)}\n`).join('')}hosts: [{name: h}]\n`;
+    `tags:\n${Array.from({ length: 900 }, (_, index) => `  t${from + index}: {}\n`).join('')}vars:\n${Array.from({ length: 900 }, (_, index) => `  v${index}: ${value.repeat(90)}\n`).join('')}hosts: [{name: h}]\n`;
   const side = { kind: 'path', name: 'x', commit: undefined, path: 'x', isThere: true } as const;
   const text = renderDiffMarkdown(diffOf(many(0, 'a'), many(1000, 'b')), { old: side, new: side });
   expect(text.length).to.be.within(markdownLimit - 1000, markdownLimit);

@@ -24,20 +24,20 @@ interface Listed {
 const related: fc.Arbitrary<readonly [Draft, Draft]> = fc
   .tuple(draft, draft, fc.array(fc.boolean(), { minLength: 16, maxLength: 16 }))
   .map(([one, other, picks]) => {
-    const pick = <T>(at: number, first: T, second: T | undefined): T =>
-      picks[at % picks.length] === true && second !== undefined ? second : first;
-    const tags = one.tags.map((tag, at) => ({
+    const pick = <T>(index: number, first: T, second: T | undefined): T =>
+      picks[index % picks.length] === true && second !== undefined ? second : first;
+    const tags = one.tags.map((tag, index) => ({
       ...tag,
       vars: pick(
-        at,
+        index,
         tag.vars,
-        other.tags[at]?.order === tag.order ? other.tags[at].vars : undefined,
+        other.tags[index]?.order === tag.order ? other.tags[index].vars : undefined,
       ),
     }));
-    const hosts = one.hosts.flatMap((host, at) =>
-      picks[at] === true && picks[at + 6] === true
+    const hosts = one.hosts.flatMap((host, index) =>
+      picks[index] === true && picks[index + 6] === true
         ? []
-        : [{ ...pick(at + 3, host, other.hosts[at]), name: host.name }],
+        : [{ ...pick(index + 3, host, other.hosts[index]), name: host.name }],
     );
     const mixed: Draft = {
       vars: pick(15, one.vars, other.vars),
@@ -102,11 +102,11 @@ const subjects: Readonly<Record<string, Change['subject']>> = {
 function untold(old: Listed, now: Listed, { changes }: Diff): string[] {
   const tells = (subject: Change['subject'], host?: string, name?: string): boolean =>
     changes.some(
-      (each) =>
-        each.subject === subject &&
-        (host === undefined || each.hosts === undefined || each.hosts.includes(host)) &&
+      (change) =>
+        change.subject === subject &&
+        (host === undefined || change.hosts === undefined || change.hosts.includes(host)) &&
         (name === undefined ||
-          pathText([safeName(each.keys[0] ?? ''), ...each.keys.slice(1)]) === name),
+          pathText([safeName(change.keys[0] ?? ''), ...change.keys.slice(1)]) === name),
     );
   const missing: string[] = [];
   const [before, after] = [old._meta.hostvars, now._meta.hostvars];

@@ -153,13 +153,13 @@ describe('doctor: the inventory file', () => {
       chmodSync(join(folder, name), mode);
       const findings = await findingsIn(folder, { named: name });
       expect(bad(findings)).to.deep.equal(found);
-      for (const each of findings)
-        if (each.level === 'error' || each.level === 'warning')
-          expect(each.remedy, each.message).to.be.a('string');
+      for (const finding of findings)
+        if (finding.level === 'error' || finding.level === 'warning')
+          expect(finding.remedy, finding.message).to.be.a('string');
       if (found.length > 0)
         expect(
           findings
-            .map((each) => each.remedy ?? '')
+            .map((finding) => finding.remedy ?? '')
             .join('\n')
             .split('\n')
             .some((each) => remedy.test(each)),

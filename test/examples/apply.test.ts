@@ -105,7 +105,7 @@ for (const ansible of await ansibleVersions()) {
         (match) => match[1] ?? '',
       );
       expect(folders).to.have.length.greaterThan(1);
-      expect(folders.filter((each) => existsSync(each))).to.be.empty;
+      expect(folders.filter((folder) => existsSync(folder))).to.be.empty;
     });
 
     it('reports what it skips and why', () => {

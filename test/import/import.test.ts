@@ -38,8 +38,8 @@ describe('import', () => {
       expect(results.map(({ exitCode }) => exitCode)).to.deep.equal(
         results.map(() => newest.exitCode),
       );
-      for (const [at, { inventory, report }] of [...results].reverse().entries()) {
-        const isOldest = at > 0;
+      for (const [index, { inventory, report }] of [...results].reverse().entries()) {
+        const isOldest = index > 0;
         compare(name, 'inventory.yaml', inventory, isOldest ? newest.inventory : undefined);
         compare(name, 'report.txt', report, isOldest ? newest.report : undefined);
       }

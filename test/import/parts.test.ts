@@ -188,7 +188,7 @@ describe('folded ranges', () => {
         fc.array(fc.constantFrom('', 'x'), { minLength: 12, maxLength: 12 }),
         (names, whats) => {
           const folded = foldRanges(
-            names.map((each, at) => ({ name: each, what: whats[at] ?? '' })),
+            names.map((name, index) => ({ name, what: whats[index] ?? '' })),
           );
           const expanded = folded.flatMap((each) => {
             const expansion = expandRange(each.name);

@@ -114,19 +114,21 @@ function writeSources(inventory: Sources): string {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), stringify(data, { version: '1.1' }));
   };
-  const named = inventory.groups.map((each, at) => {
-    const priority = each.priority === undefined ? {} : { ansible_group_priority: each.priority };
-    const children = each.children.filter((child) => groups.indexOf(child) > at);
+  const named = inventory.groups.map((group, index) => {
+    const priority = group.priority === undefined ? {} : { ansible_group_priority: group.priority };
+    const children = group.children.filter((child) => groups.indexOf(child) > index);
     return [
-      groups[at] ?? '',
+      groups[index] ?? '',
       {
-        hosts: objectOf(each.hosts),
+        hosts: objectOf(group.hosts),
         children: objectOf(children),
-        vars: { ...each.vars, ...priority },
+        vars: { ...group.vars, ...priority },
       },
     ] as const;
   });
-  const ofHosts = Object.fromEntries(hosts.map((host, at) => [host, inventory.hostVars[at] ?? {}]));
+  const ofHosts = Object.fromEntries(
+    hosts.map((host, index) => [host, inventory.hostVars[index] ?? {}]),
+  );
   write('inv/inventory.yml', {
     all: { hosts: ofHosts, vars: inventory.all },
     ungrouped: { vars: inventory.ungrouped ?? {} },
@@ -135,12 +137,12 @@ function writeSources(inventory: Sources): string {
   writeFileSync(join(folder, 'inv/hosts'), iniOf(inventory));
   write('inv/group_vars/all.yml', inventory.allFile);
   write('play/group_vars/none.yml', {});
-  inventory.groups.forEach((each, at) => {
-    write(`inv/group_vars/${groups[at] ?? ''}.yml`, each.file);
-    write(`play/group_vars/${groups[at] ?? ''}.yml`, each.playFile);
+  inventory.groups.forEach((group, index) => {
+    write(`inv/group_vars/${groups[index] ?? ''}.yml`, group.file);
+    write(`play/group_vars/${groups[index] ?? ''}.yml`, group.playFile);
   });
-  inventory.hostFiles.forEach((each, at) => {
-    write(`inv/host_vars/${hosts[at] ?? ''}.yml`, each);
+  inventory.hostFiles.forEach((file, index) => {
+    write(`inv/host_vars/${hosts[index] ?? ''}.yml`, file);
   });
   return folder;
 }

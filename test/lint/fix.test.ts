@@ -31,12 +31,12 @@ describe('lint --fix removes', () => {
       const { files, done } = fixInventory(
         systemIn(folder),
         join(folder, file),
-        consumers.map((each) => join(folder, each)),
+        consumers.map((consumer) => join(folder, consumer)),
       );
       const told = done.map(({ span: at, title }) => `${placeOf(at)}: ${title}\n`).join('');
       expectGolden(
         join(folder, 'fixed.txt'),
-        told + files.map((each) => `== ${each.name}\n${each.after}`).join(''),
+        told + files.map((file) => `== ${file.name}\n${file.after}`).join(''),
         folder,
       );
     });
@@ -184,34 +184,37 @@ function listOf({ resolved }: Resolution, kept: Resolution): string {
 /** The same inventory in lines, a variable each, with comments that must stay. */
 function inLines(given: Draft): string {
   const lines = ['# head', '', 'vars:', ...pairsOf(given.vars, 2), '', '# the tags', '', 'tags:'];
-  for (const [at, tag] of given.tags.entries()) {
+  for (const [position, tag] of given.tags.entries()) {
     lines.push(
       `  ${tag.name}: # tag`,
       `    order: ${tag.order}`,
-      `    includes: [${tag.includes.map((each) => given.tags[each]?.name ?? '').join(', ')}]`,
+      `    includes: [${tag.includes.map((include) => given.tags[include]?.name ?? '').join(', ')}]`,
       '    vars:',
       ...pairsOf(tag.vars, 6),
     );
-    const services = given.services.flatMap((each, index) =>
-      each.tag === at ? [`      s${index}: ${each.isAbsent ? '{state: absent}' : '{}'}`] : [],
+    const services = given.services.flatMap((service, index) =>
+      service.tag === position
+        ? [`      s${index}: ${service.isAbsent ? '{state: absent}' : '{}'}`]
+        : [],
     );
     if (services.length > 0) lines.push('    services:', ...services);
   }
   lines.push(
     'services:',
     ...given.services.map(
-      (_, at) => `  s${at}: {order: ${at}, binaries: {tool: {type: deb, package: p${at}}}}`,
+      (_, index) =>
+        `  s${index}: {order: ${index}, binaries: {tool: {type: deb, package: p${index}}}}`,
     ),
     '# the hosts',
     'hosts:',
   );
-  for (const each of given.hosts) {
+  for (const host of given.hosts) {
     lines.push(
-      `  - name: ${each.name} # host`,
-      `    tags: [${each.tags.map((tag) => given.tags[tag]?.name ?? '').join(', ')}]`,
+      `  - name: ${host.name} # host`,
+      `    tags: [${host.tags.map((tag) => given.tags[tag]?.name ?? '').join(', ')}]`,
     );
-    if (each.transport !== undefined) lines.push(`    transport: ${each.transport}`);
-    if (each.vars !== undefined) lines.push('    vars:', ...pairsOf(each.vars, 6));
+    if (host.transport !== undefined) lines.push(`    transport: ${host.transport}`);
+    if (host.vars !== undefined) lines.push('    vars:', ...pairsOf(host.vars, 6));
   }
   return `${lines.join('\n')}\n\n# end\n`.replace(/^hosts:\n\n/m, 'hosts: []\n\n');
 }
@@ -220,9 +223,9 @@ function pairsOf(vars: string, indent: number): string[] {
   const { root } = parseDocument({ path, name: path, text: vars }).value;
   if (root?.kind !== 'map') throw new Error(vars);
   const { entries } = root;
-  return entries.flatMap((each, at) => {
+  return entries.flatMap((entry, index) => {
     const text = vars
-      .slice(each.start, entries[at + 1]?.start ?? vars.length - 1)
+      .slice(entry.start, entries[index + 1]?.start ?? vars.length - 1)
       .replace(/,\s*$/, '');
     return [`${' '.repeat(indent)}${text} # value`];
   });

@@ -43,7 +43,7 @@ describe('lint finds', () => {
         lintOptionsFor(
           system,
           resolution,
-          consumers.map((each) => join(folder, each)),
+          consumers.map((consumer) => join(folder, consumer)),
         ),
       );
       const told = inReadingOrder(resolution.loaded, [

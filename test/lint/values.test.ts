@@ -10,7 +10,9 @@ function idle(text: string, files: Readonly<Record<string, string>> = {}): strin
   const system = memorySystem({ '/inventory.yaml': text, ...files });
   const resolution = validatePath(system, '/inventory.yaml');
   expect(
-    resolution.diagnostics.filter((each) => each.severity === 'error').map((each) => each.message),
+    resolution.diagnostics
+      .filter((diagnostic) => diagnostic.severity === 'error')
+      .map((diagnostic) => diagnostic.message),
   ).to.deep.equal([]);
   return lint(resolution, lintOptionsFor(system, resolution, [])).flatMap(
     ({ diagnostic: { code, message } }) => {

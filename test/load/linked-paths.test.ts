@@ -81,7 +81,11 @@ describe('an inventory that is a link', () => {
     expect(web?.transport.identity_file).to.equal(real('keys/id'));
     expect(secretSources.default.file).to.equal(real('secrets.yaml'));
     expect(
-      web?.services.map((each) => [each.name, each.source, each.configs.c.template.file]),
+      web?.services.map((service) => [
+        service.name,
+        service.source,
+        service.configs.c.template.file,
+      ]),
     ).to.deep.equal([
       ['app', real('app.yaml'), real('templates/app.j2')],
       ['inline', join(root, 'links/inventory.yaml'), real('templates/inline.j2')],
@@ -97,7 +101,7 @@ describe('an inventory that is a link', () => {
     });
     const { hosts, secret_sources: secretSources } = await show(root);
     expect(hosts[0]?.vars).to.deep.equal({ id: 'here' });
-    expect(hosts[0]?.services.map((each) => each.configs.c.template.file)).to.deep.equal([
+    expect(hosts[0]?.services.map((service) => service.configs.c.template.file)).to.deep.equal([
       join(root, 'links/templates/inline.j2'),
     ]);
     expect(secretSources.default.file).to.equal(join(root, 'real/secrets.yaml'));
@@ -253,7 +257,7 @@ describe('the editor, in an inventory that is a link', () => {
       );
     expect(targetsAt('common.yaml')).to.deep.equal(['/real/common.yaml']);
     expect(targetsAt('app.yaml')).to.deep.equal(['/real/app.yaml']);
-    expect(linksIn(system, located).map((each) => each.target)).to.deep.equal([
+    expect(linksIn(system, located).map((link) => link.target)).to.deep.equal([
       '/real/common.yaml',
       '/real/tags/web.yaml',
       '/real/secrets.yaml',

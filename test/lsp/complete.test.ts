@@ -300,7 +300,7 @@ describe('a text that does not parse', () => {
         /\*\*tag\*\* `base`, order 0[^]*[23] hosts: web1, web2/,
       );
       expect(hostsLens([here], () => text.indexOf('home:')).title).to.match(/^2 of [23] hosts$/);
-      expect(hintsIn(here, 0, text.length).map((each) => each.text)).to.include(' 20');
+      expect(hintsIn(here, 0, text.length).map((hint) => hint.text)).to.include(' 20');
       if (to.includes('network'))
         expect(
           labels({ system, session, path: '', located, text, offset }).slice(0, 1),

@@ -110,10 +110,10 @@ describe('quick fixes', () => {
       const fixes =
         analysis === undefined
           ? []
-          : analysis.resolution.diagnostics.flatMap((each) =>
-              fixesFor(each, analysis, session.analyses()),
+          : analysis.resolution.diagnostics.flatMap((diagnostic) =>
+              fixesFor(diagnostic, analysis, session.analyses()),
             );
-      expect(fixes.map((each) => each.title)).to.deep.equal(titles);
+      expect(fixes.map((fix) => fix.title)).to.deep.equal(titles);
       expect(applied(fixes[0]?.edits ?? []).get('/fleet/inventory.yaml')).to.equal(after);
     });
   }
@@ -131,17 +131,17 @@ describe('quick fixes', () => {
     const fixes =
       analysis === undefined
         ? []
-        : analysis.resolution.diagnostics.flatMap((each) =>
-            fixesFor(each, analysis, session.analyses()),
+        : analysis.resolution.diagnostics.flatMap((diagnostic) =>
+            fixesFor(diagnostic, analysis, session.analyses()),
           );
-    expect(fixes.map((each) => each.title)).to.deep.equal([
+    expect(fixes.map((fix) => fix.title)).to.deep.equal([
       'Add the export `vpc_id`',
       'Add the export `ssh`',
     ]);
     const texts = fixes.map(({ edits }) => applied(edits).get('/fleet/network/inventory.yaml'));
     expect(texts).to.deep.equal(
       ['string', 'port'].map(
-        (type, at) => `hosts: []\nexports:\n  ${['vpc_id', 'ssh'][at]}: {type: ${type}}\n`,
+        (type, index) => `hosts: []\nexports:\n  ${['vpc_id', 'ssh'][index]}: {type: ${type}}\n`,
       ),
     );
   });

@@ -171,7 +171,7 @@ describe('lsp under any client', function () {
   it('never fails, and reports nothing outdated', async () => {
     await fc.assert(
       fc.asyncProperty(fc.array(step, { minLength: 5, maxLength: 40 }), async (steps) => {
-        for (const each of steps) await take(each);
+        for (const step of steps) await take(step);
         await ensureOpen('inventory.yaml');
         const session = createSession(
           { ...nodeSystem, env: nodeSystem.env, cwd: folder },

@@ -210,8 +210,8 @@ describe('lint in the editor', () => {
       const silenced = offered.find(({ title }) => title.startsWith('Ignore'));
       if (silenced !== undefined)
         expect(
-          codesIn(linted(opened(applied(before, silenced)))).filter((each) =>
-            each.startsWith(code),
+          codesIn(linted(opened(applied(before, silenced)))).filter((candidate) =>
+            candidate.startsWith(code),
           ),
         ).to.deep.equal([]);
     });

@@ -90,7 +90,7 @@ describe('references and renaming', () => {
     const { session, located, offset } = editing('common.yaml', '  base:', '  ba|>se:');
     const mention = mentionAt(located(), offset);
     expect(
-      mention && places(mentionsOf(mention, session.analyses()).map((each) => each.span)),
+      mention && places(mentionsOf(mention, session.analyses()).map((mention) => mention.span)),
     ).to.deep.equal([
       'common.yaml:2:3 "base"',
       'inventory.yaml:11:32 "base"',
@@ -213,7 +213,7 @@ hosts: [{name: a, tags: [web-eu], vars: {a: 1}}]
     });
     const mention = mentionAt(located(), offset);
     expect(
-      mention && places(mentionsOf(mention, session.analyses()).map((each) => each.span)),
+      mention && places(mentionsOf(mention, session.analyses()).map((mention) => mention.span)),
     ).to.deep.equal([
       'production.yaml:2:26 "home"',
       'staging.yaml:2:26 "home"',

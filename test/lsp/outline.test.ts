@@ -38,7 +38,7 @@ describe('outline, links, hints and lenses', () => {
   });
 
   it('shows inferred types, and the orders of tags', () => {
-    expect(hintsIn(located(), 0, text.length).map((each) => each.text)).to.deep.equal([
+    expect(hintsIn(located(), 0, text.length).map((hint) => hint.text)).to.deep.equal([
       ': string',
       ' 0',
       ' 20',

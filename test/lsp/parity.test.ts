@@ -13,7 +13,7 @@ function opened(path: string): string {
 }
 
 function told(diagnostics: readonly Diagnostic[]): string[] {
-  return diagnostics.map((each) => tellDiagnostics([each])).sort();
+  return diagnostics.map((diagnostic) => tellDiagnostics([diagnostic])).sort();
 }
 
 describe('the editor reports the same as validate', () => {

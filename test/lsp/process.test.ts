@@ -133,9 +133,9 @@ describe('lsp', () => {
     await client.open(path, inventory);
     await client.diagnostics(path, (found) => found.length === 0);
     const line = inventory.split('\n')[4] ?? '';
-    const at = { line: 4, character: line.indexOf('home') };
+    const index = { line: 4, character: line.indexOf('home') };
     await client.change(path, 2, [
-      { range: { start: at, end: { ...at, character: at.character + 4 } }, text: 'hme' },
+      { range: { start: index, end: { ...index, character: index.character + 4 } }, text: 'hme' },
     ]);
     const [found] = await client.diagnostics(path, (each) => each.length > 0);
     expect(found).to.include({
@@ -144,13 +144,16 @@ describe('lsp', () => {
       severity: 1,
     });
     expect(found?.codeDescription?.href).to.match(/\/docs\/codes\.md#checkunknown-tag$/);
-    expect(found?.range).to.deep.equal({ start: at, end: { ...at, character: at.character + 3 } });
+    expect(found?.range).to.deep.equal({
+      start: index,
+      end: { ...index, character: index.character + 3 },
+    });
     const actions = await client.connection.sendRequest<CodeAction[]>('textDocument/codeAction', {
       textDocument: { uri: pathToFileURL(path).href },
       range: found?.range,
       context: { diagnostics: [] },
     });
-    expect(actions.map((each) => each.title)).to.deep.equal([
+    expect(actions.map((action) => action.title)).to.deep.equal([
       'Replace with `home`',
       'Add the tag `hme`',
     ]);
@@ -166,7 +169,7 @@ describe('lsp', () => {
       range: idle?.range,
       context: { diagnostics: [] },
     });
-    expect(removals.map((each) => each.title)).to.deep.equal([
+    expect(removals.map((removal) => removal.title)).to.deep.equal([
       'Remove `vars`',
       'Ignore `lint/empty-section` here',
     ]);
@@ -179,7 +182,7 @@ describe('lsp', () => {
       textDocument: { uri: pathToFileURL(path).href },
       position: { line: 2, character: inventory.split('\n')[2]?.indexOf('port}') ?? 0 },
     });
-    expect(items.map((each) => each.label)).to.deep.equal(['vpc_id', 'port']);
+    expect(items.map((item) => item.label)).to.deep.equal(['vpc_id', 'port']);
     await client.change(path, 4, [{ text: inventory }]);
     await client.diagnostics(path, (each) => each.length === 0);
     // A change in the upstream's buffer is seen by those that take values from it, before anything is saved.

@@ -44,7 +44,7 @@ function references(session: Session, path: string, word: string): string[] {
   const mention = located && mentionAt(located, located.draft.source.text.indexOf(word) + 1);
   return mention === undefined
     ? []
-    : places(mentionsOf(mention, session.everywhere()).map((each) => each.span));
+    : places(mentionsOf(mention, session.everywhere()).map((mention) => mention.span));
 }
 
 describe('the folders of the client', () => {
@@ -124,7 +124,7 @@ describe('the folders of the client', () => {
     const mention = located && mentionAt(located, located.draft.source.text.indexOf('region'));
     const edits = mention && rename(mention, 'area', session.everywhere());
     expect(
-      edits && 'refusal' in edits ? edits.refusal : places(edits?.map((each) => each.span) ?? []),
+      edits && 'refusal' in edits ? edits.refusal : places(edits?.map((edit) => edit.span) ?? []),
     ).to.deep.equal([
       'core/inventory.yaml:3:3 "region"',
       'network/inventory.yaml:3:27 "region"',
@@ -156,9 +156,9 @@ describe('the folders of the client', () => {
       '/fleet/network/inventory.yaml upstream/unknown-export',
     ]);
     const [located] = session.locate('/fleet/web/inventory.yaml');
-    const at = chain['/fleet/web/inventory.yaml'].indexOf('core.region') + 6;
+    const index = chain['/fleet/web/inventory.yaml'].indexOf('core.region') + 6;
     expect(
-      located && definitionsAt(memorySystem(chain), located, at, session.analyses()),
+      located && definitionsAt(memorySystem(chain), located, index, session.analyses()),
     ).to.deep.equal([]);
   });
 
@@ -275,7 +275,7 @@ describe('the folders of the client', () => {
 
   it('are searched from the file outwards, so that nearby inventories are found in large folders', () => {
     const many = Object.fromEntries(
-      Array.from({ length: 400 }, (_, at) => [`/fleet/x${at}/inventory.yaml`, 'hosts: []\n']),
+      Array.from({ length: 400 }, (_, index) => [`/fleet/x${index}/inventory.yaml`, 'hosts: []\n']),
     );
     expect(
       opened(

@@ -214,8 +214,8 @@ function ours(options: string): Answer {
   if (!valid)
     return {
       error: diagnostics
-        .filter((each) => each.severity === 'error')
-        .map((each) => each.message)
+        .filter((diagnostic) => diagnostic.severity === 'error')
+        .map((diagnostic) => diagnostic.message)
         .join('; '),
     };
   const { groups, hostvars } = parseInventory([...emitList(resolved, false)].join(''));

@@ -100,8 +100,11 @@ describe('merge keys and versions of PyYAML', () => {
   });
 
   it('three hundred merges of a map of a thousand keys give no warning', () => {
-    const keys = Array.from({ length: 1000 }, (_, at) => `k${at}: ${at}`).join(', ');
-    const merges = Array.from({ length: 300 }, (_, at) => `m${at}: {<<: *large, own: ${at}}`);
+    const keys = Array.from({ length: 1000 }, (_, index) => `k${index}: ${index}`).join(', ');
+    const merges = Array.from(
+      { length: 300 },
+      (_, index) => `m${index}: {<<: *large, own: ${index}}`,
+    );
     const { value } = parse(`large: &large {${keys}}\n${merges.join('\n')}\n`);
     expect(findMergeOverlaps(value)).to.deep.equal([]);
   });
@@ -124,13 +127,13 @@ describe('merge keys and versions of PyYAML', () => {
     )
     .map((definitions) =>
       definitions
-        .map(({ merges, isList, own }, at) => {
-          const known = merges.filter((target) => target < at).map((target) => `*m${target}`);
+        .map(({ merges, isList, own }, index) => {
+          const known = merges.filter((target) => target < index).map((target) => `*m${target}`);
           const [first] = known;
           const value = isList || known.length > 1 ? `[${known.join(', ')}]` : first;
           const pairs = Object.entries(own).map(([key, number]) => `${key}: ${number}`);
           const merge = first === undefined ? [] : [`<<: ${value ?? ''}`];
-          return `m${at}: &m${at} {${[...merge, ...pairs].join(', ')}}\n`;
+          return `m${index}: &m${index} {${[...merge, ...pairs].join(', ')}}\n`;
         })
         .join(''),
     );
@@ -153,16 +156,16 @@ describe('merge keys and versions of PyYAML', () => {
       expect(stderr).to.equal('');
       const [version, ...answers] = stdout.trimEnd().split('\n');
       let warned = 0;
-      for (const [at, text] of samples.entries()) {
+      for (const [index, text] of samples.entries()) {
         const { value, diagnostics } = parse(text);
         expect(diagnostics, text).to.deep.equal([]);
         const warnings = findMergeOverlaps(value);
         const ours = value.root === undefined ? null : plainOf(treeOf(value.root));
-        const isSame = sorted(ours) === sorted(JSON.parse(answers[at] ?? ''));
-        if (warnings.length === 0) expect(isSame, `${text}${answers[at] ?? ''}`).to.equal(true);
+        const isSame = sorted(ours) === sorted(JSON.parse(answers[index] ?? ''));
+        if (warnings.length === 0) expect(isSame, `${text}${answers[index] ?? ''}`).to.equal(true);
         else warned++;
         // In the version that differs, only keys of one character are warned of where it agrees.
-        const isAboutLong = warnings.some((each) => /`(?:aa|bb|cc)`/.test(each.message));
+        const isAboutLong = warnings.some((warning) => /`(?:aa|bb|cc)`/.test(warning.message));
         if (version === '6.0.4' && isAboutLong) expect(isSame, text).to.equal(false);
       }
       expect(warned).to.be.greaterThan(50);

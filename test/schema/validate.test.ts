@@ -113,7 +113,7 @@ describe('sections with a validator of their own', () => {
         validators.inventory({ hosts: [], [name]: 5 }),
         sections({ [name]: 5 }),
       ]).to.deep.equal([true, false]);
-      expect(sections.errors?.map((each) => each.instancePath)).to.deep.equal([`/${name}`]);
+      expect(sections.errors?.map((error) => error.instancePath)).to.deep.equal([`/${name}`]);
       expect(sections({})).to.equal(true);
     });
   }

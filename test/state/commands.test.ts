@@ -44,7 +44,7 @@ function shell(
   [command = '', ...args]: readonly string[],
 ): string | undefined {
   const files = system.files as Map<string, string>;
-  const [first = '', second = ''] = args.map((each) => join(root, each));
+  const [first = '', second = ''] = args.map((arg) => join(root, arg));
   switch (command) {
     case 'cp':
       files.set(second, files.get(first) ?? '');

@@ -176,8 +176,8 @@ describe('the document of a state', () => {
         ] satisfies PublishableExport[];
         const given = rows
           .filter(
-            ([name], at) =>
-              rows.findIndex(([other]) => other === name) === at &&
+            ([name], index) =>
+              rows.findIndex(([other]) => other === name) === index &&
               declared.some((each) => each.name === name && each.value === undefined),
           )
           .map(([name, node]) => ({

@@ -31,10 +31,10 @@ const ways: readonly { readonly args: readonly string[]; readonly count: number 
   { args: ['state', 'push', '/net/pushed.json'], count: 7 },
 ];
 
-/** The system, on which step number `at` is given to `instead` rather than done; counts the steps. */
+/** The system, on which step number `index` is given to `instead` rather than done; counts the steps. */
 function failing(
   system: MemorySystem,
-  at: number,
+  index: number,
   instead: (step: Step, act: () => unknown) => unknown,
 ): { readonly system: System; readonly count: () => number } {
   let count = 0;
@@ -45,7 +45,7 @@ function failing(
       (...given: readonly unknown[]) => {
         const act = (): unknown =>
           (machine[step] as (...given: readonly unknown[]) => unknown)(...given);
-        return count++ === at ? instead(step, act) : act();
+        return count++ === index ? instead(step, act) : act();
       },
     ]),
   );
@@ -97,14 +97,14 @@ describe('a state survives', () => {
   for (const { args, count } of ways)
     it(`a full disk at every step of \`${args.slice(0, 2).join(' ')}\`: the old state stays, nothing else is left, and the next apply succeeds`, async () => {
       let failures = 0;
-      for (let at = 0; ; at++) {
+      for (let index = 0; ; index++) {
         const system = await applied();
         const before = system.files.get(state);
-        const faulty = failing(system, at, (step) =>
+        const faulty = failing(system, index, (step) =>
           step === 'createDurably' || step === 'rename' ? noSpace : undefined,
         );
         const { exitCode, stdout, stderr } = await runCommandLine(faulty.system, args);
-        if (faulty.count() <= at) break;
+        if (faulty.count() <= index) break;
         if (exitCode === 1) {
           failures++;
           expect(stdout).to.equal('');
@@ -140,9 +140,9 @@ describe('a state survives', () => {
     for (const when of ['before', 'after'] as const)
       it(`a crash ${when} every step of \`${args.slice(0, 2).join(' ')}\`: the state is complete, and the next apply succeeds and cleans up`, async () => {
         let crashes = 0;
-        for (let at = 0; ; at++) {
+        for (let index = 0; ; index++) {
           const system = await applied();
-          const faulty = failing(system, at, (_, act) => {
+          const faulty = failing(system, index, (_, act) => {
             if (when === 'after') act();
             throw new Crash();
           });
@@ -151,7 +151,7 @@ describe('a state survives', () => {
           const outcome = await runCommandLine(stopAfter(faulty.system, gone.system), args).catch(
             (error: unknown) => error,
           );
-          if (faulty.count() <= at) break;
+          if (faulty.count() <= index) break;
           expect(outcome).to.be.instanceOf(Crash);
           crashes++;
           expect([1, count]).to.include(countIn(system));
@@ -162,7 +162,7 @@ describe('a state survives', () => {
 
   it('a crash at every step while a stale lock is taken over', async () => {
     for (const when of ['before', 'after'] as const) {
-      for (let at = 0; ; at++) {
+      for (let index = 0; ; index++) {
         const system = await applied();
         const record = {
           id: 'x',
@@ -176,7 +176,7 @@ describe('a state survives', () => {
         expect(
           system.machine().createDurably(`${state}.lock`, JSON.stringify(record), 0o644),
         ).to.equal(undefined);
-        const faulty = failing(system, at, (_, act) => {
+        const faulty = failing(system, index, (_, act) => {
           if (when === 'after') act();
           throw new Crash();
         });
@@ -185,7 +185,7 @@ describe('a state survives', () => {
           '--set',
           'count=2',
         ]).catch((error: unknown) => error);
-        if (faulty.count() <= at) break;
+        if (faulty.count() <= index) break;
         expect(outcome).to.be.instanceOf(Crash);
         const other = { ...system.machine(), processId: 3, isRunning: (id: number) => id === 3 };
         expect(

@@ -14,7 +14,7 @@ describe('real processes', () => {
     'hosts: []\nexports:\n  pad: {value: "' +
     'x'.repeat(200_000) +
     '"}\n' +
-    Array.from({ length: 8 }, (_, at) => `  n${at}: {type: integer}\n`).join('');
+    Array.from({ length: 8 }, (_, index) => `  n${index}: {type: integer}\n`).join('');
 
   interface Envelope {
     readonly serial: number;
@@ -65,20 +65,21 @@ describe('real processes', () => {
     let duration = Date.now() - first;
     let last = 1;
     let kills = 0;
-    for (let at = 2; at < 26; at++) {
+    for (let index = 2; index < 26; index++) {
       // From the time a process needs to begin until a little after its usual end.
       const started = Date.now();
       const done = await killed(
         folder,
-        ['apply', '--set', `n0=${at}`],
-        duration * (0.3 + (0.75 * ((at * 7) % 24)) / 24),
+        ['apply', '--set', `n0=${index}`],
+        duration * (0.3 + (0.75 * ((index * 7) % 24)) / 24),
       );
       if (done) duration = Math.min(duration, Date.now() - started);
       else kills++;
       const value = Number(envelope(folder).exports.n0?.value);
-      expect(value === at || (value === last && !done), `n0 is ${value} after ${at}`).to.equal(
-        true,
-      );
+      expect(
+        value === index || (value === last && !done),
+        `n0 is ${value} after ${index}`,
+      ).to.equal(true);
       last = value;
     }
     expect(kills).to.be.greaterThan(0);
@@ -93,8 +94,8 @@ describe('real processes', () => {
     this.timeout(120_000);
     const folder = newFolder(many);
     const results = await Promise.all(
-      Array.from({ length: 5 }, (_, at) =>
-        runTool(['apply', '--lock-timeout', '100', '--set', `n${at}=${at}`], folder),
+      Array.from({ length: 5 }, (_, index) =>
+        runTool(['apply', '--lock-timeout', '100', '--set', `n${index}=${index}`], folder),
       ),
     );
     expect(results.map(({ code, stderr }) => [code, stderr])).to.deep.equal(
@@ -102,7 +103,7 @@ describe('real processes', () => {
     );
     const { serial, exports } = envelope(folder);
     expect(serial).to.equal(5);
-    for (let at = 0; at < 5; at++) expect(exports[`n${at}`]?.value).to.equal(at);
+    for (let index = 0; index < 5; index++) expect(exports[`n${index}`]?.value).to.equal(index);
     expect(readdirSync(folder).sort()).to.deep.equal(withHistory);
     expect(expectWholeHistory(folder)).to.deep.equal([1, 2, 3, 4]);
   });
@@ -116,15 +117,15 @@ describe('real processes', () => {
     const started = Date.now();
     expect((await runTool(['state', 'rollback', '1'], folder)).code).to.equal(0);
     const duration = Date.now() - started;
-    for (let at = 0; at < 8; at++) {
+    for (let index = 0; index < 8; index++) {
       const args =
-        at % 2 === 0 ? ['state', 'push', 'one.json', '--force'] : ['state', 'rollback', '1'];
+        index % 2 === 0 ? ['state', 'push', 'one.json', '--force'] : ['state', 'rollback', '1'];
       const before = envelope(folder);
-      const done = await killed(folder, args, duration * (0.4 + 0.07 * at));
+      const done = await killed(folder, args, duration * (0.4 + 0.07 * index));
       const after = envelope(folder);
       expect(after.lineage).to.equal(before.lineage);
       expect(after.serial).to.be.within(before.serial, before.serial + 1);
-      const wanted = at % 2 === 0 ? 1 : 0;
+      const wanted = index % 2 === 0 ? 1 : 0;
       const isNew = done || after.serial > before.serial;
       expect(after.exports.n0?.value).to.equal(isNew ? wanted : before.exports.n0?.value);
       expectWholeHistory(folder);
@@ -168,8 +169,8 @@ describe('real processes', () => {
     };
     writeFileSync(join(folder, '.inventory.state.json.lock'), JSON.stringify(dead));
     const results = await Promise.all(
-      Array.from({ length: 4 }, (_, at) =>
-        runTool(['apply', '--lock-timeout', '100', '--set', `n${at}=${at}`], folder),
+      Array.from({ length: 4 }, (_, index) =>
+        runTool(['apply', '--lock-timeout', '100', '--set', `n${index}=${index}`], folder),
       ),
     );
     expect(results.map(({ code, stderr }) => [code, stderr])).to.deep.equal(

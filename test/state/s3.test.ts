@@ -73,8 +73,8 @@ describe('a state in S3, on a real server', () => {
     const slots = Array.from({ length: 8 }, () =>
       backend(service.full, { key: 'race.json' }).state(false),
     );
-    const results = await Promise.all(slots.map((slot, at) => slot.create(String(at))));
-    expect(results.filter((each) => each === 'done')).to.have.length(1);
+    const results = await Promise.all(slots.map((slot, index) => slot.create(String(index))));
+    expect(results.filter((result) => result === 'done')).to.have.length(1);
     expect(tell(await backend(service.full, { key: 'race.json' }).state(false).read())).to.equal(
       `present ${results.indexOf('done')}`,
     );

@@ -128,7 +128,7 @@ export const draft: fc.Arbitrary<Draft> = fc
     ),
     layers: fc.tuple(...names.map((name) => layer(`${name}_`))),
     orders: fc.shuffledSubarray(
-      names.map((_, at) => at * 10),
+      names.map((_, index) => index * 10),
       { minLength: names.length },
     ),
     services: fc.array(fc.record({ tag: fc.nat(5), isAbsent: fc.boolean() }), { maxLength: 3 }),
@@ -143,16 +143,16 @@ export const draft: fc.Arbitrary<Draft> = fc
   })
   .map(({ vars, tags, layers, orders, services, hosts }) => ({
     vars,
-    tags: tags.map(({ shared, includes, own }, at) => ({
-      name: names[at] ?? '',
-      order: shared ?? orders[at] ?? 0,
-      includes: [...new Set(includes)].filter((each) => each < at),
-      vars: shared === undefined ? own : (layers[at] ?? '{}'),
+    tags: tags.map(({ shared, includes, own }, index) => ({
+      name: names[index] ?? '',
+      order: shared ?? orders[index] ?? 0,
+      includes: [...new Set(includes)].filter((each) => each < index),
+      vars: shared === undefined ? own : (layers[index] ?? '{}'),
     })),
     services: services.filter(({ tag }) => tag < tags.length),
-    hosts: hosts.map((host, at) => ({
+    hosts: hosts.map((host, index) => ({
       ...host,
-      name: `host${at}`,
+      name: `host${index}`,
       tags: host.tags.filter((tag) => tag < tags.length),
     })),
   }));
@@ -162,20 +162,21 @@ export function draftText({ vars, tags, services, hosts }: Draft): string {
   const nameOf = (tag: number): string => tags[tag]?.name ?? '';
   const assigned = (tag: number): string =>
     services
-      .flatMap((service, at) =>
-        service.tag === tag ? [`s${at}: ${service.isAbsent ? '{state: absent}' : '{}'}`] : [],
+      .flatMap((service, index) =>
+        service.tag === tag ? [`s${index}: ${service.isAbsent ? '{state: absent}' : '{}'}`] : [],
       )
       .join(', ');
   return [
     `vars: ${vars}`,
     'tags:',
     ...tags.map(
-      (tag, at) =>
-        `  ${tag.name}: {order: ${tag.order}, includes: [${tag.includes.map(nameOf).join(', ')}], services: {${assigned(at)}}, vars: ${tag.vars}}`,
+      (tag, index) =>
+        `  ${tag.name}: {order: ${tag.order}, includes: [${tag.includes.map(nameOf).join(', ')}], services: {${assigned(index)}}, vars: ${tag.vars}}`,
     ),
     'services:',
     ...services.map(
-      (_, at) => `  s${at}: {order: ${at}, binaries: {tool: {type: deb, package: p${at}}}}`,
+      (_, index) =>
+        `  s${index}: {order: ${index}, binaries: {tool: {type: deb, package: p${index}}}}`,
     ),
     'hosts:',
     ...hosts.map(

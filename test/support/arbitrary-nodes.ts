@@ -137,8 +137,8 @@ function partOf(whole: Node): fc.Arbitrary<Node> {
     .tuple(...whole.entries.map((entry) => fc.option(partOf(entry.value), { nil: undefined })))
     .map((values) => ({
       ...whole,
-      entries: whole.entries.flatMap((entry, at) =>
-        values[at] === undefined ? [] : [{ ...entry, value: values[at] }],
+      entries: whole.entries.flatMap((entry, index) =>
+        values[index] === undefined ? [] : [{ ...entry, value: values[index] }],
       ),
     }));
 }

@@ -2,9 +2,9 @@
 import { expect } from 'chai';
 import { run, world, type World } from './cached.js';
 
-export const names = Array.from({ length: 30 }, (_, at) => `host${at}`);
+export const names = Array.from({ length: 30 }, (_, index) => `host${index}`);
 
-export const inventory = `hosts: [${names.map((name, at) => `{name: ${name}, vars: {at: ${at}, text: "${'x'.repeat(at)}"}}`).join(', ')}]\n`;
+export const inventory = `hosts: [${names.map((name, index) => `{name: ${name}, vars: {at: ${index}, text: "${'x'.repeat(index)}"}}`).join(', ')}]\n`;
 
 export function warm(): World {
   const made = world({ 'inventory.yaml': inventory });

@@ -62,13 +62,13 @@ export async function findingsIn(
 
 export const bad = (findings: readonly CheckResult[]): readonly string[] =>
   findings
-    .filter((each) => each.level === 'error' || each.level === 'warning')
+    .filter((finding) => finding.level === 'error' || finding.level === 'warning')
     .map(({ subject, level }) => `${level} ${subject}`);
 export const about = (
   findings: readonly CheckResult[],
   subject: CheckResult['subject'],
 ): CheckResult =>
-  findings.find((each) => each.subject === subject) ?? expect.fail(`nothing of ${subject}`);
+  findings.find((finding) => finding.subject === subject) ?? expect.fail(`nothing of ${subject}`);
 
 export function fleet(text = body): string {
   const folder = temporaryFolder('fleet');

@@ -12,7 +12,9 @@ export function itReports(table: readonly Row[]): void {
       const start = marked.indexOf('‹');
       const end = marked.indexOf('›') - 1;
       const { value, diagnostics } = parse(marked.replace('‹', '').replace('›', ''));
-      expect(diagnostics.map((each) => [each.code, each.message])).to.deep.equal([[code, message]]);
+      expect(diagnostics.map((diagnostic) => [diagnostic.code, diagnostic.message])).to.deep.equal([
+        [code, message],
+      ]);
       const [found] = diagnostics;
       expect([found?.span.start, found?.span.end]).to.deep.equal([start, end]);
       expect(found?.span.source).to.equal(value.source);

@@ -25,7 +25,7 @@ export function rootOf(text: string): Node {
 /** The value of the key `a` of a text that must be fine. */
 export function valueOfA(text: string): Node {
   const root = rootOf(text);
-  const entry = root.kind === 'map' ? root.entries.find((each) => each.key === 'a') : undefined;
+  const entry = root.kind === 'map' ? root.entries.find((entry) => entry.key === 'a') : undefined;
   if (entry === undefined) throw new Error('no key `a`');
   return entry.value;
 }

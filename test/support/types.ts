@@ -32,7 +32,7 @@ export const userTypes = declareTypes(declared.kind === 'map' ? declared.entries
 export function typeOf(yaml: string): Type {
   const { value, diagnostics } = parseType(valueOfA(`a: ${yaml}`), userTypes);
   if (diagnostics.length > 0)
-    throw new Error(`${yaml}: ${diagnostics.map((each) => each.message).join('; ')}`);
+    throw new Error(`${yaml}: ${diagnostics.map((diagnostic) => diagnostic.message).join('; ')}`);
   return value;
 }
 

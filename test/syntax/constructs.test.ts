@@ -19,7 +19,7 @@ describe('YAML constructs', () => {
     const exceptions = (constructs as Construct[]).filter(
       (each) => (each.tree === null) !== (each.codes !== undefined),
     );
-    expect(exceptions.map((each) => each.exception)).to.deep.equal([
+    expect(exceptions.map((exception) => exception.exception)).to.deep.equal([
       "a quoted scalar continued at its key's column is refused",
       'names of anchors may hold more characters',
       'line separators outside quotes are refused',
@@ -30,7 +30,9 @@ describe('YAML constructs', () => {
   for (const { text, tree, codes, exception } of constructs as Construct[]) {
     it(`${JSON.stringify(text)} ${codes === undefined ? 'is read as Ansible reads it' : `is ${codes.join(', ')}`}`, () => {
       const { value, diagnostics } = parse(text);
-      expect([...new Set(diagnostics.map((each) => each.code))]).to.deep.equal(codes ?? []);
+      expect([...new Set(diagnostics.map((diagnostic) => diagnostic.code))]).to.deep.equal(
+        codes ?? [],
+      );
       if (codes === undefined && exception === undefined)
         expect(treeOf(value.root ?? expect.fail('no root'))).to.deep.equal(tree);
     });

@@ -216,7 +216,9 @@ describe('syntax diagnostics', () => {
 
   it('syntax/too-many-aliases: a few lines that ask for billions of values', () => {
     const { value, diagnostics } = parse(`${billionLaughs.join('\n')}\n`);
-    expect(diagnostics.map((each) => each.code)).to.deep.equal(['syntax/too-many-aliases']);
+    expect(diagnostics.map((diagnostic) => diagnostic.code)).to.deep.equal([
+      'syntax/too-many-aliases',
+    ]);
     expect(diagnostics[0]?.message).to.equal(
       'with `*a3`, aliases expand to more than 100000 values',
     );
@@ -227,9 +229,9 @@ describe('syntax diagnostics', () => {
     const lines = ['a0: &a0 {k0: 1}'];
     for (let level = 1; level < 3000; level++)
       lines.push(`a${level}: &a${level} {<<: *a${level - 1}, k${level}: 1}`);
-    expect(parse(`${lines.join('\n')}\n`).diagnostics.map((each) => each.code)).to.deep.equal([
-      'syntax/too-many-aliases',
-    ]);
+    expect(
+      parse(`${lines.join('\n')}\n`).diagnostics.map((diagnostic) => diagnostic.code),
+    ).to.deep.equal(['syntax/too-many-aliases']);
   });
 
   it('aliases may be many: ten thousand uses of one small anchor', () => {
@@ -240,13 +242,14 @@ describe('syntax diagnostics', () => {
     ];
     const merges = [
       'map:',
-      ...Array.from({ length: 10_000 }, (_, at) => `  k${at}: {<<: *base, e: 1}`),
+      ...Array.from({ length: 10_000 }, (_, index) => `  k${index}: {<<: *base, e: 1}`),
     ];
     expect(parse([...lines, ...merges, ''].join('\n')).diagnostics).to.deep.equal([]);
   });
 
   it('syntax/too-deep: in brackets, in blocks, through aliases, and far too deep', () => {
-    const codesOf = (text: string): string[] => parse(text).diagnostics.map((each) => each.code);
+    const codesOf = (text: string): string[] =>
+      parse(text).diagnostics.map((diagnostic) => diagnostic.code);
     const nested = (levels: number): string => `${'['.repeat(levels)}${']'.repeat(levels)}`;
     expect(codesOf(nested(100))).to.deep.equal([]);
     expect(codesOf(nested(101))).to.deep.equal(['syntax/too-deep']);
@@ -259,7 +262,7 @@ describe('syntax diagnostics', () => {
     expect(codesOf('- '.repeat(101))).to.deep.equal(['syntax/too-deep']);
     expect(codesOf('- '.repeat(100_000))).to.deep.equal(['syntax/too-deep']);
     expect(
-      codesOf(Array.from({ length: 120 }, (_, at) => `${' '.repeat(at)}a:\n`).join('')),
+      codesOf(Array.from({ length: 120 }, (_, index) => `${' '.repeat(index)}a:\n`).join('')),
     ).to.deep.equal(['syntax/too-deep']);
     expect(codesOf(`a: &x ${nested(60)}\nb: ${'['.repeat(39)}*x${']'.repeat(39)}\n`)).to.deep.equal(
       [],
@@ -271,8 +274,8 @@ describe('syntax diagnostics', () => {
 
   it('names the first place of a duplicate', () => {
     const related = (text: string): unknown =>
-      parse(text).diagnostics.map((each) =>
-        each.related.map(({ span, message }) => [span.start, span.end, message]),
+      parse(text).diagnostics.map((diagnostic) =>
+        diagnostic.related.map(({ span, message }) => [span.start, span.end, message]),
       );
     expect(related('a: 1\nbc: 2\nbc: 3\n')).to.deep.equal([[[5, 7, '`bc` is first set here']]]);
     expect(related('a: {<<: {}, <<: {}}\n')).to.deep.equal([[[4, 6, '`<<` is first set here']]]);
@@ -283,7 +286,7 @@ describe('syntax diagnostics', () => {
 
   it('reports all independent errors of a file at once', () => {
     const text = 'a: 1\na: 2\n2024: x\nb: *no\nc: !foo x\nd: .inf\ne: {{ x }}\nf: 2001-02-30\n';
-    expect(parse(text).diagnostics.map((each) => each.code)).to.deep.equal([
+    expect(parse(text).diagnostics.map((diagnostic) => diagnostic.code)).to.deep.equal([
       'syntax/duplicate-key',
       'syntax/key-not-string',
       'syntax/unknown-anchor',

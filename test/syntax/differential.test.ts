@@ -36,7 +36,7 @@ function view({ value, diagnostics }: Outcome<Document>): unknown {
   return {
     root,
     marks: value.usesMarkers,
-    told: diagnostics.map((each) => `${told(each)} ${each.span.start}`),
+    told: diagnostics.map((diagnostic) => `${told(diagnostic)} ${diagnostic.span.start}`),
   };
 }
 
@@ -57,7 +57,9 @@ function compare(text: string): number {
   const whole = parse(text);
   if (
     whole.diagnostics.some(
-      (each) => each.code === 'syntax/control-character' || each.code === 'syntax/whole-file-vault',
+      (diagnostic) =>
+        diagnostic.code === 'syntax/control-character' ||
+        diagnostic.code === 'syntax/whole-file-vault',
     )
   )
     return 0;
@@ -69,7 +71,10 @@ function compare(text: string): number {
   const unfolded = readEvents(layout.text);
   if (isRefusal(unfolded)) expect.fail(`unfolded: ${unfolded.reason}`);
   expect(view(outcomeOf(text, unfolded, true)), 'unfolded').to.deep.equal(expected);
-  if (isRefusal(second) || whole.diagnostics.some((each) => each.code === 'syntax/invalid'))
+  if (
+    isRefusal(second) ||
+    whole.diagnostics.some((diagnostic) => diagnostic.code === 'syntax/invalid')
+  )
     return 2;
   expect(view(outcomeOf(text, second)), 'yaml').to.deep.equal(expected);
   return 3;

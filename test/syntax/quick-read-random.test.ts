@@ -130,7 +130,7 @@ describe('the quick reader, on texts at random', () => {
           .array(tie('block'), { minLength: 1, maxLength: 3 })
           .map((items) =>
             items.flatMap((lines) =>
-              lines.map((line, at) => (at === 0 ? `- ${line}` : `  ${line}`)),
+              lines.map((line, index) => (index === 0 ? `- ${line}` : `  ${line}`)),
             ),
           ),
       ),

@@ -85,7 +85,9 @@ describe('plain scalars', () => {
       });
     } else {
       it(`${JSON.stringify(written)} is ${code}`, () => {
-        expect(parse(`a: ${written}\n`).diagnostics.map((each) => each.code)).to.deep.equal([code]);
+        expect(
+          parse(`a: ${written}\n`).diagnostics.map((diagnostic) => diagnostic.code),
+        ).to.deep.equal([code]);
       });
     }
   }

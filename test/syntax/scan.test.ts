@@ -25,7 +25,7 @@ function expectSameShape(scanned: Node | undefined, parsed: Node): void {
     if (ownEntries.length === scanned.entries.length)
       expect(ownEntries).to.have.length(parsed.entries.length);
     for (const { start, end, key, value } of ownEntries) {
-      const entry: Entry | undefined = parsed.entries.find((each) => each.start === start);
+      const entry: Entry | undefined = parsed.entries.find((entry) => entry.start === start);
       if (entry?.end !== end)
         expect.fail(`the parser has no key from ${start} to ${end} in ${JSON.stringify(text)}`);
       if (!/[\r\n\\\u2028]|^\d/.test(text.slice(start, end))) expect(key).to.equal(entry.key);

@@ -54,9 +54,11 @@ describe('keys', () => {
   ]);
 
   it('of twenty thousand keys of one map the repeated one is found', () => {
-    const lines = Array.from({ length: 20_000 }, (_, at) => `key${at}: ${at}`);
+    const lines = Array.from({ length: 20_000 }, (_, index) => `key${index}: ${index}`);
     expect(
-      parse([...lines, 'key7: x', ''].join('\n')).diagnostics.map((each) => each.message),
+      parse([...lines, 'key7: x', ''].join('\n')).diagnostics.map(
+        (diagnostic) => diagnostic.message,
+      ),
     ).to.deep.equal(['the key `key7` is set twice in one map']);
   });
 });
@@ -237,7 +239,7 @@ describe('what survives an error', () => {
   for (const [text, code, tree] of rows) {
     it(`${code}: ${JSON.stringify(text)}`, () => {
       const { value, diagnostics } = parse(text);
-      expect(diagnostics.map((each) => each.code)).to.deep.equal([code]);
+      expect(diagnostics.map((diagnostic) => diagnostic.code)).to.deep.equal([code]);
       expect(treeOf(value.root ?? expect.fail('no root'))).to.deep.equal(tree);
     });
   }

@@ -57,7 +57,7 @@ describe('bytes that are not UTF-8', () => {
     expect(describeByte(0x80)).to.deep.equal({ name: '0x80' });
   });
 
-  const lines = Array.from({ length: 3000 }, (_, at) => `  v${at}: größe`).join('\n');
+  const lines = Array.from({ length: 3000 }, (_, index) => `  v${index}: größe`).join('\n');
   const deep = bytes(`hosts: []\nvars:\n${lines}\n  last: caf`, 0xe9, ' x\n');
   const files: readonly (readonly [string, Readonly<Record<string, MemoryEntry>>, string])[] = [
     ['the inventory', { '/n/inventory.yaml': deep }, '/n/inventory.yaml'],
@@ -78,7 +78,9 @@ describe('bytes that are not UTF-8', () => {
   for (const [name, entries, path] of files)
     it(`are reported at their place in ${name}`, () => {
       const { diagnostics } = validatePath(memorySystem(entries), '/n/inventory.yaml');
-      const [fault, ...others] = diagnostics.filter((each) => each.code === 'load/not-text');
+      const [fault, ...others] = diagnostics.filter(
+        (diagnostic) => diagnostic.code === 'load/not-text',
+      );
       expect(others).to.deep.equal([]);
       expect(fault?.span.source.path).to.equal(path);
       expect(fault && positionAt(fault.span.source, fault.span.start)).to.deep.include({

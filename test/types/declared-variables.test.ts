@@ -104,18 +104,18 @@ hosts:
   it('a value that many hosts share is checked once and reported once', () => {
     const hosts = Array.from(
       { length: 3000 },
-      (_, at) => `  - {name: h${at}, tags: [home], vars: {rack: r${at % 7}}}\n`,
+      (_, index) => `  - {name: h${index}, tags: [home], vars: {rack: r${index % 7}}}\n`,
     ).join('');
     const path = write(
       `variables:\n  listen: port\n  rack: {enum: [r0, r1, r2, r3, r4, r5]}\n  db: {host: hostname}\ntags:\n  home: {vars: {listen: 0, db: {}}}\nhosts:\n${hosts}`,
     );
     const { diagnostics } = resolvePath(nodeSystem, path);
-    const messages = diagnostics.map((each) => each.message);
+    const messages = diagnostics.map((diagnostic) => diagnostic.message);
     expect(messages.slice(0, 2)).to.deep.equal([
       '`listen`: expected a port (an integer from 1 to 65535), got the integer `0`',
       'missing field `host` in `db`, on hosts `h0`, `h1`, `h2` and 2997 more',
     ]);
-    expect(messages.slice(2).every((each) => each.includes('`r6`'))).to.equal(true);
+    expect(messages.slice(2).every((message) => message.includes('`r6`'))).to.equal(true);
     expect(messages).to.have.length(2 + Math.floor(3000 / 7));
   });
 
@@ -123,9 +123,9 @@ hosts:
     const path = write(
       'include: [gone.yaml]\nvariables:\n  vpc_id: VpcId\n  "*": false\nvars: {zone: a}\nhosts: []\n',
     );
-    expect(resolvePath(systemIn(folder), path).diagnostics.map((each) => each.code)).to.deep.equal([
-      'load/not-found',
-    ]);
+    expect(
+      resolvePath(systemIn(folder), path).diagnostics.map((diagnostic) => diagnostic.code),
+    ).to.deep.equal(['load/not-found']);
   });
 
   it('only selected hosts are checked', () => {
@@ -134,7 +134,7 @@ hosts:
     );
     const codesFor = (...hosts: string[]): string[] =>
       resolvePath(nodeSystem, path, { hosts, tags: [], services: [] }).diagnostics.map(
-        (each) => each.code,
+        (diagnostic) => diagnostic.code,
       );
     expect([codesFor('gena'), codesFor('lanst'), codesFor('pi'), codesFor()]).to.deep.equal([
       [],

@@ -160,7 +160,7 @@ describe('types in YAML', () => {
         valueOfA(`a: ${open.repeat(5000)}ip${close.repeat(5000)}`),
         noTypes,
       );
-      expect(diagnostics.map((each) => each.message)).to.deep.equal([
+      expect(diagnostics.map((diagnostic) => diagnostic.message)).to.deep.equal([
         'types are nested more than 50 levels deep',
       ]);
     }
@@ -193,23 +193,30 @@ describe('definitions of types', () => {
   it('that grow too large are reported, not built', () => {
     const doubling = Array.from(
       { length: 40 },
-      (_, at) => `  T${at}: {a: T${at + 1}, b: T${at + 1}}\n`,
+      (_, index) => `  T${index}: {a: T${index + 1}, b: T${index + 1}}\n`,
     ).join('');
-    expect(declare(`${doubling}  T40: ip\n`).diagnostics.map((each) => each.message)).to.deep.equal(
+    expect(
+      declare(`${doubling}  T40: ip\n`).diagnostics.map((diagnostic) => diagnostic.message),
+    ).to.deep.equal(
       [28, 16, 4].map((at) => `the type \`T${at}\` is made of more than 10000 types`),
     );
-    const deep = Array.from({ length: 3000 }, (_, at) => `  T${at}: list<T${at + 1}>\n`).join('');
+    const deep = Array.from(
+      { length: 3000 },
+      (_, index) => `  T${index}: list<T${index + 1}>\n`,
+    ).join('');
     const { diagnostics } = declare(`${deep}  T3000: ip\n`);
-    expect(new Set(diagnostics.map((each) => each.message.replace(/T\d+/, 'T')))).to.deep.equal(
-      new Set(['the type `T` is nested more than 100 levels deep']),
-    );
+    expect(
+      new Set(diagnostics.map((diagnostic) => diagnostic.message.replace(/T\d+/, 'T'))),
+    ).to.deep.equal(new Set(['the type `T` is nested more than 100 levels deep']));
   });
   it('a long cycle is reported once', () => {
     const circle = Array.from(
       { length: 50 },
-      (_, at) => `  T${at}: list<T${(at + 1) % 50}>\n`,
+      (_, index) => `  T${index}: list<T${(index + 1) % 50}>\n`,
     ).join('');
-    expect(declare(circle).diagnostics.map((each) => each.code)).to.deep.equal(['types/cycle']);
+    expect(declare(circle).diagnostics.map((diagnostic) => diagnostic.code)).to.deep.equal([
+      'types/cycle',
+    ]);
   });
 });
 

@@ -14,7 +14,7 @@ function told(text: string): string[] {
   const { pieces, faults } = parseReferences(text);
   return [
     ...pieces.map((piece) => (piece.kind === 'text' ? piece.text : `<${referenceName(piece)}>`)),
-    ...faults.map((each) => `!${text.slice(each.start, each.end)}`),
+    ...faults.map((fault) => `!${text.slice(fault.start, fault.end)}`),
   ];
 }
 
@@ -160,6 +160,6 @@ function bare(piece: Piece): unknown {
   return [
     piece.upstream.name,
     piece.export.name,
-    ...piece.steps.map((each) => (each.kind === 'index' ? each.index : [each.name, each.kind])),
+    ...piece.steps.map((step) => (step.kind === 'index' ? step.index : [step.name, step.kind])),
   ];
 }

@@ -158,18 +158,18 @@ const evil = [
 
 describe('names in pictures', () => {
   const picture: Picture = {
-    nodes: evil.map((name, at) => ({
-      id: `e${at}`,
-      kind: kinds[at % kinds.length] ?? 'tag',
-      names: at % 3 === 0 ? [name, `${name}2`] : [name],
+    nodes: evil.map((name, index) => ({
+      id: `e${index}`,
+      kind: kinds[index % kinds.length] ?? 'tag',
+      names: index % 3 === 0 ? [name, `${name}2`] : [name],
       hosts: 2,
-      order: at,
+      order: index,
       notes: [name],
     })),
-    arrows: evil.slice(1).map((_, at) => ({
-      from: `e${at}`,
-      to: `e${at + 1}`,
-      kind: arrowKinds[at % arrowKinds.length] ?? 'has',
+    arrows: evil.slice(1).map((_, index) => ({
+      from: `e${index}`,
+      to: `e${index + 1}`,
+      kind: arrowKinds[index % arrowKinds.length] ?? 'has',
     })),
     remarks: [],
   };

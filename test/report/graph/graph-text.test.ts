@@ -53,8 +53,8 @@ async function graphOf(inventory: string, ...args: readonly string[]): Promise<s
   return stdout;
 }
 
-for (const [at, server] of servers.entries()) {
-  describe(`graph and ${versions[at]?.label ?? ''}`, () => {
+for (const [index, server] of servers.entries()) {
+  describe(`graph and ${versions[index]?.label ?? ''}`, () => {
     const asked = async (inventory: string, ...args: readonly string[]): Promise<string> => {
       const run = await server
         .systemIn('/')
@@ -143,8 +143,8 @@ describe('graph', () => {
     const count = 12_000;
     const tags = Array.from(
       { length: count },
-      (_, at) =>
-        `t${at}: {order: ${count - at}, includes: [${at + 1 < count ? `t${at + 1}` : ''}]}`,
+      (_, index) =>
+        `t${index}: {order: ${count - index}, includes: [${index + 1 < count ? `t${index + 1}` : ''}]}`,
     );
     const system = memorySystem({
       '/inventory.yaml': `tags:\n  ${tags.join('\n  ')}\nhosts: [{name: gena, tags: [t0]}]\n`,

@@ -18,19 +18,19 @@ function largeFleet(hosts: number, extra: boolean): string {
   );
   const more = Array.from(
     { length: 25 },
-    (_, at) => `  site-${at}: {order: 20}\n  rack-${at}: {order: 30}`,
+    (_, index) => `  site-${index}: {order: 20}\n  rack-${index}: {order: 30}`,
   );
   const services = roles.map(
-    (role, at) =>
-      `  ${role}-server: {order: ${at}, binaries: {tool: {type: deb, package: ${role}}}}`,
+    (role, index) =>
+      `  ${role}-server: {order: ${index}, binaries: {tool: {type: deb, package: ${role}}}}`,
   );
-  const all = Array.from({ length: hosts }, (_, at) => {
+  const all = Array.from({ length: hosts }, (_, index) => {
     const tags = new Set([
-      roles[at % 8] ?? '',
+      roles[index % 8] ?? '',
       `site-${random(25)}`,
       ...(extra && random(3) === 0 ? [`rack-${random(25)}`, roles[random(8)] ?? ''] : []),
     ]);
-    return `  - {name: h${at}, tags: [${[...tags].join(', ')}]}`;
+    return `  - {name: h${index}, tags: [${[...tags].join(', ')}]}`;
   });
   return [
     'tags:',
@@ -59,7 +59,7 @@ describe('large fleets', () => {
         if (title.endsWith(' hosts')) return [Number(title.replace(/\D/g, ''))];
         return /^h\d+$/.test(title) ? [1] : [];
       });
-      expect(hosts.reduce((sum, each) => sum + each, 0)).to.equal(5000);
+      expect(hosts.reduce((sum, host) => sum + host, 0)).to.equal(5000);
       expect(stdout).to.include('%% similar nodes are merged: --focus NAME shows more');
     });
   }
@@ -87,17 +87,17 @@ const anyPicture: fc.Arbitrary<Picture> = fc.integer({ min: 1, max: 200 }).chain
       ),
     })
     .map(({ nodes, arrows }) => ({
-      nodes: nodes.map((node, at): PictureNode => ({
+      nodes: nodes.map((node, index): PictureNode => ({
         ...node,
-        id: `x${at}`,
-        names: [`name${at}`],
+        id: `x${index}`,
+        names: [`name${index}`],
         notes: [],
       })),
       arrows: [
         ...new Map(
-          arrows.map((each) => [
-            JSON.stringify(each),
-            { from: `x${each.from}`, to: `x${each.to}`, kind: each.kind },
+          arrows.map((arrow) => [
+            JSON.stringify(arrow),
+            { from: `x${arrow.from}`, to: `x${arrow.to}`, kind: arrow.kind },
           ]),
         ).values(),
       ],

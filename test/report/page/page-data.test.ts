@@ -40,7 +40,7 @@ function told({ path, outcome, value, winners, remover, losers }: Leaf): object 
     value,
     winners: winners.map(part),
     remover: remover && part(remover),
-    losers: losers.map((each) => `${each.reason} ${part(each)}`),
+    losers: losers.map((loser) => `${loser.reason} ${part(loser)}`),
   };
 }
 
@@ -54,7 +54,7 @@ function explained(leaf: Explained): object {
     value: leaf.outcome === 'value' ? escaped(valueText(leaf, true)) : undefined,
     winners: leaf.winners.map(part),
     remover: leaf.remover && part(leaf.remover),
-    losers: leaf.losers.map((each) => `${each.reason} ${part(each)}`),
+    losers: leaf.losers.map((loser) => `${loser.reason} ${part(loser)}`),
   };
 }
 
@@ -66,12 +66,12 @@ function escaped(text: string): string {
 async function expectSame(system: MemorySystem): Promise<number> {
   const model = openModel(dataIn(await pageOf(system)));
   const { resolved } = await resolveApplied(system, `${system.cwd}/inventory.yaml`, everything);
-  for (const [at, host] of resolved.hosts.entries()) {
+  for (const [index, host] of resolved.hosts.entries()) {
     const layers = layersOf(host, resolved.inventory).filter(({ kind }) => kind !== 'tool');
-    expect(model.leavesOf(at).map(told), host.host.name).to.deep.equal(
+    expect(model.leavesOf(index).map(told), host.host.name).to.deep.equal(
       explainLeaves(layers, []).map(explained),
     );
-    expect(model.kindOf(at)?.tags.map((tag) => model.data.tags[tag]?.name)).to.deep.equal(
+    expect(model.kindOf(index)?.tags.map((tag) => model.data.tags[tag]?.name)).to.deep.equal(
       host.tags.map((tag) => tag.name),
     );
   }

@@ -27,9 +27,9 @@ describe('show --format yaml', () => {
       const folder = fixtureFolder('show', name);
       const { hosts, tags, services } = readRequest(folder);
       const selection = [
-        ...hosts.map((each) => `--host=${each}`),
-        ...tags.map((each) => `--tag=${each}`),
-        ...services.map((each) => `--service=${each}`),
+        ...hosts.map((host) => `--host=${host}`),
+        ...tags.map((tag) => `--tag=${tag}`),
+        ...services.map((service) => `--service=${service}`),
       ];
       const [json, yaml] = await Promise.all(
         ['json', 'yaml'].map(
