@@ -21,12 +21,12 @@ import {
   fixtureFolder,
   readRequest,
   systemIn,
-  tellDiagnostics,
+  formatDiagnostics,
 } from './support/golden.js';
 
 /** What a kind of fixture shows, as text; `{here}` stands for the fixture's own folder. */
 const kinds: Readonly<Record<string, (folder: string) => string>> = {
-  diagnostics: (folder) => tellDiagnostics(validated(folder)),
+  diagnostics: (folder) => formatDiagnostics(validated(folder)),
   list: (folder) => [...emitList(resolved(folder), false)].join(''),
   show: (folder) => showJson(resolved(folder)),
   diff: difference,
@@ -52,7 +52,9 @@ function difference(folder: string): string {
     const path = join(folder, side, 'inventory.yaml');
     const resolution = resolvePath(systemIn(folder), path);
     if (!resolution.valid)
-      throw new Error(`the fixture does not resolve:\n${tellDiagnostics(resolution.diagnostics)}`);
+      throw new Error(
+        `the fixture does not resolve:\n${formatDiagnostics(resolution.diagnostics)}`,
+      );
     return {
       side: sideOf(resolution),
       name: {
@@ -91,7 +93,7 @@ function resolved(folder: string): ReturnType<typeof resolvePath>['resolved'] {
     diagnostics,
     valid,
   } = resolvePath(systemIn(folder), join(folder, 'inventory.yaml'), readRequest(folder));
-  if (!valid) throw new Error(`the fixture does not resolve:\n${tellDiagnostics(diagnostics)}`);
+  if (!valid) throw new Error(`the fixture does not resolve:\n${formatDiagnostics(diagnostics)}`);
   return value;
 }
 

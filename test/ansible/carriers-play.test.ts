@@ -1,4 +1,7 @@
-/** Real ansible-cores see the same of every host with `variables: groups` as with `variables: hosts`: in lists and in plays. */
+/**
+ * Real Ansible sees the same host variables with `variables: groups` as with `variables: hosts`, in
+ * lists and in plays.
+ */
 import { expect } from 'chai';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -42,8 +45,8 @@ const sourcesOf = (mode: (typeof modes)[number]): readonly string[] =>
   );
 const sources = { hosts: sourcesOf('hosts'), groups: sourcesOf('groups') };
 
-/** What a program prints in each mode. */
-async function both(
+/** Returns the output of a program in each mode. */
+async function runInBothModes(
   ansible: Ansible,
   program: string,
   args: (mode: (typeof modes)[number]) => readonly string[],
@@ -61,7 +64,7 @@ it('the inventory has carrier groups, and far fewer values on hosts', async () =
   expect(parseInventory(groups ?? '').hostvars.web1).to.have.keys('colour');
 });
 
-/** What each task printed for each host: hosts answer in any order. */
+/** Returns the output of each task for each host, sorted because hosts respond in any order. */
 function inOrder(output = ''): readonly string[] {
   return output
     .split(/^(?=\w+: \[|[A-Z]+ )/m)
@@ -73,19 +76,23 @@ for (const ansible of versions) {
   describe(`${ansible.label} sees the same values on hosts and on carrier groups`, function () {
     this.timeout(300_000);
 
-    it('in its list, also together with a second source and a constructed one', async () => {
-      const [hosts = '', groups = ''] = await both(ansible, 'ansible-inventory', (mode) => [
-        ...sources[mode].flatMap((source) => ['-i', source]),
-        '-i',
-        join(folder, 'made.constructed.yml'),
-        '--list',
-      ]);
-      const [expected, found] = [hosts, groups].map(parseInventory);
-      expect(found?.hostvars).to.deep.equal(expected?.hostvars);
-      const kept = Object.entries(found?.groups ?? {}).filter(
+    it('in its list, even when combined with a second source and a constructed one', async () => {
+      const [hosts = '', groups = ''] = await runInBothModes(
+        ansible,
+        'ansible-inventory',
+        (mode) => [
+          ...sources[mode].flatMap((source) => ['-i', source]),
+          '-i',
+          join(folder, 'made.constructed.yml'),
+          '--list',
+        ],
+      );
+      const [expected, actual] = [hosts, groups].map(parseInventory);
+      expect(actual?.hostvars).to.deep.equal(expected?.hostvars);
+      const ordinaryGroups = Object.entries(actual?.groups ?? {}).filter(
         ([name]) => !name.startsWith(carrierPrefix) && name !== 'all',
       );
-      expect(Object.fromEntries(kept)).to.deep.equal(
+      expect(Object.fromEntries(ordinaryGroups)).to.deep.equal(
         Object.fromEntries(
           Object.entries(expected?.groups ?? {}).filter(([name]) => name !== 'all'),
         ),
@@ -101,16 +108,16 @@ for (const ansible of versions) {
       [' with --limit', ['--limit', 'web*:old1:localhost'], {}],
       [' with hash_behaviour=merge', [], { ANSIBLE_HASH_BEHAVIOUR: 'merge' }],
     ];
-    for (const [title, more, env] of runs) {
+    for (const [title, extraArgs, env] of runs) {
       it(`in a play${title}`, async () => {
-        const [hosts, groups] = await both(
+        const [hosts, groups] = await runInBothModes(
           ansible,
           'ansible-playbook',
           (mode) => [
             ...sources[mode].flatMap((source) => ['-i', source]),
             play,
             ...password,
-            ...more,
+            ...extraArgs,
           ],
           env,
         );

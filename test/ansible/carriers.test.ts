@@ -1,6 +1,6 @@
 /**
- * `ansible: {variables: groups}`: every host has the very variables that it has with `variables: hosts`, whatever the
- * inventory, and carrier groups behave as documented.
+ * With `ansible: {variables: groups}`, every host of any inventory has exactly the same variables
+ * as with `variables: hosts`, and carrier groups behave as documented.
  */
 import { expect } from 'chai';
 import fc from 'fast-check';
@@ -21,7 +21,7 @@ type Variables = Readonly<Record<string, ExactJson>>;
 
 const priority = 'ansible_group_priority';
 
-/** What `--list` prints if `variables` is set so. */
+/** Returns the output of `--list` for a setting of `variables`. */
 function listed(
   resolved: ResolvedInventory,
   variables: 'hosts' | 'groups',
@@ -42,27 +42,30 @@ function carriersIn({ groups }: InventoryJson): readonly (readonly [string, Grou
   return Object.entries(groups).filter(([name]) => name.startsWith(carrierPrefix));
 }
 
-/** The variables of a carrier that are its hosts'. */
+/** The variables that a carrier group holds on behalf of its hosts. */
 function carried({ vars = {} }: GroupJson): Variables {
   return Object.fromEntries(Object.entries(vars).filter(([name]) => name !== priority));
 }
 
-/** Each host with what its carriers give it; no variable may come twice. */
+/** Adds the variables of carrier groups to their hosts. No variable may occur twice. */
 function flattened(inventory: InventoryJson): Readonly<Record<string, Variables>> {
   const carriers = carriersIn(inventory);
   return Object.fromEntries(
-    Object.entries(inventory.hostvars).map(([host, own]) => {
+    Object.entries(inventory.hostvars).map(([host, hostVars]) => {
       const parts = carriers
         .filter(([, group]) => group.hosts?.includes(host))
         .map(([, group]) => carried(group));
-      const names = [own, ...parts].flatMap((part) => Object.keys(part));
+      const names = [hostVars, ...parts].flatMap((part) => Object.keys(part));
       expect(new Set(names).size, `${host} has a variable twice`).to.equal(names.length);
-      return [host, Object.fromEntries([own, ...parts].flatMap((part) => Object.entries(part)))];
+      return [
+        host,
+        Object.fromEntries([hostVars, ...parts].flatMap((part) => Object.entries(part))),
+      ];
     }),
   );
 }
 
-/** Everything that must hold of an inventory in both modes. */
+/** Asserts that both modes describe the same inventory. */
 function expectSame(resolved: ResolvedInventory): void {
   const hosts = listed(resolved, 'hosts');
   const groups = listed(resolved, 'groups');
@@ -70,14 +73,17 @@ function expectSame(resolved: ResolvedInventory): void {
   const names = carriers.map(([name]) => name);
   expect(flattened(groups)).to.deep.equal(hosts.hostvars);
   expect(Object.keys(groups.hostvars)).to.deep.equal(Object.keys(hosts.hostvars));
-  const others = Object.entries(groups.groups)
+  const ordinaryGroups = Object.entries(groups.groups)
     .filter(([name]) => !names.includes(name))
     .map(([name, { children = [], ...group }]) => {
-      const kept = children.filter((child) => !names.includes(child));
-      if (name !== 'all') expect(kept).to.deep.equal(children);
-      return [name, kept.length > 0 ? { children: kept, ...group } : group] as const;
+      const ordinaryChildren = children.filter((child) => !names.includes(child));
+      if (name !== 'all') expect(ordinaryChildren).to.deep.equal(children);
+      return [
+        name,
+        ordinaryChildren.length > 0 ? { children: ordinaryChildren, ...group } : group,
+      ] as const;
     });
-  expect(Object.fromEntries(others)).to.deep.equal(hosts.groups);
+  expect(Object.fromEntries(ordinaryGroups)).to.deep.equal(hosts.groups);
   const ungrouped = hosts.groups.ungrouped?.hosts ?? [];
   for (const [name, group] of carriers) {
     expect(groups.groups.all?.children).to.include(name);
@@ -86,8 +92,8 @@ function expectSame(resolved: ResolvedInventory): void {
     expect(group.hosts).to.have.length.greaterThan(1);
     const values = Object.entries(carried(group)).map((each) => JSON.stringify(each));
     const having = Object.entries(hosts.hostvars).filter(([host, vars]) => {
-      const own = new Set(Object.entries(vars).map((each) => JSON.stringify(each)));
-      return !ungrouped.includes(host) && values.every((value) => own.has(value));
+      const pairs = new Set(Object.entries(vars).map((each) => JSON.stringify(each)));
+      return !ungrouped.includes(host) && values.every((value) => pairs.has(value));
     });
     expect(group.hosts).to.deep.equal(having.map(([host]) => host));
   }
@@ -98,25 +104,25 @@ function parseNames(inventory: InventoryJson): readonly string[] {
   return carriersIn(inventory).map(([name]) => name);
 }
 
-/** Many hosts, alike in most: each of a draft several times, some of them with a variable of their own. */
+/** Many similar hosts: several copies of each host in a draft, some with an extra variable. */
 const manyHosts: fc.Arbitrary<Draft> = fc
   .tuple(draft, fc.integer({ min: 1, max: 12 }), fc.array(fc.nat(60), { maxLength: 4 }))
-  .map(([each, copies, others]) => ({
-    ...each,
-    hosts: each.hosts
+  .map(([base, copies, outliers]) => ({
+    ...base,
+    hosts: base.hosts
       .flatMap((host) => new Array<Draft['hosts'][number]>(copies).fill(host))
       .map((host, index) => ({
         ...host,
         name: `host${index}`,
-        vars: others.includes(index) ? `{a: of host ${index}}` : host.vars,
+        vars: outliers.includes(index) ? `{a: of host ${index}}` : host.vars,
       })),
   }));
 
 describe('values on carrier groups', () => {
   it('do not change the variables of any host', () => {
     fc.assert(
-      fc.property(manyHosts, (each) => {
-        const { resolved, valid } = resolutionOf(draftText(each));
+      fc.property(manyHosts, (sample) => {
+        const { resolved, valid } = resolutionOf(draftText(sample));
         if (valid) expectSame(resolved);
       }),
       { numRuns: 100 },
@@ -133,12 +139,12 @@ describe('values on carrier groups', () => {
 
   it('exclude a few hosts with different values', () => {
     const tag = `{a: 1, b: text, c: [1, 2], d: {e: 5}, f: ${'long '.repeat(20)}}`;
-    const own = { 3: '{a: 2}', 50: '{b: other}', 71: '{c: []}' } as Readonly<
+    const overrides = { 3: '{a: 2}', 50: '{b: other}', 71: '{c: []}' } as Readonly<
       Record<number, string>
     >;
     const hosts = Array.from(
       { length: 100 },
-      (_, index) => `  - {name: web${index}, tags: [web], vars: ${own[index] ?? '{}'}}\n`,
+      (_, index) => `  - {name: web${index}, tags: [web], vars: ${overrides[index] ?? '{}'}}\n`,
     );
     const { resolved } = resolutionOf(`tags: {web: {vars: ${tag}}}\nhosts:\n${hosts.join('')}`);
     expectSame(resolved);

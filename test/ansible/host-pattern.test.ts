@@ -1,4 +1,7 @@
-/** Host patterns mean what they mean to Ansible: a table against the real thing, and laws of the algebra of sets. */
+/**
+ * Host patterns select the same hosts as in Ansible: a table that is checked against real Ansible,
+ * and the laws of set algebra.
+ */
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -24,7 +27,7 @@ interface Case {
   readonly limit?: string;
 }
 
-/** What a pattern chooses here: hosts in order, what matches nothing, or that it is refused. */
+/** The result of a pattern: the hosts in order and the unmatched parts, or a rejection. */
 interface Answer {
   readonly hosts: readonly string[];
   readonly unmatched: readonly string[];
@@ -204,17 +207,20 @@ describe('host patterns', () => {
         unmatched: warnings.flatMap((warning) => /ignoring: (.*)$/s.exec(warning)?.[1] ?? []),
         refused,
       }));
-      const tell = (answers: readonly Answer[]): string[] =>
+      const formatAnswers = (answers: readonly Answer[]): string[] =>
         answers.map(
           (answer, index) => `${JSON.stringify(cases[index])} → ${JSON.stringify(answer)}`,
         );
       const actual = await Promise.all(cases.map((each) => chosen(each, cwd)));
-      expect(tell(actual).join('\n')).to.equal(tell(expected).join('\n'));
+      expect(formatAnswers(actual).join('\n')).to.equal(formatAnswers(expected).join('\n'));
     });
   }
 });
 
-/** Patterns alone are asked of the inventory that was read above, limits of the command, which reads files. */
+/**
+ * Matches a plain pattern against the inventory loaded above. A case with a limit runs the command,
+ * which reads files.
+ */
 async function chosen({ pattern, limit }: Case, cwd: string): Promise<Answer> {
   if (limit === undefined) {
     const { value, diagnostics } = matchHosts(read, splitPattern(spanned(pattern)));
@@ -239,7 +245,7 @@ async function chosen({ pattern, limit }: Case, cwd: string): Promise<Answer> {
     ...stderr.matchAll(
       /warning: `(.*?)` does not match any host or group.*\[ansible\/no-match\]$/gm,
     ),
-  ].map((found) => found[1] ?? '');
+  ].map((match) => match[1] ?? '');
   return {
     hosts: stdout.split('\n').filter((each) => each !== ''),
     unmatched,
@@ -339,11 +345,11 @@ describe('any pattern of names and signs', () => {
       fc.property(fc.array(signed, { minLength: 1, maxLength: 6 }), (names) => {
         const hosts = chosenBy(names);
         expect(hosts).to.deep.equal([...new Set(hosts)]);
-        const [regular, others] = [
+        const [regular, signed] = [
           names.filter((name) => !/^[!&]/.test(name)),
           names.filter((name) => /^[!&]/.test(name)),
         ];
-        expect(chosenBy([...others, ...regular])).to.deep.equal(hosts);
+        expect(chosenBy([...signed, ...regular])).to.deep.equal(hosts);
       }),
     );
   });

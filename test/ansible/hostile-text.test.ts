@@ -1,7 +1,7 @@
 /**
- * Text that came from an upstream reaches plays as text, whatever it holds: a real Ansible reads it in every place where
- * a value of an upstream may stand, and runs none of it. What each core reads as a template is in the reference
- * (`docs/ansible.md`, "What Ansible reads as a template").
+ * Strings from an upstream reach plays as plain text, whatever they contain. Real Ansible reads
+ * them everywhere that an upstream value is allowed, and runs none of them. See "What Ansible reads
+ * as a template" in `docs/ansible.md` for the behaviour of each version.
  */
 import { expect } from 'chai';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -20,16 +20,16 @@ import { listOf, runTool, writeInventory } from '../support/tool.js';
 
 type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
-/** An inventory with hostile upstream values, and what its host has to get of them. */
-interface World {
+/** An inventory with hostile upstream values, and the values that its host must receive. */
+interface Scenario {
   readonly folder: string;
   readonly inventory: string;
-  /** Where commands that run leave a file each. */
+  /** The folder in which each injected command creates a file if it runs. */
   readonly ran: string;
   readonly expected: Readonly<Record<string, Json>>;
 }
 
-/** The names of texts that a path may hold. */
+/** The names of the strings that can be part of a path. */
 const oneLine = new Set(
   [...hostileTexts('/ran')].filter(([, text]) => /^[ -~]+$/.test(text)).map(([name]) => name),
 );
@@ -37,16 +37,16 @@ const oneLine = new Set(
 const versions = [...(await ansibleVersions()), ...(await moreAnsibleVersions(['2.16', '2.18']))];
 
 for (const ansible of versions) {
-  describe(`${ansible.label} and hostile text of an upstream`, () => {
+  describe(`${ansible.label}, given hostile text from an upstream,`, () => {
     it('runs the same text if it is a value of the inventory itself, so that this test can fail', async () => {
       const { folder, ran } = emptyWorld();
       const texts = hostileTexts(ran);
-      const own = Object.fromEntries(
+      const localValues = Object.fromEntries(
         ['delimiters', 'header'].map((name) => [name, texts.get(name) ?? '']),
       );
       const inventory = writeInventory(
         folder,
-        `hosts: [{name: gena, transport: {type: local}, vars: ${JSON.stringify(own)}}]\n`,
+        `hosts: [{name: gena, transport: {type: local}, vars: ${JSON.stringify(localValues)}}]\n`,
       );
       await play(ansible, { folder, inventory }, [
         { debug: { msg: '{{ delimiters }}{{ header }}' } },
@@ -57,48 +57,63 @@ for (const ansible of versions) {
     });
 
     it('receives it unchanged: alone, in collections, joined, composed, and in components', async () => {
-      const world = await newWorld();
-      const names = Object.keys(world.expected);
-      const all = `{${names.map((name) => `'${name}': ${name}`).join(', ')}}`;
-      const others = `{${names.map((name) => `'${name}': hostvars['gena'].${name}`).join(', ')}}`;
-      writeFileSync(join(world.folder, 'all.j2'), `{{ ${all} | to_json }}`);
-      await play(ansible, world, [
-        { copy: { dest: join(world.folder, 'direct'), content: `{{ ${all} | to_json }}` } },
-        { copy: { dest: join(world.folder, 'hostvars'), content: `{{ ${others} | to_json }}` } },
-        { template: { dest: join(world.folder, 'template'), src: join(world.folder, 'all.j2') } },
+      const scenario = await createScenario();
+      const names = Object.keys(scenario.expected);
+      const directReads = `{${names.map((name) => `'${name}': ${name}`).join(', ')}}`;
+      const hostvarsReads = `{${names.map((name) => `'${name}': hostvars['gena'].${name}`).join(', ')}}`;
+      writeFileSync(join(scenario.folder, 'all.j2'), `{{ ${directReads} | to_json }}`);
+      await play(ansible, scenario, [
         {
           copy: {
-            dest: join(world.folder, 'lookup'),
-            content: `{{ lookup('template', '${join(world.folder, 'all.j2')}') }}`,
+            dest: join(scenario.folder, 'direct'),
+            content: `{{ ${directReads} | to_json }}`,
+          },
+        },
+        {
+          copy: {
+            dest: join(scenario.folder, 'hostvars'),
+            content: `{{ ${hostvarsReads} | to_json }}`,
+          },
+        },
+        {
+          template: {
+            dest: join(scenario.folder, 'template'),
+            src: join(scenario.folder, 'all.j2'),
+          },
+        },
+        {
+          copy: {
+            dest: join(scenario.folder, 'lookup'),
+            content: `{{ lookup('template', '${join(scenario.folder, 'all.j2')}') }}`,
           },
         },
         { debug: { msg: '{{ item }}' }, loop: '{{ texts }}' },
         { debug: { msg: '{{ item.value }}' }, loop: '{{ by_name | dict2items }}' },
       ]);
-      expect(readdirSync(world.ran)).to.deep.equal([]);
+      expect(readdirSync(scenario.ran)).to.deep.equal([]);
       for (const way of ['direct', 'hostvars', 'template', 'lookup'])
-        expect(JSON.parse(readFileSync(join(world.folder, way), 'utf8')), way).to.deep.equal(
-          world.expected,
+        expect(JSON.parse(readFileSync(join(scenario.folder, way), 'utf8')), way).to.deep.equal(
+          scenario.expected,
         );
     });
 
     it('runs none of it if plays join, split and store it', async () => {
-      const world = await newWorld();
-      await play(ansible, world, [
+      const scenario = await createScenario();
+      await play(ansible, scenario, [
         { set_fact: { joined: '{{ brace }}{{ after_brace }}', cut: '{{ behind_blank | trim }}' } },
         { debug: { msg: '{{ joined }} {{ cut }}' } },
         { debug: { msg: '{{ item }}' }, loop: "{{ in_pieces.split('|') }}" },
         { set_fact: { half: '{{ half_header }}{{ after_half_header }}' } },
         { debug: { msg: '{{ half }}' } },
       ]);
-      expect(readdirSync(world.ran)).to.deep.equal([]);
+      expect(readdirSync(scenario.ran)).to.deep.equal([]);
     });
 
     it('runs none of it where Ansible itself reads it: connections, groups, definitions', async () => {
-      const world = await newWorld();
+      const scenario = await createScenario();
       await play(
         ansible,
-        world,
+        scenario,
         [
           { raw: 'true' },
           { debug: { msg: '{{ group_names }} {{ inventory_services }}' } },
@@ -109,18 +124,18 @@ for (const ansible of versions) {
         ],
         { hosts: 'gena:lanst:mira', ignore_errors: true, ignore_unreachable: true },
       );
-      expect(readdirSync(world.ran)).to.deep.equal([]);
+      expect(readdirSync(scenario.ran)).to.deep.equal([]);
     });
   });
 }
 
-describe('hostile text of an upstream', () => {
+describe('hostile text from an upstream', () => {
   it('has at least thirty forms, and there are versions of ansible-core to test with', () => {
     expect(hostileTexts('/ran').size).to.be.greaterThan(30);
     expect(versions.length).to.be.greaterThan(0);
   });
 
-  it('does not result from the names of folders either, except where a path is a template itself', async () => {
+  it('cannot be injected through folder names, unless the path itself is a template', async () => {
     const folder = join(temporaryFolder('named'), "{{ lookup('pipe', 'id') }}");
     mkdirSync(folder);
     const inventory = writeInventory(
@@ -148,7 +163,7 @@ describe('hostile text of an upstream', () => {
   });
 
   it('is printed with the same bytes from the cache and by `--host`', async () => {
-    const { folder, inventory } = await newWorld();
+    const { folder, inventory } = await createScenario();
     const env = {
       ...process.env,
       INVENTORY_SCRIPT_CACHE: '1',
@@ -170,8 +185,8 @@ function emptyWorld(): { readonly folder: string; readonly ran: string } {
   return { folder, ran };
 }
 
-/** Applies the texts to an upstream, and writes an inventory that uses them wherever it may. */
-async function newWorld(): Promise<World> {
+/** Publishes the strings in an upstream, and writes an inventory that uses them wherever it can. */
+async function createScenario(): Promise<Scenario> {
   const { folder, ran } = emptyWorld();
   const texts = hostileTexts(ran);
   for (const name of ['network', 'web']) mkdirSync(join(folder, name));
@@ -196,7 +211,7 @@ async function newWorld(): Promise<World> {
   return { folder, inventory, ran, expected };
 }
 
-/** An inventory with every text in every kind of place. */
+/** An inventory that uses every string in every kind of position. */
 function consumer(names: readonly string[]): Readonly<Record<string, Json>> {
   const whole = (name: string): string => `\${network.${name}}`;
   const refer = (to: readonly string[]): Readonly<Record<string, string>> =>
@@ -248,20 +263,20 @@ function consumer(names: readonly string[]): Readonly<Record<string, Json>> {
   };
 }
 
-/** The path of a config; text on several lines cannot be a part of it. */
+/** The path of a config. Multi-line values cannot be part of it. */
 function pathOf(name: string, value: string): string {
   return oneLine.has(name) ? `/etc/${name}/${value}x` : `/etc/${name}`;
 }
 
-/** What joined and composed texts are, and the components. */
+/** The expected values of the joined strings, the composed strings and the components. */
 function expectedOf(
   texts: ReadonlyMap<string, string>,
   definition: string,
 ): Readonly<Record<string, Json>> {
   const text = (name: string): string => texts.get(name) ?? '';
-  const joined = Object.entries(joinedTexts).map(([name, written]) => [
+  const joined = Object.entries(joinedTexts).map(([name, template]) => [
     name,
-    written.replace(/\$\{network\.(\w+)\}/g, (_, reference: string) => text(reference)),
+    template.replace(/\$\{network\.(\w+)\}/g, (_, reference: string) => text(reference)),
   ]);
   const braces = text('brace') + text('after_brace');
   const header = text('half_header') + text('after_half_header');
@@ -302,7 +317,7 @@ function yaml(sections: Readonly<Record<string, Json>>): string {
     .join('');
 }
 
-/** Runs tasks, which have to end well. */
+/** Runs tasks that must succeed. */
 async function play(
   ansible: Ansible,
   { folder, inventory }: { readonly folder: string; readonly inventory: string },

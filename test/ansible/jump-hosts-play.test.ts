@@ -1,6 +1,6 @@
 /**
- * What ssh and the shells behind it get of jump hosts: a real Ansible starts an `ssh` that writes down its arguments and gives
- * `-J` and `ProxyCommand` to a shell, as OpenSSH does.
+ * Checks the jump host arguments that ssh and its shells receive. Real Ansible starts a fake `ssh`
+ * that records its arguments and passes `-J` and `ProxyCommand` to a shell, as OpenSSH does.
  */
 import { expect } from 'chai';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -43,14 +43,14 @@ const user = `$(touch RAN)"'\\ 5%h; touch RAN; {{ 'x' }}`;
 const key = `/keys/"; touch RAN; '$(touch RAN)`;
 
 for (const ansible of await ansibleVersions()) {
-  describe(`${ansible.label} and jump hosts`, () => {
-    it('gives texts of upstreams to ssh as they are, never to a shell', async () => {
+  describe(`${ansible.label} with jump hosts`, () => {
+    it('passes upstream strings to ssh unchanged, and no shell interprets them', async () => {
       const folder = temporaryFolder();
       for (const name of ['up', 'web', 'bin']) mkdirSync(join(folder, name));
       writeFileSync(join(folder, 'bin', 'ssh'), fakeSSH, { mode: 0o755 });
       writeInventory(join(folder, 'up'), up);
       const inventory = writeInventory(join(folder, 'web'), web);
-      /** The arguments of `ssh` in commands of `ssh`, the last hop first. */
+      /** Returns the arguments of the nested `ssh` calls, last hop first. */
       const calls = async (host: string): Promise<string[][]> => {
         const log = join(folder, `${host}.log`);
         const { stdout } = await ansible.run(

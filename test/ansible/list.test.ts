@@ -1,6 +1,6 @@
 /**
- * A real ansible-core reads what we emit: the same inventory comes back, value by value, in every shape and size.
- * How plays use it is in `ansible-play.test.ts`.
+ * Real Ansible reads our output and returns the same inventory, value by value, in every shape and
+ * size. See `play.test.ts` for how plays use it.
  */
 import { expect } from 'chai';
 import fc from 'fast-check';
@@ -27,7 +27,7 @@ it('finds an ansible-core to test with', () => {
 });
 
 for (const ansible of versions) {
-  describe(`${ansible.label} reads the inventory`, () => {
+  describe(`${ansible.label}, reading the inventory,`, () => {
     for (const [name, inventory] of inventories) {
       it(`returns the same data without any warning: ${name}`, async () => {
         const [emitted, exported, listed] = await Promise.all([
@@ -61,16 +61,16 @@ for (const ansible of versions) {
 
     it('shows one host with the variables of its groups', async () => {
       const listed = asListed(parseInventory(await listOf(fixture('groups'))));
-      const shown = await quietly(ansible, 'ansible-inventory', [
+      const output = await quietly(ansible, 'ansible-inventory', [
         '-i',
         fixture('groups'),
         '--host',
         'lanst',
       ]);
       const expected = { hostvars: { lanst: listed.hostvars.lanst }, groups: {} };
-      // Here cores from 2.19 on print unsafe text as plain text.
+      // From 2.19 on, ansible-core prints unsafe text as plain text here.
       expect(
-        withoutUnsafe(parseInventory(`{"_meta": {"hostvars": {"lanst": ${shown}}}}`)),
+        withoutUnsafe(parseInventory(`{"_meta": {"hostvars": {"lanst": ${output}}}}`)),
       ).to.deep.equal(withoutUnsafe(expected));
     });
 
@@ -148,15 +148,15 @@ describe('--host', () => {
   for (const name of ['groups', 'names', 'values', 'secrets']) {
     it(`prints for each host its entry of --list: ${name}`, async () => {
       const { hostvars } = parseInventory(await listOf(fixture(name)));
-      const shown = await Promise.all(
+      const results = await Promise.all(
         Object.keys(hostvars).map((host) => runTool([fixture(name), '--host', host])),
       );
-      const parsed = shown.map(
+      const parsed = results.map(
         ({ stdout }) => parseInventory(`{"_meta": {"hostvars": {"it": ${stdout}}}}`).hostvars.it,
       );
       expect(parsed).to.deep.equal(Object.values(hostvars));
-      expect(shown.map(({ code, stderr }) => ({ code, stderr }))).to.deep.equal(
-        shown.map(() => ({ code: 0, stderr: '' })),
+      expect(results.map(({ code, stderr }) => ({ code, stderr }))).to.deep.equal(
+        results.map(() => ({ code: 0, stderr: '' })),
       );
     });
   }
@@ -196,7 +196,7 @@ describe('names that are ambiguous in Ansible', () => {
 });
 
 describe('--list into a pipe', () => {
-  it('is complete beyond a megabyte', async () => {
+  it('is not truncated after a megabyte', async () => {
     const emitted = await listOf(fixture('a thousand hosts'));
     expect(emitted.length).to.be.greaterThan(1024 * 1024);
     expect(Object.keys(parseInventory(emitted).hostvars)).to.have.length(manyHosts);
@@ -209,12 +209,12 @@ function fixture(name: string): string {
   return path;
 }
 
-/** The same with `{"__ansible_unsafe": text}` as the text. */
+/** Replaces every `{"__ansible_unsafe": text}` with its text. */
 function withoutUnsafe(value: unknown): unknown {
-  return JSON.parse(JSON.stringify(value), (_, each: unknown) => {
-    return typeof each === 'object' && each !== null && '__ansible_unsafe' in each
-      ? each.__ansible_unsafe
-      : each;
+  return JSON.parse(JSON.stringify(value), (_, item: unknown) => {
+    return typeof item === 'object' && item !== null && '__ansible_unsafe' in item
+      ? item.__ansible_unsafe
+      : item;
   });
 }
 
@@ -274,7 +274,10 @@ function anyInventory(): fc.Arbitrary<string> {
   });
 }
 
-/** A flow node of YAML: JSON, with what YAML does not print escaped by code point. */
+/**
+ * Formats a value as a YAML flow node: JSON, with escapes for the code points that YAML considers
+ * unprintable.
+ */
 function yamlOf(value: unknown): string {
   return JSON.stringify(value).replace(/[^\x20-\x7e\p{L}\p{N}\p{P}\p{S}]/gu, (character) => {
     return `\\U${(character.codePointAt(0) ?? 0).toString(16).padStart(8, '0')}`;

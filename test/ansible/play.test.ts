@@ -1,6 +1,7 @@
 /**
- * How plays use an inventory: variables beside it, folders and links, failures, edits while a play runs, stacked and
- * merged sources, patterns. What Ansible reads is in `ansible.test.ts`.
+ * How plays use an inventory: adjacent variable files, folders and links, failures, edits during a
+ * play, stacked and merged sources, and patterns. See `list.test.ts` for the data that Ansible
+ * reads.
  */
 import { expect } from 'chai';
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -44,7 +45,7 @@ for (const ansible of versions) {
     );
   };
 
-  describe(`${ansible.label} uses the inventory`, () => {
+  describe(`${ansible.label}, using the inventory,`, () => {
     it('gives precedence to files in host_vars, but not to those in group_vars', async () => {
       const inventory = withVariableFiles(temporaryFolder('beside'));
       const { hostvars } = await list('-i', inventory);
@@ -139,19 +140,19 @@ for (const ansible of versions) {
       const inventory = writeInventory(folder, twoHosts);
       const playbook = join(folder, 'edit.yml');
       writeFileSync(playbook, editWhilePlaying);
-      const shown = await quietly(ansible, 'ansible-playbook', ['-i', inventory, playbook]);
-      expect(shown).to.match(
+      const output = await quietly(ansible, 'ansible-playbook', ['-i', inventory, playbook]);
+      expect(output).to.match(
         /before: gena, lanst; tag\b[^]*after: gena, lanst, newcomer; edited\b/,
       );
     });
 
     it('passes it on to a constructed inventory', async () => {
       const constructed = join(temporaryFolder('stacked'), 'made.constructed.yml');
-      writeFileSync(constructed, madeOnTop);
-      const { groups: found } = await list('-i', groups, '-i', constructed);
-      expect(found.t_home?.hosts).to.deep.equal(['gena']);
-      expect(found.s_vmango?.hosts).to.deep.equal(['gena', 'lanst']);
-      expect(found.with_cloud?.hosts).to.deep.equal(['gena', 'lanst']);
+      writeFileSync(constructed, constructedSource);
+      const { groups: actualGroups } = await list('-i', groups, '-i', constructed);
+      expect(actualGroups.t_home?.hosts).to.deep.equal(['gena']);
+      expect(actualGroups.s_vmango?.hosts).to.deep.equal(['gena', 'lanst']);
+      expect(actualGroups.with_cloud?.hosts).to.deep.equal(['gena', 'lanst']);
     });
 
     it('merges it with other sources; the later one wins', async () => {
@@ -198,18 +199,18 @@ for (const ansible of versions) {
       for (const order of [sources, sources.toReversed()]) {
         const stacked = order.flatMap((source) => ['-i', source]);
         const stdout = await quietly(ansible, 'ansible-playbook', [...stacked, playbook]);
-        const told = [...stdout.matchAll(/"msg": "TOLD ([^"]+)"/g)].map(([, text]) => text);
-        expect(told.sort()).to.deep.equal(expected);
+        const messages = [...stdout.matchAll(/"msg": "TOLD ([^"]+)"/g)].map(([, text]) => text);
+        expect(messages.sort()).to.deep.equal(expected);
         const { hostvars } = await list(...stacked);
         const definitionsOf = (host: string): readonly string[] =>
           (hostvars[host]?.inventory_services as readonly { definition: string }[]).map(
             ({ definition }) => definition,
           );
-        const [[app, same], [other, sameToo]] = [
+        const [[app, same], [otherApp, sameToo]] = [
           definitionsOf('staging1'),
           definitionsOf('production1'),
         ];
-        expect(app).to.not.equal(other);
+        expect(app).to.not.equal(otherApp);
         expect(same).to.equal(sameToo);
         expect(definitionsOf('staging2')).to.deep.equal([app]);
       }
@@ -231,7 +232,7 @@ for (const ansible of versions) {
   });
 }
 
-/** An inventory of one stage: `app` is its own, `same` is every stage's. */
+/** Writes the inventory of one stage. `app` differs between stages, but `same` does not. */
 function writeStage(folder: string, stage: string): string {
   mkdirSync(join(folder, stage));
   const config = (name: string): string =>
@@ -270,7 +271,7 @@ const patterns: readonly (readonly [string, string])[] = [
   ['home,net', 'gena lanst'],
 ];
 
-async function selections(ansible: Ansible, ...more: string[]): Promise<string[]> {
+async function selections(ansible: Ansible, ...extraArgs: string[]): Promise<string[]> {
   const playbook = join(temporaryFolder('patterns'), 'patterns.yml');
   writeFileSync(
     playbook,
@@ -283,7 +284,7 @@ async function selections(ansible: Ansible, ...more: string[]): Promise<string[]
     groups,
     '--list-hosts',
     playbook,
-    ...more,
+    ...extraArgs,
   ]);
   expect(code).to.equal(0);
   return stdout
@@ -342,7 +343,7 @@ const editWhilePlaying = `
       run_once: true
 `;
 
-const madeOnTop = `
+const constructedSource = `
 plugin: constructed
 strict: true
 groups:

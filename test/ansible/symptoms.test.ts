@@ -1,4 +1,4 @@
-/** The guide to troubleshooting quotes what Ansible really prints for inventories that it cannot run. */
+/** The troubleshooting guide quotes Ansible's real output for inventories that it cannot run. */
 import { chmodSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
@@ -21,8 +21,8 @@ const symptoms = [
   'Could not match supplied host pattern, ignoring: web-eu',
 ];
 
-describe('the symptoms in the guide to troubleshooting', () => {
-  it('are what Ansible prints', async () => {
+describe('the symptoms in the troubleshooting guide', () => {
+  it("match Ansible's output", async () => {
     const guide = readFileSync(join(projectRoot, 'docs/guides/troubleshooting.md'), 'utf8');
     expect(symptoms.filter((symptom) => !guide.includes(symptom))).to.deep.equal([]);
     const cwd = temporaryFolder('symptoms');

@@ -14,12 +14,12 @@ import {
 import { expect } from 'chai';
 import { askAgain, observe } from '../../src/cache/observe.js';
 import { resolvePath } from '../../src/pipeline.js';
-import { entryOf, fresh, list, run, world, type World } from '../support/cached.js';
+import { entryOf, fresh, list, run, createSandbox, type Sandbox } from '../support/cached.js';
 import { memorySystem } from '../support/memory-system.js';
 import { files, warm } from '../support/cached-fleet.js';
 
 describe('a second run', () => {
-  const kept: [what: string, act: (within: World) => void][] = [
+  const kept: [what: string, act: (within: Sandbox) => void][] = [
     ['nothing changed', () => undefined],
     [
       'a file that nothing names appeared',
@@ -50,7 +50,7 @@ describe('a second run', () => {
     });
   }
 
-  const changes: [what: string, act: (within: World) => void][] = [
+  const changes: [what: string, act: (within: Sandbox) => void][] = [
     [
       'the inventory was edited',
       ({ at }) => {
@@ -136,7 +136,7 @@ describe('a second run', () => {
     });
   }
 
-  const faults: [what: string, act: (within: World) => void, told: string][] = [
+  const faults: [what: string, act: (within: Sandbox) => void, told: string][] = [
     [
       'a service file is gone',
       ({ at }) => {
@@ -189,7 +189,7 @@ describe('a second run', () => {
   });
 
   it('detects that a broken link now leads to a file that a glob matches', () => {
-    const made = world(files);
+    const made = createSandbox(files);
     symlinkSync('link-a.yaml', made.at('link.yaml'));
     symlinkSync('../late', made.at('conf.d/late.yaml'));
     run(made);
@@ -201,7 +201,7 @@ describe('a second run', () => {
   });
 
   it('detects that a link to an included file now leads to another one', () => {
-    const made = world({
+    const made = createSandbox({
       ...files,
       'inventory.yaml': 'include: [link-a.yaml, link.yaml]\nhosts: []\n',
     });

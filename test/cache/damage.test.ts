@@ -5,13 +5,13 @@ import { expect } from 'chai';
 import fc from 'fast-check';
 import { plainCrc32 } from '../../src/cache/checksum.js';
 import { nodeDisk, type Disk } from '../../src/cache/disk.js';
-import { entryOf, fresh, host, list, run, world, type World } from '../support/cached.js';
+import { entryOf, fresh, host, list, run, createSandbox, type Sandbox } from '../support/cached.js';
 
 const names = Array.from({ length: 30 }, (_, index) => `host${index}`);
 const inventory = `hosts: [${names.map((name, index) => `{name: ${name}, vars: {at: ${index}}}`).join(', ')}]\n`;
 
-function warm(): World {
-  const made = world({ 'inventory.yaml': inventory });
+function warm(): Sandbox {
+  const made = createSandbox({ 'inventory.yaml': inventory });
   run(made);
   expect(run(made).from).to.equal('cache');
   return made;
@@ -82,7 +82,7 @@ describe('an entry with damage that its time stamps do not show', () => {
   });
 
   it('detects damage in a large body by the time of the inode', async () => {
-    const made = world({
+    const made = createSandbox({
       'inventory.yaml': `vars: {text: "${'x'.repeat(1000)}"}\nhosts: [{name: "web[001:200]"}]\n`,
     });
     run(made);

@@ -14,7 +14,7 @@ import { nodeDisk, type Disk } from '../../src/cache/disk.js';
 import { closeEntry, openEntry, readHost } from '../../src/cache/read-entry.js';
 import { recordEntry, type Chunk } from '../../src/cache/write-entry.js';
 import { temporaryFolder } from '../support/ansible.js';
-import { entryOf, filesOf, fresh, host, list, run, world } from '../support/cached.js';
+import { entryOf, filesOf, fresh, host, list, run, createSandbox } from '../support/cached.js';
 import { names, inventory, warm } from '../support/cache-entries.js';
 
 const header = {
@@ -118,7 +118,7 @@ describe('an entry', () => {
     const length = fresh(warm()).length;
     fc.assert(
       fc.property(fc.nat(length - 1), (takes) => {
-        const made = world({ 'inventory.yaml': inventory });
+        const made = createSandbox({ 'inventory.yaml': inventory });
         run(made, list, { takes });
         expect(filesOf(made)).to.deep.equal([]);
       }),
@@ -146,7 +146,7 @@ describe('an entry', () => {
     const size = statSync(entryOf(reference)).size;
     fc.assert(
       fc.property(fc.nat(size - 1), (room) => {
-        const made = world({ 'inventory.yaml': inventory });
+        const made = createSandbox({ 'inventory.yaml': inventory });
         expect(run(made, list, { disk: diskWith(room) })).to.deep.equal({
           from: 'computed',
           text: fresh(made),
@@ -165,7 +165,7 @@ describe('an entry', () => {
 
   for (const refused of ['create', 'setTime', 'rename'] as const) {
     it(`is not cached if the disk fails to ${refused}`, () => {
-      const made = world({ 'inventory.yaml': inventory });
+      const made = createSandbox({ 'inventory.yaml': inventory });
       const disk: Disk = {
         ...nodeDisk,
         [refused]: refused === 'create' ? (): undefined => undefined : (): boolean => false,

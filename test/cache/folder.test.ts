@@ -16,7 +16,7 @@ import { expect } from 'chai';
 import { nodeDisk } from '../../src/cache/disk.js';
 import { tidyFolder } from '../../src/cache/tidy.js';
 import { temporaryFolder } from '../support/ansible.js';
-import { entryOf, fresh, run, world } from '../support/cached.js';
+import { entryOf, fresh, run, createSandbox } from '../support/cached.js';
 import { inventory, warm } from '../support/cache-entries.js';
 
 describe('the folder of the cache', () => {
@@ -63,7 +63,7 @@ describe('the folder of the cache', () => {
   ];
   for (const [what, act] of states) {
     it(`is silently ignored if it is ${what}`, () => {
-      const made = world({ 'inventory.yaml': inventory });
+      const made = createSandbox({ 'inventory.yaml': inventory });
       act(made.cache);
       for (let round = 0; round < 2; round++)
         expect(run(made)).to.deep.equal({
@@ -79,14 +79,14 @@ describe('the folder of the cache', () => {
   }
 
   it('is not created if this is impossible', () => {
-    const made = world({ 'inventory.yaml': inventory, file: '' });
+    const made = createSandbox({ 'inventory.yaml': inventory, file: '' });
     const env = { ...made.env, INVENTORY_SCRIPT_CACHE_DIR: made.at('file/cache') };
     for (let round = 0; round < 2; round++)
       expect(run({ ...made, env })).to.include({ from: 'computed', text: fresh(made), stderr: '' });
   });
 
   it('can be a link to a folder of the user', () => {
-    const made = world({ 'inventory.yaml': inventory });
+    const made = createSandbox({ 'inventory.yaml': inventory });
     mkdirSync(`${made.cache}-real`, { mode: 0o700 });
     symlinkSync(`${made.cache}-real`, made.cache);
     run(made);

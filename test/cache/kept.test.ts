@@ -2,14 +2,14 @@
 import { cpSync, readdirSync } from 'node:fs';
 import { expect } from 'chai';
 import fc from 'fast-check';
-import { filesOf, fresh, host, list, run, world, type World } from '../support/cached.js';
+import { filesOf, fresh, host, list, run, createSandbox, type Sandbox } from '../support/cached.js';
 import { fixtureFolder, readRequest } from '../support/golden.js';
 import { warm } from '../support/cached-fleet.js';
 
 describe('cached output', () => {
   for (const name of readdirSync(fixtureFolder('list'))) {
     it(`equals what was printed, for the list and every host: fixture ${name}`, () => {
-      const made = world({});
+      const made = createSandbox({});
       cpSync(fixtureFolder('list', name), made.folder, { recursive: true });
       const { tags, services } = readRequest(made.folder);
       for (const request of [list, { ...list, compact: true }, { ...list, tags, services }]) {
@@ -62,7 +62,7 @@ describe('cached output', () => {
           tags: index % 2 === 0 ? ['Tag'] : [],
           vars: { at: index },
         }));
-        const made = world({
+        const made = createSandbox({
           'inventory.yaml': JSON.stringify({ hosts, vars, tags: { Tag: { vars: tagged } } }),
         });
         const first = run(made);
@@ -93,7 +93,7 @@ describe('cached output', () => {
 });
 
 /** Every host out of the cache, where there is a list, is what `--host` computes. */
-function expectEveryHost(within: World): void {
+function expectEveryHost(within: Sandbox): void {
   const { _meta } = JSON.parse(fresh(within)) as { _meta: { hostvars: Record<string, unknown> } };
   for (const name of Object.keys(_meta.hostvars)) {
     for (const compact of [false, true]) {

@@ -1,11 +1,11 @@
 /** The cache of an inventory that is reached through a link. */
 import { mkdirSync, symlinkSync, unlinkSync, writeFileSync } from 'node:fs';
 import { expect } from 'chai';
-import { fresh, host, run, world } from '../support/cached.js';
+import { fresh, host, run, createSandbox } from '../support/cached.js';
 import { inventory, files } from '../support/linked-inventory.js';
 
 describe('the cache of an inventory that is a symbolic link', () => {
-  function cachedLink(): ReturnType<typeof world> {
+  function cachedLink(): ReturnType<typeof createSandbox> {
     const texts: Readonly<Record<string, string>> = {
       ...files,
       'inventory.yaml': inventory.replace(/^upstreams: .*\n/m, ''),
@@ -13,7 +13,7 @@ describe('the cache of an inventory that is a symbolic link', () => {
     };
     const copies = (folder: string): Record<string, string> =>
       Object.fromEntries(Object.entries(texts).map(([name, text]) => [`${folder}/${name}`, text]));
-    const made = world({ ...copies('real'), ...copies('next') });
+    const made = createSandbox({ ...copies('real'), ...copies('next') });
     symlinkSync('real/inventory.yaml', made.at('inventory.yaml'));
     expect(run(made).from).to.equal('computed');
     expect(run(made).from).to.equal('cache');

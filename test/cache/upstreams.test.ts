@@ -6,14 +6,14 @@ import { answerFromCache } from '../../src/cli/ansible/stored.js';
 import { runProgram } from '../../src/cli/program.js';
 import { nodeDisk } from '../../src/cache/disk.js';
 
-import { filesOf, list, systemOf, world, type World } from '../support/cached.js';
+import { filesOf, list, systemOf, createSandbox, type Sandbox } from '../support/cached.js';
 
 const web =
   'upstreams: {network: {source: network}}\nhosts: [{name: gena, vars: {a: "${network.id}"}}]\n';
 
 /** Runs `--list`; where it came from, and what it prints. */
 async function ask(
-  within: World,
+  within: Sandbox,
 ): Promise<{ readonly from: string; readonly text: string; readonly stderr: string }> {
   const system = systemOf(within);
   const stored = answerFromCache(system, list, within.at('script'), nodeDisk);
@@ -28,7 +28,7 @@ async function ask(
   return { from: stored === undefined ? 'computed' : 'cache', text, stderr: result.stderr };
 }
 
-async function apply(within: World, ...args: string[]): Promise<void> {
+async function apply(within: Sandbox, ...args: string[]): Promise<void> {
   const { exitCode, stderr } = await runProgram(
     systemOf(within),
     ['apply', '-i', 'network', ...args],
@@ -39,7 +39,7 @@ async function apply(within: World, ...args: string[]): Promise<void> {
 
 describe('the cache and upstreams', () => {
   it('is used until a state or the file of an upstream changes', async () => {
-    const made = world({
+    const made = createSandbox({
       'inventory.yaml': web,
       'network/inventory.yaml': 'exports: {id: {type: string}}\nhosts: []\n',
     });
@@ -57,7 +57,7 @@ describe('the cache and upstreams', () => {
   });
 
   it('never contains sensitive values, however it was enabled', async () => {
-    const made = world({
+    const made = createSandbox({
       'inventory.yaml': `${web}ansible: {cache: true}\n`,
       'network/inventory.yaml': 'exports: {id: {type: string, sensitive: true}}\nhosts: []\n',
     });
@@ -88,7 +88,7 @@ describe('the cache and upstreams', () => {
         const address = server.address();
         const port = typeof address === 'object' && address !== null ? address.port : 0;
         const state = `state: {type: s3, bucket: bucket, key: key, region: r, endpoint: "http://127.0.0.1:${port}", path_style: true}\n`;
-        const made = world({
+        const made = createSandbox({
           'inventory.yaml': `${web}ansible: {cache: ${cache}}\n`,
           'network/inventory.yaml': `${state}exports: {id: {type: string}}\nhosts: []\n`,
         });

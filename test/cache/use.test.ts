@@ -2,19 +2,27 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { expect } from 'chai';
 import { cacheFolder, planCache, type CacheFlag } from '../../src/cache/cache.js';
-import { entryOf, filesOf, host, list, run, world, type World } from '../support/cached.js';
+import {
+  entryOf,
+  filesOf,
+  host,
+  list,
+  run,
+  createSandbox,
+  type Sandbox,
+} from '../support/cached.js';
 import { memorySystem } from '../support/memory-system.js';
 
 /** A world whose list is in the cache, since the environment asks for it. */
-function asked(): World {
-  const made = world({ 'inventory.yaml': 'hosts: [{name: gena}]\n' });
+function asked(): Sandbox {
+  const made = createSandbox({ 'inventory.yaml': 'hosts: [{name: gena}]\n' });
   run(made);
   return made;
 }
 
 /** A world with an inventory of its own `ansible` section, and no word from the environment. */
-function silent(ansible: string): World {
-  const made = world({ 'inventory.yaml': `hosts: [{name: gena}]\nansible: ${ansible}\n` });
+function silent(ansible: string): Sandbox {
+  const made = createSandbox({ 'inventory.yaml': `hosts: [{name: gena}]\nansible: ${ansible}\n` });
   delete made.env.INVENTORY_SCRIPT_CACHE;
   return made;
 }
@@ -112,7 +120,7 @@ describe('using the cache', () => {
   });
 
   it('returns the whole list with `variables: groups`, and never a host without the values of its groups', () => {
-    const made = world({
+    const made = createSandbox({
       'inventory.yaml':
         'tags: {web: {vars: {a: {b: 1}}}}\nhosts: [{name: x, tags: [web]}, {name: y, tags: [web]}]\nansible: {variables: groups}\n',
     });

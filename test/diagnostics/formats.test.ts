@@ -4,7 +4,7 @@ import { diagnostic } from '../../src/diagnostics/diagnostic.js';
 import { renderGithub } from '../../src/diagnostics/render-github.js';
 import { runCommandLine } from '../support/command-line.js';
 import { memorySystem } from '../support/memory-system.js';
-import { isSarif, at, unknown, warned } from '../support/sarif.js';
+import { isSarif, spanIn, unknown, warned } from '../support/sarif.js';
 
 describe('renderGithub', () => {
   it('writes one line for each, and columns only within one line', () => {
@@ -15,7 +15,11 @@ describe('renderGithub', () => {
   });
 
   it('escapes characters that would end a property or a command', () => {
-    const found = diagnostic('check/unknown-tag', at('x', 'x', 'a,b:c%.yaml'), '100%\n::error::no');
+    const found = diagnostic(
+      'check/unknown-tag',
+      spanIn('x', 'x', 'a,b:c%.yaml'),
+      '100%\n::error::no',
+    );
     expect(renderGithub([found])).to.equal(
       '::error title=check/unknown-tag,file=a%2Cb%3Ac%25.yaml,line=1,endLine=1,col=1,endColumn=2::100%25\\n::error::no\n',
     );

@@ -25,7 +25,7 @@ describe('doctor: permission to run files', () => {
       `25 22 0:42 / ${folder}-other rw - tmpfs none rw`,
     ].join('\n');
     const found = await findingsIn(folder, {
-      asked: altered({
+      overrides: altered({
         mayExecute: (path) => !path.startsWith(`${folder}/`),
         mounts: () => mounts,
       }),
@@ -41,7 +41,7 @@ describe('doctor: permission to run files', () => {
 
   it('reports missing permissions if no mount is the reason', async () => {
     const found = await findingsIn(fleet(), {
-      asked: altered({ mayExecute: (path) => !path.endsWith('.yaml'), user: 'anna' }),
+      overrides: altered({ mayExecute: (path) => !path.endsWith('.yaml'), user: 'anna' }),
     });
     const { message, remedy } = about(found, 'exec-bit');
     expect(message).to.include('user `anna` does not have permission');
@@ -85,7 +85,7 @@ describe('doctor: permission to run files', () => {
     writeFileSync(join(folder, 'group_vars/home.yml'), 'x: 1\n');
     const denied = { failure: 'forbidden', detail: 'permission denied' } as const;
     const found = await findingsIn(folder, {
-      asked: {
+      overrides: {
         readFile: (path) => (path.endsWith('home.yml') ? denied : nodeSystem.readFile(path)),
         listFolder: (path) =>
           path.endsWith('host_vars') ? undefined : nodeSystem.listFolder(path),

@@ -1,6 +1,6 @@
 /**
- * `examples/apply` really applies services: on this machine, below a folder, with every ansible-core. Units of one of
- * its hosts go through a stand-in for systemctl; packages are skipped.
+ * `examples/apply` really applies services, in a local folder, with every ansible-core. One host
+ * manages its units through a fake systemctl. Packages are skipped.
  */
 import { expect } from 'chai';
 import {
@@ -23,7 +23,7 @@ import {
   toolPath,
 } from '../support/ansible.js';
 
-/** In the encrypted file of the example. */
+/** A secret from the example's encrypted file. */
 const token = 'not-to-be-seen-7f3a';
 
 for (const ansible of await ansibleVersions()) {
@@ -32,8 +32,8 @@ for (const ansible of await ansibleVersions()) {
     const folder = join(temporaryFolder('apply'), 'apply');
     const target = temporaryFolder('target');
     const units = temporaryFolder('units');
-    const at = (host: string, path: string): string => join(target, host, path);
-    const read = (host: string, path: string): string => readFileSync(at(host, path), 'utf8');
+    const hostPath = (host: string, path: string): string => join(target, host, path);
+    const read = (host: string, path: string): string => readFileSync(hostPath(host, path), 'utf8');
     const calls = (): string[] => {
       const text = existsSync(join(units, 'calls'))
         ? readFileSync(join(units, 'calls'), 'utf8')
@@ -41,14 +41,14 @@ for (const ansible of await ansibleVersions()) {
       rmSync(join(units, 'calls'), { force: true });
       return text.split('\n').slice(0, -1);
     };
-    const apply = async (...more: string[]): Promise<string> => {
+    const apply = async (...extraArgs: string[]): Promise<string> => {
       const args = [
         '-i',
         'inventory.yaml',
         'site.yml',
         '-e',
         `apply_prefix=${target}/{{ inventory_hostname }}`,
-        ...more,
+        ...extraArgs,
       ];
       const env = {
         PATH: [units, toolPath()].join(delimiter),
@@ -90,14 +90,15 @@ for (const ansible of await ansibleVersions()) {
       );
     });
 
-    it('gives files the mode that is written', () => {
-      const mode = (path: string): string => (statSync(at('gena', path)).mode & 0o7777).toString(8);
+    it('gives files their declared mode', () => {
+      const mode = (path: string): string =>
+        (statSync(hostPath('gena', path)).mode & 0o7777).toString(8);
       expect(
         ['vmango.conf', 'token', 'banner.txt'].map((name) => mode(`etc/vmango/${name}`)),
       ).to.deep.equal(['640', '600', '644']);
     });
 
-    it('shows nothing of what is sensitive, and leaves no copy of it', () => {
+    it('neither prints sensitive content nor leaves a copy of it', () => {
       expect(read('gena', 'etc/vmango/token')).to.equal(`${token}\n`);
       expect(first).to.include('+listen = "127.0.0.1:8080"');
       expect(first).to.not.include(token).and.to.not.include('vmango.token }}');
@@ -166,12 +167,12 @@ for (const ansible of await ansibleVersions()) {
         'stop legacy-proxy.service',
         'daemon-reload',
       ]);
-      expect(readdirSync(at('lanst', 'etc')).sort()).to.deep.equal([
+      expect(readdirSync(hostPath('lanst', 'etc')).sort()).to.deep.equal([
         'systemd',
         'vmango',
         'yum.repos.d',
       ]);
-      expect(readdirSync(at('lanst', 'etc/systemd/system')).sort()).to.deep.equal([
+      expect(readdirSync(hostPath('lanst', 'etc/systemd/system')).sort()).to.deep.equal([
         'vmango-web.service',
         'vmango-web.service.d',
       ]);
@@ -192,7 +193,7 @@ function write(path: string, text: string): void {
   writeFileSync(path, text);
 }
 
-/** Replaces a text that must stand in the file. */
+/** Replaces a string, which must occur in the file. */
 function edit(path: string, old: string, text: string): void {
   const before = readFileSync(path, 'utf8');
   expect(before).to.include(old);

@@ -53,7 +53,7 @@ describe('examples/company', () => {
     return stdout + stderr;
   };
 
-  it('has its secrets and passwords in no output, file or cache', async () => {
+  it('does not leak secrets or passwords into any output, file or cache', async () => {
     const outputs: string[] = [];
     for (const stage of stages)
       outputs.push(
@@ -102,7 +102,7 @@ describe('examples/company', () => {
     expect(cores).to.not.have.length(0);
     const play = ['-i', 'web/staging/inventory.yaml', 'database.yml'];
     for (const core of cores) {
-      const both = await core.run(
+      const bothEnvironments = await core.run(
         'ansible-playbook',
         [
           ...play,
@@ -114,8 +114,8 @@ describe('examples/company', () => {
         ],
         { cwd },
       );
-      expect(both.stdout).to.contain('db.stg.example.org: a password of 17 characters');
-      expect(both.stdout).to.match(/fatal: \[web01.prod.*Decryption failed/);
+      expect(bothEnvironments.stdout).to.contain('db.stg.example.org: a password of 17 characters');
+      expect(bothEnvironments.stdout).to.match(/fatal: \[web01.prod.*Decryption failed/);
       const none = await core.run('ansible-playbook', play, { cwd });
       expect(none.code).to.equal(2);
       expect(none.stdout).to.contain('no vault secrets found');

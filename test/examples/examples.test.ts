@@ -1,6 +1,6 @@
 /**
- * Every inventory of `examples/` is valid without a warning, prints what is committed, and runs in Ansible with
- * nothing on stderr. UPDATE_GOLDEN=1 regenerates the committed output.
+ * Every inventory in `examples/` is valid without warnings, matches its committed output, and runs
+ * in Ansible with nothing on stderr. UPDATE_GOLDEN=1 regenerates the committed output.
  */
 import { expect } from 'chai';
 import { cpSync, readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
@@ -49,7 +49,7 @@ describe('examples', () => {
     const stem = basename(inventory, '.yaml');
     const expected = fixtureFolder('examples', stem === 'inventory' ? nameOf(inventory) : stem);
 
-    it(`${inventory} is valid, strictly`, async () => {
+    it(`${inventory} is valid in strict mode`, async () => {
       const { code, stdout, stderr } = await runTool([path, 'validate', '--strict']);
       expect({ code, stderr }).to.deep.equal({ code: 0, stderr: '' });
       expect(stdout).to.include('valid (0 errors, 0 warnings)');
@@ -88,22 +88,22 @@ describe('examples', () => {
     }
   }
 
-  it('are all executable, as Ansible needs them', () => {
+  it('are all executable, as Ansible requires', () => {
     expect(inventories()).to.have.length.greaterThan(3);
     for (const inventory of inventories())
       expect(statSync(join(examples, inventory)).mode & 0o111, inventory).to.equal(0o111);
   });
 });
 
-describe('the conflicts that examples/inventory/richt.yaml is made for', () => {
-  it('two tags of one order that disagree, also where only another service is asked for', async () => {
+describe('examples/inventory/richt.yaml', () => {
+  it('reports conflicting tags of the same order, even if only an unrelated service is selected', async () => {
     const inventory = edited(
       'richt.yaml',
       'tags: [net, hypervisor]',
       'tags: [net, home, hypervisor]',
     );
-    for (const more of [[], ['--service', 'vmango-repository']]) {
-      const { code, stderr } = await runTool([inventory, 'validate', ...more]);
+    for (const selection of [[], ['--service', 'vmango-repository']]) {
+      const { code, stderr } = await runTool([inventory, 'validate', ...selection]);
       expect(code).to.equal(1);
       expect(stderr)
         .to.match(/`lanst`/)
@@ -117,14 +117,14 @@ describe('the conflicts that examples/inventory/richt.yaml is made for', () => {
     }
   });
 
-  it('two services that own one file, also where only one of them is asked for', async () => {
+  it('reports two services that own the same file, even if only one is selected', async () => {
     const inventory = edited(
       'services/vmango-repository.yaml',
       '/etc/yum.repos.d/vmango.repo',
       '/etc/vmango.conf',
     );
-    for (const more of [[], ['--service', 'vmango']]) {
-      const { code, stderr } = await runTool([inventory, 'validate', ...more]);
+    for (const selection of [[], ['--service', 'vmango']]) {
+      const { code, stderr } = await runTool([inventory, 'validate', ...selection]);
       expect(code).to.equal(1);
       expect(stderr)
         .to.match(/`?gena`?/)
@@ -137,14 +137,16 @@ describe('the conflicts that examples/inventory/richt.yaml is made for', () => {
   });
 });
 
-/** The folder of an inventory; of one of the company with the team: `company-web-staging`. */
+/**
+ * Names an inventory after its folder. Company inventories include the team: `company-web-staging`.
+ */
 function nameOf(inventory: string): string {
   const folder = dirname(inventory);
   return folder.startsWith('company/') ? folder.replaceAll('/', '-') : basename(folder);
 }
 
 function companyPlays(): (readonly [string, readonly [string, string]])[] {
-  const told = [
+  const expectedLines = [
     ['network/staging', 'staging: base, router, staging; -J netops@bastion.stg.example.org'],
     ['network/production', 'production: base, bastion, production; directly'],
     ['platform/staging', 'staging: base, db, staging; -J dba@bastion.stg.example.org'],
@@ -152,13 +154,13 @@ function companyPlays(): (readonly [string, readonly [string, string]])[] {
     ['web/staging', 'staging: base, web, staging; -J deploy@bastion.stg.example.org'],
     ['web/production', 'production: base, web, production; -J deploy@bastion.prod.example.org'],
   ] as const;
-  return told.map(([folder, line]) => [
+  return expectedLines.map(([folder, line]) => [
     `company/${folder}/inventory.yaml`,
     ['company/summary.yml', line],
   ]);
 }
 
-/** Every file below `examples/` that starts with our shebang, in the order of names. */
+/** Lists the files in `examples/` that start with our shebang, sorted by name. */
 function inventories(folder = examples): string[] {
   return readdirSync(folder, { withFileTypes: true })
     .sort((a, b) => (a.name < b.name ? -1 : 1))
@@ -171,7 +173,7 @@ function inventories(folder = examples): string[] {
     });
 }
 
-/** A copy of the example in which one text is replaced by another. */
+/** Copies the example and replaces one string in it. */
 function edited(file: string, old: string, text: string): string {
   const folder = temporaryFolder('richt');
   cpSync(join(examples, 'inventory'), folder, { recursive: true });

@@ -1,6 +1,7 @@
 /**
- * By default, the playbooks of `examples/` write to a folder `made` next to them. First every task
- * is read: what it writes to starts with a variable that leads there. Then each playbook runs without variables.
+ * By default, the playbooks in `examples/` write to an adjacent folder named `made`. The tests
+ * first check that the destination of every task starts with a variable that points there, and then
+ * run each playbook without variables.
  */
 import { expect } from 'chai';
 import { load } from 'js-yaml';
@@ -12,10 +13,13 @@ type Values = Readonly<Record<string, unknown>>;
 
 const examples = join(projectRoot, 'examples');
 
-/** Where a task may write: below `made`, or in a folder that the play itself makes for a while and removes. */
+/** Allowed destinations: `made`, or a temporary folder that the play creates and removes. */
 const scratch = /^\{\{ (?:made|apply_root|apply_folder\.path) \}\}(?:\/|$|\{\{)/;
 
-/** The arguments of a module by which it writes, and modules that write nothing by a path. */
+/**
+ * The arguments that name a destination, for each module. Empty if the module does not write to a
+ * path.
+ */
 const writesTo: Readonly<Record<string, readonly string[]>> = {
   assert: [],
   command: [],
@@ -29,7 +33,10 @@ const writesTo: Readonly<Record<string, readonly string[]>> = {
   template: ['dest'],
 };
 
-/** Modules that change the host itself: what they loop over is empty unless a variable names the host's own tools. */
+/**
+ * Modules that change the host itself. Their loops are empty unless a variable names the host's
+ * real tools.
+ */
 const guarded: Readonly<Record<string, RegExp>> = {
   apt: /apply_packages.* selectattr\('module', 'equalto', 'apt'\)/,
   dnf: /apply_packages.* selectattr\('module', 'equalto', 'dnf'\)/,
@@ -45,7 +52,7 @@ const commands: Readonly<Record<string, (words: readonly string[], options: Valu
     command === 'apply' && chdir === '{{ inventory_dir }}',
 };
 
-/** Files of plays and of tasks. */
+/** Lists the playbooks and task files. */
 function playFiles(): readonly string[] {
   return readdirSync(examples, { recursive: true, withFileTypes: true })
     .map((entry) => join(entry.parentPath, entry.name))
@@ -67,7 +74,7 @@ function tasksIn(items: unknown): readonly Values[] {
   });
 }
 
-/** Why a task may write elsewhere; undefined where it does not. */
+/** Returns the reason why a task might write elsewhere, or undefined if it is safe. */
 function faultOf(task: Values): string | undefined {
   const name = String(task.name);
   const key = Object.keys(task).find((each) => each.includes('.')) ?? '';
@@ -102,14 +109,14 @@ const plays: readonly (readonly [string, string])[] = [
   ['upstream/web.yml', 'upstream/web/inventory.yaml'],
 ];
 
-describe('playbooks of the examples', () => {
+describe('the example playbooks', () => {
   for (const path of playFiles())
-    it(`${relative(examples, path)} writes nothing but below its scratch folder`, () => {
+    it(`write only to their scratch folder: ${relative(examples, path)}`, () => {
       const tasks = tasksIn(load(readFileSync(path, 'utf8')));
       expect(tasks.map(faultOf).filter((fault) => fault !== undefined)).to.deep.equal([]);
     });
 
-  it('and their roles have tasks that are read', () => {
+  it('and their roles contain tasks to check', () => {
     const tasks = playFiles().flatMap((path) => tasksIn(load(readFileSync(path, 'utf8'))));
     expect(tasks).to.have.length.greaterThan(25);
   });
@@ -129,15 +136,15 @@ describe('playbooks of the examples', () => {
     ['a module that is not known', { 'ansible.builtin.user': { name: 'anna' } }],
     ['packages for everybody', { 'ansible.builtin.apt': { name: 'vmango' } }],
   ];
-  for (const [what, task] of dangers)
-    it(`would be found out with ${what}`, () => {
+  for (const [title, task] of dangers)
+    it(`would fail this check with ${title}`, () => {
       expect(faultOf({ name: 'x', ...task })).to.be.a('string');
     });
 });
 
 // Where a play writes does not depend on the core. The other tests of the examples run the same plays on all cores.
 for (const ansible of (await ansibleVersions()).slice(0, 1)) {
-  describe(`playbooks of the examples without variables, with ${ansible.label}`, function () {
+  describe(`without variables, on ${ansible.label},`, function () {
     this.timeout(180_000);
     const root = join(temporaryFolder('scratch'), 'examples');
     const filesIn = (folder: string): ReadonlySet<string> =>
@@ -155,15 +162,15 @@ for (const ansible of (await ansibleVersions()).slice(0, 1)) {
     });
 
     for (const [index, [book, inventory]] of plays.entries())
-      it(`${book} on ${inventory} changes nothing outside (${index + 1})`, async () => {
+      it(`${book} on ${inventory} changes nothing outside its scratch folder (${index + 1})`, async () => {
         const folder = dirname(book);
         const before = filesIn(root);
         const flags = folder === 'company' ? ['--vault-id', 'staging@demo-vault-client.sh'] : [];
         const output = await play(ansible, root, [book, inventory], flags);
-        const made = join(root, folder, 'made');
+        const outputFolder = join(root, folder, 'made');
         for (const path of pathsIn(output))
           expect(path, path).to.satisfy(
-            (each: string) => each === made || each.startsWith(`${made}/`),
+            (each: string) => each === outputFolder || each.startsWith(`${outputFolder}/`),
           );
         const fresh = [...filesIn(root)].filter((path) => !before.has(path));
         const outside = fresh.filter((path) => !path.startsWith(`${folder}/made/`));
@@ -172,11 +179,13 @@ for (const ansible of (await ansibleVersions()).slice(0, 1)) {
         );
       });
 
-    it('apply writes whole files there, and leaves packages and units alone', () => {
+    it('apply writes complete files to the scratch folder, and skips packages and units', () => {
       for (const host of ['gena', 'lanst']) {
-        const made = join(root, 'apply', 'made', host);
-        expect(existsSync(join(made, 'etc/vmango/vmango.conf'))).to.equal(true);
-        expect(existsSync(join(made, 'etc/systemd/system/vmango-web.service'))).to.equal(true);
+        const outputFolder = join(root, 'apply', 'made', host);
+        expect(existsSync(join(outputFolder, 'etc/vmango/vmango.conf'))).to.equal(true);
+        expect(existsSync(join(outputFolder, 'etc/systemd/system/vmango-web.service'))).to.equal(
+          true,
+        );
       }
     });
 
@@ -194,7 +203,7 @@ for (const ansible of (await ansibleVersions()).slice(0, 1)) {
       expect(paths.filter((path) => path.startsWith(root))).to.deep.equal([]);
     });
 
-    it('apply writes nothing where that variable is empty', async () => {
+    it('apply writes nothing if that variable is empty', async () => {
       const { code, stdout } = await ansible.run(
         'ansible-playbook',
         ['-i', 'inventory.yaml', 'site.yml', '-e', 'apply_prefix='],
@@ -208,7 +217,7 @@ for (const ansible of (await ansibleVersions()).slice(0, 1)) {
   });
 }
 
-/** What a run prints, with all arguments and results of modules. */
+/** Runs a playbook and returns its output, including all module arguments and results. */
 async function play(
   ansible: Ansible,
   root: string,
@@ -222,15 +231,18 @@ async function play(
   return stdout;
 }
 
-/** The paths that tasks wrote to, as their modules got and returned them, apart from the folder that a play makes for a while. */
+/**
+ * Extracts the written paths from module arguments and results, except for the play's temporary
+ * folder.
+ */
 function pathsIn(output: string): readonly string[] {
   const paths = [...output.matchAll(/=> (\{\n[\s\S]*?\n\})/g)].flatMap(([, text = '']) => {
     const result = JSON.parse(text) as Values & {
       readonly invocation?: { readonly module_args?: Values };
     };
     const { dest, path } = result;
-    const written = result.invocation?.module_args;
-    return [dest, path, written?.dest, written?.path];
+    const moduleArgs = result.invocation?.module_args;
+    return [dest, path, moduleArgs?.dest, moduleArgs?.path];
   });
   return paths.filter(
     (path): path is string => typeof path === 'string' && !/\/apply-[^/]+(?:\/|$)/.test(path),

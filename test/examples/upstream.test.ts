@@ -1,7 +1,8 @@
 /**
- * `examples/upstream` from nothing applied to all applied, with every ansible-core: a play on the web inventory runs
- * before the network exists, a play creates the network and records its values, and then the first has them. Each
- * core works on its own copy; no run prints anything on stderr.
+ * Applies `examples/upstream` step by step, with every ansible-core. A play runs on the web
+ * inventory before the network exists. A second play creates the network and records its values,
+ * which the first play then receives. Each core works on its own copy, and no run prints anything
+ * on stderr.
  */
 import { expect } from 'chai';
 import { cpSync, existsSync, readFileSync, readdirSync } from 'node:fs';
@@ -23,13 +24,13 @@ for (const ansible of versions) {
       quietly(ansible, 'ansible-playbook', ['-i', `${name}/inventory.yaml`, `${name}.yml`], {
         cwd: folder,
       });
-    const made = (...path: readonly string[]): string =>
+    const readOutput = (...path: readonly string[]): string =>
       readFileSync(join(folder, 'made', ...path), 'utf8');
     let vpc = '';
     let applied = '';
 
     before(() => {
-      const kept = [
+      const sourceFiles = [
         'ansible.cfg',
         '.gitignore',
         'network.yml',
@@ -37,10 +38,10 @@ for (const ansible of versions) {
         'network/inventory.yaml',
         'web/inventory.yaml',
       ];
-      for (const name of kept) cpSync(join(example, name), join(folder, name));
+      for (const name of sourceFiles) cpSync(join(example, name), join(folder, name));
     });
 
-    it('does what needs nothing of the network, and skips the rest, while nothing is applied', async () => {
+    it('skips only the tasks that need the network before it is applied', async () => {
       const output = await play('web');
       expect(taskResults(output, 'Write the resolver configuration')).to.deep.equal([
         'changed',
@@ -50,7 +51,7 @@ for (const ansible of versions) {
       for (const server of servers) {
         expect(output).to.include(`"msg": "${server} ${waiting}"`);
         expect(readdirSync(join(folder, 'made', server))).to.deep.equal(['resolv.conf']);
-        expect(made(server, 'resolv.conf')).to.equal('nameserver 192.0.2.53\n');
+        expect(readOutput(server, 'resolv.conf')).to.equal('nameserver 192.0.2.53\n');
       }
       expect(recap(output)).to.deep.equal(
         servers.map((server) => `${server} ok=3 changed=2 failed=0 skipped=1`),
@@ -61,7 +62,7 @@ for (const ansible of versions) {
     it('records the values that are only known once the network exists', async () => {
       const output = await play('network');
       expect(recap(output)).to.deep.equal(['cloud ok=4 changed=2 failed=0 skipped=0']);
-      vpc = made('vpc_id');
+      vpc = readOutput('vpc_id');
       expect(vpc).to.match(/^vpc-[0-9a-f]{8}$/);
       applied = readFileSync(state, 'utf8');
       expect(JSON.parse(applied)).to.deep.include({ format: 2, serial: 1 });
@@ -77,12 +78,12 @@ for (const ansible of versions) {
       });
     });
 
-    it('does the rest once the network is there', async () => {
+    it('runs the remaining tasks once the network exists', async () => {
       const output = await play('web');
       expect(taskResults(output, 'Configure the shop')).to.deep.equal(['changed', 'changed']);
       expect(taskResults(output, 'Report missing values')).to.deep.equal(['skipping', 'skipping']);
       for (const server of servers) {
-        expect(made(server, 'shop.conf')).to.equal(
+        expect(readOutput(server, 'shop.conf')).to.equal(
           `listen = 0.0.0.0:8080\ndatabase = postgres://db.${vpc}.example.org:5432/shop\nnetwork = ${vpc} in eu-central-1\n`,
         );
       }
@@ -111,7 +112,7 @@ it('there are ansible-cores for examples/upstream', () => {
   expect(versions.length).to.be.greaterThan(0);
 });
 
-/** What became of a task on each host: `ok`, `changed`, `skipping` … */
+/** Returns the status of a task on each host: `ok`, `changed`, `skipping` … */
 function taskResults(output: string, task: string): string[] {
   const section = output.split(/^TASK |^PLAY /m).find((each) => each.startsWith(`[${task}]`)) ?? '';
   return [...section.matchAll(/^(\w+): \[/gm)].map((match) => match[1] ?? '');

@@ -40,8 +40,8 @@ function sources(): string {
   return folder;
 }
 
-describe('import, the command', () => {
-  it('writes an executable inventory , and reports as JSON', async function () {
+describe('the import command', () => {
+  it('writes an executable inventory and reports as JSON', async function () {
     this.timeout(60_000);
     const folder = sources();
     const { exitCode, stdout, stderr } = await runImport(
@@ -68,7 +68,7 @@ describe('import, the command', () => {
     );
   });
 
-  /** [what, the strictest source, what it gets, what the result gets] */
+  /** [title, a function that restricts a source, the expected mode of the result] */
   const rights: readonly (readonly [string, (folder: string) => void, number])[] = [
     [
       'a source that only its owner may read',
@@ -92,8 +92,8 @@ describe('import, the command', () => {
       0o700,
     ],
   ];
-  for (const [what, restrict, expected] of rights) {
-    it(`is no more readable than ${what}`, async function () {
+  for (const [title, restrict, expected] of rights) {
+    it(`makes the result no more readable than ${title}`, async function () {
       this.timeout(60_000);
       const folder = sources();
       restrict(folder);
@@ -103,7 +103,7 @@ describe('import, the command', () => {
     });
   }
 
-  it('is only readable by its owner if a part of an encrypted file is unencrypted', async () => {
+  it('makes the result private if it contains plaintext from an encrypted file', async () => {
     const folder = copyOfSources('vault-other-types');
     const { exitCode, stdout, stderr } = await runImport(
       folder,

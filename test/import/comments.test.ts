@@ -1,4 +1,6 @@
-/** Comments in random places arrive exactly once, next to what they stood next to, and change no value. */
+/**
+ * Randomly placed comments are imported exactly once, stay next to their line, and change no value.
+ */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect } from 'chai';
@@ -17,7 +19,10 @@ import { memorySystem } from '../support/memory-system.js';
 
 const [server] = await importServers(1);
 
-/** After `→` is a text in the line of the result that the line's comments belong to. Other lines get no comments. */
+/**
+ * The text after `→` identifies the output line that must receive the comments of this line. Lines
+ * without `→` get no comments.
+ */
 const files = {
   'inv/a': `
 lone x=1 → name: lone
@@ -150,7 +155,7 @@ async function verifiedImport(session: AnsibleSession): Promise<string> {
 }
 
 describe('comments of imported sources', () => {
-  it('arrive exactly once, next to their line', async () => {
+  it('are imported exactly once, next to their line', async () => {
     writeSources([], '\n');
     // Comments do not change what Ansible reads, so its first answer serves all runs.
     const replay = await withAnsible(system, async (session) => {

@@ -1,8 +1,9 @@
 /**
- * `import` against the oldest and the newest Ansible: every inventory in `fixtures/import` becomes one of this format,
- * proven equal, or is refused with its message. `args.json` holds the arguments where they are not `-i hosts`; `programs.txt`
- * says `real` where a configuration of its own counts, and `none` where there is no Ansible. Where the cores differ, what
- * the oldest gives is in files of its own.
+ * Runs `import` against the oldest and the newest Ansible. Every inventory in `fixtures/import` is
+ * either converted and verified, or rejected with the expected message.
+ * `args.json` contains the arguments if they are not `-i hosts`. `programs.txt` contains `real` if
+ * the fixture needs its own Ansible configuration, or `none` to run without Ansible. If the cores
+ * differ, the oldest has separate golden files.
  */
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -53,8 +54,8 @@ async function importCase(name: string, server: AnsibleServer): Promise<Imported
     systemOf(name, server, folder),
     ...argumentsOf(name),
   );
-  const here = (text: string): string => text.replaceAll(folder, '{here}');
-  return { exitCode, inventory: here(stdout), report: here(stderr) };
+  const maskFolder = (text: string): string => text.replaceAll(folder, '{here}');
+  return { exitCode, inventory: maskFolder(stdout), report: maskFolder(stderr) };
 }
 
 function systemOf(name: string, server: AnsibleServer, folder: string): System {
@@ -78,16 +79,16 @@ function isImported(name: string): boolean {
   return existsSync(join(fixtureFolder('import', name), 'inventory.yaml'));
 }
 
-/** Compares with the golden file; `newest` is what the newest core gives, where this is the oldest. */
+/** Compares with the golden file. For the oldest core, `newest` is the result of the newest one. */
 function compare(name: string, file: string, actual: string, newest: string | undefined): void {
   const folder = fixtureFolder('import', name);
-  const [common, own] = [join(folder, file), join(folder, file.replace('.', '.oldest.'))];
+  const [common, oldestFile] = [join(folder, file), join(folder, file.replace('.', '.oldest.'))];
   if (updates) {
     if (newest === undefined) write(common, actual);
-    else if (actual === newest) rmSync(own, { force: true });
-    else write(own, actual);
+    else if (actual === newest) rmSync(oldestFile, { force: true });
+    else write(oldestFile, actual);
   }
-  const path = newest !== undefined && existsSync(own) ? own : common;
+  const path = newest !== undefined && existsSync(oldestFile) ? oldestFile : common;
   expect(actual, `${path}; run with UPDATE_GOLDEN=1 to write it, then read it`).to.equal(
     existsSync(path) ? readFileSync(path, 'utf8') : '',
   );

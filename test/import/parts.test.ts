@@ -1,4 +1,6 @@
-/** Parts of `import` by themselves: exact JSON, YAML that reads back, ranges, and Ansible's words. */
+/**
+ * Unit tests for parts of `import`: exact JSON, YAML round trips, ranges and Ansible's messages.
+ */
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { expandRange } from '../../src/model/host-range.js';
@@ -14,9 +16,9 @@ import { parseDocument } from '../../src/syntax/parse.js';
 const style = { unit: '', redact: false, markTemplates: false };
 
 function read(json: string): Node {
-  const found = readExactJson(printed(json));
-  if ('fault' in found) throw new Error(`${found.fault.message} at ${found.fault.span.start}`);
-  return found.root;
+  const parsed = readExactJson(printed(json));
+  if ('fault' in parsed) throw new Error(`${parsed.fault.message} at ${parsed.fault.span.start}`);
+  return parsed.root;
 }
 
 describe('exact JSON', () => {
@@ -113,8 +115,8 @@ describe('written YAML', () => {
   }));
 
   it('reads back as the same values', () => {
-    const check = (given: unknown): void => {
-      const node = read(JSON.stringify(given));
+    const check = (input: unknown): void => {
+      const node = read(JSON.stringify(input));
       const yaml = `a:\n${entriesToYaml([{ key: 'it', value: node }], '  ')}`;
       const { value: document, diagnostics } = parseDocument({
         path: '/it',
@@ -190,8 +192,8 @@ describe('folded ranges', () => {
           const folded = foldRanges(
             names.map((name, index) => ({ name, what: whats[index] ?? '' })),
           );
-          const expanded = folded.flatMap((each) => {
-            const expansion = expandRange(each.name);
+          const expanded = folded.flatMap((range) => {
+            const expansion = expandRange(range.name);
             return 'names' in expansion ? expansion.names : [expansion.fault];
           });
           expect(expanded).to.deep.equal(names);
@@ -201,7 +203,7 @@ describe('folded ranges', () => {
   });
 });
 
-describe("Ansible's words", () => {
+describe("Ansible's messages", () => {
   it('are unfolded, and reported once with the first location', () => {
     const old =
       '[WARNING]:  * Failed to parse /a/some-folder/hosts with ini plugin: it is\nwrong\nERROR! Completely failed\n';

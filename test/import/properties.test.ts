@@ -1,4 +1,7 @@
-/** Any inventory of groups, files and values imports with proof, in INI and in YAML, and twice gives the same bytes. */
+/**
+ * Any inventory of groups, files and values, in INI or YAML, is imported and verified, with
+ * deterministic output.
+ */
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { mkdirSync, writeFileSync } from 'node:fs';
@@ -67,7 +70,7 @@ type Sources = typeof sources extends fc.Arbitrary<infer T> ? T : never;
 
 describe('any inventory', () => {
   for (const file of ['inv/inventory.yml', 'inv/hosts'])
-    it(`in ${file} imports with proof, and gives the same bytes on every Ansible`, async function () {
+    it(`in ${file} is imported and verified, with identical output on every Ansible`, async function () {
       this.timeout(60_000 * runs);
       const check = async (inventory: Sources): Promise<void> => {
         const folder = writeSources(inventory);

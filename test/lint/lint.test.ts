@@ -11,7 +11,7 @@ import { lintOptionsFor } from '../../src/lint/known.js';
 import { inReadingOrder, validatePath } from '../../src/pipeline.js';
 import { projectRoot } from '../support/ansible.js';
 import { memorySystem } from '../support/memory-system.js';
-import { expectGolden, fixtureFolder, systemIn, tellDiagnostics } from '../support/golden.js';
+import { expectGolden, fixtureFolder, systemIn, formatDiagnostics } from '../support/golden.js';
 
 interface Request {
   readonly file?: string;
@@ -50,7 +50,7 @@ describe('lint finds', () => {
         ...adoptedFrom(resolution),
         ...findings.map(({ diagnostic }) => diagnostic),
       ]);
-      expectGolden(join(folder, 'expected.txt'), tellDiagnostics(told), folder);
+      expectGolden(join(folder, 'expected.txt'), formatDiagnostics(told), folder);
     });
   }
 });
@@ -61,7 +61,7 @@ describe('lint finds nothing', () => {
       const system = systemIn(projectRoot);
       const resolution = validatePath(system, join(examples, name));
       expect(
-        tellDiagnostics(
+        formatDiagnostics(
           findingsWithAdopted(resolution, lintOptionsFor(system, resolution, [])).map(
             ({ diagnostic }) => diagnostic,
           ),
@@ -75,7 +75,7 @@ describe('lint finds nothing', () => {
     const resolution = validatePath(system, '/inventory.yaml');
     expect(resolution.valid).to.equal(true);
     expect(
-      tellDiagnostics(
+      formatDiagnostics(
         findingsWithAdopted(resolution, lintOptionsFor(system, resolution, [])).map(
           ({ diagnostic }) => diagnostic,
         ),

@@ -12,7 +12,7 @@ import { removalsFor, silencesFor } from '../../src/lsp/lint-fixes.js';
 import { createSession, type Session } from '../../src/lsp/session.js';
 import { validatePath } from '../../src/pipeline.js';
 import { edited } from '../../src/text/edits.js';
-import { fixtureFolder, systemIn, tellDiagnostics } from '../support/golden.js';
+import { fixtureFolder, systemIn, formatDiagnostics } from '../support/golden.js';
 import { memorySystem } from '../support/memory-system.js';
 
 const path = '/inventory.yaml';
@@ -66,8 +66,8 @@ describe('the editor reports the same as lint', () => {
       const told = [...linted(session).values()]
         .flat()
         .filter(({ code, severity }) => severity === 'error' || isOfLint(code));
-      expect(told.map((each) => tellDiagnostics([each])).sort()).to.deep.equal(
-        expected.map((each) => tellDiagnostics([each])).sort(),
+      expect(told.map((each) => formatDiagnostics([each])).sort()).to.deep.equal(
+        expected.map((each) => formatDiagnostics([each])).sort(),
       );
       expect(expected).to.not.deep.equal([]);
     });

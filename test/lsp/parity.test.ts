@@ -5,7 +5,7 @@ import { expect } from 'chai';
 import type { Diagnostic } from '../../src/diagnostics/diagnostic.js';
 import { createSession } from '../../src/lsp/session.js';
 import { validatePath } from '../../src/pipeline.js';
-import { fixtureFolder, systemIn, tellDiagnostics } from '../support/golden.js';
+import { fixtureFolder, systemIn, formatDiagnostics } from '../support/golden.js';
 
 /** A text as an editor has it: without a byte-order mark. */
 function opened(path: string): string {
@@ -13,7 +13,7 @@ function opened(path: string): string {
 }
 
 function told(diagnostics: readonly Diagnostic[]): string[] {
-  return diagnostics.map((diagnostic) => tellDiagnostics([diagnostic])).sort();
+  return diagnostics.map((diagnostic) => formatDiagnostics([diagnostic])).sort();
 }
 
 describe('the editor reports the same as validate', () => {

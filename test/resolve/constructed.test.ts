@@ -1,6 +1,7 @@
 /**
- * What our `compose`, `groups` and `keyed_groups` make equals what Ansible's own `constructed` plugin makes of the same
- * options, stacked on our output without them. Shapes after Ansible's own tests, then the edges of every option.
+ * Our `compose`, `groups` and `keyed_groups` give the same result as Ansible's `constructed` plugin
+ * with the same options, stacked on our plain output. The first cases follow Ansible's own tests,
+ * and the rest are edge cases of each option.
  */
 import { expect } from 'chai';
 import { chmodSync, writeFileSync } from 'node:fs';
@@ -117,7 +118,7 @@ keyed_groups: [{prefix: n, key: m.o}, {prefix: d, key: m.o, default_value: fallb
   {prefix: e, key: m, default_value: fallback}, {prefix: q, key: m.p, trailing_separator: false}]`,
   'text joined with an inline if without else':
     'compose: {c_joined: "region ~ (\'-big\' if size | default(0) | int > 5)"}',
-  // In YAML's single quotes a backslash is itself, and so it is in `String.raw`.
+  // A backslash is literal both in YAML's single quotes and in `String.raw`.
   'a back reference with one backslash': String.raw`
 compose: {c_last: 'region | regex_replace("^(.+)-(.+)$", "\2")', c_with_text: 'region | regex_replace("(w)", "v\1")', c_alone: '"\1" | length'}
 keyed_groups: [{prefix: k, key: 'region | regex_replace("-\d$", "") | regex_replace("^(..)-(.*)$", "\2_\1")'}]`,
@@ -164,7 +165,7 @@ const sinceTypes = new Set([
   'a condition that is true on some hosts and text on others',
 ]);
 
-/** What cores from 2.19 on read differently, and `compose` and keys here as older cores do. */
+/** Cases that changed in ansible-core 2.19. Our `compose` and keys follow the older cores. */
 const untilTypes = new Set(['a back reference with one backslash']);
 
 interface Constructed {
@@ -204,7 +205,7 @@ for (const ansible of versions) {
   });
 }
 
-/** What our tool makes of the base with `options`. */
+/** Returns our result for the base inventory with `options`. */
 function ours(options: string): Answer {
   const path = join(folder, 'ours.yaml');
   const section =
@@ -230,7 +231,7 @@ function ours(options: string): Answer {
   };
 }
 
-/** What the plugin makes of each of the configurations. */
+/** Returns the plugin's result for each configuration. */
 async function stacked(ansible: Ansible): Promise<readonly Answer[]> {
   const inventory = join(folder, 'base.yaml');
   writeFileSync(inventory, base);
@@ -256,7 +257,7 @@ async function stacked(ansible: Ansible): Promise<readonly Answer[]> {
   return parseExactJson(stdout) as unknown as readonly Answer[];
 }
 
-/** One form for both; cores up to 2.18 compose texts where newer ones keep types. */
+/** Normalizes a result. Cores up to 2.18 compose strings, while newer ones keep types. */
 function comparable(answer: Answer, ansible: Ansible): unknown {
   if ('error' in answer) return answer;
   const asText = !isAtLeast(ansible, 2, 19);
@@ -282,7 +283,7 @@ function comparable(answer: Answer, ansible: Ansible): unknown {
   };
 }
 
-/** Text that is marked as unsafe is the text. */
+/** Unwraps strings that are marked as unsafe. */
 function plain(value: ExactJson): ExactJson {
   if (Array.isArray(value)) return value.map(plain);
   if (typeof value !== 'object' || value === null || 'number' in value) return value;
@@ -293,7 +294,7 @@ function plain(value: ExactJson): ExactJson {
     : Object.fromEntries(Object.entries(fields).map(([key, each]) => [key, plain(each)]));
 }
 
-/** A scalar as a template of an old core writes it. */
+/** Converts a scalar to a string, as templates do in older cores. */
 function scalarText(value: ExactJson): ExactJson {
   if (value === null) return '';
   if (typeof value === 'boolean') return value ? 'True' : 'False';

@@ -20,7 +20,7 @@ const variables = new Map<string, Raw>([
   ['p', `(${secret}`],
 ]);
 
-/** The error of an expression as its messages show it where a sensitive value took part. */
+/** Returns the error of an expression, redacted as if it had read a sensitive value. */
 function shownError(text: string): ExpressionError | undefined {
   const parsed = expressionAt({ value: text, span: startOf({ path: '', name: '', text }) });
   if ('error' in parsed) return undefined;
@@ -62,7 +62,7 @@ const testForms = [
   '[s] | select("F", s)',
   "'a' is F(**m)",
 ];
-const others = [
+const otherExpressions = [
   'undef(s)',
   'undef(hint=s ~ 1)',
   'nope | mandatory(s)',
@@ -111,7 +111,7 @@ describe('errors of expressions that read a sensitive value', () => {
     ...[...pluginsOf('test').keys()]
       .filter((name) => /^\w+$/.test(name))
       .flatMap((name) => testForms.map((form) => form.replaceAll('F', name))),
-    ...others,
+    ...otherExpressions,
   ];
 
   it('contain no part of it, whichever filter, test, function or operator failed', () => {
@@ -120,9 +120,9 @@ describe('errors of expressions that read a sensitive value', () => {
       const error = shownError(expression);
       if (error === undefined) continue;
       count += 1;
-      const shown = `${error.message} ${error.help ?? ''}`;
-      expect(shown.toLowerCase(), expression).to.not.include('zq7x');
-      expect(shown.toLowerCase(), expression).to.not.include('pw9k');
+      const output = `${error.message} ${error.help ?? ''}`;
+      expect(output.toLowerCase(), expression).to.not.include('zq7x');
+      expect(output.toLowerCase(), expression).to.not.include('pw9k');
     }
     expect(count).to.be.greaterThan(1000);
   });

@@ -35,14 +35,14 @@ for (const count of [3, 13, 64, 65, 131]) {
       );
     });
 
-    it('unites the maps of one order by the names of the tags', () => {
+    it('merges maps of the same order, sorted by tag name', () => {
       const tags = names.map((name) => `${name}: {vars: {same: 1, map: {${name}: ${name}}}}`);
       expect(JSON.stringify(hostvarsOf(tags, names.toReversed()))).to.equal(
         JSON.stringify({ ...builtIn, map: ownNames, same: 1 }),
       );
     });
 
-    it('has every tag of a chain of includes once', () => {
+    it('has each tag in a chain of includes exactly once', () => {
       const tags = names.map(
         (name, order) => `${name}: {order: ${order}, includes: [${names[order - 1] ?? ''}]}`,
       );

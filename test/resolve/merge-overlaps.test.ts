@@ -1,6 +1,6 @@
 /**
- * Merge keys whose value depends on the version of PyYAML: a table, and the law that a document without a warning means
- * here what it means to the PyYAML of every ansible-core that tests run against.
+ * Merge keys whose result depends on the PyYAML version: a table of cases, and the property that we
+ * read a document without warnings exactly as the PyYAML of every tested ansible-core does.
  */
 import { expect } from 'chai';
 import fc from 'fast-check';
@@ -18,7 +18,7 @@ short: &short {<<: *base, s: 2}
 both: &both [*base, *other]
 `;
 
-/** What the warnings about a document with `maps` point at and name: `<<` at an offset, then the keys. */
+/** Summarizes each warning about a document with `maps`: the offset of the `<<`, then the keys. */
 function keysOf(text: string): string[] {
   return warningsOf(text).map(
     ({ message }) =>
@@ -32,7 +32,7 @@ function warningsOf(text: string): ReturnType<typeof findMergeOverlaps> {
   return findMergeOverlaps(value);
 }
 
-describe('merge keys and versions of PyYAML', () => {
+describe('merge keys that depend on the PyYAML version', () => {
   const rows: readonly (readonly [text: string, keys: readonly string[]])[] = [
     ['x: {<<: *base}', []],
     ['x: {<<: [*base]}', []],
@@ -48,20 +48,21 @@ describe('merge keys and versions of PyYAML', () => {
     ['x: {<<: [{aa: 1}, {aa: "1"}]}', ['aa']],
     ['x: {<<: [*base, *other], port: 1}', []],
     ['x: {port: 1, <<: [*base, *other]}', []],
-    // A map that inherits from another one of the list: the order decides.
+    // If a map inherits from another map in the list, their order matters.
     ['x: {<<: [*derived, *base]}', []],
     ['x: {<<: [*base, *derived]}', ['port']],
     ['x: {<<: *derived}', []],
     ['x: {<<: [*derived, *other]}', ['port']],
-    // What is warned of once is not repeated for those who merge the map.
+    // A warning is not repeated for maps that merge the affected map.
     ['y: &y {<<: [*base, *other]}\nx: {<<: *y}', ['port']],
     ['y: &y {<<: [*base, *other]}\nx: {<<: [*y, {zone: us}]}', ['port', 'zone']],
-    // What the map that is warned of has by inheritance is still the pair of the map that it comes from.
+    // A pair that the affected map inherits still belongs to the map that defined it.
     [
       'a: &a {k: 2}\nb: &b {bb: 2, k: 1}\nc: &c {<<: *b, bb: 1}\nd: &d {<<: [*c, *a]}\nx: {<<: [*d, *b]}',
       ['k'],
     ],
-    // One character: to CPython two such keys are one object, so that an override of an inherited one is lost.
+    // CPython shares one object between equal single-character keys, so overriding an inherited one
+    // has no effect.
     ['x: {<<: [{k: 1}, {k: 2}]}', ['k']],
     ['x: {<<: *short}', ['s']],
     ['x: {<<: *short, s: 3}', []],
@@ -77,7 +78,7 @@ describe('merge keys and versions of PyYAML', () => {
     });
   }
 
-  it('a warning names both places, and the way that is the same everywhere', () => {
+  it('get a warning with both locations and a portable alternative', () => {
     const [warning] = warningsOf('x: {<<: [*base, *other]}');
     expect(warning?.code).to.equal('check/merge-overlap');
     expect(warning?.severity).to.equal('warning');
@@ -99,7 +100,7 @@ describe('merge keys and versions of PyYAML', () => {
     ]);
   });
 
-  it('three hundred merges of a map of a thousand keys give no warning', () => {
+  it('are not reported for three hundred merges of a map with a thousand keys', () => {
     const keys = Array.from({ length: 1000 }, (_, index) => `k${index}: ${index}`).join(', ');
     const merges = Array.from(
       { length: 300 },
@@ -128,9 +129,9 @@ describe('merge keys and versions of PyYAML', () => {
     .map((definitions) =>
       definitions
         .map(({ merges, isList, own }, index) => {
-          const known = merges.filter((target) => target < index).map((target) => `*m${target}`);
-          const [first] = known;
-          const value = isList || known.length > 1 ? `[${known.join(', ')}]` : first;
+          const aliases = merges.filter((target) => target < index).map((target) => `*m${target}`);
+          const [first] = aliases;
+          const value = isList || aliases.length > 1 ? `[${aliases.join(', ')}]` : first;
           const pairs = Object.entries(own).map(([key, number]) => `${key}: ${number}`);
           const merge = first === undefined ? [] : [`<<: ${value ?? ''}`];
           return `m${index}: &m${index} {${[...merge, ...pairs].join(', ')}}\n`;
@@ -138,12 +139,12 @@ describe('merge keys and versions of PyYAML', () => {
         .join(''),
     );
 
-  it('a core is there to compare with', () => {
+  it('have an ansible-core to be compared with', () => {
     expect(versions).to.have.length.greaterThan(0);
   });
 
   for (const ansible of versions) {
-    it(`what is not warned of means the same to ${ansible.label}`, async () => {
+    it(`always get a warning if ${ansible.label} reads them differently`, async () => {
       const samples = [...new Set(fc.sample(documents, { numRuns: 2000, seed: 1 }))];
       const { stdout, stderr } = await ansible.run(
         'python',
@@ -164,7 +165,7 @@ describe('merge keys and versions of PyYAML', () => {
         const isSame = sorted(ours) === sorted(JSON.parse(answers[index] ?? ''));
         if (warnings.length === 0) expect(isSame, `${text}${answers[index] ?? ''}`).to.equal(true);
         else warned++;
-        // In the version that differs, only keys of one character are warned of where it agrees.
+        // On the version that differs, only single-character keys may cause false warnings.
         const isAboutLong = warnings.some((warning) => /`(?:aa|bb|cc)`/.test(warning.message));
         if (version === '6.0.4' && isAboutLong) expect(isSame, text).to.equal(false);
       }

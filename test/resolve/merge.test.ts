@@ -1,4 +1,4 @@
-/** The laws of merging, paths and suggestions, for values made at random. A failure prints its seed. */
+/** Property tests for merging, paths and suggestions. A failure prints its seed. */
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { clashesAt } from '../../src/resolve/conflicts.js';
@@ -24,20 +24,20 @@ const over = (lower: Node, higher: Node): Node => overlay(lower, higher, path, d
 const runs = { numRuns: 1000 };
 
 describe('unify', () => {
-  it('is commutative in values exactly where nothing clashes', () => {
+  it('is commutative if and only if the values do not clash', () => {
     fc.assert(
-      fc.property(markedNode, markedNode, (one, other) => {
-        const agrees = textOf(unify(one, other), false) === textOf(unify(other, one), false);
-        expect(findClashes(one, other, path).length === 0).to.equal(agrees);
+      fc.property(markedNode, markedNode, (first, second) => {
+        const agrees = textOf(unify(first, second), false) === textOf(unify(second, first), false);
+        expect(findClashes(first, second, path).length === 0).to.equal(agrees);
       }),
       runs,
     );
   });
   it('is associative for values that do not contradict each other', () => {
     fc.assert(
-      fc.property(compatibleNodes, ([one, two, three]) => {
-        expect(textOf(unify(unify(one, two), three), true)).to.equal(
-          textOf(unify(one, unify(two, three)), true),
+      fc.property(compatibleNodes, ([first, second, third]) => {
+        expect(textOf(unify(unify(first, second), third), true)).to.equal(
+          textOf(unify(first, unify(second, third)), true),
         );
       }),
       runs,
@@ -45,18 +45,18 @@ describe('unify', () => {
   });
   it('is associative for maps and values that may be maps, known or not', () => {
     fc.assert(
-      fc.property(mapOrUnknown, mapOrUnknown, mapOrUnknown, (one, two, three) => {
+      fc.property(mapOrUnknown, mapOrUnknown, mapOrUnknown, (first, second, third) => {
         fc.pre(
           [
-            [one, two],
-            [one, three],
-            [two, three],
+            [first, second],
+            [first, third],
+            [second, third],
           ].every(
             ([a, b]) => a !== undefined && b !== undefined && findClashes(a, b, path).length === 0,
           ),
         );
-        expect(textOf(unify(unify(one, two), three), false)).to.equal(
-          textOf(unify(one, unify(two, three)), false),
+        expect(textOf(unify(unify(first, second), third), false)).to.equal(
+          textOf(unify(first, unify(second, third)), false),
         );
       }),
       runs,
@@ -64,8 +64,8 @@ describe('unify', () => {
   });
   it('finds no clash between parts of one value', () => {
     fc.assert(
-      fc.property(compatibleNodes, ([one, two, three]) => {
-        expect(findClashes(unify(one, two), three, path)).to.deep.equal([]);
+      fc.property(compatibleNodes, ([first, second, third]) => {
+        expect(findClashes(unify(first, second), third, path)).to.deep.equal([]);
       }),
       runs,
     );
@@ -81,11 +81,11 @@ describe('unify', () => {
   });
   it('names the same clashes whichever side comes first', () => {
     fc.assert(
-      fc.property(markedNode, markedNode, (one, other) => {
-        const sides = findClashes(one, other, path).map(({ first, second }) =>
+      fc.property(markedNode, markedNode, (left, right) => {
+        const sides = findClashes(left, right, path).map(({ first, second }) =>
           [textOf(first, true), textOf(second, true)].join(' / '),
         );
-        const turned = findClashes(other, one, path).map(({ first, second }) =>
+        const turned = findClashes(right, left, path).map(({ first, second }) =>
           [textOf(second, true), textOf(first, true)].join(' / '),
         );
         expect(turned.sort()).to.deep.equal(sides.sort());
@@ -95,16 +95,16 @@ describe('unify', () => {
   });
   it('recognizes identical values by their text', () => {
     fc.assert(
-      fc.property(markedNode, markedNode, (one, other) => {
-        expect(identical(one, other)).to.equal(textOf(one, false) === textOf(other, false));
+      fc.property(markedNode, markedNode, (first, second) => {
+        expect(identical(first, second)).to.equal(textOf(first, false) === textOf(second, false));
       }),
       runs,
     );
   });
 });
 
-describe('values of one order', () => {
-  it('are distinguished as if each pair were compared, each value once on a path', () => {
+describe('values of the same order', () => {
+  it('clash as if they were compared pairwise, with each value listed once per path', () => {
     const value = fc.oneof(markedNode, mapOrUnknown);
     fc.assert(
       fc.property(fc.array(value, { maxLength: 6 }), (values) => {
@@ -143,7 +143,7 @@ describe('overlay', () => {
       { numRuns: 5000 },
     );
   });
-  it('of a value without markers onto nothing is the value itself', () => {
+  it('returns a value without markers unchanged if there is no lower layer', () => {
     fc.assert(
       fc.property(plainNode, (value) => {
         expect(settle(value)).to.equal(value);
@@ -160,7 +160,7 @@ describe('overlay', () => {
       runs,
     );
   });
-  it('of `!unset` or `!replace` hides what is below', () => {
+  it('hides lower layers under `!unset` or `!replace`', () => {
     fc.assert(
       fc.property(markedNode, markedNode, (low, high) => {
         expect(settle(over(low, unset))).to.equal(undefined);
@@ -192,7 +192,7 @@ describe('settle', () => {
       runs,
     );
   });
-  it('of the lowest layer may come before what is laid over it', () => {
+  it('can be applied to the lowest layer first without changing the result', () => {
     fc.assert(
       fc.property(markedNode, markedNode, (low, high) => {
         expect(textOf(settle(over(settle(low) ?? unset, high)), false)).to.equal(
@@ -205,7 +205,7 @@ describe('settle', () => {
 });
 
 describe('paths', () => {
-  it('are read back as they were written', () => {
+  it('survive formatting and parsing', () => {
     fc.assert(
       fc.property(
         fc.array(
@@ -223,7 +223,7 @@ describe('paths', () => {
       runs,
     );
   });
-  it('are never silently read from anything else', () => {
+  it('are never silently parsed from malformed text', () => {
     fc.assert(
       fc.property(
         fc.string({ unit: fc.constantFrom('.', '"', '[', ']', '\\', ' ', 'a', 'b') }),
@@ -239,19 +239,19 @@ describe('paths', () => {
 
 describe('suggestions', () => {
   const name = fc.string({ unit: fc.constantFrom('a', 'b', 'A', '-', 'ä'), maxLength: 8 });
-  it('are the same from an index of many names as from a look at each', () => {
+  it('are the same from an index as from a linear scan', () => {
     const letter = fc.constantFrom('a', 'b', 'c', 'A', 'B', '-', 'ä', 'Ä', 'Σ', 'ς', 'İ', '𐐀', '𐐨');
     const word = fc.string({ unit: letter, maxLength: 10 });
     fc.assert(
       fc.property(fc.uniqueArray(word, { minLength: 80, maxLength: 120 }), word, (names, wrong) => {
-        const known = new Set(names);
-        for (let scan = 0; scan < 8; scan++) nearest(wrong, known);
-        expect(nearest(wrong, known)).to.equal(nearest(wrong, names.values()));
+        const candidates = new Set(names);
+        for (let scan = 0; scan < 8; scan++) nearest(wrong, candidates);
+        expect(nearest(wrong, candidates)).to.equal(nearest(wrong, names.values()));
       }),
       runs,
     );
   });
-  it('find a swap, another case and a few edits among many names', () => {
+  it('find transpositions, case differences and small edits among many names', () => {
     const names = Array.from({ length: 500 }, (_, number) => `web-${number}`);
     const index = indexNames([...names, 'edge', 'Cache']);
     expect(index.nearest('egde', 1)).to.equal('edge');
@@ -262,11 +262,12 @@ describe('suggestions', () => {
   });
   it('are one of the candidates, never the name itself, and do not depend on their order', () => {
     fc.assert(
-      fc.property(name, fc.array(name), (wrong, known) => {
-        const near = nearest(wrong, known);
-        if (near !== undefined) expect(known.filter((each) => each !== wrong)).to.include(near);
-        expect(nearest(wrong, [...known].reverse())).to.equal(near);
-        expect(suggestion(wrong, known) ?? '').to.not.include(`did you mean \`${wrong}\``);
+      fc.property(name, fc.array(name), (wrong, candidates) => {
+        const near = nearest(wrong, candidates);
+        if (near !== undefined)
+          expect(candidates.filter((each) => each !== wrong)).to.include(near);
+        expect(nearest(wrong, [...candidates].reverse())).to.equal(near);
+        expect(suggestion(wrong, candidates) ?? '').to.not.include(`did you mean \`${wrong}\``);
       }),
       runs,
     );

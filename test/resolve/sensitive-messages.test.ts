@@ -1,11 +1,13 @@
-/** Neither keys nor values of sensitive exports are in messages, in what `diff` prints, or in what the editor offers. */
+/**
+ * The keys and values of sensitive exports never appear in messages, diffs or editor completions.
+ */
 import { expect } from 'chai';
 import { complete } from '../../src/lsp/complete.js';
 import { edit } from '../support/editing.js';
 import { memorySystem } from '../support/memory-system.js';
 import { declared, network, printed, secretFleet } from '../support/secret-fleet.js';
 
-describe('sensitive values in what went wrong', () => {
+describe('sensitive values in error messages', () => {
   const wrong: Readonly<Record<string, readonly [string, RegExp]>> = {
     'two of them that contradict each other': [
       `upstreams: {network: {source: ../network}}
@@ -52,9 +54,9 @@ hosts: [{name: web1}]
     ],
   };
 
-  for (const [what, [consumer, expected]] of Object.entries(wrong)) {
+  for (const [title, [consumer, expected]] of Object.entries(wrong)) {
     for (const command of [['explain', 'web1'], ['lint'], ['report', '-o', '-']]) {
-      it(`${what}: \`${command.join(' ')}\` shows none`, async () => {
+      it(`are hidden by \`${command.join(' ')}\`: ${title}`, async () => {
         const twin = `  twin: {type: map<string>, sensitive: true, value: {hidden_two: topsecret-8}}\n`;
         const system = await secretFleet(declared + twin, consumer);
         const { text } = await printed(system, command[0] ?? '', '-i', 'web', ...command.slice(1));
@@ -64,7 +66,7 @@ hosts: [{name: web1}]
     }
   }
 
-  it('a value for `apply` that does not fit', async () => {
+  it('are hidden if `apply` rejects a value', async () => {
     const system = await secretFleet(network, 'hosts: []\n');
     for (const value of [{ hidden_one: { hidden_two: 'topsecret' } }, { hidden_one: 4711 }]) {
       const { exitCode, text } = await printed(
@@ -98,9 +100,9 @@ hosts: [{name: web1, tags: [a]}]
 
 describe('sensitive values in a diff', () => {
   for (const form of ['--no-color', '--json', '--markdown']) {
-    it(`merged with others: neither keys nor values, with ${form}`, async () => {
-      const consumer = (shown: string, extra: string): string =>
-        `upstreams: {network: {source: ../network}}\nvars: {v: "\${network.creds}", added: {}, list: "\${network.items}"}\ntags: {a: {order: 5, vars: {v: {shown: ${shown}}, list: !append [${shown}]${extra}}}}\nhosts: [{name: web1, tags: [a]}]\n`;
+    it(`reveal neither keys nor values when merged with other values, with ${form}`, async () => {
+      const consumer = (publicValue: string, extra: string): string =>
+        `upstreams: {network: {source: ../network}}\nvars: {v: "\${network.creds}", added: {}, list: "\${network.items}"}\ntags: {a: {order: 5, vars: {v: {shown: ${publicValue}}, list: !append [${publicValue}]${extra}}}}\nhosts: [{name: web1, tags: [a]}]\n`;
       const upstream = (suffix: string): string =>
         declared
           .replaceAll('topsecret', `topsecret${suffix}`)
@@ -133,7 +135,7 @@ describe('sensitive values in the editor', () => {
   };
   const referenceTo = (typed: string): string => `{v: "\${network.${typed}|>"}`;
 
-  it('are completed by the keys that their types name, and by no others', () => {
+  it('are completed only with the keys that their types declare', () => {
     expect(completed(referenceTo('open.'))).to.include('plain_key');
     expect(completed(referenceTo('object.'))).to.include('named');
     expect(completed(referenceTo('creds.'))).to.deep.equal([]);

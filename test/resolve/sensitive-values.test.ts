@@ -1,6 +1,6 @@
 /**
- * What is secret stays secret once other layers merge with it: whatever people can ask, neither a key nor a value of a
- * sensitive export is printed that their own files do not spell, and Ansible gets all of it.
+ * Secrets stay secret when they are merged with other layers. No query prints a key or value of a
+ * sensitive export unless the user's own files contain it, but Ansible receives everything.
  */
 import { expect } from 'chai';
 import type { MemorySystem } from '../support/memory-system.js';
@@ -91,11 +91,11 @@ const questions: readonly (readonly string[])[] = [
   ['report', '-o', '-'],
 ];
 
-for (const [what, upstream] of [
+for (const [origin, upstream] of [
   ['applied', network],
   ['declared', declared],
 ] as const) {
-  describe(`sensitive values that are ${what} and merged with others`, () => {
+  describe(`sensitive values that are ${origin} and merged with others`, () => {
     let system: MemorySystem;
 
     before(async () => {
@@ -103,7 +103,7 @@ for (const [what, upstream] of [
     });
 
     for (const question of questions) {
-      it(`are not in what \`${question.join(' ')}\` prints`, async () => {
+      it(`do not appear in the output of \`${question.join(' ')}\``, async () => {
         const { text } = await printed(
           system,
           question[0] ?? '',
@@ -112,18 +112,18 @@ for (const [what, upstream] of [
           ...question.slice(1),
         );
         expect(text).to.not.match(/topsecret/);
-        const asked = question
+        const queriedPaths = question
           .flatMap((word) => word.split(','))
           .filter((word) => word.includes('.hidden_'));
-        const told = asked.reduce(
+        const remainder = queriedPaths.reduce(
           (left, path) => left.replaceAll(path.replace('vars.', ''), ''),
           text,
         );
-        expect(told).to.not.match(/hidden_/);
+        expect(remainder).to.not.match(/hidden_/);
       });
     }
 
-    it('reach Ansible whole', async () => {
+    it('reach Ansible intact', async () => {
       const { text } = await printed(system, '-i', 'web', '--host', 'web1');
       const values = JSON.parse(text) as Record<string, unknown>;
       expect(values.creds).to.deep.equal({ ...secrets.creds, shown: 1, token: secrets.token });
@@ -133,7 +133,7 @@ for (const [what, upstream] of [
       expect(values.gone).to.deep.equal({ shown: 5 });
     });
 
-    it('leave what the inventory itself spells to be explained', async () => {
+    it("do not hide the inventory's own values from `explain`", async () => {
       const { text } = await printed(system, 'explain', '-i', 'web', 'web1', 'creds');
       const withoutOrigins = text.replaceAll(/^ {13}network\..*\n/gm, '');
       expect(withoutOrigins.replaceAll(/web\/\S+/g, '@')).to.equal(
@@ -151,13 +151,13 @@ for (const [what, upstream] of [
       );
     });
 
-    it('give one answer for every path into them, whether there is such a key or not', async () => {
-      const [there, not] = [
+    it('give the same answer for every nested path, whether or not the key exists', async () => {
+      const [existing, missing] = [
         await printed(system, 'explain', '-i', 'web', 'web1', 'creds.hidden_one'),
         await printed(system, 'explain', '-i', 'web', 'web1', 'creds.nosuch'),
       ];
-      expect(there).to.deep.equal(not);
-      expect(there.text).to.match(/^creds = "<redacted>"\n/);
+      expect(existing).to.deep.equal(missing);
+      expect(existing.text).to.match(/^creds = "<redacted>"\n/);
     });
   });
 }

@@ -1,4 +1,6 @@
-/** The laws that tie the trace, and those who fold it, to the merge. A failure prints its seed. */
+/**
+ * Property tests that the trace and its consumers agree with the merge. A failure prints its seed.
+ */
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { explainLeaves } from '../../src/report/explain/explain.js';
@@ -83,7 +85,7 @@ describe('the trace of a merge', () => {
     });
   });
 
-  it('has every written value as a writer, once', () => {
+  it('lists every source value as a writer exactly once', () => {
     forAllOrders((orders) => {
       const writers = pathsIn(traceOf(layersOf(orders))).flatMap(writersOf);
       expect(writers.map(({ entry }) => entry.value)).to.have.members(
@@ -92,7 +94,7 @@ describe('the trace of a merge', () => {
     });
   });
 
-  it('has every winner and loser that explain names as a writer at that path', () => {
+  it('has a writer at the same path for every winner and loser in `explain`', () => {
     forAllOrders((orders) => {
       const layers = layersOf(orders);
       const root = traceOf(layers);
@@ -100,10 +102,12 @@ describe('the trace of a merge', () => {
         const path = keys
           .slice(1)
           .reduce<Trace<Layer> | undefined>((parent, key) => parent?.children.get(key), root);
-        const written = new Map(writersOf(path).map(({ layer, entry }) => [layer, entry.value]));
+        const valuesByLayer = new Map(
+          writersOf(path).map(({ layer, entry }) => [layer, entry.value]),
+        );
         for (const { layer, node } of [...winners, ...losers]) {
-          expect(written.get(layer)).to.equal(node).and.equal(valueAt(layer.vars, keys));
-          written.delete(layer);
+          expect(valuesByLayer.get(layer)).to.equal(node).and.equal(valueAt(layer.vars, keys));
+          valuesByLayer.delete(layer);
         }
       }
     });
@@ -118,7 +122,7 @@ describe('the trace of a merge', () => {
     });
   });
 
-  it('explains a path alone as it does with the whole variable', () => {
+  it('explains a single path the same way as within the whole variable', () => {
     forAllOrders((orders) => {
       const layers = layersOf(orders).flat();
       for (const leaf of explainLeaves(layers, []))

@@ -8,7 +8,10 @@ exports: {text: {type: string}, name: {type: string}, map: {type: map<any>}, lis
 hosts: []
 `;
 
-/** The codes of all diagnostics, else `unknown`, else the JSON of the merged value. `@x` is a reference to the export `x`. */
+/**
+ * Returns the diagnostic codes if there are any, otherwise `unknown` or the merged value as JSON.
+ * `@x` is a reference to the export `x`.
+ */
 function merged(lower: string, higher: string, order: number): string {
   const { resolved, diagnostics } = resolutionOf({
     'network/inventory.yaml': network,
@@ -26,7 +29,7 @@ hosts: [{name: web1, tags: [a, b]}]
   return json.includes('undef(') ? 'unknown' : json;
 }
 
-describe('a value that is not known yet', () => {
+describe('with unknown values,', () => {
   for (const [lower, higher, order, expected] of [
     ['@map', '{k: 1}', 1, 'unknown'],
     ['@map', '{k: {l: !append [1]}}', 1, 'unknown'],

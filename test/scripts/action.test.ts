@@ -54,7 +54,7 @@ function inputValues(inputs: Inputs, values: Values): Values {
   );
 }
 
-describe('examples/company in CI', function () {
+describe('in the CI of examples/company,', function () {
   this.timeout(120_000);
   const [action] = documentsOf('action.yml') as [{ inputs: Inputs; runs: { steps: Step[] } }];
   const runner = temporaryFolder('runner');

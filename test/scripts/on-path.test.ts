@@ -1,4 +1,7 @@
-/** The machine's own programs that tests run with: found on the PATH, by absolute paths, if they do what is needed. */
+/**
+ * The lookup of installed programs for tests: it searches the PATH for a suitable one, and returns
+ * its absolute path.
+ */
 import { chmodSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative } from 'node:path';
 import { expect } from 'chai';
@@ -9,7 +12,9 @@ import { foldersOnPath, programOnPath } from '../../scripts/on-path.mjs';
 import { findPythons } from '../../scripts/pythons.mjs';
 import { temporaryFolder } from '../support/ansible.js';
 
-/** A new folder with programs that print these texts; one without a text ends with 1. */
+/**
+ * Creates a folder of programs that print these strings. A program without a string exits with 1.
+ */
 function programs(texts: Readonly<Record<string, string | undefined>>): string {
   const folder = temporaryFolder('programs');
   for (const [name, text] of Object.entries(texts)) {
@@ -22,23 +27,23 @@ function programs(texts: Readonly<Record<string, string | undefined>>): string {
 
 const page = '<html><p>shown</p></html>';
 
-describe('programs of the machine', () => {
+describe('the lookup of installed programs', () => {
   const path = process.env.PATH;
   afterEach(() => {
     process.env.PATH = path;
   });
 
-  /** Puts these folders in the place of the PATH, with the working directory's own spelling of each. */
+  /** Replaces the PATH with these folders, relative to the working directory. */
   function usePath(...folders: readonly string[]): void {
     process.env.PATH = folders
       .map((folder) => (folder === '' ? '' : relative(process.cwd(), folder)))
       .join(':');
   }
 
-  it('are found by absolute paths, even if the PATH has relative ones', () => {
+  it('returns absolute paths, even if the PATH has relative ones', () => {
     const folder = programs({ tool: 'x' });
-    const other = programs({ tool: 'y' });
-    expect(programOnPath('tool', `:${relative(process.cwd(), folder)}:${other}`)).to.equal(
+    const secondFolder = programs({ tool: 'y' });
+    expect(programOnPath('tool', `:${relative(process.cwd(), folder)}:${secondFolder}`)).to.equal(
       join(folder, 'tool'),
     );
     expect(programOnPath('tool', '')).to.equal(undefined);
@@ -46,7 +51,7 @@ describe('programs of the machine', () => {
     expect(foldersOnPath(`${folder}:${relative(process.cwd(), folder)}:`)).to.deep.equal([folder]);
   });
 
-  it('are neither folders nor files without execute permission', () => {
+  it('skips folders and files without execute permission', () => {
     const forbidden = programs({ tool: 'x' });
     chmodSync(join(forbidden, 'tool'), 0o644);
     const folder = temporaryFolder('folder');
@@ -71,7 +76,7 @@ describe('programs of the machine', () => {
     expect(await findOwnChromium()).to.equal(undefined);
   });
 
-  it('finds the Neovim of the machine if it is 0.7 or newer', async () => {
+  it('finds Neovim if it is 0.7 or newer', async () => {
     usePath(programs({ nvim: 'NVIM v0.6.1' }));
     expect(await findOwnNeovim()).to.equal(undefined);
     const folder = programs({ nvim: 'NVIM v0.10.2' });
@@ -101,7 +106,7 @@ describe('programs of the machine', () => {
     for (const { path: python } of await findPythons(9)) expect(isAbsolute(python)).to.equal(true);
   });
 
-  it('Node is the one that runs the tests', () => {
+  it('uses the Node that runs the tests', () => {
     expect(isAbsolute(process.execPath)).to.equal(true);
     expect(programOnPath(basename(process.execPath), dirname(process.execPath))).to.equal(
       process.execPath,

@@ -133,7 +133,7 @@ describe('the package', function () {
     });
   });
 
-  it('runs where it is installed globally, also through a shebang and with the packages it loads late', () => {
+  it('runs from a global installation, including through a shebang and with lazily loaded packages', () => {
     expect(run('inventory-script', ['--version'])).to.match(
       /^inventory-script \d+\.\d+\.\d+ \(Node /,
     );
@@ -157,7 +157,7 @@ describe('the package', function () {
     );
   });
 
-  it('is a library to a project that installs it', () => {
+  it('can be imported as a library by a project that installs it', () => {
     const script = `
       import { everything, loadInventory, nodeSystem, resolveHosts } from 'inventory-script';
       const { value } = loadInventory(nodeSystem, ${JSON.stringify(join(folder, 'inventory.yaml'))});

@@ -21,9 +21,9 @@ function runScripts(
 
 describe('scripts side by side', () => {
   it('run at the same time', () => {
-    // Each waits for what the other one does first.
-    const meet = (own: string, other: string): string =>
-      `touch ${own}; until test -e ${other}; do sleep 0.1; done; echo ${own}`;
+    // Each script waits for the first step of the other.
+    const meet = (ownName: string, peerName: string): string =>
+      `touch ${ownName}; until test -e ${peerName}; do sleep 0.1; done; echo ${ownName}`;
     const { status, stdout } = runScripts(
       { a: meet('one', 'two'), b: meet('two', 'one') },
       'a',
@@ -44,7 +44,7 @@ describe('scripts side by side', () => {
     expect(existsSync(join(cwd, 'done'))).to.equal(true);
   });
 
-  it('that do not exist fail', () => {
+  it('fail if they do not exist', () => {
     expect(runScripts({}, 'nothing').status).to.equal(1);
   });
 });

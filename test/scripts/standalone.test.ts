@@ -81,7 +81,7 @@ describe('the standalone binary', function () {
     rmSync(out, { recursive: true });
   });
 
-  /** Runs the wrapper with nothing in the environment but what is given. */
+  /** Runs the wrapper with only the specified environment variables. */
   function run(
     args: readonly string[],
     cwd: string,
@@ -119,7 +119,7 @@ describe('the standalone binary', function () {
       ['__complete', 'fish', 'inventory-script', 'show', '--host', ''],
       ['valdate'],
     ]) {
-      const here = run(args, folder);
+      const standalone = run(args, folder);
       const installed = spawnSync(
         process.execPath,
         [join(projectRoot, 'bin/inventory-script'), ...args],
@@ -127,10 +127,13 @@ describe('the standalone binary', function () {
       );
       const withoutNodeVersion = (text: string): string =>
         text.replaceAll(/Node \d+\.\d+\.\d+/g, 'Node');
-      expect(withoutNodeVersion(here.stdout), args.join(' ')).to.equal(
+      expect(withoutNodeVersion(standalone.stdout), args.join(' ')).to.equal(
         withoutNodeVersion(installed.stdout),
       );
-      expect({ status: here.status, stderr: here.stderr }, args.join(' ')).to.deep.equal({
+      expect(
+        { status: standalone.status, stderr: standalone.stderr },
+        args.join(' '),
+      ).to.deep.equal({
         status: installed.status,
         stderr: installed.stderr,
       });
@@ -153,11 +156,11 @@ describe('the standalone binary', function () {
     const client = await startClient(folder, ['lsp'], [wrapper]);
     const text = `upstreams: {net: {source: net}}\n${body.replace('[home]', '[hom]')}`;
     await client.open(join(folder, 'inventory.yaml'), text);
-    const found = await client.diagnostics(
+    const diagnostics = await client.diagnostics(
       join(folder, 'inventory.yaml'),
       (each) => each.length > 0,
     );
-    expect(found.map((each) => each.code)).to.include.members([
+    expect(diagnostics.map((each) => each.code)).to.include.members([
       'upstream/source',
       'check/unknown-tag',
     ]);
@@ -189,7 +192,7 @@ describe('the standalone binary', function () {
     expect(run(['cache', 'show'], folder, env).stdout).to.include('current');
   });
 
-  it('is an inventory source for Ansible, also by a shebang, and adds no hosts if it fails', async () => {
+  it('works as an inventory source for Ansible, directly or by a shebang, and adds no hosts if it fails', async () => {
     const versions = await ansibleVersions();
     expect(versions).to.not.be.empty;
     const [linked, broken] = ['hosts: [{name: linked}]\n', 'hosts: [\n'].map((text) => {
@@ -301,7 +304,7 @@ describe('the standalone binary', function () {
 });
 
 describe('npm run package', () => {
-  it('reports if the Node of the binary is not available, and creates nothing', () => {
+  it('fails and creates nothing if the Node for the binary is not available', () => {
     const cache = temporaryFolder('no-node');
     const { status, stdout, stderr } = spawnSync(
       process.execPath,

@@ -12,7 +12,7 @@ import { validateApplied } from '../../src/pipeline.js';
 import { crashText } from '../../src/secrecy/crash-text.js';
 import { redacted } from '../../src/secrecy/secrecy.js';
 import { projectRoot } from '../support/ansible.js';
-import { filesOf, systemOf, world } from '../support/cached.js';
+import { filesOf, systemOf, createSandbox } from '../support/cached.js';
 import { runCommandLine } from '../support/command-line.js';
 import { memorySystem, type MemorySystem } from '../support/memory-system.js';
 import { printed } from '../support/secret-fleet.js';
@@ -182,7 +182,7 @@ async function cachedInventories({ files }: MemorySystem): Promise<string[]> {
   );
   const cached: string[] = [];
   for (const name of ['web', 'old']) {
-    const disk = world(Object.fromEntries(texts));
+    const disk = createSandbox(Object.fromEntries(texts));
     await runCommandLine(systemOf(disk), ['-i', `fleet/${name}`, '--list']);
     if (filesOf(disk).length > 0) cached.push(name);
   }

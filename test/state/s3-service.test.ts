@@ -5,7 +5,7 @@ import { expect } from 'chai';
 import type { Backend } from '../../src/state/slot.js';
 import { nodeSystem, type System } from '../../src/system.js';
 import type { Keys } from '../support/s3.js';
-import { declare, open, tell } from '../support/s3-state.js';
+import { declare, open, summarizeResult } from '../support/s3-state.js';
 
 const keys: Keys = { accessKeyId: 'AKIDEXAMPLE', secretAccessKey: 'secret' };
 
@@ -84,7 +84,7 @@ describe('a state in S3, on a service that', () => {
     const { backend, requests } = await serve((_, response) => {
       error(response, 403, 'AccessDenied');
     });
-    expect(tell(await backend.state(false).read())).to.match(
+    expect(summarizeResult(await backend.state(false).read())).to.match(
       /^state\/forbidden: .* cannot be read: access denied, or the state is missing and the credentials cannot list the bucket \(403 AccessDenied\)$/,
     );
     expect(requests()).to.equal(1);
@@ -92,7 +92,7 @@ describe('a state in S3, on a service that', () => {
 
   it('never responds: four attempts with increasing delays, then an error, never an absent state', async () => {
     const { backend, pauses, requests } = await serve(() => undefined, 300);
-    expect(tell(await backend.state(false).read())).to.match(
+    expect(summarizeResult(await backend.state(false).read())).to.match(
       /^state\/unreachable: .* cannot be reached: no answer within 0\.3 seconds$/,
     );
     expect(requests()).to.equal(4);
@@ -108,7 +108,7 @@ describe('a state in S3, on a service that', () => {
       if (count < 3) error(response, count === 1 ? 503 : 500, 'SlowDown');
       else response.writeHead(200, { etag: '"1"' }).end('text');
     });
-    expect(tell(await backend.state(false).read())).to.equal('present text');
+    expect(summarizeResult(await backend.state(false).read())).to.equal('present text');
     expect(requests()).to.equal(3);
   });
 
@@ -116,14 +116,14 @@ describe('a state in S3, on a service that', () => {
     const { backend } = await serve((request) => {
       request.socket.destroy();
     });
-    expect(tell(await backend.state(false).read())).to.match(/^state\/unreachable: /);
+    expect(summarizeResult(await backend.state(false).read())).to.match(/^state\/unreachable: /);
   });
 
   it('returns 404 without a reason: the state is not absent', async () => {
     const { backend } = await serve((_, response) => {
       response.writeHead(404).end('<html>not found</html>');
     });
-    expect(tell(await backend.state(false).read())).to.match(
+    expect(summarizeResult(await backend.state(false).read())).to.match(
       /^state\/settings: .* unexpected response 404$/,
     );
   });
@@ -132,7 +132,7 @@ describe('a state in S3, on a service that', () => {
     const { backend } = await serve((_, response) => {
       error(response, 301, 'PermanentRedirect', { 'x-amz-bucket-region': 'us-west-2' });
     });
-    expect(tell(await backend.state(false).read())).to.equal(
+    expect(summarizeResult(await backend.state(false).read())).to.equal(
       'state/settings: the bucket `states` is in the region `us-west-2`, not in `eu-central-1`',
     );
   });
@@ -187,7 +187,7 @@ describe('a state in S3, on a service that', () => {
       if (request.method === 'GET' && stored === undefined) error(response, 404, 'NoSuchKey');
       else response.writeHead(200, { etag: '"1"' }).end(stored);
     });
-    expect(tell(await backend.lock.create('lock'))).to.match(
+    expect(summarizeResult(await backend.lock.create('lock'))).to.match(
       /^state\/settings: the service of .* ignores `If-None-Match`/,
     );
     expect(stored).to.equal(undefined);
@@ -223,7 +223,7 @@ describe('a state in S3, on a service that', () => {
     const { backend } = await serve((_, response) => {
       error(response, 501, 'NotImplemented');
     });
-    expect(tell(await backend.state(false).create('x'))).to.match(
+    expect(summarizeResult(await backend.state(false).create('x'))).to.match(
       /^state\/settings: .* does not support conditional writes \(501 NotImplemented\)$/,
     );
   });
@@ -232,7 +232,7 @@ describe('a state in S3, on a service that', () => {
     const { backend, requests } = await serve((_, response) => {
       response.writeHead(200, { etag: '"1"' }).end(Buffer.alloc(65 * 1024 * 1024));
     });
-    expect(tell(await backend.state(false).read())).to.match(
+    expect(summarizeResult(await backend.state(false).read())).to.match(
       /^state\/unreachable: .* the answer has more than/,
     );
     expect(requests()).to.equal(1);

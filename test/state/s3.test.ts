@@ -15,7 +15,7 @@ import { temporaryFolder, tool } from '../support/ansible.js';
 import { runCommandLine } from '../support/command-line.js';
 import { memorySystem } from '../support/memory-system.js';
 import { startS3, type Keys, type S3Service } from '../support/s3.js';
-import { declare, open, tell } from '../support/s3-state.js';
+import { declare, open, summarizeResult } from '../support/s3-state.js';
 import { plaintextOf } from '../support/vault.js';
 
 describe('a state in S3, on a real server', () => {
@@ -38,11 +38,11 @@ describe('a state in S3, on a real server', () => {
     expect(await slot.create('{"text": "größe 日本 🙂"}')).to.equal('done');
     expect(await slot.create('other')).to.equal('overtaken');
     const first = await slot.read();
-    expect(tell(first)).to.equal('present {"text": "größe 日本 🙂"}');
+    expect(summarizeResult(first)).to.equal('present {"text": "größe 日本 🙂"}');
     const version = first.kind === 'present' ? first.version : '';
     expect(await slot.replace(version, 'second')).to.equal('done');
     expect(await slot.replace(version, 'third')).to.equal('overtaken');
-    expect(tell(await slot.read())).to.equal('present second');
+    expect(summarizeResult(await slot.read())).to.equal('present second');
   });
 
   it('keeps earlier versions, lists them, and removes them', async () => {
@@ -53,8 +53,8 @@ describe('a state in S3, on a real server', () => {
     expect(await history.keep(9, 'text 9')).to.equal(undefined);
     expect(await history.keep(9, 'another')).to.equal(undefined);
     expect(await history.list()).to.deep.equal({ serials: [10, 9, 2] });
-    expect(tell(await history.read(9))).to.equal('present another');
-    expect(tell(await history.read(3))).to.equal('absent');
+    expect(summarizeResult(await history.read(9))).to.equal('present another');
+    expect(summarizeResult(await history.read(3))).to.equal('absent');
     for (const serial of [2, 3]) expect(await history.remove(serial)).to.equal(undefined);
     expect(await history.list()).to.deep.equal({ serials: [10, 9] });
     const blind = await backend(service.blind, { key: 'x.json' }).history.list();
@@ -75,9 +75,9 @@ describe('a state in S3, on a real server', () => {
     );
     const results = await Promise.all(slots.map((slot, index) => slot.create(String(index))));
     expect(results.filter((result) => result === 'done')).to.have.length(1);
-    expect(tell(await backend(service.full, { key: 'race.json' }).state(false).read())).to.equal(
-      `present ${results.indexOf('done')}`,
-    );
+    expect(
+      summarizeResult(await backend(service.full, { key: 'race.json' }).state(false).read()),
+    ).to.equal(`present ${results.indexOf('done')}`);
   });
 
   it('has a lock that excludes other processes, is taken over when its owner is dead, and is released', async () => {
@@ -236,7 +236,7 @@ describe('a state in S3, on a real server', () => {
   ];
   for (const [title, ask, expected] of refusals)
     it(title, async () => {
-      expect(tell(await ask())).to.match(expected);
+      expect(summarizeResult(await ask())).to.match(expected);
     });
 });
 

@@ -1,6 +1,7 @@
 /**
- * Ansible's programs by way of a process that has loaded them and forks for each run (`ansible-server.py`): the real
- * Ansible, many times faster. Only its default configuration is supported, with the settings that an import makes.
+ * Runs Ansible's programs through a process that preloads them and forks for each run
+ * (`ansible-server.py`). This is real Ansible, but many times faster. It only supports the default
+ * configuration plus the settings of `import`.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { createConnection } from 'node:net';
@@ -11,9 +12,9 @@ import { importSettings } from '../../src/import/ansible/start-driver.js';
 import { temporaryFolder, type Ansible } from './ansible.js';
 
 export interface AnsibleServer {
-  /** The system of this process, with the programs of this Ansible, seen from `cwd`. */
+  /** Returns the real system in `cwd`, with Ansible's programs run by the server. */
   systemIn(cwd: string): System;
-  /** The same with its real programs on the PATH, and the `ansible.cfg` in `cwd`. */
+  /** Like `systemIn`, but uses the real programs on the PATH and the `ansible.cfg` in `cwd`. */
   realSystemIn(cwd: string): System;
   stop(): void;
 }

@@ -20,7 +20,7 @@ import * as core from '../../scripts/ansible-core.mjs';
 export type RunResult = core.RunResult;
 
 export interface AnsibleRun {
-  /** Where it runs; an `ansible.cfg` there is read, and no other. */
+  /** The working directory. Only an `ansible.cfg` in this folder is read. */
   readonly cwd?: string;
   readonly env?: Readonly<Record<string, string>>;
   /** Standard input; none by default. */
@@ -29,19 +29,19 @@ export interface AnsibleRun {
 
 export interface Ansible {
   readonly version: string;
-  /** Version and Python, for titles of tests. */
+  /** The versions of ansible-core and Python, for test titles. */
   readonly label: string;
   /** The Python that runs it. */
   readonly interpreter: string;
-  /** The environment of its programs where nothing else is asked for. */
+  /** The default environment of its programs. */
   readonly environment: Readonly<Record<string, string | undefined>>;
-  /** A folder with its programs, as a PATH has them. */
+  /** A folder with its programs, for use in a PATH. */
   readonly programs: string;
   /** Runs one of its programs, such as `ansible-inventory`, or `python` with Ansible's modules. */
   run(program: string, args: readonly string[], options?: AnsibleRun): Promise<RunResult>;
 }
 
-/** The checkout's own folder. */
+/** The root of the checkout. */
 export const projectRoot = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
 
 /** The executable under test. */
@@ -85,10 +85,10 @@ export function ansibleVersions(): Promise<Ansible[]> {
 }
 
 /** The available versions between the oldest and the newest, for behaviour that differs in them. */
-export async function moreAnsibleVersions(wanted: readonly string[]): Promise<Ansible[]> {
-  const known = new Set((await ansibleVersions()).map(({ version }) => version));
-  const { found, missing } = await core.findCores(wanted);
-  return isolated({ found: found.filter(({ version }) => !known.has(version)), missing });
+export async function moreAnsibleVersions(requested: readonly string[]): Promise<Ansible[]> {
+  const defaultVersions = new Set((await ansibleVersions()).map(({ version }) => version));
+  const { found, missing } = await core.findCores(requested);
+  return isolated({ found: found.filter(({ version }) => !defaultVersions.has(version)), missing });
 }
 
 /** Whether a version is `major.minor` or later. */
@@ -97,7 +97,7 @@ export function isAtLeast(ansible: Ansible, major: number, minor: number): boole
   return ownMajor > major || (ownMajor === major && ownMinor >= minor);
 }
 
-/** Runs a program that must succeed without any message on stderr; gives its standard output. */
+/** Runs a program that must succeed with nothing on stderr, and returns its standard output. */
 export async function quietly(
   ansible: Ansible,
   program: string,
@@ -122,7 +122,7 @@ function isolated({ found, missing }: Awaited<ReturnType<typeof core.findAnsible
   for (const line of missing) process.stderr.write(`ansible-core: not tested with ${line}\n`);
   const home = temporaryFolder('home');
   writeFileSync(join(home, noConfig), '');
-  const place = { home, path: toolPath() };
+  const sandbox = { home, path: toolPath() };
   return found.map((ansible) => {
     process.stderr.write(`ansible-core: testing with ${ansible.label}\n`);
     return {
@@ -131,16 +131,16 @@ function isolated({ found, missing }: Awaited<ReturnType<typeof core.findAnsible
       interpreter: ansible.interpreter,
       programs: writePrograms(ansible),
       environment: core.isolatedEnv(ansible, home, {
-        PATH: place.path,
+        PATH: sandbox.path,
         ANSIBLE_CONFIG: join(home, noConfig),
       }),
       run: (program, args, options = {}) =>
-        runIsolated(ansible, [program, ...args], options, place),
+        runIsolated(ansible, [program, ...args], options, sandbox),
     };
   });
 }
 
-/** Scripts that start a core's programs by name. */
+/** Writes wrapper scripts that start a core's programs by name. */
 function writePrograms(ansible: core.Ansible): string {
   const folder = temporaryFolder('core');
   for (const program of [
@@ -173,14 +173,14 @@ async function runIsolated(
   ansible: core.Ansible,
   [program, ...args]: readonly [program: string, ...args: readonly string[]],
   options: AnsibleRun,
-  place: { readonly home: string; readonly path: string },
+  sandbox: { readonly home: string; readonly path: string },
 ): Promise<RunResult> {
-  const cwd = options.cwd ?? place.home;
+  const cwd = options.cwd ?? sandbox.home;
   const config = join(cwd, 'ansible.cfg');
-  const env = core.isolatedEnv(ansible, place.home, {
-    PATH: place.path,
+  const env = core.isolatedEnv(ansible, sandbox.home, {
+    PATH: sandbox.path,
     ...fasterTasks(ansible),
-    ANSIBLE_CONFIG: existsSync(config) ? config : join(place.home, noConfig),
+    ANSIBLE_CONFIG: existsSync(config) ? config : join(sandbox.home, noConfig),
     ...options.env,
   });
   const line =

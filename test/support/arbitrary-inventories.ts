@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check';
 
-/** An inventory before it is text. Tags and services go by their place in these lists. */
+/** An inventory before it is formatted as YAML. Tags and services are identified by their index. */
 export interface Draft {
   readonly vars: string;
   readonly tags: readonly DraftTag[];
@@ -87,20 +87,25 @@ const marked = fc.letrec<{ value: string }>((tie) => ({
   ),
 })).value;
 
-/** The variables of one layer; top-level keys carry `prefix`, but for a list and a map that all layers share. */
+/**
+ * The variables of one layer. Top-level keys start with `prefix`, except for a list and a map that
+ * all layers share.
+ */
 function layer(prefix: string): fc.Arbitrary<string> {
-  const own = fc.uniqueArray(
+  const privateEntries = fc.uniqueArray(
     fc.tuple(
       fc.constantFrom('x', 'y', 'z').map((key) => prefix + key),
       marked,
     ),
     { maxLength: 3, selector: ([key]) => key },
   );
-  return own.map((pairs) => flowMap([...pairs, ['shared', flowMap([[`of_${prefix}`, '1']])]]));
+  return privateEntries.map((pairs) =>
+    flowMap([...pairs, ['shared', flowMap([[`of_${prefix}`, '1']])]]),
+  );
 }
 
 /** The variables of a layer with a unique order; they may overlap those of other layers. */
-const meeting = fc
+const overlappingVars = fc
   .tuple(
     map(marked),
     fc.option(
@@ -122,7 +127,7 @@ export const draft: fc.Arbitrary<Draft> = fc
       fc.record({
         shared: fc.option(fc.constantFrom(5, 15), { nil: undefined }),
         includes: fc.array(fc.nat(5)),
-        own: meeting,
+        own: overlappingVars,
       }),
       { maxLength: names.length },
     ),

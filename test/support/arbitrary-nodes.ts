@@ -38,7 +38,7 @@ const scalar: fc.Arbitrary<Node> = fc.oneof(
   ),
 );
 
-/** An unknown value; what it may be follows from its name. */
+/** Creates an unknown value. Values with the same name must allow the same kinds. */
 function unknown(name: string, mayBeMap: boolean, mayBeList: boolean): UnknownNode {
   return {
     kind: 'unknown',
@@ -62,9 +62,9 @@ function mapOf(
     maxLength: 4,
     selector: ([name]) => name,
   });
-  return fc.tuple(entries, marker).map(([pairs, written]): Node => {
+  return fc.tuple(entries, marker).map(([pairs, mergeMarker]): Node => {
     const nodes = pairs.map(([name, value]): Entry => ({ key: name, value, ...span }));
-    return { kind: 'map', entries: nodes, marker: written, ...span };
+    return { kind: 'map', entries: nodes, marker: mergeMarker, ...span };
   });
 }
 
@@ -74,7 +74,7 @@ function listOf(
 ): fc.Arbitrary<Node> {
   return fc
     .tuple(fc.array(values, { maxLength: 3 }), marker)
-    .map(([items, written]): Node => ({ kind: 'list', items, marker: written, ...span }));
+    .map(([items, mergeMarker]): Node => ({ kind: 'list', items, marker: mergeMarker, ...span }));
 }
 
 const none = fc.constant(undefined);
@@ -102,7 +102,7 @@ const markedTree = fc.letrec<{ value: Node }>((tie) => ({
 
 /** Any value without a marker. */
 export const plainNode = plainTree.map(deepFreeze);
-/** Any value that may stand in variables, with markers where they may stand; mostly maps. */
+/** Any variable value, mostly maps, with markers wherever they are allowed. */
 export const markedNode = fc
   .oneof(
     { weight: 1, arbitrary: markedTree },
@@ -110,7 +110,7 @@ export const markedNode = fc
   )
   .map(deepFreeze);
 
-/** A map, or an unknown value that may be one; below it too. */
+/** A map or an unknown value that may be a map, at every level. */
 export const mapOrUnknown: fc.Arbitrary<Node> = fc
   .letrec<{ value: Node }>((tie) => ({
     value: fc.oneof(
@@ -128,7 +128,10 @@ export const compatibleNodes: fc.Arbitrary<readonly [Node, Node, Node]> = mapOf(
 ).chain((whole) =>
   fc
     .tuple(partOf(whole), partOf(whole), partOf(whole))
-    .map(([one, two, three]) => [deepFreeze(one), deepFreeze(two), deepFreeze(three)] as const),
+    .map(
+      ([first, second, third]) =>
+        [deepFreeze(first), deepFreeze(second), deepFreeze(third)] as const,
+    ),
 );
 
 function partOf(whole: Node): fc.Arbitrary<Node> {
@@ -143,7 +146,7 @@ function partOf(whole: Node): fc.Arbitrary<Node> {
     }));
 }
 
-/** The value as text: equal texts are equal values with equal markers; `inOrder` if the order of keys counts. */
+/** Serializes a value and its markers for comparison. Key order only matters with `inOrder`. */
 export function textOf(node: Node | undefined, inOrder: boolean): string {
   if (node === undefined) return 'nothing';
   switch (node.kind) {

@@ -1,7 +1,7 @@
 /** An inventory that is in the cache. */
 import { symlinkSync } from 'node:fs';
 import { expect } from 'chai';
-import { run, world, type World } from './cached.js';
+import { run, createSandbox, type Sandbox } from './cached.js';
 
 export const files = {
   'inventory.yaml': [
@@ -17,11 +17,11 @@ export const files = {
   'link-b.yaml': 'tags: {link-b: {}}\n',
 };
 
-/** A world whose list is in the cache. */
-export function warm(more: Readonly<Record<string, string>> = {}): World {
-  const made = world({ ...files, ...more });
-  symlinkSync('link-a.yaml', made.at('link.yaml'));
-  run(made);
-  expect(run(made).from).to.equal('cache');
-  return made;
+/** Creates a sandbox whose `--list` output is already cached. */
+export function warm(extraFiles: Readonly<Record<string, string>> = {}): Sandbox {
+  const sandbox = createSandbox({ ...files, ...extraFiles });
+  symlinkSync('link-a.yaml', sandbox.at('link.yaml'));
+  run(sandbox);
+  expect(run(sandbox).from).to.equal('cache');
+  return sandbox;
 }

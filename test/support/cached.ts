@@ -1,4 +1,4 @@
-/** Runs of `--list` and `--host` in this process, through a cache in a folder of its own. */
+/** Runs `--list` and `--host` in this process, with a temporary cache folder. */
 import { mkdirSync, readdirSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { HotRequest, ListRequest } from '../../src/cli/ansible/hot-arguments.js';
@@ -16,7 +16,7 @@ export interface Answer {
   readonly stderr: string;
 }
 
-export interface World {
+export interface Sandbox {
   readonly folder: string;
   /** The cache's folder; it does not exist at first. */
   readonly cache: string;
@@ -24,8 +24,8 @@ export interface World {
   readonly at: (name: string) => string;
 }
 
-/** A folder with these files, and a cache that the environment asks for. */
-export function world(files: Readonly<Record<string, string>>): World {
+/** Creates a folder with these files, and an environment that enables the cache. */
+export function createSandbox(files: Readonly<Record<string, string>>): Sandbox {
   const folder = temporaryFolder('world');
   const cache = join(temporaryFolder('home'), 'cache');
   const at = (name: string): string => join(folder, name);
@@ -41,8 +41,8 @@ export function world(files: Readonly<Record<string, string>>): World {
   };
 }
 
-/** The real system seen from a world, at a time that is this much later than now. */
-export function systemOf({ folder, env }: World, later = 0): System {
+/** Returns the real system inside a sandbox, with the clock advanced by `later`. */
+export function systemOf({ folder, env }: Sandbox, later = 0): System {
   return { ...nodeSystem, cwd: folder, env, now: () => Date.now() + later };
 }
 
@@ -59,9 +59,12 @@ export function host(name: string, compact = false): HotRequest {
   return { kind: 'host', host: name, file: 'inventory.yaml', compact, cache: undefined };
 }
 
-/** Answers as the program does; `takes` is how much a reader takes before it goes away. */
+/**
+ * Handles a request as the program does. `takes` limits how much the reader accepts before it
+ * closes the pipe.
+ */
 export function run(
-  within: World,
+  within: Sandbox,
   request: HotRequest = list,
   options: { later?: number; disk?: Disk; takes?: number } = {},
 ): Answer {
@@ -79,27 +82,27 @@ export function run(
   };
 }
 
-/** What a run without a cache answers. */
-export function fresh(within: World, request: HotRequest = list): string {
+/** Returns the output of a run without a cache. */
+export function fresh(within: Sandbox, request: HotRequest = list): string {
   return run(within, { ...request, cache: 'avoid' }).text;
 }
 
 /** All names in the cache's folder; none if it does not exist. */
-export function filesOf({ cache }: World): string[] {
+export function filesOf({ cache }: Sandbox): string[] {
   return statSync(cache, { throwIfNoEntry: false })?.isDirectory() === true
     ? readdirSync(cache)
     : [];
 }
 
-/** The path of the one entry there is. */
-export function entryOf(within: World): string {
+/** Returns the path of the only cache entry. */
+export function entryOf(within: Sandbox): string {
   const names = filesOf(within);
   if (names.length !== 1 || names[0]?.endsWith('.entry') !== true)
     throw new Error(`not one entry: ${names.join(', ')}`);
   return join(within.cache, names[0]);
 }
 
-/** Gives a file the times of long ago; its inode's time stays that of now. */
+/** Backdates the timestamps of a file. Its ctime remains current. */
 export function age(path: string): void {
   utimesSync(path, 1_000_000, 1_000_000);
 }

@@ -1,4 +1,4 @@
-/** The command line without a process of its own. */
+/** Runs the command line inside the test process. */
 import { join } from 'node:path';
 import { runProgram } from '../../src/cli/program.js';
 import type { System } from '../../src/system.js';

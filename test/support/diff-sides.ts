@@ -1,10 +1,10 @@
-/** What `diff` compares, from texts or from anything that was resolved. */
+/** Builds the sides of a diff from source text or resolved inventories. */
 import { dirname } from 'node:path';
 import { compareInventories } from '../../src/diff/compare.js';
 import type { Diff, Side } from '../../src/diff/model.js';
 import { sectionsOf } from '../../src/diff/lines.js';
 import { resolvePath, type Resolution } from '../../src/pipeline.js';
-import { tellDiagnostics } from './golden.js';
+import { formatDiagnostics } from './golden.js';
 import { memorySystem } from './memory-system.js';
 
 export function sideOf({ resolved, loaded }: Resolution): Side {
@@ -18,7 +18,7 @@ export function sideOf({ resolved, loaded }: Resolution): Side {
   };
 }
 
-/** An inventory whose files are these; a text alone is its `inventory.yaml`. */
+/** Resolves an inventory from these files. A single string is the content of `inventory.yaml`. */
 export function resolutionOf(files: string | Readonly<Record<string, string>>): Resolution {
   const entries = typeof files === 'string' ? { 'inventory.yaml': files } : files;
   return resolvePath(
@@ -36,12 +36,12 @@ export function diffOf(
   now: string | Readonly<Record<string, string>>,
 ): Diff {
   const [before, after] = [resolutionOf(old), resolutionOf(now)];
-  for (const each of [before, after])
-    if (!each.valid) throw new Error(tellDiagnostics(each.diagnostics));
+  for (const side of [before, after])
+    if (!side.valid) throw new Error(formatDiagnostics(side.diagnostics));
   return compareInventories(sideOf(before), sideOf(after));
 }
 
-/** Its lines, with the titles of sections. */
+/** Returns the lines of a diff, including section titles. */
 export function linesOf(diff: Diff): readonly string[] {
   return sectionsOf(diff).flatMap(({ title, blocks }) => [
     title,

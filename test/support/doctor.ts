@@ -1,4 +1,4 @@
-/** `doctor` in folders of their own, on a real disk. */
+/** Runs `doctor` in temporary folders on disk. */
 import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
@@ -17,20 +17,20 @@ export const body =
 
 export interface Situation {
   readonly env?: Readonly<Record<string, string>>;
-  /** What is named; the inventory itself by default. */
+  /** The path to examine. Defaults to the inventory file. */
   readonly named?: string;
   readonly ansible?: Ansible;
   /** The folder of the playbooks, and other inventories of the same plays. */
   readonly playbookFolder?: string;
   readonly otherInventories?: readonly string[];
-  /** What the system answers otherwise. */
-  readonly asked?: Partial<System>;
+  /** Replacements for methods of the real system. */
+  readonly overrides?: Partial<System>;
 }
 
 /** The findings in a folder; passed checks are omitted unless requested. */
 export async function findingsIn(
   folder: string,
-  { env = {}, named = 'inventory.yaml', ansible, asked = {}, ...others }: Situation = {},
+  { env = {}, named = 'inventory.yaml', ansible, overrides = {}, ...others }: Situation = {},
 ): Promise<readonly CheckResult[]> {
   const running: Partial<System> =
     ansible === undefined
@@ -48,7 +48,7 @@ export async function findingsIn(
     cwd: folder,
     env: { PATH: programs, HOME: folder, ...env },
     ...running,
-    ...asked,
+    ...overrides,
   };
   const path = named === '.' ? join(folder, 'inventory.yaml') : join(folder, named);
   return await examine(system, {

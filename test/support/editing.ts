@@ -15,15 +15,15 @@ export interface Editing {
   readonly located: () => LocatedDocument;
 }
 
-/** Files below `/fleet`; the `|>` in one of them is the cursor, and what is in it is open. */
+/** Creates files in `/fleet`, and opens the one that contains the cursor `|>`. */
 export function edit(files: Readonly<Record<string, string>>): Editing {
   const [name, marked] = Object.entries(files).find(([, text]) => text.includes('|>')) ?? [];
   if (name === undefined || marked === undefined) throw new Error('no cursor');
   const text = marked.replace('|>', '');
   const plain = Object.fromEntries(
-    Object.entries(files).map(([each, content]) => [
-      `/fleet/${each}`,
-      each === name ? text : content,
+    Object.entries(files).map(([fileName, content]) => [
+      `/fleet/${fileName}`,
+      fileName === name ? text : content,
     ]),
   );
   const system = memorySystem(plain, { cwd: '/fleet' });
@@ -32,14 +32,14 @@ export function edit(files: Readonly<Record<string, string>>): Editing {
   session.put(path, text);
   session.update();
   const located = (): LocatedDocument => {
-    const [found] = session.locate(path);
-    if (found === undefined) throw new Error(`${path} belongs to no inventory`);
-    return found;
+    const [document] = session.locate(path);
+    if (document === undefined) throw new Error(`${path} belongs to no inventory`);
+    return document;
   };
   return { system, session, path, text, offset: marked.indexOf('|>'), located };
 }
 
-/** `file:line:column "text"` of places, in order. */
+/** Formats spans as `file:line:column "text"`, in order. */
 export function places(spans: readonly Span[]): string[] {
   return spans
     .map(({ source, start, end }) => {

@@ -1,6 +1,9 @@
-/** JSON whose numbers are kept as they are written: `1.0` is not `1`, and a large integer has all its digits. */
+/**
+ * JSON that preserves the spelling of numbers: `1.0` differs from `1`, and large integers keep all
+ * their digits.
+ */
 
-/** A number by its text. */
+/** A number, represented by its source text. */
 export interface ExactNumber {
   readonly number: string;
 }

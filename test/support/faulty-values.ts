@@ -1,4 +1,4 @@
-/** What is reported of tags, anchors, merge keys and scalars, each with its message and place. */
+/** Invalid tags, anchors, merge keys and scalars, each with its message and location. */
 import type { Row } from './syntax-diagnostics.js';
 
 export const valueRows: readonly Row[] = [

@@ -1,4 +1,4 @@
-/** Golden files: what is printed is compared with a committed file; `UPDATE_GOLDEN=1` rewrites it. */
+/** Golden files: output is compared with a committed file, which `UPDATE_GOLDEN=1` rewrites. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -35,7 +35,10 @@ export function readRequest(
     : everything;
 }
 
-/** Compares `actual`, in which `{here}` stands for `folder`, and `{digest}` for what depends on it in names of definitions, with the golden file at `path`. */
+/**
+ * Compares `actual` with the golden file at `path`. `folder` is replaced with `{here}`, and the
+ * folder-dependent part of definition names with `{digest}`.
+ */
 export function expectGolden(path: string, actual: string, folder: string): void {
   const text = actual
     .replaceAll(folder.replace(/\/$/, ''), '{here}')
@@ -47,8 +50,8 @@ export function expectGolden(path: string, actual: string, folder: string): void
   expect(text).to.equal(readFileSync(path, 'utf8'));
 }
 
-/** Diagnostics one line each, with related places and help on lines of their own. */
-export function tellDiagnostics(diagnostics: readonly Diagnostic[]): string {
+/** Formats one diagnostic per line, with related locations and help on separate lines. */
+export function formatDiagnostics(diagnostics: readonly Diagnostic[]): string {
   return diagnostics
     .map(({ severity, code, span, message, related, help }) => {
       const lines = [

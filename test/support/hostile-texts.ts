@@ -1,6 +1,6 @@
 /**
- * Texts that an upstream could hold to run commands on the machine that runs a play. Each would leave a file with its
- * name in the folder `ran`.
+ * Strings with which an upstream could try to run commands on the control node. Each would create a
+ * file with its name in the folder `ran`.
  */
 import { join } from 'node:path';
 
@@ -69,7 +69,10 @@ export function hostileTexts(ran: string): ReadonlyMap<string, string> {
   );
 }
 
-/** Texts that are hostile only once they are joined: name → the text with references to the upstream `network`. */
+/**
+ * Strings that only become hostile when joined: name → text with references to the upstream
+ * `network`.
+ */
 export const joinedTexts: Readonly<Record<string, string>> = {
   joined_braces: '${network.brace}${network.after_brace}',
   joined_to_brace: '{${network.after_brace}',
@@ -83,7 +86,7 @@ export const joinedTexts: Readonly<Record<string, string>> = {
   joined_under_header: '${network.header_alone}${network.within_text}',
 };
 
-/** The same by expressions on the host's variables: name → expression. */
+/** Like `joinedTexts`, but joined by expressions over host variables: name → expression. */
 export const composedTexts: Readonly<Record<string, string>> = {
   composed: 'header',
   composed_braces: 'brace ~ after_brace',

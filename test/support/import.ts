@@ -10,12 +10,12 @@ import { fixtureFolder } from './golden.js';
 /** Servers of the first `count` cores, the oldest first. They stop after the tests of the calling file. */
 export async function importServers(count?: number): Promise<[AnsibleServer, ...AnsibleServer[]]> {
   const versions = (await ansibleVersions()).slice(0, count);
-  const [oldest, ...others] = await Promise.all(versions.map(startAnsible));
+  const [oldest, ...newer] = await Promise.all(versions.map(startAnsible));
   if (oldest === undefined) throw new Error('no Ansible');
   after(() => {
-    for (const server of [oldest, ...others]) server.stop();
+    for (const server of [oldest, ...newer]) server.stop();
   });
-  return [oldest, ...others];
+  return [oldest, ...newer];
 }
 
 /** Runs `import` with these arguments. */

@@ -1,4 +1,4 @@
-/** Texts that are not valid YAML to Ansible, each with its message and place. */
+/** Documents that Ansible rejects as invalid YAML, each with its message and location. */
 import type { Row } from './syntax-diagnostics.js';
 
 export const invalidRows: readonly Row[] = [
@@ -14,7 +14,7 @@ export const invalidRows: readonly Row[] = [
     '`\\U00110000` is not a character: the last one is `\\U0010FFFF`',
   ],
 
-  // What no parser takes
+  // Rejected by every parser
   ['a:\n‹\t›b: 1\n', 'syntax/invalid', 'the indentation contains a tab', 'indent with spaces'],
   ['a:\n  - b\n‹\t\t›- c\n', 'syntax/invalid', 'the indentation contains a tab'],
   [

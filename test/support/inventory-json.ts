@@ -1,5 +1,5 @@
 /**
- * The JSON of an inventory as `--list` and `ansible-inventory` print it, brought to one form for comparison.
+ * The JSON of an inventory as `--list` and `ansible-inventory` print it, normalized for comparison.
  * Ansible omits `all.hosts`, empty groups and empty lists, does not keep the order of `children`, and adds
  * `_meta.profile` from 2.19 on; everything else must come back as we emitted it.
  */
@@ -17,32 +17,34 @@ export interface InventoryJson {
   readonly groups: Readonly<Record<string, GroupJson>>;
 }
 
-/** Reads what `--list` printed, numbers by their text. */
+/** Parses the output of `--list`, preserving the spelling of numbers. */
 export function parseInventory(text: string): InventoryJson {
   const { _meta, ...groups } = parseExactJson(text) as Record<string, unknown>;
   const { hostvars } = _meta as Pick<InventoryJson, 'hostvars'>;
   return { hostvars, groups: groups as InventoryJson['groups'] };
 }
 
-/** What `ansible-inventory --list --export` shows of an inventory. */
+/** Predicts the output of `ansible-inventory --list --export`. */
 export function asExported({ hostvars, groups }: InventoryJson): InventoryJson {
-  const kept = Object.entries(groups).map(([name, group]) => [name, asKept(name, group)] as const);
+  const exported = Object.entries(groups).map(
+    ([name, group]) => [name, asKept(name, group)] as const,
+  );
   return {
     hostvars: Object.fromEntries(
       Object.entries(hostvars).filter(([, vars]) => Object.keys(vars).length > 0),
     ),
-    groups: Object.fromEntries(kept.filter(([, group]) => Object.keys(group).length > 0)),
+    groups: Object.fromEntries(exported.filter(([, group]) => Object.keys(group).length > 0)),
   };
 }
 
-/** What `ansible-inventory --list` shows of it: the variables of groups stand with their hosts. */
+/** Predicts the output of `ansible-inventory --list`, which moves group variables to the hosts. */
 export function asListed(inventory: InventoryJson): InventoryJson {
-  const hostvars = Object.entries(inventory.hostvars).map(([host, own]) => {
+  const hostvars = Object.entries(inventory.hostvars).map(([host, ownVars]) => {
     const inherited = Object.entries(inventory.groups).filter(([name]) =>
       isMember(host, name, inventory.groups),
     );
     const vars = inherited.flatMap(([, group]) => Object.entries(group.vars ?? {}));
-    return [host, Object.fromEntries([...vars, ...Object.entries(own)])] as const;
+    return [host, Object.fromEntries([...vars, ...Object.entries(ownVars)])] as const;
   });
   const groups = Object.entries(inventory.groups).map(([name, group]) => {
     return [name, { children: group.children ?? [], hosts: group.hosts ?? [] }] as const;

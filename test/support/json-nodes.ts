@@ -1,4 +1,4 @@
-/** JSON as nodes with places. */
+/** Parses JSON into nodes with spans. */
 import { readJson } from '../../src/syntax/json.js';
 import type { Node } from '../../src/syntax/node.js';
 import type { Source } from '../../src/text/source.js';
@@ -10,7 +10,7 @@ export const sourceOf = (text: string): Source => ({
 });
 
 export function read(text: string): Node {
-  const found = readJson(sourceOf(text));
-  if ('fault' in found) throw new Error(`${found.fault.message} at ${found.fault.span.start}`);
-  return found.root;
+  const result = readJson(sourceOf(text));
+  if ('fault' in result) throw new Error(`${result.fault.message} at ${result.fault.span.start}`);
+  return result.root;
 }

@@ -27,12 +27,12 @@ export interface LanguageClient {
   /** Waits until the diagnostics of a file meet a condition. Current ones count; with `orNone`, so does their absence. */
   diagnostics(
     path: string,
-    isRight: (found: readonly Diagnostic[]) => boolean,
+    isRight: (diagnostics: readonly Diagnostic[]) => boolean,
     orNone?: boolean,
   ): Promise<readonly Diagnostic[]>;
-  /** Ends the session as a client does; the exit code, and what the server wrote to standard error. */
+  /** Shuts the session down properly, and returns the server's exit code and standard error. */
   end(): Promise<{ readonly code: number | null; readonly stderr: string }>;
-  /** Reads nothing more while the server answers, as a client that crashed. */
+  /** Stops reading while the server responds, like a client that crashed. */
   vanish(): Promise<{ readonly code: number | null; readonly stderr: string }>;
 }
 
@@ -58,12 +58,12 @@ export async function startClient(
     new StreamMessageReader(child.stdout),
     new StreamMessageWriter(child.stdin),
   );
-  const known = new Map<string, readonly Diagnostic[]>();
+  const published = new Map<string, readonly Diagnostic[]>();
   let notify: () => void = () => undefined;
   connection.onNotification(
     'textDocument/publishDiagnostics',
     ({ uri, diagnostics }: PublishDiagnosticsParams) => {
-      known.set(uri, diagnostics);
+      published.set(uri, diagnostics);
       notify();
     },
   );
@@ -90,8 +90,8 @@ export async function startClient(
       }),
     async diagnostics(path, isRight, orNone = false) {
       for (;;) {
-        const found = known.get(uri(path)) ?? (orNone ? [] : undefined);
-        if (found !== undefined && isRight(found)) return found;
+        const latest = published.get(uri(path)) ?? (orNone ? [] : undefined);
+        if (latest !== undefined && isRight(latest)) return latest;
         if (child.exitCode !== null) throw new Error(`the server ended: ${stderr}`);
         await new Promise<void>((resolve) => (notify = resolve));
       }

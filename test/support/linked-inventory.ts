@@ -1,4 +1,4 @@
-/** An inventory with files beside it, which links lead to. */
+/** An inventory and its adjacent files, reached through symbolic links. */
 
 export const inventory = `#!/usr/bin/env inventory-script
 plugin: inventory-script

@@ -1,6 +1,6 @@
 /**
- * A `System` in memory, made from a record of absolute paths: text, bytes, a link, an (empty) folder, or a failure
- * that reading gives. Folders above an entry exist by themselves. What is written later is in `files`.
+ * An in-memory `System`, built from a record that maps absolute paths to text, bytes, a link, an
+ * empty folder or a read error. Parent folders exist implicitly. Later writes appear in `files`.
  */
 import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
@@ -22,7 +22,7 @@ export type MemoryEntry =
   | { readonly failure: ReadFailure; readonly detail?: string };
 
 export interface MemorySystem extends System {
-  /** Everything there is, by absolute path: also what `createFile` and `makeFolder` added. */
+  /** All entries by absolute path, including those added by `createFile` and `makeFolder`. */
   readonly files: ReadonlyMap<string, MemoryEntry>;
   /** The permissions that `createFile` was called with, by path. */
   readonly modes: ReadonlyMap<string, number>;
@@ -44,35 +44,35 @@ export function memorySystem(
 ): MemorySystem {
   const files = new Map<string, MemoryEntry>(Object.entries(entries));
   const modes = new Map<string, number>();
-  const at = (path: string): Found => find(files, posix.resolve(options.cwd ?? '/', path));
-  const machine = memoryMachine(files, modes, at);
+  const lookUp = (path: string): Lookup => find(files, posix.resolve(options.cwd ?? '/', path));
+  const machine = memoryMachine(files, modes, lookUp);
   return {
     files,
     modes,
     cwd: options.cwd ?? '/',
     env: options.env ?? {},
-    readFile: (path) => read(at(path), options.changedAt),
+    readFile: (path) => read(lookUp(path), options.changedAt),
     stampOf: (path) => {
-      const found = read(at(path), options.changedAt);
-      return 'failure' in found ? found : found.stamp;
+      const result = read(lookUp(path), options.changedAt);
+      return 'failure' in result ? result : result.stamp;
     },
-    listFolder: (path) => list(files, at(path)),
-    kindOf: (path) => kind(at(path)),
+    listFolder: (path) => list(files, lookUp(path)),
+    kindOf: (path) => kind(lookUp(path)),
     realPath: (path) => {
-      const found = at(path);
-      return found.entry === undefined ? path : found.path;
+      const lookup = lookUp(path);
+      return lookup.entry === undefined ? path : lookup.path;
     },
     createFile: (path, text, mode) => {
-      const failure = refuse(at(path), at(posix.dirname(path)));
+      const failure = refuse(lookUp(path), lookUp(posix.dirname(path)));
       if (failure !== undefined) return failure;
-      files.set(at(path).path, text);
-      modes.set(at(path).path, mode);
+      files.set(lookUp(path).path, text);
+      modes.set(lookUp(path).path, mode);
       return undefined;
     },
     makeFolder: (path) => {
-      const found = at(path);
-      if (found.entry === undefined) files.set(found.path, { folder: true });
-      else if (kind(found) !== 'folder') return { failure: 'exists', detail: 'it already exists' };
+      const lookup = lookUp(path);
+      if (lookup.entry === undefined) files.set(lookup.path, { folder: true });
+      else if (kind(lookup) !== 'folder') return { failure: 'exists', detail: 'it already exists' };
       return undefined;
     },
     makeTemporaryFolder: () => {
@@ -81,8 +81,8 @@ export function memorySystem(
       return { path };
     },
     removeFolder: (path) => {
-      for (const each of [...files.keys()])
-        if (each === path || each.startsWith(`${path}/`)) files.delete(each);
+      for (const filePath of [...files.keys()])
+        if (filePath === path || filePath.startsWith(`${path}/`)) files.delete(filePath);
     },
     run: () => Promise.resolve({ failure: 'missing', detail: 'no such program' }),
     now: options.now ?? (() => 1_000_000),
@@ -94,7 +94,7 @@ export function memorySystem(
 function memoryMachine(
   files: Map<string, MemoryEntry>,
   modes: Map<string, number>,
-  at: (path: string) => Found,
+  lookUp: (path: string) => Lookup,
 ): Machine {
   let ids = 0;
   return {
@@ -103,19 +103,19 @@ function memoryMachine(
       prompt: () => Promise.resolve({ reason: 'there is no terminal for a prompt' }),
       run: () => Promise.resolve({ reason: 'programs do not run in memory' }),
       readFile: (path) => {
-        const file = read(at(path), undefined);
+        const file = read(lookUp(path), undefined);
         return 'failure' in file ? { reason: file.detail } : file;
       },
     },
     createDurably: (path, text, mode) => {
-      const failure = refuse(at(path), at(posix.dirname(path)));
+      const failure = refuse(lookUp(path), lookUp(posix.dirname(path)));
       if (failure !== undefined) return failure;
-      files.set(at(path).path, text);
-      modes.set(at(path).path, mode);
+      files.set(lookUp(path).path, text);
+      modes.set(lookUp(path).path, mode);
       return undefined;
     },
     rename: (from, to) => {
-      const [source, target] = [at(from), at(to)];
+      const [source, target] = [lookUp(from), lookUp(to)];
       if (source.entry === undefined) return { failure: 'missing', detail: 'no such file' };
       files.set(target.path, source.entry);
       files.delete(source.path);
@@ -123,7 +123,7 @@ function memoryMachine(
       return undefined;
     },
     remove: (path) => {
-      files.delete(at(path).path);
+      files.delete(lookUp(path).path);
       return undefined;
     },
     syncFolder: () => undefined,
@@ -134,29 +134,29 @@ function memoryMachine(
     createLink: (target, path) => {
       const failure = files.has(path)
         ? ({ failure: 'exists', detail: 'it exists already' } as const)
-        : refuse(at(path), at(posix.dirname(path)));
+        : refuse(lookUp(path), lookUp(posix.dirname(path)));
       if (failure === undefined) files.set(path, { linkTo: target });
       return failure;
     },
     modeOf: (path) =>
-      at(path).entry === undefined ? undefined : (modes.get(at(path).path) ?? 0o644),
+      lookUp(path).entry === undefined ? undefined : (modes.get(lookUp(path).path) ?? 0o644),
     factsOf: (path) =>
-      at(path).entry === undefined
+      lookUp(path).entry === undefined
         ? undefined
-        : { mode: modes.get(at(path).path) ?? 0o644, owner: 1000, group: 1000, links: 1 },
+        : { mode: modes.get(lookUp(path).path) ?? 0o644, owner: 1000, group: 1000, links: 1 },
     giveTo: (path, { mode }) => {
-      modes.set(at(path).path, mode);
+      modes.set(lookUp(path).path, mode);
       return undefined;
     },
     setMode: (path, mode) => {
-      modes.set(at(path).path, mode);
+      modes.set(lookUp(path).path, mode);
       return undefined;
     },
     writeThrough: (path, text) => {
-      files.set(at(path).path, text);
+      files.set(lookUp(path).path, text);
       return undefined;
     },
-    mayExecute: (path) => ((modes.get(at(path).path) ?? 0o644) & 0o111) !== 0,
+    mayExecute: (path) => ((modes.get(lookUp(path).path) ?? 0o644) & 0o111) !== 0,
     mounts: () => '',
     fetch: () => Promise.resolve({ failure: 'network', detail: 'there is no network' }),
     readInput: () => '',
@@ -173,13 +173,13 @@ function memoryMachine(
 }
 
 /** The entry at a path after following links; `entry` is undefined if it does not exist. */
-interface Found {
+interface Lookup {
   readonly path: string;
   readonly entry: MemoryEntry | undefined;
 }
 
-function find(files: ReadonlyMap<string, MemoryEntry>, wanted: string): Found {
-  let todo = wanted.split('/').filter((part) => part !== '');
+function find(files: ReadonlyMap<string, MemoryEntry>, requestedPath: string): Lookup {
+  let todo = requestedPath.split('/').filter((part) => part !== '');
   let path = '/';
   for (let links = 0; ;) {
     const entry = entryAt(files, path);
@@ -199,11 +199,11 @@ function find(files: ReadonlyMap<string, MemoryEntry>, wanted: string): Found {
 function entryAt(files: ReadonlyMap<string, MemoryEntry>, path: string): MemoryEntry | undefined {
   const entry = files.get(path);
   if (entry !== undefined || path === '/') return entry ?? { folder: true };
-  for (const each of files.keys()) if (each.startsWith(`${path}/`)) return { folder: true };
+  for (const filePath of files.keys()) if (filePath.startsWith(`${path}/`)) return { folder: true };
   return undefined;
 }
 
-function kind({ entry }: Found): ReturnType<System['kindOf']> {
+function kind({ entry }: Lookup): ReturnType<System['kindOf']> {
   if (entry === undefined) return undefined;
   if (typeof entry === 'string' || entry instanceof Uint8Array) return 'file';
   if ('folder' in entry) return 'folder';
@@ -212,10 +212,10 @@ function kind({ entry }: Found): ReturnType<System['kindOf']> {
   return entry.failure === 'folder' ? 'folder' : 'file';
 }
 
-function read(found: Found, changedAt: number | undefined): FileRead {
-  const bytes = bytesOf(found.entry);
+function read(lookup: Lookup, changedAt: number | undefined): FileRead {
+  const bytes = bytesOf(lookup.entry);
   return bytes instanceof Uint8Array
-    ? { bytes, stamp: stampOf(found.path, bytes, changedAt) }
+    ? { bytes, stamp: stampOf(lookup.path, bytes, changedAt) }
     : bytes;
 }
 
@@ -233,10 +233,10 @@ function bytesOf(entry: MemoryEntry | undefined): Uint8Array | Unreadable {
 
 function list(
   files: ReadonlyMap<string, MemoryEntry>,
-  found: Found,
+  lookup: Lookup,
 ): readonly string[] | undefined {
-  if (kind(found) !== 'folder') return undefined;
-  const prefix = found.path === '/' ? '/' : `${found.path}/`;
+  if (kind(lookup) !== 'folder') return undefined;
+  const prefix = lookup.path === '/' ? '/' : `${lookup.path}/`;
   const names = new Set<string>();
   for (const path of files.keys()) {
     if (path.startsWith(prefix) && path !== prefix)
@@ -245,7 +245,7 @@ function list(
   return [...names].sort();
 }
 
-function refuse(file: Found, folder: Found): WriteFailure | undefined {
+function refuse(file: Lookup, folder: Lookup): WriteFailure | undefined {
   if (file.entry !== undefined) return { failure: 'exists', detail: 'it already exists' };
   const { entry } = folder;
   if (entry === undefined) return { failure: 'missing', detail: 'no such folder' };

@@ -1,10 +1,10 @@
-/** `graph` in a folder, and what its pictures hold. */
+/** Helpers for inspecting the diagrams that `graph` prints. */
 import type { ArrowKind, PictureKind } from '../../src/report/graph/picture.js';
 
-/** The titles of the nodes of a Mermaid text. */
+/** Returns the node titles in a Mermaid diagram. */
 export function titlesIn(mermaid: string): readonly string[] {
-  return [...mermaid.matchAll(/^ {4}n\d+\W+<b>(.*?)<\/b>/gm)].map((found) =>
-    decoded(found[1] ?? ''),
+  return [...mermaid.matchAll(/^ {4}n\d+\W+<b>(.*?)<\/b>/gm)].map((match) =>
+    decoded(match[1] ?? ''),
   );
 }
 

@@ -38,7 +38,7 @@ export function bare(node: Node): unknown {
   }
 }
 
-/** What the quick reader makes of a text by itself: a tree for each section, or undefined. */
+/** Runs only the quick reader. Returns a tree for each section, or undefined if it gives up. */
 function quickSections(text: string): readonly (readonly [string, unknown])[] | undefined {
   const source = { path: '/t.yaml', name: 't.yaml', text };
   const map = readBraces(source);

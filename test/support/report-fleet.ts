@@ -1,4 +1,7 @@
-/** A fleet for the tests of `report`: everything that its page shows, secrets, and texts that try to become something else. */
+/**
+ * A fleet for testing `report`. It covers everything that the page shows, plus secrets and
+ * injection attempts.
+ */
 import type { System } from '../../src/system.js';
 import { memorySystem, type MemorySystem } from './memory-system.js';
 import { runCommandLine } from './command-line.js';
@@ -99,10 +102,14 @@ hosts:
 `,
 };
 
-/** The fleet, its upstream applied on 1 November 2026, but for its subnet. */
-export async function fleet(more: Readonly<Record<string, string>> = {}): Promise<MemorySystem> {
+/**
+ * Creates the fleet. Its upstream was applied on 1 November 2026, without a value for the subnet.
+ */
+export async function fleet(
+  extraFiles: Readonly<Record<string, string>> = {},
+): Promise<MemorySystem> {
   const system = memorySystem(
-    { ...entries, ...more },
+    { ...entries, ...extraFiles },
     { cwd: '/fleet', now: () => Date.UTC(2026, 10, 1, 12) },
   );
   const { exitCode, stderr } = await runCommandLine(system, [

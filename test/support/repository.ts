@@ -1,20 +1,23 @@
-/** Real git repositories, made for a test: commits with fixed names and times, no settings of the machine. */
+/**
+ * Real Git repositories for tests, with fixed authors and commit times, isolated from the machine's
+ * settings.
+ */
 import { execFileSync } from 'node:child_process';
 import { chmodSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { nodeSystem, type System } from '../../src/system.js';
 import { temporaryFolder } from './ansible.js';
 
-/** Path below the top folder → text, a link, or nothing for a file that goes. */
+/** Path relative to the root → text, a link, or undefined to delete the file. */
 export type Files = Readonly<Record<string, string | { readonly linkTo: string } | undefined>>;
 
 export interface TestRepository {
   readonly root: string;
   readonly git: (...args: readonly string[]) => string;
   readonly write: (files: Files) => void;
-  /** Writes, and commits all that is in the working tree. */
+  /** Writes the files and commits the whole working tree. */
   readonly commit: (files: Files, message?: string) => void;
-  /** The system as seen from a folder of it. */
+  /** Returns a system whose working directory is a folder of the repository. */
   readonly system: (folder?: string) => System;
 }
 
@@ -61,11 +64,11 @@ export function testRepository(files?: Files): TestRepository {
 
 export function writeFiles(root: string, files: Files): void {
   for (const [path, content] of Object.entries(files)) {
-    const place = join(root, path);
-    mkdirSync(dirname(place), { recursive: true });
-    rmSync(place, { force: true, recursive: true });
-    if (typeof content === 'string') writeFileSync(place, content);
-    else if (content !== undefined) symlinkSync(content.linkTo, place);
-    if (typeof content === 'string' && content.startsWith('#!')) chmodSync(place, 0o755);
+    const absolutePath = join(root, path);
+    mkdirSync(dirname(absolutePath), { recursive: true });
+    rmSync(absolutePath, { force: true, recursive: true });
+    if (typeof content === 'string') writeFileSync(absolutePath, content);
+    else if (content !== undefined) symlinkSync(content.linkTo, absolutePath);
+    if (typeof content === 'string' && content.startsWith('#!')) chmodSync(absolutePath, 0o755);
   }
 }

@@ -1,10 +1,10 @@
-/** States in S3, and what their backend answers. */
+/** Helpers for declaring S3 states and inspecting the backend's results. */
 import type { S3State } from '../../src/state/declaration.js';
 import { s3Backend } from '../../src/state/s3.js';
 import type { Backend, SlotRead, SlotWrite } from '../../src/state/slot.js';
 import type { System } from '../../src/system.js';
 
-export function declare(endpoint: string | undefined, more: Partial<S3State> = {}): S3State {
+export function declare(endpoint: string | undefined, overrides: Partial<S3State> = {}): S3State {
   const source = { path: '/net/inventory.yaml', name: 'inventory.yaml', text: '' };
   return {
     type: 's3',
@@ -18,7 +18,7 @@ export function declare(endpoint: string | undefined, more: Partial<S3State> = {
     source,
     start: 0,
     end: 0,
-    ...more,
+    ...overrides,
   };
 }
 
@@ -28,8 +28,8 @@ export function open(system: System, declaration: S3State): Backend {
   return opened.backend;
 }
 
-/** A result in one line. */
-export function tell(result: SlotRead | SlotWrite): string {
+/** Summarizes a result in one line. */
+export function summarizeResult(result: SlotRead | SlotWrite): string {
   if (typeof result === 'string') return result;
   const fault = 'fault' in result ? result.fault : undefined;
   if (fault !== undefined) return `${fault.code}: ${fault.message}`;

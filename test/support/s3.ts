@@ -1,6 +1,6 @@
 /**
- * A real S3-compatible server with buckets and users, started once per process: `scripts/s3-server.mjs`. From the first
- * request of a test on it checks signatures and policies.
+ * A real S3-compatible server with buckets and users (`scripts/s3-server.mjs`), started once per
+ * process. It checks signatures and policies on every request from a test.
  */
 import { AwsV4Signer } from 'aws4fetch';
 import { startS3Server } from '../../scripts/s3-server.mjs';
@@ -16,7 +16,7 @@ export interface S3Service {
   readonly bucket: string;
   /** May do everything with objects, and list buckets. */
   readonly full: Keys;
-  /** May read and write objects, and not list. */
+  /** May read and write objects, but not list them. */
   readonly blind: Keys;
   /** May read objects only. */
   readonly reader: Keys;
@@ -50,9 +50,9 @@ async function makeUser(url: string, name: string, actions: readonly string[]): 
     PolicyName: 'objects',
     PolicyDocument: policy,
   });
-  const made = await iam(url, { Action: 'CreateAccessKey', UserName: name });
+  const response = await iam(url, { Action: 'CreateAccessKey', UserName: name });
   const field = (tag: string): string =>
-    new RegExp(`<${tag}>([^<]+)</${tag}>`).exec(made)?.[1] ?? '';
+    new RegExp(`<${tag}>([^<]+)</${tag}>`).exec(response)?.[1] ?? '';
   return { accessKeyId: field('AccessKeyId'), secretAccessKey: field('SecretAccessKey') };
 }
 

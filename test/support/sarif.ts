@@ -1,9 +1,12 @@
-/** SARIF as GitHub takes it, and diagnostics to render. */
+/** A schema for the SARIF that GitHub accepts, and sample diagnostics. */
 import { Ajv } from 'ajv';
 import { diagnostic } from '../../src/diagnostics/diagnostic.js';
 import type { Span } from '../../src/text/source.js';
 
-/** What SARIF 2.1.0 demands of the parts that are used: the required properties, and no others than it has. */
+/**
+ * The parts of SARIF 2.1.0 that we use. Required properties must be present, and unknown ones are
+ * rejected.
+ */
 const region = {
   type: 'object',
   additionalProperties: false,
@@ -135,7 +138,7 @@ export const isSarif = new Ajv({ strict: false }).compile({
   },
 });
 
-export const at = (text: string, from: string, name = 'inventory.yaml'): Span => ({
+export const spanIn = (text: string, from: string, name = 'inventory.yaml'): Span => ({
   source: { path: `/fleet/${name}`, name, text },
   start: text.indexOf(from),
   end: text.indexOf(from) + from.length,
@@ -143,12 +146,16 @@ export const at = (text: string, from: string, name = 'inventory.yaml'): Span =>
 
 export const unknown = diagnostic(
   'check/unknown-tag',
-  at('hosts:\n  - {name: 😀, tags: [ips]}\n', 'ips'),
+  spanIn('hosts:\n  - {name: 😀, tags: [ips]}\n', 'ips'),
   'unknown tag `ips` in `tags` of host `😀`',
   {
     help: 'did you mean `isp`?',
-    related: [{ span: at('a: 1', 'a', 'more.yaml'), message: '`isp` is here' }],
+    related: [{ span: spanIn('a: 1', 'a', 'more.yaml'), message: '`isp` is here' }],
   },
 );
 
-export const warned = diagnostic('check/include-order', at('a:\n  b\n', 'a:\n  b'), 'two lines');
+export const warned = diagnostic(
+  'check/include-order',
+  spanIn('a:\n  b\n', 'a:\n  b'),
+  'two lines',
+);

@@ -1,9 +1,9 @@
-/** An upstream whose exports are secret, and what commands print of it. */
+/** An upstream with sensitive exports, and a helper that captures the output of commands. */
 import { expect } from 'chai';
 import { runCommandLine } from './command-line.js';
 import { memorySystem, type MemorySystem } from './memory-system.js';
 
-/** Every value holds `topsecret`, and every key that only the upstream knows `hidden_`. */
+/** Every value contains `topsecret`. Every key that only the upstream knows contains `hidden_`. */
 export const secrets = {
   creds: { hidden_one: 'topsecret-1', hidden_two: 'topsecret-2' },
   tree: { hidden_top: { hidden_deep: ['topsecret-3'] } },
@@ -54,7 +54,7 @@ export async function secretFleet(upstream: string, consumer: string): Promise<M
   return system;
 }
 
-/** Runs a command line; gives all that it prints. */
+/** Runs a command line and returns all of its output. */
 export async function printed(
   system: MemorySystem,
   ...args: readonly string[]

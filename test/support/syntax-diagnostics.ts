@@ -1,11 +1,11 @@
-/** Texts with the one diagnostic that each gives. */
+/** Table tests for documents that produce exactly one diagnostic. */
 import { expect } from 'chai';
 import { parse } from './syntax.js';
 
 /** [text with the span marked, code, message, help]; the help is omitted if it does not matter. */
 export type Row = readonly [text: string, code: string, message: string, help?: string];
 
-/** Each text, whose marks are around the place, gives that one diagnostic. */
+/** Defines a test for each row, which expects exactly one diagnostic at the marked span. */
 export function itReports(table: readonly Row[]): void {
   for (const [marked, code, message, help] of table) {
     it(`${code}: ${JSON.stringify(marked.length > 60 ? `${marked.slice(0, 60)}…` : marked)}`, () => {
@@ -15,10 +15,10 @@ export function itReports(table: readonly Row[]): void {
       expect(diagnostics.map((diagnostic) => [diagnostic.code, diagnostic.message])).to.deep.equal([
         [code, message],
       ]);
-      const [found] = diagnostics;
-      expect([found?.span.start, found?.span.end]).to.deep.equal([start, end]);
-      expect(found?.span.source).to.equal(value.source);
-      if (help !== undefined) expect(found?.help).to.equal(help);
+      const [actual] = diagnostics;
+      expect([actual?.span.start, actual?.span.end]).to.deep.equal([start, end]);
+      expect(actual?.span.source).to.equal(value.source);
+      if (help !== undefined) expect(actual?.help).to.equal(help);
     });
   }
 }

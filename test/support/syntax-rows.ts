@@ -1,4 +1,4 @@
-/** Texts with the trees that they mean. */
+/** Table tests for documents and their syntax trees. */
 import { expect } from 'chai';
 import { rootOf, treeOf } from './syntax.js';
 

@@ -9,20 +9,19 @@ export function sourceOf(text: string): Source {
   return { path: '/inventory.yaml', name: 'inventory.yaml', text };
 }
 
-/** Parses a text. */
 export function parse(text: string): Outcome<Document> {
   return parseDocument(sourceOf(text));
 }
 
-/** Parses a text that must be fine, and answers its root. */
+/** Parses a document that must be valid, and returns its root. */
 export function rootOf(text: string): Node {
   const { value, diagnostics } = parse(text);
   if (diagnostics.length > 0 || value.root === undefined)
-    throw new Error(diagnostics.map(told).join('; ') || 'no root');
+    throw new Error(diagnostics.map(summarizeDiagnostic).join('; ') || 'no root');
   return value.root;
 }
 
-/** The value of the key `a` of a text that must be fine. */
+/** Returns the value of the key `a` in a document that must be valid. */
 export function valueOfA(text: string): Node {
   const root = rootOf(text);
   const entry = root.kind === 'map' ? root.entries.find((entry) => entry.key === 'a') : undefined;
@@ -30,14 +29,15 @@ export function valueOfA(text: string): Node {
   return entry.value;
 }
 
-/** `code "written text" message` */
-export function told({ code, span, message }: Diagnostic): string {
+/** Formats a diagnostic as `code "source text" message`. */
+export function summarizeDiagnostic({ code, span, message }: Diagnostic): string {
   return `${code} ${JSON.stringify(span.source.text.slice(span.start, span.end))} ${message}`;
 }
 
 /**
- * A tree as JSON, kinds kept: `['m', [[key, value] …]]`, `['l', items]`, `['n']`, `['b', true]`, `['i', '12']`,
- * `['f', bits in hexadecimal]`, `['s', text]`; vault, unsafe and unset values under their own names; a marker last.
+ * Converts a tree to JSON that preserves node kinds: `['m', [[key, value] …]]`, `['l', items]`,
+ * `['n']`, `['b', true]`, `['i', '12']`, `['f', bits in hexadecimal]`, `['s', text]`. Vault, unsafe
+ * and unset values use their full names. A marker comes last.
  */
 export function treeOf(node: Node): unknown[] {
   switch (node.kind) {

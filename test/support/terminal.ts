@@ -1,4 +1,4 @@
-/** A real terminal around a process, through Python's `pty`: what a person would see, and keys that a person presses. */
+/** Runs a process on a real terminal, through Python's `pty`, to read the screen and press keys. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 
@@ -36,7 +36,7 @@ export interface TerminalOptions {
   readonly cwd?: string;
   readonly env?: Readonly<Record<string, string>>;
   readonly columns?: number;
-  /** `stderr`: standard output goes nowhere. */
+  /** With `stderr`, standard output is discarded. */
   readonly streams?: 'both' | 'stderr';
 }
 
@@ -44,10 +44,13 @@ export interface Terminal {
   readonly process: ChildProcess;
   /** Everything that was shown so far, with line breaks as the program wrote them. */
   shown(): string;
-  /** Waits until what is shown from `from` on matches, and gives the place behind the match. */
+  /** Waits until the output after `from` matches, and returns the offset after the match. */
   waitFor(text: RegExp, from?: number): Promise<number>;
   press(keys: string): void;
-  /** Waits for the end; its exit code, 128 and the signal's number where one ended it. */
+  /**
+   * Waits for the process to exit. Returns its exit code, or 128 plus the signal number if it was
+   * killed.
+   */
   end(): Promise<number>;
 }
 
@@ -78,12 +81,12 @@ export function startOnTerminal(
   void ended.then(() => {
     notify();
   });
-  const waitFor = async (wanted: RegExp, from = 0): Promise<number> => {
+  const waitFor = async (pattern: RegExp, from = 0): Promise<number> => {
     for (;;) {
-      const found = wanted.exec(text.slice(from));
-      if (found !== null) return from + found.index + found[0].length;
+      const match = pattern.exec(text.slice(from));
+      if (match !== null) return from + match.index + match[0].length;
       if (child.exitCode !== null)
-        throw new Error(`it ended without ${String(wanted)}: ${JSON.stringify(text.slice(from))}`);
+        throw new Error(`it ended without ${String(pattern)}: ${JSON.stringify(text.slice(from))}`);
       await new Promise<void>((resolve) => (notify = resolve));
     }
   };
@@ -96,7 +99,7 @@ export function startOnTerminal(
   };
 }
 
-/** Runs a program on a terminal to its end. */
+/** Runs a program on a terminal until it exits. */
 export async function runOnTerminal(
   command: string,
   args: readonly string[],

@@ -1,4 +1,4 @@
-/** Runs the executable of this checkout, and reads and writes what it takes. */
+/** Runs the executable of this checkout, and writes inventories for it. */
 import { chmodSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { run, type RunResult } from '../../scripts/ansible-core.mjs';
@@ -12,7 +12,7 @@ export async function runTool(args: readonly string[], cwd?: string): Promise<Ru
   return await run(tool, args, { cwd, env: Object.fromEntries(env) });
 }
 
-/** What `--list` prints for an inventory; throws with its diagnostics where it fails. */
+/** Returns the `--list` output of an inventory. Throws with the diagnostics if it fails. */
 export async function listOf(inventory: string): Promise<string> {
   const { code, stdout, stderr } = await runTool([inventory, '--list']);
   if (code !== 0 || stderr !== '')
@@ -20,7 +20,7 @@ export async function listOf(inventory: string): Promise<string> {
   return stdout;
 }
 
-/** Writes an executable inventory with shebang and guard, and gives its path. */
+/** Writes an executable inventory with shebang and guard, and returns its path. */
 export function writeInventory(folder: string, body: string, name = 'inventory.yaml'): string {
   const path = join(folder, name);
   writeFileSync(path, `#!/usr/bin/env inventory-script\nplugin: inventory-script\n${body}`);

@@ -1,4 +1,4 @@
-/** Types in one line: from their text or YAML, over a few user types. */
+/** Helpers for parsing and generating types, with a few predefined user types. */
 import fc from 'fast-check';
 import { declareTypes } from '../../src/types/declare.js';
 import { parseType } from '../../src/types/parse.js';
@@ -28,7 +28,7 @@ const declared = valueOfA(`a:
 /** The user types that tests name. */
 export const userTypes = declareTypes(declared.kind === 'map' ? declared.entries : []).value;
 
-/** The type that a YAML value means; it must be fine. */
+/** Parses a type from YAML, which must be valid. */
 export function typeOf(yaml: string): Type {
   const { value, diagnostics } = parseType(valueOfA(`a: ${yaml}`), userTypes);
   if (diagnostics.length > 0)
@@ -120,7 +120,7 @@ function refined(
 ): fc.Arbitrary<Type> {
   return fc
     .tuple(bases, constraints)
-    .map(([base, wanted]): Type => ({ kind: 'refined', base, constraints: wanted }));
+    .map(([base, rules]): Type => ({ kind: 'refined', base, constraints: rules }));
 }
 
 const scalarTypes: fc.Arbitrary<Type> = fc.oneof(

@@ -14,7 +14,10 @@ export function plaintextOf(text: string, password: string): string | undefined 
     : decrypt(parsed, { label: '', bytes: Buffer.from(password) });
 }
 
-/** Damaged copies of an intact text of at least two blocks, by title. `altered` ones show it only to the password. */
+/**
+ * Returns damaged copies of a vault text, which must have at least two blocks, by title. `altered`
+ * copies can only be detected with the password.
+ */
 export function damagedTexts(
   text: string,
 ): Record<'malformed' | 'altered', Record<string, string>> {

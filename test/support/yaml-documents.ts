@@ -1,4 +1,7 @@
-/** Arbitrary YAML texts: well-formed ones in every style, and ones that a few edits may have broken. */
+/**
+ * Arbitrary YAML documents: well-formed ones in every style, and ones that a few edits may have
+ * broken.
+ */
 import fc from 'fast-check';
 
 const names = ['a', 'b', 'name', 'vars', 'k-1', 'x.y', '"q k"', "'s k'", 'over', '2nd', '<<x'];
@@ -51,7 +54,7 @@ const tags = [
   '&n4 !!str ',
 ];
 
-/** A value as lines: the first goes behind its key or dash, the others below it, indented already. */
+/** The lines of a value. The first follows its key or dash, and the rest are already indented. */
 type Lines = readonly string[];
 
 const scalar: fc.Arbitrary<Lines> = fc.oneof(
@@ -173,7 +176,10 @@ function indented(head: string, value: Lines): string[] {
   return [`  ${(head + first).trimEnd()}`, ...rest.map((line) => (line === '' ? '' : `  ${line}`))];
 }
 
-/** A text that is meant to be well-formed: a block map at the top, in LF or CRLF, with or without a last line break. */
+/**
+ * A well-formed document: a top-level block map, with LF or CRLF, with or without a final line
+ * break.
+ */
 export const wellFormed: fc.Arbitrary<string> = fc
   .tuple(
     fc.uniqueArray(fc.tuple(fc.constantFrom(...names, 'hosts', 'tags'), block), {
@@ -245,7 +251,7 @@ const pieces = [
   '\ufeff',
 ];
 
-/** A text with a few pieces inserted, removed or duplicated. */
+/** Inserts, removes or duplicates a few pieces in each document. */
 export function mutated(texts: fc.Arbitrary<string>): fc.Arbitrary<string> {
   const edit = fc.tuple(
     fc.nat(),
@@ -253,17 +259,17 @@ export function mutated(texts: fc.Arbitrary<string>): fc.Arbitrary<string> {
     fc.constantFrom('insert', 'remove', 'replace', 'double'),
   );
   return fc.tuple(texts, fc.array(edit, { minLength: 1, maxLength: 4 })).map(([text, edits]) =>
-    edits.reduce((now, [place, piece, kind]) => {
-      const at = place % (now.length + 1);
+    edits.reduce((current, [position, piece, kind]) => {
+      const offset = position % (current.length + 1);
       switch (kind) {
         case 'insert':
-          return now.slice(0, at) + piece + now.slice(at);
+          return current.slice(0, offset) + piece + current.slice(offset);
         case 'remove':
-          return now.slice(0, at) + now.slice(at + 1 + (place % 3));
+          return current.slice(0, offset) + current.slice(offset + 1 + (position % 3));
         case 'replace':
-          return now.slice(0, at) + piece + now.slice(at + 1);
+          return current.slice(0, offset) + piece + current.slice(offset + 1);
         default:
-          return now.slice(0, at) + now.slice(Math.max(0, at - 12));
+          return current.slice(0, offset) + current.slice(Math.max(0, offset - 12));
       }
     }, text),
   );

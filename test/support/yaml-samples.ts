@@ -1,10 +1,10 @@
-/** Real YAML texts: the measured constructs, the examples and the fixtures. */
+/** Real YAML documents: the measured constructs, the examples and the fixtures. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import constructs from '../data/yaml-constructs.json' with { type: 'json' };
 
-/** Valid and invalid texts. */
+/** Returns both valid and invalid documents. */
 export function yamlSamples(): string[] {
   const files = ['../../examples', '../fixtures']
     .map((folder) => fileURLToPath(new URL(folder, import.meta.url)))

@@ -11,7 +11,7 @@ import { buildDocument } from '../../src/syntax/tree.js';
 import { readYamlEvents } from '../../src/syntax/yaml-events.js';
 import constructs from '../data/yaml-constructs.json' with { type: 'json' };
 import scalars from '../data/yaml-scalars.json' with { type: 'json' };
-import { parse, sourceOf, spansOf, told, treeOf } from '../support/syntax.js';
+import { parse, sourceOf, spansOf, summarizeDiagnostic, treeOf } from '../support/syntax.js';
 import { mutated, wellFormed } from '../support/yaml-documents.js';
 import type { Document } from '../../src/syntax/node.js';
 import type { Outcome } from '../../src/diagnostics/diagnostic.js';
@@ -36,7 +36,9 @@ function view({ value, diagnostics }: Outcome<Document>): unknown {
   return {
     root,
     marks: value.usesMarkers,
-    told: diagnostics.map((diagnostic) => `${told(diagnostic)} ${diagnostic.span.start}`),
+    summarizeDiagnostic: diagnostics.map(
+      (diagnostic) => `${summarizeDiagnostic(diagnostic)} ${diagnostic.span.start}`,
+    ),
   };
 }
 
@@ -151,7 +153,7 @@ describe('flow collections at the column of their key', () => {
   for (const [broken, straight] of rows) {
     it(`${JSON.stringify(broken)} is ${JSON.stringify(straight)}`, () => {
       const { value, diagnostics } = parse(broken);
-      expect(diagnostics.map(told)).to.deep.equal([]);
+      expect(diagnostics.map(summarizeDiagnostic)).to.deep.equal([]);
       expect(treeOf(value.root ?? expect.fail('no root'))).to.deep.equal(
         treeOf(parse(straight).value.root ?? expect.fail('no root')),
       );

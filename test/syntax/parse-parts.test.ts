@@ -8,7 +8,7 @@ import { parseSteps } from '../../src/syntax/parse.js';
 import { parseParts, sketchParts } from '../../src/syntax/parse-parts.js';
 import { sketchOf } from '../../src/syntax/sketch.js';
 import { runSteps } from '../../src/text/steps.js';
-import { parse, sourceOf, spansOf, told, treeOf } from '../support/syntax.js';
+import { parse, sourceOf, spansOf, summarizeDiagnostic, treeOf } from '../support/syntax.js';
 import { mutated, wellFormed } from '../support/yaml-documents.js';
 
 const hosts = (count: number): string => '  - name: web\n    tags: [a, b]\n'.repeat(count);
@@ -16,7 +16,9 @@ const around = (lines: string, count = 7): string =>
   `# fleet\nplugin: x\nfirst: &first {a: 1}\ngroups: {}\nhosts:\n${hosts(count)}${lines}\n${hosts(count)}last: 1\n`;
 
 function view({ value: { root, usesMarkers }, diagnostics }: Outcome<Document>): unknown {
-  const errors = diagnostics.map((diagnostic) => `${diagnostic.span.start} ${told(diagnostic)}`);
+  const errors = diagnostics.map(
+    (diagnostic) => `${diagnostic.span.start} ${summarizeDiagnostic(diagnostic)}`,
+  );
   return { tree: root && [treeOf(root), spansOf(root)], usesMarkers, errors };
 }
 
@@ -85,7 +87,7 @@ describe('parsing in parts', () => {
     const source = sourceOf(text);
     expect([...parseSteps(source)].length).to.be.greaterThan(30);
     expect(treeOf(sketchParts(source))).to.deep.equal(treeOf(sketchOf(source)));
-    expect(parse(text).diagnostics.map(told)).to.deep.equal([
+    expect(parse(text).diagnostics.map(summarizeDiagnostic)).to.deep.equal([
       'syntax/invalid "[" the bracket `[` is never closed',
     ]);
   });

@@ -1,6 +1,6 @@
 /** Plain scalars mean what Ansible's loader makes of them: 151 measured ones, and the edges of numbers and dates. */
 import { expect } from 'chai';
-import { bitsOf, parse, told, treeOf, valueOfA } from '../support/syntax.js';
+import { bitsOf, parse, summarizeDiagnostic, treeOf, valueOfA } from '../support/syntax.js';
 import scalars from '../data/yaml-scalars.json' with { type: 'json' };
 
 /** Scalars that Ansible reads, but that our format rejects or represents differently. */
@@ -93,7 +93,7 @@ describe('plain scalars', () => {
   }
 
   it('`-` alone starts a list, which has no place on the line of its key', () => {
-    expect(parse('a: -\n').diagnostics.map(told)).to.deep.equal([
+    expect(parse('a: -\n').diagnostics.map(summarizeDiagnostic)).to.deep.equal([
       'syntax/invalid "-" a list starts on the line of its key',
     ]);
   });

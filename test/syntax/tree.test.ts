@@ -2,7 +2,14 @@
 import { expect } from 'chai';
 import type { Node } from '../../src/syntax/node.js';
 import { isPlain } from '../../src/syntax/source-text.js';
-import { parse, rootOf, told, treeOf, valueOfA, writtenText } from '../support/syntax.js';
+import {
+  parse,
+  rootOf,
+  summarizeDiagnostic,
+  treeOf,
+  valueOfA,
+  writtenText,
+} from '../support/syntax.js';
 import { check } from '../support/syntax-rows.js';
 
 describe('keys', () => {
@@ -245,7 +252,7 @@ describe('what survives an error', () => {
   }
 
   it('a control character hides no other error that is independent of it', () => {
-    expect(parse('a: x\u0007\nb: .inf\n').diagnostics.map(told)).to.deep.equal([
+    expect(parse('a: x\u0007\nb: .inf\n').diagnostics.map(summarizeDiagnostic)).to.deep.equal([
       'syntax/control-character "\\u0007" the text contains the raw control character U+0007',
       'syntax/not-finite ".inf" `.inf` in `b` is not a finite number',
     ]);

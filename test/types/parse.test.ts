@@ -8,7 +8,7 @@ import { parseType } from '../../src/types/parse.js';
 import { noTypes } from '../../src/types/parse-text.js';
 import { typeToSchema } from '../../src/types/schema.js';
 import { builtIns, typeText } from '../../src/types/type.js';
-import { told, valueOfA } from '../support/syntax.js';
+import { summarizeDiagnostic, valueOfA } from '../support/syntax.js';
 import { typeOf, types, userTypes } from '../support/types.js';
 
 /** YAML behind `type:` → the type as it is shown. */
@@ -110,7 +110,7 @@ describe('types in YAML', () => {
   for (const [yaml, fault] of faulty) {
     it(`${yaml} is wrong`, () => {
       const { diagnostics } = parseType(valueOfA(`a: ${yaml}`), userTypes);
-      expect(diagnostics.map(told)[0]).to.equal(fault);
+      expect(diagnostics.map(summarizeDiagnostic)[0]).to.equal(fault);
     });
   }
   it('any text and any nesting gives a type or a fault, never both', () => {

@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import type { Node, UnknownNode } from '../../src/syntax/node.js';
 import { checkValue } from '../../src/types/check-value.js';
 import { typeText, unknownType, type Type } from '../../src/types/type.js';
-import { told, valueOfA } from '../support/syntax.js';
+import { summarizeDiagnostic, valueOfA } from '../support/syntax.js';
 import { typeOf } from '../support/types.js';
 
 describe('faults of values', () => {
@@ -71,12 +71,12 @@ describe('faults of values', () => {
         'mode',
         '{type: string, maxLength: 1}',
       ]) {
-        const told = checkValue(secret, typeOf(type)).map(
+        const summarizeDiagnostic = checkValue(secret, typeOf(type)).map(
           ({ message, help: advice }) => message + (advice ?? ''),
         );
         if (type !== 'port | list<port>' || secret.kind === 'string')
-          expect(told).to.have.length(1);
-        expect(told.join()).not.to.match(/hunter2|31337/);
+          expect(summarizeDiagnostic).to.have.length(1);
+        expect(summarizeDiagnostic.join()).not.to.match(/hunter2|31337/);
       }
     }
     const redacted = checkValue(
@@ -123,7 +123,9 @@ describe('a `!vault` value', () => {
   ];
   for (const [type, value] of [...right, ...inside])
     it(`fits what takes a string: ${type} of ${value}`, () => {
-      expect(checkValue(valueOfA(`a: ${value}`), typeOf(type)).map(told)).to.deep.equal([]);
+      expect(
+        checkValue(valueOfA(`a: ${value}`), typeOf(type)).map(summarizeDiagnostic),
+      ).to.deep.equal([]);
     });
   for (const [type, value] of [...wrong, ...wrongInside])
     it(`fits nothing else: ${type} of ${value}`, () => {
@@ -179,13 +181,17 @@ describe('unknown values', () => {
     ]);
   });
   it('that are text with references fit wherever text is allowed', () => {
-    const told = (to: string): number =>
+    const summarizeDiagnostic = (to: string): number =>
       checkValue(unknown(typeOf('string'), { isText: true }), typeOf(to)).length;
     expect(
-      ['string', 'VpcId', 'url', 'string | list<ip>', 'any', '{enum: [1, a]}'].map(told),
+      ['string', 'VpcId', 'url', 'string | list<ip>', 'any', '{enum: [1, a]}'].map(
+        summarizeDiagnostic,
+      ),
     ).to.deep.equal([0, 0, 0, 0, 0, 0]);
     expect(
-      ['integer', 'list<string>', 'Server', '{enum: [1, 2]}', 'integer | null'].map(told),
+      ['integer', 'list<string>', 'Server', '{enum: [1, 2]}', 'integer | null'].map(
+        summarizeDiagnostic,
+      ),
     ).to.deep.equal([1, 1, 1, 1, 1]);
   });
   it('that failed are silent, and so is what failed to be a type', () => {

@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import fc from 'fast-check';
 import { checkValue } from '../../src/types/check-value.js';
 import { passes } from '../../src/types/schema-check.js';
-import { told, valueOfA } from '../support/syntax.js';
+import { summarizeDiagnostic, valueOfA } from '../support/syntax.js';
 import { typeOf } from '../support/types.js';
 
 /** type → YAML values that pass, and YAML values that do not with the first fault. */
@@ -286,12 +286,14 @@ describe('values of types', () => {
     for (const value of good)
       it(`${yaml}: ${value}`, () =>
         void expect(
-          checkValue(valueOfA(`a: ${value}`), typeOf(yaml), { name: 'a' }).map(told),
+          checkValue(valueOfA(`a: ${value}`), typeOf(yaml), { name: 'a' }).map(summarizeDiagnostic),
         ).to.deep.equal([]));
     for (const [value, fault] of bad) {
       it(`${yaml}: not ${value}`, () =>
         void expect(
-          checkValue(valueOfA(`a: ${value}`), typeOf(yaml), { name: 'a' }).map(told)[0],
+          checkValue(valueOfA(`a: ${value}`), typeOf(yaml), { name: 'a' }).map(
+            summarizeDiagnostic,
+          )[0],
         ).to.equal(`types/value ${fault}`));
     }
   }

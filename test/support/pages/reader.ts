@@ -12,7 +12,10 @@ interface Result {
   readonly output: string;
 }
 
-/** Runs in this process, which is ten times faster: the program with a command, but without pipes or redirections. */
+/**
+ * Matches a command without pipes or redirections. These run in this process, which is ten times
+ * faster.
+ */
 const simpleCommand = /^inventory-script (?!.*--(?:list|host)\b)([^|<>&;]*)$/;
 
 const installCommand = /(?:^|[;&|] *)(?:sudo|np[mx]|pipx?|apt|dnf|install|code) /;

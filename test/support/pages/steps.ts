@@ -6,7 +6,7 @@ export interface Command {
   readonly line: number;
   readonly text: string;
   readonly exitCode: number;
-  /** What the page shows, and its offset in the page. Empty if the page shows nothing. */
+  /** The output that the page shows, and its offset in the page. Empty if the page shows none. */
   readonly output: string;
   readonly outputStart: number;
 }
@@ -57,9 +57,9 @@ function stepsOfBlock(block: RegExpExecArray): Step[] {
 }
 
 /** Whether `output` is what a page shows. `…` stands for any text. Spacing, times, users and commit IDs may differ. */
-export function matchesOutput(shown: string, output: string): boolean {
+export function matchesOutput(documented: string, output: string): boolean {
   const normalize = (text: string): string => withExampleValues(text).replace(/\s+/g, ' ').trim();
-  const parts = normalize(shown)
+  const parts = normalize(documented)
     .split(/ ?… ?/)
     .map((part) => part.replace(/[^\w ]/g, '\\$&'));
   return new RegExp(`^${parts.join('.*')}$`).test(normalize(output));
