@@ -14,13 +14,18 @@ import { NumberLists } from './number-lists.js';
 
 const none = -1;
 
-/** Hosts in file order, and their variables as they are printed, `"name": value`, by name; equal ones have one number. */
+/**
+ * The hosts in file order, each with its entries (`"name": value`, as printed) sorted by name.
+ * Entries are stored as numbers, and equal entries share a number.
+ */
 export class HostEntries {
   readonly names: string[] = [];
   readonly texts: string[] = [];
-  /** Of each host what it does not have from a shared list. */
+  /** For each host, the entries that are not in its shared list. */
   readonly lists = new NumberLists();
-  /** Entries that several hosts have from one list, and the place of the list of each host; `none` for a host without. */
+  /**
+   * Lists of entries that several hosts share. `sharedOf` has each host's list index, or `none`.
+   */
   readonly sharedLists = new NumberLists();
   readonly sharedOf: number[] = [];
   private readonly numbers = new Map<string, number>();
@@ -28,13 +33,13 @@ export class HostEntries {
   readonly numberOf = (text: string): number =>
     memo(this.numbers, text, () => this.texts.push(text) - 1);
 
-  /** The place of a shared list. */
+  /** Adds a shared list and returns its index. */
   addShared(entries: readonly number[]): number {
     this.sharedLists.push(entries);
     return this.sharedLists.length - 1;
   }
 
-  /** No entry may be in both lists of a host. */
+  /** Adds a host. `entries` must not overlap with the shared list. */
   add(name: string, entries: readonly number[], shared = none): void {
     this.names.push(name);
     this.lists.push(entries);
@@ -45,30 +50,30 @@ export class HostEntries {
 /** A group that carries values. */
 export interface Carrier {
   readonly name: string;
-  /** Host names in file order: two at least. */
+  /** At least two host names, in file order. */
   readonly hosts: string[];
-  /** As their hosts have them, by name. */
+  /** The printed variables, sorted by name. */
   readonly entries: readonly string[];
 }
 
 export interface SharedValues {
-  /** By name. */
+  /** Sorted by name. */
   readonly carriers: readonly Carrier[];
-  /** What the host at this place of the list keeps. */
+  /** Returns the entries that stay on the host with this index. */
   readonly ownEntries: (hostIndex: number) => string[];
 }
 
-/** What names of carriers begin with. */
+/** The prefix of every carrier's name. */
 export const carrierPrefix = 'inventory_values_';
 
-/** Among thousands of hosts, a set of a few is not worth a group: one in this many hosts at least. */
+/** A carrier must list at least one in this many hosts; smaller sets are not worth a group. */
 const hostsPerSmallest = 1000;
-/** A single value of at most this many characters costs no more on a host than the host does in a group. */
-const shortValue = 60;
-/** What listing a host in a group takes, in characters. */
+/** Up to this length, repeating a single entry on each host is about as cheap as a group. */
+const maxShortEntryLength = 60;
+/** The cost of listing a host in a group, in characters. */
 const hostCost = 24;
 
-/** What may not become a carrier, or a part of one. */
+/** The hosts, variables and names that carriers must not use. */
 export interface Exceptions {
   /** Hosts that no carrier may list. */
   readonly hosts: ReadonlySet<string>;
@@ -89,19 +94,19 @@ export function shareValues(hosts: HostEntries, exceptions: Exceptions): SharedV
   return {
     carriers: carriers
       .flatMap((carrier) => carrier ?? [])
-      .sort((left, other) => byCodePoint(left.name, other.name)),
+      .sort((left, right) => byCodePoint(left.name, right.name)),
     ownEntries(hostIndex) {
       const carried = carriedBy.at(hostIndex);
       const stays = (entry: number): boolean => {
         const set = sets.all[sets.ofEntry[entry] ?? none]?.leader ?? none;
         return carriers[set] === undefined || !carried.includes(set);
       };
-      const own: string[] = [];
-      for (const entry of lists.at(hostIndex)) if (stays(entry)) own.push(texts[entry] ?? '');
-      const alone = own.length;
+      const entries: string[] = [];
+      for (const entry of lists.at(hostIndex)) if (stays(entry)) entries.push(texts[entry] ?? '');
+      const unsharedCount = entries.length;
       for (const entry of sharedLists.at(sharedOf[hostIndex] ?? none))
-        if (stays(entry)) own.push(texts[entry] ?? '');
-      return own.length === alone ? own : own.sort(byCodePoint);
+        if (stays(entry)) entries.push(texts[entry] ?? '');
+      return entries.length === unsharedCount ? entries : entries.sort(byCodePoint);
     },
   };
 }
@@ -111,25 +116,25 @@ interface EntrySet {
   readonly entries: number[];
   /** How many hosts have them. */
   readonly count: number;
-  /** Characters of the entries on one line; of a leader, with those of the sets that joined it. */
+  /** The length of the entries on one line. For a leader, this includes the sets that joined it. */
   length: number;
-  /** The place of the set that it joined, or its own. */
+  /** The index of the set that this one joined, or its own index. */
   leader: number;
-  /** How many sets a leader stands for. */
+  /** For a leader, the number of joined sets, including itself. */
   parts: number;
-  /** How many of a leader's hosts lack one of these. */
+  /** For a leader, the number of its hosts that lack one of the joined sets. */
   left: number;
-  /** The least mark of its hosts: the more hosts two sets share, the likelier they share it. */
+  /** The smallest hash of its hosts. The more hosts two sets share, the more likely it is equal. */
   mark: number;
 }
 
 interface Sets {
   readonly all: readonly EntrySet[];
-  /** Entry → the place of its set; `none` for one that stays with its hosts. */
+  /** Entry → the index of its set, or `none` if the entry stays on its hosts. */
   readonly ofEntry: readonly number[];
 }
 
-/** Entry (or shared list) → how many hosts have it, and two sums that are the same for the same hosts. */
+/** For each entry or shared list: the number of its hosts, and two checksums that identify them. */
 interface Tally {
   readonly counts: number[];
   readonly firsts: number[];
@@ -153,7 +158,7 @@ function addTo(
 
 type SetFingerprint = readonly [count: number, first: number, second: number];
 
-/** Counts the hosts that a carrier may list. */
+/** Tallies the hosts of each entry, skipping hosts that no carrier may list. */
 function tallyEntries(hosts: HostEntries, exceptions: Exceptions): Tally {
   const { names, texts, lists, sharedLists, sharedOf } = hosts;
   const tally = tallyOf(texts.length);
@@ -173,7 +178,7 @@ function tallyEntries(hosts: HostEntries, exceptions: Exceptions): Tally {
   return tally;
 }
 
-/** The sets of entries that exactly the same hosts have, the most hosts first. */
+/** Groups entries that occur on exactly the same hosts. Sets with more hosts come first. */
 function findSets(hosts: HostEntries, exceptions: Exceptions): Sets {
   const { counts, firsts, seconds } = tallyEntries(hosts, exceptions);
   const sets = new Map<string, EntrySet>();
@@ -194,34 +199,34 @@ function findSets(hosts: HostEntries, exceptions: Exceptions): Sets {
     set.entries.push(entry);
     set.length += onOneLine(text).length;
   }
-  const all = [...sets.values()].sort((left, other) => other.count - left.count);
+  const entrySets = [...sets.values()].sort((left, right) => right.count - left.count);
   const ofEntry = new Array<number>(hosts.texts.length).fill(none);
-  for (const [index, set] of all.entries()) {
+  for (const [index, set] of entrySets.entries()) {
     set.leader = index;
     for (const entry of set.entries) ofEntry[entry] = index;
   }
-  return { all, ofEntry };
+  return { all: entrySets, ofEntry };
 }
 
-/** The variable of an entry; names hold nothing that JSON escapes. */
+/** Returns the variable name of an entry. Names never contain characters that JSON escapes. */
 export function variableOf(entry: string): string {
   return entry.slice(1, entry.indexOf('"', 1));
 }
 
-/** A number of 32 bits that looks like chance, and is the same everywhere. */
+/** A deterministic 32-bit integer hash. */
 function scatter(number: number): number {
   let mixed = Math.imul(number ^ (number >>> 16), 0x45d9f3b);
   mixed = Math.imul(mixed ^ (mixed >>> 16), 0x45d9f3b);
   return (mixed ^ (mixed >>> 16)) >>> 0;
 }
 
-/** The sets of each host, each once; a set gets the least of their marks. */
+/** Lists the distinct sets of each host, and records the smallest host hash in each set. */
 function findSetsOfHosts(
-  { all, ofEntry }: Sets,
+  { all: entrySets, ofEntry }: Sets,
   { names, lists, sharedLists, sharedOf }: HostEntries,
   exceptions: Exceptions,
 ): NumberLists {
-  const last = new Array<number>(all.length).fill(none);
+  const last = new Array<number>(entrySets.length).fill(none);
   const collect = (sets: number[], entries: Int32Array, round: number): number[] => {
     for (const entry of entries) {
       const set = ofEntry[entry] ?? none;
@@ -242,7 +247,7 @@ function findSetsOfHosts(
     if (!exceptions.hosts.has(name)) collect(sets, lists.at(hostIndex), round);
     const mark = scatter(hostIndex + 1);
     for (const index of sets) {
-      const set = all[index];
+      const set = entrySets[index];
       if (set !== undefined && mark < set.mark) set.mark = mark;
     }
     partnerLists.push(sets);
@@ -250,24 +255,25 @@ function findSetsOfHosts(
   return partnerLists;
 }
 
-/** Puts sets into larger ones where that takes less than a group of their own. */
-function joinSimilar(all: readonly EntrySet[], setsOfHosts: NumberLists): void {
+/** Merges a set into a similar, larger one if that prints less than a separate group would. */
+function joinSimilar(entrySets: readonly EntrySet[], setsOfHosts: NumberLists): void {
   const largest = new Map<number, number>();
-  const partners = all.map(({ mark }, index) => {
+  const partners = entrySets.map(({ mark }, index) => {
     const partner = largest.get(mark);
     if (partner === undefined) largest.set(mark, index);
     return partner ?? none;
   });
-  if (largest.size === all.length) return;
+  if (largest.size === entrySets.length) return;
   const common = countCommon(partners, setsOfHosts);
-  for (const [index, set] of all.entries()) {
-    const partner = all[partners[index] ?? none];
+  for (const [index, set] of entrySets.entries()) {
+    const partner = entrySets[partners[index] ?? none];
     if (partner === undefined) continue;
-    const both = common[index] ?? 0;
-    // What is printed for hosts that have only one of the two, and for those that had to leave the partner before.
-    const leaving = partner.count - both;
-    const kept = leaving * partner.length + (set.count - both + partner.left) * set.length;
-    if (kept >= set.count * Math.min(hostCost, set.length)) continue;
+    const commonCount = common[index] ?? 0;
+    // The extra output for hosts that have only one of the two sets, or that already left the
+    // partner.
+    const leaving = partner.count - commonCount;
+    const joinCost = leaving * partner.length + (set.count - commonCount + partner.left) * set.length;
+    if (joinCost >= set.count * Math.min(hostCost, set.length)) continue;
     set.leader = partner.leader;
     partner.parts++;
     partner.left += leaving;
@@ -288,42 +294,42 @@ function countCommon(partners: readonly number[], setsOfHosts: NumberLists): rea
   return common;
 }
 
-/** Of the sets of each host the leaders of which it has every part. */
-function completeSets(all: readonly EntrySet[], setsOfHosts: NumberLists): NumberLists {
-  if (all.every(({ leader }, index) => leader === index)) return setsOfHosts;
-  const missing = all.map(({ parts }) => parts);
+/** Lists, for each host, the leaders whose joined sets all occur on that host. */
+function completeSets(entrySets: readonly EntrySet[], setsOfHosts: NumberLists): NumberLists {
+  if (entrySets.every(({ leader }, index) => leader === index)) return setsOfHosts;
+  const missing = entrySets.map(({ parts }) => parts);
   const complete = new NumberLists();
   for (let hostIndex = 0; hostIndex < setsOfHosts.length; hostIndex++) {
     const sets = [...setsOfHosts.at(hostIndex)];
-    const leaders = sets.map((set) => all[set]?.leader ?? none);
+    const leaders = sets.map((set) => entrySets[set]?.leader ?? none);
     for (const leader of leaders) missing[leader] = (missing[leader] ?? 0) - 1;
     complete.push(
       leaders.filter((leader, index) => missing[leader] === 0 && leader === sets[index]),
     );
-    for (const leader of leaders) missing[leader] = all[leader]?.parts ?? 0;
+    for (const leader of leaders) missing[leader] = entrySets[leader]?.parts ?? 0;
   }
   return complete;
 }
 
 /** Set → its carrier; undefined for a set that is not worth one, or joined another. */
 function makeCarriers(
-  all: readonly EntrySet[],
+  entrySets: readonly EntrySet[],
   { names, texts }: HostEntries,
   carriedBy: NumberLists,
   taken: ReadonlySet<string>,
 ): readonly (Carrier | undefined)[] {
-  const members: string[][] = all.map(() => []);
+  const members: string[][] = entrySets.map(() => []);
   for (const [index, name] of names.entries())
     for (const set of carriedBy.at(index)) members[set]?.push(name);
-  const values: string[][] = all.map(() => []);
-  for (const { leader, entries } of all)
+  const values: string[][] = entrySets.map(() => []);
+  for (const { leader, entries } of entrySets)
     for (const entry of entries) values[leader]?.push(texts[entry] ?? '');
-  const fewest = Math.max(2, names.length / hostsPerSmallest);
+  const minHosts = Math.max(2, names.length / hostsPerSmallest);
   const usedNames = new Set(taken);
-  return all.map((_, index) => {
+  return entrySets.map((_, index) => {
     const listed = members[index] ?? [];
     const entries = (values[index] ?? []).sort(byCodePoint);
-    if (listed.length < fewest || !isWorthGroup(entries)) return undefined;
+    if (listed.length < minHosts || !isWorthGroup(entries)) return undefined;
     const name = carrierName(entries, usedNames);
     usedNames.add(name);
     return { name, hosts: listed, entries };
@@ -331,11 +337,11 @@ function makeCarriers(
 }
 
 function isWorthGroup(entries: readonly string[]): boolean {
-  const [only = '', ...more] = entries;
-  return more.length > 0 || only.length > shortValue || /[^[{][\]}]$/.test(only);
+  const [only = '', ...rest] = entries;
+  return rest.length > 0 || only.length > maxShortEntryLength || /[^[{][\]}]$/.test(only);
 }
 
-/** A name that follows from the entries alone, longer where another has it. */
+/** Derives a name from a hash of the entries, and lengthens it until it is unique. */
 function carrierName(entries: readonly string[], taken: ReadonlySet<string>): string {
   const text = entries.map(onOneLine).join();
   let digest = '';
@@ -348,7 +354,7 @@ function carrierName(entries: readonly string[], taken: ReadonlySet<string>): st
   }
 }
 
-/** An entry as `--compact` prints it: line breaks are never a part of a JSON text. */
+/** Formats an entry as `--compact` does. This is safe because JSON strings have no raw newlines. */
 function onOneLine(entry: string): string {
   return entry.replace(/,\n */g, ', ').replace(/\n */g, '');
 }

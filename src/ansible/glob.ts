@@ -7,10 +7,10 @@ import { compilePattern } from '../types/pattern/pattern.js';
 
 const anything = '[^]*';
 
-/** Whether a text as a whole matches the glob. */
+/** Whether the whole string matches the glob. */
 export type Matches = (text: string) => boolean;
 
-/** The matcher of a glob. */
+/** Compiles a glob into a matching function. */
 export function compileGlob(glob: string): Matches {
   const characters = Array.from(glob);
   if (!characters.some((character) => character === '*' || character === '?' || character === '['))
@@ -40,7 +40,7 @@ function endOfClass(characters: readonly string[], start: number): number | unde
   return end < 0 ? undefined : end;
 }
 
-/** The content of the brackets. */
+/** Translates the characters between the brackets into a regular expression class. */
 function classPattern(characters: readonly string[]): string {
   const isNegated = characters[0] === '!';
   const members = rangesOf(isNegated ? characters.slice(1) : characters);

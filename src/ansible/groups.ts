@@ -39,8 +39,8 @@ export function buildGroups({
     });
   }
   const services = serviceGroups(inventory);
-  const ofTags = new Set([...tags.values()].map((group) => group.name));
-  const constructed = [...expressionGroups.values()].filter((group) => !ofTags.has(group.name));
+  const tagGroupNames = new Set([...tags.values()].map((group) => group.name));
+  const constructed = [...expressionGroups.values()].filter((group) => !tagGroupNames.has(group.name));
   const placed = new Set(constructed.flatMap((group) => [...group.hosts.keys()]));
   const ungrouped: Group = { name: 'ungrouped', hosts: [], children: [], vars: undefined };
   for (const { host, services: assigned } of hosts) {
@@ -58,13 +58,13 @@ export function buildGroups({
   const present = [...services]
     .filter(([key, group]) => !key.startsWith('absent ') || group.hosts.length > 0)
     .map(([, group]) => group);
-  const ofExpressions = constructed.map((group): Group => ({
+  const constructedGroups = constructed.map((group): Group => ({
     name: group.name,
     hosts: [...group.hosts.keys()],
     children: sortedNames(group.children.keys()),
     vars: undefined,
   }));
-  return [...tags.values(), ...present, ...ofExpressions, ungrouped].sort((a, b) =>
+  return [...tags.values(), ...present, ...constructedGroups, ungrouped].sort((a, b) =>
     byCodePoint(a.name, b.name),
   );
 }

@@ -43,7 +43,7 @@ export function carriersOf(
   };
 }
 
-/** What hosts with the same tags and no variables of their own have from these is listed once. */
+/** Collects the entries of all hosts. Hosts with the same tags and no `vars` share one list. */
 function entriesOfHosts(
   resolved: ResolvedInventory,
   style: JsonStyle,
@@ -51,7 +51,7 @@ function entriesOfHosts(
 ): HostEntries {
   const entries = new HostEntries();
   const { partsOf, entryOf } = entryMakers(resolved, style, indent, entries.numberOf);
-  // Without values that are not known yet, such hosts have one list of merged variables.
+  // Such hosts share one array of merged variables, unless unknown values had to be replaced.
   const mayShare = resolved.inventory.upstreams.length === 0;
   const shared = new Map<readonly Variable[], number>();
   for (const host of resolved.hosts) {
@@ -134,7 +134,7 @@ export function carriedVariables(resolved: ResolvedInventory): CarriedVariables 
   return (host) => byHost.get(host) ?? new Map<string, string>();
 }
 
-/** Only upstreams have values that are not known yet. */
+/** Replaces the values that are not known yet. Only inventories with upstreams have any. */
 export function onlyKnown(resolved: ResolvedInventory): ResolvedInventory {
   return resolved.inventory.upstreams.length === 0 ? resolved : knownForAnsible(resolved);
 }

@@ -26,19 +26,19 @@ export function matchHosts(
   const hostsByPattern = new Map<string, readonly string[]>();
   const matching = (pattern: HostPattern): readonly string[] =>
     memo(hostsByPattern, pattern.value, () => matchOne(inventory, pattern, diagnostics));
-  let chosen = new Set<string>();
+  let selectedHosts = new Set<string>();
   for (const pattern of inOrder(patterns)) {
     const { value } = pattern;
-    if (inventory.hosts.has(value)) chosen.add(value);
+    if (inventory.hosts.has(value)) selectedHosts.add(value);
     else if (value.startsWith('!'))
-      for (const host of matching(unsigned(pattern))) chosen.delete(host);
+      for (const host of matching(unsigned(pattern))) selectedHosts.delete(host);
     else if (value.startsWith('&')) {
-      const kept = new Set(matching(unsigned(pattern)));
-      chosen = new Set([...chosen].filter((host) => kept.has(host)));
-    } else for (const host of matching(pattern)) chosen.add(host);
+      const matchedHosts = new Set(matching(unsigned(pattern)));
+      selectedHosts = new Set([...selectedHosts].filter((host) => matchedHosts.has(host)));
+    } else for (const host of matching(pattern)) selectedHosts.add(host);
   }
   return {
-    value: diagnostics.some((diagnostic) => diagnostic.severity === 'error') ? [] : [...chosen],
+    value: diagnostics.some((diagnostic) => diagnostic.severity === 'error') ? [] : [...selectedHosts],
     diagnostics,
   };
 }

@@ -14,18 +14,18 @@ import { transportVariables, type TransportVariable } from '../resolve/transport
 import type { Variable } from '../resolve/variables.js';
 import { byCodePoint } from '../text/order.js';
 
-/** Where a variable that the tool adds, or that only this host has, stands among the merged ones. */
+/** The position of a generated or host-specific variable among the merged variables. */
 interface VariableSlot {
   readonly name: string;
-  /** How many names of merged variables stand before it. */
+  /** The number of merged variable names that sort before it. */
   readonly rank: number;
-  /** True if merged variables may have the name too: this one wins. */
+  /** True if a merged variable may have the same name, in which case this one overrides it. */
   readonly isMerged: boolean;
   /** `"name": ` */
   readonly key: string;
 }
 
-/** A variable of this host, or of the tool. */
+/** A generated or host-specific variable with its position. */
 export interface SlotEntry<T> {
   readonly slot: VariableSlot;
   readonly entry: T;
@@ -55,7 +55,9 @@ export function hostVariablesWriter(
   };
 }
 
-/** Writes entries as a JSON object behind `before`; takes the list over. */
+/**
+ * Returns a function that prints `before`, then `entries` as a JSON object. It mutates `entries`.
+ */
 export function entriesWriter(
   { unit }: JsonStyle,
   indent: string,
@@ -65,14 +67,18 @@ export function entriesWriter(
   const [open, close] = unit === '' ? ['{', '}'] : [`{\n${inner}`, `\n${indent}}`];
   return (entries, before) => {
     if (entries.length === 0) return `${before}{}`;
-    // One text without a further copy of it: large inventories are mostly this.
+    // A single join avoids copying the string again. This is most of the output of a large
+    // inventory.
     entries[0] = before + open + (entries[0] ?? '');
     entries.push((entries.pop() ?? '') + close);
     return entries.join(separator);
   };
 }
 
-/** Merged variables and `parts`, both sorted by name, as entries; a part replaces the merged variable of its name. */
+/**
+ * Interleaves merged variables with `parts`; both must be sorted by name. A part replaces a merged
+ * variable of the same name.
+ */
 export function interleave<T>(
   variables: readonly Variable[],
   parts: readonly SlotEntry<T>[],
@@ -96,18 +102,23 @@ export function interleave<T>(
   return entries;
 }
 
-/** Makes entries of variables. */
+/** Converts variables to output entries. */
 export interface EntryMakers<T> {
-  /** Of those that are not merged: of a host's transport, of expressions, and of the tool; sorted by name. */
+  /**
+   * Returns the entries of a host's transport, composed and generated variables, sorted by name.
+   */
   readonly partsOf: (
     host: ResolvedHost,
     transport: readonly TransportVariable[],
   ) => readonly SlotEntry<T>[];
-  /** Of a merged one. */
+  /** Returns the entry of a merged variable. */
   readonly entryOf: (variable: Variable) => T;
 }
 
-/** An entry is what `make` makes of `"name": value`, indented by `inner`; one that hosts share is made once. */
+/**
+ * Builds entries by passing `"name": value`, indented by `inner`, to `make`. Entries that hosts
+ * share are built only once.
+ */
 export function entryMakers<T>(
   { inventory, names }: ResolvedInventory,
   style: JsonStyle,
@@ -133,41 +144,41 @@ export function entryMakers<T>(
       ),
     ),
   );
-  const ofSecretSources = secretSourcesJson(inventory, style, inner).map((json) =>
+  const secretSourceParts = secretSourcesJson(inventory, style, inner).map((json) =>
     part('inventory_secret_sources', json),
   );
-  const ofVariable = ({ name, value }: TransportVariable): SlotEntry<T> =>
+  const variablePart = ({ name, value }: TransportVariable): SlotEntry<T> =>
     part(name, nodeToJson(value, style, inner));
   return {
     entryOf: variableWriter(names, style, inner, make),
     partsOf(host, transport) {
-      const own = transport.map(ofVariable);
-      own.push(...ofSecretSources);
-      own.push(servicesOf(host.services, host.isAlone));
-      own.push(tagsOf(host.tags, host.isAlone));
+      const parts = transport.map(variablePart);
+      parts.push(...secretSourceParts);
+      parts.push(servicesOf(host.services, host.isAlone));
+      parts.push(tagsOf(host.tags, host.isAlone));
       if (host.composed.length > 0) {
-        own.push(...host.composed.map(ofVariable));
-        own.sort((a, b) => byCodePoint(a.slot.name, b.slot.name));
+        parts.push(...host.composed.map(variablePart));
+        parts.sort((a, b) => byCodePoint(a.slot.name, b.slot.name));
       }
-      return own;
+      return parts;
     },
   };
 }
 
-/** True for hosts that get the very same: nearly all of a range do, and they follow each other. */
+/** Whether two hosts have identical output, as consecutive hosts of a range usually do. */
 function isAlike(left: ResolvedHost, right: ResolvedHost): boolean {
   const { definition } = left.host;
-  const { definition: other } = right.host;
+  const { definition: rightDefinition } = right.host;
   return (
     left.tags === right.tags &&
     left.services === right.services &&
-    // Values of their own are merged each time that they are asked for.
-    (definition === other || (definition.vars === undefined && other.vars === undefined)) &&
+    // Check this first: for a host with its own `vars`, each call of `variables()` merges again.
+    (definition === rightDefinition || (definition.vars === undefined && rightDefinition.vars === undefined)) &&
     left.variables() === right.variables()
   );
 }
 
-/** Finds the slots of names among the sorted `names` of merged variables, each once. */
+/** Returns a memoized look-up of a name's slot among the sorted `names` of merged variables. */
 function slotFinder(names: readonly string[]): (name: string) => VariableSlot {
   const slotsByName = new Map<string, VariableSlot>();
   return (name) => {
@@ -183,7 +194,7 @@ function slotFinder(names: readonly string[]): (name: string) => VariableSlot {
   };
 }
 
-/** How many of the sorted `names` stand before `name`. */
+/** Counts the sorted `names` that come before `name`. */
 function rankOf(name: string, names: readonly string[]): number {
   let low = 0;
   let high = names.length;
@@ -195,7 +206,7 @@ function rankOf(name: string, names: readonly string[]): number {
   return low;
 }
 
-/** Makes entries of variables; that of one that hosts with other tags have too is made once. */
+/** Converts variables to entries, caching those that several tag sets share. */
 function variableWriter<T>(
   names: readonly string[],
   style: JsonStyle,
@@ -210,7 +221,7 @@ function variableWriter<T>(
     variable.id < 0 ? write(variable) : (textsById[variable.id] ??= write(variable));
 }
 
-/** Writes items of `inventory_services`, each that a tag gives once. */
+/** Serializes items of `inventory_services`, once for each service assignment in a tag. */
 function serviceWriter(
   inventory: Inventory,
   style: JsonStyle,
@@ -228,7 +239,7 @@ function serviceWriter(
   };
 }
 
-/** The text of the declared secret sources, which all hosts have; none where there are none. */
+/** The JSON of the secret sources, which every host receives; an empty list if there are none. */
 function secretSourcesJson(
   { secretSources }: Inventory,
   style: JsonStyle,
@@ -239,7 +250,7 @@ function secretSourcesJson(
     : [dataToJson(secretSourceData(secretSources.values()), style, indent)];
 }
 
-/** Makes a value once for each list that several hosts share. */
+/** Memoizes `make`, except for keys that belong to a single host. */
 function remember<K, V>(make: (key: K) => V): (key: K, isAlone: boolean) => V {
   const cache = new Map<K, V>();
   return (key, isAlone) => {

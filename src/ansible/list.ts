@@ -25,7 +25,10 @@ export function* emitList(resolved: ResolvedInventory, compact: boolean): Genera
   for (const { text } of emitListChunks(resolved, compact)) yield text;
 }
 
-/** The same in chunks that identify hosts. Top-level keys are in code point order, including `_meta`. */
+/**
+ * Like `emitList`, but chunks name their host. Top-level keys, including `_meta`, are in code point
+ * order.
+ */
 export function* emitListChunks(
   resolvedInventory: ResolvedInventory,
   compact: boolean,
@@ -57,16 +60,16 @@ export function* emitListChunks(
   yield { text: style.unit === '' ? '}\n' : '\n}\n' };
 }
 
-/** Writes the host at a place of the list behind `before`. */
+/** Prints `before`, followed by the variables of the host at `hostIndex`. */
 type HostWriter = (host: ResolvedHost, before: string, hostIndex: number) => ListChunk;
 
-/** Hosts with all their variables. The cache answers `--host` from these chunks. */
+/** Prints hosts with all their variables. The cache answers `--host` from these chunks. */
 function hostWriter(resolved: ResolvedInventory, style: JsonStyle): HostWriter {
   const write = hostVariablesWriter(resolved, style, style.unit.repeat(3));
   return (host, before) => ({ text: write(host, before), host: host.host.name });
 }
 
-/** Groups for shared values, and hosts without these values. */
+/** Returns the carrier groups, and a writer that omits their values from the hosts. */
 function withCarriers(
   resolved: ResolvedInventory,
   groups: readonly Group[],

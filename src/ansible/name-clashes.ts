@@ -17,15 +17,15 @@ import type { Span } from '../text/source.js';
 
 type DefinedValue = Node | string;
 
-/** What an inventory carries under one name. */
+/** A host or group that one inventory defines. */
 interface Definition {
   readonly kind: keyof typeof consequences;
-  /** As Ansible receives it. */
+  /** The name that Ansible receives. */
   readonly name: string;
   readonly span: Span;
   /** The name of its inventory in messages. */
   readonly file: string;
-  /** By their description in messages. */
+  /** The values to compare, keyed by their label in messages. */
   readonly values: () => ReadonlyMap<string, DefinedValue>;
 }
 
@@ -39,7 +39,10 @@ const consequences = {
 
 const maxShownValues = 3;
 
-/** The warnings of each inventory about those before it. Both maps are by the names of inventories. */
+/**
+ * Warns about clashes between each inventory and earlier ones. Both maps are keyed by inventory
+ * name.
+ */
 export function findNameClashes(
   inventories: ReadonlyMap<string, ResolvedInventory>,
 ): ReadonlyMap<string, readonly Diagnostic[]> {

@@ -28,9 +28,9 @@ export interface ReadInventory {
 
 /** Builds Ansible's view of an inventory. */
 export function readBack(resolved: ResolvedInventory): ReadInventory {
-  const written = buildGroups(resolved);
-  const allGroup = groupOfAll(resolved, written);
-  const sources = [...written, allGroup].sort((a, b) => byCodePoint(a.name, b.name));
+  const outputGroups = buildGroups(resolved);
+  const allGroup = groupOfAll(resolved, outputGroups);
+  const sources = [...outputGroups, allGroup].sort((a, b) => byCodePoint(a.name, b.name));
   const byName = new Map(sources.map((group) => [group.name, group]));
   const groups = new Map<string, ReadGroup>();
   const add = (name: string): void => {
@@ -49,12 +49,14 @@ export function readBack(resolved: ResolvedInventory): ReadInventory {
   return { groups, hosts, membersOf: memberFinder(groups) };
 }
 
-/** Level by level, starting with the group; each host once. */
+/**
+ * Returns a function that lists the distinct hosts of a group and its descendants, breadth first.
+ */
 function memberFinder(groups: ReadonlyMap<string, ReadGroup>): (name: string) => readonly string[] {
   const membersByGroup = new Map<string, readonly string[]>();
   return (name) =>
     memo(membersByGroup, name, () => [
-      ...new Set(descendants(groups, name).flatMap((each) => groups.get(each)?.hosts ?? [])),
+      ...new Set(descendants(groups, name).flatMap((group) => groups.get(group)?.hosts ?? [])),
     ]);
 }
 

@@ -1,4 +1,7 @@
-/** Gives each host the `inventory_secret_…` variables that its own texts read (`upstream/secret-text.ts`), and no others. */
+/**
+ * Gives each host exactly the `inventory_secret_…` variables that its strings refer to (see
+ * `upstream/secret-text.ts`).
+ */
 import type { ComposedVariable, ResolvedHost } from '../resolve/resolved-host.js';
 import { transportVariables } from '../resolve/transport.js';
 import type { Node } from '../syntax/node.js';
@@ -7,7 +10,7 @@ import { byCodePoint } from '../text/order.js';
 
 const variablesByValue = new WeakMap<Node, readonly ComposedVariable[]>();
 
-/** Sorted by name. Each value has the position of a text that reads it. */
+/** Returns them sorted by name. Each value has the span of a string that refers to it. */
 export function secretVariablesOf(host: ResolvedHost): readonly ComposedVariable[] {
   const secrets = new Map<string, ComposedVariable>();
   for (const { value } of [...host.variables(), ...transportVariables(host.host)])

@@ -1,6 +1,6 @@
 /**
- * Splits a text into host patterns as Ansible does: at commas or, without commas, at colons, unless the whole text is a
- * name, address or range. Whitespace around patterns is ignored.
+ * Splits a string into host patterns as Ansible does: at commas or, if there are none, at colons,
+ * unless the whole string is a name, address or range. Whitespace around patterns is ignored.
  */
 import type { Spanned } from '../text/source.js';
 
@@ -23,22 +23,22 @@ const step = '(?::[0-9]+)?';
 const numericRange = `\\[[0-9]+:[0-9]+${step}\\]`;
 const hexRange = `\\[[0-9a-f]+:[0-9a-f]+${step}\\]`;
 const labelRange = `\\[(?:[a-z]:[a-z]|[0-9]+:[0-9]+)${step}\\]`;
-const four = `(?:[01]?[0-9]{1,2}|2[0-4][0-9]|25[0-5]|${numericRange})`;
-const six = `(?:[0-9a-f]{1,4}|${hexRange})`;
+const ipv4Part = `(?:[01]?[0-9]{1,2}|2[0-4][0-9]|25[0-5]|${numericRange})`;
+const ipv6Part = `(?:[0-9a-f]{1,4}|${hexRange})`;
 const label = `(?:[\\p{L}\\p{N}_]|${labelRange})(?:[\\p{L}\\p{N}_\\-]|${labelRange})*(?<![_\\-])`;
-const sixForms = [
-  `(?:${six}:){7}${six}`,
-  `(?:${six}:){1,6}:`,
-  ...[1, 2, 3, 4, 5, 6].map((before) => `(?:${six}:){${before}}(?::${six}){1,${7 - before}}`),
-  `:(?::${six}){1,6}`,
-  `${six}?::`,
-  `(?:0:){6}(?:${four}\\.){3}${four}`,
-  `::(?:ffff:)?(?:${four}\\.){3}${four}`,
-  `(?:0:){5}ffff:(?:${four}\\.){3}${four}`,
+const ipv6Forms = [
+  `(?:${ipv6Part}:){7}${ipv6Part}`,
+  `(?:${ipv6Part}:){1,6}:`,
+  ...[1, 2, 3, 4, 5, 6].map((before) => `(?:${ipv6Part}:){${before}}(?::${ipv6Part}){1,${7 - before}}`),
+  `:(?::${ipv6Part}){1,6}`,
+  `${ipv6Part}?::`,
+  `(?:0:){6}(?:${ipv4Part}\\.){3}${ipv4Part}`,
+  `::(?:ffff:)?(?:${ipv4Part}\\.){3}${ipv4Part}`,
+  `(?:0:){5}ffff:(?:${ipv4Part}\\.){3}${ipv4Part}`,
 ];
 const addresses = [
-  `(?:${four}\\.){3}${four}`,
-  `(?:${sixForms.join('|')})`,
+  `(?:${ipv4Part}\\.){3}${ipv4Part}`,
+  `(?:${ipv6Forms.join('|')})`,
   `${label}(?:\\.${label})*`,
 ].map((form) => new RegExp(`^${form}$`, 'iu'));
 

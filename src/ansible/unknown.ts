@@ -38,7 +38,9 @@ interface Known {
   readonly gaps: readonly Gap[];
 }
 
-/** The resolved inventory with only known values, and with the variables of secrets inside texts. */
+/**
+ * Replaces the unknown values of an inventory, and adds variables for secrets embedded in strings.
+ */
 export function knownForAnsible(resolved: ResolvedInventory): ResolvedInventory {
   const knownPartOf = knownValues();
   const gapsOf = serviceGaps();
@@ -89,26 +91,26 @@ function helpFor(
 
 type KnownOf = (value: Node) => Known;
 
-/** Looks into each shared value only once. */
+/** Memoizes `splitValue`, so that a shared value is traversed only once. */
 function knownValues(): KnownOf {
-  const looked = new Map<Node, Known>();
-  return (value) => memo(looked, value, () => look(value));
+  const cache = new Map<Node, Known>();
+  return (value) => memo(cache, value, () => splitValue(value));
 }
 
-function look(value: Node): Known {
+function splitValue(value: Node): Known {
   if (value.kind === 'unknown') return { value, waiting: [value], gaps: [] };
-  if (value.kind === 'list') return lookIntoList(value);
-  return value.kind === 'map' ? lookIntoMap(value) : { value, waiting: [], gaps: [] };
+  if (value.kind === 'list') return splitList(value);
+  return value.kind === 'map' ? splitMap(value) : { value, waiting: [], gaps: [] };
 }
 
-function lookIntoList(list: Extract<Node, { kind: 'list' }>): Known {
+function splitList(list: Extract<Node, { kind: 'list' }>): Known {
   if (list.words !== undefined) return { value: list, waiting: [], gaps: [] };
-  const items = list.items.map(look);
+  const items = list.items.map(splitValue);
   const waiting = items.flatMap((item) => item.waiting);
   if (waiting.length > 0) return { value: list, waiting, gaps: [] };
   if (items.every((item) => item.gaps.length === 0)) return { value: list, waiting, gaps: [] };
   const { source, start, end } = list;
-  const gaps = items.flatMap((item, index) => item.gaps.map((gap) => below(index, gap)));
+  const gaps = items.flatMap((item, index) => item.gaps.map((gap) => prependKey(index, gap)));
   return {
     value: { kind: 'list', items: items.map((item) => item.value), source, start, end },
     waiting,
@@ -116,11 +118,11 @@ function lookIntoList(list: Extract<Node, { kind: 'list' }>): Known {
   };
 }
 
-function lookIntoMap(map: MapNode): Known {
+function splitMap(map: MapNode): Known {
   const gaps: Gap[] = [];
   const entries: Entry[] = [];
   for (const entry of map.entries) {
-    const { value, waiting, gaps: inner } = look(entry.value);
+    const { value, waiting, gaps: inner } = splitValue(entry.value);
     if (waiting.length > 0) gaps.push({ keys: [entry.key], nodes: waiting });
     else
       entries.push(
@@ -128,7 +130,7 @@ function lookIntoMap(map: MapNode): Known {
           ? entry
           : { key: entry.key, value, source: entry.source, start: entry.start, end: entry.end },
       );
-    for (const gap of inner) gaps.push(below(entry.key, gap));
+    for (const gap of inner) gaps.push(prependKey(entry.key, gap));
   }
   const { source, start, end } = map;
   return {
@@ -138,7 +140,7 @@ function lookIntoMap(map: MapNode): Known {
   };
 }
 
-function below(key: string | number, { keys, nodes }: Gap): Gap {
+function prependKey(key: string | number, { keys, nodes }: Gap): Gap {
   return { keys: [key, ...keys], nodes };
 }
 
@@ -180,7 +182,7 @@ function isWhole({ waiting, gaps }: Known): boolean {
   return waiting.length + gaps.length === 0;
 }
 
-/** The transport as the variables that it becomes. */
+/** Returns the host with a transport that sets exactly these variables. */
 function withTransport(host: Host, variables: readonly ComposedVariable[]): Host {
   const span = host.definition.transport ?? host.definition.name;
   const connection = variables.find(({ name }) => name === 'ansible_connection')?.value;
@@ -219,7 +221,7 @@ function allGaps(
   for (const [name, value] of byName) {
     const { waiting, gaps } = knownPartOf(value);
     if (waiting.length > 0) variableGaps.push({ keys: [name], nodes: waiting });
-    for (const gap of gaps) variableGaps.push(below(name, gap));
+    for (const gap of gaps) variableGaps.push(prependKey(name, gap));
   }
   return [...variableGaps, ...host.services.flatMap(({ service }) => gapsOf(service))];
 }
@@ -228,11 +230,11 @@ type GapsOf = (service: ResolvedHost['services'][number]['service']) => readonly
 
 /** The unknown fields of services; each service is checked only once. */
 function serviceGaps(): GapsOf {
-  const looked = new Map<object, readonly Gap[]>();
+  const cache = new Map<object, readonly Gap[]>();
   return (service) =>
-    memo(looked, service, () =>
+    memo(cache, service, () =>
       gapsInData(componentData(service.components)).map((gap) =>
-        below('services', below(service.name, gap)),
+        prependKey('services', prependKey(service.name, gap)),
       ),
     );
 }
@@ -247,7 +249,7 @@ function gapsInData(data: Data): Gap[] {
       ? [...(data as ReadonlyMap<string, Data>)]
       : Object.entries(data as Readonly<Record<string, Data | undefined>>);
   return pairs.flatMap(([key, value]) =>
-    value === undefined ? [] : gapsInData(value).map((gap) => below(key, gap)),
+    value === undefined ? [] : gapsInData(value).map((gap) => prependKey(key, gap)),
   );
 }
 

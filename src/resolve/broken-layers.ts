@@ -1,19 +1,20 @@
 /**
- * Which hosts lack a layer of their variables because it could not be built: an error in the definition of the host, of
- * one of its tags, or in what all hosts share. What such a host lacks follows from that error, and is not reported.
+ * Finds hosts that lack a variable layer because of an error in the host, in one of its tags, or in
+ * a section that all hosts share. Variables missing on such a host are a consequence of that error,
+ * so they are not reported.
  */
 import type { Diagnostic } from '../diagnostics/diagnostic.js';
 import type { Host, Tag } from '../model/inventory.js';
 import type { Document, Entry, MapNode } from '../syntax/node.js';
 import { memo } from '../text/memo.js';
 
-/** True for a host with these tags if one of its layers could not be built. */
+/** Whether any layer of a host with these tags could not be built. */
 export type LacksLayer = (host: Host, tags: readonly Tag[]) => boolean;
 
-/** Fields of a tag that hold no variables and lead to none. */
+/** Tag fields that do not affect variables. */
 const harmlessTagFields: ReadonlySet<string> = new Set(['order', 'services', 'description']);
 
-/** Sections that hold no layer themselves; hosts and tags are looked at one by one. */
+/** Sections that contain no variable layer. Hosts and tags are checked individually. */
 const sectionsWithoutLayers: ReadonlySet<string> = new Set([
   'plugin',
   'services',
@@ -26,7 +27,10 @@ const sectionsWithoutLayers: ReadonlySet<string> = new Set([
   'ansible',
 ]);
 
-/** Checks hosts by the errors that loading and checking found in `documents`; `complete` is false where one is missing. */
+/**
+ * Builds the predicate from the errors reported in `documents`. `complete` is false if a document
+ * is missing.
+ */
 export function layersLackedBy(
   documents: readonly Document[],
   diagnostics: readonly Diagnostic[],
@@ -36,7 +40,7 @@ export function layersLackedBy(
   const offsets = errorOffsets(diagnostics);
   if (offsets.size === 0) return () => false;
   const brokenTags = new Set<string>();
-  /** The places of the names of broken hosts: a range has one for all its hosts. */
+  /** The positions of the names of broken hosts. All hosts of a range share one position. */
   const brokenHosts = new Set<string>();
   for (const { source, root } of documents) {
     const errors = offsets.get(source.path);
@@ -53,7 +57,7 @@ export function layersLackedBy(
     if (shared > 0) return () => true;
   }
   return ({ definition: { name } }, tags) =>
-    brokenHosts.has(placeKey(name.source.path, name.start)) ||
+    brokenHosts.has(positionKey(name.source.path, name.start)) ||
     tags.some((tag) => brokenTags.has(tag.name));
 }
 
@@ -78,7 +82,7 @@ function findBrokenHosts(
   for (const item of value.items) {
     if (item.kind !== 'map' || countWithin(errors, item.start, item.end) === 0) continue;
     const name = item.entries.find((entry) => entry.key === 'name');
-    if (name !== undefined) broken.add(placeKey(path, name.value.start));
+    if (name !== undefined) broken.add(positionKey(path, name.value.start));
   }
 }
 
@@ -101,12 +105,12 @@ function sum(entries: readonly Entry[], count: (entry: Entry) => number): number
   return entries.reduce((total, entry) => total + count(entry), 0);
 }
 
-/** How many errors lie in a key or its value. */
+/** Counts the errors in an entry's key or value. */
 function countIn(errors: readonly number[], { start, end, value }: Entry): number {
   return countWithin(errors, start, Math.max(end, value.end));
 }
 
-/** How many ascending offsets lie from `start` to `end`, both included. */
+/** Counts the sorted offsets between `start` and `end`, inclusive. */
 function countWithin(offsets: readonly number[], start: number, end: number): number {
   return firstAfter(offsets, end) - firstAfter(offsets, start - 1);
 }
@@ -123,6 +127,6 @@ function firstAfter(offsets: readonly number[], offset: number): number {
   return low;
 }
 
-function placeKey(path: string, start: number): string {
+function positionKey(path: string, start: number): string {
   return `${start} ${path}`;
 }

@@ -1,7 +1,8 @@
 /**
- * Contradictions within one order, for the tag sets of the selected hosts. Tags that set a path are compared together,
- * in time that grows with what they set; hosts that share a cause are listed in one error; on one path a tag is reported
- * only against the first that it contradicts.
+ * Finds conflicts between tags of the same order on the selected hosts. All tags that set a path
+ * are compared together, in time proportional to the size of their values. Hosts that share a cause
+ * are listed in one error. For each path, a tag is reported only against the first tag that it
+ * conflicts with.
  */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import type { Inventory, Tag } from '../model/inventory.js';
@@ -14,7 +15,7 @@ import { variablePath } from './path-text.js';
 import type { TagSet } from './tag-sets.js';
 import { contradicts, identical, plainMap } from './unify.js';
 
-/** What a tag, or who else can, sets at some path. */
+/** A value at some path, and the tag or other layer that sets it. */
 export interface Setter<By = Tag> {
   readonly by: By;
   readonly value: Node;
@@ -53,7 +54,10 @@ export function findConflicts(
   return [...causes.values()].map((cause) => describeCause(cause, describeHosts));
 }
 
-/** What the `vars` of several files contradict each other in: they are one layer for all hosts, so no host is named. */
+/**
+ * Reports conflicts between the `vars` of different files. These apply to all hosts, so the
+ * messages name none.
+ */
 export function findVarsConflicts({ vars }: Inventory): Diagnostic[] {
   if (vars.length < 2) return [];
   const entries = vars.flatMap((by) => by.entries.map((entry) => ({ by, entry })));
@@ -93,13 +97,15 @@ interface FirstSetter {
   isContested: boolean;
 }
 
-/** The entries of tags whose variable another tag of the same order sets to something else: only they can clash. */
+/**
+ * Finds the only entries that can clash: those that another tag of the same order sets differently.
+ */
 function contestedEntries(tags: Iterable<Tag>): ReadonlyMap<Tag, readonly Entry[]> {
   const setters = new Map<number, Map<string, FirstSetter>>();
-  const judged: Tag[] = [];
+  const candidates: Tag[] = [];
   for (const tag of tags) {
     if (tag.vars === undefined || !tag.orderKnown) continue;
-    judged.push(tag);
+    candidates.push(tag);
     const variables = memo(setters, tag.order, () => new Map<string, FirstSetter>());
     for (const { key, value } of tag.vars.entries) {
       const before = variables.get(key);
@@ -108,7 +114,7 @@ function contestedEntries(tags: Iterable<Tag>): ReadonlyMap<Tag, readonly Entry[
     }
   }
   const contested = new Map<Tag, readonly Entry[]>();
-  for (const tag of judged) {
+  for (const tag of candidates) {
     const variables = setters.get(tag.order);
     const entries = tag.vars?.entries.filter(({ key }) => variables?.get(key)?.isContested) ?? [];
     if (entries.length > 0) contested.set(tag, entries);
@@ -116,7 +122,10 @@ function contestedEntries(tags: Iterable<Tag>): ReadonlyMap<Tag, readonly Entry[
   return contested;
 }
 
-/** Who sets each contested variable together with other tags of one order; the tags are by order. */
+/**
+ * Yields each contested variable with the tags of equal order that set it. `tags` must be sorted by
+ * order.
+ */
 function* settersOf(
   tags: readonly Tag[],
   contested: ReadonlyMap<Tag, readonly Entry[]>,
@@ -133,7 +142,7 @@ function* settersOf(
   }
 }
 
-/** Entries as setters, by path; only of those paths that two set at least. */
+/** Groups entries by path, and yields the paths that have at least two setters. */
 function* byKey<By>(
   entries: readonly { readonly by: By; readonly entry: Entry }[],
   parent: Path | undefined,
@@ -154,8 +163,9 @@ export interface SetterClash<By = Tag> {
 }
 
 /**
- * The clashes among values of one order at a path and below it. Whatever contradicts the first value is reported, and what
- * is equivalent to it contradicts nothing else that is left. A clash inside two sensitive maps is one of the maps.
+ * Yields the clashes among values of one order, at a path and below it. Each round reports the
+ * values that contradict the first one, and drops those equivalent to it, since they cannot
+ * contradict any that remain. A clash inside two sensitive maps is reported on the maps themselves.
  */
 export function* clashesAt<By>(
   path: Path,
@@ -177,8 +187,8 @@ export function* clashesAt<By>(
     setters.filter(({ value }) => isSensitive(value)).map((setter) => [setter.by, setter]),
   );
   const reported = new Set<By>();
-  for (const [inner, among] of byKey(entries, path)) {
-    for (const clash of clashesAt(inner, among)) {
+  for (const [inner, innerSetters] of byKey(entries, path)) {
+    for (const clash of clashesAt(inner, innerSetters)) {
       const first = secrets.get(clash.first.by);
       const second = secrets.get(clash.second.by);
       if (first === undefined || second === undefined) yield clash;
@@ -190,7 +200,7 @@ export function* clashesAt<By>(
   }
 }
 
-/** True if two values that agree contradict the same others at their path. */
+/** Whether two compatible values would contradict exactly the same other values. */
 function areEquivalent(left: Node, right: Node): boolean {
   if (left.kind !== 'unknown' || right.kind !== 'unknown')
     return left.kind !== 'unknown' && right.kind !== 'unknown';

@@ -1,7 +1,8 @@
 /**
- * Variables and groups that expressions make, host by host (format reference, section 10): first `compose`, then
- * `groups`, then `keyed_groups`, which see what was composed. Means what Ansible's `Constructable` means. A variable that
- * is composed of what is not known yet is not known itself; a host is in no group that such a value decides.
+ * Creates variables and groups from expressions, host by host (format reference, section 10), with
+ * the semantics of Ansible's `Constructable`. `compose` runs first; `groups` and then
+ * `keyed_groups` see its results. A variable composed from an unknown value is itself unknown, and
+ * a host joins no group that depends on such a value.
  */
 import type { Diagnostic } from '../diagnostics/diagnostic.js';
 import { nodeOfResult, nodeOfUnknown } from '../expr/convert.js';
@@ -38,7 +39,7 @@ import type { ComposedVariable, ResolvedHost } from './resolved-host.js';
 import { sensitiveReadFinder } from './sensitive-reads.js';
 
 export interface Construction {
-  /** Host name → its composed variables by name; none for a host without. */
+  /** Host name → its composed variables, sorted by name. Hosts without any are omitted. */
   readonly composed: ReadonlyMap<string, readonly ComposedVariable[]>;
   readonly groups: MadeGroups;
   readonly diagnostics: readonly Diagnostic[];
@@ -46,16 +47,17 @@ export interface Construction {
 
 const nothingComposed: Composed = new Map();
 
-/** What expressions are evaluated on. */
 export interface ConstructOptions {
   readonly inventory: Inventory;
   /** The names of all merged variables. */
   readonly names: readonly string[];
   readonly hosts: readonly ResolvedHost[];
   readonly describeHosts: DescribeHosts;
-  /** True where errors were reported already, from which an expression's may only follow. */
+  /**
+   * True if errors were already reported, so that a failing expression may be just a consequence.
+   */
   readonly mayFollow: boolean;
-  /** True where no state of an upstream was read: what is not known then is not a fault. */
+  /** True if upstream states were not read, so that unknown values are expected. */
   readonly isStatic: boolean;
 }
 
@@ -72,11 +74,11 @@ export function construct({
   const faults = faultCollector(strict, mayFollow, isStatic);
   const scopeOf = scopeMaker(inventory, names);
   const groups = new Map<string, MadeGroup>();
-  const making: Making = { inventory, groups, ownerOf: nameOwners(inventory), faults };
+  const context: Making = { inventory, groups, ownerOf: nameOwners(inventory), faults };
   const composed = new Map<string, readonly ComposedVariable[]>();
   const composeOn = composer(compose, faults);
-  const addConditional = conditionalGroups(conditions, making);
-  const addKeyed = keyedGroups.map((keyed) => keyedGroupMaker(keyed, making));
+  const addConditional = conditionalGroups(conditions, context);
+  const addKeyed = keyedGroups.map((keyed) => keyedGroupMaker(keyed, context));
   const findSensitiveReads =
     inventory.upstreams.length === 0 ? undefined : sensitiveReadFinder(inventory.ansible);
   for (const host of hosts) {
@@ -85,26 +87,27 @@ export function construct({
     if (sensitiveReads.length > 0) continue;
     let scope = scopeOf(host, nothingComposed);
     let composition = nothingComposed;
-    // Where values are sensitive each expression has a scope of its own, which tells whether it reads any.
-    const fresh = (): HostScope =>
+    // If values can be sensitive, each expression gets its own scope, which records whether it read
+    // one.
+    const nextScope = (): HostScope =>
       inventory.upstreams.length === 0 ? scope : scopeOf(host, composition);
     if (compose.length > 0) {
       const values = new Map<string, Final | Unknown>();
-      const variables = composeOn(host, fresh, values);
+      const variables = composeOn(host, nextScope, values);
       if (variables.length > 0) {
         composed.set(host.host.name, variables);
         composition = values;
         scope = scopeOf(host, composition);
       }
     }
-    addConditional(host.host.name, fresh);
-    for (const add of addKeyed) add(host.host.name, fresh());
+    addConditional(host.host.name, nextScope);
+    for (const add of addKeyed) add(host.host.name, nextScope());
   }
   return { composed, groups, diagnostics: faults.diagnostics(describeHosts, hosts.length) };
 }
 
-/** What parsed; faults were reported. */
-function parsed(
+/** Parses the expressions and skips invalid ones, which were already reported. */
+function parseAll(
   named: readonly NamedExpression[],
   parse: (text: NamedExpression['expression']) => ParseResult<Expression>,
 ): (NamedExpression & { readonly parsed: Expression })[] {
@@ -114,21 +117,24 @@ function parsed(
   });
 }
 
-/** Makes the composed variables of a host, by name, and notes their values. They do not see each other. */
+/**
+ * Returns a function that computes a host's composed variables, sorted by name, and records their
+ * results in `values`. Composed variables cannot refer to each other.
+ */
 function composer(
   compose: readonly NamedExpression[],
   faults: FaultCollector,
 ): (
   host: ResolvedHost,
-  fresh: () => HostScope,
+  nextScope: () => HostScope,
   values: Map<string, Final | Unknown>,
 ) => readonly ComposedVariable[] {
-  const expressions = parsed(compose, expressionAt);
-  return (host, fresh, values) => {
+  const expressions = parseAll(compose, expressionAt);
+  return (host, nextScope, values) => {
     const { name: hostName } = host.host;
     const composedVariables: ComposedVariable[] = [];
     for (const variable of expressions) {
-      const scope = fresh();
+      const scope = nextScope();
       const result = evaluate(variable.parsed, scope);
       if (result.kind === 'unknown') {
         reportTransportClash(variable, host, faults);
@@ -169,7 +175,10 @@ function composer(
   };
 }
 
-/** A key that would be another value to Ansible, or a template: a key cannot be marked as unsafe, as text is. */
+/**
+ * Rejects map keys that Ansible reserves or could read as a template. Unlike a value, a key cannot
+ * be marked as unsafe.
+ */
 function keyFault({ name, expression }: NamedExpression, value: Node): ExpressionFault | undefined {
   const origin = { code: 'resolve/expression', span: expression.span } as const;
   if (findKey(value, isReservedKey) !== undefined)
@@ -206,12 +215,15 @@ function reportTransportClash(
   );
 }
 
-/** Puts a host into the groups whose conditions hold. Names that belong to others were reported. */
+/**
+ * Returns a function that adds a host to the groups whose conditions hold. Skips groups whose names
+ * are taken, which were already reported.
+ */
 function conditionalGroups(
   conditions: readonly NamedExpression[],
   { groups, ownerOf, faults }: Making,
-): (host: string, fresh: () => HostScope) => void {
-  const expressions = parsed(conditions, conditionAt).flatMap((namedCondition) => {
+): (host: string, nextScope: () => HostScope) => void {
+  const expressions = parseAll(conditions, conditionAt).flatMap((namedCondition) => {
     const group = constructedGroup(namedCondition.name);
     if (group === '' || ownerOf(group) !== undefined) return [];
     const maker: Maker = {
@@ -221,9 +233,9 @@ function conditionalGroups(
     };
     return [{ ...namedCondition, group, maker }];
   });
-  return (host, fresh) => {
+  return (host, nextScope) => {
     for (const { name, expression, parsed: condition, group, maker } of expressions) {
-      const scope = fresh();
+      const scope = nextScope();
       const result = evaluateCondition(condition, scope);
       if (result.kind !== 'condition') {
         const described = { what: `the condition of group \`${name}\``, text: expression };

@@ -1,6 +1,7 @@
 /**
- * Merged variables against their declarations, host by host. A value that hosts share is checked once for each type that
- * is declared for it; what a host lacks is reported once for all hosts that lack it. Keeps no merged value.
+ * Checks each host's merged variables against their declarations. A shared value is checked once
+ * per declared type, and a missing variable is reported once for all hosts that lack it. Merged
+ * values are not retained.
  * Loads late: only inventories with declared variables need it.
  */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
@@ -17,13 +18,12 @@ import type { DescribeHosts } from './host-list.js';
 import type { ResolvedHost } from './resolved-host.js';
 import type { Variable } from './variables.js';
 
-/** What the hosts of one list of variables have in common. */
+/** The result of checking one list of variables, which several hosts may share. */
 interface Findings {
   readonly missing: readonly DeclaredVariable[];
   readonly judgements: readonly Judgement[];
 }
 
-/** What the check has to know beside the hosts. */
 interface CheckOptions {
   readonly declared: readonly DeclaredVariable[];
   readonly describeHosts: DescribeHosts;
@@ -32,14 +32,14 @@ interface CheckOptions {
 }
 
 /**
- * Everything that the selected hosts' variables do not fulfil of what `declared` says. Of hosts that lack a layer only
- * wrong values are reported, not missing ones.
+ * Reports variables of the selected hosts that violate their declarations. If a host lacks a layer,
+ * only its wrong values are reported, not missing ones.
  */
 export function checkDeclaredVariables(
   hosts: readonly ResolvedHost[],
   { declared, describeHosts, referenceTypeOf, lacksLayer }: CheckOptions,
 ): Diagnostic[] {
-  const lookUp = finder(declared, referenceTypeOf);
+  const lookUp = variableChecker(declared, referenceTypeOf);
   const shared = new WeakMap<readonly Variable[], Findings>();
   const faults = new Map<string, { readonly judgement: Judgement; readonly names: string[] }>();
   const missing = new Map<DeclaredVariable, Host[]>();
@@ -74,17 +74,19 @@ export function checkDeclaredVariables(
   ];
 }
 
-/** Checks a list of variables; a value is checked once for a declaration, whichever list it is in. */
-function finder(
+/**
+ * Returns a function that checks a list of variables. Results are cached per value and declaration.
+ */
+function variableChecker(
   declared: readonly DeclaredVariable[],
   referenceTypeOf: ReferenceTypeOf | undefined,
 ): (variables: readonly { readonly name: string; readonly value: Node }[]) => Findings {
   const byName = new Map<string, DeclaredVariable[]>();
   for (const declaration of declared)
     byName.set(declaration.keys[0], [...(byName.get(declaration.keys[0]) ?? []), declaration]);
-  const required = declared.filter((each) => each.required);
+  const required = declared.filter((variable) => variable.required);
   const judgementsByVariable = new Map(
-    declared.map((each) => [each, new WeakMap<Node, readonly Judgement[]>()]),
+    declared.map((variable) => [variable, new WeakMap<Node, readonly Judgement[]>()]),
   );
   const judge = (variable: DeclaredVariable, node: Node): readonly Judgement[] => {
     const values = judgementsByVariable.get(variable);
@@ -110,11 +112,14 @@ function finder(
           for (const judgement of judge(variable, nestedValue)) judgements.push(judgement);
       }
     }
-    return { missing: required.filter((each) => !set.has(each)), judgements };
+    return { missing: required.filter((variable) => !set.has(variable)), judgements };
   };
 }
 
-/** The value at a path below the variable that is its first key; `open` where something not known yet is above it. */
+/**
+ * Looks up a path whose first key is the variable itself. Returns `open` if the path leads into an
+ * unknown value or a template.
+ */
 function valueAt(value: Node, [, ...keys]: readonly string[]): Node | 'open' | undefined {
   let node: Node | undefined = value;
   for (const key of keys) {
@@ -140,14 +145,14 @@ function reportMissing(
   hosts: readonly Host[],
   describeHosts: DescribeHosts,
 ): Diagnostic {
-  const on = describeHosts(hosts.map((host) => host.name));
+  const hostText = describeHosts(hosts.map((host) => host.name));
   const related = hosts
     .slice(0, 1)
     .map(({ definition }) => ({ span: definition.name, message: 'missing on this host' }));
   return diagnostic(
     'resolve/required-variable',
     span,
-    `missing required variable \`${name}\` on ${on}`,
+    `missing required variable \`${name}\` on ${hostText}`,
     { related, help: "set it in the inventory's `vars`, in a tag, or on the host" },
   );
 }

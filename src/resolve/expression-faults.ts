@@ -1,4 +1,6 @@
-/** What goes wrong when expressions are evaluated, gathered over hosts: one cause is one message that lists its hosts. */
+/**
+ * Collects evaluation errors across hosts, so that each cause gets one message listing its hosts.
+ */
 import type { Code } from '../diagnostics/codes.js';
 import { diagnostic, type Diagnostic, type Related } from '../diagnostics/diagnostic.js';
 import type { ConditionResult, EvalResult, ExpressionError } from '../expr/expressions.js';
@@ -10,29 +12,30 @@ import type { DescribeHosts } from './host-list.js';
 export interface ExpressionFault {
   readonly code: Code;
   readonly span: Span;
-  /** The message, up to the hosts and from them on. */
+  /** The parts of the message before and after the list of hosts. */
   readonly before: string;
   readonly after?: string;
   readonly related?: readonly Related[];
   readonly help?: string | undefined;
 }
 
-/** What an evaluation gave in place of a value, or a condition in place of true or false. */
+/** An evaluation that produced no value, or a condition that was neither true nor false. */
 export type Failure =
   Exclude<EvalResult, { kind: 'value' }> | Extract<ConditionResult, { kind: 'neither' }>;
 
-/** An expression, and `what` messages call it. */
+/** An expression and its name in messages. */
 export interface DescribedExpression {
   readonly what: string;
   readonly text: Spanned<string>;
 }
 
 export interface FaultCollector {
-  /** `fault` on one more host; faults with one place and one text before the hosts are one cause. */
+  /** Records a fault on a host. Faults with the same code, span and `before` share one message. */
   add(fault: ExpressionFault, host: string): void;
   /**
-   * An evaluation of `expression` without a value, in `scope`. An error only if `strict`, unless Ansible does not have
-   * the fault; a condition that is neither true nor false is a warning otherwise, on however few hosts.
+   * Records that `expression` produced no value in `scope`. This is an error with `strict`, or if
+   * the cause is a limitation of this tool. Without `strict`, a non-boolean condition gets a
+   * warning even if only one host is affected.
    */
   failed(
     expression: DescribedExpression,
@@ -45,8 +48,9 @@ export interface FaultCollector {
 }
 
 /**
- * `isStatic`: no state of an upstream was read, so that a value which is not known yet is not a fault, strict or not.
- * `mayFollow`: errors were reported already, from which a fault of an evaluation may only follow; it is dropped.
+ * With `isStatic`, upstream states were not read, so unknown values are accepted even with
+ * `strict`. With `mayFollow`, errors were already reported, so evaluation errors are dropped as
+ * likely consequences.
  */
 export function faultCollector(
   strict: boolean,
@@ -84,12 +88,12 @@ export function faultCollector(
       if (result.kind === 'unknown' && (!strict || isStatic)) return;
       const original = errorOf(result, text);
       const error = holdsSecret ? withoutValues(original) : original;
-      if (!isOurs(error) && mayFollow) return;
+      if (!isToolLimitation(error) && mayFollow) return;
       if (!strict && result.kind === 'neither') {
         add(notACondition(what, text, result), host);
         return;
       }
-      if (!isOurs(error) && !strict) {
+      if (!isToolLimitation(error) && !strict) {
         skip(what, text, error, host);
         return;
       }
@@ -103,12 +107,12 @@ export function faultCollector(
             help,
           }),
       ),
-      ...[...skipped.values()].filter((each) => each.count === hostCount).map(describeSkip),
+      ...[...skipped.values()].filter((record) => record.count === hostCount).map(describeSkip),
     ],
   };
 }
 
-/** One cause and the hosts that have it, in the order in which they came. */
+/** A cause and the affected hosts, in the order in which they were added. */
 interface FaultCause {
   readonly fault: ExpressionFault;
   readonly hosts: string[];
@@ -127,19 +131,21 @@ function notEvaluated(
   text: Spanned<string>,
   error: ExpressionError,
 ): ExpressionFault {
-  const way = error.kind === 'undefined' ? 'give it a `default(…)`' : 'fix it';
+  const remedy = error.kind === 'undefined' ? 'give it a `default(…)`' : 'fix it';
   return {
     code: 'resolve/expression',
     span: placeWithin(text, error),
     before: `${subject} cannot be evaluated on `,
     after: `: ${error.message}`,
     help:
-      error.help ?? (isOurs(error) ? undefined : `${way}, or remove \`strict\` to skip such hosts`),
+      error.help ?? (isToolLimitation(error) ? undefined : `${remedy}, or remove \`strict\` to skip such hosts`),
   };
 }
 
-/** What this tool lacks is always an error. */
-function isOurs({ kind }: ExpressionError): boolean {
+/**
+ * Whether the error is a limitation of this tool. Such errors are reported even without `strict`.
+ */
+function isToolLimitation({ kind }: ExpressionError): boolean {
   return kind === 'unsupported' || kind === 'limit';
 }
 
@@ -156,7 +162,7 @@ function notACondition(
   };
 }
 
-/** An expression that was skipped on `count` hosts, the `last` of them, with the first error. */
+/** An expression that was skipped on `count` hosts, with the first error and the `last` host. */
 interface Skip {
   readonly what: string;
   readonly span: Span;
@@ -176,8 +182,8 @@ function describeSkip({ what, span, error }: Skip): Diagnostic {
   );
 }
 
-/** What is wrong where nothing of a value may be shown. */
-const withheld: Readonly<Record<ExpressionError['kind'], string>> = {
+/** Generic messages for errors whose details must stay hidden. */
+const genericMessages: Readonly<Record<ExpressionError['kind'], string>> = {
   syntax: 'a template that it reads is invalid',
   undefined: 'something that it reads is undefined',
   type: 'a value has the wrong type',
@@ -187,13 +193,13 @@ const withheld: Readonly<Record<ExpressionError['kind'], string>> = {
   recursion: 'a template that it reads refers to itself',
 };
 
-/** The error as anyone may see it, though a sensitive value took part: its message and help may hold parts of that. */
+/** Redacts an error that involves a sensitive value, which its message and help might quote. */
 export function withoutValues(error: ExpressionError): ExpressionError {
   if (error.isOpen === true) return error;
   const { kind, start, end } = error;
   return {
     kind,
-    message: `${withheld[kind]}; details are hidden because a sensitive value is involved`,
+    message: `${genericMessages[kind]}; details are hidden because a sensitive value is involved`,
     isOpen: true,
     start,
     end,

@@ -1,21 +1,21 @@
-/** Faults that several hosts share are reported once; this names the hosts. */
+/** Formats the list of hosts in a message that is reported once for all of them. */
 import type { Host } from '../model/inventory.js';
 
 /** Names in any order → "host `a`", "hosts `a` and `b`", "hosts `a`, `b`, `c` and 5 more", in file order. */
 export type DescribeHosts = (names: readonly string[] | HostTally) => string;
 
-/** The hosts that share a fault: as many of them as messages name, and how many there are. */
+/** The hosts that share an error: their total count, and enough names for a message. */
 export interface HostTally {
   readonly names: readonly string[];
   readonly count: number;
-  /** Adds hosts, none of which is there yet, in file order. */
+  /** Adds hosts. They must be new and in file order. */
   readonly add: (names: readonly string[]) => void;
 }
 
-/** Names that one list gives to a message. */
+/** The maximum number of hosts that a message names. */
 const maxNames = 4;
 
-/** A group without hosts. */
+/** Creates an empty tally. */
 export function createHostGroup(): HostTally {
   const first: string[] = [];
   let count = 0;
@@ -31,23 +31,25 @@ export function createHostGroup(): HostTally {
   };
 }
 
-/** A describer for names of `hosts`, which are in file order; it costs nothing until it is used. */
+/**
+ * Creates a formatter for the names of `hosts`, which are in file order. Its index is built lazily.
+ */
 export function hostDescriber(hosts: readonly Host[]): DescribeHosts {
-  let places: ReadonlyMap<string, number> | undefined;
-  const placeOf = (name: string): number => {
-    places ??= new Map(hosts.map((host, position) => [host.name, position]));
-    return places.get(name) ?? 0;
+  let positions: ReadonlyMap<string, number> | undefined;
+  const positionOf = (name: string): number => {
+    positions ??= new Map(hosts.map((host, position) => [host.name, position]));
+    return positions.get(name) ?? 0;
   };
   return (hosts) => {
     const { names, count } = 'names' in hosts ? hosts : { names: hosts, count: hosts.length };
     return describe(
-      [...names].sort((a, b) => placeOf(a) - placeOf(b)),
+      [...names].sort((a, b) => positionOf(a) - positionOf(b)),
       count,
     );
   };
 }
 
-/** `names` has the first of `count` names. */
+/** `names` may contain only the first few of the `count` hosts. */
 function describe(names: readonly string[], count: number): string {
   const quoted = names.slice(0, count === maxNames ? maxNames : 3).map((name) => `\`${name}\``);
   const rest = count - quoted.length;

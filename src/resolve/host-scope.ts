@@ -1,6 +1,6 @@
 /**
- * What an expression sees on a host: all that the host receives, under the names by which Ansible knows it. A value is
- * looked up and converted when an expression asks for it; what hosts share is converted once.
+ * The scope of an expression on a host: every variable that the host receives, under its name in
+ * Ansible. Values are looked up and converted on demand, and shared values are converted only once.
  */
 import { dirname } from 'node:path';
 import { rawOfData, rawOfNode } from '../expr/convert.js';
@@ -18,25 +18,25 @@ import { servicesData } from './service-data.js';
 import { transportVariables } from './transport.js';
 import type { Variable } from './variables.js';
 
-/** What expressions have set on a host. */
+/** The values that `compose` set on a host. */
 export type Composed = ReadonlyMap<string, Raw>;
 
 export type ScopeOf = (host: ResolvedHost, composed: Composed) => HostScope;
 
 export interface HostScope extends Scope {
-  /** True once somebody has read a sensitive value: whatever is made from then on may tell of it. */
+  /** True once a sensitive value has been read, after which any result or error could reveal it. */
   holdsSecret: boolean;
 }
 
-/** The value of a name on a host, for names that the tool sets; undefined where it sets none. */
+/** Looks up a built-in variable on a host; returns undefined for other names. */
 type Lookup = (name: string, host: ResolvedHost) => Raw | undefined;
 
-/** What expressions have set on a host that is resolved. */
+/** Converts the composed variables of a resolved host for use in expressions. */
 export function composedOf({ composed }: Pick<ResolvedHost, 'composed'>): Composed {
   return new Map(composed.map(({ name, value }) => [name, rawOfNode(value)]));
 }
 
-/** Scopes for hosts of `inventory`, whose variables have these `names`. */
+/** Returns a function that creates the scope of a host. `names` lists all merged variables. */
 export function scopeMaker(inventory: Inventory, names: readonly string[]): ScopeOf {
   const toolValue = toolValues(inventory);
   const ranks = new Map(names.map((name, rank) => [name, rank]));
@@ -45,9 +45,9 @@ export function scopeMaker(inventory: Inventory, names: readonly string[]): Scop
   const mayHoldSecrets = inventory.upstreams.length > 0;
   return (host, composed) => {
     let variables: readonly Variable[] | undefined;
-    // One object for one value: a template that needs itself is found out by that.
+    // Each value must map to a single object, because recursive templates are detected by identity.
     let ownValues: Map<string, Raw | undefined> | undefined;
-    const kept = (name: string, find: () => Raw | undefined): Raw | undefined => {
+    const cached = (name: string, find: () => Raw | undefined): Raw | undefined => {
       ownValues ??= new Map();
       if (!ownValues.has(name)) ownValues.set(name, find());
       return ownValues.get(name);
@@ -63,7 +63,7 @@ export function scopeMaker(inventory: Inventory, names: readonly string[]): Scop
       const variable =
         rank === undefined ? undefined : findVariable((variables ??= host.variables()), rank);
       if (name.startsWith('ansible_') || variable === undefined) {
-        return kept(name, () => {
+        return cached(name, () => {
           const value = transportValue(name, host) ?? variable?.value;
           noteSecret(value);
           if (value !== undefined) return rawOfNode(value);
@@ -72,20 +72,20 @@ export function scopeMaker(inventory: Inventory, names: readonly string[]): Scop
       }
       const { id, value } = variable;
       noteSecret(value);
-      return id < 0 ? kept(name, () => rawOfNode(value)) : (shared[id] ??= rawOfNode(value));
+      return id < 0 ? cached(name, () => rawOfNode(value)) : (shared[id] ??= rawOfNode(value));
     };
     return scope;
   };
 }
 
-/** All that transports set is called `ansible_…`. */
+/** Looks up a transport variable. All of their names start with `ansible_`. */
 function transportValue(name: string, { host }: ResolvedHost): Node | undefined {
   return name.startsWith('ansible_')
-    ? transportVariables(host).find((each) => each.name === name)?.value
+    ? transportVariables(host).find((variable) => variable.name === name)?.value
     : undefined;
 }
 
-/** In a list that is in the order of ranks. */
+/** Binary search in a list sorted by rank. */
 function findVariable(variables: readonly Variable[], rank: number): Variable | undefined {
   let low = 0;
   let high = variables.length - 1;
@@ -100,7 +100,7 @@ function findVariable(variables: readonly Variable[], rank: number): Variable | 
   return undefined;
 }
 
-/** What Ansible and the tool say of a host, and the variables of its service groups. */
+/** Looks up the variables that Ansible and this tool provide, including those of service groups. */
 function toolValues(inventory: Inventory): Lookup {
   const { path, services, secretSources, ansible } = inventory;
   const secrets = once(() =>
@@ -149,7 +149,7 @@ function toolValues(inventory: Inventory): Lookup {
   };
 }
 
-/** The groups of a host before expressions make more, by code point. */
+/** The groups of a host in code point order, excluding those that expressions create. */
 export function groupNames(
   { tags, services }: ResolvedHost,
   ansible: Inventory['ansible'],

@@ -1,4 +1,4 @@
-/** Single values of a host as Ansible would use them: the strongest layer's, with templates evaluated. */
+/** Reads single values of a host as Ansible would use them: merged, with templates evaluated. */
 import { evaluate, expressionAt, textOfResult } from '../expr/expressions.js';
 import { isSensitive, redacted } from '../secrecy/secrecy.js';
 import type { Node } from '../syntax/node.js';
@@ -9,7 +9,7 @@ import { composedOf, scopeMaker } from './host-scope.js';
 import { receivedValues } from './received-values.js';
 import type { ResolvedHost, ResolvedInventory } from './resolve.js';
 
-/** What is known of a value: its text, that it is not set, or why it cannot be shown and what is shown in its place. */
+/** A value as a string, or absent, or withheld with a reason and a placeholder. */
 export type HostValue =
   { readonly kind: 'text'; readonly text: string } | { readonly kind: 'absent' } | Withheld;
 
@@ -25,11 +25,11 @@ function secret(reason: string): Withheld {
   return { kind: 'withheld', reason, shown: redacted };
 }
 
-function withheld(reason: string, shown: string): Withheld {
-  return { kind: 'withheld', reason, shown };
+function withheld(reason: string, placeholder: string): Withheld {
+  return { kind: 'withheld', reason, shown: placeholder };
 }
 
-/** Reads scalars of hosts; null and empty texts count as not set. */
+/** Returns a function that reads a scalar of a host. Null and empty strings count as absent. */
 export function valueReader({
   inventory,
   names,
@@ -58,7 +58,7 @@ export function valueReader({
       template,
     );
   };
-  // Whoever asks for one value of a host mostly asks for more.
+  // Callers usually read several values of the same host in a row.
   let last: { readonly host: ResolvedHost; readonly values: ReadonlyMap<string, Node> } | undefined;
   return (host, name) => {
     if (last?.host !== host) last = { host, values: receivedValues(host) };

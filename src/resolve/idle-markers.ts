@@ -1,4 +1,4 @@
-/** Markers that have nothing to do: nothing lies below them on any host. Only meaningful where all hosts are resolved. */
+/** Finds merge markers that have no lower value to act on. Requires all hosts to be resolved. */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import type { FileDefinitions } from '../model/inventory.js';
 import { variableLayers } from '../model/variable-layers.js';

@@ -1,7 +1,8 @@
 /**
- * What `proxy_jump: {host: NAME}` is to ssh: `-J` with the user, address and port that Ansible uses for that host, its own
- * jumps before it; a `ProxyCommand` where one of them has a key file, which `-J` ignores. What only a play can know of a
- * jump host (templates, vaulted and composed values) is asked of its `hostvars` there.
+ * Translates `proxy_jump: {host: NAME}` into ssh arguments: `-J` with the user, address and port
+ * that Ansible uses for that host, preceded by the host's own jumps. If a jump host has a key file,
+ * which `-J` ignores, a `ProxyCommand` is used instead. Templates, encrypted values and composed
+ * values are read from the jump host's `hostvars` during the play.
  * Loads late: only inventories with jump hosts need it.
  */
 import { jumpHostOf, ownJump } from '../model/default-jumps.js';
@@ -14,51 +15,53 @@ import { mayBecomeTemplate } from '@inventory-script/jinja/template-markers';
 import { sshArguments, type Hop, type SshValue } from './ssh-way.js';
 import { transportVariables } from './transport.js';
 
-/** The merged variable of a host, without its transport. */
+/** Looks up a merged variable of a host, ignoring its transport. */
 export type VariableOf = (host: Host, name: string) => Node | undefined;
 
-/** The hosts on the way to one, the first to connect to first; and values among theirs that are not known yet, or secret. */
+/** The hops to a host in connection order, and the unknown or sensitive values that they use. */
 interface Way {
   readonly hops: readonly Hop[];
   readonly special: readonly Node[];
 }
 
-const noWay: Way = { hops: [], special: [] };
+const emptyRoute: Way = { hops: [], special: [] };
 
-/** The hosts of `inventory`; those that jump through others have the arguments for ssh. */
+/** Returns the hosts of `inventory`, with ssh arguments added to those that use a jump host. */
 export function addJumpArguments(inventory: Inventory, variableOf: VariableOf): readonly Host[] {
   const byName = new Map(inventory.hosts.map((host) => [host.name, host]));
   const composed = new Set(inventory.ansible.compose.map(({ name }) => name));
-  const ways = new Map<string, Way>();
-  /** A cycle, which is reported, ends where it began. */
-  const wayThrough = (name: string, above: ReadonlySet<string>): Way => {
-    const cached = ways.get(name);
+  const routes = new Map<string, Way>();
+  /** Stops at a cycle, which is reported elsewhere. */
+  const routeThrough = (name: string, visited: ReadonlySet<string>): Way => {
+    const cached = routes.get(name);
     const host = byName.get(name);
-    if (cached !== undefined || host === undefined || above.has(name)) return cached ?? noWay;
-    const before = wayTo(host, new Set([...above, name]));
+    if (cached !== undefined || host === undefined || visited.has(name)) return cached ?? emptyRoute;
+    const before = routeTo(host, new Set([...visited, name]));
     const { hop, special } = hopOf(host, variableOf, composed);
-    const way = { hops: [...before.hops, hop], special: [...before.special, ...special] };
-    ways.set(name, way);
-    return way;
+    const route = { hops: [...before.hops, hop], special: [...before.special, ...special] };
+    routes.set(name, route);
+    return route;
   };
-  const wayTo = (host: Host, above: ReadonlySet<string>): Way => {
+  const routeTo = (host: Host, visited: ReadonlySet<string>): Way => {
     const jump = ownJump(host.definition);
-    const through = jump && jumpHostOf(jump);
-    if (through !== undefined) return wayThrough(through.name, above);
-    if (jump === undefined || jump.value.kind === 'null') return noWay;
-    const template = `${inPlay(host, 'ansible_ssh_common_args')}[${'-J '.length}:]`;
+    const jumpHost = jump && jumpHostOf(jump);
+    if (jumpHost !== undefined) return routeThrough(jumpHost.name, visited);
+    if (jump === undefined || jump.value.kind === 'null') return emptyRoute;
+    const template = `${hostvarsExpression(host, 'ansible_ssh_common_args')}[${'-J '.length}:]`;
     const jumps = { text: literalText(jump.value), template, isOptional: false };
-    return { hops: [{ jumps }], special: isSpecial(jump.value) ? [jump.value] : [] };
+    return { hops: [{ jumps }], special: isUnknownOrSensitive(jump.value) ? [jump.value] : [] };
   };
   return inventory.hosts.map((host) => {
     const jump = ownJump(host.definition);
     if (jump === undefined || jumpHostOf(jump) === undefined) return host;
-    const way = wayTo(host, new Set([host.name]));
-    return { ...host, jump: argumentNode(way, sshArguments(way.hops), jump.value) };
+    const route = routeTo(host, new Set([host.name]));
+    return { ...host, jump: argumentNode(route, sshArguments(route.hops), jump.value) };
   });
 }
 
-/** The arguments at the place of the jump; not known while a part of them is not. */
+/**
+ * Wraps the arguments in a node with the span of the jump. It is unknown if any part is unknown.
+ */
 function argumentNode({ special }: Way, value: string, { source, start, end }: Node): Node {
   const unknown = special.find(({ kind }) => kind === 'unknown');
   if (unknown !== undefined) return { ...unknown, source, start, end };
@@ -79,13 +82,13 @@ function hopOf(
   variableOf: VariableOf,
   composed: ReadonlySet<string>,
 ): { readonly hop: Extract<Hop, { address: SshValue }>; readonly special: readonly Node[] } {
-  const own = new Map(transportVariables(host).map(({ name, value }) => [name, value]));
+  const transportValues = new Map(transportVariables(host).map(({ name, value }) => [name, value]));
   const special: Node[] = [];
   const partOf = (name: string): SshValue | undefined => {
-    const value = own.get(name) ?? variableOf(host, name);
-    if (value !== undefined && isSpecial(value)) special.push(value);
-    const template = inPlay(host, name);
-    if (composed.has(name) && !own.has(name))
+    const value = transportValues.get(name) ?? variableOf(host, name);
+    if (value !== undefined && isUnknownOrSensitive(value)) special.push(value);
+    const template = hostvarsExpression(host, name);
+    if (composed.has(name) && !transportValues.has(name))
       return { text: undefined, template, isOptional: true };
     if (value === undefined || value.kind === 'null') return undefined;
     return { text: literalText(value), template, isOptional: false };
@@ -108,15 +111,15 @@ function hopOf(
   return { hop, special };
 }
 
-function isSpecial(value: Node): boolean {
+function isUnknownOrSensitive(value: Node): boolean {
   return value.kind === 'unknown' || isSensitive(value);
 }
 
-function inPlay(host: Host, variable: string): string {
+function hostvarsExpression(host: Host, variable: string): string {
   return `hostvars['${host.name}']['${variable}']`;
 }
 
-/** The text of a scalar that is no template, and never becomes one. */
+/** Returns a scalar as a string, unless it is a template or could become part of one. */
 function literalText(value: Node): string | undefined {
   const text = value.kind === 'int' ? String(value.value) : textOf(value);
   return text === undefined || mayBecomeTemplate(text) ? undefined : text;

@@ -1,7 +1,8 @@
 /**
- * One item of `keyed_groups`: groups named by the value of an expression, with their parent. Means what Ansible's
- * `Constructable` means, down to empty values: text names one group, each item of a list one, each entry of a map one;
- * any other value that is not empty is an error, strict or not.
+ * Evaluates one item of `keyed_groups`, which names groups after the value of an expression and may
+ * give them a parent. Matches Ansible's `Constructable`, including for empty values: a string names
+ * one group, a list one per item, and a map one per entry. Any other non-empty value is an error,
+ * even without `strict`.
  */
 import {
   evaluate,
@@ -22,17 +23,20 @@ import { groupNamed, isWithin, type Maker, type Making, type GroupOwner } from '
 
 type AddHost = (host: string, scope: HostScope) => void;
 
-/** Puts hosts into the groups of `keyed`; its faults of syntax were reported. */
-export function keyedGroupMaker(keyed: KeyedGroup, making: Making): AddHost {
-  const { groups, ownerOf, faults } = making;
-  const { leadingSeparator } = making.inventory.ansible;
+/**
+ * Returns a function that adds a host to the groups of `keyed`. Syntax errors were already
+ * reported.
+ */
+export function keyedGroupMaker(keyed: KeyedGroup, context: Making): AddHost {
+  const { groups, ownerOf, faults } = context;
+  const { leadingSeparator } = context.inventory.ansible;
   const parsed = expressionAt(keyed.key);
   const { key, parentGroup } = keyed;
   if ('error' in parsed || (parentGroup !== undefined && 'error' in templateAt(parentGroup)))
     return () => undefined;
   const lead = keyed.prefix + (keyed.prefix === '' && !leadingSeparator ? '' : keyed.separator);
-  const maker: Maker = { section: 'keyed_groups', text: key.value, span: key.span };
-  const parentMaker: Maker | undefined = parentGroup && {
+  const origin: Maker = { section: 'keyed_groups', text: key.value, span: key.span };
+  const parentOrigin: Maker | undefined = parentGroup && {
     section: 'keyed_groups',
     text: parentGroup.value,
     span: parentGroup.span,
@@ -46,9 +50,9 @@ export function keyedGroupMaker(keyed: KeyedGroup, making: Making): AddHost {
       faults.failed({ what: 'the key of this keyed group', text: key }, result, host, scope);
       return;
     }
-    const names = namesOf(result.value, keyed, making, host);
+    const names = namesOf(result.value, keyed, context, host);
     if (names === undefined) return;
-    const parent = parentGroup === undefined ? '' : parentOf(parentGroup, scope, host, making);
+    const parent = parentGroup === undefined ? '' : parentOf(parentGroup, scope, host, context);
     if (parent === undefined) return;
     for (const name of names) {
       const group = groupOf(name);
@@ -65,9 +69,9 @@ export function keyedGroupMaker(keyed: KeyedGroup, making: Making): AddHost {
       else if (owner !== undefined) faults.add(collision(group, owner, key.span), host);
       else {
         const { hosts } = groupNamed(groups, group);
-        if (!hosts.has(host)) hosts.set(host, maker);
-        if (parent !== '' && parentMaker !== undefined)
-          addChild({ parent, group, by: parentMaker }, host, making);
+        if (!hosts.has(host)) hosts.set(host, origin);
+        if (parent !== '' && parentOrigin !== undefined)
+          addChild({ parent, group, by: parentOrigin }, host, context);
       }
     }
   };
@@ -77,7 +81,7 @@ function isEmpty(value: Final): boolean {
   return value === null || value === '';
 }
 
-/** The values that name groups, as text; undefined where there are none, or where that is an error. */
+/** Converts the value of the key to group names. Returns undefined if it is empty or invalid. */
 function namesOf(
   value: Final,
   keyed: KeyedGroup,
@@ -99,7 +103,7 @@ function namesOf(
     return undefined;
   };
   if (isEmpty(value) && fallback !== undefined) return [fallback];
-  if (!holds(value)) {
+  if (!isTruthy(value)) {
     const isCollection = typeof value === 'object' && value !== null;
     if (inventory.ansible.strict && !isCollection)
       refuse('the key of this keyed group is empty on ');
@@ -135,7 +139,7 @@ function namesOf(
   }
 }
 
-/** Everyone sees the names of groups. */
+/** The error for a sensitive key, which a group name would reveal. */
 function secretName(
   span: Span,
 ): { readonly code: 'resolve/keyed-group' } & Parameters<FaultCollector['add']>[0] {
@@ -147,8 +151,8 @@ function secretName(
   };
 }
 
-/** Python's truth of a value. */
-function holds(value: Final): boolean {
+/** Whether Python treats the value as true. */
+function isTruthy(value: Final): boolean {
   if (typeof value !== 'object' || value === null) return Boolean(value);
   return (
     value.kind === 'vault' ||
@@ -156,7 +160,10 @@ function holds(value: Final): boolean {
   );
 }
 
-/** The parent's name, '' for none, a tag's group also by the tag's own name; undefined where it cannot be determined, so that the host gets no group. */
+/**
+ * Returns the name of the parent group, or '' if there is none. A tag name refers to that tag's
+ * group. Returns undefined if the parent cannot be determined; the host then joins no group.
+ */
 function parentOf(
   parent: Spanned<string>,
   scope: HostScope,
@@ -175,7 +182,7 @@ function parentOf(
     faults.failed(described, result, host, scope);
     return undefined;
   }
-  if (!holds(result.value)) return '';
+  if (!isTruthy(result.value)) return '';
   if (typeof result.value === 'string') return named(result.value);
   faults.add(
     {
@@ -188,14 +195,14 @@ function parentOf(
   return undefined;
 }
 
-/** `group` as a child of `parent`, which `by` asks for. */
+/** Makes `group` a child of `parent`; `by` is the expression that requests it. */
 interface Parenthood {
   readonly parent: string;
   readonly group: string;
   readonly by: Maker;
 }
 
-/** Makes a group a child of another. Every group is below `all`, so that parent says nothing. */
+/** Makes a group a child of another. The parent `all` is ignored, since it contains every group. */
 function addChild(
   { parent, group, by }: Parenthood,
   host: string,
@@ -207,7 +214,7 @@ function addChild(
   if (owner !== undefined && owner.kind !== 'tag')
     faults.add(collision(parent, owner, by.span), host);
   else if (isWithin(groups, group, parent)) {
-    const reverseMaker = groups.get(group)?.children.get(parent);
+    const reverseOrigin = groups.get(group)?.children.get(parent);
     faults.add(
       {
         code: 'resolve/group-cycle',
@@ -217,9 +224,9 @@ function addChild(
             ? `the group \`${group}\` would be its own parent on `
             : `the groups \`${parent}\` and \`${group}\` would form a cycle on `,
         related:
-          reverseMaker === undefined
+          reverseOrigin === undefined
             ? []
-            : [{ span: reverseMaker.span, message: `\`${group}\` is made the parent here` }],
+            : [{ span: reverseOrigin.span, message: `\`${group}\` is made the parent here` }],
       },
       host,
     );

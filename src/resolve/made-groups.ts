@@ -1,7 +1,7 @@
 /**
- * The groups that expressions make: which hosts are in them, which are children of which, and by which expression.
- * They unite with each other; what belongs to a tag, a service, a host or Ansible they may not take, except that a
- * tag's group may be a parent.
+ * The groups that expressions create: their hosts, their children, and the expression behind each.
+ * Groups with the same name are merged. They cannot take a name that belongs to a tag, a service, a
+ * host or Ansible, but a tag's group may be their parent.
  */
 import type { Inventory } from '../model/inventory.js';
 import { serviceGroup, tagGroup } from '../model/safe-name.js';
@@ -10,31 +10,31 @@ import { isReservedKey } from '../text/reserved-keys.js';
 import type { Span } from '../text/source.js';
 import type { FaultCollector } from './expression-faults.js';
 
-/** An expression that makes a group, as a part of the `ansible` section. */
+/** An expression in the `ansible` section that creates a group. */
 export interface Maker {
   readonly section: 'groups' | 'keyed_groups';
-  /** What is written there. */
+  /** The source of the expression. */
   readonly text: string;
   readonly span: Span;
 }
 
 export interface MadeGroup {
   readonly name: string;
-  /** Host name → what put it here, in file order. Empty for the group of a tag. */
+  /** Host name → the expression that added it, in file order. Empty for a tag's group. */
   readonly hosts: Map<string, Maker>;
-  /** Group → what made it a child of this one. */
+  /** Child group → the expression that added it. */
   readonly children: Map<string, Maker>;
 }
 
-/** Who has a name already. */
+/** The owner of a name that is already taken. */
 export interface GroupOwner {
   readonly kind: 'tag' | 'service' | 'host' | 'ansible';
-  /** As messages call it. */
+  /** Its description in messages. */
   readonly phrase: string;
   readonly span: Span | undefined;
 }
 
-/** What making groups needs to know, and where they go. */
+/** The state that is shared while groups are constructed. */
 export interface Making {
   readonly inventory: Inventory;
   readonly groups: Map<string, MadeGroup>;
@@ -42,15 +42,15 @@ export interface Making {
   readonly faults: FaultCollector;
 }
 
-/** Groups by name: those made here, and the tags' groups that are parents of some. */
+/** Constructed groups by name, including tag groups that are their parents. */
 export type MadeGroups = ReadonlyMap<string, MadeGroup>;
 
-/** The group `name`, made if it is not there. */
+/** Returns the group `name`, creating it if necessary. */
 export function groupNamed(groups: Map<string, MadeGroup>, name: string): MadeGroup {
   return memo(groups, name, () => ({ name, hosts: new Map(), children: new Map() }));
 }
 
-/** Whether `below` is `group` or below it. */
+/** Whether `descendant` is `group` or is nested in it. */
 export function isWithin(groups: MadeGroups, group: string, descendant: string): boolean {
   const reached = new Set([group]);
   for (const name of reached) {
@@ -60,7 +60,7 @@ export function isWithin(groups: MadeGroups, group: string, descendant: string):
   return false;
 }
 
-/** Who has the names that expressions cannot take. */
+/** Returns a look-up for the owners of names that expressions cannot use. */
 export function nameOwners({
   tags,
   services,
@@ -86,11 +86,11 @@ export function nameOwners({
       phrase: `tag \`${tag.name}\``,
       span: tag,
     });
-  const ofAnsible: GroupOwner = { kind: 'ansible', phrase: 'Ansible itself', span: undefined };
-  for (const name of ['all', 'ungrouped', '_meta']) owners.set(name, ofAnsible);
+  const ansibleOwner: GroupOwner = { kind: 'ansible', phrase: 'Ansible itself', span: undefined };
+  for (const name of ['all', 'ungrouped', '_meta']) owners.set(name, ansibleOwner);
   const hostsByName = new Map(hosts.map((host) => [host.name, host]));
   return (name) => {
-    const owner = isReservedKey(name) ? ofAnsible : owners.get(name);
+    const owner = isReservedKey(name) ? ansibleOwner : owners.get(name);
     const host = owner === undefined ? hostsByName.get(name) : undefined;
     return host === undefined
       ? owner
@@ -98,13 +98,13 @@ export function nameOwners({
   };
 }
 
-/** A group of a host, and the expression that put it there, itself or through a group below. */
+/** A group of a host, and the expression that added the host directly or through a child group. */
 export interface Membership {
   readonly group: string;
   readonly by: Maker;
 }
 
-/** Which groups a host, and which a group, is directly in. */
+/** The direct parents of each host and each group. */
 interface Parents {
   readonly ofHosts: ReadonlyMap<string, readonly Membership[]>;
   readonly ofGroups: ReadonlyMap<string, readonly Membership[]>;
@@ -112,19 +112,19 @@ interface Parents {
 
 const parentsOf = new WeakMap<MadeGroups, Parents>();
 
-/** The groups that expressions made for a host, in no order; to be asked once all groups are made. */
+/** Returns a host's constructed groups, unsorted. Call it only after all groups are constructed. */
 export function membershipsOf(groups: MadeGroups, host: string): Membership[] {
   const parents = memo(parentsOf, groups, () => ({
     ofHosts: membershipsBy(groups, ({ hosts }) => hosts),
     ofGroups: membershipsBy(groups, ({ children }) => children),
   }));
-  const makersByGroup = new Map<string, Maker>();
-  for (const { group, by } of parents.ofHosts.get(host) ?? []) makersByGroup.set(group, by);
-  for (const name of makersByGroup.keys()) {
+  const originsByGroup = new Map<string, Maker>();
+  for (const { group, by } of parents.ofHosts.get(host) ?? []) originsByGroup.set(group, by);
+  for (const name of originsByGroup.keys()) {
     for (const { group, by } of parents.ofGroups.get(name) ?? [])
-      if (!makersByGroup.has(group)) makersByGroup.set(group, by);
+      if (!originsByGroup.has(group)) originsByGroup.set(group, by);
   }
-  return [...makersByGroup].map(([group, by]) => ({ group, by }));
+  return [...originsByGroup].map(([group, by]) => ({ group, by }));
 }
 
 function membershipsBy(

@@ -1,8 +1,9 @@
 /**
- * Merge keys that give one value in one PyYAML and another in the next: a document in, one warning for each such `<<` out.
- * Of a list of maps the first one wins, as YAML says and PyYAML did up to 6.0.3. PyYAML 6.0.4 keeps every pair whose key
- * it has not met, in written order, and the last pair of a name wins. It takes two keys for one where they are one text
- * in memory: the key of an anchor that is merged twice, and in CPython any two equal keys of one character.
+ * Warns about each merge key (`<<`) whose result depends on the version of PyYAML. In a list of
+ * maps the first one wins, according to the YAML specification and PyYAML up to 6.0.3. PyYAML 6.0.4
+ * instead keeps every pair whose key it has not seen yet, in source order, and the last pair with a
+ * name wins. It treats two keys as the same only if they are the same string object: the key of an
+ * anchor that is merged twice or, in CPython, two equal one-character keys.
  */
 import { diagnostic, type Diagnostic, type Related } from '../diagnostics/diagnostic.js';
 import type { Document, Entry, MergedMap } from '../syntax/node.js';
@@ -17,7 +18,7 @@ interface Overlap {
 
 const maxNames = 3;
 
-/** Warnings about the merge keys of a document, each where the difference arises. */
+/** Reports each difference once, at the merge key that causes it. */
 export function findMergeOverlaps({ merges = [] }: Document): Diagnostic[] {
   const readings = [identityInCPython, identityOfAnchor].map((identityOf): MergeReading => {
     return { identityOf, entriesByMap: new Map() };
@@ -32,15 +33,17 @@ export function findMergeOverlaps({ merges = [] }: Document): Diagnostic[] {
       readings.map((reading) => pairsOf(reading, byEntries, merged.entries)),
     );
     if (overlaps.length === 0) return [];
-    // Maps that merge this one are not warned of as well: to them its values are those that win here.
+    // Continue with our winners, so that maps which merge this one do not repeat the warning.
     for (const reading of readings) settle(reading, merged.entries, overlaps);
     return [warning(merged, overlaps)];
   });
 }
 
-/** What PyYAML 6.0.4 makes of maps with merge keys, by the entries that such a map has here. */
+/**
+ * The pairs that PyYAML 6.0.4 computes for each map with merge keys, keyed by our entries for it.
+ */
 interface MergeReading {
-  /** What the keys of two pairs have in common where they are taken for one. */
+  /** Returns equal results for keys that PyYAML treats as the same. */
   readonly identityOf: (entry: Entry) => Entry | string;
   readonly entriesByMap: Map<readonly Entry[], readonly Entry[]>;
 }
@@ -53,7 +56,7 @@ function identityInCPython(entry: Entry): Entry | string {
   return entry.key.length < 2 && entry.key <= '\u00ff' ? entry.key : entry;
 }
 
-/** The pairs of a map with all merged ones; of a name there may be several, of which the last one wins. */
+/** Returns the pairs of a map, including merged ones. If a name repeats, the last pair wins. */
 function pairsOf(
   reading: MergeReading,
   byEntries: ReadonlyMap<readonly Entry[], MergedMap>,
@@ -78,7 +81,7 @@ function pairsOf(
   return pairs;
 }
 
-/** Keeps of the pairs of a map, where they overlap, only the ones that win here. */
+/** Replaces the overlapping pairs of a map with the ones that win in this tool. */
 function settle(
   { entriesByMap }: MergeReading,
   entries: readonly Entry[],
@@ -111,12 +114,12 @@ function warning(merged: MergedMap, overlaps: readonly Overlap[]): Diagnostic {
     ? `maps in this merge list set ${listed} to different values, and which one wins depends on the version of PyYAML`
     : `the merged map overrides ${listed} of a map that it merges itself, but PyYAML 6.0.4 ignores the override`;
   return diagnostic('check/merge-overlap', merged, message, {
-    related: overlaps.slice(0, maxNames).flatMap((overlap) => placesOf(overlap, isList)),
+    related: overlaps.slice(0, maxNames).flatMap((overlap) => relatedOf(overlap, isList)),
     help: `set ${names.length === 1 ? 'it' : 'them'} in this map next to \`<<\`: its own keys win in every version`,
   });
 }
 
-function placesOf({ winner, other }: Overlap, isList: boolean): readonly Related[] {
+function relatedOf({ winner, other }: Overlap, isList: boolean): readonly Related[] {
   const key = `\`${winner.key}\``;
   const [winnerNote, pyyamlNote] = isList
     ? [

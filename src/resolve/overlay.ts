@@ -1,9 +1,11 @@
 /**
- * Between orders the higher value wins: maps merge, everything else is replaced whole (format reference, section 4).
- * Markers compose before a base is known, so `overlay` is associative in values:
- * `overlay(overlay(a, b), c)` equals `overlay(a, overlay(b, c))`. `settle` ends it: nothing more comes below.
- * Within one order `unify.ts` decides instead. Leaves are never copied. An unknown value is a leaf, but one that may
- * be a map keeps a map that is laid over it from being known, and one that may be a list so an appended list.
+ * Merges values of different orders. The higher value wins: maps merge, and everything else is
+ * replaced (format reference, section 4). Markers compose before a base is known, so `overlay` is
+ * associative in values: `overlay(overlay(a, b), c)` equals `overlay(a, overlay(b, c))`. `settle`
+ * finishes the merge once no lower layer remains. Values of equal order are merged by `unify.ts`.
+ *
+ * Leaves are never copied. An unknown value is a leaf, but if it may be a map, merging a map over
+ * it gives an unknown result. The same holds for appending to one that may be a list.
  */
 import { sensitiveOf } from '../secrecy/secrecy.js';
 import type { Marker } from '../syntax/markers.js';
@@ -16,11 +18,11 @@ export interface Path {
   readonly parent: Path | undefined;
 }
 
-/** What `overlay` tells while it works; both are called at most once for a pair that a caller memoises. */
+/** Callbacks from `overlay`. If the caller memoizes a pair, each is called at most once for it. */
 export interface OverlayListener {
-  /** `higher` is marked and has something below it. */
+  /** `higher` has a merge marker and a lower value to act on. */
   marked(higher: Node): void;
-  /** `!append` lands on something that is not a list. */
+  /** `!append` is applied to a value that is not a list. */
   badAppend(lower: Node, higher: Node, path: Path): void;
 }
 
@@ -34,7 +36,7 @@ export function effectOf(node: Node): Effect {
   return node.kind === 'unset' ? 'unset' : 'replace';
 }
 
-/** Whether `lower` is a part of what `higher` makes of it, or may be once unknown values are known. */
+/** Whether `lower` contributes to the merged result, or may do so once unknown values are known. */
 export function keepsLower(lower: Node, higher: Node): boolean {
   const effect = higher.kind === 'unknown' && higher.mayBeMap ? 'merge' : effectOf(higher);
   if (effect === 'replace' || effect === 'unset') return false;
@@ -68,7 +70,7 @@ function merge(lower: Node, higher: MapNode, path: Path, listener: OverlayListen
   return asUnknownMap(lower);
 }
 
-/** Markers over what is not known yet: whether they have something below them is not known either. */
+/** Counts all markers over an unknown value as effective, since it may contain a value for them. */
 function markAll(higher: Node, listener: OverlayListener): void {
   if (markerOf(higher) !== undefined) listener.marked(higher);
   else if (higher.kind === 'map')
@@ -91,7 +93,7 @@ function append(lower: Node, higher: ListNode, path: Path, listener: OverlayList
   return { ...higher, marker: undefined };
 }
 
-/** Lower keys first, in place; then new keys in file order. */
+/** Keeps the order of the lower keys, and appends new keys in file order. */
 function overlayMaps(
   lower: MapNode,
   higher: MapNode,
@@ -99,9 +101,9 @@ function overlayMaps(
   listener: OverlayListener,
 ): MapNode {
   const entries: Entry[] = [...lower.entries];
-  const places = placesOf(entries);
+  const indexOf = placesOf(entries);
   for (const entry of higher.entries) {
-    const index = places(entry.key);
+    const index = indexOf(entry.key);
     const lowerEntry = index === undefined ? undefined : entries[index];
     if (index === undefined || lowerEntry === undefined) entries.push(entry);
     else
@@ -115,7 +117,10 @@ function overlayMaps(
   return { kind: 'map', entries, marker: lower.marker, source, start, end, sensitive };
 }
 
-/** A look-up of the keys that `entries` have now; an index is made only for large maps. */
+/**
+ * Returns a function that finds a key's index among the current entries. Only large maps get a hash
+ * table.
+ */
 export function placesOf(entries: readonly Entry[]): (key: string) => number | undefined {
   const count = entries.length;
   if (count > 12) {
@@ -129,13 +134,15 @@ export function placesOf(entries: readonly Entry[]): (key: string) => number | u
   };
 }
 
-/** `entry` with another value; itself if the value is the same. */
+/** Returns `entry` with a new value, or `entry` itself if the value is unchanged. */
 export function withValue(entry: Entry, value: Node): Entry {
   if (entry.value === value) return entry;
   return { key: entry.key, value, source: entry.source, start: entry.start, end: entry.end };
 }
 
-/** The value when nothing is below: markers are gone, `!unset` values too. Undefined for an `!unset` itself. */
+/**
+ * Finishes a merge by removing markers and `!unset` values. Returns undefined for `!unset` itself.
+ */
 export function settle(node: Node): Node | undefined {
   if (node.kind === 'unset') return undefined;
   if (node.kind === 'list')

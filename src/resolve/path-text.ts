@@ -1,4 +1,4 @@
-/** Paths of merged variables as messages write them. */
+/** Formats the paths of merged variables for messages. */
 import { pathText } from '../text/path-text.js';
 import type { Path } from './overlay.js';
 
@@ -10,7 +10,7 @@ function keysOf(path: Path): string[] {
   return keys;
 }
 
-/** A path as messages write it: from `vars` on. */
+/** Formats a path, starting with `vars`. */
 export function variablePath(path: Path): string {
   return pathText(['vars', ...keysOf(path)]);
 }

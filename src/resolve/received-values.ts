@@ -1,12 +1,12 @@
 /**
- * The values that a host receives by name, before templates are evaluated: merged variables, over them those of its
- * transport, over these what expressions made (format reference, sections 2 and 10).
+ * The values that a host receives, before templates are evaluated. Composed variables override
+ * transport variables, which override merged ones (format reference, sections 2 and 10).
  */
 import type { Node } from '../syntax/node.js';
 import type { ResolvedHost } from './resolve.js';
 import { transportVariables } from './transport.js';
 
-/** Those of its transport and of expressions alone. */
+/** Only the transport variables and composed variables of a host. */
 export function ownValues(host: ResolvedHost): ReadonlyMap<string, Node> {
   return new Map(ownPairs(host));
 }

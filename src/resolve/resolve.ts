@@ -1,7 +1,7 @@
 /**
- * What each selected host gets: tags, merged variables, services. An inventory whose definitions were checked goes
- * in; nothing is read. All faults of the selected hosts come out in one run, each cause once.
- * Hosts with equal tags share everything that follows from tags.
+ * Resolves the tags, merged variables and services of each selected host. Takes a checked inventory
+ * and reads no files. All errors on the selected hosts are reported in one run, once per cause.
+ * Hosts with the same tags share everything derived from those tags.
  */
 import { jumpsThroughHost } from '../model/default-jumps.js';
 import { diagnostic, hasErrors, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
@@ -27,55 +27,56 @@ import { createMerger, type Variable, type VariableMerger } from './variables.js
 
 export type { ResolvedHost, ResolvedInventory } from './resolved-host.js';
 
-/** What resolving needs to know beside the inventory. */
 export interface ResolveOptions {
   readonly selection: Selection;
-  /** False where no file holds a merge marker. */
+  /** False if no file contains a merge marker. */
   readonly usesMarkers: boolean;
-  /** False where a file is missing that may define more names. */
+  /** False if a missing file may define more names. */
   readonly complete: boolean;
-  /** False where the definitions have errors, so that the value of an expression says little. */
+  /** False if the definitions have errors, which makes the results of expressions unreliable. */
   readonly sound: boolean;
   /** Which hosts lack a layer that could not be built. */
   readonly lacksLayer: LacksLayer;
   /** The variables that the inventory declares. */
   readonly declared: readonly DeclaredVariable[];
-  /** What is known of the types of values that references gave; undefined where there are none. */
+  /**
+   * Looks up the type of a value that came from a reference; undefined if there are no references.
+   */
   readonly referenceTypeOf: ReferenceTypeOf | undefined;
-  /** True where upstreams have states that were not read. */
+  /** True if the states of upstreams were not read. */
   readonly isStatic: boolean;
 }
 
 /** Resolves the selected hosts of `inventory`. */
 export function resolveInventory(
-  written: Inventory,
+  original: Inventory,
   options: ResolveOptions,
 ): Outcome<ResolvedInventory> {
   const { selection, usesMarkers } = options;
-  const diagnostics: Diagnostic[] = options.complete ? checkSelection(selection, written) : [];
+  const diagnostics: Diagnostic[] = options.complete ? checkSelection(selection, original) : [];
   const effective = new Set<Node>();
   const twins = new Map<Node, Node>();
-  const merger = createMerger(written, usesMarkers, {
+  const merger = createMerger(original, usesMarkers, {
     marked: (node) => void effective.add(node),
-    twin: (kept, dropped) => void twins.set(dropped, kept),
-    badAppend: badAppendTeller(diagnostics),
+    twin: (survivor, dropped) => void twins.set(dropped, survivor),
+    badAppend: badAppendReporter(diagnostics),
   });
-  const inventory = written.hosts.some(({ definition }) => jumpsThroughHost(definition))
-    ? withJumps(written, merger)
-    : written;
+  const inventory = original.hosts.some(({ definition }) => jumpsThroughHost(definition))
+    ? withJumps(original, merger)
+    : original;
   const members = selectHosts(inventory, selection);
-  const hosts = inSharedOrder(members, selection, merger);
+  const hosts = resolveHosts(members, selection, merger);
   if (usesMarkers) for (const host of hosts) host.variables();
-  // What was dropped last may have been kept before, so it is checked first.
-  for (const [dropped, kept] of [...twins].reverse())
-    if (effective.has(kept)) effective.add(dropped);
+  // Go backwards, because a node that survived one merge may have been dropped in a later one.
+  for (const [dropped, survivor] of [...twins].reverse())
+    if (effective.has(survivor)) effective.add(dropped);
   const describeHosts = hostDescriber(inventory.hosts);
   diagnostics.push(
     ...findVarsConflicts(inventory),
     ...findConflicts(inventory, members, describeHosts),
     ...checkAssignments(members, inventory, describeHosts),
   );
-  const construction = constructed({
+  const construction = constructIfNeeded({
     inventory,
     names: merger.names,
     hosts,
@@ -100,14 +101,14 @@ export function resolveInventory(
   };
 }
 
-/** The inventory with what jumping through other hosts means to ssh; the variables of those are merged for that. */
+/** Adds ssh arguments to hosts that use jump hosts. This merges the variables of the jump hosts. */
 function withJumps(inventory: Inventory, merger: VariableMerger): Inventory {
   const setOf = tagSetsOf(inventory);
   const merged = new Map<Host, readonly Variable[]>();
   const variablesOf = (host: Host): readonly Variable[] => {
     return memo(merged, host, () => {
-      const below = merger.ofTags(setOf(host.definition).tags);
-      return merger.settled(merger.withOwn(below, host.definition.vars));
+      const tagVariables = merger.ofTags(setOf(host.definition).tags);
+      return merger.settled(merger.withOwn(tagVariables, host.definition.vars));
     });
   };
   const hosts = addJumpArguments(
@@ -117,20 +118,20 @@ function withJumps(inventory: Inventory, merger: VariableMerger): Inventory {
   return { ...inventory, hosts };
 }
 
-const nothingMade: Construction = { composed: new Map(), groups: new Map(), diagnostics: [] };
+const emptyConstruction: Construction = { composed: new Map(), groups: new Map(), diagnostics: [] };
 
-/** What expressions make; the engine is loaded only where there are some. */
-function constructed(options: ConstructOptions): Construction {
+/** Evaluates the expressions. The engine is loaded only if there are any. */
+function constructIfNeeded(options: ConstructOptions): Construction {
   const { compose, groups, keyedGroups } = options.inventory.ansible;
   return compose.length + groups.length + keyedGroups.length === 0
-    ? nothingMade
+    ? emptyConstruction
     : construct(options);
 }
 
 interface Selected extends Members {
   readonly names: string[];
   readonly hosts: Host[];
-  /** The place of each host among all selected ones. */
+  /** The index of each host among all selected hosts. */
   readonly places: number[];
 }
 
@@ -161,17 +162,17 @@ function selectHosts(inventory: Inventory, selection: Selection): ReadonlyMap<Ta
   return members;
 }
 
-/** The resolved hosts in file order; what hosts of one tag set share is computed once. */
-function inSharedOrder(
+/** Resolves the hosts in file order. Shared data is computed once per tag set. */
+function resolveHosts(
   members: ReadonlyMap<TagSet, Selected>,
   selection: Selection,
   merger: VariableMerger,
 ): ResolvedHost[] {
-  const wanted = new Set(selection.services);
+  const selectedServices = new Set(selection.services);
   const resolved: ResolvedHost[] = [];
   for (const [set, { hosts, places, assigned }] of members) {
     const services =
-      wanted.size === 0 ? assigned : assigned.filter((each) => wanted.has(each.service.name));
+      selectedServices.size === 0 ? assigned : assigned.filter((assignment) => selectedServices.has(assignment.service.name));
     const isAlone = hosts.length === 1;
     const variablesOf = variablesOfSet(set, isAlone, merger);
     for (const [index, host] of hosts.entries()) {
@@ -189,14 +190,17 @@ function inSharedOrder(
   return resolved;
 }
 
-/** Who merges the variables of the hosts of one set: once for all, once for a range, or when they are asked for. */
+/**
+ * Creates the `variables` function for each host of a tag set. The result is cached for the whole
+ * set or for a range; a single host merges on every call.
+ */
 function variablesOfSet(
   set: TagSet,
   isAlone: boolean,
   merger: VariableMerger,
 ): (host: Host) => () => readonly Variable[] {
-  const tagVariables = keep(!isAlone, () => merger.ofTags(set.tags));
-  const shared = keep(!isAlone, () => merger.settled(tagVariables()));
+  const tagVariables = cacheIf(!isAlone, () => merger.ofTags(set.tags));
+  const shared = cacheIf(!isAlone, () => merger.settled(tagVariables()));
   let variablesByDefinition: Map<HostDefinition, () => readonly Variable[]> | undefined;
   return ({ name, definition }) => {
     if (definition.vars === undefined) return shared;
@@ -204,7 +208,7 @@ function variablesOfSet(
       merger.settled(merger.withOwn(tagVariables(), definition.vars));
     if (definition.name.name === name) return merged;
     variablesByDefinition ??= new Map();
-    return memo(variablesByDefinition, definition, () => keep(true, merged));
+    return memo(variablesByDefinition, definition, () => cacheIf(true, merged));
   };
 }
 
@@ -214,7 +218,7 @@ function noGroups(): readonly Membership[] {
   return [];
 }
 
-/** The hosts with what expressions made for them. */
+/** Adds composed variables and constructed groups to the hosts. */
 function withConstructed(
   hosts: readonly ResolvedHost[],
   { composed, groups }: Construction,
@@ -230,14 +234,16 @@ function withConstructed(
   });
 }
 
-/** `make`, called at most once if `isShared`; else each time, so that nothing is held for one host. */
-function keep<T>(isShared: boolean, make: () => T): () => T {
+/**
+ * Caches the result of `make` only if it is shared, so that nothing is retained for a single host.
+ */
+function cacheIf<T>(isShared: boolean, make: () => T): () => T {
   if (!isShared) return make;
   let value: T | undefined;
   return () => (value ??= make());
 }
 
-function badAppendTeller(
+function badAppendReporter(
   diagnostics: Diagnostic[],
 ): (lower: Node, higher: Node, path: Path) => void {
   const reported = new Set<Node>();

@@ -1,11 +1,11 @@
-/** What resolving gives: each selected host with its tags, services and variables. */
+/** The result of resolving: each selected host with its tags, services and variables. */
 import type { Host, Inventory, Tag } from '../model/inventory.js';
 import type { Node } from '../syntax/node.js';
 import type { MadeGroups, Membership } from './made-groups.js';
 import type { Assignment } from './services.js';
 import type { Variable } from './variables.js';
 
-/** A variable that an expression made. */
+/** A variable that `compose` created. */
 export interface ComposedVariable {
   readonly name: string;
   readonly value: Node;
@@ -16,13 +16,16 @@ export interface ResolvedHost {
   readonly host: Host;
   /** All its tags, by order, then name. */
   readonly tags: readonly Tag[];
-  /** Its services as far as they are selected, by order. Hosts may share one list. */
+  /** Its selected services, sorted by order. Hosts may share the list. */
   readonly services: readonly Assignment[];
-  /** True if no other selected host has the same tags, and so shares none of its lists. */
+  /** True if no other selected host has the same tags, so its lists are not shared. */
   readonly isAlone: boolean;
-  /** Its merged variables by name, without those of its transport: merged when asked, kept where hosts share them. */
+  /**
+   * Returns its merged variables sorted by name, excluding transport variables. They are merged on
+   * demand, and cached only if hosts share them.
+   */
   variables(): readonly Variable[];
-  /** The variables that expressions made for it, by name: stronger than merged ones. */
+  /** Its composed variables, sorted by name. They override merged variables. */
   readonly composed: readonly ComposedVariable[];
   /** The groups that expressions put it into. */
   madeGroups(): readonly Membership[];
@@ -32,10 +35,12 @@ export interface ResolvedInventory {
   readonly inventory: Inventory;
   /** The selected hosts in file order. */
   readonly hosts: readonly ResolvedHost[];
-  /** The names of all variables for Ansible, by code point: what the rank of a variable counts. */
+  /**
+   * All variable names as Ansible receives them, in code point order. `Variable.rank` indexes this.
+   */
   readonly names: readonly string[];
-  /** The groups that expressions made, and the groups of tags that are parents of some. */
+  /** The groups that expressions created, including tag groups that are their parents. */
   readonly groups: MadeGroups;
-  /** The marked values (`!append` …) that had something below them on some host. */
+  /** The marked values (`!append` …) that had a lower value to act on for at least one host. */
   readonly effective: ReadonlySet<Node>;
 }

@@ -1,11 +1,14 @@
-/** Which hosts and services a run is about (format reference, section 6): unions within a group, both intersect. */
+/**
+ * Selects hosts and services (format reference, section 6). A host is selected if it matches any
+ * `--host` or `--tag`; `--service` then restricts its services.
+ */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import type { Host, Inventory } from '../model/inventory.js';
 import { nowhere } from '../text/source.js';
 import { suggestion } from '../text/suggest.js';
 import type { TagSet } from './tag-sets.js';
 
-/** Names as given by `--host`, `--tag` and `--service`; an empty group selects all of it. */
+/** The names passed to `--host`, `--tag` and `--service`. Without names, nothing is filtered. */
 export interface Selection {
   readonly hosts: readonly string[];
   readonly tags: readonly string[];
@@ -14,7 +17,7 @@ export interface Selection {
 
 export const everything: Selection = { hosts: [], tags: [], services: [] };
 
-/** One error for each name that nothing has. */
+/** Reports each selected name that the inventory does not define. */
 export function checkSelection(selection: Selection, inventory: Inventory): Diagnostic[] {
   const unknown = (
     kind: string,

@@ -1,7 +1,8 @@
 /**
- * Finds expressions that can read a sensitive value, directly or through templates in variables. Only a play can decrypt
- * one, and everyone sees the groups that it would decide. Nothing is evaluated, so the result is the same whether the
- * value is encrypted, unencrypted or not applied yet.
+ * Finds expressions that can read a sensitive value, directly or through templates in variables.
+ * Only a play can decrypt such a value, and groups that depend on it would be visible to everyone.
+ * Nothing is evaluated, so the result is the same whether the value is encrypted, unencrypted or
+ * not applied yet.
  * Loads late: only inventories with expressions and upstreams need it.
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
@@ -56,7 +57,7 @@ interface ReadingExpression {
   readonly reads: readonly VariableRead[];
 }
 
-/** What reading a whole value leads to: its sensitive parts, and what its templates read. */
+/** The sensitive parts of a value, and the variables that its templates read. */
 type Content = readonly (Node | VariableRead)[];
 
 function findSecret(
@@ -73,7 +74,7 @@ function findSecret(
   return undefined;
 }
 
-/** The smallest value that contains what `keys` lead to; undefined if that is certainly harmless. */
+/** Follows `keys` as far as possible. Returns undefined if the target cannot be sensitive. */
 function partAt(value: Node | undefined, keys: readonly string[]): Node | undefined {
   const [key, ...rest] = keys;
   if (value === undefined || key === undefined || isSensitive(value)) return value;

@@ -1,6 +1,7 @@
 /**
- * The services of tag sets: each at most once on a host, different orders, nothing owned twice. Checked before any
- * filtering by service, and once for each set of rivals; hosts that share a cause are listed in one error.
+ * Assigns services to tag sets. Checks that no host gets a service twice, two services of equal
+ * order, or two services that own the same resource. The checks run before `--service` is applied,
+ * once per combination of competing services. Hosts that share a cause are listed in one error.
  */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { claimsOf, type Claim } from '../model/claims.js';
@@ -10,14 +11,16 @@ import { nameChain } from '../text/name-chain.js';
 import { createHostGroup, type DescribeHosts, type HostTally } from './host-list.js';
 import { includeChains, type TagSet } from './tag-sets.js';
 
-/** A service that a host gets, and the tag that gives it. */
+/** A service of a host, and the tag that assigns it. */
 export interface Assignment {
   readonly service: Service;
   readonly tagService: TagService;
   readonly tag: Tag;
 }
 
-/** Hosts of one tag set, as far as they are selected: names and the tags that they list, in file order; the services of all. */
+/**
+ * The selected hosts of a tag set: their names in file order, their listed tags and their services.
+ */
 export interface Members {
   readonly names: readonly string[];
   readonly listed: HostTags;
@@ -28,7 +31,9 @@ type HostTags = Parameters<typeof includeChains>[0];
 
 const noAssignments: readonly Assignment[] = [];
 
-/** The services of a tag set, by ascending order; the first of those assigned twice. */
+/**
+ * Returns the services of a tag set by ascending order. If one is assigned twice, the first counts.
+ */
 export function assignServices(
   { tags }: TagSet,
   services: Inventory['services'],
@@ -48,7 +53,7 @@ export function assignServices(
     : assigned.sort((a, b) => (a.service.order ?? 0) - (b.service.order ?? 0));
 }
 
-/** All faults of assignments on the selected hosts. */
+/** Reports all conflicting service assignments on the selected hosts. */
 export function checkAssignments(
   members: ReadonlyMap<TagSet, Members>,
   inventory: Inventory,
@@ -58,14 +63,14 @@ export function checkAssignments(
     string,
     { readonly hosts: HostTally; readonly diagnose: ServiceFault['diagnose'] }
   >();
-  const bySet = new Map<string, ReturnType<typeof faultsTogether>>();
+  const bySet = new Map<string, ReturnType<typeof serviceConflicts>>();
   const contested = contestedServices(inventory);
   for (const [set, { names, listed, assigned }] of members) {
     if (assigned.length === 0) continue;
     const rivals =
-      contested.size === 0 ? noAssignments : assigned.filter((each) => contested.has(each.service));
+      contested.size === 0 ? noAssignments : assigned.filter((assignment) => contested.has(assignment.service));
     for (const fault of [
-      ...faultsTwice(set, inventory, listed, assigned),
+      ...duplicateAssignments(set, inventory, listed, assigned),
       ...rememberedFaults(rivals, bySet),
     ]) {
       const cause = causes.get(fault.key) ?? { hosts: createHostGroup(), diagnose: fault.diagnose };
@@ -76,7 +81,9 @@ export function checkAssignments(
   return [...causes.values()].map(({ hosts, diagnose }) => diagnose(describeHosts(hosts)));
 }
 
-/** The services that share an order or something owned with another: only they can be at fault on one host. */
+/**
+ * Finds the only services that can conflict: those that share an order or a resource with another.
+ */
 function contestedServices({ services }: Inventory): ReadonlySet<Service> {
   const holders = new Map<string, Service>();
   const contested = new Set<Service>();
@@ -101,7 +108,7 @@ function rememberedFaults(
 ): readonly ServiceFault[] {
   if (rivals.length < 2) return noFaults;
   const key = rivals.map((rival) => rival.service.name).join(' ');
-  return memo(faultsByServices, key, () => faultsTogether(rivals));
+  return memo(faultsByServices, key, () => serviceConflicts(rivals));
 }
 
 const noFaults: readonly ServiceFault[] = [];
@@ -112,7 +119,7 @@ interface ServiceFault {
   readonly diagnose: (hosts: string) => Diagnostic;
 }
 
-function faultsTwice(
+function duplicateAssignments(
   { tags }: TagSet,
   inventory: Inventory,
   listed: HostTags,
@@ -149,7 +156,7 @@ function faultsTwice(
   );
 }
 
-/** Whether the tags give more services than are left with each once. */
+/** Whether the tags assign any service more than once. */
 function hasRepeated(
   tags: readonly Tag[],
   { services }: Inventory,
@@ -161,8 +168,8 @@ function hasRepeated(
   return assignmentCount > assigned.length;
 }
 
-/** Equal orders and double ownership among services that a host has together. */
-function faultsTogether(assigned: readonly Assignment[]): readonly ServiceFault[] {
+/** Finds services of one host that have the same order or own the same resource. */
+function serviceConflicts(assigned: readonly Assignment[]): readonly ServiceFault[] {
   const orders = new Map<number, Service>();
   const owners = new Map<string, { service: Service; claim: Claim }>();
   const faults: ServiceFault[] = [];

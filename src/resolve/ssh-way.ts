@@ -1,19 +1,20 @@
 /**
- * The arguments that lead ssh through other hosts, as `ansible_ssh_common_args` holds them: Ansible evaluates templates in them,
- * then splits them like a shell. Shells read what `-J` and `ProxyCommand` hold, so only plain words stand there unquoted, and
- * what a play evaluates is quoted in the play.
+ * Builds the `ansible_ssh_common_args` that route ssh through jump hosts. Ansible evaluates
+ * templates in this variable, then splits it like a shell. The values of `-J` and `ProxyCommand`
+ * are also passed to a shell, so only plain words are left unquoted. Values computed during the
+ * play are quoted there.
  */
 import { shellWord } from '../text/shell-word.js';
 
-/** A value: its text where that is known, and the expression that gives it in a play. */
+/** A connection setting: its literal value if known, and the expression that reads it in a play. */
 export interface SshValue {
   readonly text: string | undefined;
   readonly template: string;
-  /** True where the play may have no such value. */
+  /** True if the value may be undefined in the play. */
   readonly isOptional: boolean;
 }
 
-/** A host on the way, or a text for `-J` as the user wrote it, which only comes first. */
+/** A jump host, or the user's literal `-J` value, which can only be the first hop. */
 export type Hop =
   | { readonly jumps: SshValue }
   | {
@@ -24,10 +25,10 @@ export type Hop =
       readonly keyFile: SshValue | undefined;
     };
 
-/** A part of a command: text, or an expression that gives one in a play. */
+/** Part of a command: a literal string, or an expression that the play evaluates. */
 type ArgumentPiece = { readonly text: string } | { readonly template: string };
 
-/** `-J …`, or a `ProxyCommand` where a hop has a key file or holds more than plain words. */
+/** Returns `-J …`, or a `ProxyCommand` if a hop has a key file or needs quoting. */
 export function sshArguments(hops: readonly Hop[]): string {
   const jumps = plainJumps(hops);
   if (jumps !== undefined) return `-J ${jumps}`;
@@ -35,7 +36,10 @@ export function sshArguments(hops: readonly Hop[]): string {
   return `-o ProxyCommand=${'text' in command ? command.text : `{{ ${command.template} }}`}`;
 }
 
-/** What `-J` holds; undefined where ssh, which gives it to a shell unquoted, would not understand it as it is meant. */
+/**
+ * Returns the value for `-J`, or undefined if `-J` cannot express the hops. ssh passes this value
+ * to a shell without quoting it.
+ */
 function plainJumps(hops: readonly Hop[]): string | undefined {
   const texts = hops.map((hop) => {
     if ('jumps' in hop) return plainText(hop.jumps, /^[\w[][\w.:@+,/[\]-]*$/);
@@ -54,21 +58,23 @@ function plainText({ text }: SshValue, plain: RegExp): string | undefined {
   return text !== undefined && plain.test(text) ? text : undefined;
 }
 
-/** The command that connects to the end of the way; ssh replaces `%h` and `%p`, so every other `%` is doubled. */
+/**
+ * The command that connects via the last hop. ssh expands `%h` and `%p`; any other `%` is doubled.
+ */
 function proxyCommand(hops: readonly Hop[]): ArgumentPiece {
   const hop = hops.at(-1);
   if (hop === undefined || 'jumps' in hop) return { text: '' };
   const before = hops.slice(0, -1);
   return joined([
     { text: 'ssh' },
-    doubled(joined([word(hop.keyFile, ' -i '), word(hop.port, ' -p '), wayThrough(before)])),
+    escapePercent(joined([word(hop.keyFile, ' -i '), word(hop.port, ' -p '), jumpOptions(before)])),
     { text: ' -W "[%h]:%p" -- ' },
-    doubled(joined([word(hop.user, '', '@'), word(hop.address)])),
+    escapePercent(joined([word(hop.user, '', '@'), word(hop.address)])),
   ]);
 }
 
-/** How `ssh` in a command of its own gets through the hops before it; nothing where there are none. */
-function wayThrough(hops: readonly Hop[]): ArgumentPiece {
+/** The options that route a nested `ssh` command through the preceding hops, if there are any. */
+function jumpOptions(hops: readonly Hop[]): ArgumentPiece {
   const [first, second] = hops;
   if (first === undefined) return { text: '' };
   const jumps = plainJumps(hops);
@@ -77,7 +83,7 @@ function wayThrough(hops: readonly Hop[]): ArgumentPiece {
   return joined([{ text: ' -o ProxyCommand=' }, quoted(proxyCommand(hops))]);
 }
 
-/** A part as a word, or a part of one, for a shell; nothing for one that is not there. */
+/** Quotes a value for the shell, between `before` and `after`. Empty if the value is missing. */
 function word(part: SshValue | undefined, before = '', after = ''): ArgumentPiece {
   if (part === undefined) return { text: '' };
   const { text, template, isOptional } = part;
@@ -107,13 +113,16 @@ function quoted(piece: ArgumentPiece): ArgumentPiece {
     : { template: `(${piece.template}) | quote` };
 }
 
-function doubled(piece: ArgumentPiece): ArgumentPiece {
+function escapePercent(piece: ArgumentPiece): ArgumentPiece {
   return 'text' in piece
     ? { text: piece.text.replaceAll('%', '%%') }
     : { template: `(${piece.template}) | replace('%', '%%')` };
 }
 
-/** A piece within an expression. Cores differ in what a backslash in a string means there, so none is written. */
+/**
+ * Converts a piece to a Jinja expression. Avoids backslashes in strings, because versions of
+ * ansible-core interpret them differently.
+ */
 function expression(piece: ArgumentPiece): string {
   if ('template' in piece) return piece.template;
   return piece.text

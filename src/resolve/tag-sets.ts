@@ -1,6 +1,6 @@
 /**
- * Which tags a host has: those that it lists and those that they include, each once, by order and then name.
- * Hosts that list the same tags share one set, so that everything about it is computed once.
+ * Computes the tags of a host: the listed ones and those they include, without duplicates, sorted
+ * by order and then name. Hosts with the same tags share one set, so derived data is computed once.
  */
 import type { HostDefinition, Inventory, Tag } from '../model/inventory.js';
 import { omittedNames } from '../text/name-chain.js';
@@ -11,7 +11,10 @@ export interface TagSet {
   readonly tags: readonly Tag[];
 }
 
-/** Finds the tag set of a definition; the same set for the same tags. Unknown tags are omitted: they were reported. */
+/**
+ * Returns a function that finds a definition's tag set; equal tags give the same object. Unknown
+ * tags were already reported and are omitted.
+ */
 export function tagSetsOf({ tags }: Inventory): (definition: HostDefinition) => TagSet {
   const ranked = [...tags.values()].sort(
     (a, b) => a.order - b.order || byCodePoint(a.name, b.name),
@@ -25,7 +28,7 @@ export function tagSetsOf({ tags }: Inventory): (definition: HostDefinition) => 
     return reached;
   };
   const setsByMembers = new Map<string, TagSet>();
-  /** Definitions that follow each other often share one list of names. */
+  /** Consecutive definitions often share one list of names. */
   let last: { readonly names: readonly string[]; readonly set: TagSet } | undefined;
   return ({ tags: { names } }) => {
     if (last?.names === names) return last.set;
@@ -47,7 +50,7 @@ function tagsAt(ranks: readonly number[], ranked: readonly Tag[]): readonly Tag[
   return tags;
 }
 
-/** The ranks of listed tags and of all they include, ascending, each once. */
+/** The distinct ranks of the listed tags and the tags they include, in ascending order. */
 function memberRanks(
   names: readonly string[],
   ranks: ReadonlyMap<string, number>,
@@ -81,10 +84,10 @@ function sortedRanks(
     members.add(rank);
     for (const member of reachOf(rank) ?? []) members.add(member);
   }
-  return [...members].sort((left, other) => left - other);
+  return [...members].sort((left, right) => left - right);
 }
 
-/** Puts a rank into its place, unless it is there: hosts have few tags. */
+/** Inserts a rank into a sorted list unless it is present. A linear scan is fast for few tags. */
 function insert(members: number[], rank: number): void {
   let index = members.length;
   while (index > 0 && (members[index - 1] ?? 0) > rank) index--;
@@ -94,14 +97,17 @@ function insert(members: number[], rank: number): void {
   members[index] = rank;
 }
 
-/** The same text for the same ranks: a character each, as long as they fit. */
+/** Encodes ranks as a map key, with one character per rank if they fit. */
 function keyOf(ranks: readonly number[]): string {
   return (ranks.at(-1) ?? 0) > 0xffff || ranks.length > 1000
     ? ranks.join()
     : String.fromCharCode(...ranks);
 }
 
-/** The tag and all that it includes, transitively; a cycle was reported and ends here. */
+/**
+ * The tag and all tags that it includes, transitively. Tolerates cycles, which were already
+ * reported.
+ */
 function closure(
   start: number,
   ranked: readonly Tag[],
@@ -117,43 +123,44 @@ function closure(
   return [...members];
 }
 
-/** Longer ways are shortened in the middle: to write out all of them would take the square of their length. */
+/** Longer chains are shortened in the middle, since printing all of them would be quadratic. */
 const maxChain = 20;
 
 /**
- * The ways from listed tags to a target through `includes`: the names on the shortest one, the target last. A way of more
- * than 20 tags has `… (N more)` in place of those after the first. The ways are looked for once for all targets.
+ * Returns a function that gives the shortest `includes` chain from a listed tag to a target, ending
+ * with the target. In a chain of more than 20 tags, `… (N more)` replaces some after the first. One
+ * search serves all targets.
  */
 export function includeChains(
   listed: readonly string[],
   tags: Inventory['tags'],
 ): (target: Tag) => readonly string[] {
-  const from = new Map<string, IncludeStep>();
+  const steps = new Map<string, IncludeStep>();
   for (const name of listed)
-    if (tags.has(name)) from.set(name, { includer: undefined, first: name, length: 1 });
-  for (const [name, { first, length }] of from) {
+    if (tags.has(name)) steps.set(name, { includer: undefined, first: name, length: 1 });
+  for (const [name, { first, length }] of steps) {
     for (const { name: included } of tags.get(name)?.includes ?? [])
-      if (!from.has(included)) from.set(included, { includer: name, first, length: length + 1 });
+      if (!steps.has(included)) steps.set(included, { includer: name, first, length: length + 1 });
   }
-  return ({ name }) => chainTo(name, from);
+  return ({ name }) => chainTo(name, steps);
 }
 
-/** The last step of the way to a tag. */
+/** The last step of the chain to a tag. */
 interface IncludeStep {
   readonly includer: string | undefined;
-  /** The listed tag where the way starts, and how many tags are on it. */
+  /** The listed tag that starts the chain. */
   readonly first: string;
   readonly length: number;
 }
 
-function chainTo(target: string, from: ReadonlyMap<string, IncludeStep>): readonly string[] {
-  const { first = target, length = 1 } = from.get(target) ?? {};
-  const kept = length > maxChain ? maxChain - 2 : length;
+function chainTo(target: string, steps: ReadonlyMap<string, IncludeStep>): readonly string[] {
+  const { first = target, length = 1 } = steps.get(target) ?? {};
+  const tailLength = length > maxChain ? maxChain - 2 : length;
   const chain = [target];
-  for (let name = from.get(target)?.includer; name !== undefined && chain.length < kept;) {
+  for (let name = steps.get(target)?.includer; name !== undefined && chain.length < tailLength;) {
     chain.push(name);
-    name = from.get(name)?.includer;
+    name = steps.get(name)?.includer;
   }
-  if (kept < length) chain.push(omittedNames(length - kept - 1), first);
+  if (tailLength < length) chain.push(omittedNames(length - tailLength - 1), first);
   return chain.reverse();
 }

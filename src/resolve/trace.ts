@@ -28,7 +28,9 @@ export interface Write<Layer> {
   readonly writers: Peers<Layer>;
   /** Peers with an identical value, which counts once. */
   readonly twins: readonly Writer<Layer>[];
-  /** The value of the writers together. A map has no entries here: its keys have traces of their own. */
+  /**
+   * The combined value of the writers. A map has no entries here: its keys have their own traces.
+   */
   readonly node: Node;
   readonly effect: Effect;
   /** The kind of value that was there before. */
@@ -37,7 +39,10 @@ export interface Write<Layer> {
   readonly keepsLower: boolean;
 }
 
-/** A writer does not count: it conflicts with a peer, or is inside a map that does, or inside a twin. */
+/**
+ * A writer that is ignored because it conflicts with a peer, or is inside a conflicting map or a
+ * twin.
+ */
 export interface Drop<Layer> {
   readonly kind: 'drop';
   readonly writer: Writer<Layer>;
@@ -63,7 +68,7 @@ export interface Trace<Layer> {
   readonly children: ReadonlyMap<string, Trace<Layer>>;
 }
 
-/** What each kind of step does to a state. The functions may change the state that they get. */
+/** How each kind of step changes a state. The functions may mutate their argument. */
 export interface Algebra<Layer, State> {
   readonly initial: () => State;
   readonly write: (state: State, step: Write<Layer>) => State;
@@ -95,7 +100,7 @@ export function trace<Layer>(
   return finish(history.steps, focus);
 }
 
-/** The same for callers that only ask about entries. */
+/** Like `trace`, for callers that need no information about layers. */
 export function traceEntries(orders: readonly (readonly Entry[])[]): Trace<undefined> {
   return trace(orders.map((entries) => entries.map((entry) => ({ layer: undefined, entry }))));
 }
@@ -107,13 +112,13 @@ const values: Algebra<unknown, Node | undefined> = {
   cover: () => undefined,
 };
 
-/** What a host gets at a path, with a map left empty; undefined if it is not set. */
+/** The final value at a path, with maps left empty; undefined if it is not set. */
 export function shallowValue(path: Trace<unknown>): Node | undefined {
   const value = fold(path, values);
   return value && settle(value);
 }
 
-/** What a host gets at a path; undefined if it is not set. */
+/** The final value at a path; undefined if it is not set. */
 export function tracedValue(path: Trace<unknown>): Node | undefined {
   const value = shallowValue(path);
   if (value?.kind !== 'map') return value;
@@ -138,7 +143,7 @@ function newHistory<Layer>(): MergeHistory<Layer> {
   return { steps: [], shape: undefined, coverCount: 0 };
 }
 
-/** Of peers the first counts, and the others can only add to it. */
+/** Records the writers of one order. The first is always used; the others can only add to it. */
 function addPeers<Layer>(history: MergeHistory<Layer>, peers: readonly Writer<Layer>[]): void {
   const [first] = peers;
   if (first === undefined) return;
@@ -192,7 +197,7 @@ function mayHaveKeys(step: TraceStep<unknown>): boolean {
 interface Keys<Layer> {
   readonly histories: Map<string, MergeHistory<Layer>>;
   readonly covers: Cover<Layer>[];
-  /** The index of the last certain one of `covers`, or -1. */
+  /** The index of the last cover with `isCertain`, or -1. */
   lastCertain: number;
 }
 
@@ -246,7 +251,9 @@ function peersBelow<Layer>(
   ).values();
 }
 
-/** What a step does to the keys that were set below its path; undefined if they stay. */
+/**
+ * Returns the cover that a step applies to the keys below its path, or undefined if it keeps them.
+ */
 function coverOf<Layer>(step: TraceStep<Layer>): Cover<Layer> | undefined {
   if (step.kind === 'cover') return step;
   if (step.kind === 'drop' || step.effect === 'merge') return undefined;
@@ -256,8 +263,9 @@ function coverOf<Layer>(step: TraceStep<Layer>): Cover<Layer> | undefined {
 }
 
 /**
- * The history of a key, with the covers since its last step. Of many covers in a row only the first, the last certain one
- * and the last can matter; adding all to every key would take quadratic time.
+ * Returns the history of a key, after adding the covers since its last step. Among consecutive
+ * covers, only the first, the last certain one and the last can matter; adding all of them to every
+ * key would take quadratic time.
  */
 function historyOf<Layer>(
   { histories, covers, lastCertain }: Keys<Layer>,

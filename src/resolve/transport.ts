@@ -1,4 +1,4 @@
-/** The variables that a host's transport sets, as values with the place of the field that sets them. */
+/** The variables that a host's transport sets. Each value has the span of its transport field. */
 import type { Host } from '../model/inventory.js';
 import { sshVariables } from '../model/transport-names.js';
 import type { Node, StringNode, UnsafeNode } from '../syntax/node.js';
@@ -17,7 +17,9 @@ export interface TransportVariable {
   readonly value: Node;
 }
 
-/** By name; none for a host without a transport (format reference, section 2). */
+/**
+ * Returns them sorted by name; empty if the host has no transport (format reference, section 2).
+ */
 export function transportVariables({
   definition,
   address,
@@ -101,10 +103,10 @@ function emitted(key: string, value: Node, address: string | undefined): Node {
   }
 }
 
-/** The value with the text that was made of its own; a template only as far as it was one before. */
+/** Replaces a string with one derived from it, marked as unsafe if it could form a new template. */
 function withText(value: StringNode | UnsafeNode, newText: string): Node {
-  const isOwn = holdsTemplate(value.value) && markersOf(newText) === markersOf(value.value);
-  const isUnsafe = value.kind === 'unsafe' || (!isOwn && mayBecomeTemplate(newText));
+  const isSameTemplate = holdsTemplate(value.value) && markersOf(newText) === markersOf(value.value);
+  const isUnsafe = value.kind === 'unsafe' || (!isSameTemplate && mayBecomeTemplate(newText));
   return { ...value, kind: isUnsafe ? 'unsafe' : 'string', value: newText };
 }
 
@@ -118,7 +120,7 @@ function text(value: string, { source, start, end }: Span): Node {
   return { kind: 'string', value, source, start, end };
 }
 
-/** By name; mostly they are, as they are written. */
+/** Sorts by name. The fields are usually in that order already. */
 function sorted(variables: TransportVariable[]): readonly TransportVariable[] {
   const isSorted = variables.every(
     ({ name }, index) => byCodePoint(variables[index - 1]?.name ?? '', name) <= 0,

@@ -1,7 +1,8 @@
 /**
- * Within one order nobody wins: maps merge, identical values count once, anything else is a clash (format reference,
- * section 4). `unify` is commutative in values, associative, and keeps the first of what clashes; `findClashes`
- * names every clash. A marked value unifies only with an identical one; `unknown.ts` says how unknown values do.
+ * Merges values of equal order, where neither wins: maps merge, identical values count once, and
+ * anything else is a clash (format reference, section 4). `unify` is commutative in values and
+ * associative. On a clash it keeps the first value; `findClashes` lists the clashes. A marked value
+ * unifies only with an identical one. For unknown values, see `unknown.ts`.
  */
 import { isSensitive, sensitiveOf } from '../secrecy/secrecy.js';
 import { markerOf, type Entry, type MapNode, type Node, type StringNode } from '../syntax/node.js';
@@ -15,23 +16,23 @@ export interface Clash {
   readonly second: Node;
 }
 
-/** Hears of a marked value that is dropped for an identical one, which is kept. */
-export type TwinListener = (kept: Node, dropped: Node) => void;
+/** Called when a marked value is dropped in favour of an identical one. */
+export type TwinListener = (survivor: Node, dropped: Node) => void;
 
-/** Both values together; what clashes keeps the value of `first`. Keys of `first` come first. */
+/** Merges two values. `first` wins any clash, and its keys come first. */
 export function unify(first: Node, second: Node, twin?: TwinListener): Node {
   if (first.kind === 'unknown' || second.kind === 'unknown') return unifyUnknown(first, second);
   const firstMap = plainMap(first);
-  const two = plainMap(second);
-  if (firstMap === undefined || two === undefined) {
+  const secondMap = plainMap(second);
+  if (firstMap === undefined || secondMap === undefined) {
     if (twin !== undefined && markerOf(second) !== undefined && identical(first, second))
       twin(first, second);
     return first;
   }
   const entries: Entry[] = [...firstMap.entries];
-  const places = placesOf(entries);
-  for (const entry of two.entries) {
-    const index = places(entry.key);
+  const indexOf = placesOf(entries);
+  for (const entry of secondMap.entries) {
+    const index = indexOf(entry.key);
     const existing = index === undefined ? undefined : entries[index];
     if (index === undefined || existing === undefined) entries.push(entry);
     else entries[index] = withValue(existing, unify(existing.value, entry.value, twin));
@@ -41,28 +42,29 @@ export function unify(first: Node, second: Node, twin?: TwinListener): Node {
 }
 
 /**
- * Every clash between two values at `path`, in the order of the keys of `second`. A clash inside two sensitive maps is one
- * of the maps: the key is in no file, so it must stay hidden.
+ * Returns every clash between two values at `path`, in the key order of `second`. A clash inside
+ * two sensitive maps is reported on the maps themselves: the key appears in no file and must stay
+ * hidden.
  */
 export function findClashes(first: Node, second: Node, path: Path): Clash[] {
   if (contradicts(first, second)) return [{ path, first, second }];
   const firstMap = plainMap(first);
-  const two = plainMap(second);
-  if (firstMap === undefined || two === undefined) return [];
-  const places = placesOf(firstMap.entries);
-  const clashes = two.entries.flatMap((entry) => {
-    const index = places(entry.key);
+  const secondMap = plainMap(second);
+  if (firstMap === undefined || secondMap === undefined) return [];
+  const indexOf = placesOf(firstMap.entries);
+  const clashes = secondMap.entries.flatMap((entry) => {
+    const index = indexOf(entry.key);
     const existing = index === undefined ? undefined : firstMap.entries[index];
     return existing === undefined
       ? []
       : findClashes(existing.value, entry.value, { key: entry.key, parent: path });
   });
-  return clashes.length > 0 && isSensitive(firstMap) && isSensitive(two)
+  return clashes.length > 0 && isSensitive(firstMap) && isSensitive(secondMap)
     ? [{ path, first, second }]
     : clashes;
 }
 
-/** True if two values cannot stand together at one path; maps can, whatever is below them. */
+/** Whether two values clash at their own path. Unmarked maps never do, whatever they contain. */
 export function contradicts(first: Node, second: Node): boolean {
   if (first.kind === 'unknown' || second.kind === 'unknown')
     return !agreesWithUnknown(first, second);
@@ -99,7 +101,7 @@ export function identical(left: Node, right: Node): boolean {
   }
 }
 
-/** Equal templates still differ if the secrets that they join do. */
+/** Equal templates still differ if they embed different secrets. */
 function identicalStrings({ value: text, variables }: StringNode, right: Node): boolean {
   if (right.kind !== 'string' || text !== right.value) return false;
   if (variables === undefined) return right.variables === undefined;
@@ -108,9 +110,9 @@ function identicalStrings({ value: text, variables }: StringNode, right: Node): 
 
 function identicalEntries(left: MapNode, right: MapNode): boolean {
   if (left.entries.length !== right.entries.length) return false;
-  const places = placesOf(right.entries);
+  const indexOf = placesOf(right.entries);
   return left.entries.every((entry) => {
-    const index = places(entry.key);
+    const index = indexOf(entry.key);
     return index !== undefined && identicalTo(entry.value, right.entries[index]?.value);
   });
 }
@@ -119,7 +121,7 @@ function identicalTo(left: Node, right: Node | undefined): boolean {
   return right !== undefined && identical(left, right);
 }
 
-/** The map, unless it is marked: only an unmarked one unifies with others. */
+/** Returns the node if it is a map without a marker. Only such maps unify with others. */
 export function plainMap(node: Node): MapNode | undefined {
   return node.kind === 'map' && node.marker === undefined ? node : undefined;
 }

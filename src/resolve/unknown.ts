@@ -1,12 +1,12 @@
 /**
- * How unknown values merge, so that `unify` and `overlay` keep their laws with them. A value that may be a map takes a
- * map up and stays unknown: what both make is known only once it is. What was taken up says more of it, too: it is a
- * map then, and no list. A value that failed takes everything up, since its fault was reported.
+ * Merges unknown values so that the laws of `unify` and `overlay` still hold. An unknown value that
+ * may be a map absorbs a map and stays unknown; from then on it can only be a map, not a list. A
+ * failed value absorbs everything, since its error was already reported.
  */
 import { sensitiveOf } from '../secrecy/secrecy.js';
 import type { Node, UnknownNode } from '../syntax/node.js';
 
-/** Two values of one order, one of them unknown, as one; `first` where they contradict each other. */
+/** Unifies two values of which at least one is unknown. Returns `first` if they clash. */
 export function unifyUnknown(first: Node, second: Node): Node {
   if (!agreesWithUnknown(first, second)) return first;
   if (first.kind === 'unknown' && second.kind === 'unknown')
@@ -33,7 +33,7 @@ export function agreesWithUnknown(first: Node, second: Node): boolean {
   );
 }
 
-/** One unknown value, with the same to be said of it. */
+/** Whether both nodes represent the same unknown value with the same constraints. */
 export function isSameUnknown(left: UnknownNode, right: UnknownNode): boolean {
   return (
     left.text === right.text &&
@@ -51,19 +51,19 @@ export function asUnknownList(node: UnknownNode): UnknownNode {
   return node.mayBeMap ? { ...node, mayBeMap: false } : node;
 }
 
-const between = '\u0000';
+const separator = '\u0000';
 
-/** Both, in an order that does not depend on who comes first. */
+/** Combines two unknown values, regardless of the order of the arguments. */
 function joined(first: UnknownNode, second: UnknownNode): UnknownNode {
   const isFailed = first.isFailed || second.isFailed;
-  const texts = new Set([...first.text.split(between), ...second.text.split(between)]);
+  const texts = new Set([...first.text.split(separator), ...second.text.split(separator)]);
   const named = new Map(
-    [...first.references, ...second.references].map((each) => [each.name, each]),
+    [...first.references, ...second.references].map((reference) => [reference.name, reference]),
   );
   const { type, typeName } = first.text < second.text ? first : second;
   return {
     ...first,
-    text: [...texts].sort().join(between),
+    text: [...texts].sort().join(separator),
     references: [...named.keys()].sort().flatMap((name) => named.get(name) ?? []),
     type,
     typeName,

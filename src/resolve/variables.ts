@@ -1,7 +1,7 @@
 /**
- * The variables of tag sets and hosts: layers in, one list of top-level variables out, by name.
- * Layers are the inventory's `vars`, the tags by order, the host's own `vars`. Values are shared: the same layers
- * give the same `Variable` objects, so that they can be written only once.
+ * Merges the layers of a tag set or host into one list of top-level variables, sorted by name. The
+ * layers are the inventory's `vars`, the tags by order, and the host's own `vars`. The same layers
+ * give the same `Variable` objects, so each needs to be serialized only once.
  */
 import type { Inventory, Tag } from '../model/inventory.js';
 import type { MapNode, Node } from '../syntax/node.js';
@@ -10,35 +10,37 @@ import { byCodePoint } from '../text/order.js';
 import { overlay, settle, effectOf, type OverlayListener } from './overlay.js';
 import { unify, type TwinListener } from './unify.js';
 
-/** One top-level variable. `rank` is the place of its name in `VariableMerger.names`. */
+/** One top-level variable. `rank` is the index of its name in `VariableMerger.names`. */
 export interface Variable {
   readonly name: string;
   readonly rank: number;
   readonly value: Node;
-  /** Who has this very object: all that a layer reaches, all that two layers reach, or the hosts of one tag set. */
+  /**
+   * Which hosts share this object: all with one layer, all with a pair of layers, or one tag set.
+   */
   readonly scope: 'layer' | 'pair' | 'set';
-  /** A small number that no other variable of the inventory has; -1 in the scope of a set. */
+  /** A small number that is unique within the inventory, or -1 if `scope` is `set`. */
   readonly id: number;
 }
 
 /** Merges layers of one inventory. */
 export interface VariableMerger {
-  /** The names of all variables, in the form in which Ansible gets them, by code point. */
+  /** All variable names as Ansible receives them, in code point order. */
   readonly names: readonly string[];
-  /** Inventory and tags, before the host's own; markers are still there. */
+  /** Merges the `vars` of the inventory and the tags. The result still contains markers. */
   ofTags(tags: readonly Tag[]): readonly Variable[];
-  /** The host's own `vars` on top. */
+  /** Merges the host's own `vars` on top. */
   withOwn(tagVariables: readonly Variable[], hostVars: MapNode | undefined): readonly Variable[];
-  /** The final variables: markers have done their work. */
+  /** Removes markers and unset values to give the final variables. */
   settled(variables: readonly Variable[]): readonly Variable[];
 }
 
-/** What merging tells while it works. */
+/** Callbacks for events during a merge. */
 export interface MergeListener extends OverlayListener {
   readonly twin: TwinListener;
 }
 
-/** A merger for `inventory`; `usesMarkers` is false where no file holds a merge marker. */
+/** Creates a merger for `inventory`. `usesMarkers` is false if no file contains a merge marker. */
 export function createMerger(
   inventory: Inventory,
   usesMarkers: boolean,
@@ -52,11 +54,11 @@ export function createMerger(
     overlay(lower.value, higher.value, { key: higher.name, parent: undefined }, listener),
   );
   const twin = usesMarkers ? listener.twin : undefined;
-  const together = pairwise(newId, (first, second) => unify(first.value, second.value, twin));
+  const unifyPair = pairwise(newId, (first, second) => unify(first.value, second.value, twin));
   const slots = new Array<Variable | undefined>(names.length).fill(undefined);
   const final = new Map<Variable, Variable | undefined>();
 
-  const lay = (layer: readonly Variable[]): void => {
+  const applyLayer = (layer: readonly Variable[]): void => {
     for (const variable of layer) {
       const lowerVariable = slots[variable.rank];
       slots[variable.rank] =
@@ -80,9 +82,9 @@ export function createMerger(
   return {
     names,
     ofTags(tags) {
-      const layers = layersOf(inventory, tags, layerOf, together);
+      const layers = layersOf(inventory, tags, layerOf, unifyPair);
       if (tags.length > maxScannedTags) return mergeMany(layers, overlayPair);
-      for (const layer of layers) lay(layer);
+      for (const layer of layers) applyLayer(layer);
       const merged: Variable[] = [];
       for (let rank = 0; rank < slots.length; rank++) {
         const variable = slots[rank];
@@ -101,7 +103,7 @@ export function createMerger(
   };
 }
 
-/** The variables of one host by rank; nearly sorted lists are sorted in place. */
+/** A host's own variables by rank. Uses insertion sort, which is fast for nearly sorted lists. */
 function ownVariables({ entries }: MapNode, ranks: ReadonlyMap<string, number>): Variable[] {
   const sorted: Variable[] = [];
   for (const { key: name, value } of entries) {
@@ -124,12 +126,12 @@ function ownVariables({ entries }: MapNode, ranks: ReadonlyMap<string, number>):
 type Combine = (left: Variable, right: Variable) => Variable;
 type LayerOf = (vars: MapNode | undefined) => readonly Variable[];
 
-/** True for values that never look at what is below them. */
+/** Whether a value replaces the lower value regardless of what that is. */
 function replacesWhole(value: Node): boolean {
   return value.kind !== 'map' && effectOf(value) === 'replace';
 }
 
-/** The variables of one `vars`, made once. */
+/** Returns a memoized function that converts a `vars` map to variables. */
 function layerReader(ranks: ReadonlyMap<string, number>, newId: () => number): LayerOf {
   const layers = new Map<MapNode, readonly Variable[]>();
   return (vars) => {
@@ -149,32 +151,34 @@ function layerReader(ranks: ReadonlyMap<string, number>, newId: () => number): L
   };
 }
 
-/** The layers of tags, which are by order, and of the inventory below them. */
+/** Yields the inventory's layer, then one layer per tag order. `tags` must be sorted by order. */
 function* layersOf(
   { vars }: Inventory,
   tags: readonly Tag[],
   layerOf: LayerOf,
-  together: Combine,
+  unifyPair: Combine,
 ): Iterable<readonly Variable[]> {
   yield vars.length > 1
-    ? oneOrder(
-        vars.map((each) => ({ vars: each })),
+    ? unifyLayers(
+        vars.map((fileVars) => ({ vars: fileVars })),
         layerOf,
-        together,
+        unifyPair,
       )
     : layerOf(vars[0]);
   for (let start = 0, end = 0; start < tags.length; start = end) {
     while (end < tags.length && tags[end]?.order === tags[start]?.order) end++;
     yield end - start === 1
       ? layerOf(tags[start]?.vars)
-      : oneOrder(tags.slice(start, end), layerOf, together);
+      : unifyLayers(tags.slice(start, end), layerOf, unifyPair);
   }
 }
 
-/** Above this many tags, what they set is combined in pairs, so that a map that grows is not copied for each of them. */
+/**
+ * Above this many tags, values are combined in pairs to avoid copying a growing map for each tag.
+ */
 const maxScannedTags = 64;
 
-/** The variables of many layers by rank. */
+/** Merges many layers into one list, sorted by rank. */
 function mergeMany(layers: Iterable<readonly Variable[]>, combine: Combine): readonly Variable[] {
   const chains = new Map<number, Variable[]>();
   for (const layer of layers) {
@@ -186,11 +190,11 @@ function mergeMany(layers: Iterable<readonly Variable[]>, combine: Combine): rea
     }
   }
   return [...chains]
-    .sort(([left], [other]) => left - other)
+    .sort(([left], [right]) => left - right)
     .flatMap(([, chain]) => combineInPairs(chain, combine) ?? []);
 }
 
-/** Combines neighbours, then what became of them, until one is left: the same as one after the other. */
+/** Combines adjacent pairs until one variable is left. The result equals that of a left fold. */
 function combineInPairs(chain: readonly Variable[], combine: Combine): Variable | undefined {
   let rest = chain;
   while (rest.length > 1) {
@@ -204,30 +208,30 @@ function combineInPairs(chain: readonly Variable[], combine: Combine): Variable 
   return rest[0];
 }
 
-/** What has variables of one rank with others: a tag of their order, or a file among files. */
+/** A layer that has the same precedence as others: a tag within its order, or a file's `vars`. */
 type PeerLayer = Pick<Tag, 'vars'>;
 
-/** The layer that tags of one order make together. */
-function oneOrder(
+/** Unifies tags of equal order into one layer. */
+function unifyLayers(
   tags: readonly PeerLayer[],
   layerOf: LayerOf,
-  together: Combine,
+  unifyPair: Combine,
 ): readonly Variable[] {
-  if (tags.length > maxScannedTags) return oneLargeOrder(tags, layerOf, together);
+  if (tags.length > maxScannedTags) return unifyManyLayers(tags, layerOf, unifyPair);
   const layer = new Map<number, Variable>();
   for (const tag of tags) {
     for (const variable of layerOf(tag.vars)) {
       const first = layer.get(variable.rank);
-      layer.set(variable.rank, first === undefined ? variable : together(first, variable));
+      layer.set(variable.rank, first === undefined ? variable : unifyPair(first, variable));
     }
   }
   return [...layer.values()];
 }
 
-function oneLargeOrder(
+function unifyManyLayers(
   tags: readonly PeerLayer[],
   layerOf: LayerOf,
-  together: Combine,
+  unifyPair: Combine,
 ): readonly Variable[] {
   const chains = new Map<number, Variable[]>();
   for (const tag of tags) {
@@ -237,10 +241,10 @@ function oneLargeOrder(
       else chain.push(variable);
     }
   }
-  return [...chains.values()].flatMap((chain) => combineInPairs(chain, together) ?? []);
+  return [...chains.values()].flatMap((chain) => combineInPairs(chain, unifyPair) ?? []);
 }
 
-/** Two lists by rank as one, by rank; what both have is combined. */
+/** Merges two lists sorted by rank, combining variables that occur in both. */
 function mergeSorted(
   lower: readonly Variable[],
   higher: readonly Variable[],
@@ -270,7 +274,9 @@ function mergeSorted(
   return merged;
 }
 
-/** Combines values, and remembers the results for pairs of layers. A side that wins whole stays itself. */
+/**
+ * Wraps `combine`, caching results for pairs of layers. If one side wins entirely, it is reused.
+ */
 function pairwise(
   newId: () => number,
   combine: (left: Variable, right: Variable) => Node,
@@ -295,23 +301,26 @@ function pairwise(
   };
 }
 
-/** Every top-level variable of the inventory: its names for Ansible by code point, and the place of each written name. */
+/**
+ * Collects all top-level variables. Returns their names for Ansible in code point order, and the
+ * index of each original name in that list.
+ */
 function rankNames({ vars, tags, hosts, ansible }: Inventory): {
   readonly names: readonly string[];
   readonly ranks: ReadonlyMap<string, number>;
 } {
-  const written = new Set<string>();
+  const originalNames = new Set<string>();
   const add = (map: MapNode | undefined): void => {
-    for (const entry of map?.entries ?? []) written.add(entry.key);
+    for (const entry of map?.entries ?? []) originalNames.add(entry.key);
   };
   vars.forEach(add);
   for (const tag of tags.values()) add(tag.vars);
   for (const host of hosts) if (host.definition.vars !== undefined) add(host.definition.vars);
-  const sorted = [...written]
+  const sorted = [...originalNames]
     .map((name) => ({ name, safe: variableName(name, ansible) }))
     .sort((a, b) => byCodePoint(a.safe, b.safe));
   return {
-    names: sorted.map((each) => each.safe),
+    names: sorted.map((variable) => variable.safe),
     ranks: new Map(sorted.map(({ name }, rank) => [name, rank])),
   };
 }

@@ -1,7 +1,7 @@
 /**
- * The hosts on which a condition holds that somebody asks with (`hosts --where`). It sees what a condition of
- * `ansible.groups` sees, and beside that the composed variables, and in `group_names` the groups that expressions made.
- * Where it cannot be evaluated, the host is not chosen; with `strict` that is an error.
+ * Filters hosts by the condition of `hosts --where`. It has the same scope as a condition in
+ * `ansible.groups`, including composed variables, and `group_names` also lists constructed groups.
+ * If it cannot be evaluated on a host, that host is excluded; with `strict` this is an error.
  */
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
 import { helpText } from '../diagnostics/suggestion.js';
@@ -21,26 +21,26 @@ import { hostDescriber } from './host-list.js';
 import { composedOf, groupNames, scopeMaker, type HostScope } from './host-scope.js';
 import type { ResolvedHost, ResolvedInventory } from './resolve.js';
 
-/** The hosts of `resolved` for which the condition is true, in their order; none if it cannot be read. */
+/** Returns the hosts for which the condition is true, in order; none if it does not parse. */
 export function hostsWhere(
   { inventory, names, hosts }: ResolvedInventory,
   condition: Spanned<string>,
   strict: boolean,
 ): Outcome<readonly ResolvedHost[]> {
   const parsed = conditionAt(condition);
-  if ('error' in parsed) return { value: [], diagnostics: [unreadable(condition, parsed.error)] };
+  if ('error' in parsed) return { value: [], diagnostics: [invalidCondition(condition, parsed.error)] };
   const faults = faultCollector(strict, false, false);
   const describeHosts = hostDescriber(inventory.hosts);
   const scopeOf = scopeMaker(inventory, names);
-  const waiting: string[] = [];
-  const failing: Failing[] = [];
+  const undecidedHosts: string[] = [];
+  const failures: Failing[] = [];
   const value = hosts.filter((host) => {
     const scope = withAllGroups(scopeOf(host, composedOf(host)), host, inventory);
     const result = evaluateCondition(parsed.value, scope);
     if (result.kind === 'condition') return result.holds;
-    if (result.kind === 'unknown') waiting.push(host.host.name);
-    if ('error' in result && isOfValues(result.error))
-      failing.push({
+    if (result.kind === 'unknown') undecidedHosts.push(host.host.name);
+    if ('error' in result && failsInAnsible(result.error))
+      failures.push({
         host: host.host.name,
         error: scope.holdsSecret ? withoutValues(result.error) : result.error,
         cause: result.kind === 'neither' ? result.gives : '',
@@ -48,12 +48,12 @@ export function hostsWhere(
     faults.failed({ what: 'the condition', text: condition }, result, host.host.name, scope);
     return false;
   });
-  // What the collector says of an expression that is skipped everywhere is said below, of every host.
+  // Drop the collector's warnings: the code below reports skipped hosts itself.
   const diagnostics: Diagnostic[] = faults
     .diagnostics(describeHosts, hosts.length)
-    .filter((each) => each.severity === 'error');
+    .filter((fault) => fault.severity === 'error');
   if (!strict)
-    for (const skipped of skippedByCause(failing, hosts.length)) {
+    for (const skipped of skippedByCause(failures, hosts.length)) {
       const [{ error }] = skipped;
       const hostText =
         skipped.length === hosts.length
@@ -68,19 +68,19 @@ export function hostsWhere(
         ),
       );
     }
-  if (!strict && waiting.length > 0)
+  if (!strict && undecidedHosts.length > 0)
     diagnostics.push(
       diagnostic(
         'resolve/condition-not-known',
         condition.span,
-        `the result of the condition is not known yet on ${describeHosts(waiting)}`,
+        `the result of the condition is not known yet on ${describeHosts(undecidedHosts)}`,
         { help: 'apply the upstream first; until then such hosts are excluded' },
       ),
     );
   return { value, diagnostics };
 }
 
-function unreadable(condition: Spanned<string>, error: ExpressionError): Diagnostic {
+function invalidCondition(condition: Spanned<string>, error: ExpressionError): Diagnostic {
   const problem = error.kind === 'unsupported' ? 'cannot be used' : 'is invalid';
   return diagnostic(
     'check/expression',
@@ -90,20 +90,23 @@ function unreadable(condition: Spanned<string>, error: ExpressionError): Diagnos
   );
 }
 
-/** A host on which the condition failed; errors are one cause, results that are neither true nor false one for each type. */
+/**
+ * A host on which the condition failed. All errors share one `cause`; non-boolean results have one
+ * per type.
+ */
 interface Failing {
   readonly host: string;
   readonly error: ExpressionError;
   readonly cause: string;
 }
 
-/** The hosts to report, by cause: what is undefined is only worth it where that is so on every host. */
+/** Groups failures by cause. Undefined variables are reported only if they affect every host. */
 function skippedByCause(
-  failing: readonly Failing[],
+  failures: readonly Failing[],
   hostCount: number,
 ): readonly (readonly [Failing, ...Failing[]])[] {
-  const defined = failing.filter(({ error }) => error.kind !== 'undefined');
-  const reported = defined.length === 0 && failing.length === hostCount ? failing : defined;
+  const defined = failures.filter(({ error }) => error.kind !== 'undefined');
+  const reported = defined.length === 0 && failures.length === hostCount ? failures : defined;
   const causes = new Map<string, [Failing, ...Failing[]]>();
   for (const failure of reported) {
     const sameCause = causes.get(failure.cause);
@@ -113,12 +116,14 @@ function skippedByCause(
   return [...causes.values()];
 }
 
-/** True for a fault that Ansible has, too; what is missing here is always an error. */
-function isOfValues({ kind }: ExpressionError): boolean {
+/**
+ * Whether Ansible would fail too. Limitations of this tool are always reported as errors instead.
+ */
+function failsInAnsible({ kind }: ExpressionError): boolean {
   return kind !== 'unsupported' && kind !== 'limit';
 }
 
-/** The same scope, in which a host knows all its groups. */
+/** Wraps a scope so that `group_names` includes the constructed groups. */
 function withAllGroups(
   scope: HostScope,
   host: ResolvedHost,
