@@ -88,9 +88,9 @@ export function shareValues(hosts: HostEntries, exceptions: Exceptions): SharedV
   const { texts, lists, sharedLists, sharedOf } = hosts;
   const sets = findSets(hosts, exceptions);
   const setsOfHosts = findSetsOfHosts(sets, hosts, exceptions);
-  joinSimilar(sets.all, setsOfHosts);
-  const carriedBy = completeSets(sets.all, setsOfHosts);
-  const carriers = makeCarriers(sets.all, hosts, carriedBy, exceptions.names);
+  joinSimilar(sets.entrySets, setsOfHosts);
+  const carriedBy = completeSets(sets.entrySets, setsOfHosts);
+  const carriers = makeCarriers(sets.entrySets, hosts, carriedBy, exceptions.names);
   return {
     carriers: carriers
       .flatMap((carrier) => carrier ?? [])
@@ -98,7 +98,7 @@ export function shareValues(hosts: HostEntries, exceptions: Exceptions): SharedV
     ownEntries(hostIndex) {
       const carried = carriedBy.at(hostIndex);
       const stays = (entry: number): boolean => {
-        const set = sets.all[sets.ofEntry[entry] ?? none]?.leader ?? none;
+        const set = sets.entrySets[sets.ofEntry[entry] ?? none]?.leader ?? none;
         return carriers[set] === undefined || !carried.includes(set);
       };
       const entries: string[] = [];
@@ -123,13 +123,13 @@ interface EntrySet {
   /** For a leader, the number of joined sets, including itself. */
   parts: number;
   /** For a leader, the number of its hosts that lack one of the joined sets. */
-  left: number;
+  excludedCount: number;
   /** The smallest hash of its hosts. The more hosts two sets share, the more likely it is equal. */
-  mark: number;
+  minHash: number;
 }
 
 interface Sets {
-  readonly all: readonly EntrySet[];
+  readonly entrySets: readonly EntrySet[];
   /** Entry → the index of its set, or `none` if the entry stays on its hosts. */
   readonly ofEntry: readonly number[];
 }
@@ -193,8 +193,8 @@ function findSets(hosts: HostEntries, exceptions: Exceptions): Sets {
       length: 0,
       leader: 0,
       parts: 1,
-      left: 0,
-      mark: Infinity,
+      excludedCount: 0,
+      minHash: Infinity,
     }));
     set.entries.push(entry);
     set.length += onOneLine(text).length;
@@ -205,7 +205,7 @@ function findSets(hosts: HostEntries, exceptions: Exceptions): Sets {
     set.leader = index;
     for (const entry of set.entries) ofEntry[entry] = index;
   }
-  return { all: entrySets, ofEntry };
+  return { entrySets, ofEntry };
 }
 
 /** Returns the variable name of an entry. Names never contain characters that JSON escapes. */
@@ -222,7 +222,7 @@ function scatter(number: number): number {
 
 /** Lists the distinct sets of each host, and records the smallest host hash in each set. */
 function findSetsOfHosts(
-  { all: entrySets, ofEntry }: Sets,
+  { entrySets, ofEntry }: Sets,
   { names, lists, sharedLists, sharedOf }: HostEntries,
   exceptions: Exceptions,
 ): NumberLists {
@@ -248,7 +248,7 @@ function findSetsOfHosts(
     const mark = scatter(hostIndex + 1);
     for (const index of sets) {
       const set = entrySets[index];
-      if (set !== undefined && mark < set.mark) set.mark = mark;
+      if (set !== undefined && mark < set.minHash) set.minHash = mark;
     }
     partnerLists.push(sets);
   }
@@ -258,9 +258,9 @@ function findSetsOfHosts(
 /** Merges a set into a similar, larger one if that prints less than a separate group would. */
 function joinSimilar(entrySets: readonly EntrySet[], setsOfHosts: NumberLists): void {
   const largest = new Map<number, number>();
-  const partners = entrySets.map(({ mark }, index) => {
-    const partner = largest.get(mark);
-    if (partner === undefined) largest.set(mark, index);
+  const partners = entrySets.map(({ minHash }, index) => {
+    const partner = largest.get(minHash);
+    if (partner === undefined) largest.set(minHash, index);
     return partner ?? none;
   });
   if (largest.size === entrySets.length) return;
@@ -272,11 +272,12 @@ function joinSimilar(entrySets: readonly EntrySet[], setsOfHosts: NumberLists): 
     // The extra output for hosts that have only one of the two sets, or that already left the
     // partner.
     const leaving = partner.count - commonCount;
-    const joinCost = leaving * partner.length + (set.count - commonCount + partner.left) * set.length;
+    const joinCost =
+      leaving * partner.length + (set.count - commonCount + partner.excludedCount) * set.length;
     if (joinCost >= set.count * Math.min(hostCost, set.length)) continue;
     set.leader = partner.leader;
     partner.parts++;
-    partner.left += leaving;
+    partner.excludedCount += leaving;
     partner.length += set.length;
   }
 }

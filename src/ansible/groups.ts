@@ -40,7 +40,9 @@ export function buildGroups({
   }
   const services = serviceGroups(inventory);
   const tagGroupNames = new Set([...tags.values()].map((group) => group.name));
-  const constructed = [...expressionGroups.values()].filter((group) => !tagGroupNames.has(group.name));
+  const constructed = [...expressionGroups.values()].filter(
+    (group) => !tagGroupNames.has(group.name),
+  );
   const placed = new Set(constructed.flatMap((group) => [...group.hosts.keys()]));
   const ungrouped: Group = { name: 'ungrouped', hosts: [], children: [], vars: undefined };
   for (const { host, services: assigned } of hosts) {

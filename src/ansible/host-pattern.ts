@@ -38,7 +38,9 @@ export function matchHosts(
     } else for (const host of matching(pattern)) selectedHosts.add(host);
   }
   return {
-    value: diagnostics.some((diagnostic) => diagnostic.severity === 'error') ? [] : [...selectedHosts],
+    value: diagnostics.some((diagnostic) => diagnostic.severity === 'error')
+      ? []
+      : [...selectedHosts],
     diagnostics,
   };
 }

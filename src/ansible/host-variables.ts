@@ -173,7 +173,8 @@ function isAlike(left: ResolvedHost, right: ResolvedHost): boolean {
     left.tags === right.tags &&
     left.services === right.services &&
     // Check this first: for a host with its own `vars`, each call of `variables()` merges again.
-    (definition === rightDefinition || (definition.vars === undefined && rightDefinition.vars === undefined)) &&
+    (definition === rightDefinition ||
+      (definition.vars === undefined && rightDefinition.vars === undefined)) &&
     left.variables() === right.variables()
   );
 }

@@ -29,7 +29,9 @@ const label = `(?:[\\p{L}\\p{N}_]|${labelRange})(?:[\\p{L}\\p{N}_\\-]|${labelRan
 const ipv6Forms = [
   `(?:${ipv6Part}:){7}${ipv6Part}`,
   `(?:${ipv6Part}:){1,6}:`,
-  ...[1, 2, 3, 4, 5, 6].map((before) => `(?:${ipv6Part}:){${before}}(?::${ipv6Part}){1,${7 - before}}`),
+  ...[1, 2, 3, 4, 5, 6].map(
+    (before) => `(?:${ipv6Part}:){${before}}(?::${ipv6Part}){1,${7 - before}}`,
+  ),
   `:(?::${ipv6Part}){1,6}`,
   `${ipv6Part}?::`,
   `(?:0:){6}(?:${ipv4Part}\\.){3}${ipv4Part}`,

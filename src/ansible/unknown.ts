@@ -32,7 +32,7 @@ interface Gap {
 }
 
 /** A value without its unknown parts. `waiting`: the parts that make the whole value unusable. */
-interface Known {
+interface SplitValue {
   readonly value: Node;
   readonly waiting: readonly UnknownNode[];
   readonly gaps: readonly Gap[];
@@ -42,7 +42,7 @@ interface Known {
  * Replaces the unknown values of an inventory, and adds variables for secrets embedded in strings.
  */
 export function knownForAnsible(resolved: ResolvedInventory): ResolvedInventory {
-  const knownPartOf = knownValues();
+  const knownPartOf = valueSplitter();
   const gapsOf = serviceGaps();
   return {
     ...resolved,
@@ -54,7 +54,7 @@ export function knownForAnsible(resolved: ResolvedInventory): ResolvedInventory 
 
 /** One error for each unknown value, as `unknown: error` requires. */
 export function findUnknown(resolved: ResolvedInventory): Diagnostic[] {
-  const knownPartOf = knownValues();
+  const knownPartOf = valueSplitter();
   const gapsOf = serviceGaps();
   const diagnosticsByPosition = new Map<string, Diagnostic>();
   for (const host of resolved.hosts) {
@@ -89,21 +89,21 @@ function helpFor(
   return `run ${commands.join(' and ')} first, or remove \`unknown: error\``;
 }
 
-type KnownOf = (value: Node) => Known;
+type ValueSplitter = (value: Node) => SplitValue;
 
 /** Memoizes `splitValue`, so that a shared value is traversed only once. */
-function knownValues(): KnownOf {
-  const cache = new Map<Node, Known>();
+function valueSplitter(): ValueSplitter {
+  const cache = new Map<Node, SplitValue>();
   return (value) => memo(cache, value, () => splitValue(value));
 }
 
-function splitValue(value: Node): Known {
+function splitValue(value: Node): SplitValue {
   if (value.kind === 'unknown') return { value, waiting: [value], gaps: [] };
   if (value.kind === 'list') return splitList(value);
   return value.kind === 'map' ? splitMap(value) : { value, waiting: [], gaps: [] };
 }
 
-function splitList(list: Extract<Node, { kind: 'list' }>): Known {
+function splitList(list: Extract<Node, { kind: 'list' }>): SplitValue {
   if (list.words !== undefined) return { value: list, waiting: [], gaps: [] };
   const items = list.items.map(splitValue);
   const waiting = items.flatMap((item) => item.waiting);
@@ -118,7 +118,7 @@ function splitList(list: Extract<Node, { kind: 'list' }>): Known {
   };
 }
 
-function splitMap(map: MapNode): Known {
+function splitMap(map: MapNode): SplitValue {
   const gaps: Gap[] = [];
   const entries: Entry[] = [];
   for (const entry of map.entries) {
@@ -146,7 +146,7 @@ function prependKey(key: string | number, { keys, nodes }: Gap): Gap {
 
 function knownHost(
   host: ResolvedHost,
-  knownPartOf: KnownOf,
+  knownPartOf: ValueSplitter,
   gapsOf: GapsOf,
   inventory: Pick<Inventory, 'ansible'>,
 ): ResolvedHost {
@@ -178,7 +178,7 @@ function knownHost(
   };
 }
 
-function isWhole({ waiting, gaps }: Known): boolean {
+function isWhole({ waiting, gaps }: SplitValue): boolean {
   return waiting.length + gaps.length === 0;
 }
 
@@ -200,7 +200,7 @@ function withTransport(host: Host, variables: readonly ComposedVariable[]): Host
 }
 
 /** The value, or a template that fails where it is used. */
-function forAnsible({ value, waiting }: Known): Node {
+function forAnsible({ value, waiting }: SplitValue): Node {
   if (waiting.length === 0) return value;
   const hint = `known after upstream apply: ${namesOf(waiting)}`.replace(/['\\]|\p{Cc}/gu, '_');
   return { kind: 'string', value: `{{ undef(hint='${hint}') }}`, ...spanOf(value) };
@@ -209,7 +209,7 @@ function forAnsible({ value, waiting }: Known): Node {
 /** All unknown values of a host: variables by name, then the fields of its services. */
 function allGaps(
   host: ResolvedHost,
-  knownPartOf: KnownOf,
+  knownPartOf: ValueSplitter,
   gapsOf: GapsOf,
   { ansible }: Pick<Inventory, 'ansible'>,
 ): readonly Gap[] {

@@ -4,7 +4,7 @@
  */
 import type { AnsibleOptions } from '../model/inventory.js';
 import { tagGroup } from '../model/safe-name.js';
-import type { MadeGroup, Maker } from '../resolve/made-groups.js';
+import type { ConstructedGroup, GroupOrigin } from '../resolve/constructed-groups.js';
 import type { ResolvedHost } from '../resolve/resolve.js';
 import { byCodePoint } from '../text/order.js';
 import { gather, namesOf } from './host-sets.js';
@@ -75,11 +75,11 @@ function olderNames(old: Side, current: Side, renames: TagRenames): (name: strin
   return (name) => names.get(name) ?? name;
 }
 
-function makerOf({ hosts, children }: MadeGroup): Maker | undefined {
+function makerOf({ hosts, children }: ConstructedGroup): GroupOrigin | undefined {
   return [...hosts.values(), ...children.values()][0];
 }
 
-function causeOf(maker: Maker | undefined): Cause | undefined {
+function causeOf(maker: GroupOrigin | undefined): Cause | undefined {
   return (
     maker && {
       kind: maker.section,
@@ -93,13 +93,13 @@ function causeOf(maker: Maker | undefined): Cause | undefined {
 
 function compareHosts(
   name: string,
-  was: MadeGroup | undefined,
-  is: MadeGroup | undefined,
+  was: ConstructedGroup | undefined,
+  is: ConstructedGroup | undefined,
   pairs: readonly HostPair[],
 ): Change[] {
   if ((was?.hosts.size ?? 0) + (is?.hosts.size ?? 0) === 0) return [];
-  const gathered = gather<{ readonly action: 'joined' | 'left'; readonly maker: Maker }>();
-  const add = (action: 'joined' | 'left', maker: Maker, host: ResolvedHost): void => {
+  const gathered = gather<{ readonly action: 'joined' | 'left'; readonly maker: GroupOrigin }>();
+  const add = (action: 'joined' | 'left', maker: GroupOrigin, host: ResolvedHost): void => {
     gathered.add(`${action} ${maker.section} ${maker.text}`, host, () => ({ action, maker }));
   };
   for (const pair of pairs) {
@@ -122,14 +122,14 @@ function compareHosts(
 /** The child groups that expressions add to a group. */
 function compareChildren(
   name: string,
-  was: MadeGroup | undefined,
-  is: MadeGroup | undefined,
+  was: ConstructedGroup | undefined,
+  is: ConstructedGroup | undefined,
 ): Change[] {
   const [before, after] = [was, is].map((group) =>
     [...(group?.children.keys() ?? [])].sort(byCodePoint),
   );
   if (before?.join() === after?.join()) return [];
-  const spanOf = (group: MadeGroup | undefined): Maker['span'] | undefined =>
+  const spanOf = (group: ConstructedGroup | undefined): GroupOrigin['span'] | undefined =>
     [...(group?.children.values() ?? [])][0]?.span;
   return [
     {

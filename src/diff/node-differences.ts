@@ -3,7 +3,7 @@
  * order. Lists and scalars are compared as a whole; `1`, `1.0` and `"1"` all differ. Identical nodes are skipped at no
  * cost.
  */
-import { placesOf } from '../resolve/overlay.js';
+import { keyIndexer } from '../resolve/overlay.js';
 import { identical } from '../resolve/unify.js';
 import { isSensitive } from '../secrecy/secrecy.js';
 import type { MapNode, Node } from '../syntax/node.js';
@@ -81,7 +81,7 @@ function sameValue(left: Node, right: Node): boolean {
       left.items.every((item, index) => isSameItem(item, right.items[index]))
     );
   if (left.kind !== 'map' || right.kind !== 'map') return identical(left, right);
-  const places = placesOf(right.entries);
+  const places = keyIndexer(right.entries);
   return (
     left.entries.length === right.entries.length &&
     left.entries.every(({ key, value }) =>
@@ -111,7 +111,7 @@ function compareMaps(
   keys: readonly string[],
   differences: Difference[],
 ): void {
-  const places = placesOf(old.entries);
+  const places = keyIndexer(old.entries);
   for (const entry of current.entries) {
     const index = places(entry.key);
     compare(
@@ -121,7 +121,7 @@ function compareMaps(
       differences,
     );
   }
-  const kept = placesOf(current.entries);
+  const kept = keyIndexer(current.entries);
   for (const entry of old.entries)
     if (kept(entry.key) === undefined)
       compare(entry.value, undefined, [...keys, entry.key], differences);

@@ -9,7 +9,7 @@ import type { Inventory, Tag } from '../model/inventory.js';
 import { isSensitive } from '../secrecy/secrecy.js';
 import type { Entry, Node } from '../syntax/node.js';
 import { memo } from '../text/memo.js';
-import { createHostGroup, type DescribeHosts, type HostTally } from './host-list.js';
+import { createHostTally, type DescribeHosts, type HostTally } from './host-list.js';
 import type { Path } from './overlay.js';
 import { variablePath } from './path-text.js';
 import type { TagSet } from './tag-sets.js';
@@ -45,7 +45,7 @@ export function findConflicts(
           path: text,
           first,
           second,
-          hosts: createHostGroup(),
+          hosts: createHostTally(),
         }));
         cause.hosts.add(names);
       }

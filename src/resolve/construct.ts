@@ -30,18 +30,18 @@ import { keyedGroupMaker } from './keyed-groups.js';
 import {
   groupNamed,
   nameOwners,
-  type MadeGroup,
-  type MadeGroups,
-  type Maker,
-  type Making,
-} from './made-groups.js';
+  type ConstructedGroup,
+  type ConstructedGroups,
+  type GroupOrigin,
+  type GroupContext,
+} from './constructed-groups.js';
 import type { ComposedVariable, ResolvedHost } from './resolved-host.js';
 import { sensitiveReadFinder } from './sensitive-reads.js';
 
 export interface Construction {
   /** Host name → its composed variables, sorted by name. Hosts without any are omitted. */
   readonly composed: ReadonlyMap<string, readonly ComposedVariable[]>;
-  readonly groups: MadeGroups;
+  readonly groups: ConstructedGroups;
   readonly diagnostics: readonly Diagnostic[];
 }
 
@@ -73,8 +73,8 @@ export function construct({
   const { compose, groups: conditions, keyedGroups, strict } = inventory.ansible;
   const faults = faultCollector(strict, mayFollow, isStatic);
   const scopeOf = scopeMaker(inventory, names);
-  const groups = new Map<string, MadeGroup>();
-  const context: Making = { inventory, groups, ownerOf: nameOwners(inventory), faults };
+  const groups = new Map<string, ConstructedGroup>();
+  const context: GroupContext = { inventory, groups, ownerOf: nameOwners(inventory), faults };
   const composed = new Map<string, readonly ComposedVariable[]>();
   const composeOn = composer(compose, faults);
   const addConditional = conditionalGroups(conditions, context);
@@ -146,7 +146,7 @@ function composer(
         continue;
       }
       if (result.kind !== 'value') {
-        const described = { what: `\`${variable.name}\``, text: variable.expression };
+        const described = { subject: `\`${variable.name}\``, text: variable.expression };
         faults.failed(described, result, hostName, scope);
         continue;
       }
@@ -221,28 +221,28 @@ function reportTransportClash(
  */
 function conditionalGroups(
   conditions: readonly NamedExpression[],
-  { groups, ownerOf, faults }: Making,
+  { groups, ownerOf, faults }: GroupContext,
 ): (host: string, nextScope: () => HostScope) => void {
   const expressions = parseAll(conditions, conditionAt).flatMap((namedCondition) => {
     const group = constructedGroup(namedCondition.name);
     if (group === '' || ownerOf(group) !== undefined) return [];
-    const maker: Maker = {
+    const origin: GroupOrigin = {
       section: 'groups',
       text: namedCondition.expression.value,
       span: namedCondition.expression.span,
     };
-    return [{ ...namedCondition, group, maker }];
+    return [{ ...namedCondition, group, origin }];
   });
   return (host, nextScope) => {
-    for (const { name, expression, parsed: condition, group, maker } of expressions) {
+    for (const { name, expression, parsed: condition, group, origin } of expressions) {
       const scope = nextScope();
       const result = evaluateCondition(condition, scope);
       if (result.kind !== 'condition') {
-        const described = { what: `the condition of group \`${name}\``, text: expression };
+        const described = { subject: `the condition of group \`${name}\``, text: expression };
         faults.failed(described, result, host, scope);
       } else if (result.holds) {
         const { hosts } = groupNamed(groups, group);
-        if (!hosts.has(host)) hosts.set(host, maker);
+        if (!hosts.has(host)) hosts.set(host, origin);
       }
     }
   };

@@ -25,7 +25,7 @@ export type Failure =
 
 /** An expression and its name in messages. */
 export interface DescribedExpression {
-  readonly what: string;
+  readonly subject: string;
   readonly text: Spanned<string>;
 }
 
@@ -71,7 +71,7 @@ export function faultCollector(
     const recorded = skipped.get(text.span);
     if (recorded === undefined)
       skipped.set(text.span, {
-        what: subject,
+        subject,
         span: placeWithin(text, error),
         error,
         last: host,
@@ -84,20 +84,20 @@ export function faultCollector(
   };
   return {
     add,
-    failed({ what, text }, result, host, { holdsSecret }) {
+    failed({ subject, text }, result, host, { holdsSecret }) {
       if (result.kind === 'unknown' && (!strict || isStatic)) return;
       const original = errorOf(result, text);
       const error = holdsSecret ? withoutValues(original) : original;
       if (!isToolLimitation(error) && mayFollow) return;
       if (!strict && result.kind === 'neither') {
-        add(notACondition(what, text, result), host);
+        add(notACondition(subject, text, result), host);
         return;
       }
       if (!isToolLimitation(error) && !strict) {
-        skip(what, text, error, host);
+        skip(subject, text, error, host);
         return;
       }
-      add(notEvaluated(what, text, error), host);
+      add(notEvaluated(subject, text, error), host);
     },
     diagnostics: (describeHosts, hostCount) => [
       ...[...causes.values()].map(
@@ -138,7 +138,8 @@ function notEvaluated(
     before: `${subject} cannot be evaluated on `,
     after: `: ${error.message}`,
     help:
-      error.help ?? (isToolLimitation(error) ? undefined : `${remedy}, or remove \`strict\` to skip such hosts`),
+      error.help ??
+      (isToolLimitation(error) ? undefined : `${remedy}, or remove \`strict\` to skip such hosts`),
   };
 }
 
@@ -164,18 +165,18 @@ function notACondition(
 
 /** An expression that was skipped on `count` hosts, with the first error and the `last` host. */
 interface Skip {
-  readonly what: string;
+  readonly subject: string;
   readonly span: Span;
   readonly error: ExpressionError;
   last: string;
   count: number;
 }
 
-function describeSkip({ what, span, error }: Skip): Diagnostic {
+function describeSkip({ subject, span, error }: Skip): Diagnostic {
   return diagnostic(
     'resolve/expression-skipped',
     span,
-    `${what} fails on every host and has no effect: ${error.message}`,
+    `${subject} fails on every host and has no effect: ${error.message}`,
     {
       help: error.help ?? 'fix or remove it; with `strict: true` this is an error',
     },

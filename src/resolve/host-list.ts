@@ -16,7 +16,7 @@ export interface HostTally {
 const maxNames = 4;
 
 /** Creates an empty tally. */
-export function createHostGroup(): HostTally {
+export function createHostTally(): HostTally {
   const first: string[] = [];
   let count = 0;
   return {

@@ -16,17 +16,17 @@ export type HostValue =
 interface Withheld {
   readonly kind: 'withheld';
   readonly reason: string;
-  readonly shown: string;
+  readonly placeholder: string;
 }
 
 const absent: HostValue = { kind: 'absent' };
 
 function secret(reason: string): Withheld {
-  return { kind: 'withheld', reason, shown: redacted };
+  return { kind: 'withheld', reason, placeholder: redacted };
 }
 
 function withheld(reason: string, placeholder: string): Withheld {
-  return { kind: 'withheld', reason, shown: placeholder };
+  return { kind: 'withheld', reason, placeholder };
 }
 
 /** Returns a function that reads a scalar of a host. Null and empty strings count as absent. */

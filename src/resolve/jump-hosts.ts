@@ -12,37 +12,38 @@ import { isSensitive } from '../secrecy/secrecy.js';
 import type { Node } from '../syntax/node.js';
 import { isIPv6 } from '../text/address.js';
 import { mayBecomeTemplate } from '@inventory-script/jinja/template-markers';
-import { sshArguments, type Hop, type SshValue } from './ssh-way.js';
+import { sshArguments, type Hop, type SshValue } from './ssh-arguments.js';
 import { transportVariables } from './transport.js';
 
 /** Looks up a merged variable of a host, ignoring its transport. */
 export type VariableOf = (host: Host, name: string) => Node | undefined;
 
 /** The hops to a host in connection order, and the unknown or sensitive values that they use. */
-interface Way {
+interface JumpRoute {
   readonly hops: readonly Hop[];
   readonly special: readonly Node[];
 }
 
-const emptyRoute: Way = { hops: [], special: [] };
+const emptyRoute: JumpRoute = { hops: [], special: [] };
 
 /** Returns the hosts of `inventory`, with ssh arguments added to those that use a jump host. */
 export function addJumpArguments(inventory: Inventory, variableOf: VariableOf): readonly Host[] {
   const byName = new Map(inventory.hosts.map((host) => [host.name, host]));
   const composed = new Set(inventory.ansible.compose.map(({ name }) => name));
-  const routes = new Map<string, Way>();
+  const routes = new Map<string, JumpRoute>();
   /** Stops at a cycle, which is reported elsewhere. */
-  const routeThrough = (name: string, visited: ReadonlySet<string>): Way => {
+  const routeThrough = (name: string, visited: ReadonlySet<string>): JumpRoute => {
     const cached = routes.get(name);
     const host = byName.get(name);
-    if (cached !== undefined || host === undefined || visited.has(name)) return cached ?? emptyRoute;
+    if (cached !== undefined || host === undefined || visited.has(name))
+      return cached ?? emptyRoute;
     const before = routeTo(host, new Set([...visited, name]));
     const { hop, special } = hopOf(host, variableOf, composed);
     const route = { hops: [...before.hops, hop], special: [...before.special, ...special] };
     routes.set(name, route);
     return route;
   };
-  const routeTo = (host: Host, visited: ReadonlySet<string>): Way => {
+  const routeTo = (host: Host, visited: ReadonlySet<string>): JumpRoute => {
     const jump = ownJump(host.definition);
     const jumpHost = jump && jumpHostOf(jump);
     if (jumpHost !== undefined) return routeThrough(jumpHost.name, visited);
@@ -62,7 +63,7 @@ export function addJumpArguments(inventory: Inventory, variableOf: VariableOf): 
 /**
  * Wraps the arguments in a node with the span of the jump. It is unknown if any part is unknown.
  */
-function argumentNode({ special }: Way, value: string, { source, start, end }: Node): Node {
+function argumentNode({ special }: JumpRoute, value: string, { source, start, end }: Node): Node {
   const unknown = special.find(({ kind }) => kind === 'unknown');
   if (unknown !== undefined) return { ...unknown, source, start, end };
   const isLiteral = !value.includes('{{ ');

@@ -19,7 +19,13 @@ import type { Span, Spanned } from '../text/source.js';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import type { FaultCollector } from './expression-faults.js';
 import type { HostScope } from './host-scope.js';
-import { groupNamed, isWithin, type Maker, type Making, type GroupOwner } from './made-groups.js';
+import {
+  groupNamed,
+  isWithin,
+  type GroupOrigin,
+  type GroupContext,
+  type GroupOwner,
+} from './constructed-groups.js';
 
 type AddHost = (host: string, scope: HostScope) => void;
 
@@ -27,7 +33,7 @@ type AddHost = (host: string, scope: HostScope) => void;
  * Returns a function that adds a host to the groups of `keyed`. Syntax errors were already
  * reported.
  */
-export function keyedGroupMaker(keyed: KeyedGroup, context: Making): AddHost {
+export function keyedGroupMaker(keyed: KeyedGroup, context: GroupContext): AddHost {
   const { groups, ownerOf, faults } = context;
   const { leadingSeparator } = context.inventory.ansible;
   const parsed = expressionAt(keyed.key);
@@ -35,8 +41,8 @@ export function keyedGroupMaker(keyed: KeyedGroup, context: Making): AddHost {
   if ('error' in parsed || (parentGroup !== undefined && 'error' in templateAt(parentGroup)))
     return () => undefined;
   const lead = keyed.prefix + (keyed.prefix === '' && !leadingSeparator ? '' : keyed.separator);
-  const origin: Maker = { section: 'keyed_groups', text: key.value, span: key.span };
-  const parentOrigin: Maker | undefined = parentGroup && {
+  const origin: GroupOrigin = { section: 'keyed_groups', text: key.value, span: key.span };
+  const parentOrigin: GroupOrigin | undefined = parentGroup && {
     section: 'keyed_groups',
     text: parentGroup.value,
     span: parentGroup.span,
@@ -47,7 +53,7 @@ export function keyedGroupMaker(keyed: KeyedGroup, context: Making): AddHost {
   return (host, scope) => {
     const result = evaluate(parsed.value, scope);
     if (result.kind !== 'value') {
-      faults.failed({ what: 'the key of this keyed group', text: key }, result, host, scope);
+      faults.failed({ subject: 'the key of this keyed group', text: key }, result, host, scope);
       return;
     }
     const names = namesOf(result.value, keyed, context, host);
@@ -85,7 +91,7 @@ function isEmpty(value: Final): boolean {
 function namesOf(
   value: Final,
   keyed: KeyedGroup,
-  { inventory, faults }: Making,
+  { inventory, faults }: GroupContext,
   host: string,
 ): readonly string[] | undefined {
   const { key, separator, trailingSeparator } = keyed;
@@ -168,7 +174,7 @@ function parentOf(
   parent: Spanned<string>,
   scope: HostScope,
   host: string,
-  { inventory: { tags, ansible }, faults }: Making,
+  { inventory: { tags, ansible }, faults }: GroupContext,
 ): string | undefined {
   const named = (name: string): string =>
     tags.has(name) ? tagGroup(name, ansible) : constructedGroup(name);
@@ -178,7 +184,7 @@ function parentOf(
   const result = render(template.value, scope);
   if (result.kind === 'omit') return '';
   if (result.kind !== 'value') {
-    const described = { what: 'the parent of this keyed group', text: parent };
+    const described = { subject: 'the parent of this keyed group', text: parent };
     faults.failed(described, result, host, scope);
     return undefined;
   }
@@ -199,14 +205,14 @@ function parentOf(
 interface Parenthood {
   readonly parent: string;
   readonly group: string;
-  readonly by: Maker;
+  readonly by: GroupOrigin;
 }
 
 /** Makes a group a child of another. The parent `all` is ignored, since it contains every group. */
 function addChild(
   { parent, group, by }: Parenthood,
   host: string,
-  { groups, ownerOf, faults }: Making,
+  { groups, ownerOf, faults }: GroupContext,
 ): void {
   const parentGroup = groups.get(parent);
   if (parent === 'all' || parentGroup?.children.has(group) === true) return;

@@ -13,7 +13,7 @@ import { identical } from './unify.js';
 interface Overlap {
   /** The entry that wins here, and the one that wins in PyYAML 6.0.4. */
   readonly winner: Entry;
-  readonly other: Entry;
+  readonly pyyamlWinner: Entry;
 }
 
 const maxNames = 3;
@@ -101,7 +101,7 @@ function overlapsIn(
     const pyyamlWinner = winners
       .flatMap((byKey) => byKey.get(winner.key) ?? [])
       .find((pair) => !identical(pair.value, winner.value));
-    return pyyamlWinner === undefined ? [] : [{ winner, other: pyyamlWinner }];
+    return pyyamlWinner === undefined ? [] : [{ winner, pyyamlWinner }];
   });
 }
 
@@ -119,7 +119,7 @@ function warning(merged: MergedMap, overlaps: readonly Overlap[]): Diagnostic {
   });
 }
 
-function relatedOf({ winner, other }: Overlap, isList: boolean): readonly Related[] {
+function relatedOf({ winner, pyyamlWinner }: Overlap, isList: boolean): readonly Related[] {
   const key = `\`${winner.key}\``;
   const [winnerNote, pyyamlNote] = isList
     ? [
@@ -131,6 +131,6 @@ function relatedOf({ winner, other }: Overlap, isList: boolean): readonly Relate
     : [`${key} has this value here`, `${key} has this value in PyYAML 6.0.4`];
   return [
     { span: winner, message: winnerNote },
-    { span: other, message: pyyamlNote },
+    { span: pyyamlWinner, message: pyyamlNote },
   ];
 }

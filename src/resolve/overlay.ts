@@ -101,7 +101,7 @@ function overlayMaps(
   listener: OverlayListener,
 ): MapNode {
   const entries: Entry[] = [...lower.entries];
-  const indexOf = placesOf(entries);
+  const indexOf = keyIndexer(entries);
   for (const entry of higher.entries) {
     const index = indexOf(entry.key);
     const lowerEntry = index === undefined ? undefined : entries[index];
@@ -121,7 +121,7 @@ function overlayMaps(
  * Returns a function that finds a key's index among the current entries. Only large maps get a hash
  * table.
  */
-export function placesOf(entries: readonly Entry[]): (key: string) => number | undefined {
+export function keyIndexer(entries: readonly Entry[]): (key: string) => number | undefined {
   const count = entries.length;
   if (count > 12) {
     const index = new Map(entries.map((entry, position) => [entry.key, position]));

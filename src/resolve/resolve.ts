@@ -15,7 +15,7 @@ import { findConflicts, findVarsConflicts } from './conflicts.js';
 import { construct, type Construction, type ConstructOptions } from './construct.js';
 import { checkDeclaredVariables } from './declared-variables.js';
 import { hostDescriber } from './host-list.js';
-import { membershipsOf, type Membership } from './made-groups.js';
+import { membershipsOf, type Membership } from './constructed-groups.js';
 import { addJumpArguments } from './jump-hosts.js';
 import type { Path } from './overlay.js';
 import { variablePath } from './path-text.js';
@@ -128,18 +128,21 @@ function constructIfNeeded(options: ConstructOptions): Construction {
     : construct(options);
 }
 
-interface Selected extends Members {
+interface SelectedHosts extends Members {
   readonly names: string[];
   readonly hosts: Host[];
   /** The index of each host among all selected hosts. */
-  readonly places: number[];
+  readonly positions: number[];
 }
 
 /** The selected hosts by tag set, in file order. */
-function selectHosts(inventory: Inventory, selection: Selection): ReadonlyMap<TagSet, Selected> {
+function selectHosts(
+  inventory: Inventory,
+  selection: Selection,
+): ReadonlyMap<TagSet, SelectedHosts> {
   const setOf = tagSetsOf(inventory);
   const isSelected = hostSelector(selection);
-  const members = new Map<TagSet, Selected>();
+  const members = new Map<TagSet, SelectedHosts>();
   let count = 0;
   for (const host of inventory.hosts) {
     const set = setOf(host.definition);
@@ -149,14 +152,14 @@ function selectHosts(inventory: Inventory, selection: Selection): ReadonlyMap<Ta
       members.set(set, {
         names: [host.name],
         hosts: [host],
-        places: [count++],
+        positions: [count++],
         listed: host.definition.tags.names,
         assigned: assignServices(set, inventory.services),
       });
     } else {
       selected.names.push(host.name);
       selected.hosts.push(host);
-      selected.places.push(count++);
+      selected.positions.push(count++);
     }
   }
   return members;
@@ -164,26 +167,28 @@ function selectHosts(inventory: Inventory, selection: Selection): ReadonlyMap<Ta
 
 /** Resolves the hosts in file order. Shared data is computed once per tag set. */
 function resolveHosts(
-  members: ReadonlyMap<TagSet, Selected>,
+  members: ReadonlyMap<TagSet, SelectedHosts>,
   selection: Selection,
   merger: VariableMerger,
 ): ResolvedHost[] {
   const selectedServices = new Set(selection.services);
   const resolved: ResolvedHost[] = [];
-  for (const [set, { hosts, places, assigned }] of members) {
+  for (const [set, { hosts, positions, assigned }] of members) {
     const services =
-      selectedServices.size === 0 ? assigned : assigned.filter((assignment) => selectedServices.has(assignment.service.name));
+      selectedServices.size === 0
+        ? assigned
+        : assigned.filter((assignment) => selectedServices.has(assignment.service.name));
     const isAlone = hosts.length === 1;
     const variablesOf = variablesOfSet(set, isAlone, merger);
     for (const [index, host] of hosts.entries()) {
-      resolved[places[index] ?? 0] = {
+      resolved[positions[index] ?? 0] = {
         host,
         tags: set.tags,
         services,
         isAlone,
         variables: variablesOf(host),
         composed: noVariables,
-        madeGroups: noGroups,
+        constructedGroups: noGroups,
       };
     }
   }
@@ -229,7 +234,7 @@ function withConstructed(
     return {
       ...resolvedHost,
       composed: composed.get(name) ?? [],
-      madeGroups: () => membershipsOf(groups, name),
+      constructedGroups: () => membershipsOf(groups, name),
     };
   });
 }

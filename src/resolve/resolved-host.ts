@@ -1,7 +1,7 @@
 /** The result of resolving: each selected host with its tags, services and variables. */
 import type { Host, Inventory, Tag } from '../model/inventory.js';
 import type { Node } from '../syntax/node.js';
-import type { MadeGroups, Membership } from './made-groups.js';
+import type { ConstructedGroups, Membership } from './constructed-groups.js';
 import type { Assignment } from './services.js';
 import type { Variable } from './variables.js';
 
@@ -28,7 +28,7 @@ export interface ResolvedHost {
   /** Its composed variables, sorted by name. They override merged variables. */
   readonly composed: readonly ComposedVariable[];
   /** The groups that expressions put it into. */
-  madeGroups(): readonly Membership[];
+  constructedGroups(): readonly Membership[];
 }
 
 export interface ResolvedInventory {
@@ -40,7 +40,7 @@ export interface ResolvedInventory {
    */
   readonly names: readonly string[];
   /** The groups that expressions created, including tag groups that are their parents. */
-  readonly groups: MadeGroups;
+  readonly groups: ConstructedGroups;
   /** The marked values (`!append` …) that had a lower value to act on for at least one host. */
   readonly effective: ReadonlySet<Node>;
 }

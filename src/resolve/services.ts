@@ -8,7 +8,7 @@ import { claimsOf, type Claim } from '../model/claims.js';
 import type { Inventory, Service, Tag, TagService } from '../model/inventory.js';
 import { memo, oncePerObject } from '../text/memo.js';
 import { nameChain } from '../text/name-chain.js';
-import { createHostGroup, type DescribeHosts, type HostTally } from './host-list.js';
+import { createHostTally, type DescribeHosts, type HostTally } from './host-list.js';
 import { includeChains, type TagSet } from './tag-sets.js';
 
 /** A service of a host, and the tag that assigns it. */
@@ -68,12 +68,14 @@ export function checkAssignments(
   for (const [set, { names, listed, assigned }] of members) {
     if (assigned.length === 0) continue;
     const rivals =
-      contested.size === 0 ? noAssignments : assigned.filter((assignment) => contested.has(assignment.service));
+      contested.size === 0
+        ? noAssignments
+        : assigned.filter((assignment) => contested.has(assignment.service));
     for (const fault of [
       ...duplicateAssignments(set, inventory, listed, assigned),
       ...rememberedFaults(rivals, bySet),
     ]) {
-      const cause = causes.get(fault.key) ?? { hosts: createHostGroup(), diagnose: fault.diagnose };
+      const cause = causes.get(fault.key) ?? { hosts: createHostTally(), diagnose: fault.diagnose };
       causes.set(fault.key, cause);
       cause.hosts.add(names);
     }

@@ -105,7 +105,8 @@ function emitted(key: string, value: Node, address: string | undefined): Node {
 
 /** Replaces a string with one derived from it, marked as unsafe if it could form a new template. */
 function withText(value: StringNode | UnsafeNode, newText: string): Node {
-  const isSameTemplate = holdsTemplate(value.value) && markersOf(newText) === markersOf(value.value);
+  const isSameTemplate =
+    holdsTemplate(value.value) && markersOf(newText) === markersOf(value.value);
   const isUnsafe = value.kind === 'unsafe' || (!isSameTemplate && mayBecomeTemplate(newText));
   return { ...value, kind: isUnsafe ? 'unsafe' : 'string', value: newText };
 }

@@ -6,7 +6,7 @@
  */
 import { isSensitive, sensitiveOf } from '../secrecy/secrecy.js';
 import { markerOf, type Entry, type MapNode, type Node, type StringNode } from '../syntax/node.js';
-import { placesOf, withValue, type Path } from './overlay.js';
+import { keyIndexer, withValue, type Path } from './overlay.js';
 import { agreesWithUnknown, isSameUnknown, unifyUnknown } from './unknown.js';
 
 /** Two values of one order that contradict each other, and where. */
@@ -30,7 +30,7 @@ export function unify(first: Node, second: Node, twin?: TwinListener): Node {
     return first;
   }
   const entries: Entry[] = [...firstMap.entries];
-  const indexOf = placesOf(entries);
+  const indexOf = keyIndexer(entries);
   for (const entry of secondMap.entries) {
     const index = indexOf(entry.key);
     const existing = index === undefined ? undefined : entries[index];
@@ -51,7 +51,7 @@ export function findClashes(first: Node, second: Node, path: Path): Clash[] {
   const firstMap = plainMap(first);
   const secondMap = plainMap(second);
   if (firstMap === undefined || secondMap === undefined) return [];
-  const indexOf = placesOf(firstMap.entries);
+  const indexOf = keyIndexer(firstMap.entries);
   const clashes = secondMap.entries.flatMap((entry) => {
     const index = indexOf(entry.key);
     const existing = index === undefined ? undefined : firstMap.entries[index];
@@ -110,7 +110,7 @@ function identicalStrings({ value: text, variables }: StringNode, right: Node): 
 
 function identicalEntries(left: MapNode, right: MapNode): boolean {
   if (left.entries.length !== right.entries.length) return false;
-  const indexOf = placesOf(right.entries);
+  const indexOf = keyIndexer(right.entries);
   return left.entries.every((entry) => {
     const index = indexOf(entry.key);
     return index !== undefined && identicalTo(entry.value, right.entries[index]?.value);

@@ -28,12 +28,13 @@ export function hostsWhere(
   strict: boolean,
 ): Outcome<readonly ResolvedHost[]> {
   const parsed = conditionAt(condition);
-  if ('error' in parsed) return { value: [], diagnostics: [invalidCondition(condition, parsed.error)] };
+  if ('error' in parsed)
+    return { value: [], diagnostics: [invalidCondition(condition, parsed.error)] };
   const faults = faultCollector(strict, false, false);
   const describeHosts = hostDescriber(inventory.hosts);
   const scopeOf = scopeMaker(inventory, names);
   const undecidedHosts: string[] = [];
-  const failures: Failing[] = [];
+  const failures: ConditionFailure[] = [];
   const value = hosts.filter((host) => {
     const scope = withAllGroups(scopeOf(host, composedOf(host)), host, inventory);
     const result = evaluateCondition(parsed.value, scope);
@@ -45,7 +46,7 @@ export function hostsWhere(
         error: scope.holdsSecret ? withoutValues(result.error) : result.error,
         cause: result.kind === 'neither' ? result.gives : '',
       });
-    faults.failed({ what: 'the condition', text: condition }, result, host.host.name, scope);
+    faults.failed({ subject: 'the condition', text: condition }, result, host.host.name, scope);
     return false;
   });
   // Drop the collector's warnings: the code below reports skipped hosts itself.
@@ -94,7 +95,7 @@ function invalidCondition(condition: Spanned<string>, error: ExpressionError): D
  * A host on which the condition failed. All errors share one `cause`; non-boolean results have one
  * per type.
  */
-interface Failing {
+interface ConditionFailure {
   readonly host: string;
   readonly error: ExpressionError;
   readonly cause: string;
@@ -102,12 +103,12 @@ interface Failing {
 
 /** Groups failures by cause. Undefined variables are reported only if they affect every host. */
 function skippedByCause(
-  failures: readonly Failing[],
+  failures: readonly ConditionFailure[],
   hostCount: number,
-): readonly (readonly [Failing, ...Failing[]])[] {
+): readonly (readonly [ConditionFailure, ...ConditionFailure[]])[] {
   const defined = failures.filter(({ error }) => error.kind !== 'undefined');
   const reported = defined.length === 0 && failures.length === hostCount ? failures : defined;
-  const causes = new Map<string, [Failing, ...Failing[]]>();
+  const causes = new Map<string, [ConditionFailure, ...ConditionFailure[]]>();
   for (const failure of reported) {
     const sameCause = causes.get(failure.cause);
     if (sameCause === undefined) causes.set(failure.cause, [failure]);
@@ -129,7 +130,7 @@ function withAllGroups(
   host: ResolvedHost,
   inventory: ResolvedInventory['inventory'],
 ): HostScope {
-  const constructedGroups = host.madeGroups().map(({ group }) => group);
+  const constructedGroups = host.constructedGroups().map(({ group }) => group);
   if (constructedGroups.length === 0) return scope;
   const groups: Raw = rawOfData(
     [

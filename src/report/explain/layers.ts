@@ -3,7 +3,7 @@ import { secretVariablesOf } from '../../ansible/secret-variables.js';
 import type { Inventory } from '../../model/inventory.js';
 import { definitionVariable } from '../../model/definition-variable.js';
 import { tagGroup } from '../../model/safe-name.js';
-import type { Membership } from '../../resolve/made-groups.js';
+import type { Membership } from '../../resolve/constructed-groups.js';
 import type { ResolvedHost } from '../../resolve/resolve.js';
 import type { Assignment } from '../../resolve/services.js';
 import { transportVariables, type TransportVariable } from '../../resolve/transport.js';
@@ -68,7 +68,7 @@ export function layersOf(resolved: ResolvedHost, inventory: Inventory): readonly
         ),
     ...groupLayers(
       span,
-      resolved.madeGroups().filter(({ group }) => !ofTags.has(group)),
+      resolved.constructedGroups().filter(({ group }) => !ofTags.has(group)),
     ),
     layer('tool', toolVariables(resolved, inventory)),
   ];

@@ -84,5 +84,5 @@ export interface HostList {
 /** The value without secrets; undefined if it is not set. */
 export function shownValue(value: HostValue): string | undefined {
   if (value.kind === 'absent') return undefined;
-  return value.kind === 'text' ? value.text : value.shown;
+  return value.kind === 'text' ? value.text : value.placeholder;
 }

@@ -11,19 +11,19 @@ import type { Span } from '../text/source.js';
 import type { FaultCollector } from './expression-faults.js';
 
 /** An expression in the `ansible` section that creates a group. */
-export interface Maker {
+export interface GroupOrigin {
   readonly section: 'groups' | 'keyed_groups';
   /** The source of the expression. */
   readonly text: string;
   readonly span: Span;
 }
 
-export interface MadeGroup {
+export interface ConstructedGroup {
   readonly name: string;
   /** Host name → the expression that added it, in file order. Empty for a tag's group. */
-  readonly hosts: Map<string, Maker>;
+  readonly hosts: Map<string, GroupOrigin>;
   /** Child group → the expression that added it. */
-  readonly children: Map<string, Maker>;
+  readonly children: Map<string, GroupOrigin>;
 }
 
 /** The owner of a name that is already taken. */
@@ -35,23 +35,23 @@ export interface GroupOwner {
 }
 
 /** The state that is shared while groups are constructed. */
-export interface Making {
+export interface GroupContext {
   readonly inventory: Inventory;
-  readonly groups: Map<string, MadeGroup>;
+  readonly groups: Map<string, ConstructedGroup>;
   readonly ownerOf: (name: string) => GroupOwner | undefined;
   readonly faults: FaultCollector;
 }
 
 /** Constructed groups by name, including tag groups that are their parents. */
-export type MadeGroups = ReadonlyMap<string, MadeGroup>;
+export type ConstructedGroups = ReadonlyMap<string, ConstructedGroup>;
 
 /** Returns the group `name`, creating it if necessary. */
-export function groupNamed(groups: Map<string, MadeGroup>, name: string): MadeGroup {
+export function groupNamed(groups: Map<string, ConstructedGroup>, name: string): ConstructedGroup {
   return memo(groups, name, () => ({ name, hosts: new Map(), children: new Map() }));
 }
 
 /** Whether `descendant` is `group` or is nested in it. */
-export function isWithin(groups: MadeGroups, group: string, descendant: string): boolean {
+export function isWithin(groups: ConstructedGroups, group: string, descendant: string): boolean {
   const reached = new Set([group]);
   for (const name of reached) {
     if (name === descendant) return true;
@@ -101,7 +101,7 @@ export function nameOwners({
 /** A group of a host, and the expression that added the host directly or through a child group. */
 export interface Membership {
   readonly group: string;
-  readonly by: Maker;
+  readonly by: GroupOrigin;
 }
 
 /** The direct parents of each host and each group. */
@@ -110,15 +110,15 @@ interface Parents {
   readonly ofGroups: ReadonlyMap<string, readonly Membership[]>;
 }
 
-const parentsOf = new WeakMap<MadeGroups, Parents>();
+const parentsOf = new WeakMap<ConstructedGroups, Parents>();
 
 /** Returns a host's constructed groups, unsorted. Call it only after all groups are constructed. */
-export function membershipsOf(groups: MadeGroups, host: string): Membership[] {
+export function membershipsOf(groups: ConstructedGroups, host: string): Membership[] {
   const parents = memo(parentsOf, groups, () => ({
     ofHosts: membershipsBy(groups, ({ hosts }) => hosts),
     ofGroups: membershipsBy(groups, ({ children }) => children),
   }));
-  const originsByGroup = new Map<string, Maker>();
+  const originsByGroup = new Map<string, GroupOrigin>();
   for (const { group, by } of parents.ofHosts.get(host) ?? []) originsByGroup.set(group, by);
   for (const name of originsByGroup.keys()) {
     for (const { group, by } of parents.ofGroups.get(name) ?? [])
@@ -128,8 +128,8 @@ export function membershipsOf(groups: MadeGroups, host: string): Membership[] {
 }
 
 function membershipsBy(
-  groups: MadeGroups,
-  membersOf: (group: MadeGroup) => ReadonlyMap<string, Maker>,
+  groups: ConstructedGroups,
+  membersOf: (group: ConstructedGroup) => ReadonlyMap<string, GroupOrigin>,
 ): ReadonlyMap<string, readonly Membership[]> {
   const byMember = new Map<string, Membership[]>();
   for (const group of groups.values())
