@@ -12,7 +12,10 @@ import { endOfLine, skipBlanks } from '../syntax/scan/characters.js';
 import { sketchOf } from '../syntax/sketch.js';
 import { textAt, type Source, type Span } from '../text/source.js';
 
-/** One diagnostic for each error of `source`, in the same order. An error inside a secret keeps only its code and position. */
+/**
+ * Redacts the errors in `source`, keeping their order. An error inside a secret keeps only its code
+ * and position.
+ */
 export function concealSyntaxErrors(
   source: Source,
   errors: readonly Diagnostic[],
@@ -28,7 +31,9 @@ export function concealSyntaxErrors(
   return withoutSecrets(concealed, { spans, texts: new Set() });
 }
 
-/** Without `!vault` values, which the parser and excerpts recognize themselves. */
+/**
+ * Finds the sensitive values. Skips `!vault` values, which the parser and excerpts already hide.
+ */
 function sketchedSecrets(source: Source): readonly Span[] {
   const root = sketchOf(source);
   const types = findEntry(root, 'types')?.value;
@@ -39,13 +44,16 @@ function sketchedSecrets(source: Source): readonly Span[] {
   ]);
   const starts = new Set(secrets.map(({ start }) => start));
   return section.entries
-    .flatMap(({ value }) => (value.kind === 'map' ? writtenValues(value) : []))
+    .flatMap(({ value }) => (value.kind === 'map' ? valueSpans(value) : []))
     .filter(({ value }) => starts.has(value.start) && value.kind !== 'vault')
     .map(({ span }) => span);
 }
 
-/** Each value with all text up to the next field, because a sketch skips tags and whatever it does not understand. */
-function writtenValues({ source, entries }: MapNode): { value: Node; span: Span }[] {
+/**
+ * Extends each value's span up to the next field, because a sketch skips tags and anything it
+ * cannot parse.
+ */
+function valueSpans({ source, entries }: MapNode): { value: Node; span: Span }[] {
   return entries.map(({ end: keyEnd, value }, index) => {
     const start = skipBlanks(source.text, keyEnd + 1);
     const end = entries[index + 1]?.start ?? endOfLine(source.text, value.end);

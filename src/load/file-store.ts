@@ -18,13 +18,19 @@ import { readSource } from './read-source.js';
 
 export interface FileStore {
   readonly system: System;
-  /** An absolute path with its links resolved. */
+  /** Resolves the symlinks in an absolute path. */
   readonly realPath: (path: string) => string;
-  /** The parsed file at an absolute path, with the faults of reading and parsing it; undefined if it has no text. */
+  /**
+   * Reads and parses the file at an absolute path. The value is undefined if it cannot be read as
+   * text.
+   */
   readonly open: (path: string) => Outcome<Document | undefined>;
-  /** The absolute paths of the files that a glob of `include` matches, sorted. */
+  /** Returns the sorted absolute paths of the files that match an `include` glob. */
   readonly expand: (glob: Spanned<string>) => readonly string[];
-  /** What the loader has derived from a root node. A file with references has its own root in each inventory. */
+  /**
+   * The loader's results, cached by root node. A file with references has a separate root in each
+   * inventory.
+   */
   readonly derived: {
     readonly faults: Readonly<Record<FileKind, WeakMap<Node, readonly Diagnostic[]>>>;
     readonly definitions: WeakMap<Node, FileDefinitions>;
@@ -34,7 +40,10 @@ export interface FileStore {
   };
 }
 
-/** An empty store. A caller that runs repeatedly passes a `parse` that keeps the trees of unchanged texts. */
+/**
+ * Creates an empty store. Callers that run repeatedly can pass a `parse` that caches unchanged
+ * files.
+ */
 export function createFileStore(system: System, parse: ParseText = parseDocument): FileStore {
   const realPaths = new Map<string, string>();
   const documents = new Map<string, Outcome<Document | undefined>>();
@@ -70,7 +79,9 @@ export function createFileStore(system: System, parse: ParseText = parseDocument
   };
 }
 
-/** Equal for globs with the same matches, such as `../common/*.yaml` in neighbouring folders. */
+/**
+ * Returns a cache key that equivalent globs share, such as `../common/*.yaml` in sibling folders.
+ */
 function globKey({ path, link }: Source, glob: string): string {
   if (link !== undefined) return `${path}\0${glob}`;
   const [parents = ''] = /^(?:\.\.\/)*(?=\w)/.exec(glob) ?? [];

@@ -1,6 +1,6 @@
 /**
- * Where the relative paths lead that are written in a file which is reached through a link: looked up once, while the
- * file is loaded, so that later uses need no lookup (`text/path-from.ts`).
+ * Resolves the relative paths in a symlinked file once, at load time, so that later uses
+ * (`text/path-from.ts`) need no disk access.
  */
 import { basename, dirname, resolve } from 'node:path';
 import { defaultStatePath } from '../state/declaration.js';
@@ -12,20 +12,22 @@ import { resolveFrom } from './paths.js';
 /** The fields that hold a path, in every kind of file. */
 const pathFields = new Set(['file', 'identity_file', 'source']);
 
-/** Notes the paths in a file that are only there beside the target of its link. */
+/** Records the paths in a symlinked file that exist only relative to the link's target. */
 export function noteLinkedPaths(system: System, root: Node): void {
   const { source } = root;
   const { link, path } = source;
   if (link === undefined) return;
-  for (const written of pathsIn(root)) {
-    const resolvedPath = resolveFrom(system, source, written);
-    if (resolvedPath === resolve(dirname(path), written)) link.paths.delete(written);
-    else link.paths.set(written, resolvedPath);
+  for (const declaredPath of pathsIn(root)) {
+    const resolvedPath = resolveFrom(system, source, declaredPath);
+    if (resolvedPath === resolve(dirname(path), declaredPath)) link.paths.delete(declaredPath);
+    else link.paths.set(declaredPath, resolvedPath);
   }
   noteDefaultState(system, source);
 }
 
-/** The state of an inventory that does not say where it is kept is called like the inventory: the link, or its target. */
+/**
+ * The default state file is named after the symlink, unless only the target's state file exists.
+ */
 function noteDefaultState(system: System, { path, link }: Source): void {
   if (link === undefined) return;
   const [ownStatePath, targetStatePath] = [defaultStatePath(path), defaultStatePath(link.target)];
@@ -37,16 +39,16 @@ function noteDefaultState(system: System, { path, link }: Source): void {
 /** The values of all fields that hold paths, and the items of `include`. */
 function* pathsIn(root: Node): Generator<string> {
   if (root.kind !== 'map') return;
-  const waiting: Node[] = [root];
+  const stack: Node[] = [root];
   const visited = new Set<Node>();
-  for (let node = waiting.pop(); node !== undefined; node = waiting.pop()) {
+  for (let node = stack.pop(); node !== undefined; node = stack.pop()) {
     if (visited.has(node)) continue;
     visited.add(node);
     if (node.kind === 'list' && node.words === undefined)
-      for (const item of node.items) waiting.push(item);
+      for (const item of node.items) stack.push(item);
     if (node.kind !== 'map') continue;
     for (const { key, value } of node.entries) {
-      if (value.kind === 'map' || value.kind === 'list') waiting.push(value);
+      if (value.kind === 'map' || value.kind === 'list') stack.push(value);
       else if (value.kind === 'string' && pathFields.has(key)) yield value.value;
     }
   }

@@ -1,7 +1,8 @@
 /**
- * An entry path → the workspace: every file that belongs to the inventory, read, parsed, checked in shape and built.
- * Follows `include` (each file once; a cycle is an error) and the `file` of services. The only phase that reads
- * files. A file that cannot be read hides nothing of the others.
+ * Loads a workspace from its entry file: reads and parses every file in the inventory, checks it
+ * against the schema and builds its definitions. Follows `include` (each file once; a cycle is an
+ * error) and each service's `file`. This is the only phase that reads files. An unreadable file
+ * does not stop the others from being checked.
  */
 import type { Secrets } from '../diagnostics/conceal.js';
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
@@ -41,29 +42,40 @@ import { readDeclarations, peerReader } from './read-declarations.js';
 export interface Workspace {
   /** Absolute path of the entry file. */
   readonly path: string;
-  /** The definitions of the entry file, then of the included files, depth first in written order. */
+  /** The definitions of the entry file, then of the included files, depth first in source order. */
   readonly files: readonly FileDefinitions[];
   /** Which file includes which, in reading order. */
   readonly inclusions: readonly Inclusion[];
-  /** Every parsed file, service files too, in the order they were read. */
+  /** Every parsed file, including service files, in reading order. */
   readonly documents: readonly Document[];
-  /** False if some definitions could not be read: then a name that is not defined may be one of them. */
+  /**
+   * False if some definitions could not be read, so a name that seems undefined may in fact exist.
+   */
   readonly complete: boolean;
-  /** The inventories that this one takes values from; undefined where it declares none. */
+  /** The inventories that this one takes values from; undefined if it declares none. */
   readonly upstreams: Upstreams | undefined;
-  /** Every file with its kind, the entry file first. With the help of `sketch`, also the files that broken ones name. */
+  /**
+   * Lists every file with its kind, entry file first. Uses `sketch` to follow the paths in files
+   * that do not parse.
+   */
   readonly members: (sketch: Sketch) => readonly Member[];
-  /** What diagnostics must not show of these files, of those of upstreams, and of the values of references. */
+  /**
+   * The secrets to redact from diagnostics: in these files, in upstream files and in referenced
+   * values.
+   */
   readonly secrets: Secrets;
 }
 
-/** What a loaded inventory may take from elsewhere. */
+/** Optional inputs and caches for loading an inventory. */
 export interface LoadOptions {
-  /** The states of its upstreams; without them no state is read, and what only a state knows is unknown. */
+  /**
+   * The upstreams' states. If omitted, no state is read and values that come from a state are
+   * unknown.
+   */
   readonly states?: UpstreamStates | undefined;
   /** Files that were already read from the same `System`, to share them between inventories. Replaces `parse`. */
   readonly store?: FileStore | undefined;
-  /** How texts become trees: a caller that loads repeatedly keeps the trees of unchanged texts. */
+  /** The parser. Callers that load repeatedly can pass one that caches unchanged files. */
   readonly parse?: ParseText | undefined;
 }
 
@@ -78,16 +90,16 @@ interface Loading {
   readonly documents: Document[];
   readonly diagnostics: Diagnostic[];
   readonly serviceFiles: Map<string, Components | undefined>;
-  /** The paths of the files that were reached, without links → as they are named first. */
+  /** Maps the real path of each visited file to the path by which it was first reached. */
   readonly seen: Map<string, string>;
   complete: boolean;
 }
 
-/** An inventory whose upstreams are known, and which waits for their states. */
+/** A partly loaded inventory: its upstreams are known, but their states have not been read. */
 export interface PendingWorkspace {
-  /** Undefined if it declares none. */
+  /** Undefined if the inventory declares no upstreams. */
   readonly upstreams: PendingUpstreams | undefined;
-  /** Loads the rest. Without `states`, what only a state knows is unknown. */
+  /** Finishes loading. Without `states`, values that come from a state are unknown. */
   readonly resume: (states?: UpstreamStates) => Outcome<Workspace>;
 }
 
@@ -106,14 +118,16 @@ export function startLoading(
   path: string,
   { parse, store = createFileStore(system, parse) }: Omit<LoadOptions, 'states'> = {},
 ): PendingWorkspace {
-  const [entry, ...others] = declaresUpstreams(store, path)
+  const [entry, ...includedFiles] = declaresUpstreams(store, path)
     ? readDeclarations(store, path).value
     : [];
-  const upstreams = entry && openUpstreams(peerReader(store), [entry, ...others]);
+  const upstreams = entry && openUpstreams(peerReader(store), [entry, ...includedFiles]);
   return { upstreams, resume: (states) => loadFiles(store, path, upstreams?.withStates(states)) };
 }
 
-/** References mean something only in an inventory that declares upstreams, in any of its files. */
+/**
+ * Whether any file in the inventory declares upstreams. If none does, references are plain text.
+ */
 function declaresUpstreams(store: FileStore, path: string): boolean {
   if (foreignPlugin(store.open(path).value?.root) !== undefined) return false;
   return includeTree(store, path).some((file) => {
@@ -141,7 +155,7 @@ function loadFiles(
     complete: true,
   };
   loadFile(loading, 'inventory', { path, from: undefined, chain: [] });
-  checkHostsGiven(loading);
+  checkHostsPresent(loading);
   const { files, inclusions, documents, complete, diagnostics, kinds } = loading;
   const members: Workspace['members'] = (sketch) => membersOf(store, kinds, sketch);
   const secrets = upstreams?.secrets() ?? { spans: secretSpansOf(files), texts: new Set<string>() };
@@ -151,11 +165,11 @@ function loadFiles(
   };
 }
 
-/** A file that is named at `from`, by the last file of `chain`; its links are followed. */
+/** A file to load. `from` is the `include` item that names it, in the last file of `chain`. */
 interface PendingFile {
   readonly path: string;
   readonly from: Span | undefined;
-  /** The files that include each other down to this one, without links. */
+  /** The real paths of the including files, outermost first. */
   readonly chain: readonly string[];
 }
 
@@ -185,7 +199,7 @@ function loadFile(loading: Loading, kind: FileKind, { path, from, chain }: Pendi
     loading.complete = false;
     return;
   }
-  if (!isWhole(root, kind)) loading.complete = false;
+  if (!hasAllDefinitions(root, kind)) loading.complete = false;
   if (kind === 'inventory') checkPlugin(loading, root);
   const definitions = memo(loading.store.derived.definitions, root, () =>
     buildDefinitions(path, root),
@@ -198,8 +212,8 @@ function loadFile(loading: Loading, kind: FileKind, { path, from, chain }: Pendi
   for (const include of definitions.includes) loadIncludes(loading, include, [...chain, real]);
 }
 
-/** What may define names or hosts, and the kind of value that it takes. */
-const defining: ReadonlyMap<string, Node['kind']> = new Map([
+/** The sections that can define names or hosts, with the node kind that each expects. */
+const definitionSections: ReadonlyMap<string, Node['kind']> = new Map([
   ['hosts', 'list'],
   ['host_defaults', 'map'],
   ['include', 'list'],
@@ -208,20 +222,20 @@ const defining: ReadonlyMap<string, Node['kind']> = new Map([
 ]);
 
 /**
- * False where definitions are missing for a reason that was reported: their key is misspelt, or holds something else, or the file
- * is an inventory of Ansible's own.
+ * False if a reported error hides some definitions: a section name is misspelt, a section has the
+ * wrong type, or the file is in Ansible's own inventory format.
  */
-function isWhole(root: MapNode, kind: FileKind): boolean {
+function hasAllDefinitions(root: MapNode, kind: FileKind): boolean {
   const fields = fieldsOf(schemaOf(kind), root);
   return root.entries.every(({ key, value }) => {
     if (!fields.includes(key))
-      return !defining.has(nearest(key, fields) ?? '') && !isAnsibleGroup(root, key);
-    const expected = defining.get(key);
+      return !definitionSections.has(nearest(key, fields) ?? '') && !isAnsibleGroup(root, key);
+    const expected = definitionSections.get(key);
     return expected === undefined || value.kind === expected || value.kind === 'null';
   });
 }
 
-/** Reads, parses and checks one file; undefined if there is no map in it, which was reported. */
+/** Reads, parses and checks one file. Reports an error and returns undefined if it is not a map. */
 function readMap(
   loading: Loading,
   { path, from }: Omit<PendingFile, 'chain'>,
@@ -250,7 +264,10 @@ function readMap(
   return substituted.kind === 'map' ? substituted : undefined;
 }
 
-/** A fault of a file, as this inventory sees it: if the file cannot be read, the line that names it is blamed. */
+/**
+ * Adapts a file's diagnostic to this inventory. An unreadable file is reported at the line that
+ * names it.
+ */
 function inContext(
   loading: Loading,
   fault: Diagnostic,
@@ -263,23 +280,26 @@ function inContext(
   return fault.code === 'load/unreadable' ? blamed : fault;
 }
 
-/** A broken file may have so many faults that a call could not take them as arguments. */
+/** Appends one by one, because spreading a huge array into `push` overflows the stack. */
 function report(loading: Loading, diagnostics: readonly Diagnostic[]): void {
   for (const diagnostic of diagnostics) loading.diagnostics.push(diagnostic);
 }
 
-/** A diagnostic about a path that is missing, with the place where it was looked for as well. */
+/**
+ * Adds help to a missing-path diagnostic in a symlinked file, naming the other location that was
+ * tried.
+ */
 function withLinkHelp({ system }: Loading, missing: Diagnostic): Diagnostic {
   const { source, start, end } = missing.span;
-  const written = source.text.slice(start, end).replace(/^(["'])(.*)\1$/s, '$2');
-  const help = linkHelp(source, written, {
+  const declaredPath = source.text.slice(start, end).replace(/^(["'])(.*)\1$/s, '$2');
+  const help = linkHelp(source, declaredPath, {
     realPath: (path) => system.realPath(path),
     nameOf: (path) => displayName(system.cwd, path),
   });
   return help === undefined ? missing : { ...missing, help };
 }
 
-/** What the least of a file is. */
+/** Help that shows the minimal content for each kind of file. */
 const helpForEmpty: Readonly<Record<FileKind, string>> = {
   inventory: 'write at least `hosts: []`',
   included_file: 'write at least `tags: {}`, or do not include it',
@@ -346,7 +366,10 @@ function emptyComponents(path: string): Components {
   return { path, binaries: [], configs: [], processes: [], complete: false, kinds: [] };
 }
 
-/** A shebang demands `plugin: inventory-script`, or Ansible reads the file as its own YAML when we fail. */
+/**
+ * A file with a shebang needs `plugin: inventory-script`. Otherwise Ansible falls back to its own
+ * YAML format if the script fails.
+ */
 function checkPlugin(loading: Loading, root: MapNode): void {
   if (findEntry(root, 'plugin') !== undefined || !root.source.text.startsWith('#!')) return;
   loading.diagnostics.push(
@@ -361,7 +384,10 @@ function checkPlugin(loading: Loading, root: MapNode): void {
   );
 }
 
-/** True for a file of another inventory plugin, which is the one thing to report of it. */
+/**
+ * Reports a file that belongs to another inventory plugin, and returns true so that other checks
+ * are skipped.
+ */
 function isForeign(loading: Loading, root: Node): boolean {
   const plugin = foreignPlugin(root);
   if (plugin === undefined) return false;
@@ -381,7 +407,7 @@ function foreignPlugin(root: Node | undefined): StringNode | undefined {
   return plugin?.kind === 'string' && plugin.value !== 'inventory-script' ? plugin : undefined;
 }
 
-function checkHostsGiven(loading: Loading): void {
+function checkHostsPresent(loading: Loading): void {
   const entry = loading.files[0];
   const source = loading.documents[0]?.source;
   if (!loading.complete || entry === undefined || source === undefined) return;

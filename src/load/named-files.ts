@@ -18,10 +18,10 @@ export interface Member {
   readonly isBroken: boolean;
 }
 
-/** Guesses the tree of a text that does not parse. */
+/** Builds an approximate tree for a file that does not parse. */
 export type Sketch = (source: Source) => MapNode;
 
-/** The paths of an entry file and of all files that it includes: depth first, in written order, each file once. */
+/** The paths of an entry file and of all files that it includes: depth first, in source order, each file once. */
 export function includeTree(store: FileStore, entryPath: string): string[] {
   const pathsByTarget = new Map<string, string>();
   const visit = (path: string): void => {
@@ -35,7 +35,10 @@ export function includeTree(store: FileStore, entryPath: string): string[] {
   return [...pathsByTarget.values()];
 }
 
-/** The files of `loaded` (kinds by path) that have a text, followed by those that are only reached through a broken file. */
+/**
+ * Lists the readable files in `loaded` (kinds by path), then those reachable only through a broken
+ * file.
+ */
 export function membersOf(
   store: FileStore,
   loaded: ReadonlyMap<string, FileKind>,
@@ -74,7 +77,7 @@ function serviceFilesOf(store: FileStore, root: MapNode): string[] {
   );
 }
 
-/** Builds one section alone, because the hosts of a file can be many. */
+/** Builds a single section, to avoid building a potentially long list of hosts. */
 function definitionsIn(root: MapNode, section: string): FileDefinitions | undefined {
   const entry = findEntry(root, section);
   return entry && buildDefinitions(root.source.path, { ...root, entries: [entry] });

@@ -1,38 +1,51 @@
-/** Paths as inventories write them: local, relative to the file that declares them, with globs in `include`. */
+/**
+ * Resolves paths and `include` globs, which are local and relative to the file that declares them.
+ */
 import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { regexMatcher } from '../expr/expressions.js';
 import { lazyPackage } from '../lazy-package.js';
 import type { System } from '../system.js';
 
-/** A file as it is named, and without links. */
+/** A file's path and, if that goes through a symlink, its real path. */
 export interface NamedFile {
   readonly path: string;
   readonly link?: { readonly target: string } | undefined;
 }
 
-/** The absolute path that `written` means in a file: beside its link where anything is there, else beside its target. */
-export function resolveFrom(system: System, { path, link }: NamedFile, written: string): string {
-  const named = resolve(dirname(path), written);
-  if (link === undefined || isAbsolute(written) || system.kindOf(named) !== undefined) return named;
-  const pathFromTarget = resolve(dirname(link.target), written);
-  return system.kindOf(pathFromTarget) === undefined ? named : pathFromTarget;
+/**
+ * Resolves `declaredPath` relative to a file. For a symlinked file, falls back to the target's
+ * folder if the path exists only there.
+ */
+export function resolveFrom(
+  system: System,
+  { path, link }: NamedFile,
+  declaredPath: string,
+): string {
+  const pathFromLink = resolve(dirname(path), declaredPath);
+  if (link === undefined || isAbsolute(declaredPath) || system.kindOf(pathFromLink) !== undefined)
+    return pathFromLink;
+  const pathFromTarget = resolve(dirname(link.target), declaredPath);
+  return system.kindOf(pathFromTarget) === undefined ? pathFromLink : pathFromTarget;
 }
 
 const loadPicomatch = lazyPackage('picomatch') as () => typeof import('picomatch');
 
-/** True if `path` is a glob and no plain path. */
+/** Whether `path` is a glob rather than a literal path. */
 export function isGlob(path: string): boolean {
   return /[*?[\]{}()!]/.test(path) && loadPicomatch().scan(path).isGlob;
 }
 
-/** The files that the glob `pattern` in a file matches: beside its link, or else beside the target of that. */
+/**
+ * Expands a glob relative to a file. For a symlinked file with no matches, tries the target's
+ * folder.
+ */
 export function expandFrom(system: System, { path, link }: NamedFile, pattern: string): string[] {
   const matches = expandGlob(system, dirname(path), pattern);
   if (matches.length > 0 || link === undefined) return matches;
   return expandGlob(system, dirname(link.target), pattern);
 }
 
-/** The files that the glob `pattern` matches, seen from `folder`: absolute, sorted by code unit. */
+/** Expands a glob relative to `folder`. Returns absolute paths, sorted by code unit. */
 export function expandGlob(system: System, folder: string, pattern: string): string[] {
   const picomatch = loadPicomatch();
   const { base, glob } = picomatch.scan(pattern);
@@ -45,7 +58,10 @@ export function expandGlob(system: System, folder: string, pattern: string): str
     .sort();
 }
 
-/** True for globs whose regular expression takes little time on any path: one wildcard between two slashes, one `**`. */
+/**
+ * Whether a glob is safe from heavy backtracking: it has no groups, at most one `*` per segment and
+ * at most one `**`.
+ */
 function isSimple(glob: string): boolean {
   return (
     !glob.includes('(') &&
@@ -54,23 +70,26 @@ function isSimple(glob: string): boolean {
   );
 }
 
-/** A path for which the answer takes too long does not match. */
+/** Returns a matcher that rejects a path if matching it takes too long. */
 function boundedMatcher(expression: string): (path: string) => boolean {
   const matcher = regexMatcher(expression);
   return (path) => typeof matcher === 'function' && matcher(path) === true;
 }
 
-/** A folder inside the searched one. */
+/** A folder under the search root. */
 interface Subfolder {
-  /** Its path from there. */
+  /** Its path relative to the root. */
   readonly below: string;
-  /** How many levels of files are still searched, this folder's included. */
+  /** The number of levels left to search, including this one. */
   readonly depth: number;
-  /** The folders that it is in, without links. */
+  /** The real paths of its ancestors. */
   readonly above: readonly string[];
 }
 
-/** Every file below a folder of `root`, relative to `root`. A link that leads back to a folder above it is not followed. */
+/**
+ * Yields every file under a subfolder, relative to `root`. Skips symlinks that point back to an
+ * ancestor.
+ */
 function* filesBelow(
   system: System,
   root: string,

@@ -1,6 +1,6 @@
 /**
- * What other inventories see of an inventory: its exports, upstreams and state, and the types of all its files. Nothing
- * else of it is checked, so that other faults in it are not reported here.
+ * Reads the parts of an inventory that its consumers see: its exports, upstreams, state and types.
+ * The rest is not checked, so errors in it are not reported to consumers.
  */
 import { withoutSecrets } from '../diagnostics/conceal.js';
 import type { Outcome } from '../diagnostics/diagnostic.js';
@@ -15,8 +15,8 @@ import type { PeerReader } from '../upstream/graph.js';
 import type { FileStore } from './file-store.js';
 import { includeTree } from './named-files.js';
 
-/** The sections that others see, in each kind of file. */
-const seen: Readonly<Record<'inventory' | 'included_file', ReadonlySet<string>>> = {
+/** The sections that consumers see, for each kind of file. */
+const publicSections: Readonly<Record<'inventory' | 'included_file', ReadonlySet<string>>> = {
   inventory: new Set(['upstreams', 'exports', 'state', 'types', 'include']),
   included_file: new Set(['upstreams', 'exports', 'types', 'include']),
 };
@@ -54,14 +54,14 @@ export function peerReader(store: FileStore): PeerReader {
 function readFile(
   store: FileStore,
   path: string,
-  kind: keyof typeof seen,
+  kind: keyof typeof publicSections,
 ): Outcome<FileDefinitions | undefined> {
   const { value: document, diagnostics } = store.open(path);
   if (document?.root === undefined) return { value: undefined, diagnostics };
   const { root } = document;
   const sections =
     root.kind === 'map'
-      ? { ...root, entries: root.entries.filter(({ key }) => seen[kind].has(key)) }
+      ? { ...root, entries: root.entries.filter(({ key }) => publicSections[kind].has(key)) }
       : root;
   const faults = withoutOddBlanks(document, validateShape(sections, kind));
   const definitions = sections.kind === 'map' ? buildDefinitions(path, sections) : undefined;

@@ -1,4 +1,6 @@
-/** The quick fix that adds a missing export to an upstream, with the type that the place of the reference expects. */
+/**
+ * The quick fix that adds a missing export to an upstream, with the type expected at the reference.
+ */
 import { pathAt } from '../syntax/path-at.js';
 import type { Span } from '../text/source.js';
 import { builtIn, isAny, typeText, type Type } from '../types/type.js';
@@ -21,7 +23,7 @@ export function addExport(
   if (mention?.kind !== 'export' || upstream === undefined) return [];
   // A named type only fits itself, so the upstream needs the same definition.
   const definitions = new Map<string, Type>();
-  const type = withOwnNames(wantedType(located, span, mention.name), definitions);
+  const type = withLocalNames(inferExportType(located, span, mention.name), definitions);
   for (const { key } of upstream.definitions.flatMap((file) => file.types)) definitions.delete(key);
   const sections = {
     exports: [`${mention.name}: {type: ${typeText(type)}}`],
@@ -39,7 +41,7 @@ export function addExport(
     : [];
 }
 
-function wantedType(located: LocatedDocument, span: Span, name: string): Type {
+function inferExportType(located: LocatedDocument, span: Span, name: string): Type {
   const steps = pathAt(located.draft.root, span.start);
   const node = steps.at(-1)?.node;
   const pieces = node?.kind === 'string' ? parseReferences(node.value).pieces : [];
@@ -58,7 +60,7 @@ function wantedType(located: LocatedDocument, span: Span, name: string): Type {
     (type, step): Type => {
       if (step.kind !== 'index')
         return { kind: 'object', fields: [{ name: step.name, required: true, type }] };
-      // The items of a list can only have a type with a name.
+      // A list's item type cannot be written inline as a map, so give it a name.
       return {
         kind: 'list',
         item: typeText(type).startsWith('{')
@@ -70,9 +72,12 @@ function wantedType(located: LocatedDocument, span: Span, name: string): Type {
   );
 }
 
-/** The type with `VpcId` for `network.VpcId`. Adds the definitions of all named types in it to `definitions`. */
-function withOwnNames(type: Type, definitions: Map<string, Type>): Type {
-  const convert = (part: Type): Type => withOwnNames(part, definitions);
+/**
+ * Strips upstream prefixes (`network.VpcId` becomes `VpcId`) and collects all named types in
+ * `definitions`.
+ */
+function withLocalNames(type: Type, definitions: Map<string, Type>): Type {
+  const convert = (part: Type): Type => withLocalNames(part, definitions);
   switch (type.kind) {
     case 'named':
       if (!definitions.has(type.name)) definitions.set(type.name, convert(type.type));

@@ -1,6 +1,7 @@
 /**
- * The analysis of one inventory while its files are edited: all findings of `validate`, and the tree of every file. If a text
- * does not parse at the moment, a sketch of it takes the place of the tree, so that names and places are still available.
+ * Analyses an inventory while it is being edited, producing the diagnostics of `validate` and a
+ * tree for every file. A file that does not currently parse gets a sketch instead, so that its
+ * names and locations remain available.
  */
 import { join } from 'node:path';
 import { createFileStore, type FileStore } from '../load/file-store.js';
@@ -28,7 +29,7 @@ import { mentionsIn, type Mention } from './mentions.js';
 /** One file of an inventory. */
 export type Draft = Member;
 
-/** What an inventory and its files name. */
+/** An index of an inventory's files and the names in them. */
 export interface Names {
   /** The entry file. */
   readonly path: string;
@@ -36,7 +37,7 @@ export interface Names {
   readonly drafts: readonly Draft[];
   /** The definitions of each inventory and included file. */
   readonly definitions: readonly FileDefinitions[];
-  /** The entry file of the inventory that each upstream's name means. */
+  /** The entry file of each upstream, by name. */
   readonly upstreams: ReadonlyMap<string, string>;
   /** All paths that the result depends on. */
   readonly asked: ReadonlySet<string>;
@@ -48,10 +49,11 @@ export interface Analysis extends Names {
   /** The findings of `validate`. */
   readonly resolution: Resolution;
   /**
-   * The same if every text parses; otherwise the result with sketches in place of texts that do not parse, computed on demand.
+   * Returns `resolution` if every file parses. Otherwise resolves again on demand, using sketches
+   * for the broken files.
    */
   bestResolution(): Resolution;
-  /** The declarations, or the last valid ones if a text does not parse. */
+  /** The declarations, or the last valid ones if a file does not parse. */
   readonly declarations: Declarations | undefined;
   readonly exports: readonly OwnExport[];
 }
@@ -60,12 +62,12 @@ export interface Analysis extends Names {
 export interface Reading {
   readonly system: System;
   readonly path: string;
-  /** The paths that `system` was asked about; the analysis adds to them. */
+  /** The paths accessed through `system`. The set grows during the analysis. */
   readonly asked: ReadonlySet<string>;
   readonly parse: ParseText;
 }
 
-/** Analyses an inventory; `before` is the result for its previous texts. */
+/** Analyses an inventory. `before` is its previous analysis. */
 export function* analyse(reading: Reading, before?: Analysis): Steps<Analysis> {
   const { system, path, parse } = reading;
   const store = createFileStore(system, parse);
@@ -78,18 +80,18 @@ export function* analyse(reading: Reading, before?: Analysis): Steps<Analysis> {
   let sketched: Resolution | undefined;
   const bestResolution = (): Resolution =>
     (sketched ??= resolvePath(system, path, everything, { store: withSketches(store) }));
-  // A text that never parsed has no previous state to fall back on.
+  // A file that has never parsed has no previous analysis to fall back on.
   const past = before ?? bestResolution().loaded;
   return {
     ...names,
     resolution,
     bestResolution,
     declarations: declarations ?? past.declarations,
-    exports: lastKnown(names, exports, past.exports),
+    exports: exportsWithFallback(names, exports, past.exports),
   };
 }
 
-/** The files of `store`, with a sketch and no diagnostics for each text that does not parse. */
+/** Wraps `store` so that a file that does not parse yields a sketch and no diagnostics. */
 function withSketches(store: FileStore): FileStore {
   const files = new Map<string, ReturnType<FileStore['open']>>();
   const open: FileStore['open'] = (path) => {
@@ -104,13 +106,13 @@ function withSketches(store: FileStore): FileStore {
 }
 
 /** All exports; those that cannot be read keep their previous type. */
-function lastKnown(
+function exportsWithFallback(
   { definitions }: Names,
   exports: readonly OwnExport[],
   before: readonly OwnExport[],
 ): readonly OwnExport[] {
   if (exports.length > 0) return exports;
-  const byName = new Map(before.map((each) => [each.name, each]));
+  const byName = new Map(before.map((exported) => [exported.name, exported]));
   return definitions
     .flatMap((file) => file.exports)
     .map(({ name, sensitive, value, source, start, end }) => {
@@ -128,7 +130,7 @@ function lastKnown(
     });
 }
 
-/** Only the names, which is much faster. */
+/** Indexes an inventory's names, which is much faster than a full analysis. */
 export function readNames(
   { system, path, asked, parse }: Reading,
   workspace: Workspace = loadWorkspace(system, path, { parse }).value,
@@ -198,7 +200,7 @@ function upstreamsOf(
       folder &&
       inventoryNames
         .map((name) => join(folder, name))
-        .find((each) => system.kindOf(each) === 'file');
+        .find((file) => system.kindOf(file) === 'file');
     if (path !== undefined && !pathsByName.has(name)) pathsByName.set(name, path);
   }
   return pathsByName;

@@ -1,4 +1,4 @@
-/** What the handlers of requests share. */
+/** The context shared by all request handlers. */
 import type { Client } from './client.js';
 import type { Paths } from './paths.js';
 import type { OpenDocument } from './positions.js';

@@ -13,9 +13,12 @@ export interface Candidate {
   readonly detail?: string | undefined;
   /** Markdown. */
   readonly documentation?: string | undefined;
-  /** What replaces the text from `start` to `end`. */
+  /** The replacement for the text from `start` to `end`. */
   readonly insert: string;
-  /** The same with tab stops, for editors that take snippets. Candidates of the kind `snippet` are only for them. */
+  /**
+   * `insert` with tab stops, for editors that support snippets. Only they are offered candidates of
+   * kind `snippet`.
+   */
   readonly snippet?: string | undefined;
   readonly start: number;
   readonly end: number;
@@ -25,7 +28,7 @@ export interface Candidate {
   readonly rank: number;
 }
 
-/** The input of completion. */
+/** The context of a completion request. */
 export interface CompletionContext {
   readonly system: System;
   readonly located: LocatedDocument;
@@ -52,12 +55,12 @@ export function candidate(
   };
 }
 
-/** A key, with a colon if there is none yet. */
+/** Returns the text to insert for a key, adding a colon if there is none yet. */
 export function keyed(target: CompletionTarget, name: string, value = ''): string {
   return target.isClosed && target.slot === 'key' ? name : `${name}: ${value}`;
 }
 
-/** Whether keys match a pattern: `*` is any key, 0 any item. */
+/** Whether a path matches a pattern, in which `*` matches any key and 0 any list item. */
 export function matches(path: readonly CursorStep[], pattern: readonly CursorStep[]): boolean {
   return (
     path.length === pattern.length &&
@@ -65,7 +68,7 @@ export function matches(path: readonly CursorStep[], pattern: readonly CursorSte
   );
 }
 
-/** The steps from a service on, in the inventory or in a file of the service; none elsewhere. */
+/** Returns `path` relative to the enclosing service or service file; empty outside a service. */
 export function stepsInService(kind: FileKind, path: readonly CursorStep[]): readonly CursorStep[] {
   if (kind === 'service_file') return path;
   return path[0] === 'services' ? path.slice(2) : [];

@@ -11,7 +11,10 @@ import {
   type MessageWriter,
 } from 'vscode-languageserver/node';
 
-/** How the editor is reached. It listens on the pipe or on the port of 127.0.0.1, and the server connects. */
+/**
+ * The transport to the editor. For a pipe or a port on 127.0.0.1, the editor listens and the server
+ * connects.
+ */
 export type Channel =
   | { readonly kind: 'stdio' }
   | { readonly kind: 'node-ipc' }

@@ -85,7 +85,7 @@ export class Client {
       this.connection.console[level === 'debug' ? 'log' : level](message);
   }
 
-  /** Lets a request to the editor finish by itself; a failure is logged. */
+  /** Logs the failure of a request to the editor without waiting for it. */
   inBackground(request: Promise<unknown>): void {
     request.catch((error: unknown) => {
       this.log('error', `a request to the editor failed: ${String(error)}`);

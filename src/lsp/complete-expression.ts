@@ -27,7 +27,7 @@ interface JinjaCode {
   readonly token: JinjaToken;
 }
 
-/** Undefined if the cursor is not in an expression, or in the code of a template. */
+/** Returns undefined unless the cursor is in an expression or in the code part of a template. */
 export function completeExpression(
   context: CompletionContext,
   target: CompletionTarget,
@@ -84,14 +84,14 @@ function unescaped(text: string, quote: CompletionTarget['quote']): string {
   return text.replaceAll(quote === '"' ? '\\"' : "''", quote);
 }
 
-/** Whether an operator is due at the cursor, rather than a variable. */
+/** Whether an operator is expected at the cursor, rather than a variable. */
 function followsOperand({ text, form, token }: JinjaCode): boolean {
   const previous = scanJinja(text.slice(0, token.start), form).at(-1);
   if (previous === undefined || text.slice(previous.end, token.start).trim() !== '') return false;
   return previous.kind === 'operator' ? ')]}'.includes(previous.text) : previous.kind !== 'keyword';
 }
 
-/** What can take the place of the last of these keys. */
+/** Returns the candidates for the last key in `keys`. */
 function readableKeys(context: CompletionContext, keys: ValueKeys): readonly KeyOffer[] {
   const ansible = context.located.analysis.definitions[0]?.ansible;
   if (keys.length === 0 || ansible === undefined) return [];
@@ -153,7 +153,9 @@ function stringCandidates(
   }
 }
 
-/** What the string at the cursor is compared with. Code that is not finished is tried with likely endings. */
+/**
+ * Finds what the string at the cursor is compared with. Tries likely endings for incomplete code.
+ */
 function subjectOf({ text, form, token }: JinjaCode): ComparedName | undefined {
   const [quote = ''] = token.text;
   const head = text.slice(0, token.start);

@@ -1,4 +1,7 @@
-/** Offers whole references at a value before `${` is typed: the exports, and the parts of them, that have the expected type. */
+/**
+ * Suggests complete references before `${` is typed: exports, or parts of them, that have the
+ * expected type.
+ */
 import { fits } from '../types/fits.js';
 import { isAny, typeText, type Type } from '../types/type.js';
 import { candidate, type Candidate, type CompletionContext } from './candidate.js';
@@ -62,7 +65,10 @@ export function completeFitting(
     );
 }
 
-/** Searches breadth first, and not below a value that fits as a whole. `keyQuote` encloses keys that are not words. */
+/**
+ * Searches the exports breadth first, without descending into values that already fit. `keyQuote`
+ * quotes keys that are not plain words.
+ */
 function fittingOffers(
   { located, analyses }: CompletionContext,
   expected: Type | undefined,

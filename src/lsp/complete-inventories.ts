@@ -1,4 +1,7 @@
-/** Completes `source` and `include` with whole relative paths: of the inventories nearby, or of the files that can be a part of one. */
+/**
+ * Completes whole relative paths: nearby inventories for `source`, and includable files for
+ * `include`.
+ */
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { isPlainText, quoted } from '../syntax/scalar-style.js';
 import type { System } from '../system.js';
@@ -10,7 +13,7 @@ import type { CompletionTarget } from './where.js';
 const maxEntries = 5000;
 const maxCandidates = 100;
 
-/** The nearest rank first. The inventory's own files and what it names elsewhere are omitted. */
+/** Ranks nearer paths first. Omits the inventory's own files and paths that it already uses. */
 export function completeInventories(
   { system, located: { analysis, draft } }: CompletionContext,
   target: CompletionTarget,
@@ -27,7 +30,7 @@ export function completeInventories(
   const taken = new Set(
     [draft.source.path, ...parts, ...upstreams, ...items].map((path) => system.realPath(path)),
   );
-  const isWanted = (path: string): boolean => {
+  const isEligible = (path: string): boolean => {
     if (isSource !== isInventoryName(basename(path)) || taken.has(system.realPath(path)))
       return false;
     const text = readText(system, path) ?? '';
@@ -36,7 +39,7 @@ export function completeInventories(
   const typedFolder = resolve(folder, target.before.replace(/[^/]*$/, ''));
   const candidates: Candidate[] = [];
   for (const path of yamlFilesAround(system, typedFolder, topOf(system, folder))) {
-    if (!isWanted(path)) continue;
+    if (!isEligible(path)) continue;
     const steps = relative(folder, isSource ? dirname(path) : path).split(sep);
     const label =
       (target.before.startsWith('./') && steps[0] !== '..' ? './' : '') + (steps.join('/') || '.');
@@ -53,7 +56,10 @@ export function completeInventories(
   return candidates;
 }
 
-/** The search ends at the root of the work tree or else of the workspace, but always covers the siblings of `folder`. */
+/**
+ * Returns the search root: the Git work tree, or else the workspace. It always covers the siblings
+ * of `folder`.
+ */
 function topOf(system: System, folder: string): string {
   const root = workTreeOf(system, folder) ?? system.cwd;
   return isBelow(folder, root) ? root : dirname(folder);

@@ -1,4 +1,6 @@
-/** Completes names of the inventory where each kind belongs, without those that the list already contains. */
+/**
+ * Completes the names of tags, services, hosts and components, omitting those already in the list.
+ */
 import { tagGroup } from '../model/safe-name.js';
 import type { Analysis } from './analysis.js';
 import {
@@ -79,14 +81,17 @@ function keys(
   if (matches(target.path, ['tags', '*', 'services']))
     return offer('service')
       .filter(({ label }) => !target.siblings.has(label))
-      .map((each) => ({ ...each, insert: keyed(target, each.label, '{}') }));
+      .map((service) => ({ ...service, insert: keyed(target, service.label, '{}') }));
   if (!matches(target.path, ['variables'])) return [];
   return pathsSet(analysis)
     .filter((name) => !target.siblings.has(name))
     .map((name) => candidate(target, 'variable', name, { insert: keyed(target, name) }));
 }
 
-/** Hosts, after a user or previous jump hosts in the same value. They rank after references, which are fewer. */
+/**
+ * Completes a jump host, even after `user@` or a comma. Hosts rank below references, which are
+ * fewer.
+ */
 function jumps(analysis: Analysis, target: CompletionTarget): Candidate[] {
   const typed = /[^@,]*$/.exec(target.before)?.[0] ?? '';
   const start = target.start + target.before.length - typed.length;
@@ -96,26 +101,26 @@ function jumps(analysis: Analysis, target: CompletionTarget): Candidate[] {
   }));
 }
 
-/** Of very many hosts, only the first that contain the typed text. */
+/** Returns all host names or, if there are too many, the first `maxHosts` that contain `typed`. */
 export function hostNames(analysis: Analysis, typed: string): readonly string[] {
   const { hosts } = analysis.resolution.loaded.inventory;
-  const all =
+  const allNames =
     hosts.length > 0
       ? hosts.map(({ name }) => name)
       : analysis.definitions
           .flatMap((file) => file.hosts)
           .flatMap(({ name }) => hostsIn(name.name));
-  return all.length <= maxHosts
-    ? all
-    : all.filter((name) => name.includes(typed)).slice(0, maxHosts);
+  return allNames.length <= maxHosts
+    ? allNames
+    : allNames.filter((name) => name.includes(typed)).slice(0, maxHosts);
 }
 
-/** Possible parents of a group: the groups of tags and of conditions. */
+/** Suggests parent groups: tag groups and conditional groups. */
 export function groups(analysis: Analysis, target: CompletionTarget): Candidate[] {
   const { definitions } = analysis;
   const [{ ansible } = { ansible: undefined }] = definitions;
   if (ansible === undefined) return [];
-  const ofTags = definitions
+  const tagGroups = definitions
     .flatMap((file) => file.tags)
     .map(({ name }) =>
       candidate(target, 'tag', tagGroup(name, ansible), {
@@ -124,7 +129,7 @@ export function groups(analysis: Analysis, target: CompletionTarget): Candidate[
       }),
     );
   return [
-    ...ofTags,
+    ...tagGroups,
     ...ansible.groups.map(({ name }) =>
       candidate(target, 'value', name, { detail: 'a condition' }),
     ),

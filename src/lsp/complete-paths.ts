@@ -13,7 +13,7 @@ import {
 import { completeInventories } from './complete-inventories.js';
 import type { CursorStep, CompletionTarget } from './where.js';
 
-/** The kinds of files that a path may refer to at a place. */
+/** Returns the kind of file that the field at `path` refers to, if it holds a file path. */
 export function pathKindAt(
   kind: FileKind,
   path: readonly CursorStep[],
@@ -40,10 +40,10 @@ export function completePaths(context: CompletionContext, target: CompletionTarg
     system,
     located: { draft },
   } = context;
-  const wanted = target.slot === 'value' ? pathKindAt(draft.kind, target.path) : undefined;
-  if (wanted === undefined) return [];
+  const pathKind = target.slot === 'value' ? pathKindAt(draft.kind, target.path) : undefined;
+  if (pathKind === undefined) return [];
   const isRelative = !isAbsolute(target.before) && draft.source.link === undefined;
-  if (isRelative && (wanted === 'inventory' || target.path[0] === 'include'))
+  if (isRelative && (pathKind === 'inventory' || target.path[0] === 'include'))
     return completeInventories(context, target);
   const slash = target.before.lastIndexOf('/') + 1;
   const typed = target.before.slice(slash);
@@ -70,18 +70,18 @@ export function completePaths(context: CompletionContext, target: CompletionTarg
       return [];
     if (
       kind === 'file' &&
-      (wanted === 'inventory' || (wanted === 'yaml' && !/\.ya?ml$/.test(name)))
+      (pathKind === 'inventory' || (pathKind === 'yaml' && !/\.ya?ml$/.test(name)))
     )
       return [];
     const isInventory =
       kind === 'folder' &&
-      wanted === 'inventory' &&
+      pathKind === 'inventory' &&
       inventoryNames.some((name) => system.kindOf(join(resolvedPath, name)) === 'file');
     return [
       {
         ...candidate(target, kind === 'file' ? 'file' : 'folder', name, {
           rank: kind === 'file' || isInventory ? 0 : 1,
-          insert: kind === 'folder' && wanted !== 'inventory' ? `${name}/` : name,
+          insert: kind === 'folder' && pathKind !== 'inventory' ? `${name}/` : name,
         }),
         start,
       },

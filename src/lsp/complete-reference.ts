@@ -1,4 +1,7 @@
-/** Completes references: after `${` upstreams, then exports, then fields, keys and items. Those whose type fits come first. */
+/**
+ * Completes references after `${`: upstreams, then exports, then fields, keys and items. Candidates
+ * of the expected type rank first.
+ */
 import type { FileKind } from '../schema/locate.js';
 import { fits } from '../types/fits.js';
 import { builtIn, plainType, typeText, unionOf, type Type } from '../types/type.js';
@@ -51,7 +54,7 @@ export function completeReference(
     /^([\w-]+)\.(?:([\w-]+)(.*))?$/s.exec(target.before.slice(open + 2)) ?? [];
   if (upstream === undefined)
     return upstreams.map(({ name, directory }) =>
-      put(
+      referenceCandidate(
         typing,
         { typed: target.before.slice(open + 2), label: name },
         {
@@ -65,7 +68,7 @@ export function completeReference(
   const expected = !isWhole ? anyText : expectedTypeAt(context.located, target.path);
   if (exported === undefined || steps === '') {
     return exports.map((ownExport) =>
-      put(
+      referenceCandidate(
         typing,
         { typed: exported ?? '', label: ownExport.name },
         {
@@ -78,11 +81,11 @@ export function completeReference(
       ),
     );
   }
-  const chosenExport = exports.find((each) => each.name === exported);
+  const chosenExport = exports.find((declared) => declared.name === exported);
   return chosenExport === undefined ? [] : completePart(typing, chosenExport, steps, expected);
 }
 
-/** The parts of the value that the reference refers to so far. */
+/** Suggests the fields, keys or items of the value that the reference points to so far. */
 function completePart(
   typing: Typing,
   exported: OwnExport,
@@ -104,13 +107,13 @@ function completePart(
       partValueText(childPart),
     );
     if (field !== undefined && typeof name === 'string' && isWord(name))
-      return put(
+      return referenceCandidate(
         typing,
         { typed: field, label: name },
         { ...insertion(typing, { name }, childPart, expected), documentation },
       );
     const bracketed = `${typeof name === 'number' ? name : quote + name + quote}]`;
-    const rest = isBracketEnd;
+    const rest = bracketEnd;
     const { insert, ...overrides } = insertion(
       typing,
       { name: bracketed, rest },
@@ -119,12 +122,12 @@ function completePart(
     );
     const label = String(name);
     return field === undefined
-      ? put(
+      ? referenceCandidate(
           typing,
           { typed: key, label, rest },
           { ...overrides, documentation, insert, filter: bracketed },
         )
-      : put(
+      : referenceCandidate(
           typing,
           { typed: `.${field}`, label },
           {
@@ -138,8 +141,8 @@ function completePart(
 }
 
 /** The rest of the word after the cursor, including the end of a key in brackets. */
-const isWordEnd = /(?:\w|-(?=\w))*/y;
-const isBracketEnd = /[\w.-]*(?:\\?["'])?\]?/y;
+const wordEnd = /(?:\w|-(?=\w))*/y;
+const bracketEnd = /[\w.-]*(?:\\?["'])?\]?/y;
 
 function isWord(name: string): boolean {
   return /^[A-Za-z0-9_][\w-]*$/.test(name);
@@ -157,9 +160,9 @@ interface ReplacedText {
   readonly rest?: RegExp;
 }
 
-function put(
+function referenceCandidate(
   typing: Typing,
-  { typed, label, rest = isWordEnd }: ReplacedText,
+  { typed, label, rest = wordEnd }: ReplacedText,
   overrides: Parameters<typeof candidate>[3],
 ): Candidate {
   return {
@@ -169,18 +172,21 @@ function put(
   };
 }
 
-/** The rank of a candidate and its text, which ends with a brace unless only a part of the value can fit. */
+/**
+ * Returns a candidate's rank and text. The text ends with `}`, or with `.` if only a nested value
+ * could fit.
+ */
 function insertion(
   typing: Typing,
-  { name, rest = isWordEnd }: { readonly name: string; readonly rest?: RegExp },
+  { name, rest = wordEnd }: { readonly name: string; readonly rest?: RegExp },
   part: ValuePart,
   expected: Type | undefined,
 ): { readonly detail: string; readonly rank: number; readonly insert: string } {
   const rank = rankOf(part, expected);
-  const goesOn = rank > 0 && ['object', 'map'].includes(plainType(part.type).kind);
+  const needsStep = rank > 0 && ['object', 'map'].includes(plainType(part.type).kind);
   const following = typing.text.slice(endOf(typing, rest));
-  const isClosed = goesOn ? /^[}.[]/.test(following) : following.startsWith('}');
-  const closing = goesOn ? '.' : '}';
+  const isClosed = needsStep ? /^[}.[]/.test(following) : following.startsWith('}');
+  const closing = needsStep ? '.' : '}';
   return { detail: typeText(part.type), rank, insert: isClosed ? name : name + closing };
 }
 
@@ -203,8 +209,8 @@ const anyText = unionOf([
 /** The start of the unclosed reference; -1 if there is none. */
 function openReference(before: string): number {
   const open = before.lastIndexOf('${');
-  const written = before.slice(open + 2).replace(/(?<=\[\s*)(\\?["']).*?(?:\1|$)/g, '');
-  return open < 0 || before[open - 1] === '$' || /[}\s]/.test(written) ? -1 : open;
+  const body = before.slice(open + 2).replace(/(?<=\[\s*)(\\?["']).*?(?:\1|$)/g, '');
+  return open < 0 || before[open - 1] === '$' || /[}\s]/.test(body) ? -1 : open;
 }
 
 /** Whether references are allowed here and the value has no tag that makes it literal text. */

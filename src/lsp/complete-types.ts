@@ -13,26 +13,36 @@ export function completeTypes(
     return [];
   const typed = /[\w.-]*$/.exec(target.before)?.[0] ?? '';
   const start = target.start + target.before.length - typed.length;
-  const put = (name: string, rank: number, detail?: string, documentation?: string): Candidate => ({
+  const typeCandidate = (
+    name: string,
+    rank: number,
+    detail?: string,
+    documentation?: string,
+  ): Candidate => ({
     ...candidate(target, 'type', name, { rank, detail, documentation }),
     start,
     end: start + typed.length,
   });
   const ownTypes = analysis.definitions.flatMap((file) => file.types.map((entry) => entry.key));
   const upstreamTypes = [...analysis.upstreams].flatMap(([name, upstreamPath]) => {
-    const upstream = analyses.find((analyse) => analyse.path === upstreamPath);
+    const upstream = analyses.find((inventory) => inventory.path === upstreamPath);
     return (upstream?.definitions ?? [])
       .flatMap((file) => file.types)
       .map(({ key }) =>
-        put(`${name}.${key}`, 1, 'from an upstream', descriptionIn(upstream, 'types', key)),
+        typeCandidate(
+          `${name}.${key}`,
+          1,
+          'from an upstream',
+          descriptionIn(upstream, 'types', key),
+        ),
       );
   });
   return [
     ...ownTypes.map((name) =>
-      put(name, 0, 'declared here', descriptionIn(analysis, 'types', name)),
+      typeCandidate(name, 0, 'declared here', descriptionIn(analysis, 'types', name)),
     ),
     ...upstreamTypes,
-    ...[...Object.keys(builtIns), 'list<', 'map<'].map((name) => put(name, 2)),
+    ...[...Object.keys(builtIns), 'list<', 'map<'].map((name) => typeCandidate(name, 2)),
   ];
 }
 

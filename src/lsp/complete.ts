@@ -41,12 +41,12 @@ function candidatesAt(
   text: string,
 ): readonly Candidate[] {
   const { draft } = context.located;
-  const only =
+  const exclusiveCandidates =
     completeReference(context, target, text) ??
     completeYamlTag(context, target) ??
     completeExpression(context, target, text);
-  if (only !== undefined) return only;
-  const offered = [
+  if (exclusiveCandidates !== undefined) return exclusiveCandidates;
+  const offers = [
     ...completeNames(context, target),
     ...completePaths(context, target),
     ...completeTypes(context, target),
@@ -55,7 +55,7 @@ function candidatesAt(
     ...completeFitting(context, target, text),
     ...completeDefinition(draft.kind, target),
   ];
-  return [...new Map(offered.map((each) => [`${each.label} ${each.kind}`, each])).values()];
+  return [...new Map(offers.map((offer) => [`${offer.label} ${offer.kind}`, offer])).values()];
 }
 
 function completeFields(
@@ -113,7 +113,7 @@ function collectionName(schema: Schema): 'map' | 'list' | undefined {
   return takes(schema, 'array') ? 'list' : undefined;
 }
 
-/** What `ansible.lint` can change. */
+/** Suggests the codes that `ansible.lint` can configure. */
 function lintCodesAt(
   kind: LocatedDocument['draft']['kind'],
   target: CompletionTarget,

@@ -33,9 +33,9 @@ const itemKinds: Readonly<Record<Candidate['kind'], CompletionItemKind>> = {
   snippet: CompletionItemKind.Snippet,
 };
 
-/** The command of VS Code that opens the menu. Other editors can implement it under the same name. */
+/** The VS Code command that opens the menu. Other editors can implement it under the same name. */
 const reopen = { title: 'Continue completion', command: 'editor.action.triggerSuggest' };
-/** The ends of texts after which there is more to complete. */
+/** Matches inserted text after which there is more to complete. */
 const unfinished = /(?:[./<]|: |\$0[\]}]?)$/;
 
 /** A list that was cut short is marked as incomplete, so that the editor asks again as the user types. */

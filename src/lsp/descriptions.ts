@@ -1,4 +1,4 @@
-/** The descriptions that users have written, and those of the names that Ansible and Jinja define. */
+/** Looks up descriptions: those that users wrote, and built-in ones for Ansible and Jinja names. */
 import { builtInVariables } from '../expr/built-in-variables.js';
 import { pluginsOf } from '../expr/expressions.js';
 import type { Node } from '../syntax/node.js';
@@ -10,7 +10,7 @@ import type { Analysis, Names } from './analysis.js';
 import { ansibleVariables } from './ansible-variables.js';
 import { nodeAt } from './tree.js';
 
-/** Joins the texts that are present as paragraphs; undefined if there are none. */
+/** Joins the non-empty strings as paragraphs; undefined if there are none. */
 export function paragraphs(...texts: readonly (string | undefined)[]): string | undefined {
   const text = texts
     .filter((paragraph) => paragraph !== undefined && paragraph !== '')
@@ -18,7 +18,7 @@ export function paragraphs(...texts: readonly (string | undefined)[]): string | 
   return text === '' ? undefined : text;
 }
 
-/** The description of a definition, in whichever file of the inventory it is. */
+/** Returns a definition's description, searching all files in the inventory. */
 export function descriptionIn(
   names: Names | undefined,
   section: 'tags' | 'exports' | 'types' | 'variables',
@@ -36,7 +36,7 @@ function descriptionOf(definition: Node | undefined): string | undefined {
   return definition && refinementDescription(nodeAt(definition, 'type'));
 }
 
-/** In an object type, `description` would be a field. */
+/** Returns a refined type's description. In an object type, `description` is just a field name. */
 function refinementDescription(type: Node | undefined): string | undefined {
   return (nodeAt(type, 'type') ?? nodeAt(type, 'enum')) && descriptionOf(type);
 }
@@ -94,7 +94,7 @@ export function exportDescription(
   );
 }
 
-/** The description of a variable or a part of one. Keys that are not strings are items of lists. */
+/** The description of a variable or a part of one. Non-string keys are list items. */
 export function variableDescription(
   analysis: Analysis,
   keys: readonly (string | number | null)[],

@@ -16,7 +16,7 @@ export interface QuickFix {
   readonly isPreferred: boolean;
 }
 
-/** The edit with the line ends that its file has. */
+/** Converts an edit to its file's line endings. */
 export function withLineEnds({ span, text }: Edit): Edit {
   return { span, text: text.replace(/\r?\n/g, lineBreakOf(span.source.text)) };
 }
@@ -99,16 +99,16 @@ function isFlow({ source, start }: MapNode): boolean {
   return source.text[start] === '{';
 }
 
-/** Gives a definition an order. */
+/** Sets or adds a definition's `order`. */
 export function setOrder(definition: Entry, order: number): Edit | undefined {
-  const written =
+  const currentOrder =
     definition.value.kind === 'map' ? findEntry(definition.value, 'order')?.value : undefined;
-  return written === undefined
+  return currentOrder === undefined
     ? addEntries(definition, [`order: ${order}`])
-    : { span: spanOf(written), text: String(order) };
+    : { span: spanOf(currentOrder), text: String(order) };
 }
 
-/** The entry of a name in a section. */
+/** Finds the entry called `name` in a top-level section. */
 export function entryIn(root: MapNode, section: string, name: string): Entry | undefined {
   const map = findEntry(root, section)?.value;
   return map?.kind === 'map' ? findEntry(map, name) : undefined;
@@ -118,7 +118,7 @@ function insert(source: Source, offset: number, text: string): Edit {
   return { span: { source, start: offset, end: offset }, text };
 }
 
-/** As many spaces as there are characters before an offset on its line. */
+/** Returns the spaces that indent a new line to the column of `offset`. */
 export function indentOf({ text }: Source, offset: number): string {
   return ' '.repeat(offset - (text.lastIndexOf('\n', offset - 1) + 1));
 }

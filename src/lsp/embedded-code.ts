@@ -1,4 +1,4 @@
-/** The strings of a file that contain code: expressions, templates and references. */
+/** Finds the strings in a file that contain code: expressions, templates and references. */
 import { codeRanges, scanJinja, type JinjaForm, type JinjaToken } from '../expr/scan-jinja.js';
 import type { FileKind } from '../schema/locate.js';
 import { scannedInInventory, scannedInService, type Scanned } from '../schema/reference-places.js';
@@ -16,13 +16,13 @@ export interface JinjaText {
 
 export interface EmbeddedCode {
   readonly jinja: readonly JinjaText[];
-  /** They only contain references if the inventory has upstreams. */
+  /** Strings that may contain references. Relevant only if the inventory has upstreams. */
   readonly references: readonly StringNode[];
 }
 
 const codeByRoot = new WeakMap<MapNode, EmbeddedCode>();
 
-/** A string that aliases repeat is listed once. */
+/** Finds the code in a file. A string reused through aliases is listed once. */
 export function embeddedCode({
   root,
   kind,
@@ -85,7 +85,7 @@ function scannedBelow(scanned: Scanned | undefined, key: string): Scanned | unde
   return scanned === 'deep' ? scanned : undefined;
 }
 
-/** The tokens of a text with their places in the file. A string is given without its quotes. */
+/** Returns the Jinja tokens with their spans in the file. String tokens exclude their quotes. */
 export function placedTokens({
   node,
   form,

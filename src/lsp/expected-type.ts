@@ -1,4 +1,4 @@
-/** The declared type of the value at a place, if there is one. */
+/** Finds the declared type of the value at a path, if there is one. */
 import type { LocatedDocument } from './session.js';
 import { declaredTypeAt, typeBelow } from '../types/type-at.js';
 import type { Type } from '../types/type.js';
@@ -13,7 +13,9 @@ export function expectedTypeAt(
   return variableType(located, path) ?? exportType(located, path) ?? fieldType(located, path);
 }
 
-/** The steps below `vars`, or below the `options` of a transport, that lead to a place; undefined elsewhere. */
+/**
+ * Returns `path` relative to the enclosing `vars` or transport `options`; undefined outside them.
+ */
 export function stepsBelowVars(path: readonly CursorStep[]): readonly CursorStep[] | undefined {
   const [section, , field] = path;
   if (section === 'vars') return path.slice(1);
@@ -40,7 +42,7 @@ function exportType(
 ): Type | undefined {
   if (draft.kind === 'service_file' || section !== 'exports' || field !== 'value') return undefined;
   const ownExport = analysis.exports.find(
-    (each) => each.name === name && each.typeSpan !== undefined,
+    (exported) => exported.name === name && exported.typeSpan !== undefined,
   );
   return ownExport && typeBelow(ownExport.type, rest);
 }

@@ -1,4 +1,4 @@
-/** The exports of another inventory, as far as its own analysis knows them. */
+/** Looks up another inventory's exports in its latest analysis. */
 import type { OwnExport } from '../upstream/own-exports.js';
 import type { Analysis } from './analysis.js';
 
@@ -7,5 +7,5 @@ export function exportsOf(
   analyses: readonly Analysis[],
   path: string | undefined,
 ): readonly OwnExport[] {
-  return analyses.find((analyse) => analyse.path === path)?.exports ?? [];
+  return analyses.find((analysis) => analysis.path === path)?.exports ?? [];
 }

@@ -14,7 +14,7 @@ const maxParentFolders = 8;
 const maxFolders = 3000;
 const maxInventories = 300;
 const maxBytes = 4 * 1024 * 1024;
-const skipped = new Set(['node_modules', '__pycache__', 'venv']);
+const skippedFolders = new Set(['node_modules', '__pycache__', 'venv']);
 
 /** Inventories that may contain the file at `path`, the nearest first. The search does not go above `folders`. */
 export function* inventoriesAbove(
@@ -42,11 +42,11 @@ export function* inventoriesAbove(
  */
 export function foldersAround(path: string, folders: readonly string[]): readonly string[] {
   const home = folders.find((folder) => isBelow(path, folder));
-  const around: string[] = [];
+  const ancestors: string[] = [];
   if (home !== undefined)
     for (let folder = dirname(path); folder.length > home.length; folder = dirname(folder))
-      around.push(folder);
-  return [...around, ...folders];
+      ancestors.push(folder);
+  return [...ancestors, ...folders];
 }
 
 /** Searches folders one by one. The kind of each file is cached until the file changes. */
@@ -64,22 +64,22 @@ export function inventoryFinder(system: System): FindInventories {
   };
   return (folders) => {
     const inventories = new Set<string>();
-    const seen = new Set<string>();
-    const open = [...folders].reverse();
+    const visited = new Set<string>();
+    const stack = [...folders].reverse();
     for (
-      let folder = open.pop();
-      folder !== undefined && seen.size < maxFolders && inventories.size < maxInventories;
-      folder = open.pop()
+      let folder = stack.pop();
+      folder !== undefined && visited.size < maxFolders && inventories.size < maxInventories;
+      folder = stack.pop()
     ) {
       const real = system.realPath(folder);
-      if (seen.has(real)) continue;
-      seen.add(real);
+      if (visited.has(real)) continue;
+      visited.add(real);
       for (const name of system.listFolder(folder) ?? []) {
         if (!isSearched(name)) continue;
         const path = join(folder, name);
         if (isYaml(name)) {
           if (isInventory(path)) inventories.add(path);
-        } else if (system.kindOf(path) === 'folder') open.push(path);
+        } else if (system.kindOf(path) === 'folder') stack.push(path);
       }
     }
     return [...inventories];
@@ -105,7 +105,7 @@ function isCandidate(system: System, path: string): boolean {
     : isMarkedEntry(path, text) || mayBeEntry(text);
 }
 
-/** Undefined if the file cannot be read, or is too large to look into. */
+/** Returns undefined if the file is unreadable or too large to inspect. */
 export function readText(system: System, path: string): string | undefined {
   const read = system.readFile(path);
   return 'failure' in read || read.bytes.length > maxBytes
@@ -119,7 +119,7 @@ function stampText(stamp: Stamp | object): string {
 
 /** False for hidden files and for the folders of package managers. */
 export function isSearched(name: string): boolean {
-  return !name.startsWith('.') && !skipped.has(name);
+  return !name.startsWith('.') && !skippedFolders.has(name);
 }
 
 export function isYaml(name: string): boolean {

@@ -1,6 +1,6 @@
 /**
- * Quick fixes for diagnostics: their suggestions, another order, a missing definition, or another structure.
- * A diagnostic can have several fixes.
+ * Quick fixes that apply a diagnostic's suggestion, change an order, add a missing definition or
+ * restructure a field. A diagnostic can have several fixes.
  */
 import type { Diagnostic } from '../diagnostics/diagnostic.js';
 import { titleOf } from '../diagnostics/suggestion.js';
@@ -20,18 +20,18 @@ export function fixesFor(
 ): readonly QuickFix[] {
   const draft = analysis.drafts.find(({ source }) => source === diagnostic.span.source);
   return [
-    ...suggested(diagnostic),
-    ...orders(diagnostic, analysis),
+    ...suggestionFixes(diagnostic),
+    ...orderFixes(diagnostic, analysis),
     ...(draft === undefined
       ? []
       : [
-          ...missing(diagnostic, { analysis, draft }, analyses),
+          ...definitionFixes(diagnostic, { analysis, draft }, analyses),
           ...structureFixes(diagnostic, draft),
         ]),
   ].map((fix) => ({ ...fix, edits: fix.edits.map(withLineEnds) }));
 }
 
-function suggested({ suggestions = [] }: Diagnostic): QuickFix[] {
+function suggestionFixes({ suggestions = [] }: Diagnostic): QuickFix[] {
   return suggestions.map((suggestion, index) => ({
     title: titleOf(suggestion),
     edits: [{ span: suggestion.span, text: suggestion.replacement }],
@@ -39,31 +39,33 @@ function suggested({ suggestions = [] }: Diagnostic): QuickFix[] {
   }));
 }
 
-const aboutOrders: ReadonlySet<string> = new Set([
+const orderCodes: ReadonlySet<string> = new Set([
   'resolve/equal-service-order',
   'resolve/equal-order-conflict',
   'check/include-order',
 ]);
 
 /** Fixes for two definitions of the same order: raises one of them to the next free order. */
-function orders(diagnostic: Diagnostic, { drafts, resolution }: Analysis): QuickFix[] {
+function orderFixes(diagnostic: Diagnostic, { drafts, resolution }: Analysis): QuickFix[] {
   const { code, span, related } = diagnostic;
   const { tags, services } = resolution.loaded.inventory;
   const isService = code === 'resolve/equal-service-order';
-  if (!aboutOrders.has(code)) return [];
+  if (!orderCodes.has(code)) return [];
   const section = isService ? 'services' : 'tags';
-  const places =
-    code === 'check/include-order' ? [span] : [span, ...related.map((each) => each.span)];
-  const taken = new Set([...(isService ? services : tags).values()].map((each) => each.order));
+  const spans =
+    code === 'check/include-order' ? [span] : [span, ...related.map((note) => note.span)];
+  const usedOrders = new Set(
+    [...(isService ? services : tags).values()].map((definition) => definition.order),
+  );
   const relatedTag =
-    code === 'check/include-order' ? tagAt(drafts, related[0]?.span, section) : undefined;
+    code === 'check/include-order' ? definitionAt(drafts, related[0]?.span, section) : undefined;
   const fixesByOwner = new Map<string, QuickFix>();
-  for (const orderSpan of places) {
-    const owner = tagAt(drafts, orderSpan, section);
+  for (const orderSpan of spans) {
+    const owner = definitionAt(drafts, orderSpan, section);
     const order = (isService ? services : tags).get((relatedTag ?? owner)?.name ?? '')?.order;
     if (owner === undefined || order === undefined || fixesByOwner.has(owner.name)) continue;
     let free = order + 1;
-    while (taken.has(free)) free++;
+    while (usedOrders.has(free)) free++;
     const edit = setOrder(owner.entry, free);
     if (edit !== undefined)
       fixesByOwner.set(owner.name, {
@@ -75,8 +77,8 @@ function orders(diagnostic: Diagnostic, { drafts, resolution }: Analysis): Quick
   return [...fixesByOwner.values()];
 }
 
-/** The definition in a section that contains a place. */
-function tagAt(
+/** Finds the definition in `section` that contains `span`. */
+function definitionAt(
   drafts: readonly Draft[],
   span: Span | undefined,
   section: string,
@@ -90,7 +92,7 @@ function tagAt(
 }
 
 /** Fixes that add a missing definition. */
-function missing(
+function definitionFixes(
   { code, span }: Diagnostic,
   located: LocatedDocument,
   analyses: readonly Analysis[],
@@ -132,7 +134,7 @@ function missing(
   }
 }
 
-/** An order after those of all services. */
+/** Returns an order higher than that of any existing service. */
 function nextOrder({ resolution }: Analysis): number {
   return (
     [...resolution.loaded.inventory.services.values()].reduce(

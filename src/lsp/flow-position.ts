@@ -81,7 +81,7 @@ function readUpTo(
   return { frames, index };
 }
 
-/** Makes one word of `${network.vpc_id}`, which users type before they add its quotes. */
+/** Merges the tokens of an unquoted `${network.vpc_id}`, since users often add the quotes last. */
 function joinWords(text: string, tokens: readonly Token[]): Token[] {
   const words: Token[] = [];
   let isInReference = false;

@@ -1,4 +1,4 @@
-/** Keeps a session in step with everything but the open texts: the editor's folders, its settings, and files on disk. */
+/** Keeps a session in sync with the editor's folders and settings, and with files on disk. */
 import { resolve } from 'node:path';
 import { DidChangeWatchedFilesNotification, type Connection } from 'vscode-languageserver/node';
 import type { Client } from './client.js';
@@ -53,7 +53,10 @@ function followFolders({ connection, client, session, paths, onChange }: Followi
   });
 }
 
-/** An editor watches its own folders at most, but upstreams and included files can be anywhere. */
+/**
+ * Watches files, and polls those that the editor does not cover: upstreams and included files can
+ * be outside its folders.
+ */
 function followFiles({ connection, client, session, paths, disk, onChange }: Following): void {
   const touch = (changedPaths: readonly string[]): void => {
     if (changedPaths.length === 0) return;

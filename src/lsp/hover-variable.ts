@@ -1,4 +1,4 @@
-/** Hover texts for variables: their declaration, and their values with sources, grouped by hosts. */
+/** Hovers for variables: their declaration, and their values with sources, grouped by hosts. */
 import { builtInVariables } from '../expr/built-in-variables.js';
 import type { ValueKeys } from '../expr/scan-jinja.js';
 import { safeName } from '../model/safe-name.js';
@@ -19,11 +19,11 @@ import { maxValueLength } from './parts.js';
 import type { LocatedDocument } from './session.js';
 import { keysSet } from './variable-names.js';
 
-/** The maximum number of different values. */
+/** The maximum number of distinct values in a hover. */
 const maxValues = 8;
 const maxNames = 6;
 
-/** A variable where it is read, declared or composed: the values of all hosts. */
+/** Describes a variable that is read, declared or composed, with its values on all hosts. */
 export function aboutVariable(
   analysis: Analysis,
   keys: ValueKeys,
@@ -32,12 +32,12 @@ export function aboutVariable(
   const [name = '', ...exactKeys] = keys
     .slice(0, keys.includes(null) ? keys.indexOf(null) : undefined)
     .map(String);
-  const writtenName = keysSet(analysis, []).find((key) => safeName(key) === name) ?? name;
+  const sourceName = keysSet(analysis, []).find((key) => safeName(key) === name) ?? name;
   const values = builtInVariables.has(name)
     ? undefined
     : (valuesText(
         analysis,
-        valuesAt([writtenName, ...exactKeys], analysis.bestResolution().resolved),
+        valuesAt([sourceName, ...exactKeys], analysis.bestResolution().resolved),
       ) ?? 'not set by the inventory');
   return paragraphs(
     `**variable** \`${pathText(keys.map((key) => key ?? '*'))}\``,
@@ -68,7 +68,9 @@ export function hostsText(names: readonly string[]): string {
   return `${counted(names.length, 'host')}: ${names.slice(0, maxNames).join(', ')}${names.length > maxNames ? ' …' : ''}`;
 }
 
-/** The values that hosts get for the variable at a place, each with its hosts and its source. */
+/**
+ * Describes the values that hosts get for the variable at `steps`, each with its hosts and source.
+ */
 export function aboutValue(
   { analysis, draft }: LocatedDocument,
   steps: readonly PathStep[],
@@ -99,11 +101,11 @@ function valuesText(analysis: Analysis, uses: readonly Use[]): string | undefine
     memo(groups, line, () => []).push(host.host.name);
   }
   if (groups.size === 0) return undefined;
-  const shown = [...groups]
+  const entries = [...groups]
     .slice(0, maxValues)
     .map(([line, names]) => `${line}  \n${hostsText(names)}`);
   return [
-    ...shown,
+    ...entries,
     ...(groups.size > maxValues ? [`and ${groups.size - maxValues} more`] : []),
   ].join('\n\n');
 }

@@ -1,5 +1,5 @@
 /**
- * Hover texts in Markdown: the values of a variable with their sources, grouped by hosts; the type and value of an export, or
+ * Hovers in Markdown: the values of a variable with their sources, grouped by hosts; the type and value of an export, or
  * why it is unknown; the definition of a name; the purpose of a field.
  */
 import { usesOf, type Use } from '../report/explain/uses.js';
@@ -68,12 +68,15 @@ export function hoverAt(
   if (wordHover !== undefined) return wordHover;
   const span = last.entry !== undefined && offset <= last.entry.end ? last.entry : last.node;
   const text = [aboutValue(located, steps), aboutField(located, steps, analyses)]
-    .filter((each) => each !== undefined)
+    .filter((paragraph) => paragraph !== undefined)
     .join('\n\n');
   return text === '' ? undefined : { text, span };
 }
 
-/** A variable where it is read, declared or composed. Where a layer sets it, the hover is about that value instead. */
+/**
+ * The hover for a variable that is read, declared or composed. Keys that a layer sets are handled
+ * by `aboutValue`.
+ */
 function aboutKey(
   located: LocatedDocument,
   offset: number,
@@ -111,14 +114,14 @@ function aboutYamlTag(
   offset: number,
 ): Hover | undefined {
   if (entry === undefined) return undefined;
-  const [written = '', tag = ''] = /^: +(!\w+)/.exec(source.text.slice(entry.end)) ?? [];
-  const end = entry.end + written.length;
+  const [match = '', tag = ''] = /^: +(!\w+)/.exec(source.text.slice(entry.end)) ?? [];
+  const end = entry.end + match.length;
   const span = { source, start: end - tag.length, end };
   const text = span.start <= offset && offset < end ? yamlTags.get(tag) : undefined;
   return text === undefined ? undefined : { text, span };
 }
 
-/** The sources of the values that references in a text refer to; '' for any other place. */
+/** Lists the origins of the values that a string references; empty if it has no references. */
 function aboutOrigins({ analysis }: LocatedDocument, steps: readonly PathStep[]): string {
   const node = steps.at(-1)?.node;
   if (node?.kind !== 'string' || !mayHoldReferences(node.value)) return '';
@@ -148,7 +151,7 @@ function aboutName(
     default:
       return definition === undefined
         ? undefined
-        : `${head}\n\n\`\`\`yaml\n${written(definition.value)}\n\`\`\``;
+        : `${head}\n\n\`\`\`yaml\n${dedentedSource(definition.value)}\n\`\`\``;
   }
 }
 
@@ -173,12 +176,14 @@ function aboutTag(analysis: Analysis, mention: Mention): string | undefined {
     descriptionIn(analysis, 'tags', tag.name) ?? '',
     namesOf(hosts),
   ]
-    .filter((each) => each !== '')
+    .filter((paragraph) => paragraph !== '')
     .join('\n\n');
 }
 
 function aboutExport(mention: Mention, analyses: readonly Analysis[]): string | undefined {
-  const ownExport = exportsOf(analyses, mention.scope).find((each) => each.name === mention.name);
+  const ownExport = exportsOf(analyses, mention.scope).find(
+    (exported) => exported.name === mention.name,
+  );
   return (
     ownExport &&
     paragraphs(
@@ -238,7 +243,7 @@ function exportValue(exported: OwnExport, inventory: string | undefined): string
 }
 
 /** The source text of a node, without the indentation of its first line. */
-function written(node: Node | undefined): string {
+function dedentedSource(node: Node | undefined): string {
   if (node === undefined) return '';
   const { source, start, end } = node;
   const indent = start - (source.text.lastIndexOf('\n', start - 1) + 1);
@@ -263,7 +268,7 @@ function aboutField(
   const path = steps.map(({ key }) => (typeof key === 'number' ? 0 : key));
   const keys = draft.kind === 'service_file' ? undefined : stepsBelowVars(path);
   if (keys !== undefined && keys.length > 0) return aboutDeclaration(analysis, keys, analyses);
-  // For a list item, the purpose of its list.
+  // A list item shows the description of its list.
   while (typeof path.at(-1) === 'number') path.pop();
   const last = path.at(-1);
   if (typeof last !== 'string') return undefined;

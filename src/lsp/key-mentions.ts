@@ -18,25 +18,28 @@ import { scopeOfUpstream, type KeyMention, type KeyPath } from './mentions.js';
 import { entriesOf, itemsOf, nodeAt } from './tree.js';
 
 export interface KeySearch {
-  /** Whether a key or string can contain what is searched for. */
+  /** Whether a key or string could contain a match. */
   readonly wants: (text: string, span: Span) => boolean;
   readonly onMention: (mention: KeyMention) => void;
-  /** Two paths have the same keys below them, because one takes its value or its type from the other. */
-  readonly onLink?: (left: KeyPath, other: KeyPath) => void;
+  /**
+   * Called for two paths that share their nested keys, because one takes its value or type from the
+   * other.
+   */
+  readonly onLink?: (left: KeyPath, right: KeyPath) => void;
 }
 
 interface KeyWalk extends KeySearch {
   readonly names: Names;
 }
 
-/** The strength of a tag is its order, which lies between those of the inventory and of a host. */
+/** Precedence of the layers. A tag uses its order, which falls between the inventory and a host. */
 const strengths = {
   inventory: Number.MIN_SAFE_INTEGER,
   host: Number.MAX_SAFE_INTEGER,
   compose: Number.MAX_VALUE,
 };
 
-/** Reports all mentions in the keys and strings that the search wants. */
+/** Reports all mentions in the keys and strings that pass the search's filter. */
 export function searchKeys(names: Names, draft: Draft, search: KeySearch): void {
   const walk: KeyWalk = { ...search, names };
   if (draft.kind !== 'service_file') {
@@ -70,7 +73,7 @@ function searchLayers(walk: KeyWalk, { root }: Draft): void {
       if (field.key === 'options') searchValue(walk, field.value, variables, strengths.host);
       const name = sshVariables.get(field.key);
       if (name !== undefined && walk.wants(name, field))
-        report(walk, below(walk, variables, name), {
+        report(walk, childPath(walk, variables, name), {
           name,
           span: field,
           role: 'transport',
@@ -84,19 +87,19 @@ function searchLayers(walk: KeyWalk, { root }: Draft): void {
 function searchValue(walk: KeyWalk, node: Node | undefined, path: KeyPath, strength: number): void {
   if (node?.kind === 'string') linkValue(walk, node, path);
   if (node?.kind === 'list' && node.words?.some((word) => word.includes('{')) !== false)
-    for (const item of node.items) searchValue(walk, item, below(walk, path, null), strength);
+    for (const item of node.items) searchValue(walk, item, childPath(walk, path, null), strength);
   for (const entry of entriesOf(node)) {
     const { key: name, value } = entry;
-    const isWanted = walk.wants(name, entry);
-    if (!isWanted && !mayHaveKeys(value)) continue;
-    const entryPath = below(walk, path, name);
-    if (isWanted)
-      report(walk, entryPath, { name, span: placeInKey(entry, name), role: 'set', strength });
+    const mayMatch = walk.wants(name, entry);
+    if (!mayMatch && !mayHaveKeys(value)) continue;
+    const entryPath = childPath(walk, path, name);
+    if (mayMatch)
+      report(walk, entryPath, { name, span: spanInKey(entry, name), role: 'set', strength });
     searchValue(walk, value, entryPath, strength);
   }
 }
 
-/** A string can stand for a map if it is a reference or a template. */
+/** A string can evaluate to a map if it is a reference or a template. */
 function mayHaveKeys(node: Node): boolean {
   return node.kind === 'string'
     ? node.value.endsWith('}')
@@ -121,10 +124,10 @@ function searchDeclarations(walk: KeyWalk, { root }: Draft): void {
     let path = pathIn(walk, 'variable', []);
     let offset = 0;
     for (const name of keys) {
-      path = below(walk, path, name);
+      path = childPath(walk, path, name);
       offset = entry.key.indexOf(name, offset);
       if (walk.wants(entry.key, entry))
-        report(walk, path, { name, span: placeInKey(entry, name, offset), role: 'declare' });
+        report(walk, path, { name, span: spanInKey(entry, name, offset), role: 'declare' });
       offset += name.length;
     }
     const isTypeless = entriesOf(entry.value).some(
@@ -151,16 +154,16 @@ function searchType(walk: KeyWalk, node: Node | undefined, path: KeyPath): void 
   const fields = node.entries.length === 1 ? nodeAt(node, 'fields') : undefined;
   for (const entry of entriesOf(fields?.kind === 'map' ? fields : node)) {
     const name = entry.key.replace(/\?$/, '');
-    const fieldPath = below(walk, path, name);
+    const fieldPath = childPath(walk, path, name);
     if (walk.wants(name, entry))
-      report(walk, fieldPath, { name, span: placeInKey(entry, name), role: 'declare' });
+      report(walk, fieldPath, { name, span: spanInKey(entry, name), role: 'declare' });
     searchType(walk, entry.value, fieldPath);
   }
 }
 
 const maxTypeDepth = 32;
 
-/** Links the named types in a text such as `list<User> | network.Db`. */
+/** Links the named types in an expression such as `list<User> | network.Db`. */
 function linkTypes(walk: KeyWalk, text: string, path: KeyPath): void {
   const keys = [...path.keys];
   for (const [token] of text.matchAll(/(?:list|map) *<|>|[\w.-]+/g)) {
@@ -183,7 +186,7 @@ function searchReferences(walk: KeyWalk, node: StringNode): void {
     const path = pathOfReference(walk, piece);
     for (const [index, step] of piece.steps.entries()) {
       if (step.kind === 'index') continue;
-      const span = placeInString(node, step.name, node.value.indexOf(step.name, step.start));
+      const span = spanInString(node, step.name, node.value.indexOf(step.name, step.start));
       report(
         walk,
         { ...path, keys: path.keys.slice(0, index + 2) },
@@ -208,17 +211,21 @@ function pathIn({ names }: KeyWalk, owner: KeyPath['owner'], keys: ValueKeys): K
   return { scope: names.path, owner, keys };
 }
 
-function below({ names }: KeyWalk, { scope, owner, keys }: KeyPath, key: string | null): KeyPath {
+function childPath(
+  { names }: KeyWalk,
+  { scope, owner, keys }: KeyPath,
+  key: string | null,
+): KeyPath {
   const ansible = names.definitions[0]?.ansible;
   const isVariable = keys.length === 0 && key !== null && ansible !== undefined;
   return { scope, owner, keys: [...keys, isVariable ? variableName(key, ansible) : key] };
 }
 
-function placeInKey(entry: Entry, name: string, start = 0): Span {
+function spanInKey(entry: Entry, name: string, start = 0): Span {
   return placeWord({ value: entry.key, span: entry }, { start, end: start + name.length });
 }
 
-function placeInString(node: StringNode, name: string, start: number): Span {
+function spanInString(node: StringNode, name: string, start: number): Span {
   return placeWord({ value: node.value, span: node }, { start, end: start + name.length });
 }
 

@@ -17,7 +17,7 @@ export interface Lens {
   readonly span: Span;
 }
 
-/** What a lens says, and the places that it leads to. */
+/** A lens's title and the locations that it links to. */
 export interface LensContent {
   readonly title: string;
   readonly targets: readonly { readonly label: string; readonly span: Span }[];
@@ -45,7 +45,10 @@ function entriesBelow(node: Node, key: string): readonly Entry[] {
   return value?.kind === 'map' ? value.entries.filter((entry) => isHere(entry, value)) : [];
 }
 
-/** "2 of 3 hosts": the hosts that get the value at a place, counted for each inventory if the file belongs to several. */
+/**
+ * Builds the "2 of 3 hosts" lens for the value at an offset. A shared file gets one count per
+ * inventory.
+ */
 export function hostsLens(
   locatedFiles: readonly LocatedDocument[],
   offsetIn: (source: Source) => number,
@@ -53,7 +56,7 @@ export function hostsLens(
   const contents = locatedFiles.map(({ analysis, draft }) => {
     const { loaded, resolved } = analysis.bestResolution();
     const uses = writtenAt(loaded.inventory, pathAt(draft.root, offsetIn(draft.source))).flatMap(
-      (written) => usesOf(written, resolved),
+      (subject) => usesOf(subject, resolved),
     );
     const hosts = new Set(
       uses.filter((use) => use.lostTo === undefined).map(({ host }) => host.host),
@@ -70,7 +73,7 @@ export function hostsLens(
   };
 }
 
-/** "3 references": the other places that name what is defined at an offset. */
+/** Builds the "3 references" lens for the definition at an offset. */
 export function referencesLens(
   located: LocatedDocument,
   offset: number,

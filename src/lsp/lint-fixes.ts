@@ -1,4 +1,4 @@
-/** Quick fixes for lint findings: the changes that `--fix` would make, and a comment that ignores the finding at one place. */
+/** Quick fixes for lint findings: the changes that `--fix` would make, and an ignore comment. */
 import type { Diagnostic } from '../diagnostics/diagnostic.js';
 import { fixOfAdopted } from '../lint/adopted.js';
 import type { Finding } from '../lint/finding.js';
@@ -29,7 +29,7 @@ export function removalsFor(
   ];
 }
 
-/** A comment can be inserted above a line that starts with a key or a dash. */
+/** Offers an ignore comment, which can only go above a line that starts with a key or a dash. */
 export function silencesFor({ code, span }: Diagnostic): QuickFix[] {
   const { source } = span;
   if (!mayBeSilenced(code) || code === 'lint/unused-ignore' || code === 'lint/unknown-code')

@@ -1,6 +1,6 @@
 /**
- * Lint findings for open inventories, computed in small steps while the server is idle. While a text changes or has errors,
- * previous findings are kept at their new positions; findings in the changed text are removed.
+ * Lints open inventories in small steps while the server is idle. While a file is being edited or
+ * has errors, earlier findings move with the text, and those in the edited range are dropped.
  */
 import type { Diagnostic } from '../diagnostics/diagnostic.js';
 import { isOfLint } from '../diagnostics/lint-codes.js';
@@ -18,11 +18,10 @@ const maxFindings = 1000;
 
 export interface Linting {
   /**
-   * The diagnostics of an inventory: those of `validate`, with the severities that the inventory sets, and the findings of
-   * lint.
+   * Returns the validation diagnostics, with their configured severities, plus the lint findings.
    */
   shown(analysis: Analysis): readonly Diagnostic[];
-  /** The findings for exactly these texts; empty while they are not known. */
+  /** The findings for this exact analysis; empty until they have been computed. */
   findings(analysis: Analysis): readonly Finding[];
   /** Marks all findings as outdated after a change. */
   invalidate(): void;
@@ -36,7 +35,7 @@ export interface Linting {
 
 export function createLinting(): Linting {
   let current = new WeakMap<Analysis, readonly Finding[]>();
-  /** By entry file. */
+  /** The most recent findings, by entry file. */
   const last = new Map<string, readonly Finding[]>();
   return {
     shown(analysis) {
@@ -44,7 +43,8 @@ export function createLinting(): Linting {
       const reported = analysis.resolution.diagnostics.flatMap((diagnostic) =>
         isOfLint(diagnostic.code) ? (graded(diagnostic, settings) ?? []) : [diagnostic],
       );
-      const findings = current.get(analysis) ?? moved(last.get(analysis.path) ?? [], analysis);
+      const findings =
+        current.get(analysis) ?? shiftFindings(last.get(analysis.path) ?? [], analysis);
       return findings.length === 0
         ? reported
         : [...reported, ...findings.map(({ diagnostic }) => diagnostic)];
@@ -68,14 +68,17 @@ export function createLinting(): Linting {
   };
 }
 
-/** Moves the findings of old texts to their positions in the new ones, without those whose text changed. */
-function moved(findings: readonly Finding[], { drafts }: Analysis): readonly Finding[] {
+/**
+ * Shifts earlier findings to their positions in the edited files, dropping those in a changed
+ * range.
+ */
+function shiftFindings(findings: readonly Finding[], { drafts }: Analysis): readonly Finding[] {
   if (findings.length === 0) return findings;
-  const present = new Map(drafts.map(({ source }) => [source.path, source]));
+  const currentSources = new Map(drafts.map(({ source }) => [source.path, source]));
   const changes = new Map<Source, TextChange | undefined>();
   const move = (span: Span): Span | undefined => {
     if (!changes.has(span.source))
-      changes.set(span.source, changeOf(span.source, present.get(span.source.path)));
+      changes.set(span.source, changeOf(span.source, currentSources.get(span.source.path)));
     const change = changes.get(span.source);
     if (change === undefined) return undefined;
     const { source, from, to, shift } = change;
@@ -95,7 +98,7 @@ function moved(findings: readonly Finding[], { drafts }: Analysis): readonly Fin
   });
 }
 
-/** The difference between two texts: one range was replaced, and everything after it was moved. */
+/** An edit: the range `from`..`to` was replaced, and everything after it moved by `shift`. */
 interface TextChange {
   readonly source: Source;
   readonly from: number;

@@ -41,28 +41,30 @@ export interface Mention {
   /** The name without quotes and without a prefix such as `binary.`. */
   readonly span: Span;
   readonly isDefinition: boolean;
-  /** What the name defines. */
+  /** The value of the definition; undefined for a reference. */
   readonly value: Node | undefined;
   /** The whole text with its prefix (`binary.`), if it is longer than the span. */
   readonly fullSpan?: Span;
-  /** Set for a string that an expression compares: whether it is the name of a tag or that of its group. */
+  /**
+   * For a string compared in an expression: whether it is the name itself or a tag's group name.
+   */
   readonly compared?: 'name' | 'group' | undefined;
 }
 
-/** The way to a key: from the variables of an inventory, from its exports, or from its types. */
+/** The path to a key, rooted at an inventory's variables, exports or types. */
 export interface KeyPath {
   readonly scope: string;
   readonly owner: 'variable' | 'export' | 'type';
-  /** The first is the name of the export or type, or that of the variable as Ansible gets it. */
+  /** The first key is the export or type name, or the variable name as Ansible receives it. */
   readonly keys: ValueKeys;
 }
 
 /** An occurrence of a variable, of a part of one, or of a field (`key-mentions.ts`). Only a declaration is a definition. */
 export interface KeyMention extends Mention {
   readonly path: KeyPath;
-  /** `transport` is a field that sets a variable of another name. */
+  /** `transport` marks a transport field that sets a variable with a different name. */
   readonly role: 'set' | 'transport' | 'declare' | 'read';
-  /** Of two places that set a variable, the one with the greater strength wins. */
+  /** If two mentions set the same variable, the stronger one wins. */
   readonly strength?: number | undefined;
 }
 
@@ -70,17 +72,17 @@ export function isKeyMention(mention: Mention): mention is KeyMention {
   return 'path' in mention;
 }
 
-/** Identifies a place, whichever inventory has read its file. */
+/** Returns a key for a span that is the same in every inventory that includes its file. */
 export function placeKey({ source, start, end }: Span): string {
   return `${start} ${end} ${source.path}`;
 }
 
-/** What the file belongs to. */
+/** The inventory that the file belongs to. */
 export interface MentionContext {
   readonly kind: FileKind;
   /** The entry file of its inventory. */
   readonly inventory: string;
-  /** The entry file of the inventory that an upstream refers to. */
+  /** The entry file of each upstream, by name. */
   readonly upstreams: ReadonlyMap<string, string>;
   readonly hasUpstreams: boolean;
 }
@@ -92,29 +94,29 @@ interface Collecting extends MentionContext {
 /** Every mention in a file except those of keys, in order. */
 export function mentionsIn(root: MapNode, context: MentionContext): readonly Mention[] {
   const collecting: Collecting = { ...context, mentions: [] };
-  if (context.kind === 'service_file') components(collecting, root, root.source.path);
-  else inventory(collecting, root);
+  if (context.kind === 'service_file') visitComponents(collecting, root, root.source.path);
+  else visitInventory(collecting, root);
   const code = embeddedCode({ root, kind: context.kind });
-  for (const text of code.jinja) compared(collecting, text);
-  if (context.hasUpstreams) for (const node of code.references) references(collecting, node);
+  for (const text of code.jinja) visitComparisons(collecting, text);
+  if (context.hasUpstreams) for (const node of code.references) visitReferences(collecting, node);
   return collecting.mentions.sort((a, b) => a.span.start - b.span.start);
 }
 
-function inventory(to: Collecting, root: MapNode): void {
+function visitInventory(to: Collecting, root: MapNode): void {
   for (const { key, value } of root.entries) {
-    if (key === 'hosts') for (const item of itemsOf(value)) host(to, item);
-    if (key === 'host_defaults') referencesOf(to, value);
-    if (key === 'ansible') parentGroups(to, value);
+    if (key === 'hosts') for (const item of itemsOf(value)) visitHost(to, item);
+    if (key === 'host_defaults') visitHostReferences(to, value);
+    if (key === 'ansible') visitParentGroups(to, value);
     const read = readers[key];
     if (read !== undefined) for (const entry of entriesOf(value)) read(to, entry);
   }
 }
 
-function parentGroups(to: Collecting, ansible: Node): void {
+function visitParentGroups(to: Collecting, ansible: Node): void {
   for (const group of itemsOf(nodeAt(ansible, 'keyed_groups'))) {
     const parent = nodeAt(group, 'parent_group');
     if (parent?.kind === 'string')
-      mention(
+      addMention(
         to,
         { kind: 'tag', name: parent.value, scope: to.inventory, compared: 'group' },
         parent,
@@ -122,22 +124,22 @@ function parentGroups(to: Collecting, ansible: Node): void {
   }
 }
 
-function compared(to: Collecting, { node, form }: JinjaText): void {
+function visitComparisons(to: Collecting, { node, form }: JinjaText): void {
   if (!/inventory_|group|hostvars/.test(node.value) || !/["']/.test(node.value)) return;
   const scope = to.inventory;
   for (const { kind, name, span } of comparedNames({ value: node.value, span: node }, form)) {
-    if (kind === 'group') mention(to, { kind: 'tag', name, scope, compared: 'group' }, span);
-    else if (kind !== 'value') mention(to, { kind, name, scope, compared: 'name' }, span);
+    if (kind === 'group') addMention(to, { kind: 'tag', name, scope, compared: 'group' }, span);
+    else if (kind !== 'value') addMention(to, { kind, name, scope, compared: 'name' }, span);
   }
 }
 
-/** The definitions and references of each entry of a section. */
+/** For each section, the function that collects the definitions and references in one entry. */
 const readers: Readonly<Record<string, (to: Collecting, entry: Entry) => void>> = {
-  tags: tag,
+  tags: visitTag,
   services(to, entry) {
     define(to, 'service', entry);
     if (entry.value.kind === 'map')
-      components(to, entry.value, serviceScope(entry.source, entry.key));
+      visitComponents(to, entry.value, serviceScope(entry.source, entry.key));
   },
   secret_sources(to, entry) {
     define(to, 'secret source', entry);
@@ -148,14 +150,14 @@ const readers: Readonly<Record<string, (to: Collecting, entry: Entry) => void>> 
   exports(to, entry) {
     define(to, 'export', entry);
     for (const field of entriesOf(entry.value))
-      if (field.key === 'type') typeExpression(to, field.value);
+      if (field.key === 'type') visitType(to, field.value);
   },
   types(to, entry) {
     define(to, 'type', entry);
-    typeExpression(to, entry.value);
+    visitType(to, entry.value);
   },
   variables(to, entry) {
-    if (entry.key !== '*') typeExpression(to, entry.value);
+    if (entry.key !== '*') visitType(to, entry.value);
   },
 };
 
@@ -164,38 +166,42 @@ export function serviceScope({ path }: Pick<Source, 'path'>, service: string): s
   return `${path}#${service}`;
 }
 
-function tag(to: Collecting, entry: Entry): void {
+function visitTag(to: Collecting, entry: Entry): void {
   define(to, 'tag', entry);
   for (const { key, value } of entriesOf(entry.value)) {
     if (key === 'includes') for (const item of itemsOf(value)) refer(to, 'tag', item);
     else if (key === 'services')
       for (const serviceEntry of entriesOf(value))
-        mention(to, { kind: 'service', name: serviceEntry.key, scope: to.inventory }, serviceEntry);
+        addMention(
+          to,
+          { kind: 'service', name: serviceEntry.key, scope: to.inventory },
+          serviceEntry,
+        );
   }
 }
 
-function host(to: Collecting, item: Node): void {
+function visitHost(to: Collecting, item: Node): void {
   for (const { key, value } of entriesOf(item)) {
     if (key === 'name' && value.kind === 'string')
       to.mentions.push({
         kind: 'host',
         name: value.value,
         scope: to.inventory,
-        span: inner(value, value.value),
+        span: unquotedSpan(value, value.value),
         isDefinition: true,
         value: item,
       });
   }
-  referencesOf(to, item);
+  visitHostReferences(to, item);
 }
 
-/** The tags and the jump host that a host or `host_defaults` refers to. */
-function referencesOf(to: Collecting, owner: Node): void {
+/** Collects the tags and the jump host that a host or `host_defaults` refers to. */
+function visitHostReferences(to: Collecting, owner: Node): void {
   for (const item of itemsOf(nodeAt(owner, 'tags'))) refer(to, 'tag', item);
   const jump = nodeAt(owner, 'transport', 'proxy_jump');
   refer(to, 'host', nodeAt(jump, 'host'));
   if (jump?.kind !== 'string' || jump.value.includes('{')) return;
-  // As for ssh: `user@host:port`, separated by commas.
+  // ssh's syntax: a comma-separated list of `user@host:port`.
   for (const { 0: name, index } of jump.value.matchAll(
     /(?<=^|[,@])[^\s,@:[]+(?=(?::\d+)?(?:,|$))/g,
   )) {
@@ -203,13 +209,13 @@ function referencesOf(to: Collecting, owner: Node): void {
       { value: jump.value, span: jump },
       { start: index, end: index + name.length },
     );
-    mention(to, { kind: 'host', name, scope: to.inventory }, span);
+    addMention(to, { kind: 'host', name, scope: to.inventory }, span);
   }
 }
 
 const kinds = { binaries: 'binary', configs: 'config', processes: 'process' } as const;
 
-function components(to: Collecting, service: MapNode, scope: string): void {
+function visitComponents(to: Collecting, service: MapNode, scope: string): void {
   for (const { key, value } of service.entries) {
     if (key !== 'binaries' && key !== 'configs' && key !== 'processes') continue;
     for (const entry of entriesOf(value)) {
@@ -217,20 +223,21 @@ function components(to: Collecting, service: MapNode, scope: string): void {
         kind: kinds[key],
         name: entry.key,
         scope,
-        span: inner(entry, entry.key),
+        span: unquotedSpan(entry, entry.key),
         isDefinition: true,
         value: entry.value,
       });
       if (key === 'processes')
-        for (const field of entriesOf(entry.value)) processField(to, field, scope);
+        for (const field of entriesOf(entry.value)) visitProcessField(to, field, scope);
     }
   }
 }
 
-function processField(to: Collecting, { key, value }: Entry, scope: string): void {
+function visitProcessField(to: Collecting, { key, value }: Entry, scope: string): void {
   if (key === 'after')
     for (const item of itemsOf(value))
-      if (item.kind === 'string') mention(to, { kind: 'process', name: item.value, scope }, item);
+      if (item.kind === 'string')
+        addMention(to, { kind: 'process', name: item.value, scope }, item);
   if (key !== 'restart_on' && key !== 'reload_on') return;
   for (const item of itemsOf(value)) {
     if (item.kind !== 'string') continue;
@@ -255,24 +262,23 @@ function processField(to: Collecting, { key, value }: Entry, scope: string): voi
 const constraintKeys = new Set(['type', 'enum', 'required', 'description']);
 const word = /[A-Za-z0-9][\w-]*(?:\.[A-Za-z0-9][\w-]*)?/g;
 
-/** The names of types in a type expression (as `types/parse.ts` reads it). */
-function typeExpression(to: Collecting, node: Node): void {
+/** Collects the type names in a type expression, following the grammar in `types/parse.ts`. */
+function visitType(to: Collecting, node: Node): void {
   if (node.kind === 'string') {
-    for (const match of node.value.matchAll(word)) typeName(to, node, match[0], match.index);
+    for (const match of node.value.matchAll(word)) visitTypeName(to, node, match[0], match.index);
   } else if (node.kind === 'map') {
     const [first, second] = node.entries;
     if (isRefinement(node)) {
       const type = findEntry(node, 'type');
-      if (type !== undefined) typeExpression(to, type.value);
+      if (type !== undefined) visitType(to, type.value);
     } else if (first?.key === 'fields' && second === undefined) {
-      for (const { value } of entriesOf(first.value)) typeExpression(to, value);
+      for (const { value } of entriesOf(first.value)) visitType(to, value);
     } else
-      for (const { key, value } of node.entries)
-        if (!constraintKeys.has(key)) typeExpression(to, value);
+      for (const { key, value } of node.entries) if (!constraintKeys.has(key)) visitType(to, value);
   }
 }
 
-function typeName(
+function visitTypeName(
   to: Collecting,
   node: Node & { readonly kind: 'string' },
   name: string,
@@ -288,8 +294,8 @@ function typeName(
     /^\s*\??\s*:/.test(node.value.slice(start + name.length))
   )
     return;
-  const spanBetween = (from: number, to_: number): Span =>
-    placeWithin({ value: node.value, span: node }, { start: from, end: to_ });
+  const spanBetween = (from: number, end: number): Span =>
+    placeWithin({ value: node.value, span: node }, { start: from, end });
   const dot = name.indexOf('.');
   if (dot < 0) {
     to.mentions.push({
@@ -329,13 +335,13 @@ export function scopeOfUpstream(
   return upstreams.get(name) ?? `unknown upstream ${name}`;
 }
 
-function references(to: Collecting, node: StringNode): void {
+function visitReferences(to: Collecting, node: StringNode): void {
   for (const piece of parseReferences(node.value).pieces) {
     if (piece.kind !== 'reference') continue;
     for (const kind of ['upstream', 'export'] as const) {
       const { name, start, end } = piece[kind];
       const scope = kind === 'upstream' ? to.inventory : scopeOfUpstream(to, piece.upstream.name);
-      mention(to, { kind, name, scope }, placeInScalar(node, piece.start, start, end));
+      addMention(to, { kind, name, scope }, placeInScalar(node, piece.start, start, end));
     }
   }
 }
@@ -345,18 +351,19 @@ function define(to: Collecting, kind: NameKind, entry: Entry): void {
     kind,
     name: entry.key,
     scope: to.inventory,
-    span: inner(entry, entry.key),
+    span: unquotedSpan(entry, entry.key),
     isDefinition: true,
     value: entry.value,
   });
 }
 
 function refer(to: Collecting, kind: NameKind, item: Node | undefined): void {
-  if (item?.kind === 'string') mention(to, { kind, name: item.value, scope: to.inventory }, item);
+  if (item?.kind === 'string')
+    addMention(to, { kind, name: item.value, scope: to.inventory }, item);
 }
 
-/** A use of a name, whose text is at `span`. */
-function mention(
+/** Records a use of a name at `span`. */
+function addMention(
   to: Collecting,
   { kind, name, scope, compared }: Pick<Mention, 'kind' | 'name' | 'scope' | 'compared'>,
   span: Span,
@@ -366,13 +373,13 @@ function mention(
     name,
     scope,
     compared,
-    span: inner(span, name),
+    span: unquotedSpan(span, name),
     isDefinition: false,
     value: undefined,
   });
 }
 
-/** The place of a text without its quotes. */
-function inner(span: Span, value: string): Span {
+/** Returns a string's span without its quotes. */
+function unquotedSpan(span: Span, value: string): Span {
   return placeWithin({ value, span: spanOf(span) }, { start: 0, end: value.length });
 }

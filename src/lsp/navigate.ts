@@ -1,6 +1,6 @@
 /**
- * Finds the name at a place, its definitions and all references to it in the files of all known inventories.
- * A name in a file that several inventories include is one name.
+ * Finds the name at a position, and its definitions and references in all known inventories. A name
+ * in a shared file is the same name in every inventory that includes it.
  */
 import { join } from 'node:path';
 import { expandFrom, isGlob } from '../load/paths.js';
@@ -23,11 +23,13 @@ export function mentionAt(located: LocatedDocument, offset: number): Mention | u
   return nameAt(located, offset) ?? keyAt(located, offset);
 }
 
-/** The same without keys. */
+/** Like `mentionAt`, but ignores the keys of variables and fields. */
 export function nameAt({ analysis, draft }: LocatedDocument, offset: number): Mention | undefined {
-  const isHere = ({ source, start, end }: Span): boolean =>
+  const containsOffset = ({ source, start, end }: Span): boolean =>
     source.path === draft.source.path && start <= offset && offset <= end;
-  const mentions = analysis.mentions().filter(({ span, fullSpan = span }) => isHere(fullSpan));
+  const mentions = analysis
+    .mentions()
+    .filter(({ span, fullSpan = span }) => containsOffset(fullSpan));
   return mentions.sort(
     (a, b) => lengthOf(a.fullSpan ?? a.span) - lengthOf(b.fullSpan ?? b.span),
   )[0];
@@ -48,15 +50,15 @@ function distinct(mentions: readonly Mention[]): readonly Mention[] {
   return [...new Map(mentions.map((mention) => [placeKey(mention.span), mention])).values()];
 }
 
-/** The mentions of a name in any scope. A range of hosts has the name of each of its hosts. */
+/** Returns the mentions of a name in any scope. A host range matches each of its hosts. */
 export function namesakesOf(
   { kind, name }: Pick<Mention, 'kind' | 'name'>,
   inventories: readonly Names[],
 ): readonly Mention[] {
   const names = new Set([name, ...(kind === 'host' ? hostsIn(name) : [])]);
-  const isNamesake = (other: Mention): boolean =>
-    other.kind === kind &&
-    (names.has(other.name) || (kind === 'host' && hostsIn(other.name).includes(name)));
+  const isNamesake = (mention: Mention): boolean =>
+    mention.kind === kind &&
+    (names.has(mention.name) || (kind === 'host' && hostsIn(mention.name).includes(name)));
   return inventories.flatMap((inventory) => inventory.mentions().filter(isNamesake));
 }
 
@@ -66,10 +68,13 @@ export function hostsIn(pattern: string): readonly string[] {
   return expansion !== undefined && 'names' in expansion ? expansion.names : [pattern];
 }
 
-/** The scope of a mention, and all scopes that are tied to it because they share a text with that name. */
+/**
+ * Returns a mention's scope, plus all scopes linked to it through a shared file that contains the
+ * name.
+ */
 export function scopesOf(mention: Mention, inventories: readonly Names[]): ReadonlySet<string> {
-  const byPlace = groupedBy(namesakesOf(mention, inventories), ({ span }) => placeKey(span));
-  const shared = [...byPlace.values()].filter((twins) => twins.length > 1);
+  const bySpan = groupedBy(namesakesOf(mention, inventories), ({ span }) => placeKey(span));
+  const shared = [...bySpan.values()].filter((twins) => twins.length > 1);
   const scopes = new Set([mention.scope]);
   for (const scope of scopes)
     for (const twins of shared)
@@ -124,18 +129,18 @@ function keyDefinitions(key: KeyMention, inventories: readonly Names[]): readonl
 }
 
 /** The files that a path refers to; for a folder, the inventory in it. */
-function filesOf(system: System, { source }: Draft, written: string): readonly string[] {
-  if (/^[a-z]+:\/\//i.test(written)) return [];
-  if (isGlob(written)) return expandFrom(system, source, written);
-  const path = pathFrom(source, written);
+function filesOf(system: System, { source }: Draft, declaredPath: string): readonly string[] {
+  if (/^[a-z]+:\/\//i.test(declaredPath)) return [];
+  if (isGlob(declaredPath)) return expandFrom(system, source, declaredPath);
+  const path = pathFrom(source, declaredPath);
   if (system.kindOf(path) === 'file') return [path];
   return inventoryNames
     .map((name) => join(path, name))
-    .filter((each) => system.kindOf(each) === 'file')
+    .filter((file) => system.kindOf(file) === 'file')
     .slice(0, 1);
 }
 
-/** A path in the text and the files that it refers to. */
+/** A path in the source and the file that it refers to. */
 export interface FileLink {
   readonly span: Span;
   readonly target: string;

@@ -5,7 +5,7 @@
 import { overlay, type Stamp, type System, type Unreadable } from '../system.js';
 
 export interface ObservedDisk {
-  /** Remembers what it finds at each path. */
+  /** A `System` that records the state of each path it accesses. */
   readonly system: System;
   /** The paths that have changed since `system` first accessed them, or since they were last returned. */
   changedAmong(paths: readonly string[]): readonly string[];
@@ -40,7 +40,7 @@ export function observeDisk(system: System): ObservedDisk {
   };
 }
 
-/** Follows one property of paths. */
+/** Tracks one property, such as the kind or stamp, for each path. */
 interface DiskObserver {
   note(path: string, state: string | undefined): void;
   hasChanged(path: string): boolean;

@@ -80,7 +80,7 @@ function symbol(entry: Entry, kind: OutlineSymbol['kind']): OutlineSymbol {
   };
 }
 
-/** Whether an entry is written here, and not included by a merge key. */
+/** Whether an entry is written in the map itself rather than merged in with `<<`. */
 export function isHere(entry: Entry, map: Span): boolean {
   return entry.start >= map.start && entry.end <= map.end;
 }
@@ -107,9 +107,16 @@ export function hintsIn(
     span.source.path === draft.source.path && span.start >= start && span.end <= end;
   const types = loaded.exports
     .filter(
-      (each) => each.typeSpan === undefined && each.type.kind !== 'unknown-type' && isWithin(each),
+      (exported) =>
+        exported.typeSpan === undefined &&
+        exported.type.kind !== 'unknown-type' &&
+        isWithin(exported),
     )
-    .map((each): Hint => ({ span: after(each), text: `: ${typeText(each.type)}`, kind: 'type' }));
+    .map((exported): Hint => ({
+      span: after(exported),
+      text: `: ${typeText(exported.type)}`,
+      kind: 'type',
+    }));
   const orders = analysis.mentions().flatMap((mention): Hint[] => {
     const order =
       mention.kind === 'tag' &&

@@ -1,18 +1,25 @@
-/** A `System` in which open texts of the editor replace the files on disk, and which records the paths that are accessed. */
+/**
+ * A `System` that overlays the editor's open documents on the disk and records the paths accessed.
+ */
 import { overlay, type FileRead, type Stamp, type System } from '../system.js';
 
-/** A text that is open in the editor. */
+/** A document that is open in the editor. */
 export interface Buffer {
   readonly path: string;
   /** The path with symbolic links resolved. */
   readonly real: string;
   readonly text: string;
   readonly version: number;
-  /** Whether the text is unedited. Then the bytes on disk may be used, which contain more information than the text. */
+  /**
+   * Whether the document is unedited. If so, the bytes on disk are preferred because they preserve
+   * encoding problems.
+   */
   readonly isAsOpened: boolean;
 }
 
-/** `dependencies` collects the paths of all files and folders that are accessed, both with symbolic links and resolved. */
+/**
+ * Adds every accessed file and folder to `dependencies`, under both its given and its real path.
+ */
 export function overlaySystem(
   system: System,
   buffers: ReadonlyMap<string, Buffer>,
@@ -23,7 +30,7 @@ export function overlaySystem(
     buffers.get(path) ??
     byReal.get(path) ??
     (byReal.size === 0 ? undefined : byReal.get(system.realPath(path)));
-  const ask = (path: string): void => {
+  const recordAccess = (path: string): void => {
     dependencies.add(path);
     const real = system.realPath(path);
     if (real !== path) dependencies.add(real);
@@ -34,7 +41,7 @@ export function overlaySystem(
   });
   return overlay(system, {
     readFile(path): FileRead {
-      ask(path);
+      recordAccess(path);
       const buffer = bufferAt(path);
       if (buffer === undefined) return system.readFile(path);
       const onDisk = buffer.isAsOpened ? system.readFile(path) : undefined;
@@ -51,11 +58,11 @@ export function overlaySystem(
       return buffer === undefined ? system.stampOf(path) : stampOf(buffer);
     },
     listFolder(path) {
-      ask(path);
+      recordAccess(path);
       return system.listFolder(path);
     },
     kindOf(path) {
-      ask(path);
+      recordAccess(path);
       return bufferAt(path) === undefined ? system.kindOf(path) : 'file';
     },
     realPath: (path) => system.realPath(path),

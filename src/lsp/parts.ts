@@ -84,7 +84,10 @@ function isHidden(part: ValuePart): boolean {
   return part.isSensitive === true || (part.value !== undefined && isSensitive(part.value));
 }
 
-/** Whether a reference to the part passes as `expected`: by its type or, if that has no name, by its declared value. */
+/**
+ * Whether the part is assignable to `expected`: by its type or, if the type is unnamed, by its
+ * declared value.
+ */
 export function partFits({ type, value }: ValuePart, expected: Type): boolean {
   if (fits(type, expected)) return true;
   return (

@@ -7,7 +7,7 @@ export interface Paths {
   close(uri: string): string | undefined;
   /** Undefined if the URI is not a file. */
   pathOf(uri: string): string | undefined;
-  /** The same without a slash at its end. */
+  /** Like `pathOf`, without a trailing slash. */
   folderOf(uri: string): string | undefined;
   uriOf(path: string): string;
   /** The folder that displayed paths are relative to. */

@@ -1,6 +1,6 @@
 /**
- * Finds the inventories that open files belong to, or are. Depends only on the current texts, not on the order in which files
- * were opened.
+ * Assigns open files to their inventories. The result depends only on the files' current contents,
+ * not on the order in which they were opened.
  */
 import { basename, dirname } from 'node:path';
 import type { Names } from './analysis.js';
@@ -15,8 +15,9 @@ import {
 import { draftIn, isHeld, openRoot, readClosed, type SessionState } from './session-state.js';
 
 /**
- * Where inventories are searched: the client's folders, each widened to its Git work tree, since an editor may have opened one
- * inventory of many. For a client without folders, the work trees of the open files.
+ * Returns the folders to search for inventories: the client's folders, each widened to its Git work
+ * tree, since an editor may have opened just one inventory of many. If the client has no folders,
+ * uses the work trees of the open files.
  */
 export function searchRoots({ system, folders, buffers }: SessionState): readonly string[] {
   const roots =
@@ -26,7 +27,7 @@ export function searchRoots({ system, folders, buffers }: SessionState): readonl
   return [...new Set(roots)];
 }
 
-/** Whether files that were read as an inventory are one, rather than the YAML of another tool. */
+/** Whether the loaded files really are an inventory rather than another tool's YAML. */
 export function isInventory(sessionState: SessionState, { path, drafts }: Names): boolean {
   const text = drafts[0]?.source.text ?? '';
   return (
@@ -46,8 +47,8 @@ export function withoutParts(inventories: readonly Names[]): readonly Names[] {
 }
 
 /**
- * Finds the inventories of a file: next to it and in its parent folders, and in the client's folders if it may be a part of
- * one.
+ * Opens the inventories that a file belongs to. Searches its folder and its parents, and also the
+ * client's folders if the file looks includable.
  */
 export function place(sessionState: SessionState, path: string): void {
   const { system, roots, buffers, inventory } = sessionState;
@@ -63,7 +64,7 @@ export function place(sessionState: SessionState, path: string): void {
     ...inventoriesAbove(system, path, folders),
     ...(looksLikePart(text) ? sessionState.find(foldersAround(path, folders)) : []),
   ];
-  const holders = [...new Set(candidates)].flatMap((candidate) => {
+  const owners = [...new Set(candidates)].flatMap((candidate) => {
     const key = system.realPath(candidate);
     const names =
       key === realPath
@@ -73,40 +74,40 @@ export function place(sessionState: SessionState, path: string): void {
     return isInventory(sessionState, names) ? [names] : [];
   });
   // An inventory that another one includes is a part of it.
-  const topLevelHolders = holders.filter(
-    (holder) =>
-      isInventoryName(basename(holder.path)) ||
-      !holders.some(
-        (other) => other !== holder && draftIn(sessionState, other, holder.path) !== undefined,
+  const topLevelOwners = owners.filter(
+    (owner) =>
+      isInventoryName(basename(owner.path)) ||
+      !owners.some(
+        (parent) => parent !== owner && draftIn(sessionState, parent, owner.path) !== undefined,
       ),
   );
-  for (const holder of topLevelHolders.length > 0 ? topLevelHolders : holders.slice(0, 1))
-    openRoot(sessionState, holder.path);
+  for (const owner of topLevelOwners.length > 0 ? topLevelOwners : owners.slice(0, 1))
+    openRoot(sessionState, owner.path);
   if (!mayBeEntry(text) || isHeld(sessionState, path)) return;
   const names = readClosed(sessionState, path);
   if (names !== undefined && isInventory(sessionState, names)) openRoot(sessionState, path);
 }
 
-/** Drops inventories that no open file needs, and opens those that others take values from. */
+/** Drops inventories that no open file needs, and opens the upstreams of the rest. */
 export function prune(sessionState: SessionState): void {
   const { system, roots } = sessionState;
-  const wanted = new Set<string>();
-  const want = (key: string): void => {
-    const root = wanted.has(key) ? undefined : roots.get(key);
+  const neededRoots = new Set<string>();
+  const markNeeded = (key: string): void => {
+    const root = neededRoots.has(key) ? undefined : roots.get(key);
     if (root === undefined) return;
-    wanted.add(key);
+    neededRoots.add(key);
     for (const path of root.analysis.upstreams.values()) {
       openRoot(sessionState, path);
-      want(system.realPath(path));
+      markNeeded(system.realPath(path));
     }
   };
-  for (const key of [...roots.keys()]) if (isNeeded(sessionState, key)) want(key);
-  for (const key of [...roots.keys()]) if (!wanted.has(key)) roots.delete(key);
+  for (const key of [...roots.keys()]) if (isNeeded(sessionState, key)) markNeeded(key);
+  for (const key of [...roots.keys()]) if (!neededRoots.has(key)) roots.delete(key);
 }
 
 /**
- * Whether an open file belongs to the inventory. A file that does not look like an inventory is not one just because it is
- * open.
+ * Whether any open file belongs to the inventory. Merely opening a file does not make it an
+ * inventory.
  */
 function isNeeded(sessionState: SessionState, key: string): boolean {
   const { roots, buffers } = sessionState;
@@ -118,13 +119,13 @@ function isNeeded(sessionState: SessionState, key: string): boolean {
     (buffer) =>
       buffer.path === analysis.path || draftIn(sessionState, analysis, buffer.path) !== undefined,
   );
-  const entryBuffer = open.find((each) => each.path === analysis.path || each.real === key);
+  const entryBuffer = open.find((buffer) => buffer.path === analysis.path || buffer.real === key);
   if (entryBuffer === undefined)
-    return open.some((each) => !isSurelyEntry(sessionState, each.path, each.text));
+    return open.some((buffer) => !isSurelyEntry(sessionState, buffer.path, buffer.text));
   if (isSurelyEntry(sessionState, entryBuffer.path, entryBuffer.text)) return true;
   const isPart = [...roots].some(
-    ([other, { analysis: of }]) =>
-      other !== key && draftIn(sessionState, of, entryBuffer.path) !== undefined,
+    ([parentKey, { analysis: parent }]) =>
+      parentKey !== key && draftIn(sessionState, parent, entryBuffer.path) !== undefined,
   );
   return !isPart;
 }

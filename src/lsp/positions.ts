@@ -1,5 +1,6 @@
 /**
- * Converts between offsets and positions of the protocol: lines from 0, columns in UTF-16 units, with all kinds of line breaks.
+ * Converts between offsets and LSP positions: zero-based lines and UTF-16 columns, with any kind of
+ * line break.
  */
 import { lineIndex } from '../text/position.js';
 import type { Source, Span } from '../text/source.js';
@@ -14,7 +15,10 @@ export interface UnitRange {
   readonly end: UnitPosition;
 }
 
-/** A text in the editor. Its table of lines is updated with each edit, which is faster than computing one for a new `Source`. */
+/**
+ * A document in the editor. Its line table is updated on each edit, which is faster than building
+ * one for a new `Source`.
+ */
 export interface OpenDocument {
   getText(): string;
   offsetAt(position: UnitPosition): number;
@@ -33,7 +37,7 @@ function unitPosition(source: Source, offset: number): UnitPosition {
   return { line, character: offset - (lines[line] ?? 0) };
 }
 
-/** A position after the end of its line is moved to that end. */
+/** Converts a position to an offset, clamping it to the end of its line. */
 export function unitOffset(source: Source, { line, character }: UnitPosition): number {
   const lines = linesOf(source);
   const start = lines[line] ?? source.text.length;

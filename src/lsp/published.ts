@@ -6,23 +6,23 @@ import type { Source } from '../text/source.js';
 import type { Analysis } from './analysis.js';
 
 /**
- * All diagnostics of every file that belongs to an inventory, without duplicates. `nameOf` returns the client's path of a file;
- * `shown` returns the diagnostics of an inventory.
+ * Groups the inventories' diagnostics by file, without duplicates. `nameOf` returns the path that
+ * the client uses for a file.
  */
 export function byFile(
   analyses: readonly Analysis[],
   nameOf: (path: string) => string,
-  shown: (analysis: Analysis) => readonly Diagnostic[],
+  diagnosticsOf: (analysis: Analysis) => readonly Diagnostic[],
 ): ReadonlyMap<string, readonly Diagnostic[]> {
   const files = new Map<string, Map<string, Diagnostic>>();
-  const of = ({ path }: Source): Map<string, Diagnostic> => {
+  const bucketOf = ({ path }: Source): Map<string, Diagnostic> => {
     const key = nameOf(path);
     return memo(files, key, () => new Map<string, Diagnostic>());
   };
   for (const analysis of analyses) {
-    for (const { source } of analysis.drafts) of(source);
-    for (const diagnostic of shown(analysis))
-      of(diagnostic.span.source).set(keyOf(diagnostic), diagnostic);
+    for (const { source } of analysis.drafts) bucketOf(source);
+    for (const diagnostic of diagnosticsOf(analysis))
+      bucketOf(diagnostic.span.source).set(keyOf(diagnostic), diagnostic);
   }
   return new Map(
     [...files].map(([path, diagnostics]) => [path, inFileOrder([...diagnostics.values()])]),
@@ -43,7 +43,7 @@ export function changesOf(
     const fingerprint = diagnostics
       .map(
         (diagnostic) =>
-          `${placeOf(diagnostic.span)} ${keyOf(diagnostic)} ${diagnostic.help ?? ''} ${diagnostic.related.map((other) => `${other.span.source.path} ${other.span.start} ${other.message}`).join()}`,
+          `${placeOf(diagnostic.span)} ${keyOf(diagnostic)} ${diagnostic.help ?? ''} ${diagnostic.related.map((note) => `${note.span.source.path} ${note.span.start} ${note.message}`).join()}`,
       )
       .join('\n');
     if (published.get(path) === fingerprint) continue;

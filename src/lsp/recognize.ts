@@ -9,7 +9,7 @@ import { scanSections } from '../syntax/scan/sections.js';
 import { inventoryNames } from '../text/inventory-names.js';
 import { nearest } from '../text/suggest.js';
 
-/** What the text of a section contains in this format, and hardly in any other. */
+/** For each section, a pattern that is typical of this format and rare in others. */
 const shapes: ReadonlyMap<string, RegExp> = new Map([
   ['hosts', /^\s*\[\s*\]|(?:- +|\{ *)["']?(?:name|tags|transport)["']?:/],
   ['host_defaults', /\b(?:tags|transport):/],
@@ -25,7 +25,10 @@ export function isInventoryName(name: string): boolean {
   return (inventoryNames as readonly string[]).includes(name);
 }
 
-/** Whether a file is an inventory whatever includes it: by its `plugin` line, its shebang, or its name with a text that fits. */
+/**
+ * Whether a file is marked as an entry file, even if another includes it: by its `plugin` line, its
+ * shebang, or a default name with plausible content.
+ */
 export function isMarkedEntry(path: string, text: string): boolean {
   if (/^#!.*\binventory-script\b/.test(text) || /^plugin:[ \t]*["']?inventory-script\b/m.test(text))
     return true;
@@ -40,7 +43,10 @@ export function isMarkedEntry(path: string, text: string): boolean {
   );
 }
 
-/** Whether a text has the sections of an entry file. It is one if it, or a file that it includes, also `hasOwnSection`. */
+/**
+ * Whether a file has the sections of an entry file. To confirm it, `hasOwnSection` must hold for
+ * the file or one that it includes.
+ */
 export function mayBeEntry(text: string): boolean {
   const names = [...sectionsOf(text).keys()];
   if (!names.includes('include') && !names.includes('hosts')) return false;
@@ -48,7 +54,7 @@ export function mayBeEntry(text: string): boolean {
   return ownCount * 2 > names.length && (ownCount > 1 || names.includes('include'));
 }
 
-/** Whether a text has a section of an inventory in the shape that it has there. */
+/** Whether a file has a section whose name and content both match this format. */
 export function hasOwnSection(text: string): boolean {
   return hasOwnShape(sectionsOf(text));
 }
@@ -58,7 +64,7 @@ export function looksLikePart(text: string): boolean {
   return /^(?:- |\w)/m.exec(text)?.[0] !== '- ';
 }
 
-/** Whether a text is worth suggesting for `include`: it has only sections that an included file may have. */
+/** Whether a file is worth suggesting for `include`: it has only sections that an included file may have. */
 export function isIncludable(text: string): boolean {
   const sections = sectionsOf(text);
   const allowed = schemaOf('included_file').properties ?? {};
@@ -68,7 +74,10 @@ export function isIncludable(text: string): boolean {
   );
 }
 
-/** Changes whenever an edit can change whether the file is an inventory or a part of one. */
+/**
+ * Returns a fingerprint that changes whenever an edit could affect whether the file is an inventory
+ * or part of one.
+ */
 export function roleOf(path: string, text: string): string {
   if (isMarkedEntry(path, text)) return 'entry';
   return [

@@ -32,7 +32,7 @@ export function referencePartAt(
   for (const piece of parseReferences(node.value).pieces) {
     if (piece.kind !== 'reference') continue;
     const exported = exportsOf(analyses, analysis.upstreams.get(piece.upstream.name)).find(
-      (each) => each.name === piece.export.name,
+      (declared) => declared.name === piece.export.name,
     );
     for (const [index, step] of piece.steps.entries()) {
       const span = placeInScalar(node, piece.start, step.start, step.end);

@@ -20,7 +20,7 @@ export function renameableAt(located: LocatedDocument, offset: number): Mention 
   return mention !== undefined && isExact(mention) ? mention : undefined;
 }
 
-/** One edit for each place that mentions the name. */
+/** Returns one edit for each mention of the name, or the reason for refusing. */
 export function rename(
   mention: Mention,
   name: string,
@@ -48,10 +48,10 @@ function spellingRefusal(
   name: string,
   inventories: readonly Names[],
 ): string | undefined {
-  const written = /^[\w.:-]+$/.test(name)
+  const parsedName = /^[\w.:-]+$/.test(name)
     ? parseDocument({ path: '', name: '', text: name }).value.root
     : undefined;
-  if (written !== undefined && written.kind !== 'string')
+  if (parsedName !== undefined && parsedName.kind !== 'string')
     return `YAML would not read \`${name}\` as a string`;
   if (kind === 'host') return isHostName(name) ? undefined : `\`${name}\` is not a valid host name`;
   const mayHaveDots =

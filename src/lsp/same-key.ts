@@ -1,6 +1,7 @@
 /**
- * Decides which mentions of keys mean the same thing. They do if their paths are equal, if one text has both paths (in a
- * shared file, or through an alias), or if a value or type passes from one path to the other.
+ * Decides which key mentions refer to the same thing. Two do if their paths are equal, if one
+ * source location has both paths (in a shared file or through an alias), or if a value or type
+ * flows from one path to the other.
  */
 import { safeName } from '../model/safe-name.js';
 import { groupedBy } from '../text/grouped-by.js';
@@ -19,33 +20,36 @@ export function keyAt(
   { analysis, draft }: LocatedDocument,
   offset: number,
 ): KeyMention | undefined {
-  const isHere = ({ start, end }: Span): boolean => start <= offset && offset <= end;
+  const containsOffset = ({ start, end }: Span): boolean => start <= offset && offset <= end;
   const mentions: KeyMention[] = [];
   searchKeys(analysis, draft, {
-    wants: (_text, span) => isHere(span),
+    wants: (_text, span) => containsOffset(span),
     onMention: (mention) => mentions.push(mention),
   });
-  return mentions.find(({ span, role }) => role !== 'transport' && isHere(span));
+  return mentions.find(({ span, role }) => role !== 'transport' && containsOffset(span));
 }
 
-/** The mentions of the key at the end of `path`. A place occurs once for each path that it has. */
+/**
+ * Returns the mentions of the last key in `path`. A location with several paths appears once per
+ * path.
+ */
 export function mentionsOfKey(path: KeyPath, inventories: readonly Names[]): readonly KeyMention[] {
   const { namesakes, links } = searchName(path.keys.at(-1) ?? '', inventories);
   const unmatched = new Map(groupedBy(namesakes, (mention) => idOf(mention.path)));
   if (unmatched.size === 1 && unmatched.has(idOf(path))) return namesakes;
-  const byPlace = new Map(groupedBy(namesakes, ({ span }) => placeKey(span)));
+  const bySpan = new Map(groupedBy(namesakes, ({ span }) => placeKey(span)));
   const paths = new Map([[idOf(path), path]]);
-  const add = (other: KeyPath): void => {
-    if (other.keys.length <= maxKeys && paths.size < maxPaths) paths.set(idOf(other), other);
+  const add = (alias: KeyPath): void => {
+    if (alias.keys.length <= maxKeys && paths.size < maxPaths) paths.set(idOf(alias), alias);
   };
   const matches = new Set<KeyMention>();
   for (const current of paths.values()) {
     for (const mention of takeMatches(unmatched, current)) {
       matches.add(mention);
       if (mention.path.keys.includes(null)) add(mention.path);
-      for (const twin of byPlace.get(placeKey(mention.span)) ?? [])
+      for (const twin of bySpan.get(placeKey(mention.span)) ?? [])
         if (twin !== mention) add(twin.path);
-      byPlace.delete(placeKey(mention.span));
+      bySpan.delete(placeKey(mention.span));
     }
     for (const [from, to] of links)
       if (current.keys.length > from.keys.length && startsWith(current, from))
@@ -88,7 +92,7 @@ function searchName(
 ): { readonly namesakes: readonly KeyMention[]; readonly links: readonly Link[] } {
   const namesakes: KeyMention[] = [];
   const links = new Map<string, Link>();
-  // `my-name` is `my_name` to Ansible, so only a part of the name is certain to be written.
+  // Ansible sees `my-name` as `my_name`, so search the source for the longest part of the name.
   const [stem = ''] = safeName(name)
     .split('_')
     .sort((a, b) => b.length - a.length);
@@ -99,13 +103,13 @@ function searchName(
         onMention(mention) {
           if (mention.path.keys.at(-1) === name) namesakes.push(mention);
         },
-        onLink: (left, other) => links.set(idOf(left) + idOf(other), [left, other]),
+        onLink: (left, right) => links.set(idOf(left) + idOf(right), [left, right]),
       });
   return {
     namesakes,
-    links: [...links.values()].flatMap(([left, other]): Link[] => [
-      [left, other],
-      [other, left],
+    links: [...links.values()].flatMap(([left, right]): Link[] => [
+      [left, right],
+      [right, left],
     ]),
   };
 }

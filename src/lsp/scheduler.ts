@@ -11,7 +11,7 @@ export interface ScheduledWork {
   answer(): Steps;
   /** Runs after a longer pause. `isLarge` is true if the analysis was slow. */
   idle(isLarge: boolean): Steps;
-  /** A step has thrown. The next stage runs nevertheless. */
+  /** Called if a step throws. The next stage still runs. */
   onError(error: unknown): void;
 }
 
@@ -20,7 +20,10 @@ const minPause = 40;
 const maxPause = 250;
 const idlePause = 400;
 const maxSliceMilliseconds = 8;
-/** A message needs several turns of the event loop, which `setImmediate` would interleave with as many slices. */
+/**
+ * Milliseconds between slices. A message takes several event loop turns, and `setImmediate` would
+ * run a slice in each.
+ */
 const sliceGap = 2;
 /** An inventory is large if its analysis takes more milliseconds than this. */
 const maxSmallAnalysis = 50;
@@ -44,7 +47,7 @@ export class Scheduler {
     if (!this.isCurrent()) await new Promise<void>((resolve) => this.waiting.push(resolve));
   }
 
-  /** Something has changed: starts again after a pause. */
+  /** Restarts the work after a pause. Call it after every change. */
   restart(): void {
     this.stage = 'pause';
     const pause = this.slices.reduce((longest, slice) => Math.max(longest, slice), minPause);
@@ -53,7 +56,9 @@ export class Scheduler {
     });
   }
 
-  /** A request is waiting: ends the pause, in a large inventory only if the user is waiting too. */
+  /**
+   * Ends the pause early for a waiting request. In a large inventory, only urgent requests do so.
+   */
   hurry(isUrgent: boolean): void {
     if (this.stage === 'pause' && (isUrgent || !this.isLarge())) this.analyse();
   }

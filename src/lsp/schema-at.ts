@@ -2,10 +2,10 @@
 import { schemaOf, type FileKind, type Schema } from '../schema/locate.js';
 import type { CursorStep } from './where.js';
 
-/** The schemas at a place. There are several if they depend on a `type` that is not known. */
+/** Returns the schemas at a path. There are several if the schema depends on a `type` field. */
 export function schemasAt(kind: FileKind, path: readonly CursorStep[]): readonly Schema[] {
   let schemas: readonly Schema[] = [deref(schemaOf(kind))];
-  for (const step of path) schemas = schemas.flatMap((schema) => below(schema, step));
+  for (const step of path) schemas = schemas.flatMap((schema) => childSchemas(schema, step));
   return schemas;
 }
 
@@ -40,7 +40,7 @@ export function wordsAt(
         )
       : [];
   const words = schemas.flatMap((schema) => [
-    ...(schema.enum ?? []).filter((each) => typeof each === 'string'),
+    ...(schema.enum ?? []).filter((value) => typeof value === 'string'),
     ...(schema.const === undefined ? [] : [schema.const]),
     ...(takes(schema, 'boolean') ? ['true', 'false'] : []),
   ]);
@@ -52,7 +52,7 @@ export function takes({ type }: Schema, name: string): boolean {
   return type === name || (Array.isArray(type) && type.includes(name));
 }
 
-function below(schema: Schema, step: CursorStep): readonly Schema[] {
+function childSchemas(schema: Schema, step: CursorStep): readonly Schema[] {
   if (typeof step === 'number') return schema.items === undefined ? [] : [deref(schema.items)];
   const schemas = [schema, ...(schema.oneOf ?? [])].flatMap((variant) => {
     const property = Object.hasOwn(variant.properties ?? {}, step)

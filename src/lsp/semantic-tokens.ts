@@ -1,4 +1,4 @@
-/** What YAML's own highlighting cannot know: which strings are names, and the code inside strings. */
+/** Semantic tokens for what YAML highlighting misses: names, and code inside strings. */
 import type { JinjaToken } from '../expr/scan-jinja.js';
 import { textAt, type Span } from '../text/source.js';
 import { embeddedCode, placedTokens } from './embedded-code.js';
@@ -6,7 +6,7 @@ import { searchKeys } from './key-mentions.js';
 import type { Mention, NameKind } from './mentions.js';
 import type { LocatedDocument } from './session.js';
 
-/** Standard types of the protocol only, so that every theme has colours for them. */
+/** Only standard LSP token types, so that every theme has colours for them. */
 export const tokenTypes = [
   'namespace',
   'class',
@@ -58,12 +58,12 @@ export function semanticTokens(
   start: number,
   end: number,
 ): readonly SemanticToken[] {
-  const isWanted = (span: Span): boolean =>
+  const isInRange = (span: Span): boolean =>
     span.source.path === draft.source.path && span.end >= start && span.start <= end;
   const tokens: SemanticToken[] = [];
   const add = (span: Span, text: string, type: TokenType, isDeclaration = false): void => {
     const isWord = span.end - span.start === text.length && /^.+$/.test(textAt(span));
-    if (isWord && isWanted(span)) tokens.push({ span, type, isDeclaration });
+    if (isWord && isInRange(span)) tokens.push({ span, type, isDeclaration });
   };
   const addMention = ({ span, name, kind, isDefinition }: Mention): void => {
     add(span, name, typesByKind[kind], isDefinition);
@@ -71,10 +71,10 @@ export function semanticTokens(
   for (const mention of analysis.mentions()) addMention(mention);
   const { jinja, references } = embeddedCode(draft);
   for (const { span, text, kind } of jinja
-    .filter(({ node }) => isWanted(node))
+    .filter(({ node }) => isInRange(node))
     .flatMap(placedTokens))
     if (kind !== 'string') add(span, text, typesByKind[kind]);
-  const referenceSpans = new Set<Span>(references.filter(isWanted));
+  const referenceSpans = new Set<Span>(references.filter(isInRange));
   if (referenceSpans.size > 0)
     searchKeys(analysis, draft, {
       wants: (_text, span) => referenceSpans.has(span),

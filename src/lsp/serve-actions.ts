@@ -1,4 +1,4 @@
-/** Serves code actions: the quick fixes in a range, and all certain fixes of a file at once. */
+/** Serves code actions: the quick fixes in a range, and "fix all" for a file's safe fixes. */
 import {
   CodeActionKind,
   CodeActionTriggerKind,
@@ -24,15 +24,15 @@ export const actionCapabilities: ServerCapabilities = {
 export function serveActions(connection: Connection, answering: Answering): void {
   const { locateAll, session, paths } = answering;
   connection.onCodeAction(({ textDocument, range, context: { only, triggerKind } }) => {
-    const isAskedFor = (kind: string): boolean | undefined =>
+    const isRequested = (kind: string): boolean | undefined =>
       only?.some((prefix) => prefix === '' || `${kind}.`.startsWith(`${prefix}.`));
     const locatedFiles = locateAll(textDocument.uri);
     const actions =
-      isAskedFor(CodeActionKind.QuickFix) === false
+      isRequested(CodeActionKind.QuickFix) === false
         ? []
         : locatedFiles.flatMap((located) => quickFixes(answering, located, range));
-    // Fixing validates the inventory again, which is too much for each move of the cursor.
-    const wantsAll = isAskedFor(fixAllKind) ?? triggerKind === CodeActionTriggerKind.Invoked;
+    // "Fix all" revalidates the inventory, which is too slow to do on every cursor move.
+    const wantsAll = isRequested(fixAllKind) ?? triggerKind === CodeActionTriggerKind.Invoked;
     const edits = wantsAll ? fixAll(session(), locatedFiles) : [];
     if (edits.length > 0)
       actions.push({

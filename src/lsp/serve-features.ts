@@ -1,4 +1,4 @@
-/** Handles the requests of the protocol, each with one function. */
+/** Registers the handlers for LSP requests. */
 import {
   InlayHintKind,
   MarkupKind,
@@ -62,7 +62,7 @@ export function serveFeatures(
     client,
   };
   serveFormatting(connection, answering);
-  servePlaces(connection, system, answering);
+  serveCursorRequests(connection, system, answering);
   serveNames(connection, answering);
   serveFiles(connection, system, answering);
   serveTokens(connection, answering);
@@ -70,7 +70,7 @@ export function serveFeatures(
   serveActions(connection, answering);
 }
 
-function servePlaces(
+function serveCursorRequests(
   connection: Connection,
   system: System,
   { locateAll, session, documents, paths, client }: Answering,

@@ -1,6 +1,7 @@
 /**
- * Serves code lenses and their commands. The protocol has no request that shows a list of places, so an editor can implement
- * the commands itself; for other editors, the server offers a choice and opens it.
+ * Serves code lenses and their commands. LSP cannot show a list of locations, so an editor may
+ * implement the commands itself. For other editors, the server asks the user to pick a location and
+ * opens it.
  */
 import {
   ErrorCodes,
@@ -77,17 +78,17 @@ function resolveLens(lens: CodeLens, { locateAll, session, paths, client }: Answ
           session().lastSearched(),
         );
   const command = clientCommands[kind];
-  const shownTargets = targets.slice(0, client.hasCommand(command) ? maxLocations : maxChoices);
-  const labels = shownTargets.map(({ label }) => label);
+  const visibleTargets = targets.slice(0, client.hasCommand(command) ? maxLocations : maxChoices);
+  const labels = visibleTargets.map(({ label }) => label);
   if (!client.hasCommand(command)) {
-    const locations = shownTargets.map(({ span }) => toLocation(span, paths));
+    const locations = visibleTargets.map(({ span }) => toLocation(span, paths));
     const prompt = targets.length > maxChoices ? `${title} (the first ${maxChoices})` : title;
     return {
       ...lens,
       command: { title, command: serverCommand, arguments: [prompt, locations, labels] },
     };
   }
-  const locations = [...new Set(shownTargets.map(({ span }) => span))].map((span) =>
+  const locations = [...new Set(visibleTargets.map(({ span }) => span))].map((span) =>
     toLocation(span, paths),
   );
   const args = [uri, start, locations, ...(kind === 'hosts' ? [labels] : [])];

@@ -1,5 +1,5 @@
 /**
- * Connects a session to the language server protocol. Every answer is computed from the current texts.
+ * Connects a session to the language server protocol. Every answer is computed from the current files.
  * Loads late: only `lsp` needs it.
  */
 import { TextDocument } from 'vscode-languageserver-textdocument';
@@ -94,7 +94,9 @@ function initializeResult(client: Client, version: string): InitializeResult {
   };
 }
 
-/** Keeps the session's texts in sync with the client, and publishes the resulting diagnostics. */
+/**
+ * Keeps the session's documents in sync with the client, and schedules an analysis on each change.
+ */
 function followDocuments(
   documents: TextDocuments<TextDocument>,
   paths: Paths,
@@ -182,7 +184,10 @@ function publishDiagnostics({ connection, documents, paths, session }: Server): 
   }
 }
 
-/** Does the same as the command `lsp`. The VS Code extension calls it, which saves loading the command line. */
+/**
+ * Equivalent to the `lsp` command. The VS Code extension calls it directly to avoid loading the
+ * CLI.
+ */
 export function serveStandardStreams(version: string): void {
   serve(nodeSystem, { kind: 'stdio' }, { inventory: undefined, version });
 }

@@ -1,6 +1,6 @@
 /**
- * The state of a session: the open texts, the inventories that they need with their analyses, and the parsed trees of unchanged
- * texts. `place.ts` decides which inventories are needed.
+ * The session state: open documents, the analyses of the inventories they need, and a cache of
+ * parsed files. `place.ts` decides which inventories are needed.
  */
 import { parseSteps, type ParseText } from '../syntax/parse.js';
 import { readSource } from '../load/read-source.js';
@@ -32,11 +32,11 @@ export interface SessionState {
   readonly buffers: Map<string, Buffer>;
   /** By the path of the entry file, with symbolic links resolved. */
   readonly roots: Map<string, Root>;
-  /** Inventories of the client's folders that no open file needs. */
+  /** Inventories in the client's folders that no open file needs. */
   readonly closedRoots: Map<string, Root<Names>>;
   /** Open files whose inventories have not been searched for yet. */
   readonly unplaced: Set<string>;
-  /** The role of each open text (`roleOf`). */
+  /** The role of each open document (`roleOf`). */
   readonly roles: Map<string, { readonly text: string; readonly role: string }>;
   /** Open files that belong to no inventory. */
   readonly orphans: Set<string>;
@@ -48,7 +48,7 @@ export interface SessionState {
   searchResult: readonly string[] | undefined;
 }
 
-/** The parsed document of a text; the previous one if the text has not changed. */
+/** Parses a source, or returns the cached result if it has not changed. */
 export function parseKept(sessionState: SessionState, source: Source): ReturnType<ParseText> {
   return runSteps(parseChanged(sessionState, source));
 }
@@ -75,7 +75,7 @@ export function* analyseStale(sessionState: SessionState): Steps {
     if (!root.isStale) continue;
     const before = root.analysis;
     const reading = readingOf(sessionState, before.path);
-    // Loading is a single step, so edited texts are parsed ahead of it.
+    // Loading is a single step, so edited files are parsed ahead of it.
     for (const {
       source: { path, text },
     } of before.drafts) {

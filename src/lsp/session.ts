@@ -1,6 +1,7 @@
 /**
- * Keeps the inventories of all open files up to date: texts in, diagnostics by file out. An inventory is analysed again if a
- * file that it depends on has changed; parsed documents of unchanged texts are reused. Independent of the protocol.
+ * Keeps the inventories of all open files up to date and produces diagnostics by file. An inventory
+ * is reanalysed when a file that it depends on changes; unchanged files are not parsed again.
+ * Independent of the protocol.
  */
 import { dirname } from 'node:path';
 import type { Diagnostic } from '../diagnostics/diagnostic.js';
@@ -41,11 +42,11 @@ export interface LocatedDocument {
 }
 
 export interface Session {
-  /** A text was opened or edited. */
+  /** Records that a document was opened or edited. */
   put(path: string, text: string): void;
-  /** A text was closed: the file on disk is used again. */
+  /** Records that a document was closed, so the file on disk applies again. */
   close(path: string): void;
-  /** These paths changed on disk. */
+  /** Records that these paths changed on disk. */
   touch(paths: readonly string[]): void;
   /** Does the slow part of `update` in steps. Abandon them if something changes in the meantime. */
   analyse(): Steps;
@@ -53,28 +54,28 @@ export interface Session {
   update(): ReadonlyMap<string, readonly Diagnostic[]>;
   /** The inventories that a file belongs to, up to date. */
   locate(path: string): readonly LocatedDocument[];
-  /** The same in their last known state, without recomputing, for requests that must be fast. */
+  /** Like `locate`, but uses the last analysis. For requests that must be fast. */
   recall(path: string): readonly LocatedDocument[];
   /** Analyses everything again and discards the result, so that the first edit of a large inventory runs optimised code. */
   warmUp(): Steps;
   /** Every inventory that an open file needs. */
   analyses(): readonly Analysis[];
-  /** The same, and the names in all other inventories in the client's folders, as they are on disk. */
+  /** Like `analyses`, plus a fresh index of every other inventory in the client's folders. */
   everywhere(): readonly Names[];
-  /** The same without searching the disk again, unless a change was reported. */
+  /** Like `searchWorkspace`, but reuses the last search unless a change was reported. */
   lastSearched(): readonly Names[];
   /** The files and folders on disk that the diagnostics depend on. */
   dependencies(): readonly string[];
-  /** The user's settings changed. `inventory` is an absolute path. */
+  /** Applies the user's settings. `inventory` is an absolute path. */
   configure(settings: { readonly inventory: string | undefined; readonly lint: boolean }): void;
-  /** The disk, with the open texts in place of their files. */
+  /** Returns a `System` in which open documents replace their files on disk. */
   withOpenTexts(): System;
   folders(): readonly string[];
-  /** The client's workspace folders changed. */
+  /** Replaces the client's workspace folders. */
   setFolders(folders: readonly string[]): void;
   /** Runs lint in steps; `update` then reports its findings. Abandon the steps if something changes in the meantime. */
   lint(): Steps;
-  /** The lint findings for the current texts, as far as they have been computed. */
+  /** The lint findings computed so far for this analysis. */
   findings(analysis: Analysis): readonly Finding[];
   /** The path by which the client knows a file: that of its open buffer. */
   nameOf(path: string): string;
@@ -105,7 +106,7 @@ export function createSession(
   };
   const published = new Map<string, string>();
   return {
-    ...textsOf(sessionState),
+    ...documentMethods(sessionState),
     update() {
       refresh(sessionState);
       return changesOf(
@@ -128,15 +129,15 @@ export function createSession(
     analyse: () => analyseStale(sessionState),
     warmUp: () => warmUp(sessionState),
     analyses: () => [...sessionState.roots.values()].map(({ analysis }) => analysis),
-    ...workspaceOf(sessionState),
+    ...workspaceMethods(sessionState),
     lint: () => lintIn(sessionState),
     findings: (analysis) => sessionState.linting.findings(analysis),
     nameOf: (path) => nameOf(sessionState, path),
   };
 }
 
-/** The texts and folders that the client reports. */
-function textsOf(
+/** The session methods that track the client's documents and folders. */
+function documentMethods(
   sessionState: SessionState,
 ): Pick<Session, 'put' | 'close' | 'touch' | 'setFolders'> {
   const { system, buffers, unplaced } = sessionState;
@@ -159,7 +160,7 @@ function textsOf(
       buffers.delete(path);
       sessionState.orphans.delete(path);
       sessionState.roles.delete(path);
-      // The file on disk may include open files that the closed text did not.
+      // The version on disk may include open files that the closed document did not.
       for (const openPath of buffers.keys()) unplaced.add(openPath);
       invalidate(sessionState, [path, system.realPath(path)]);
     },
@@ -182,8 +183,8 @@ function textsOf(
   };
 }
 
-/** The settings, and the inventories beyond the open files. */
-function workspaceOf(
+/** The session methods for settings and for inventories that are not open. */
+function workspaceMethods(
   sessionState: SessionState,
 ): Pick<
   Session,
@@ -194,9 +195,9 @@ function workspaceOf(
     everywhere() {
       invalidateChanged(sessionState);
       sessionState.searchResult = undefined;
-      return everywhereIn(sessionState);
+      return indexWorkspace(sessionState);
     },
-    lastSearched: () => everywhereIn(sessionState),
+    lastSearched: () => indexWorkspace(sessionState),
     dependencies: () =>
       [
         ...new Set([...roots.values()].flatMap(({ analysis }) => [...analysis.asked])),
@@ -213,8 +214,8 @@ function workspaceOf(
   };
 }
 
-/** The names of every inventory in the client's folders, including those without an open file. */
-function everywhereIn(sessionState: SessionState): readonly Names[] {
+/** Indexes every inventory in the client's folders, including those without an open file. */
+function indexWorkspace(sessionState: SessionState): readonly Names[] {
   refresh(sessionState);
   const paths = (sessionState.searchResult ??= sessionState.find([
     ...sessionState.folders,
@@ -250,8 +251,8 @@ function locatedIn(sessionState: SessionState, path: string): LocatedDocument[] 
 }
 
 /**
- * Analyses everything again that depends on a change, including inventories that others take values from, but none that no open
- * file needs.
+ * Reanalyses the inventories affected by a change, including upstreams, and drops those that no
+ * open file needs.
  */
 function refresh(sessionState: SessionState): void {
   const { roots, closedRoots, buffers, unplaced, roles, orphans, documents } = sessionState;

@@ -1,4 +1,4 @@
-/** The settings that users make in their editor. */
+/** The user's editor settings. */
 
 export interface Settings {
   /** The inventory, relative to the first workspace folder; empty to search for it. */
@@ -24,7 +24,10 @@ export const defaultSettings: Settings = {
   logLevel: 'info',
 };
 
-/** Lays a section of the configuration over `base`. Unknown keys are ignored; invalid values are skipped and described in `faults`. */
+/**
+ * Applies a configuration section on top of `base`. Unknown keys are ignored; invalid values are
+ * skipped and described in `faults`.
+ */
 export function parseSettings(
   section: unknown,
   base: Settings,

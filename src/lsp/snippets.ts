@@ -1,4 +1,4 @@
-/** Snippets for editors that take them: whole definitions, and the start of the value of a field. */
+/** Snippets, for editors that support them: whole definitions, and the start of a field's value. */
 import type { FileKind, Schema } from '../schema/locate.js';
 import { candidate, matches, stepsInService, type Candidate } from './candidate.js';
 import { takes } from './schema-at.js';

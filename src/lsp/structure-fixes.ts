@@ -1,4 +1,4 @@
-/** Quick fixes for help that changes the structure of a file, which a suggestion on one line cannot express. */
+/** Quick fixes that restructure a file, which a one-line suggestion cannot do. */
 import type { Code } from '../diagnostics/codes.js';
 import type { Diagnostic } from '../diagnostics/diagnostic.js';
 import { editsFor } from '../lint/take-out.js';
@@ -43,7 +43,7 @@ const fieldFixes: Partial<Readonly<Record<Code, (field: LocatedField) => QuickFi
   'schema/wrong-type': listToMap,
 };
 
-/** None for a diagnostic that has suggestions. */
+/** Returns no fixes if the diagnostic already has suggestions. */
 export function structureFixes(
   { code, span, suggestions = [] }: Diagnostic,
   draft: Draft,
@@ -73,7 +73,7 @@ export function structureFixes(
   );
 }
 
-/** None if an edit is not possible. */
+/** Builds a fix, or nothing if any of its edits is impossible. */
 function fix(title: string, ...edits: readonly (Edit | undefined)[]): QuickFix[] {
   return edits.every((edit) => edit !== undefined) ? [{ title, edits, isPreferred: false }] : [];
 }
@@ -111,7 +111,10 @@ function removeAppend({ entry: { source, end } }: LocatedField): QuickFix[] {
     : fix('Remove `!append`', replace({ source, start: end, end: end + marker.length }, ':'));
 }
 
-/** Values that contain those of other fields, by key. The names of the groups are those fields. */
+/**
+ * Patterns for values that combine several fields, such as `owner: user:group`. Each capture group
+ * is named after its field.
+ */
 const compounds: ReadonlyMap<string, RegExp> = new Map([
   ['owner', /^(?<owner>[\w.-]+):(?<group>[\w.-]+)$/],
   ['package', /^(?<package>[\w.+-]+)=(?<version>\w[\w.+~:-]*)$/],
@@ -166,7 +169,7 @@ function addType({ draft, entry, parentPath }: LocatedField): QuickFix[] {
   );
 }
 
-/** A block list of names where a map of definitions belongs. */
+/** Converts a block list of names to the expected map of definitions. */
 function listToMap({ draft, entry, parentPath }: LocatedField): QuickFix[] {
   const [schema] = schemasAt(draft.kind, [...parentPath, entry.key]);
   const items = itemsOf(entry.value);
@@ -190,7 +193,7 @@ function listToMap({ draft, entry, parentPath }: LocatedField): QuickFix[] {
   return fix('Write the list as a map', ...edits);
 }
 
-/** An option of `ansible` at the top of the file, or a variable next to `vars`. */
+/** Moves a misplaced option into `ansible`, or a misplaced variable into `vars`. */
 function moveField({ draft, entry, parent, parentPath, isFlow }: LocatedField): QuickFix[] {
   const { source, root, kind } = draft;
   const has = (path: LocatedField['parentPath'], key: string): boolean =>

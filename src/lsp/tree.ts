@@ -1,4 +1,6 @@
-/** Reads trees that may have any shape while they are edited: a node of another kind has no parts. */
+/**
+ * Lenient accessors for trees that are being edited. A node of the wrong kind is treated as empty.
+ */
 import { findEntry, type Entry, type Node } from '../syntax/node.js';
 
 export function entriesOf(node: Node | undefined): readonly Entry[] {

@@ -42,7 +42,7 @@ const objectField: ReadonlyMap<string, string> = new Map([
 ]);
 const noFields: ReadonlyMap<string, string> = new Map();
 
-/** The keys that a type's map may have at a place; none elsewhere. */
+/** Returns the keys allowed in the type definition at `path`; empty if it is not one. */
 export function typeFieldsAt(
   kind: FileKind,
   path: readonly CursorStep[],

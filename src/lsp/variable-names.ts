@@ -19,7 +19,7 @@ function valuesSet({ definitions }: Names, keys: ValueKeys): readonly Node[] {
   );
 }
 
-/** The most keys, strings or paths that are offered. */
+/** The maximum number of keys, strings or paths offered. */
 const maxNames = 1000;
 const keysByInventory = new WeakMap<Names, Map<string, readonly string[]>>();
 
@@ -45,7 +45,9 @@ export function stringsSet(names: Names, keys: ValueKeys): readonly string[] {
   );
 }
 
-/** Paths of up to three keys in the form of declarations: joined with dots, if every key allows it. */
+/**
+ * Returns dotted paths of up to three keys, as used in declarations. Skips keys that need quoting.
+ */
 export function pathsSet(names: Names): readonly string[] {
   const pathsIn = (node: Node, depth: number): string[] =>
     (depth === 0 || isSensitive(node) ? [] : entriesOf(node))

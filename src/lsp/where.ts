@@ -54,7 +54,7 @@ export function completionTargetAt(text: string, offset: number): CompletionTarg
   const column = isEmptyLine(currentLine) ? cursor : columnOf(currentLine);
   const chain = ancestors(text, currentLine, column);
   for (const [index, { line, steps }] of chain.entries()) {
-    const parentSteps = chain.slice(0, index).flatMap((each) => each.steps);
+    const parentSteps = chain.slice(0, index).flatMap((ancestor) => ancestor.steps);
     const isBelowValue = steps.length === allSteps(line).length;
     if (!isBelowValue) continue;
     if (opensWith(line, '|>')) return inText(text, currentLine, cursor, [...parentSteps, ...steps]);
@@ -65,7 +65,7 @@ export function completionTargetAt(text: string, offset: number): CompletionTarg
     text,
     currentLine,
     cursor,
-    chain.flatMap((each) => each.steps),
+    chain.flatMap((ancestor) => ancestor.steps),
   );
 }
 
@@ -177,7 +177,7 @@ function onLine(
       isClosed: true,
       column: key.column,
     };
-  const written = currentLine.isBlank ? '' : valueOf(currentLine);
+  const valueText = currentLine.isBlank ? '' : valueOf(currentLine);
   const start =
     currentLine.isBlank || cursor < currentLine.value
       ? offset
@@ -191,7 +191,7 @@ function onLine(
     ...wordAt(
       text,
       start,
-      Math.max(start, currentLine.start + currentLine.value + written.length),
+      Math.max(start, currentLine.start + currentLine.value + valueText.length),
       offset,
     ),
     siblings,
@@ -241,16 +241,16 @@ function wordAt(
   const first = text[start];
   const quote = start < offset && isQuote(first) ? first : undefined;
   const from = quote === undefined ? start : start + 1;
-  const written = text.slice(from, Math.max(end, offset));
-  const closed =
-    quote !== undefined && written.endsWith(quote) && from + written.length > offset
-      ? written.slice(0, -1)
-      : written;
+  const rawWord = text.slice(from, Math.max(end, offset));
+  const word =
+    quote !== undefined && rawWord.endsWith(quote) && from + rawWord.length > offset
+      ? rawWord.slice(0, -1)
+      : rawWord;
   return {
-    word: closed,
+    word,
     before: text.slice(from, offset),
     start: from,
-    end: from + closed.length,
+    end: from + word.length,
     quote,
   };
 }
@@ -261,7 +261,7 @@ const noItems: ReadonlySet<string> = new Set();
 function itemsBeside(text: string, currentLine: Line): ReadonlySet<string> {
   const column = currentLine.dashes.at(-1) ?? 0;
   const items = new Set<string>();
-  const look = (line: Line): boolean => {
+  const visitLine = (line: Line): boolean => {
     if (line.isBlank) return true;
     if (line.dashes.at(-1) === column && columnOf(line) === column)
       items.add(unquoted(valueOf(line)));
@@ -269,11 +269,14 @@ function itemsBeside(text: string, currentLine: Line): ReadonlySet<string> {
   };
   const maxLinesAbove = columnOf(currentLine) === column ? maxLines : 0;
   for (const line of linesBefore(text, currentLine.start, maxLinesAbove)) {
-    if (!look(line) || (line.dashes.length === 0 && !line.isBlank && columnOf(line) === column))
+    if (
+      !visitLine(line) ||
+      (line.dashes.length === 0 && !line.isBlank && columnOf(line) === column)
+    )
       break;
   }
   for (const line of linesFrom(text, startOfNextLine(text, currentLine.end), maxLines))
-    if (!look(line)) break;
+    if (!visitLine(line)) break;
   return items;
 }
 
@@ -281,7 +284,7 @@ function itemsBeside(text: string, currentLine: Line): ReadonlySet<string> {
 function siblingsOf(text: string, currentLine: Line): ReadonlyMap<string, string> {
   const column = currentLine.key?.column ?? currentLine.value;
   const siblings = new Map<string, string>();
-  const look = (line: Line): boolean => {
+  const visitLine = (line: Line): boolean => {
     if (line.isBlank) return true;
     const lineColumn = columnOf(line);
     if (line.key?.column === column && (lineColumn === column || line === currentLine))
@@ -290,11 +293,11 @@ function siblingsOf(text: string, currentLine: Line): ReadonlyMap<string, string
   };
   const maxLinesAbove = currentLine.dashes.length === 0 ? maxLines : 0;
   for (const line of linesBefore(text, currentLine.start, maxLinesAbove)) {
-    if (look(line)) continue;
+    if (visitLine(line)) continue;
     if (line.key?.column === column) siblings.set(line.key.name, unquoted(valueOf(line)));
     break;
   }
   for (const line of linesFrom(text, startOfNextLine(text, currentLine.end), maxLines))
-    if (!look(line)) break;
+    if (!visitLine(line)) break;
   return siblings;
 }

@@ -36,7 +36,10 @@ export function workspaceSymbols(
   return [...matches.values()].sort((a, b) => a.rank - b.rank).slice(0, maxSymbols);
 }
 
-/** Variables count where they are declared, composed, or set for more than one host. */
+/**
+ * Yields all definitions, including variables that are declared, composed, or set by the inventory
+ * or a tag.
+ */
 function* definitionsOf(names: Names): Generator<Omit<WorkspaceName, 'inventory'>> {
   yield* names.mentions().filter(({ isDefinition }) => isDefinition);
   for (const { variables, vars, tags, ansible } of names.definitions) {

@@ -1,4 +1,4 @@
-/** Phrases for messages: what a field takes, what was written, and how to write it. */
+/** Phrases for schema errors: the expected value, and how to quote a scalar. */
 import type { Help } from '../diagnostics/suggestion.js';
 import { quoteValue } from '../syntax/advice.js';
 import { textAt } from '../text/source.js';
@@ -12,7 +12,10 @@ const typeNames: Readonly<Record<string, string>> = {
   boolean: 'true or false',
 };
 
-/** What a field takes, e.g. "a string", "`present` or `absent`", "an integer from 1 to 65535". */
+/**
+ * Describes the expected value, e.g. "a string", "`present` or `absent`", "an integer from 1 to
+ * 65535".
+ */
 export function describeExpected(
   schema: Schema &
     Readonly<{ minimum?: number; maximum?: number; pattern?: string; minLength?: number }>,
@@ -21,26 +24,28 @@ export function describeExpected(
   if (schema.const !== undefined) return `\`${schema.const}\``;
   if (schema.enum !== undefined)
     return schema.enum
-      .filter((each) => typeof each === 'string')
-      .map((each) => `\`${each}\``)
+      .filter((value) => typeof value === 'string')
+      .map((value) => `\`${value}\``)
       .join(' or ');
   if (schema.pattern?.includes('0-7') === true) return 'an octal string such as `"0644"`';
   if (schema.pattern?.includes(':') === true)
     return 'an SELinux context such as `system_u:object_r:etc_t:s0`';
   const types = (typeof schema.type === 'string' ? [schema.type] : (schema.type ?? [])).filter(
-    (each) => each !== 'null',
+    (type) => type !== 'null',
   );
-  const named = types
+  const typeList = types
     .map((type) => typeNames[type] ?? type)
     .join(' or ')
     .replace('true or false or', 'true, false or');
   if (schema.maximum !== undefined && (schema.maximum < Number.MAX_SAFE_INTEGER || isOutOfRange)) {
-    return `${named} from ${schema.minimum ?? 0} to ${schema.maximum}`;
+    return `${typeList} from ${schema.minimum ?? 0} to ${schema.maximum}`;
   }
-  return schema.minLength === undefined ? named : `a non-empty ${named.replace(/^an? /, '')}`;
+  return schema.minLength === undefined ? typeList : `a non-empty ${typeList.replace(/^an? /, '')}`;
 }
 
-/** "quote it: `mode: "0644"`" for a plain scalar that YAML reads as something other than the string it should be. */
+/**
+ * Suggests quotes, as in `mode: "0644"`, for a string field that YAML reads as a number or boolean.
+ */
 export function quoteHelp(located: DataLocation): Help | undefined {
   const { node, schema, key, name } = located;
   if (
@@ -56,14 +61,16 @@ export function quoteHelp(located: DataLocation): Help | undefined {
 }
 
 function takesOnlyText({ type }: Schema): boolean {
-  const types = [type ?? []].flat().filter((each) => each !== 'null');
+  const types = [type ?? []].flat().filter((name) => name !== 'null');
   return types.length === 1 && types[0] === 'string';
 }
 
-/** Fields whose text is more than a number: an absolute path, a unit with its suffix, a number with its unit. */
+/**
+ * Fields for which quoting a number does not help, because they need a slash, time unit or suffix.
+ */
 const neverNumbers = ['path', 'timeout', 'unit'];
 
-/** True if the field takes the text of a number or boolean. */
+/** Whether the field would accept this number or boolean as a string. */
 function isAccepted(text: string, { enum: allowed, pattern }: Schema, name = ''): boolean {
   if (neverNumbers.includes(name) || allowed?.includes(text) === false) return false;
   return pattern === undefined || new RegExp(pattern, 'u').test(text);

@@ -1,7 +1,7 @@
 /**
- * A JSON Schema (draft 7) of the format for any editor that has YAML support: that of `schema/`, without the words that
- * only our validator knows, with `${…}` accepted where references may be, and with the names of one inventory as the
- * only ones where its names belong. Names in, plain data out.
+ * Generates a JSON Schema (draft 7) for any editor with YAML support. Unlike the internal schema,
+ * it uses only standard keywords, accepts `${…}` wherever references are allowed, and can restrict
+ * names to those that one inventory defines.
  */
 import { summarizeCode } from '../diagnostics/catalogue.js';
 import { lintCodes } from '../diagnostics/lint-codes.js';
@@ -16,22 +16,22 @@ export interface SchemaNames {
   readonly binaries: readonly string[];
   readonly configs: readonly string[];
   readonly processes: readonly string[];
-  /** Those of upstreams too, as they are written here: `network.VpcId`. */
+  /** Includes upstream types, by their qualified names such as `network.VpcId`. */
   readonly types: readonly string[];
-  /** The keys of declared variables, each with what is said of its type. */
+  /** The path of each declared variable, with a description of its type. */
   readonly variables: readonly { readonly keys: readonly string[]; readonly description: string }[];
-  /** True where `${…}` is a reference. */
+  /** If true, `${…}` is a reference. */
   readonly hasUpstreams: boolean;
-  /** False where a file could not be read: other names may be right too. */
+  /** False if a file could not be read, so other names may be valid too. */
   readonly complete: boolean;
 }
 
-/** A part of a schema while it is made. */
+/** A mutable schema under construction. */
 type SchemaDraft = Record<string, unknown>;
 
 type Definitions = Record<string, SchemaDraft | undefined>;
 
-/** The schema of a kind of file; without names that of the format alone. */
+/** Returns the schema for a kind of file. Without `names`, it is not specific to any inventory. */
 export function jsonSchema(kind: FileKind, names?: SchemaNames): object {
   const root = structuredClone(schemaOf('inventory')) as SchemaDraft;
   const definitions = (root.definitions ??= {}) as Definitions;
@@ -55,8 +55,8 @@ export function jsonSchema(kind: FileKind, names?: SchemaNames): object {
 }
 
 /**
- * `discriminator` is not a word of JSON Schema; strict validators refuse it. Null, where it may be, fits all variants, so
- * one of them at least has to fit there.
+ * Removes `discriminator`, which is not a JSON Schema keyword and fails strict validators. A
+ * nullable `oneOf` becomes `anyOf`, because null matches every variant.
  */
 function dropDiscriminators(draft: SchemaDraft): void {
   delete draft.discriminator;
@@ -68,22 +68,28 @@ function dropDiscriminators(draft: SchemaDraft): void {
     if (typeof value === 'object' && value !== null) dropDiscriminators(value as SchemaDraft);
 }
 
-/** What a schema says, where it only names a definition; the definition itself, so that a change of it is seen everywhere. */
-function target(schema: SchemaDraft, definitions: Definitions): SchemaDraft {
+/**
+ * Follows a `$ref`. Returns the definition itself rather than a copy, so changes apply to all its
+ * uses.
+ */
+function resolveRef(schema: SchemaDraft, definitions: Definitions): SchemaDraft {
   const { $ref } = schema;
   return typeof $ref === 'string'
     ? (definitions[$ref.replace('#/definitions/', '')] ?? schema)
     : schema;
 }
 
-/** Every field that may hold a reference takes one; fields of the type string do anyway. */
+/**
+ * Makes every field that may hold a reference accept `${…}`. Unconstrained string fields already
+ * do.
+ */
 function allowReferences(
   schema: SchemaDraft,
   scanned: Scanned,
   definitions: Definitions,
   done: Set<SchemaDraft>,
 ): void {
-  const targetSchema = target(schema, definitions);
+  const targetSchema = resolveRef(schema, definitions);
   if (scanned === 'deep') return;
   if (scanned === 'field') {
     if (done.has(targetSchema)) return;
@@ -105,9 +111,9 @@ function allowReferences(
     ...((targetSchema.oneOf ?? targetSchema.anyOf ?? []) as SchemaDraft[]),
   ]) {
     for (const [name, property] of Object.entries((variant.properties ?? {}) as Definitions)) {
-      const of = scanned.get(name) ?? scanned.get('*');
-      if (of !== undefined && property !== undefined)
-        allowReferences(property, of, definitions, done);
+      const scannedField = scanned.get(name) ?? scanned.get('*');
+      if (scannedField !== undefined && property !== undefined)
+        allowReferences(property, scannedField, definitions, done);
     }
     const wildcard = scanned.get('*');
     for (const childSchema of [variant.items, variant.additionalProperties]) {
@@ -127,7 +133,7 @@ const constraintNames = [
   'maxItems',
 ];
 
-/** Type expressions are free in shape; the names of types are only offered. */
+/** Suggests type names in type expressions, without restricting their shape. */
 function offerTypes(definitions: Definitions, names: readonly string[]): void {
   const typeNames = [...names, ...Object.keys(builtIns), 'list<string>', 'map<string>'];
   definitions.type_expression = {
@@ -162,7 +168,9 @@ function offerTypes(definitions: Definitions, names: readonly string[]): void {
   if (type !== undefined) Object.assign(type, { anyOf: [expression] });
 }
 
-/** Every code that `ansible.lint` can change; others are reported by the program. */
+/**
+ * Suggests the codes that `ansible.lint` can configure. The program itself reports unknown ones.
+ */
 function offerCodes(definitions: Definitions): void {
   const { lint } = propertiesOf(definitions.ansible);
   if (lint !== undefined)
@@ -174,10 +182,12 @@ function offerCodes(definitions: Definitions): void {
     );
 }
 
-/** Only the names that there are, where names of the inventory belong. */
+/**
+ * Restricts fields that name a tag, service or component to the names that the inventory defines.
+ */
 function restrict(definitions: Definitions, names: SchemaNames): void {
   const { complete } = names;
-  const only = (allowedNames: readonly string[]): SchemaDraft => {
+  const nameSchema = (allowedNames: readonly string[]): SchemaDraft => {
     if (!complete)
       return allowedNames.length === 0
         ? { type: 'string' }
@@ -186,23 +196,27 @@ function restrict(definitions: Definitions, names: SchemaNames): void {
       ? { type: 'string', not: {} }
       : { type: 'string', enum: allowedNames };
   };
-  const put = (definition: string, property: string, allowedNames: readonly string[]): void => {
+  const restrictList = (
+    definition: string,
+    property: string,
+    allowedNames: readonly string[],
+  ): void => {
     const list = propertiesOf(definitions[definition])[property];
     if (list === undefined) return;
     const { description } = list;
     for (const key of Object.keys(list)) Reflect.deleteProperty(list, key);
-    Object.assign(list, { description, type: ['array', 'null'], items: only(allowedNames) });
+    Object.assign(list, { description, type: ['array', 'null'], items: nameSchema(allowedNames) });
   };
-  put('host', 'tags', names.tags);
-  put('host_defaults', 'tags', names.tags);
-  put('tag', 'includes', names.tags);
+  restrictList('host', 'tags', names.tags);
+  restrictList('host_defaults', 'tags', names.tags);
+  restrictList('tag', 'includes', names.tags);
   const triggers = [
     ...names.binaries.map((name) => `binary.${name}`),
     ...names.configs.map((name) => `config.${name}`),
   ];
-  put('process', 'restart_on', triggers);
-  put('process', 'reload_on', triggers);
-  put('process', 'after', names.processes);
+  restrictList('process', 'restart_on', triggers);
+  restrictList('process', 'reload_on', triggers);
+  restrictList('process', 'after', names.processes);
   const assigned = propertiesOf(definitions.tag).services;
   if (assigned !== undefined) {
     assigned.properties = Object.fromEntries(
@@ -213,7 +227,7 @@ function restrict(definitions: Definitions, names: SchemaNames): void {
   describeVariables(definitions, names.variables);
 }
 
-/** Declared variables are offered wherever variables stand. */
+/** Suggests the declared variables in every `vars` map. */
 function describeVariables(definitions: Definitions, variables: SchemaNames['variables']): void {
   const { vars } = definitions;
   if (vars === undefined || variables.length === 0) return;

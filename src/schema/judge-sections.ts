@@ -6,7 +6,7 @@ import type { ErrorObject } from 'ajv';
 import type { Plain } from './plain.js';
 import { sections as validate } from './sections-validator.generated.js';
 
-/** All faults of these sections, with pointers from the root of the file. */
+/** Returns the schema errors in these sections, with JSON pointers relative to the file's root. */
 export function judgeSections(sections: Readonly<Record<string, Plain>>): readonly ErrorObject[] {
   return validate(sections) ? [] : (validate.errors ?? []);
 }

@@ -1,4 +1,4 @@
-/** From a place in the data back to the schema that speaks of it and to the node that was written there. */
+/** Maps a JSON pointer back to its syntax node and schema. */
 import type { Span } from '../text/source.js';
 import { findEntry, type Node } from '../syntax/node.js';
 import schemaText from './inventory.schema.json' with { type: 'json' };
@@ -29,7 +29,7 @@ export function schemaOf(kind: FileKind): Schema {
   return kind === 'inventory' ? root : (root.definitions?.[kind] ?? root);
 }
 
-/** A place in the data: the node there, the entry that holds it if it is a map's value, and its schema. */
+/** A node with its schema and, if it is a map value, its key. */
 export interface DataLocation {
   readonly node: Node;
   /** The map or list that holds it; undefined for the root. */
@@ -57,7 +57,10 @@ export function locate(node: Node, kind: FileKind, pointer: string): DataLocatio
   return located;
 }
 
-/** The fields that a map may have where `schema` describes it; for variants, those of the variant `type` names. */
+/**
+ * Returns the fields that `schema` allows in a map. For a union, the map's `type` selects the
+ * variant.
+ */
 export function fieldsOf(schema: Schema, node: Node): readonly string[] {
   const variant = variantOf(schema, node);
   return Object.keys(variant.properties ?? schema.properties ?? {});
@@ -68,7 +71,10 @@ export function variantNames(schema: Schema): readonly string[] {
   return (schema.oneOf ?? []).flatMap((variant) => variant.properties?.type?.const ?? []);
 }
 
-/** The names of the variants that have every field of a map; all of them where none has. */
+/**
+ * Returns the names of the variants that allow all of a map's fields, or of every variant if none
+ * does.
+ */
 export function variantsOf(schema: Schema, node: Node): readonly string[] {
   const fields = node.kind === 'map' ? node.entries.map(({ key }) => key) : [];
   const fitting = (schema.oneOf ?? []).filter(({ properties = {} }) =>
@@ -114,7 +120,7 @@ function variantOf(schema: Schema, node: Node): Schema {
   const type = findEntry(node, 'type')?.value;
   const matchingVariant =
     type?.kind === 'string'
-      ? schema.oneOf.find((each) => each.properties?.type?.const === type.value)
+      ? schema.oneOf.find((variant) => variant.properties?.type?.const === type.value)
       : undefined;
   return matchingVariant ?? schema;
 }

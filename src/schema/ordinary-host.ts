@@ -1,19 +1,19 @@
 /**
- * Nearly all hosts of a large inventory have one form, which fits the schema by inspection: a name, tags, variables and
- * a local or ssh transport with plain fields. They need no copy and no validator; every other host goes through both.
- * Says yes only to what the schema accepts: `test/schema/validate.test.ts` holds it to that.
+ * A fast path for the usual host: a name, tags, variables and a simple local or ssh transport. Such
+ * hosts skip both the conversion to plain data and the validator. `test/schema/validate.test.ts`
+ * checks that this never accepts a host that the schema rejects.
  */
 import { findEntry, type ListNode, type MapNode, type Node } from '../syntax/node.js';
 
 /** True for a host that certainly fits the schema. */
 export function isOrdinaryHost(node: Node): boolean {
   if (node.kind !== 'map') return false;
-  let named = false;
+  let hasName = false;
   for (const { key, value } of node.entries) {
     switch (key) {
       case 'name':
         if (!isText(value)) return false;
-        named = true;
+        hasName = true;
         break;
       case 'tags':
         if (value.kind !== 'list' || !holdsStrings(value)) return false;
@@ -28,7 +28,7 @@ export function isOrdinaryHost(node: Node): boolean {
         return false;
     }
   }
-  return named;
+  return hasName;
 }
 
 function holdsStrings(list: ListNode): boolean {

@@ -1,6 +1,6 @@
 /**
- * Fields under the names that other tools give them, or one level too high: where such a field belongs here, as the text to
- * write. What comes out is valid where it is put.
+ * Recognizes fields that use another tool's name or are one level too high, and suggests a valid
+ * replacement.
  */
 import type { Help } from '../diagnostics/suggestion.js';
 import { anyOf, meantName, writeText } from '../syntax/advice.js';
@@ -14,13 +14,16 @@ interface OtherField {
   /** The JSON pointer of the map that has the field; a `*` is any one key or index. */
   readonly at: string;
   readonly names: RegExp;
-  /** The field that is meant. */
+  /** The correct field name. */
   readonly field: string;
-  /** Its value, where `$` is what was written; without it, that value as it is. */
+  /**
+   * A template for the new value, in which `$` is the original value. By default the value is
+   * unchanged.
+   */
   readonly value?: string;
 }
 
-const otherFields: readonly OtherField[] = [
+const fieldAliases: readonly OtherField[] = [
   { at: '/hosts/*', names: /^(?:hostname|host|fqdn)$/, field: 'name' },
   {
     at: '/hosts/*',
@@ -57,11 +60,11 @@ const otherFields: readonly OtherField[] = [
   { at: '/configs/*/template', names: /^content$/, field: 'inline' },
 ];
 
-/** The field that `name` is meant as, in a map that lacks it; undefined where there is none. */
-function meantField(location: DataLocation, name: string, pointer: string): OtherField | undefined {
+/** Finds the field that `name` is an alias for, unless the map already has that field. */
+function findAlias(location: DataLocation, name: string, pointer: string): OtherField | undefined {
   const { node, schema } = location;
   const fields = fieldsOf(schema, node);
-  return otherFields.find(
+  return fieldAliases.find(
     ({ at, names, field }) =>
       names.test(name) &&
       fitsPointer(at, pointer) &&
@@ -70,28 +73,31 @@ function meantField(location: DataLocation, name: string, pointer: string): Othe
   );
 }
 
-/** Help for an unknown field that is a known one under another name: the text to write. */
+/** Suggests a replacement for an unknown field that is a common alias of a known one. */
 export function otherFieldHelp(
   location: DataLocation,
   name: string,
   pointer: string,
 ): Help | undefined {
-  const other = meantField(location, name, pointer);
+  const alias = findAlias(location, name, pointer);
   const entry = location.node.kind === 'map' ? findEntry(location.node, name) : undefined;
-  if (other === undefined || entry === undefined) return undefined;
-  const written = writtenText(entry.value);
-  if (written === undefined)
-    return other.value === undefined ? meantName(name, other.field) : didYouMean(other.field);
+  if (alias === undefined || entry === undefined) return undefined;
+  const valueText = writtenText(entry.value);
+  if (valueText === undefined)
+    return alias.value === undefined ? meantName(name, alias.field) : didYouMean(alias.field);
   const span = { source: entry.source, start: entry.start, end: entry.value.end };
-  const advice = writeText(`${other.field}: ${(other.value ?? '$').replace('$', () => written)}`, {
-    span,
-  });
-  if (other.value === undefined) return anyOf(advice.text, meantName(name, other.field));
+  const advice = writeText(
+    `${alias.field}: ${(alias.value ?? '$').replace('$', () => valueText)}`,
+    {
+      span,
+    },
+  );
+  if (alias.value === undefined) return anyOf(advice.text, meantName(name, alias.field));
   // An anchor, alias or tag between the key and its value would be lost.
-  return textAt(span) === `${name}: ${written}` ? advice : advice.text;
+  return textAt(span) === `${name}: ${valueText}` ? advice : advice.text;
 }
 
-/** The unknown field of a map that stands for the absent field `missing`: misspelt, or named as elsewhere. */
+/** Finds an unknown key that is probably a misspelling or alias of the field `missing`. */
 export function misnamedField(
   location: DataLocation,
   missing: string,
@@ -105,7 +111,7 @@ export function misnamedField(
       !fields.has(key) &&
       (key.startsWith(`${missing}:`) ||
         nearest(key, fields) === missing ||
-        meantField(location, key, pointer)?.field === missing),
+        findAlias(location, key, pointer)?.field === missing),
   )?.key;
 }
 

@@ -1,16 +1,16 @@
 /**
- * Where variables and connection settings stand in an inventory or an included file. Below variables everything is
- * free in shape, and only there the merge markers mean something. A tag, a service or a component that happens to be
- * called `vars` or `options` is no such place, so keys are followed from the root of the file.
+ * Describes where variables and connection settings appear in an inventory or included file.
+ * Variables can have any shape, and merge markers apply only inside them. Keys are matched from the
+ * root of the file, because a tag, service or component may itself be named `vars` or `options`.
  */
 
 /**
- * What is at a place: variables, a plugin's options, a setting that may be a secret, a value or type that is checked
- * elsewhere, or a map or list of places.
+ * The content of a field: variables, plugin options, a setting that may be secret, a value or type
+ * that is checked elsewhere (`free`), or nested fields.
  */
 export type FieldRole = 'variables' | 'options' | 'setting' | 'free' | Places;
 
-/** Key → what is there; `*` is any other key, or any item of a list. */
+/** Roles by key. `*` matches any other key, or any list item. */
 export interface Places {
   get(key: string): FieldRole | undefined;
 }
@@ -34,7 +34,7 @@ export const hostList: Places = new Map([
   ],
 ]);
 
-/** The places of a whole file. The file of a service has none. */
+/** The roles of a file's top-level sections. Does not apply to service files. */
 export const placesOfFile: Places = new Map<string, FieldRole>([
   ['vars', 'variables'],
   ['tags', new Map([['*', new Map<string, FieldRole>([['vars', 'variables']])]])],
@@ -56,7 +56,7 @@ export const placesOfFile: Places = new Map<string, FieldRole>([
   ],
 ]);
 
-/** What is at `key` of a map, or at an item of a list. */
+/** Returns the role of a map key, or of a list item if `key` is `*`. */
 export function placeAt(region: FieldRole | undefined, key: string): FieldRole | undefined {
   return typeof region === 'object' ? (region.get(key) ?? region.get('*')) : undefined;
 }

@@ -1,6 +1,6 @@
 /**
- * A syntax tree as the plain data that the schema checks. Variables are free in shape, so what is in their places
- * is not copied. Floats become NaN (no field takes one, and `1.0` must not pass as `1`).
+ * Converts a syntax tree to plain data for schema validation. Variables can have any shape, so they
+ * are not copied. Floats become NaN: no field accepts one, and `1.0` must not pass as `1`.
  */
 import type { MapNode, Node } from '../syntax/node.js';
 import { isOrdinaryHost } from './ordinary-host.js';
@@ -8,10 +8,10 @@ import { hostList, placeAt, type FieldRole } from './places.js';
 
 export type Plain = string | number | boolean | null | Plain[] | { [key: string]: Plain };
 
-/** What stands for a host that needs no validator. */
+/** A placeholder for hosts that need no validation. */
 const ordinaryHost: Plain = { name: 'ordinary' };
 
-/** Plain data of `node`, which is at `place`; `__proto__` is a key like any other. */
+/** Converts a node whose role is `region`. `__proto__` is treated as an ordinary key. */
 export function toPlain(node: Node, region: FieldRole | undefined): Plain {
   if (region === 'free') return null;
   switch (node.kind) {
@@ -30,12 +30,12 @@ export function toPlain(node: Node, region: FieldRole | undefined): Plain {
       return null;
     case 'list': {
       if (node.words !== undefined) return [...node.words];
-      const ofItem = placeAt(region, '*');
+      const itemRole = placeAt(region, '*');
       if (region === hostList)
         return node.items.map((item) =>
-          isOrdinaryHost(item) ? ordinaryHost : toPlain(item, ofItem),
+          isOrdinaryHost(item) ? ordinaryHost : toPlain(item, itemRole),
         );
-      return node.items.map((item) => toPlain(item, ofItem));
+      return node.items.map((item) => toPlain(item, itemRole));
     }
     case 'map':
       return mapToPlain(node, region);

@@ -1,15 +1,16 @@
 /**
- * Where references may be (format reference, section 9): variables, transports, component fields and the values of
- * exports. Keys are never looked at, nor are names, files, sources, types, and fields that choose the shape of others.
+ * Describes where references are allowed (format reference, section 9): in variables, transports,
+ * component fields and export values. They are never expanded in keys, names, file paths, sources,
+ * types, or fields that determine the shape of others.
  */
 
-/** `deep`: a value of any shape. `field`: one scalar that has a field's type. */
+/** `deep` is a value of any shape; `field` is a single scalar whose type the schema defines. */
 export type Scanned = 'deep' | 'field' | ScannedMap;
 
-/** Key → what is there; `*` is any other key, or any item of a list. */
+/** How each key is scanned. `*` matches any other key, or any list item. */
 export type ScannedMap = ReadonlyMap<string, Scanned>;
 
-const anyKey = (of: Scanned): ScannedMap => new Map([['*', of]]);
+const anyKey = (scanned: Scanned): ScannedMap => new Map([['*', scanned]]);
 const fields = (...names: readonly string[]): ScannedMap =>
   new Map(names.map((name) => [name, 'field']));
 
@@ -38,7 +39,7 @@ const components: readonly (readonly [string, Scanned])[] = [
   ],
 ];
 
-/** The places of an inventory and of an included file. */
+/** The fields scanned in an entry file or included file. */
 export const scannedInInventory: ScannedMap = new Map<string, Scanned>([
   ['vars', anyKey('deep')],
   ['tags', anyKey(new Map([['vars', anyKey('deep')]]))],
@@ -56,5 +57,5 @@ export const scannedInInventory: ScannedMap = new Map<string, Scanned>([
   ['exports', anyKey(new Map([['value', 'deep']]))],
 ]);
 
-/** The places of the file of a service. */
+/** The fields scanned in a service file. */
 export const scannedInService: ScannedMap = new Map(components);

@@ -1,6 +1,6 @@
 /**
- * The corrected text for a value of the wrong shape that says plainly what is meant: a name where a map with that name
- * belongs, one value where a list belongs, a number without its unit. What comes out is valid where it is put.
+ * Suggests a valid replacement for a value that has the wrong shape but a clear intent: a name
+ * instead of a map, a single value instead of a list, or a number without its unit.
  */
 import type { Help } from '../diagnostics/suggestion.js';
 import { writeText } from '../syntax/advice.js';
@@ -10,10 +10,10 @@ import { variantsOf, type DataLocation } from './locate.js';
 import { plainerHelp } from './plainer-value.js';
 import { fitsPointer, writtenText } from './written-text.js';
 
-/** The corrected value, from a value as it is written; undefined where it cannot be known. */
-type Correction = (written: string, node: Node) => string | undefined;
+/** Returns the replacement for a value's source text; undefined if the intent is unclear. */
+type Correction = (valueText: string, node: Node) => string | undefined;
 
-/** JSON pointers (a `*` is any one key or index) and how a scalar that is there is meant. Help shows a field's name too. */
+/** How to expand a scalar at each JSON pointer. `*` matches any one key or index. */
 const corrections: readonly (readonly [pointer: string, correct: Correction])[] = [
   ['/hosts/*', (name, node) => (isInFlow(node) ? `{name: ${name}}` : `name: ${name}`)],
   ['/hosts/*/transport', transportOf],
@@ -33,36 +33,37 @@ const corrections: readonly (readonly [pointer: string, correct: Correction])[] 
   ],
 ];
 
-/** Where another value than a string says plainly what is meant. */
+/** Pointers at which non-string values are corrected too. */
 const takesAnyScalar = /^\/exports\/|^\/tags\/[^/]*\/services\/|\/timeout$/;
 
-/** Maps whose keys are names, so that a list of names is meant as one. */
+/** Maps keyed by name, which users often write as lists of names. */
 const mapsOfNames = ['/tags', '/tags/*/services'];
 
-/** Help for a value of the wrong type at `pointer`: the corrected text where it is known. */
+/** Suggests a correction for a value of the wrong type at `pointer`, if one is known. */
 export function shorthandHelp(located: DataLocation, pointer: string): Help | undefined {
   const { node, parent, name } = located;
   if (name !== undefined && mapsOfNames.some((pattern) => fitsPointer(pattern, pointer)))
     return namesAsMap(name, node);
-  const written = writtenText(node);
-  if (written === undefined) return pointer === '/hosts' ? hostsHelp(node) : undefined;
+  const valueText = writtenText(node);
+  if (valueText === undefined) return pointer === '/hosts' ? hostsHelp(node) : undefined;
   if (fitsPointer('/binaries/*/version', pointer) && isNumber(node) && isRpm(parent))
-    return `write it in full, \`epoch:version-release.arch\`: \`version: "0:${written}-1.noarch"\``;
-  const [pattern = '', correct] = corrections.find(([each]) => fitsPointer(each, pointer)) ?? [];
+    return `write it in full, \`epoch:version-release.arch\`: \`version: "0:${valueText}-1.noarch"\``;
+  const [pattern = '', correct] =
+    corrections.find(([candidate]) => fitsPointer(candidate, pointer)) ?? [];
   const corrected =
-    node.kind === 'string' || takesAnyScalar.test(pointer) ? correct?.(written, node) : undefined;
+    node.kind === 'string' || takesAnyScalar.test(pointer) ? correct?.(valueText, node) : undefined;
   if (corrected !== undefined)
     return writeText(corrected, { lead: leadOf(pattern, located), span: node });
   return name === undefined ? undefined : plainerHelp(located, name);
 }
 
-/** What help shows before a corrected value: the name of its field, or the dash of its item. */
+/** Returns the prefix shown before a corrected value: its field name or list dash. */
 function leadOf(pattern: string, { node, name = '' }: DataLocation): string {
   if (pattern === '/hosts/*') return isInFlow(node) ? '' : '- ';
   return pattern.endsWith('*') ? '' : `${name}: `;
 }
 
-/** Hosts as the keys of a map, on lines of their own. */
+/** Help for `hosts` written as a block map instead of a list. */
 function hostsHelp(node: Node): string | undefined {
   const [first] = node.kind === 'map' ? node.entries : [];
   return first && `write each host as an item of a list: \`- name: ${first.key}\``;
@@ -74,7 +75,7 @@ function transportOf(type: string): string {
     : `{type: plugin, connection: ${type}}`;
 }
 
-/** A name, or a list of names, as the keys of a map. */
+/** Suggests converting a name, or a list of names, to a map with those keys. */
 function namesAsMap(key: string, node: Node): Help | undefined {
   const names = (node.kind === 'list' ? node.items : [node]).map(writtenText);
   return names.every((name) => name !== undefined && /^[A-Za-z0-9][\w-]*$/.test(name))
@@ -86,9 +87,9 @@ function namesAsMap(key: string, node: Node): Help | undefined {
     : undefined;
 }
 
-function assignedService(written: string): string | undefined {
-  if (written === 'present' || written === 'true') return '{}';
-  return written === 'absent' || written === 'false' ? '{state: absent}' : undefined;
+function assignedService(valueText: string): string | undefined {
+  if (valueText === 'present' || valueText === 'true') return '{}';
+  return valueText === 'absent' || valueText === 'false' ? '{state: absent}' : undefined;
 }
 
 function templateFor(path: string): string {
@@ -100,7 +101,7 @@ function isRpm(binary: Node | undefined): boolean {
   return type?.kind === 'string' && type.value === 'rpm';
 }
 
-/** What a map that lacks a field needs, where there is one answer or few. */
+/** Suggests a value for a missing field, if there are only a few candidates. */
 export function missingFieldHelp(
   located: DataLocation,
   field: string,
@@ -108,8 +109,8 @@ export function missingFieldHelp(
 ): string | undefined {
   if (field === 'type') {
     const { properties } = located.schema;
-    const only = properties?.type?.const ?? [];
-    const types = [variantsOf(located.schema, located.node), only]
+    const fixedType = properties?.type?.const ?? [];
+    const types = [variantsOf(located.schema, located.node), fixedType]
       .flat()
       .map((type) => `\`type: ${type}\``);
     return types.length === 0 ? undefined : `add ${types.join(' or ')}`;
@@ -119,8 +120,8 @@ export function missingFieldHelp(
   return undefined;
 }
 
-/** Values of `type` and `state` that other tools have, and what they are here. */
-const otherValues: Readonly<Record<string, string>> = {
+/** Other tools' values for `type` and `state`, mapped to ours. */
+const valueAliases: Readonly<Record<string, string>> = {
   apt: 'deb',
   dpkg: 'deb',
   dnf: 'rpm',
@@ -131,10 +132,10 @@ const otherValues: Readonly<Record<string, string>> = {
   removed: 'absent',
 };
 
-/** The value among `allowed` that is meant by one of another tool. */
+/** Translates another tool's value to ours, if the result is in `allowed`. */
 export function otherValue(value: string, allowed: readonly string[]): string | undefined {
-  const meant = Object.hasOwn(otherValues, value) ? otherValues[value] : undefined;
-  return meant !== undefined && allowed.includes(meant) ? meant : undefined;
+  const equivalent = Object.hasOwn(valueAliases, value) ? valueAliases[value] : undefined;
+  return equivalent !== undefined && allowed.includes(equivalent) ? equivalent : undefined;
 }
 
 function isNumber({ kind }: Node): boolean {

@@ -1,6 +1,6 @@
 /**
- * Checks the shape of one file against `inventory.schema.json` with ajv's compiled validator, and says what is
- * wrong at the place of the offending key or value. Does not know what names mean: that is for `check/`.
+ * Validates one file against `inventory.schema.json` with ajv's compiled validator, and reports
+ * each error at the offending key or value. Names are resolved later, in `check/`.
  */
 import type { ErrorObject } from 'ajv';
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
@@ -26,13 +26,13 @@ import { missingFieldHelp, otherValue, shorthandHelp } from './shorthands.js';
 import { toPlain, type Plain } from './plain.js';
 import * as validators from './inventory-validator.generated.js';
 
-/** What `judgeSections` checks. */
+/** The rarely used sections, whose validator is loaded on demand. */
 const { lateSections } = validators;
 
-/** The fields that only the declaration of a service has, not its file. */
+/** Fields that are allowed in a service's declaration but not in its file. */
 const declarationOnly = new Set(['order', 'file', 'services', 'name', 'tags', 'hosts']);
 
-/** All faults of shape in one file; none for data that fits. */
+/** Returns all schema errors in one file. */
 export function validateShape(root: Node, kind: FileKind): Diagnostic[] {
   if (root.kind !== 'map') {
     return [
@@ -43,26 +43,26 @@ export function validateShape(root: Node, kind: FileKind): Diagnostic[] {
       ),
     ];
   }
-  const places = kind === 'service_file' ? undefined : placesOfFile;
-  const diagnostics = describeErrors(root, kind, judge(toPlain(root, places), kind));
+  const roles = kind === 'service_file' ? undefined : placesOfFile;
+  const diagnostics = describeErrors(root, kind, runValidators(toPlain(root, roles), kind));
   if (!root.source.text.includes('!vault')) return diagnostics;
   const reportedOffsets = new Set(diagnostics.map((diagnostic) => diagnostic.span.start));
   return [
     ...diagnostics,
-    ...misplacedVaults(root, '', places, []).filter(
-      (each) => !reportedOffsets.has(each.span.start),
+    ...misplacedVaults(root, '', roles, []).filter(
+      (error) => !reportedOffsets.has(error.span.start),
     ),
   ];
 }
 
-function judge(data: Plain, kind: FileKind): readonly ErrorObject[] {
+function runValidators(data: Plain, kind: FileKind): readonly ErrorObject[] {
   const validate = validators[kind];
   const errors = validate(data) ? [] : (validate.errors ?? []);
   const late = lateSectionsOf(data as Readonly<Record<string, Plain>>, kind);
   return late === undefined ? errors : [...errors, ...judgeSections(late)];
 }
 
-/** Those sections that a validator of its own checks, where a file has some of them and may have them. */
+/** Picks out the sections that need the on-demand validator; undefined if there are none. */
 function lateSectionsOf(
   data: Readonly<Record<string, Plain>>,
   kind: FileKind,
@@ -77,24 +77,24 @@ function lateSectionsOf(
 }
 
 function describeErrors(root: Node, kind: FileKind, errors: readonly ErrorObject[]): Diagnostic[] {
-  const reported = new Set(errors.map(titleOf));
+  const reported = new Set(errors.map(keyOfError));
   return errors.flatMap((error) => {
     const { instancePath: pointer } = error;
     return describeError(error, { ...locate(root, kind, pointer), pointer }, kind, reported) ?? [];
   });
 }
 
-/** What an error is about, so that others can be asked for. */
-function titleOf({ keyword, instancePath, params }: ErrorObject): string {
+/** Returns a key for an error, used to check whether a related error was also reported. */
+function keyOfError({ keyword, instancePath, params }: ErrorObject): string {
   const { missingProperty, additionalProperty } = params as Readonly<Record<string, string>>;
-  return title(keyword, instancePath, missingProperty ?? additionalProperty ?? '');
+  return errorKey(keyword, instancePath, missingProperty ?? additionalProperty ?? '');
 }
 
-function title(keyword: string, pointer: string, field: string): string {
+function errorKey(keyword: string, pointer: string, field: string): string {
   return `${keyword} ${pointer} ${field}`;
 }
 
-/** A place that an error is about, with its JSON pointer. */
+/** The location of a schema error, with its JSON pointer. */
 interface FaultyPlace extends DataLocation {
   readonly pointer: string;
 }
@@ -148,20 +148,20 @@ function unknownField(located: FaultyPlace, field: string, kind: FileKind): Diag
   return diagnostic(
     'schema/unknown-field',
     span,
-    `unknown field \`${field}\` ${whereOf(located, pointer)}`,
+    `unknown field \`${field}\` ${describeLocation(located, pointer)}`,
     {
       help: unknownFieldHelp(located, field, kind),
     },
   );
 }
 
-/** Where a field is, for a message. */
-function whereOf(located: DataLocation, pointer: string): string {
+/** Describes a field's location for a message. */
+function describeLocation(located: DataLocation, pointer: string): string {
   if (located.key !== undefined) return `in \`${located.name ?? ''}\``;
   return pointer === '' ? 'at the top of this file' : 'here';
 }
 
-/** True for a key that holds what the file itself should hold. */
+/** Whether a key merely wraps fields that belong at the top level. */
 function isWrapper({ node, schema }: DataLocation, field: string): boolean {
   const value = node.kind === 'map' ? findEntry(node, field)?.value : undefined;
   const fields = fieldsOf(schema, node);
@@ -183,7 +183,7 @@ function unknownFieldHelp(located: FaultyPlace, field: string, kind: FileKind): 
   ].join('; ');
 }
 
-/** Help for a field that exists, but in another place. */
+/** Help for a valid field in the wrong place. */
 function movedFieldHelp(located: FaultyPlace, field: string, kind: FileKind): string | undefined {
   const { pointer } = located;
   const allowedFields = fieldsOf(located.schema, located.node);
@@ -213,7 +213,7 @@ function pluginOptionHelp(field: string): string | undefined {
   return pluginOptions.find(([names]) => names.test(field))?.[1];
 }
 
-/** Help for a field that has its value after the colon without a space. */
+/** Help for `key:value` with no space after the colon. */
 function spacedHelp(field: string, fields: readonly string[]): Help | undefined {
   const joined = fields.find((name) => field.startsWith(`${name}:`));
   return (
@@ -225,10 +225,10 @@ function spacedHelp(field: string, fields: readonly string[]): Help | undefined 
   );
 }
 
-/** What is below `ansible:`, and at the top of a file of Ansible's own plugins. */
+/** The options under `ansible:`. Ansible's own plugins take them at the top level. */
 const ansibleFields = schemaOf('inventory').definitions?.ansible?.properties ?? {};
 
-/** Options of Ansible's inventory plugins that have another place or form here, or none. */
+/** Options of Ansible's inventory plugins that are written differently here, or are unsupported. */
 const pluginOptions: readonly (readonly [names: RegExp, help: string])[] = [
   [
     /^cache_(?:connection|plugin|prefix|timeout)$/,
@@ -238,7 +238,7 @@ const pluginOptions: readonly (readonly [names: RegExp, help: string])[] = [
   [/^use_(?:extra_vars|vars_plugins)$/, 'remove it: this inventory does not have this option'],
 ];
 
-/** True for a key at the top of a file that looks like a group of a YAML inventory of Ansible. */
+/** Whether a top-level key looks like a group in Ansible's YAML inventory format. */
 export function isAnsibleGroup(node: Node, field: string): boolean {
   if (field === 'all') return true;
   const value = node.kind === 'map' ? findEntry(node, field)?.value : undefined;
@@ -250,7 +250,7 @@ export function isAnsibleGroup(node: Node, field: string): boolean {
   );
 }
 
-/** Where the field is there under another name, only that name is reported, once. */
+/** Reports a missing field. If it is present under a wrong name, reports only that name instead. */
 function missingField(
   located: FaultyPlace,
   field: string,
@@ -259,7 +259,7 @@ function missingField(
 ): Diagnostic | undefined {
   const misnamed = misnamedField(located, field, located.pointer);
   if (misnamed !== undefined)
-    return reported.has(title('additionalProperties', located.pointer, misnamed))
+    return reported.has(errorKey('additionalProperties', located.pointer, misnamed))
       ? undefined
       : unknownField(located, misnamed, kind);
   const suffix = located.key === undefined ? '' : ` in \`${located.name ?? ''}\``;
@@ -276,27 +276,27 @@ function unknownVariant(
   reported: ReadonlySet<string>,
 ): Diagnostic | undefined {
   const isReported =
-    reported.has(title('required', located.pointer, 'type')) ||
-    reported.has(title('type', `${located.pointer}/type`, ''));
+    reported.has(errorKey('required', located.pointer, 'type')) ||
+    reported.has(errorKey('type', `${located.pointer}/type`, ''));
   if (isReported || located.node.kind !== 'map') return undefined;
-  const written = located.node.entries.find((entry) => entry.key === 'type');
-  if (written?.value.kind !== 'string') return undefined;
+  const typeEntry = located.node.entries.find((entry) => entry.key === 'type');
+  if (typeEntry?.value.kind !== 'string') return undefined;
   return diagnostic(
     'schema/invalid-value',
-    written.value,
-    `unknown \`type\` \`${written.value.value}\``,
+    typeEntry.value,
+    `unknown \`type\` \`${typeEntry.value.value}\``,
     {
-      help: valueHelp(written.value.value, variantNames(located.schema)),
+      help: valueHelp(typeEntry.value.value, variantNames(located.schema)),
     },
   );
 }
 
-/** The value that is meant, or all that there are. */
+/** Suggests the likely value, or lists the allowed ones. */
 function valueHelp(value: string, allowed: readonly string[]): Help | undefined {
-  const meant = otherValue(value, allowed);
-  return meant === undefined
+  const equivalent = otherValue(value, allowed);
+  return equivalent === undefined
     ? unknownNameHelp(value, allowed)
-    : meantName(value, meant, { isCertain: true });
+    : meantName(value, equivalent, { isCertain: true });
 }
 
 function badName(located: DataLocation, name: string): Diagnostic {
@@ -314,7 +314,7 @@ function wrongType(located: FaultyPlace): Diagnostic {
   const subject = located.key === undefined ? '' : `\`${located.name ?? ''}\`: `;
   return diagnostic(
     'schema/wrong-type',
-    writtenSpan(located),
+    valueSpan(located),
     `${subject}expected ${describeExpected(located.schema)}, got ${describeNode(located.node)}`,
     { help: shorthandHelp(located, located.pointer) ?? quoteHelp(located) },
   );
@@ -324,34 +324,37 @@ function wrongValue(located: DataLocation): Diagnostic {
   const subject = located.key === undefined ? '' : `\`${located.name ?? ''}\`: `;
   return diagnostic(
     'schema/invalid-value',
-    writtenSpan(located),
+    valueSpan(located),
     `${subject}expected ${describeExpected(located.schema, located.node.kind === 'int')}, got ${describeNode(located.node)}`,
     { help: quoteHelp(located) ?? allowedHelp(located) },
   );
 }
 
-/** The allowed value that is meant by a word of another tool, or by a misspelt one. */
+/** Suggests an allowed value for a misspelling or another tool's term. */
 function allowedHelp({ node, schema }: DataLocation): Help | undefined {
   if (node.kind !== 'string') return undefined;
   const allowed = [schema.const, ...(schema.enum ?? [])].filter(
     (value) => typeof value === 'string',
   );
-  const meant = otherValue(node.value, allowed);
-  return meant === undefined
+  const equivalent = otherValue(node.value, allowed);
+  return equivalent === undefined
     ? nearestName(node.value, allowed)
-    : meantName(node.value, meant, { isCertain: true });
+    : meantName(node.value, equivalent, { isCertain: true });
 }
 
-/** Vault text is opaque: it can be a variable or a connection setting, but no name, path or reference. */
+/**
+ * Reports `!vault` values outside variables and connection settings. Names, paths and references
+ * must be readable.
+ */
 function misplacedVaults(
   node: Node,
   key: string,
   region: WrittenPlace | undefined,
-  into: Diagnostic[],
+  diagnostics: Diagnostic[],
 ): Diagnostic[] {
-  if (region === 'variables' || region === 'options' || region === 'free') return into;
+  if (region === 'variables' || region === 'options' || region === 'free') return diagnostics;
   if (node.kind === 'vault' && region !== 'setting') {
-    into.push(
+    diagnostics.push(
       diagnostic(
         'schema/wrong-type',
         node,
@@ -359,16 +362,16 @@ function misplacedVaults(
       ),
     );
   } else if (node.kind === 'list') {
-    for (const item of node.items) misplacedVaults(item, key, placeAt(region, '*'), into);
+    for (const item of node.items) misplacedVaults(item, key, placeAt(region, '*'), diagnostics);
   } else if (node.kind === 'map') {
     for (const entry of node.entries)
-      misplacedVaults(entry.value, entry.key, placeAt(region, entry.key), into);
+      misplacedVaults(entry.value, entry.key, placeAt(region, entry.key), diagnostics);
   }
-  return into;
+  return diagnostics;
 }
 
-/** The value; its key where nothing is written after it. */
-function writtenSpan({ node, key }: DataLocation): Span {
+/** Returns the value's span, or its key's if the value is empty. */
+function valueSpan({ node, key }: DataLocation): Span {
   return node.start === node.end && key !== undefined ? key : node;
 }
 
@@ -376,7 +379,7 @@ function entrySpan({ node }: DataLocation, field: string): Span {
   return (node.kind === 'map' ? findEntry(node, field) : undefined) ?? node;
 }
 
-/** Where to point for something that is absent: at the first key of the map that lacks it. */
+/** Returns the span at which to report a missing field: the map's first key. */
 function firstOf(node: Node): Span {
   return (
     (node.kind === 'map' ? node.entries[0] : undefined) ?? {

@@ -1,20 +1,23 @@
-/** Places by pattern, and values as they are written: what help with a corrected text is made of. */
+/** Helpers for suggesting corrections: matching JSON pointers and quoting a value's source text. */
 import type { Node } from '../syntax/node.js';
 import { textAt } from '../text/source.js';
 
-/** The JSON pointer, or its end for what is in a service, fits a pattern; a `*` is any one key or index. */
+/**
+ * Whether a JSON pointer matches a pattern, in which `*` is any one key or index. Component
+ * patterns also match under `/services/NAME`.
+ */
 export function fitsPointer(pattern: string, pointer: string): boolean {
-  const wanted = pattern.split('/').slice(1);
+  const patternKeys = pattern.split('/').slice(1);
   const keys = pointer.split('/').slice(1);
-  const isComponent = /^(?:binaries|configs|processes)$/.test(wanted[0] ?? '');
+  const isComponent = /^(?:binaries|configs|processes)$/.test(patternKeys[0] ?? '');
   const start = isComponent && keys[0] === 'services' ? 2 : 0;
   return (
-    keys.length - start === wanted.length &&
-    wanted.every((key, index) => key === '*' || key === keys[start + index])
+    keys.length - start === patternKeys.length &&
+    patternKeys.every((key, index) => key === '*' || key === keys[start + index])
   );
 }
 
-/** A scalar on one line, or a list or map in brackets on one line, as it is written. */
+/** Returns the source text of a one-line scalar or flow collection; otherwise undefined. */
 export function writtenText(node: Node | undefined): string | undefined {
   if (node === undefined) return undefined;
   const text = textAt(node);

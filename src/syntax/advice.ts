@@ -1,33 +1,36 @@
 /**
- * Help that contains the answer. Each function creates the sentence and the edits from the same data, so they cannot
- * disagree. An edit is only suggested where the source text is what the diagnostic is about, and not, for example, a
- * reference that evaluates to it.
+ * Builds help messages that come with a fix. Each function derives the message and the edits from
+ * the same data, so they cannot disagree. An edit is suggested only if the faulty value appears
+ * literally in the source, rather than, say, through a reference.
  */
 import type { Advice, Help, Suggestion } from '../diagnostics/suggestion.js';
 import { spanOf, textAt, type Span } from '../text/source.js';
 import { didYouMean, knownNames, likelyNames, type NameCollection } from '../text/suggest.js';
 import { isPlainText, quoted } from './scalar-style.js';
 
-/** The source text for the name `meant`, given the source `text` of the name `written`; undefined if it is other text. */
-export type NameStyle = (text: string, written: string, meant: string) => string | undefined;
+/**
+ * Rewrites `text`, the source form of the name `actual`, as `intended`. Returns undefined if `text`
+ * is something else.
+ */
+export type NameStyle = (text: string, actual: string, intended: string) => string | undefined;
 
 /** A whole key or value. It keeps its quotes, and gets some if it needs them. */
-const asScalar: NameStyle = (text, written, meant) => {
-  if (text === JSON.stringify(written)) return JSON.stringify(meant);
-  if (text === singleQuoted(written) && !/\p{C}/u.test(meant)) return singleQuoted(meant);
-  if (text !== written) return undefined;
-  const isPlain = isPlainText(meant.replace(/^(?:\.\.\/)+/, '')) && !/[,[\]{}?]/.test(meant);
-  return isPlain ? meant : quoted(meant);
+const asScalar: NameStyle = (text, actual, intended) => {
+  if (text === JSON.stringify(actual)) return JSON.stringify(intended);
+  if (text === singleQuoted(actual) && !/\p{C}/u.test(intended)) return singleQuoted(intended);
+  if (text !== actual) return undefined;
+  const isPlain = isPlainText(intended.replace(/^(?:\.\.\/)+/, '')) && !/[,[\]{}?]/.test(intended);
+  return isPlain ? intended : quoted(intended);
 };
 
 /** A word that cannot be quoted: an alias, a YAML tag, or a part of a type, reference, expression or comment. */
-export const asWord: NameStyle = (text, written, meant) =>
-  text === written && /^[*!]{0,2}[\p{L}\p{N}_./-]+$/u.test(meant) ? meant : undefined;
+export const asWord: NameStyle = (text, actual, intended) =>
+  text === actual && /^[*!]{0,2}[\p{L}\p{N}_./-]+$/u.test(intended) ? intended : undefined;
 
 /** A step of a reference: `.name` or `["name"]`. */
-export const asStep: NameStyle = (text, written, meant) => {
-  if (text === `.${written}`) return /^\w[\w-]*$/.test(meant) ? `.${meant}` : undefined;
-  return text === `["${written}"]` && /^[\w ./-]+$/.test(meant) ? `["${meant}"]` : undefined;
+export const asStep: NameStyle = (text, actual, intended) => {
+  if (text === `.${actual}`) return /^\w[\w-]*$/.test(intended) ? `.${intended}` : undefined;
+  return text === `["${actual}"]` && /^[\w ./-]+$/.test(intended) ? `["${intended}"]` : undefined;
 };
 
 function singleQuoted(text: string): string {
@@ -48,43 +51,46 @@ interface NameOptions extends AdviceOptions {
   readonly rivals?: readonly string[];
 }
 
-/** "did you mean `meant`?", for the name `written`. */
-export function meantName(written: string, meant: string, options: NameOptions = {}): Advice {
+/** Advises "did you mean `intended`?" for the name `actual`. */
+export function meantName(actual: string, intended: string, options: NameOptions = {}): Advice {
   const { style = asScalar, rivals = [], isCertain = false, suffix = '' } = options;
   return {
-    text: didYouMean(meant) + suffix,
+    text: didYouMean(intended) + suffix,
     suggestionsAt: (span) =>
-      [meant, ...rivals].flatMap((name) =>
-        replacing(span, style(textAt(span), written, name), isCertain),
+      [intended, ...rivals].flatMap((name) =>
+        replacing(span, style(textAt(span), actual, name), isCertain),
       ),
   };
 }
 
-/** "write `meant`", for the name `written`. */
-export function writeName(written: string, meant: string, options: NameOptions = {}): Advice {
+/** Advises "write `intended`" for the name `actual`. */
+export function writeName(actual: string, intended: string, options: NameOptions = {}): Advice {
   return {
-    ...meantName(written, meant, options),
-    text: `write \`${meant}\`${options.suffix ?? ''}`,
+    ...meantName(actual, intended, options),
+    text: `write \`${intended}\`${options.suffix ?? ''}`,
   };
 }
 
 /** "did you mean …?" with the nearest of `names`; undefined if none is near. */
 export function nearestName(
-  written: string,
+  actual: string,
   names: NameCollection,
   style?: NameStyle,
 ): Advice | undefined {
-  const likely = likelyNames(written, names);
-  return likely && meantName(written, likely.name, { ...likely, style });
+  const likely = likelyNames(actual, names);
+  return likely && meantName(actual, likely.name, { ...likely, style });
 }
 
-/** Help for an unknown name: the nearest of `names`, or else all of them if they are few. `names` must not be an iterator. */
+/**
+ * Suggests the nearest of `names`, or lists them all if there are only a few. `names` must not be
+ * an iterator.
+ */
 export function unknownNameHelp(
-  written: string,
+  actual: string,
   names: NameCollection,
   style?: NameStyle,
 ): Help | undefined {
-  return nearestName(written, names, style) ?? knownNames(names);
+  return nearestName(actual, names, style) ?? knownNames(names);
 }
 
 interface WordingOptions extends AdviceOptions {
@@ -92,7 +98,7 @@ interface WordingOptions extends AdviceOptions {
   readonly verb?: string;
   /** Text that is shown before the replacement and stays as it is, such as `mode: `. */
   readonly lead?: string;
-  /** What is replaced; by default the span of the diagnostic. */
+  /** The span to replace; by default that of the diagnostic. */
   readonly span?: Span;
 }
 
@@ -117,7 +123,7 @@ export function quoteValue(value: string, options: WordingOptions = {}): Advice 
   };
 }
 
-/** A sentence of its own for the edits of `alternatives`, the most likely first. */
+/** Combines the edits of several alternatives, most likely first, under one message. */
 export function anyOf(text: string, ...alternatives: readonly Advice[]): Advice {
   return {
     text,

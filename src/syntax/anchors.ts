@@ -1,6 +1,6 @@
 /**
- * Anchors and aliases. An alias is the very node of its anchor; what aliases expand to is counted, so that a few lines
- * cannot ask for a billion nodes, and so are the levels of nesting that they add.
+ * Anchors and aliases. An alias shares its anchor's node. The size and depth that aliases expand to
+ * are limited, so that a few lines cannot produce a billion nodes.
  */
 import { likelyNames } from '../text/suggest.js';
 import { anyOf, asWord, meantName, quoteValue } from './advice.js';
@@ -9,7 +9,7 @@ import type { AliasEvent } from './events.js';
 import type { Node } from './node.js';
 import { spanOf } from '../text/source.js';
 
-/** Most levels of maps and lists in each other. */
+/** The maximum nesting depth of maps and lists. */
 export const deepest = 100;
 
 interface Anchored {
@@ -17,7 +17,7 @@ interface Anchored {
   readonly anchorEnd: number;
 }
 
-/** Remembers the scalar of an anchor. */
+/** Registers an anchored scalar. */
 export function setAnchor(builder: Builder, event: Anchored, node: Node): void {
   const anchor = openAnchor(builder, event);
   anchor.node = node;
@@ -25,7 +25,7 @@ export function setAnchor(builder: Builder, event: Anchored, node: Node): void {
   anchor.height = 0;
 }
 
-/** Announces an anchor whose value comes next. Reports a name that was set before. */
+/** Registers an anchor before its value is built. Reports a duplicate name. */
 export function openAnchor(builder: Builder, event: Anchored): Anchor {
   const name = builder.text.slice(event.anchorStart, event.anchorEnd);
   const first = builder.anchors.get(name);
@@ -52,7 +52,7 @@ export function openAnchor(builder: Builder, event: Anchored): Anchor {
   return anchor;
 }
 
-/** The node that an alias stands for. */
+/** Returns the node that an alias refers to, or a placeholder if the alias is invalid. */
 export function buildAlias(builder: Builder, event: AliasEvent): Node {
   const start = event.anchorStart - 1;
   const end = event.anchorEnd;
@@ -87,7 +87,7 @@ export function buildAlias(builder: Builder, event: AliasEvent): Node {
   return standIn(builder, start, end);
 }
 
-/** Reports once that nesting goes too far. */
+/** Reports excessive nesting, once per document. */
 export function reportTooDeep(builder: Builder, start: number, end: number): void {
   if (builder.tooDeepTold) return;
   builder.tooDeepTold = true;

@@ -1,6 +1,6 @@
 /**
- * The state of one build: events → tree. One object for a document, passed to the functions of the files beside this
- * one; nothing of it outlives the build.
+ * The state for building one document's tree from parser events. It is passed to all the
+ * node-building functions and discarded afterwards.
  */
 import type { Help } from '../diagnostics/suggestion.js';
 import type { Source, Span } from '../text/source.js';
@@ -12,28 +12,28 @@ import { endOfLine } from './scan/characters.js';
 import { hasOldLineBreak } from './quoted-text.js';
 import type { TagHandles } from './tags.js';
 
-/** A value that has a name; `node` is undefined while the value is still being built. */
+/** An anchored value. `node` is undefined while the value is still being built. */
 export interface Anchor extends Span {
   node: Node | undefined;
-  /** Nodes that an alias yields, and how many levels of collections. */
+  /** The number of nodes that an alias expands to. `height` is their nesting depth. */
   nodes: number;
   height: number;
 }
 
 export interface Builder {
   readonly source: Source;
-  /** The source's text, with replacements for what may not stand in it (same offsets). */
+  /** The source text, with forbidden characters replaced. Offsets are unchanged. */
   readonly text: string;
   readonly events: readonly Event[];
   readonly diagnostics: Diagnostic[];
   readonly anchors: Map<string, Anchor>;
   /** Placeholders for values with a reported error: no rule reports them again. */
   readonly reported: Set<Node>;
-  /** True if the events were read from a text whose flow collections were unfolded into one line. */
+  /** True if flow collections were unfolded onto one line before parsing. */
   readonly unfolded: boolean;
-  /** True if the text holds a line break that only PyYAML takes for one. */
+  /** True if the text contains a character that only PyYAML treats as a line break. */
   readonly oldLineBreaks: boolean;
-  /** Strings that are dates to PyYAML: `!unsafe` leaves them alone. */
+  /** Strings that PyYAML reads as dates, which `!unsafe` does not affect. */
   readonly dates: Set<Node>;
   /** Maps with one merge key. */
   readonly merges: MergedMap[];
@@ -46,20 +46,23 @@ export interface Builder {
   depth: number;
   /** True inside brackets. */
   inFlow: boolean;
-  /** What precedes an empty value: `:`, `-` or nothing. */
+  /** The indicator that precedes an empty value: `:`, `-` or nothing. */
   indicator: string;
-  /** The key that was read last; undefined text if it is not a string and has no text that could stand for it. */
+  /**
+   * The most recent key; undefined if it is not a string and its source text cannot be used
+   * instead.
+   */
   keyText: string | undefined;
   keyStart: number;
   keyEnd: number;
   keyIsMerge: boolean;
-  /** True if the key goes over several lines inside brackets. */
+  /** True if the key spans several lines inside brackets. */
   keyIsFolded: boolean;
-  /** Nodes so far with those that aliases expand to, and the latter alone. */
+  /** The node count so far, including alias expansions. `expanded` counts only the expansions. */
   nodes: number;
   expanded: number;
   overBudget: boolean;
-  /** Levels of collections in the node that was built last. */
+  /** The nesting depth of the most recently built node. */
   height: number;
   usesMarkers: boolean;
   tooDeepTold: boolean;
@@ -104,20 +107,20 @@ export function newBuilder(
   };
 }
 
-/** From `start` up to `end`, which is after it. */
+/** A half-open range of offsets. */
 export interface Range {
   readonly start: number;
   readonly end: number;
 }
 
-/** What an error says. */
+/** The content of a syntax error. */
 interface SyntaxFault {
   readonly message: string;
   readonly related?: readonly Related[];
   readonly help?: Help | undefined;
 }
 
-/** Adds an error about a place of the text. */
+/** Reports an error at a range in the source. */
 export function report(
   { source, diagnostics }: Builder,
   code: Code,
@@ -127,7 +130,7 @@ export function report(
   diagnostics.push(diagnostic(code, { source, start, end }, message, details));
 }
 
-/** The place of a node's tag. */
+/** Returns the span of a node's tag. */
 export function tagSpan(
   builder: Builder,
   event: { readonly tagStart: number; readonly tagEnd: number },
@@ -135,20 +138,20 @@ export function tagSpan(
   return { source: builder.source, start: event.tagStart, end: event.tagEnd };
 }
 
-/** A null that stands for a value which could not be built; its error is already reported. */
+/** Creates a null placeholder for a value whose error has already been reported. */
 export function standIn(builder: Builder, start: number, end: number): Node {
   const node: Node = { source: builder.source, start, end, kind: 'null' };
   builder.reported.add(node);
   return node;
 }
 
-/** A text as a message shows it: on one line, and of a long one its start. */
+/** Shortens text for a message: collapses whitespace and truncates it if it is long. */
 export function shown(text: string): string {
   const line = text.replace(/\s+/g, ' ');
   return line.length > 60 ? `${line.slice(0, 40)}…` : line;
 }
 
-/** The offset after blanks, line breaks and comments from `at` on. */
+/** Returns the next offset that is not in whitespace or a comment. */
 export function skipBlanks(text: string, offset: number): number {
   for (;;) {
     const code = text.charCodeAt(offset);

@@ -1,6 +1,6 @@
 /**
- * Maps and lists: their events in, their nodes out, keys checked and merge keys expanded. Recursion is bounded by the
- * depth that the format allows. Of a repeated key the first value is kept.
+ * Builds map and list nodes from events, checking keys and expanding merge keys. Recursion is
+ * bounded by the format's depth limit. A duplicate key keeps its first value.
  */
 import { quoteValue } from './advice.js';
 import { buildAlias, deepest, openAnchor, reportTooDeep } from './anchors.js';
@@ -21,10 +21,10 @@ import { tagMeaning, tagMismatch, unknownTag } from './tags.js';
 import { unsafeValue } from './unsafe-values.js';
 import { spanOf } from '../text/source.js';
 
-/** Maps with more keys than this look repeated keys up in a table. */
+/** Larger maps use a hash table to detect duplicate keys. */
 const maxScannedKeys = 12;
 
-/** Builds the node of the next event and of all that belongs to it. */
+/** Builds the next node, including its children. */
 export function buildNode(builder: Builder): Node {
   const event = builder.events[builder.at++];
   switch (event?.type) {
@@ -38,7 +38,7 @@ export function buildNode(builder: Builder): Node {
     case EVENT_ID.DOCUMENT:
     case EVENT_ID.POP:
     case undefined:
-      throw new Error('the event stream has no node where one must be');
+      throw new Error('expected a node in the event stream');
   }
 }
 
@@ -106,8 +106,8 @@ function buildMap(builder: Builder, event: MappingEvent): Node {
     const value = keyIsMerge ? buildMerged(builder) : buildNode(builder);
     if (builder.height > height) height = builder.height;
     if (keyIsMerge) {
-      const written = writtenText(builder, isAlias, value);
-      merges.push({ source, start: keyStart, end: keyEnd, value, written });
+      const valueText = lastValueText(builder, isAlias, value);
+      merges.push({ source, start: keyStart, end: keyEnd, value, written: valueText });
       continue;
     }
     if (key === undefined) continue;
@@ -137,12 +137,18 @@ function buildMap(builder: Builder, event: MappingEvent): Node {
   };
 }
 
-/** The value that was read last as it is written: an alias is the node of its anchor, which is elsewhere. */
-function writtenText({ text, end }: Builder, isAlias: boolean, value: Node): string {
+/**
+ * Returns the source text of the value just read. For an alias, that is `*name` rather than the
+ * anchored value.
+ */
+function lastValueText({ text, end }: Builder, isAlias: boolean, value: Node): string {
   return text.slice(isAlias ? text.lastIndexOf('*', end - 1) : value.start, end);
 }
 
-/** The value of a merge key, whose entries end up in the map itself: a level less than its place. */
+/**
+ * Builds a merge key's value. Its entries join the enclosing map, so it does not count as a nesting
+ * level.
+ */
 function buildMerged(builder: Builder): Node {
   builder.depth--;
   const value = buildNode(builder);
@@ -181,7 +187,7 @@ function closingBracket(builder: Builder): number {
   }
 }
 
-/** `{{ x }}` without quotes: reported as one error, and taken for the text that was meant. */
+/** Reports an unquoted `{{ x }}` as a single error, and recovers by treating it as a string. */
 function templateText(builder: Builder, start: number, end: number): Node {
   const { source } = builder;
   const value = builder.text.slice(start, end);
@@ -238,7 +244,10 @@ function tagged(builder: Builder, event: MappingEvent | SequenceEvent, node: Nod
   return node;
 }
 
-/** Steps over a collection that is nested too deep. Its anchors stay known, so that no alias is blamed. */
+/**
+ * Skips a collection that is nested too deeply. Its anchors are still registered, to avoid errors
+ * on their aliases.
+ */
 function skipCollection(builder: Builder, event: MappingEvent | SequenceEvent): Node {
   reportTooDeep(builder, event.start, event.start + 1);
   const node = standIn(builder, event.start, event.start + 1);

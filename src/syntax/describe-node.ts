@@ -1,9 +1,9 @@
-/** Phrases for what was written. */
+/** Describes values for error messages. */
 import { isSensitive } from '../secrecy/secrecy.js';
 import { textAt } from '../text/source.js';
 import type { Node } from './node.js';
 
-/** What was written, e.g. "the integer `420` (written `0644`)", "a list", "no value". */
+/** Returns a phrase such as "the integer `420` (written `0644`)", "a list" or "no value". */
 export function describeNode(node: Node): string {
   if (isSensitive(node)) return 'a sensitive value';
   switch (node.kind) {
@@ -32,8 +32,8 @@ export function describeNode(node: Node): string {
 }
 
 function withSpelling(phrase: string, node: Node, canonical: string): string {
-  const written = textAt(node);
-  return written === canonical ? phrase : `${phrase} (written \`${shorten(written)}\`)`;
+  const spelling = textAt(node);
+  return spelling === canonical ? phrase : `${phrase} (written \`${shorten(spelling)}\`)`;
 }
 
 function shorten(text: string): string {

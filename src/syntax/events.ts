@@ -1,6 +1,7 @@
 /**
- * The event stream of a text: a flat array of documents, maps, lists, scalars and aliases with offsets, as js-yaml
- * yields it. The hot path, and the only importer of `js-yaml`; `yaml-events.ts` makes the same stream with `yaml`.
+ * Parses YAML into js-yaml's event stream: a flat array of documents, maps, lists, scalars and
+ * aliases with their offsets. This is the fast path and the only importer of `js-yaml`;
+ * `yaml-events.ts` produces the same stream with `yaml`.
  */
 import {
   CHOMPING_MODE,
@@ -23,22 +24,22 @@ import type {
 export { CHOMPING_MODE, COLLECTION_STYLE, EVENT_ID, SCALAR_STYLE, getScalarValue };
 export type { AliasEvent, DocumentEvent, Event, MappingEvent, ScalarEvent, SequenceEvent };
 
-/** Why a text was refused: the parser's own words and the offset where it stopped. */
+/** A parse error: the parser's own message and the offset at which it stopped. */
 export interface Refusal {
   readonly reason: string;
   readonly offset: number;
 }
 
 /**
- * How deep a parser may recurse. More than the format's own limit, so that the tree's builder can tell where that one
- * is passed; far less than what the stack holds.
+ * The parsers' recursion limit. It exceeds the format's own limit, so that the tree builder can
+ * report the exact location, but is far too low to overflow the stack.
  */
 export const parserDepth = 250;
 
-/** The words of a refusal because of `parserDepth`. */
+/** The `reason` when `maxParserDepth` is exceeded. */
 export const tooDeep = 'nesting exceeds the limit';
 
-/** The events of a text, or why there are none. */
+/** Parses YAML into events, or returns the parse error. */
 export function readEvents(text: string): readonly Event[] | Refusal {
   try {
     return parseEvents(text, { maxDepth: parserDepth });
@@ -49,7 +50,7 @@ export function readEvents(text: string): readonly Event[] | Refusal {
   }
 }
 
-/** True if a parser refused the text. */
+/** Whether the result is a parse error. */
 export function isRefusal(result: readonly Event[] | Refusal): result is Refusal {
   return 'reason' in result;
 }

@@ -1,7 +1,7 @@
-/** Refused texts: brackets that are not closed, closed by the other kind, or that close nothing. */
+/** Explains parse errors caused by unclosed, mismatched or stray brackets. */
 import type { Explanation, Refused } from './refused.js';
 
-/** A bracket without its other half. */
+/** Explains an unmatched bracket. */
 export function explainBracket({ text, refusal, layout }: Refused): Explanation | undefined {
   const { mismatch, openBracket, strayBracket } = layout;
   if (
@@ -15,7 +15,7 @@ export function explainBracket({ text, refusal, layout }: Refused): Explanation 
     return {
       start: mismatch.close,
       end: mismatch.close + 1,
-      message: `expected \`${otherHalf(open)}\`, got \`${text.charAt(mismatch.close)}\``,
+      message: `expected \`${closingBracket(open)}\`, got \`${text.charAt(mismatch.close)}\``,
       help: `close the \`${open}\` first`,
       related: { start: mismatch.open, end: mismatch.open + 1, message: `\`${open}\` opens here` },
     };
@@ -26,7 +26,7 @@ export function explainBracket({ text, refusal, layout }: Refused): Explanation 
       start: openBracket,
       end: openBracket + 1,
       message: `the bracket \`${open}\` is never closed`,
-      help: `close it with \`${otherHalf(open)}\``,
+      help: `close it with \`${closingBracket(open)}\``,
     };
   }
   if (strayBracket >= 0 && strayBracket === refusal.offset) {
@@ -40,6 +40,6 @@ export function explainBracket({ text, refusal, layout }: Refused): Explanation 
   return undefined;
 }
 
-function otherHalf(bracket: string): string {
+function closingBracket(bracket: string): string {
   return bracket === '[' ? ']' : '}';
 }

@@ -1,4 +1,6 @@
-/** Refused texts: lines that are no `key: value`, stand at no column that fits, or hold more than one key. */
+/**
+ * Explains parse errors in lines that lack a colon, are misindented or contain more than one key.
+ */
 import { importHelp } from '../text/own-command.js';
 import type { Source } from '../text/source.js';
 import { quoteValue } from './advice.js';
@@ -6,9 +8,9 @@ import { withoutComment } from './explain-values.js';
 import type { Explanation, Refused } from './refused.js';
 import { readLine } from './scan/lines.js';
 
-const notLineUp = /mapping entry|sequence entry|document separator|multiline key|mapping key/;
+const structureError = /mapping entry|sequence entry|document separator|multiline key|mapping key/;
 
-/** Conflict markers of an unfinished merge: at the start of a line, no value of an inventory can look like this. */
+/** Explains a Git conflict marker. No valid inventory line starts like one. */
 export function explainConflictMarker({ text }: Refused): Explanation | undefined {
   const marker = /^(?:<{7}(?= )|\|{7}(?= )|={7}(?=\r?$)|>{7}(?= ))/m.exec(text);
   if (marker === null) return undefined;
@@ -21,7 +23,7 @@ export function explainConflictMarker({ text }: Refused): Explanation | undefine
   };
 }
 
-/** `[web]` at the start of a line: a file that Ansible reads as INI. */
+/** Explains a leading `[web]`, which indicates an Ansible INI inventory. */
 export function explainIni({ text }: Refused, source: Source): Explanation | undefined {
   const section = /^(?:\s*(?:[#;].*)?\r?\n)*(\[[\w.:-]+\])[ \t]*\r?\n[ \t]*[^\s,\]}]/.exec(text);
   if (section?.[1] === undefined) return undefined;
@@ -43,7 +45,7 @@ export function explainListItem({
   contentStart,
 }: Refused): Explanation | undefined {
   if (
-    !notLineUp.test(refusal.reason) ||
+    !structureError.test(refusal.reason) ||
     !/^-(?:\s|$)/.test(text.slice(refusal.offset, refusal.offset + 2))
   )
     return undefined;
@@ -65,10 +67,10 @@ export function explainListItem({
   };
 }
 
-/** `a: b: c`, or a key below a key that has its value already. */
+/** Explains `a: b: c`, or a key indented under a key that already has a value. */
 export function explainColon(refused: Refused): Explanation | undefined {
   const { text, refusal, lineStart, lineEnd, contentStart } = refused;
-  if (!notLineUp.test(refusal.reason) || text.charAt(refusal.offset) !== ':') return undefined;
+  if (!structureError.test(refusal.reason) || text.charAt(refusal.offset) !== ':') return undefined;
   const line = text.slice(lineStart, lineEnd);
   const { key, value: valueColumn } = readLine(text, lineStart);
   const valueStart = lineStart + valueColumn;
@@ -103,10 +105,10 @@ export function explainColon(refused: Refused): Explanation | undefined {
   };
 }
 
-/** A line without a colon where a key is expected; an alias as a key, whose name would end with its colon. */
+/** Explains a missing colon, or an alias used as a key whose name swallows the colon. */
 export function explainKeyLine(refused: Refused): Explanation | undefined {
   const { text, refusal, lineStart, lineEnd } = refused;
-  if (!notLineUp.test(refusal.reason)) return undefined;
+  if (!structureError.test(refusal.reason)) return undefined;
   const alias = /^\s*(?:- +)*(\*[^\s:]+:)(?:\s|$)/.exec(text.slice(lineStart, lineEnd));
   if (alias?.[1] !== undefined) {
     const start = text.indexOf('*', lineStart);
@@ -126,7 +128,10 @@ export function explainKeyLine(refused: Refused): Explanation | undefined {
   return { start, end: start + line.length, message: 'expected `key: value` on this line', help };
 }
 
-/** Where the line starts that has no colon: `yaml` knows, js-yaml stops one line later or at the end. */
+/**
+ * Finds the start of the line that lacks a colon. `yaml` reports it exactly; js-yaml stops a line
+ * later or at the end of the file.
+ */
 function lineWithoutColon({
   text,
   refusal,
@@ -144,14 +149,14 @@ function lineWithoutColon({
   return !atColon && contentStart < lineEnd ? contentStart : previousLine(text, lineStart);
 }
 
-/** Anything else that does not line up with what is above it. */
+/** The fallback for any other misaligned line or trailing text. */
 export function explainPlace({
   text,
   refusal,
   lineEnd,
   contentStart,
 }: Refused): Explanation | undefined {
-  if (!notLineUp.test(refusal.reason)) return undefined;
+  if (!structureError.test(refusal.reason)) return undefined;
   const start = Math.max(contentStart, refusal.offset);
   const rest = withoutComment(text.slice(start, lineEnd));
   if (rest === '') return undefined;

@@ -1,4 +1,7 @@
-/** Refused texts: quotes that are not closed, go on too far left, hold an escape that is not one, or are followed by text. */
+/**
+ * Explains parse errors in quoted strings: unclosed quotes, bad indentation, invalid escapes and
+ * trailing text.
+ */
 import { withoutComment } from './explain-values.js';
 import { quoteAround } from './flow-layout.js';
 import { endOfLine, isDocumentMarker } from './scan/characters.js';
@@ -6,7 +9,7 @@ import { readLine } from './scan/lines.js';
 import { quotedEnd } from './scan/scalars.js';
 import type { Explanation, Refused } from './refused.js';
 
-/** A quote that is never closed, or that goes on at the column of its key. */
+/** Explains a quoted string that is never closed, or whose next line is not indented. */
 export function explainQuote(refused: Refused): Explanation | undefined {
   const { text, refusal, layout, lineStart, lineEnd, contentStart } = refused;
   if (!/deficient indentation|quoted scalar|escape/.test(refusal.reason)) return undefined;
@@ -34,7 +37,7 @@ export function explainQuote(refused: Refused): Explanation | undefined {
   };
 }
 
-/** An escape that double quotes do not know. */
+/** Explains an invalid escape in double quotes. */
 export function explainEscape({ text, refusal }: Refused): Explanation | undefined {
   if (
     refusal.reason !== 'unknown escape sequence' &&

@@ -1,11 +1,14 @@
-/** Refused texts: values that start with what no plain value may start with, tabs, templates, and the odd directive. */
+/**
+ * Explains parse errors caused by reserved first characters, tabs, unquoted templates and
+ * directives.
+ */
 import { quoteValue } from './advice.js';
 import type { Explanation, Refused } from './refused.js';
 
-/** Rules look at no more of a line than this, so that a line of a million characters costs nothing. */
-const maxShownLength = 400;
+/** Rules examine at most this much of a line, so that huge lines stay cheap. */
+const maxScanLength = 400;
 
-/** A tab where the indentation is. */
+/** Explains a tab in the indentation. */
 export function explainTab({
   text,
   refusal,
@@ -45,7 +48,7 @@ function templateIn(
   end: number,
   offset: number,
 ): Explanation | undefined {
-  const line = text.slice(start, Math.min(end, start + maxShownLength)).trimEnd();
+  const line = text.slice(start, Math.min(end, start + maxScanLength)).trimEnd();
   const value = /^(\s*(?:- +)*(?:[^\s#'"{}[\],][^#'"{}]*?:\s+)?)(\{[{%#].*)$/.exec(line);
   if (value?.[1] !== undefined && value[2] !== undefined && start + value[1].length <= offset) {
     return template(start + value[1].length, withoutComment(value[2]));
@@ -72,7 +75,10 @@ function isWholeTemplate(value: string): boolean {
   return value.split('{').length === value.split('}').length;
 }
 
-/** `@`, a backtick, `%`, or a bracket or comma that belongs nowhere, at the start of a plain value. */
+/**
+ * Explains a plain value that starts with `@`, a backtick, `%` or a comma, or with a lone `*` or
+ * `&`.
+ */
 export function explainForbiddenStart({
   text,
   refusal,
@@ -110,7 +116,7 @@ export function explainForbiddenStart({
   };
 }
 
-/** A line that starts with `%` and is not a directive, or one for a YAML that does not exist. */
+/** Explains an invalid `%` directive or an unknown YAML version. */
 export function explainDirective({ text, refusal, second }: Refused): Explanation | undefined {
   if (!/directive|YAML version/.test(refusal.reason)) return undefined;
   const start =
@@ -133,7 +139,7 @@ export function explainDirective({ text, refusal, second }: Refused): Explanatio
   };
 }
 
-const words: readonly (readonly [RegExp, string, string])[] = [
+const rewordings: readonly (readonly [RegExp, string, string])[] = [
   [
     /^a line break is expected/,
     'unexpected text after the header of a block scalar',
@@ -159,13 +165,16 @@ const words: readonly (readonly [RegExp, string, string])[] = [
   ],
 ];
 
-/** Two entries in brackets without a comma between them: the second one, if a colon was what stood in the way. */
+/**
+ * Explains a missing comma in brackets. If the parser stopped at a colon, points at the key before
+ * it.
+ */
 export function explainComma({ text, refusal }: Refused): Explanation | undefined {
   if (!refusal.reason.startsWith('missed comma')) return undefined;
   const key =
     text.charAt(refusal.offset) === ':'
       ? (/[^\s,[\]{}]+\s*$/.exec(
-          text.slice(Math.max(0, refusal.offset - maxShownLength), refusal.offset),
+          text.slice(Math.max(0, refusal.offset - maxScanLength), refusal.offset),
         )?.[0].length ?? 0)
       : 0;
   return {
@@ -178,17 +187,17 @@ export function explainComma({ text, refusal }: Refused): Explanation | undefine
 
 /** Cases that js-yaml identifies precisely enough for a message of our own. */
 export function explainWords({ refusal }: Refused): Explanation | undefined {
-  for (const [pattern, message, help] of words) {
+  for (const [pattern, message, help] of rewordings) {
     if (pattern.test(refusal.reason))
       return { start: refusal.offset, end: refusal.offset + 1, message, help };
   }
   return undefined;
 }
 
-/** A value without the comment and the blanks after it; of a very long one, its start. */
+/** Strips a trailing comment and whitespace. Very long values are truncated. */
 export function withoutComment(value: string): string {
   return value
-    .slice(0, maxShownLength)
+    .slice(0, maxScanLength)
     .replace(/\s+#.*$/, '')
     .trimEnd();
 }

@@ -1,7 +1,7 @@
 /**
- * A text that no parser takes → one `syntax/invalid` at the place where a person has to look, in words that say what to
- * do. The parsers' own words are used only where nothing better is known. Rules are tried in order; the first one that
- * recognises the case speaks.
+ * Turns a parse error into one `syntax/invalid` diagnostic that points at the real cause and
+ * suggests a fix. Rules are tried in order and the first match wins. The parser's own message is
+ * the last resort.
  */
 import type { Source, Span } from '../text/source.js';
 import { diagnostic, type Diagnostic, type Related } from '../diagnostics/diagnostic.js';
@@ -49,7 +49,7 @@ const rules: readonly Rule[] = [
   explainPlace,
 ];
 
-/** The one diagnostic for a text that was refused. */
+/** Returns the diagnostic for a document that failed to parse. */
 export function explainRefusal(source: Source, refused: Refused): Diagnostic {
   const { refusal, text } = refused;
   if (refusal.reason === tooDeep) {

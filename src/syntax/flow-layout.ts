@@ -1,8 +1,8 @@
 /**
- * Layout that Ansible does not mind: inside flow collections PyYAML ignores indentation, and a comment needs no blank
- * before it. Text in, text of the same length out, in which line breaks, tabs and comments inside brackets are blanks,
- * so that a parser that does mind sees one long line; offsets stay what they were. Quoted and block scalars are kept.
- * Also says which quote or bracket is still open at the end, for messages. Never fails: broken text gives some text.
+ * Normalizes layout that PyYAML accepts but stricter parsers reject: arbitrary indentation in flow
+ * collections, and comments with no space before them. Line breaks, tabs and comments inside
+ * brackets become spaces, so offsets are preserved. Quoted and block scalars are unchanged. Also
+ * locates unclosed quotes and brackets for error messages. Never fails, even on invalid input.
  */
 import { isFlowIndicator, isSpace, skipBlanks } from './scan/characters.js';
 import type { Token } from './scan/token.js';
@@ -16,14 +16,14 @@ export interface FlowLayout {
   readonly openBracket: number;
   /** Offset of the first closing bracket that closes nothing, or -1. */
   readonly strayBracket: number;
-  /** Offsets of the first bracket that is closed by one of the other kind, and of that one. */
+  /** Offsets of the first mismatched pair, such as `[` closed by `}`. */
   readonly mismatch: { readonly open: number; readonly close: number } | undefined;
 }
 
-/** Represents the `-` of `[-]`, which is text to PyYAML and nothing to YAML 1.2. */
+/** Replaces the `-` in `[-]`, which is a string in PyYAML but invalid in YAML 1.2. */
 const loneDash = 'x';
 
-/** The text with everything inside flow collections on one line. */
+/** Rewrites each flow collection onto a single line. */
 export function unfoldFlow(text: string): FlowLayout {
   const brackets: Brackets = { open: [], stray: undefined, mismatch: undefined };
   const pieces: string[] = [];

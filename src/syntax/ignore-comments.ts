@@ -1,7 +1,7 @@
 /**
- * Comments that silence: `# inventory-script: ignore CODE, CODE -- why` on a line, or on lines of comments directly above it.
- * A document in, what its comments name out, and diagnostics without what they silence. Text that only looks like such
- * a comment, inside a string, is not one. Errors are never silenced.
+ * Finds `# inventory-script: ignore CODE, CODE -- why` comments and filters out the diagnostics
+ * they suppress. A comment applies to its own line or, if it is alone on a line, to the next line
+ * that is not a comment. Matching text inside a string does not count. Errors cannot be suppressed.
  */
 import { codes, type Code } from '../diagnostics/codes.js';
 import type { Diagnostic } from '../diagnostics/diagnostic.js';
@@ -11,20 +11,19 @@ import type { Document } from './node.js';
 import { isCommentLine, linesFrom } from './scan/lines.js';
 import { tokenFinder } from './scan/sections.js';
 
-/** One comment. */
 export interface IgnoreComment {
-  /** The comment from its `#` to the end of what belongs to it. */
+  /** From the `#` to the end of the directive, including its reason. */
   readonly span: Span;
-  /** The codes as they are written, each with its place. */
+  /** The codes that it lists, with their spans. They may be invalid. */
   readonly named: readonly (Span & { readonly name: string })[];
-  /** The line that it is about, from 1. */
+  /** The 1-based line that it applies to. */
   readonly line: number;
 }
 
 const pattern =
   /(?<=^|[ \t])#+[ \t]*inventory-script:[ \t]*ignore\b[ \t:]*((?:(?!--)[^\n#])*)[^\n#]*/gm;
 
-/** All such comments of a document, in order. */
+/** Returns a document's ignore comments, in order. */
 export function findIgnoreComments({ source, root }: Document): IgnoreComment[] {
   if (root === undefined || !source.text.includes('inventory-script:')) return [];
   const matches = [...source.text.matchAll(pattern)];
@@ -32,7 +31,7 @@ export function findIgnoreComments({ source, root }: Document): IgnoreComment[] 
   return matches
     .filter(({ index }) => tokenAt(index)?.kind === 'comment')
     .map((match) => {
-      const written = match[0].trimEnd();
+      const directive = match[0].trimEnd();
       const start = match.index;
       const names = start + match[0].indexOf(match[1] ?? '', match[0].indexOf('ignore') + 6);
       const named = [...(match[1] ?? '').matchAll(/[^\s,]+/g)].map(({ 0: name, index }) => ({
@@ -42,24 +41,28 @@ export function findIgnoreComments({ source, root }: Document): IgnoreComment[] 
         end: names + index + name.length,
       }));
       return {
-        span: { source, start, end: start + written.length },
+        span: { source, start, end: start + directive.length },
         named,
-        line: lineMeant(source, positionAt(source, start).line),
+        line: targetLine(source, positionAt(source, start).line),
       };
     });
 }
 
-/** The line of a comment, or the first line below that is more than a comment, where nothing is before it. */
-function lineMeant(source: Source, line: number): number {
-  let meant = line;
+/**
+ * Returns the line that a comment applies to: the first from `line` on that is not just a comment.
+ */
+function targetLine(source: Source, line: number): number {
+  let target = line;
   for (const nextLine of linesFrom(source.text, lineRange(source, line).start)) {
     if (!isCommentLine(nextLine)) break;
-    meant++;
+    target++;
   }
-  return meant;
+  return target;
 }
 
-/** True for a code that a comment may silence: what `validate` or `lint` says and what is not an error. */
+/**
+ * Whether a comment can suppress a code: it must be a warning or hint from `validate` or `lint`.
+ */
 export function mayBeSilenced(name: string): name is Code {
   return (
     Object.hasOwn(codes, name) &&
@@ -69,10 +72,10 @@ export function mayBeSilenced(name: string): name is Code {
   );
 }
 
-/** What is left of `diagnostics`; `used` takes the places of the names that silenced something. */
+/** Filters out suppressed items. Adds the span of each code that suppressed something to `used`. */
 export function withoutSilenced<T>(
   items: readonly T[],
-  of: (item: T) => Diagnostic,
+  diagnosticOf: (item: T) => Diagnostic,
   comments: readonly IgnoreComment[],
   used?: Set<Span>,
 ): T[] {
@@ -80,13 +83,13 @@ export function withoutSilenced<T>(
   const byLine = new Map<string, Map<string, Span>>();
   for (const { span, named, line } of comments) {
     const key = `${line} ${span.source.path}`;
-    const codesThere = byLine.get(key) ?? new Map<string, Span>();
+    const codesOnLine = byLine.get(key) ?? new Map<string, Span>();
     for (const ignoredCode of named)
-      if (!codesThere.has(ignoredCode.name)) codesThere.set(ignoredCode.name, ignoredCode);
-    byLine.set(key, codesThere);
+      if (!codesOnLine.has(ignoredCode.name)) codesOnLine.set(ignoredCode.name, ignoredCode);
+    byLine.set(key, codesOnLine);
   }
   return items.filter((item) => {
-    const { code, span } = of(item);
+    const { code, span } = diagnosticOf(item);
     const codeSpan = byLine
       .get(`${positionAt(span.source, span.start).line} ${span.source.path}`)
       ?.get(code);

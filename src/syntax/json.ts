@@ -1,15 +1,17 @@
 /**
- * JSON text → the same tree that YAML gives, exact: integers with all digits, `1.0` a float and `1` none. Never throws;
- * the first fault ends it. What marks Ansible's own values (`__ansible_vault`, `__ansible_unsafe`) is read as what it
- * stands for. Strict, with the place of every node (one key twice, a number out of range and halves of surrogate pairs are
- * faults), or as Python reads what Python wrote.
+ * Parses JSON into the same tree as YAML, without losing precision: integers keep all their digits,
+ * and `1.0` is a float while `1` is not. Decodes Ansible's `__ansible_vault` and `__ansible_unsafe`
+ * wrappers. Returns the first error instead of throwing.
+ *
+ * The strict dialect records each node's span and rejects duplicate keys, out-of-range numbers and
+ * lone surrogates. The Python dialect accepts anything that Python's `json` module writes.
  */
 import { memo } from '../text/memo.js';
 import type { Span, Source } from '../text/source.js';
 import type { Entry, MapNode, Node } from './node.js';
 import { parseInteger } from './numbers.js';
 
-/** Why a text is no JSON, and where. */
+/** A JSON syntax error. */
 export interface JsonFault {
   readonly message: string;
   readonly span: Span;
@@ -17,14 +19,14 @@ export interface JsonFault {
 
 export type JsonRead = { readonly root: Node } | { readonly fault: JsonFault };
 
-/** What a text may hold. */
+/** The syntax that the parser accepts. */
 interface Dialect {
-  /** A string with its quotes; sticky. */
+  /** A sticky pattern that matches a string with its quotes. */
   readonly quoted: RegExp;
   readonly words: readonly (readonly [word: string, value: boolean | number | null])[];
-  /** Nested deeper than this, nothing is read. */
+  /** Deeper nesting is an error. */
   readonly maxDepth: number;
-  /** If a key is set twice, the last value counts, any number and any half of a surrogate pair is a value. */
+  /** Accepts duplicate keys (the last one wins), out-of-range numbers and lone surrogates. */
   readonly lenient: boolean;
 }
 
@@ -34,7 +36,7 @@ const words = [
   ['null', null],
 ] as const;
 
-/** DEL and what follows it are controls, but no JSON string minds them. */
+/** JSON strings may contain the control characters U+007F to U+009F. */
 const strict: Dialect = {
   quoted: /"(?:[^"\\\p{Cc}]|[\u007f-\u009f]|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4}))*"/uy,
   words,
@@ -42,7 +44,7 @@ const strict: Dialect = {
   lenient: false,
 };
 
-/** Ansible itself stops at some 500 levels. */
+/** Ansible itself stops at about 500 levels. */
 const python: Dialect = {
   quoted: /"[^"\\]*(?:\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})[^"\\]*)*"/y,
   words: [...words, ['NaN', NaN], ['Infinity', Infinity], ['-Infinity', -Infinity]],
@@ -62,20 +64,20 @@ class Fault extends Error {
 interface JsonReader {
   readonly source: Source;
   readonly dialect: Dialect;
-  /** Where all nodes are, if their own places are of no use; then equal strings and numbers, by their JSON, are one node. */
+  /** If set, every node gets this span, and identical strings and numbers share one node. */
   readonly place: Span | undefined;
   readonly leaves: Map<string, Node>;
   at: number;
 }
 
-/** The tree of a whole text. */
+/** Parses strict JSON. */
 export function readJson(source: Source): JsonRead {
   return read({ source, dialect: strict, place: undefined, leaves: new Map(), at: 0 });
 }
 
 /**
- * The tree of what a Python program printed: if a key is set twice, the last value counts, `NaN` and `Infinity` are
- * floats. All nodes are at `place`, and hosts of one group, which have the same values, share them.
+ * Parses JSON printed by Python: the last duplicate key wins, and `NaN` and `Infinity` are floats.
+ * Every node gets `span`, so that values repeated across hosts can share a node.
  */
 export function readPythonJson(source: Source, span: Span): JsonRead {
   return read({
@@ -173,7 +175,7 @@ function readNumber(reader: JsonReader): Node {
   });
 }
 
-/** The node of a string or number; one that was made of the same text, where places are of no use. */
+/** Creates a string or number node, or reuses an identical one if spans are not tracked. */
 function leaf(reader: JsonReader, text: string, make: () => Node): Node {
   if (reader.place === undefined) return make();
   return memo(reader.leaves, text, make);
@@ -226,7 +228,10 @@ function readMap(reader: JsonReader, depth: number): Node {
   return markedValue(map) ?? map;
 }
 
-/** Whether a collection ends here; else what parts its items was read. */
+/**
+ * Consumes the closing bracket and returns true, or consumes the separating comma and returns
+ * false.
+ */
 function closes(reader: JsonReader, close: string, count: number): boolean {
   skipBlanks(reader);
   const character = reader.source.text[reader.at];
@@ -247,13 +252,15 @@ function closes(reader: JsonReader, close: string, count: number): boolean {
   return false;
 }
 
-/** `{"__ansible_vault": "…"}` and `{"__ansible_unsafe": "…"}` as the values that they stand for; undefined for any other map. */
+/**
+ * Unwraps `{"__ansible_vault": "…"}` and `{"__ansible_unsafe": "…"}`; undefined for any other map.
+ */
 function markedValue({ entries, source, start, end }: MapNode): Node | undefined {
-  const [only] = entries;
-  if (entries.length !== 1 || only?.value.kind !== 'string') return undefined;
-  const { value } = only.value;
-  if (only.key === '__ansible_vault') return { kind: 'vault', value, source, start, end };
-  return only.key === '__ansible_unsafe'
+  const [entry] = entries;
+  if (entries.length !== 1 || entry?.value.kind !== 'string') return undefined;
+  const { value } = entry.value;
+  if (entry.key === '__ansible_vault') return { kind: 'vault', value, source, start, end };
+  return entry.key === '__ansible_unsafe'
     ? { kind: 'unsafe', value, source, start, end }
     : undefined;
 }

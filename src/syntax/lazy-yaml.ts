@@ -1,4 +1,6 @@
-/** The door to `yaml`, which is loaded only to write YAML, or to explain why js-yaml rejects a file. */
+/**
+ * Loads `yaml` on demand. It is needed only to write YAML or to explain why js-yaml rejects a file.
+ */
 import { lazyPackage } from '../lazy-package.js';
 
 /** The part of the `yaml` package that the syntax layer uses. */

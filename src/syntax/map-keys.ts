@@ -1,6 +1,7 @@
 /**
- * Keys of maps. They must be strings as PyYAML resolves them; `<<` is the merge key unless it is quoted. Another key is
- * reported, and replaced by its text where it has one, so that nothing that is written below it is lost.
+ * Reads map keys, which PyYAML must resolve to strings. An unquoted `<<` is the merge key. A
+ * non-string key is reported and replaced by its source text if possible, so that its value is not
+ * lost.
  */
 import type { Help } from '../diagnostics/suggestion.js';
 import { quoteValue } from './advice.js';
@@ -15,9 +16,9 @@ import { tagMeaning } from './tags.js';
 import { reportQuestionMark } from './typed-scalars.js';
 
 /**
- * Reads the next key into the builder's `key…` fields. `brace` is the offset of the map's `{`, or -1. True if the key
- * is a map in braces right after that one, as in a template without quotes: then the caller has to report it. A key that
- * is a map or a list is built by `buildNode`.
+ * Reads the next key into the builder's `key…` fields. `brace` is the offset of the map's `{`, or
+ * -1. Returns true if a second `{` follows immediately, as in an unquoted template; the caller must
+ * report that. `buildNode` builds keys that are maps or lists.
  */
 export function readKey(
   builder: Builder,
@@ -42,7 +43,7 @@ export function readKey(
     case EVENT_ID.DOCUMENT:
     case EVENT_ID.POP:
     case undefined:
-      throw new Error('the event stream has no key where one must be');
+      throw new Error('expected a key in the event stream');
   }
 }
 
@@ -71,10 +72,13 @@ function readScalarKey(builder: Builder, event: ScalarEvent): void {
   readUncommonKey(builder, event);
 }
 
-/** What `buildScalar` says of a merge key because it takes it for a value. */
-const toldOfValues = new Set(['syntax/reserved-scalar', 'syntax/tag-mismatch']);
+/** Errors that `buildScalar` wrongly reports for a merge key, because it assumes a value. */
+const valueOnlyCodes = new Set(['syntax/reserved-scalar', 'syntax/tag-mismatch']);
 
-/** Keys with a tag, an anchor, quotes or a type. `<<` and `=` are reported as values, so they are looked for first. */
+/**
+ * Reads a key that is tagged, anchored, quoted or not a string. `<<` and `=` are invalid values but
+ * valid keys.
+ */
 function readUncommonKey(builder: Builder, event: ScalarEvent): void {
   const diagnosticCount = builder.diagnostics.length;
   const meaning =
@@ -88,10 +92,10 @@ function readUncommonKey(builder: Builder, event: ScalarEvent): void {
   const text = node.kind === 'string' ? node.value : undefined;
   const reserved = plain && (text === '<<' || text === '=');
   if (reserved || meaning === 'merge') {
-    const kept = builder.diagnostics
+    const keyErrors = builder.diagnostics
       .splice(diagnosticCount)
-      .filter((each) => !toldOfValues.has(each.code));
-    builder.diagnostics.push(...kept);
+      .filter((error) => !valueOnlyCodes.has(error.code));
+    builder.diagnostics.push(...keyErrors);
     builder.keyText = text ?? '';
     builder.keyStart = node.start;
     builder.keyEnd = node.end;
@@ -116,8 +120,9 @@ function checkKeyStart(builder: Builder): void {
 }
 
 /**
- * What js-yaml lets pass and PyYAML does not: a key over several lines (usually a comma is missing before it), a value
- * without a colon before it, and a map that starts on the line of its own key. Called between a key and its value.
+ * Reports layouts that js-yaml accepts but PyYAML rejects: a multi-line key (usually after a
+ * missing comma), a value with no colon before it, and a map that starts on the same line as its
+ * key. Called between a key and its value.
  */
 export function checkKeyLayout(builder: Builder, isBlock: boolean): void {
   const { text, end } = builder;
@@ -170,7 +175,7 @@ function isExplicit(text: string, start: number): boolean {
   return /\?\s+(?:[!&]\S*\s+)*$/.test(text.slice(Math.max(0, start - 200), start));
 }
 
-/** Takes a node for a key that is written at `start`. */
+/** Records `node` as the current key, and reports it if it is not a string. */
 function noteKey(builder: Builder, start: number, end: number, node: Node): void {
   builder.keyStart = start;
   builder.keyEnd = end;
@@ -211,19 +216,19 @@ function adviceFor(node: Node, text: string): Help {
   }
 }
 
-function describe(node: Node, written: string): string {
+function describe(node: Node, keyText: string): string {
   switch (node.kind) {
     case 'int':
     case 'float':
-      return `the key \`${written}\` is a number to Ansible, but keys must be strings`;
+      return `the key \`${keyText}\` is a number to Ansible, but keys must be strings`;
     case 'bool':
-      return `the key \`${written}\` is ${String(node.value)} to Ansible, but keys must be strings`;
+      return `the key \`${keyText}\` is ${String(node.value)} to Ansible, but keys must be strings`;
     case 'null':
-      return written === ''
+      return keyText === ''
         ? 'a key is empty'
-        : `the key \`${written}\` is null to Ansible, but keys must be strings`;
+        : `the key \`${keyText}\` is null to Ansible, but keys must be strings`;
     case 'string':
-      return `the key \`${written}\` is a date to Ansible, but keys must be strings`;
+      return `the key \`${keyText}\` is a date to Ansible, but keys must be strings`;
     case 'map':
       return 'expected a string as the key, got a map';
     case 'list':

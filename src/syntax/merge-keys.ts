@@ -1,14 +1,14 @@
 /**
- * Merge keys: the entries of a map and the values of its `<<` in, the entries that Ansible sees out. Merged keys come
- * first, of a list of maps the last one first; a key keeps the place of its first writer and has the value of its last
- * one, so the earlier map of a list wins over the later ones, and the map's own keys win over all. A second `<<` in one
- * map is an error; to Ansible it wins over the first.
+ * Expands merge keys (`<<`) as Ansible does. Merged entries come first, and a list of maps is
+ * applied in reverse. Each key keeps its first position and its last value, so earlier maps in the
+ * list override later ones, and the map's own keys override them all. A second `<<` in one map is
+ * an error here; in Ansible it overrides the first.
  */
 import type { Span } from '../text/source.js';
 import { report, type Builder } from './builder.js';
 import type { Entry, Node } from './node.js';
 
-/** One `<<` of a map: the span of the key, its value, and the text of that. */
+/** A `<<` entry: the key's span, the value and the value's source text. */
 export interface Merge extends Span {
   readonly value: Node;
   readonly written: string;
@@ -25,11 +25,11 @@ export function mergedEntries(
   if (first !== undefined && otherMerges.length > 0)
     reportRepeatedMerge(builder, first, otherMerges);
   const entries: Entry[] = [];
-  const places = new Map<string, number>();
+  const indexByKey = new Map<string, number>();
   for (const source of [...sources.flatMap((maps) => maps.toReversed()), ownEntries]) {
     for (const entry of source) {
-      const index = places.get(entry.key);
-      if (index === undefined) places.set(entry.key, entries.push(entry) - 1);
+      const index = indexByKey.get(entry.key);
+      if (index === undefined) indexByKey.set(entry.key, entries.push(entry) - 1);
       else entries[index] = entry;
     }
   }
@@ -40,7 +40,7 @@ export function mergedEntries(
   return entries;
 }
 
-/** Reports every `<<` of a map after its first one, with the list that gives the values which Ansible takes. */
+/** Reports each repeated `<<`, and suggests a single list that gives the same values in Ansible. */
 function reportRepeatedMerge(builder: Builder, first: Merge, otherMerges: readonly Merge[]): void {
   const maps = [first, ...otherMerges].toReversed().map(({ written }) => mapsIn(written));
   const list = maps.every((texts) => texts !== undefined) ? new Set(maps.flat()) : undefined;
@@ -59,19 +59,19 @@ function reportRepeatedMerge(builder: Builder, first: Merge, otherMerges: readon
     );
 }
 
-/** Longer texts are not repeated in a message. */
-const maxWritten = 60;
+/** Longer values are not quoted in a message. */
+const maxQuotedLength = 60;
 
-/** The maps of a merge as they are written: aliases, or what fits into a line; undefined for anything else. */
+/** Returns the source text of the merged maps, if they are aliases or fit on one short line. */
 function mapsIn(written: string): readonly string[] | undefined {
   const alias = /\*[^\s,[\]{}]+/g;
   if (/^[\s,[\]-]*$/.test(written.replace(alias, ''))) return written.match(alias) ?? [];
-  if (written.length > maxWritten || /[\r\n]/.test(written)) return undefined;
+  if (written.length > maxQuotedLength || /[\r\n]/.test(written)) return undefined;
   const inner = /^\[\s*(.+?)[\s,]*\]$/.exec(written)?.[1];
   return inner === undefined && !written.startsWith('{') ? undefined : [inner ?? written];
 }
 
-/** The maps that a merge key names, in written order. */
+/** The maps that a merge key names, in source order. */
 function mergeSources(builder: Builder, value: Node): (readonly Entry[])[] {
   if (value.kind === 'map') return [value.entries];
   if (value.kind !== 'list') {

@@ -1,8 +1,10 @@
 /**
- * The tree of a YAML document as Ansible's loader would understand it: plain scalars resolved as PyYAML resolves
- * them, anchors, aliases and merge keys expanded (an alias is the very node of its anchor), numbers exact.
- * Every node is a span. The same nodes serve as values everywhere: merging builds new map nodes from old entries
- * and never copies a leaf, so the place where a value was written rides with it.
+ * The syntax tree of a YAML document, as Ansible's loader understands it. Plain scalars are
+ * resolved as in PyYAML, numbers are exact, merge keys are expanded, and an alias shares its
+ * anchor's node.
+ *
+ * Every node is a span, and nodes double as values throughout the program. Merging builds new maps
+ * from existing entries and never copies a leaf, so each value keeps its source location.
  */
 import type { Diagnostic, Outcome } from '../diagnostics/diagnostic.js';
 import type { Source, Span } from '../text/source.js';
@@ -10,11 +12,12 @@ import type { Marker, MarkerFor } from './markers.js';
 
 export type Node = ScalarNode | MapNode | ListNode | UnsetNode | UnknownNode;
 
-/** What every value has beside its place. */
+/** The properties common to all values. */
 interface NodeBase extends Span {
   /**
-   * True for the value of a sensitive export, and for each part of it: Ansible gets it, people never see it. A map or list
-   * that such a value was merged into is sensitive too, since its keys and its length are a part of the secret.
+   * True for a sensitive export's value and everything in it. Such values are passed to Ansible but
+   * never displayed. A map or list that one is merged into becomes sensitive too, since its keys
+   * and length reveal part of the secret.
    */
   readonly sensitive?: boolean | undefined;
 }
@@ -26,11 +29,13 @@ export type ScalarNode =
 export interface StringNode extends NodeBase {
   readonly kind: 'string';
   readonly value: string;
-  /** For a template that joins secrets in the play: the variables that it reads, by name. */
+  /**
+   * For a template that concatenates secrets at play time: the variables that it reads, by name.
+   */
   readonly variables?: ReadonlyMap<string, Node>;
 }
 
-/** An integer of any size: a `number` where that is exact (safe integers), else a `bigint`. */
+/** An integer of any size: a `number` if it is a safe integer, otherwise a `bigint`. */
 export interface IntNode extends NodeBase {
   readonly kind: 'int';
   readonly value: number | bigint;
@@ -51,7 +56,7 @@ export interface NullNode extends NodeBase {
   readonly kind: 'null';
 }
 
-/** `!vault`: opaque text, passed on to Ansible and printed nowhere. */
+/** `!vault`: opaque text, passed on to Ansible and never displayed. */
 export interface VaultNode extends NodeBase {
   readonly kind: 'vault';
   readonly value: string;
@@ -69,24 +74,30 @@ export interface UnsetNode extends Span {
 }
 
 /**
- * A value that an upstream inventory has not provided yet. No file contains one: it replaces a string with
- * references (`upstream/`). A leaf everywhere; what it may turn out to be decides how it merges.
+ * A value that an upstream has not provided yet. The parser never creates one; `upstream/`
+ * substitutes it for a string that contains references. It is always a leaf, and its possible types
+ * determine how it merges.
  */
 export interface UnknownNode extends NodeBase {
   readonly kind: 'unknown';
-  /** What is waited for, without repetition; at least one. */
+  /** The distinct references that are still unresolved. Never empty. */
   readonly references: readonly UnknownReference[];
-  /** What was written, in one spelling: unknown values of equal texts are one value. */
+  /** The normalized source text. Unknown values with the same text are equal. */
   readonly text: string;
-  /** Its type, `Type` of `types/`, of which this folder knows nothing. */
+  /** A `Type` from `types/`, which this layer cannot import. */
   readonly type: { readonly kind: string };
-  /** The type as a person writes it. */
+  /** The type's display name. */
   readonly typeName: string;
-  /** True for text with references in it, which fits wherever text may be: it is checked once it is known. */
+  /**
+   * True for an interpolated string. It is accepted wherever a string is, and checked once it is
+   * known.
+   */
   readonly isText: boolean;
   readonly mayBeMap: boolean;
   readonly mayBeList: boolean;
-  /** True where the reference itself is wrong, which was reported: nothing that follows from it is worth a word. */
+  /**
+   * True if the reference is invalid. That has been reported, so follow-on errors are suppressed.
+   */
   readonly isFailed: boolean;
 }
 
@@ -96,7 +107,10 @@ export interface UnknownReference {
   readonly reason: string;
 }
 
-/** A map. `entries` are in Ansible's order: merged keys (`<<`) first, in place of the first writer of a key. */
+/**
+ * A map. `entries` are in Ansible's order: merged keys (`<<`) come first, and an overridden key
+ * keeps its position.
+ */
 export interface MapNode extends NodeBase {
   readonly kind: 'map';
   readonly entries: readonly Entry[];
@@ -115,21 +129,24 @@ export interface ListNode extends NodeBase {
   readonly items: readonly Node[];
   /** `!append`: adds to the lower list. */
   readonly marker?: MarkerFor<'list'> | undefined;
-  /** The values of `items` where the list is known to hold only strings. */
+  /** The values of `items` if the list is known to hold only strings. */
   readonly words?: readonly string[] | undefined;
 }
 
-/** One map with a merge key, and what PyYAML makes of it (`resolve/merge-overlaps.ts`). The span is the key `<<`. */
+/**
+ * A map with a merge key, before and after expansion (see `resolve/merge-overlaps.ts`). The span is
+ * the `<<` key.
+ */
 export interface MergedMap extends Span {
-  /** The entries of the maps that are merged, in written order. */
+  /** The entries of the maps that are merged, in source order. */
   readonly sources: readonly (readonly Entry[])[];
-  /** What the map itself says. */
+  /** The entries written in the map itself. */
   readonly own: readonly Entry[];
-  /** The entries of the map: those of its node. */
+  /** The entries after merging, as in the map's node. */
   readonly entries: readonly Entry[];
 }
 
-/** A parsed file. `root` is undefined where the text could not be understood (a diagnostic says why). */
+/** A parsed file. `root` is undefined if parsing failed, in which case there is a diagnostic. */
 export interface Document {
   readonly source: Source;
   readonly root: Node | undefined;
@@ -139,10 +156,10 @@ export interface Document {
   readonly merges?: readonly MergedMap[] | undefined;
 }
 
-/** Maps with more entries than this, and more look-ups than that, have an index. */
+/** A map is indexed once it exceeds both of these limits. */
 const maxUnindexedEntries = 48;
 const maxUnindexedLookUps = 16;
-const lookedUp = new WeakMap<
+const lookups = new WeakMap<
   MapNode,
   { count: number; index: ReadonlyMap<string, Entry> | undefined }
 >();
@@ -151,8 +168,8 @@ const lookedUp = new WeakMap<
 export function findEntry(map: MapNode, key: string): Entry | undefined {
   const { entries } = map;
   if (entries.length > maxUnindexedEntries) {
-    let lookup = lookedUp.get(map);
-    if (lookup === undefined) lookedUp.set(map, (lookup = { count: 0, index: undefined }));
+    let lookup = lookups.get(map);
+    if (lookup === undefined) lookups.set(map, (lookup = { count: 0, index: undefined }));
     if (++lookup.count > maxUnindexedLookUps) return (lookup.index ??= indexOf(entries)).get(key);
   }
   for (const entry of entries) if (entry.key === key) return entry;
@@ -165,7 +182,7 @@ function indexOf(entries: readonly Entry[]): ReadonlyMap<string, Entry> {
   return index;
 }
 
-/** The first key anywhere in a value that passes `test`; undefined where none does. */
+/** The first key anywhere in a value that passes `test`; undefined if none does. */
 export function findKey(node: Node, test: (key: string) => boolean): Entry | undefined {
   if (node.kind !== 'map' && node.kind !== 'list') return undefined;
   for (const part of node.kind === 'map' ? node.entries : node.items) {
@@ -176,20 +193,20 @@ export function findKey(node: Node, test: (key: string) => boolean): Entry | und
   return undefined;
 }
 
-/** What stands for an unknown value in front of a person. */
+/** Returns the placeholder that users see for an unknown value. */
 export function unknownText({ references, isFailed }: UnknownNode): string {
   if (isFailed) return '(not known: a reference has an error)';
   return `(known after upstream apply: ${references.map((reference) => reference.name).join(', ')})`;
 }
 
-/** How a marker is written, if the node has one. */
+/** Returns a node's merge marker as a YAML tag, if it has one. */
 export function markerOf(node: Node): `!${Marker}` | '!unset' | undefined {
   if (node.kind === 'unset') return '!unset';
   const marker = node.kind === 'map' || node.kind === 'list' ? node.marker : undefined;
   return marker && `!${marker}`;
 }
 
-/** A document that could not be understood, and why. */
+/** Returns the outcome of a failed parse. */
 export function nothing(source: Source, diagnostics: readonly Diagnostic[]): Outcome<Document> {
   return { value: { source, root: undefined, usesMarkers: false }, diagnostics };
 }

@@ -1,12 +1,12 @@
 /**
- * Numbers as PyYAML's constructor reads them, exactly: text in, value out. Used for plain scalars that resolve to a
- * number and for anything below `!!int` and `!!float`, where Python's `int()` and `float()` have the last word.
+ * Parses numbers exactly as PyYAML's constructor does. Used for numeric plain scalars, and for
+ * values tagged `!!int` or `!!float`, which follow Python's `int()` and `float()`.
  */
 
 /** Python refuses to read or write integers with more decimal digits than this. */
 export const maxDigits = 4300;
 
-/** Why a text is not a number that Ansible can take. */
+/** The reason why Ansible cannot use a string as a number. */
 export type NumberFailure = 'malformed' | 'too-large' | 'not-finite';
 
 const digitsPerBit = Math.log10(2);
@@ -14,7 +14,10 @@ const decimalDigits = /^[+-]?[0-9]+$/;
 const floatText = /^[+-]?(?:[0-9]+\.?[0-9]*|\.[0-9]+)(?:e[+-]?[0-9]+)?$/;
 const notFinite = /^[+-]?(?:\.?inf|infinity|\.?nan)$/;
 
-/** An integer: decimal, `0b`, `0` or `0o` octal, `0x` or base 60, underscores anywhere; bigint where it must be. */
+/**
+ * Parses a decimal, binary (`0b`), octal (`0`, `0o`), hex (`0x`) or base-60 integer, ignoring
+ * underscores. Returns a bigint only if necessary.
+ */
 export function parseInteger(text: string): number | bigint | NumberFailure {
   if (text.length < 16 && /^[1-9][0-9]*$/.test(text)) return Number(text);
   const signed = text.replaceAll('_', '');
@@ -27,14 +30,14 @@ export function parseInteger(text: string): number | bigint | NumberFailure {
     : value;
 }
 
-/** A float: with its exponent, base 60, underscores anywhere. Never infinite. */
+/** Parses a finite decimal or base-60 float, ignoring underscores. */
 export function parseFloatingPoint(text: string): number | NumberFailure {
   const signed = text.replaceAll('_', '').toLowerCase().trim();
   if (notFinite.test(signed)) return 'not-finite';
   const sign = signed.startsWith('-') ? -1 : 1;
   const digits = /^[+-]/.test(signed) ? signed.slice(1) : signed;
-  const inTens = floatText.test(digits) ? Number(digits) : undefined;
-  const value = digits.includes(':') ? sexagesimalFloat(digits) : inTens;
+  const decimal = floatText.test(digits) ? Number(digits) : undefined;
+  const value = digits.includes(':') ? sexagesimalFloat(digits) : decimal;
   if (value === undefined) return 'malformed';
   return Number.isFinite(value) ? sign * value : 'too-large';
 }
@@ -60,7 +63,10 @@ function inBase(
   return withinLimit(BigInt(prefix + significant), significant.length * bits * digitsPerBit);
 }
 
-/** Compares with the limit only where a rough count of digits says that it may be reached. */
+/**
+ * Enforces `maxDigits`. Skips the costly comparison if the estimated digit count is within the
+ * limit.
+ */
 function withinLimit(value: bigint, digitsAtMost: number): bigint | NumberFailure {
   return digitsAtMost > maxDigits && value >= 10n ** BigInt(maxDigits) ? 'too-large' : value;
 }

@@ -1,7 +1,8 @@
 /**
- * Characters that look like a blank, or like nothing, and are neither to YAML: a no-break space after a colon makes no
- * key, one in front of a key indents nothing. Finds unquoted ones where YAML expects a blank; inside
- * words of a text they are text. Knows their names.
+ * Detects invisible or space-like characters that YAML treats as ordinary text. For example, a
+ * no-break space neither ends a key after a colon nor counts as indentation. They are reported by
+ * name, and only if they are unquoted and YAML expects a space; between the words of a value they
+ * are fine.
  */
 import type { Advice } from '../diagnostics/suggestion.js';
 import type { Span } from '../text/source.js';
@@ -37,14 +38,17 @@ const names: ReadonlyMap<number, string> = new Map([
 const odd = '[\\xa0\\u1680\\u180e\\u2000-\\u200b\\u202f\\u205f\\u2060\\u3000\\ufeff]';
 const anyOdd = new RegExp(odd);
 
-/** Where such characters stand: a pattern whose first group is all before them, the second they, and a phrase. */
+/**
+ * A pattern that captures the preceding text and then the characters, and a phrase that describes
+ * the position.
+ */
 type BlankPosition = readonly [pattern: RegExp, where: string];
 
-const behindDash: BlankPosition = [
+const afterDash: BlankPosition = [
   new RegExp(`^(-)(${odd}+)`),
   'after `-`, where YAML expects a space',
 ];
-const behindColon: BlankPosition = [
+const afterColon: BlankPosition = [
   new RegExp(`^([^\\s:#"'][^\\r\\n:#"']*:)(${odd}+)`),
   'after `:`, where YAML expects a space',
 ];
@@ -60,40 +64,40 @@ const beforeHash: BlankPosition = [
 const inKey: BlankPosition = [/^(.*?)([\u200b\u2060\ufeff]+)/s, 'inside an unquoted key'];
 const inIndentation = 'in the indentation, where YAML expects spaces';
 
-/** Such characters without quotes. */
+/** An unquoted run of space-like characters. */
 export interface OddBlank extends Span {
-  /** The key or value that they are a part of to YAML. */
+  /** The key or value that YAML reads them as part of. */
   readonly scalar: Span;
   readonly message: string;
 }
 
-/** All of a document, in written order; what an alias repeats once. */
+/** Finds all runs in a document, in source order. Aliased values are visited once. */
 export function findOddBlanks({ source, root }: Document): readonly OddBlank[] {
   if (root === undefined || !anyOdd.test(source.text)) return [];
   const blanksByStart = new Map<number, OddBlank>();
   const done = new Set<Node>();
-  const waiting: Node[] = [root];
+  const stack: Node[] = [root];
   const add = (blank: OddBlank): void => void blanksByStart.set(blank.start, blank);
-  for (let node = waiting.pop(); node !== undefined; node = waiting.pop()) {
+  for (let node = stack.pop(); node !== undefined; node = stack.pop()) {
     if (done.has(node)) continue;
     done.add(node);
     if (node.kind === 'map') {
       for (const entry of node.entries) {
         inPlainKey(entry).forEach(add);
-        waiting.push(entry.value);
+        stack.push(entry.value);
       }
-    } else if (node.kind === 'list') waiting.push(...node.items);
+    } else if (node.kind === 'list') stack.push(...node.items);
     else if (isPlain(node)) inPlainValue(node).forEach(add);
   }
-  return [...blanksByStart.values()].sort((left, other) => left.start - other.start);
+  return [...blanksByStart.values()].sort((left, right) => left.start - right.start);
 }
 
-/** The warning about one that YAML reads as text, and that may be intentional. */
+/** Warns about a run that causes no error and may be intentional. */
 export function warnOfOddBlank(blank: OddBlank): Diagnostic {
   return diagnostic('syntax/odd-space', blank, blank.message, { help });
 }
 
-/** Errors about those that made what was found wrong, in the place of that. */
+/** Replaces errors caused by space-like characters with errors about the characters themselves. */
 export function withoutOddBlanks(
   document: Document,
   faults: readonly Diagnostic[],
@@ -122,18 +126,21 @@ function inPlainKey(key: Entry): readonly OddBlank[] {
   const text = source.text.slice(start, end);
   if (/^["']/.test(text) || !anyOdd.test(text)) return [];
   const location = isFirstOnLine(key) ? inIndentation : 'before a key, where YAML expects a space';
-  return firstOf(key, text, [atStart(location), behindDash, behindColon, atEnd('key'), inKey]);
+  return firstOf(key, text, [atStart(location), afterDash, afterColon, atEnd('key'), inKey]);
 }
 
-/** The lines of a value count one by one: lines that are not keys form one value. */
+/**
+ * Checks each line separately, because YAML joins lines that it does not recognize as keys into one
+ * value.
+ */
 function inPlainValue(value: Span): readonly OddBlank[] {
   const { source, start, end } = value;
   const text = source.text.slice(start, end);
   if (!anyOdd.test(text)) return [];
   const isFirst = isFirstOnLine(value);
-  const wanted = [
-    behindDash,
-    ...(isFirst ? [behindColon] : []),
+  const positions = [
+    afterDash,
+    ...(isFirst ? [afterColon] : []),
     atStart(isFirst ? inIndentation : 'at the start of an unquoted value'),
     beforeHash,
   ];
@@ -142,7 +149,7 @@ function inPlainValue(value: Span): readonly OddBlank[] {
     const indent = /^[ \t]*/.exec(line)?.[0].length ?? 0;
     const lineSpan = { ...value, start: start + offset + indent };
     offset += line.length;
-    return firstOf(lineSpan, line.slice(indent), wanted);
+    return firstOf(lineSpan, line.slice(indent), positions);
   });
   const blanks = lineBlanks.length > 0 ? lineBlanks : firstOf(value, text, [atEnd('value')]);
   return blanks.map((blank) => ({ ...blank, scalar: { source, start, end } }));
@@ -184,7 +191,10 @@ function nameOf(blanks: string): string {
   return blanks.length === 1 ? name : `${name} (the first of ${blanks.length})`;
 }
 
-/** Refused texts: the nearest line, at or above the one where it was refused, that such a character makes another one. */
+/**
+ * Explains a parse error caused by a space-like character on the failing line or the lines directly
+ * above it.
+ */
 export function explainOddBlank({ text, refusal, lineStart }: Refused): Explanation | undefined {
   const blankMatch = new RegExp(`^${odd}+`).exec(text.slice(refusal.offset, refusal.offset + 20));
   let earliest: Explanation | undefined;
@@ -212,13 +222,13 @@ function oddBlankOfLine(line: string, lineStart: number): Explanation | undefine
   const indent = /^[ \t]*(?:- +)*/.exec(line)?.[0].length ?? 0;
   const quotedKey: BlankPosition = [
     new RegExp(`^((?:"[^"\\\\]*"|'[^']*') *:)(${odd}+)`),
-    behindColon[1],
+    afterColon[1],
   ];
   const inBrackets: BlankPosition = [
     new RegExp(`^([^#"']*[,[{] *)(${odd}+)(?=[[{"'])`),
     'in brackets, where YAML expects a space',
   ];
-  const positions = [atStart(inIndentation), behindDash, behindColon, quotedKey, inBrackets];
+  const positions = [atStart(inIndentation), afterDash, afterColon, quotedKey, inBrackets];
   for (const [pattern, location] of positions) {
     const match = pattern.exec(line.slice(indent));
     if (match?.[1] === undefined || match[2] === undefined) continue;

@@ -1,8 +1,8 @@
 /**
- * Parses a large text in parts: its sections, and runs of items of long lists such as `hosts`. The
- * quick reader reads each part on its own, so a mistake or a rare construct costs the full parser
- * only the parts around it, and the editor's sketch only the part itself.
- * Loads late: only editors and large texts with mistakes or rare constructs need it.
+ * Parses a large file in parts: top-level sections, and batches of items in long lists such as
+ * `hosts`. The quick reader handles each part separately. After an error or rare construct, only
+ * the surrounding parts need the full parser, and only the part itself needs a sketch.
+ * Loads late: only editors and large files with errors or rare constructs need it.
  */
 import type { Outcome } from '../diagnostics/diagnostic.js';
 import type { Source } from '../text/source.js';
@@ -28,8 +28,8 @@ const defaultItemsPerPart = 32;
 const partsOfBrokenTexts = new WeakMap<Source, readonly SectionPart[]>();
 
 /**
- * The document of a text without control characters, one part per step. Undefined if the text
- * cannot be divided; it must then be parsed as a whole.
+ * Parses a source, one part per step. It must not contain control characters. Returns undefined if
+ * it cannot be split and has to be parsed as a whole.
  */
 export function* parseParts(
   source: Source,
@@ -61,7 +61,9 @@ export function* parseParts(
   return { value: { ...value, root }, diagnostics };
 }
 
-/** The sketch of a text that does not parse. Parts that `parseParts` has read keep their exact nodes. */
+/**
+ * Sketches a source that does not parse. Parts that `parseParts` could read keep their exact nodes.
+ */
 export function sketchParts(source: Source): MapNode {
   const parts = partsOfBrokenTexts.get(source);
   if (parts === undefined) return sketchOf(source);
@@ -92,7 +94,7 @@ function* readParts(source: Source, itemsPerPart: number): Steps<SectionPart[] |
   return (yield* hasSoundBoundaries(text, parts)) ? parts : undefined;
 }
 
-/** Whether no part that was read lies in brackets that an earlier part opens. */
+/** Checks that no successfully read part lies inside brackets opened by an earlier part. */
 function* hasSoundBoundaries(text: string, parts: readonly SectionPart[]): Steps<boolean> {
   const unreadLength = parts.reduce(
     (sum, { node, start, end }) => sum + (node ? 0 : end - start),
@@ -113,8 +115,9 @@ function* hasSoundBoundaries(text: string, parts: readonly SectionPart[]): Steps
 }
 
 /**
- * What the full parser reads: unread parts, their neighbours, which messages refer to, and the keys
- * of their sections. The first part is the neighbour of the lines before it.
+ * Selects the parts for the full parser: unread parts, their neighbours (which messages may refer
+ * to) and the parts that hold their section keys. The first part is always included, as context for
+ * the lines before it.
  */
 function excerptParts(parts: readonly SectionPart[]): ReadonlySet<SectionPart> {
   const excerpt = parts.filter(
@@ -125,7 +128,10 @@ function excerptParts(parts: readonly SectionPart[]): ReadonlySet<SectionPart> {
   return new Set([...excerpt, ...parts.filter(({ start }) => sectionStarts.has(start))]);
 }
 
-/** The node of each part of an excerpt; undefined if the parser has found other keys or items than the scanner. */
+/**
+ * Splits the parsed excerpt into one node per part; undefined if the parser and scanner disagree on
+ * keys or items.
+ */
 function divideExcerpt(
   root: Node,
   parts: readonly SectionPart[],

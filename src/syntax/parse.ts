@@ -1,7 +1,7 @@
 /**
- * YAML text → the tree of a document, as Ansible's loader understands it (`node.ts`), with everything that is wrong.
- * What nearly every inventory consists of is read at once (`quick-read.ts`), everything else by the full parser
- * (`full-parse.ts`), which also tells whatever is wrong. Never throws. Knows nothing of inventories: the root may be any value.
+ * Parses YAML into a syntax tree (`node.ts`) and diagnostics. The quick reader (`quick-read.ts`)
+ * handles the common syntax; the full parser (`full-parse.ts`) handles the rest and reports errors.
+ * Never throws. Not specific to inventories, so the root may be any value.
  */
 import type { Outcome } from '../diagnostics/diagnostic.js';
 import type { Source } from '../text/source.js';
@@ -16,13 +16,13 @@ import {
   withoutControlCharacters,
 } from './text-checks.js';
 
-/** What makes a document of a source. */
+/** A function that parses a source. */
 export type ParseText = (source: Source) => Outcome<Document>;
 
-/** Longer texts are parsed in parts. */
+/** Longer files are parsed in parts. */
 const maxUndividedLength = 32 * 1024;
 
-/** Parses a source. The root is undefined where the text could not be understood; a diagnostic says why. */
+/** Parses a source. If that fails, the root is undefined and a diagnostic explains why. */
 export function parseDocument(source: Source): Outcome<Document> {
   return (
     refuseCharacters(source) ??
@@ -32,7 +32,7 @@ export function parseDocument(source: Source): Outcome<Document> {
   );
 }
 
-/** The same in short steps, as far as the text can be divided. */
+/** Like `parseDocument`, but in short steps if the source can be split. */
 export function* parseSteps(source: Source): Steps<Outcome<Document>> {
   if (!isLarge(source)) return parseDocument(source);
   return (
@@ -47,7 +47,7 @@ function isLarge({ text }: Source): boolean {
   return text.length > maxUndividedLength;
 }
 
-/** The errors of a text that is encrypted or has control characters. */
+/** Rejects a source that is encrypted or contains control characters. */
 function refuseCharacters(source: Source): Outcome<Document> | undefined {
   const vault = findWholeFileVault(source);
   if (vault !== undefined) return nothing(source, [vault]);
@@ -61,9 +61,9 @@ function refuseCharacters(source: Source): Outcome<Document> | undefined {
 }
 
 /**
- * The tree of a text whose sections are read without the full parser as far as they can be; the rest goes through it
- * with the others blanked out, so that offsets stay. Undefined where that is not worth while, or anything is wrong:
- * then the full parser reads the whole text and reports.
+ * Parses as many sections as possible with the quick reader. The rest go to the full parser, with
+ * the others blanked out to preserve offsets. Returns undefined if that would save little or there
+ * is an error; the caller then falls back to the full parser.
  */
 function readQuickly(source: Source): Outcome<Document> | undefined {
   const map = readBraces(source);
@@ -84,7 +84,7 @@ function readQuickly(source: Source): Outcome<Document> | undefined {
 
 function readRest(source: Source, sections: readonly ParsedSection[]): Document | undefined {
   const unread = sections.filter((section) => section.entry === undefined);
-  const length = unread.reduce((sum, each) => sum + each.end - each.start, 0);
+  const length = unread.reduce((sum, section) => sum + section.end - section.start, 0);
   if (length > source.text.length / 2) return undefined;
   const text = sections.map((section) =>
     section.entry === undefined

@@ -1,8 +1,8 @@
-/** From a place in a text to the keys that lead to it: the innermost entry or item that is written there. */
+/** Finds the path of keys to the innermost entry or item at an offset. */
 import type { Entry, ListNode, MapNode, Node } from './node.js';
 import { endOfLine } from './scan/characters.js';
 
-/** One step from a map or list to what it holds. */
+/** One step from a map or list to a child. */
 export interface PathStep {
   /** The key of a map, or the index of an item. */
   readonly key: string | number;
@@ -12,8 +12,8 @@ export interface PathStep {
 }
 
 /**
- * The steps from `root` to the innermost key, value or item at `offset`; none where the offset is in none of them. A place
- * between a key and its value, and an alias after a key, belong to the key.
+ * Returns the steps from `root` to the innermost key, value or item at `offset`; empty if there is
+ * none. The gap between a key and its value belongs to the key, as does an alias after it.
  */
 export function pathAt(root: Node, offset: number): readonly PathStep[] {
   const steps: PathStep[] = [];
@@ -38,15 +38,15 @@ function stepAt(node: Node, offset: number, end: number): PathStep | undefined {
   if (node.kind !== 'map') return undefined;
   const entry = lastBefore(node, offset);
   if (entry === undefined) return undefined;
-  const isHere = entry.value.start >= entry.end && entry.value.end <= node.end;
+  const isInline = entry.value.start >= entry.end && entry.value.end <= node.end;
   const { text } = node.source;
-  const reach = isHere ? Math.max(entry.value.end, entry.end + 1) : endOfLine(text, entry.end);
+  const reach = isInline ? Math.max(entry.value.end, entry.end + 1) : endOfLine(text, entry.end);
   return offset <= reach || isBlankBetween(text, reach, offset)
     ? { key: entry.key, entry, node: entry.value }
     : undefined;
 }
 
-/** Places in more parts than this are looked up in an order that is made once. */
+/** Larger collections cache a sorted index of their children. */
 const maxUnindexedParts = 32;
 
 /** The index of the item that is written at `offset`, -1 if there is none. */
@@ -63,7 +63,10 @@ function itemAt(list: ListNode, offset: number): number {
   return offset <= (items[index]?.end ?? -1) ? index : -1;
 }
 
-/** The entry whose key starts last before `offset`; those that merge keys brought stand elsewhere. */
+/**
+ * Returns the last entry that starts at or before `offset`, ignoring entries merged in from
+ * elsewhere.
+ */
 function lastBefore(map: MapNode, offset: number): Entry | undefined {
   const ownEntries = inOrder(map, () =>
     map.entries.filter((entry) => entry.start >= map.start && entry.end <= map.end),
@@ -77,14 +80,14 @@ interface Positioned {
 
 const ordered = new WeakMap<Node, readonly Positioned[]>();
 
-/** The parts of a value by place; those of a large one are remembered. */
+/** Sorts a node's children by offset, caching the result for large nodes. */
 function inOrder<Part extends Positioned>(
   node: MapNode | ListNode,
   partsOf: () => Part[],
 ): readonly Part[] {
   const cached = ordered.get(node);
   if (cached !== undefined) return cached as readonly Part[];
-  const parts = partsOf().sort((left, other) => left.start - other.start);
+  const parts = partsOf().sort((left, right) => left.start - right.start);
   if (parts.length > maxUnindexedParts) ordered.set(node, parts);
   return parts;
 }

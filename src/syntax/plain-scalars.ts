@@ -1,6 +1,7 @@
 /**
- * What a plain scalar is to Ansible's loader (PyYAML's implicit resolvers, tried in their order): text in, type out.
- * Bools and nulls are whole here; numbers and dates are read by `numbers.ts` and `timestamps.ts`.
+ * Determines a plain scalar's type as Ansible does, by trying PyYAML's implicit resolvers in order.
+ * Booleans and nulls are fully handled here; `numbers.ts` and `timestamps.ts` parse numbers and
+ * dates.
  */
 
 /** The type PyYAML gives a plain scalar; `merge` is `<<` and `value` is `=`. */
@@ -16,7 +17,7 @@ const words = new Map<string, PlainType>([
   ['=', 'value'],
 ]);
 
-/** First characters of scalars that may be something else than a string: 1 a word, 2 a number or a date. */
+/** Classifies first characters: 1 may start a keyword, 2 a number or date, and 0 only a string. */
 const firstCharacters = new Uint8Array(128);
 for (const word of words.keys()) if (word !== '') firstCharacters[word.charCodeAt(0)] = 1;
 for (const character of '+-.0123456789') firstCharacters[character.charCodeAt(0)] = 2;
@@ -30,7 +31,7 @@ const integer =
 const timestamp =
   /^(?:[0-9]{4}-[0-9]{2}-[0-9]{2}|[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}(?:[Tt]|[ \t]+)[0-9]{1,2}:[0-9]{2}:[0-9]{2}(?:\.[0-9]*)?(?:[ \t]*(?:Z|[-+][0-9]{1,2}(?::[0-9]{2})?))?)$/;
 
-/** The type of a plain scalar that is written `text`. */
+/** Returns the type of the plain scalar `text`. */
 export function plainType(text: string): PlainType {
   const first = text.charCodeAt(0);
   if (first > 127) return 'string';
@@ -44,7 +45,7 @@ export function plainType(text: string): PlainType {
   }
 }
 
-/** The value of a bool in any of PyYAML's spellings, also of those in mixed case that only a tag makes a bool. */
+/** Parses any PyYAML boolean, including mixed-case spellings that need a `!!bool` tag. */
 export function boolValue(text: string): boolean | undefined {
   switch (text.toLowerCase()) {
     case 'yes':

@@ -1,7 +1,7 @@
 /**
- * Flow collections, over as many lines as they have: what the quick reader (`quick-read.ts`) reads in brackets and braces.
- * Gives up with `undefined` on whatever is not of the usual form: a scalar over several lines, a key without a value, a
- * line that is not indented deeper than what it belongs to.
+ * Reads flow collections, including multi-line ones, for the quick reader (`quick-read.ts`).
+ * Returns `undefined` for anything unusual: a multi-line scalar, a key without a value, or a line
+ * that is not indented past its parent.
  */
 import type { Entry, Node } from './node.js';
 import {
@@ -21,16 +21,16 @@ import {
 import { wordList } from './word-list.js';
 
 const plainKey = /[A-Za-z0-9_][A-Za-z0-9_./-]*(?=:[ \n])/y;
-/** A quoted key without escapes, up to its colon, after which a blank may be missing, as in JSON. */
+/** A quoted key without escapes. As in JSON, the space after its colon is optional. */
 const quotedKey = /"[^"\\\n]*"(?=:)|'[^'\n]*'(?=:)/y;
-/** A word without blanks and colons, up to the end of the item: most of what there is. */
+/** The most common item: a single word without spaces or colons. */
 const word = /[A-Za-z0-9_][A-Za-z0-9_./-]*(?=[,\]}])/y;
 const plain =
   /(?:[A-Za-z0-9_./~+($^<\\=;]|-(?=[^\s,[\]{}])|[\u0080-\uffff])(?:[^\s,[\]{}:#]|:(?=[^\s,[\]{}])| +(?=[^\s,[\]{}#]))*/y;
 
 /**
- * A value that starts on this line, below a key or dash at column `indent`; `at` is then after it. Only a flow collection
- * may go on below.
+ * Reads a value that starts on this line and belongs to a key or dash at column `indent`. Only a
+ * flow collection may continue on later lines.
  */
 export function readInline(reader: Reader, indent: number): Node | undefined {
   reader.indent = indent;
@@ -67,7 +67,7 @@ function readList(reader: Reader): Node | undefined {
   return { source, start, end: ++reader.at, kind: 'list', items: items.slice(), marker: undefined };
 }
 
-/** The words of a list on one line that holds nothing else; `at` is then after it, else where it was. */
+/** Reads a one-line list of plain words. Does not advance if the list contains anything else. */
 function readWords(reader: Reader): readonly string[] | undefined {
   const { text, at: start, lastWords } = reader;
   if (lastWords !== undefined && text.startsWith(lastWords.written, start)) {
@@ -85,28 +85,28 @@ function readWords(reader: Reader): readonly string[] | undefined {
     const stop = text.charCodeAt(offset);
     if (stop === 93) {
       reader.at = offset + 1;
-      const kept = words.slice();
-      reader.lastWords = { written: text.slice(start, reader.at), words: kept };
-      return kept;
+      const compactWords = words.slice();
+      reader.lastWords = { written: text.slice(start, reader.at), words: compactWords };
+      return compactWords;
     }
     if (stop !== 44) return undefined;
   }
 }
 
-/** A map in braces that starts at `at`. */
+/** Reads the flow map at the current offset. */
 export function readFlowMap(reader: Reader): Node | undefined {
   if (++reader.depth > deepest) return noResult;
   const { source, text, at: start } = reader;
   const entries: Entry[] = [];
-  let like = reader.lastFlow;
+  let previousEntries = reader.lastFlow;
   let names: Set<string> | undefined;
   reader.at = start + 1;
   if (!passBlanks(reader)) return noResult;
   while (text.charCodeAt(reader.at) !== 125) {
     const keyStart = reader.at;
-    let name = readSameKey(reader, like?.[entries.length]);
+    let name = readSameKey(reader, previousEntries?.[entries.length]);
     if (name === undefined) {
-      like = undefined;
+      previousEntries = undefined;
       name = readKey(reader, plainKey, quotedKey);
       if (name === undefined || isRepeated(entries, (names = keysOf(entries, names)), name))
         return noResult;
@@ -121,9 +121,16 @@ export function readFlowMap(reader: Reader): Node | undefined {
   }
   reader.depth--;
   reader.lastFlow = entries;
-  // A copy has no room for more, which would be most of the memory of many small maps.
-  const kept = entries.slice();
-  return { source, start, end: ++reader.at, kind: 'map', entries: kept, marker: undefined };
+  // Copying drops the array's spare capacity, which would dominate the memory of small maps.
+  const compactEntries = entries.slice();
+  return {
+    source,
+    start,
+    end: ++reader.at,
+    kind: 'map',
+    entries: compactEntries,
+    marker: undefined,
+  };
 }
 
 function readValue(reader: Reader): Node | undefined {
@@ -142,7 +149,7 @@ function readValue(reader: Reader): Node | undefined {
   return resolvePlain(source, start, text.slice(start, reader.at));
 }
 
-/** Moves after a comma, or to the bracket that closes; false where neither is. */
+/** Advances past a comma or up to the closing bracket. Returns false if neither follows. */
 function passSeparator(reader: Reader, close: number): boolean {
   if (!passBlanks(reader)) return false;
   const stop = reader.text.charCodeAt(reader.at);
@@ -152,7 +159,7 @@ function passSeparator(reader: Reader, close: number): boolean {
   return passBlanks(reader);
 }
 
-/** Moves over blanks, line breaks and comments; false where the line that follows is not indented deep enough. */
+/** Skips whitespace and comments. Returns false if the next line is not indented enough. */
 function passBlanks(reader: Reader): boolean {
   const { text } = reader;
   let offset = skipSpaces(text, reader.at);

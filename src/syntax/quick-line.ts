@@ -1,6 +1,6 @@
 /**
- * Keys and scalars: what the quick reader (`quick-read.ts`, `quick-flow.ts`) finds in maps and lists. Everything here gives
- * up with `undefined` on whatever is not of the usual form.
+ * Reads keys and scalars for the quick reader (`quick-read.ts`, `quick-flow.ts`). Each function
+ * advances past what it reads, or returns `undefined` if the syntax is unusual.
  */
 import type { Source } from '../text/source.js';
 import type { Entry, Node } from './node.js';
@@ -18,37 +18,43 @@ const blockHeader = /\|-? *\n/y;
 const doubleQuoted = /"[^"\\\n\t]*"/y;
 const singleQuoted = /'(?:[^'\n\t]|'')*'/y;
 const plainStart = /[A-Za-z0-9_./~+($^<\\=;]|-(?=[^\s,[\]{}])|[\u0080-\uffff]/y;
-/** A word without blanks and colons, up to the end of the line: most of what there is. */
+/** The most common value: a single word without spaces or colons that ends the line. */
 const word = /[A-Za-z0-9_][A-Za-z0-9_./-]*(?=\n)/y;
 const trailingBlanks = / +$/;
 const stopsPlain = /: |:$| #|\t/;
 
-/** One read of one text; `at` is the offset of what comes next. */
+/** The quick reader's state. `offset` points to the next character. */
 export interface Reader {
   readonly source: Source;
   readonly text: string;
   at: number;
   depth: number;
-  /** The column of `at` after blank lines were passed. */
+  /** The column of `offset`, valid after skipping blank lines. */
   column: number;
-  /** The column of the key or dash that a flow collection belongs to: its lines are indented deeper. */
+  /**
+   * The column of the key or dash that owns the current flow collection, whose lines must be
+   * indented further.
+   */
   indent: number;
-  /** Plain keys and words of flow lists that are strings: one string object for each, however often it is there. */
+  /** Interned plain keys and flow list items, so that repeated strings share one object. */
   readonly strings: Map<string, string>;
-  /** The entries of the block map that was read last at a column, and of the last flow map: the next one is often alike. */
+  /**
+   * The entries of the last block map at each column, and of the last flow map. The next map often
+   * has the same keys.
+   */
   readonly last: (readonly Entry[] | undefined)[];
   lastFlow: readonly Entry[] | undefined;
-  /** The last list of words in brackets: hosts that follow each other often have the same tags. */
+  /** The last flow list of words. Consecutive hosts often have the same tags. */
   lastWords: { readonly written: string; readonly words: readonly string[] } | undefined;
 }
 
-/** More distinct strings than this are not worth remembering. */
+/** The maximum number of interned strings. */
 const maxStrings = 4096;
 
-/** A reader gave up. */
+/** Returned if the input needs the full parser. */
 export const noResult = undefined;
 
-/** A plain key that is a string; `at` is then after it, before the colon. */
+/** Reads a string key and stops at its colon. */
 export function readKey(
   reader: Reader,
   pattern = key,
@@ -68,34 +74,35 @@ export function readKey(
 }
 
 /**
- * The key of the entry `expected` if it is, written alike, at `at` as well; `at` is then after it. A map that has the keys of an
- * earlier one in the same order repeats none, so a reader can skip the lookup.
+ * Reads the next key if it is spelled exactly like that of `expected`. A map with the same keys in
+ * the same order as an earlier one has no duplicates, so the caller can skip that check.
  */
 export function readSameKey(reader: Reader, expected: Entry | undefined): string | undefined {
   if (expected === undefined) return noResult;
   const { key: name, start, end, source } = expected;
   const { text, at } = reader;
   const after = at + end - start;
-  const written = end - start === name.length ? name : source.text.slice(start, end);
-  if (!text.startsWith(written, at) || text.charCodeAt(after) !== 58) return noResult;
+  const keyText = end - start === name.length ? name : source.text.slice(start, end);
+  if (!text.startsWith(keyText, at) || text.charCodeAt(after) !== 58) return noResult;
   const followingCode = text.charCodeAt(after + 1);
   if (followingCode !== 32 && followingCode !== 10) return noResult;
   reader.at = after;
   return name;
 }
 
-/** The string that plain text is; undefined where it is not a string. */
-export function knownString({ strings }: Reader, written: string): string | undefined {
-  const cached = strings.get(written);
+/** Interns a plain scalar; undefined if it does not resolve to a string. */
+export function knownString({ strings }: Reader, text: string): string | undefined {
+  const cached = strings.get(text);
   if (cached !== undefined) return cached;
-  if (plainType(written) !== 'string') return noResult;
-  if (strings.size < maxStrings) strings.set(written, written);
-  return written;
+  if (plainType(text) !== 'string') return noResult;
+  if (strings.size < maxStrings) strings.set(text, text);
+  return text;
 }
 
 /**
- * A literal block scalar (`|`, `|-`) below a key or dash at column `indent`; `at` is then after its last line. Given up
- * where a blank line is longer than the indentation, which makes it text, or where the last line has no line break.
+ * Reads a literal block scalar (`|`, `|-`) under a key or dash at column `indent`. Gives up if a
+ * blank line is longer than the indentation, which makes it content, or if the last line has no
+ * line break.
  */
 export function readBlockText(reader: Reader, indent: number): Node | undefined {
   const { source, text, at: start } = reader;
@@ -136,7 +143,7 @@ export function readBlockText(reader: Reader, indent: number): Node | undefined 
   };
 }
 
-/** A quoted scalar on one line, with the usual escapes; `at` is then after it. */
+/** Reads a one-line quoted scalar that uses only common escapes. */
 export function readQuoted(reader: Reader): Node | undefined {
   const { source, text, at: start } = reader;
   const isDouble = text.charCodeAt(start) === 34;
@@ -155,7 +162,10 @@ export function readQuoted(reader: Reader): Node | undefined {
   };
 }
 
-/** The end of a quoted scalar on one line, -1 if it has none; by steps, as a pattern with repeated choices may run out of stack. */
+/**
+ * Returns the end of a one-line quoted scalar, or -1. Escapes are scanned in a loop because a
+ * regular expression could overflow the stack.
+ */
 function quotedEnd(text: string, start: number, pattern: RegExp): number {
   if (pattern.test(text)) return pattern.lastIndex;
   if (pattern !== doubleQuoted) return -1;
@@ -170,13 +180,13 @@ function quotedEnd(text: string, start: number, pattern: RegExp): number {
 
 const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', '"': '"', '\\': '\\' };
 
-function unescaped(written: string): string {
-  return written.includes('\\')
-    ? written.replace(/\\(.)/g, (_, character: string) => escapes[character] ?? '')
-    : written;
+function unescaped(rawText: string): string {
+  return rawText.includes('\\')
+    ? rawText.replace(/\\(.)/g, (_, character: string) => escapes[character] ?? '')
+    : rawText;
 }
 
-/** A plain scalar up to the end of its line or a comment. */
+/** Reads a plain scalar up to a comment or the end of the line. */
 export function readPlain(reader: Reader): Node | undefined {
   const { text, at: start } = reader;
   word.lastIndex = start;
@@ -187,33 +197,33 @@ export function readPlain(reader: Reader): Node | undefined {
   plainStart.lastIndex = start;
   if (!plainStart.test(text)) return noResult;
   const lineEnd = text.indexOf('\n', start);
-  let written = text.slice(start, lineEnd);
-  const stop = stopsPlain.exec(written);
+  let rawText = text.slice(start, lineEnd);
+  const stop = stopsPlain.exec(rawText);
   if (stop !== null) {
     if (stop[0] !== ' #') return noResult;
-    written = written.slice(0, stop.index);
+    rawText = rawText.slice(0, stop.index);
   }
-  written = written.replace(trailingBlanks, '');
-  reader.at = start + written.length;
-  return resolvePlain(reader.source, start, written);
+  rawText = rawText.replace(trailingBlanks, '');
+  reader.at = start + rawText.length;
+  return resolvePlain(reader.source, start, rawText);
 }
 
-/** The node of a plain scalar; undefined where only the full parser checks it. */
-export function resolvePlain(source: Source, start: number, written: string): Node | undefined {
-  const end = start + written.length;
-  switch (plainType(written)) {
+/** Builds a plain scalar's node; undefined if it needs the full parser's checks. */
+export function resolvePlain(source: Source, start: number, text: string): Node | undefined {
+  const end = start + text.length;
+  switch (plainType(text)) {
     case 'string':
-      return { source, start, end, kind: 'string', value: written };
+      return { source, start, end, kind: 'string', value: text };
     case 'null':
       return { source, start, end, kind: 'null' };
     case 'bool':
-      return { source, start, end, kind: 'bool', value: boolValue(written) === true };
+      return { source, start, end, kind: 'bool', value: boolValue(text) === true };
     case 'int': {
-      const value = parseInteger(written);
+      const value = parseInteger(text);
       return typeof value === 'string' ? noResult : { source, start, end, kind: 'int', value };
     }
     case 'float': {
-      const value = parseFloatingPoint(written);
+      const value = parseFloatingPoint(text);
       return typeof value === 'string' ? noResult : { source, start, end, kind: 'float', value };
     }
     case 'timestamp':
@@ -223,10 +233,10 @@ export function resolvePlain(source: Source, start: number, written: string): No
   }
 }
 
-/** Maps with more keys than this look repeated keys up in a set. */
+/** Larger maps use a set to detect duplicate keys. */
 const maxUnindexedKeys = 12;
 
-/** The keys of a map that has many of them, as a set. */
+/** Returns a map's keys as a set, once it has enough of them to need one. */
 export function keysOf(
   entries: readonly Entry[],
   existingKeys: Set<string> | undefined,
@@ -237,7 +247,7 @@ export function keysOf(
   );
 }
 
-/** True if a map that is being read has a key already. */
+/** Whether the map being read already has the key `name`. */
 export function isRepeated(
   entries: readonly Entry[],
   names: ReadonlySet<string> | undefined,
@@ -248,7 +258,7 @@ export function isRepeated(
   return false;
 }
 
-/** The offset after the blanks from `at` on. */
+/** Returns the next offset that is not a space. */
 export function skipSpaces(text: string, offset: number): number {
   while (text.charCodeAt(offset) === 32) offset++;
   return offset;

@@ -1,9 +1,11 @@
 /**
- * The forms that nearly every inventory consists of, read straight into nodes: block maps and lists, flow collections,
- * plain and quoted scalars on one line, literal block scalars. Anything else (anchors, tags, rare escapes, text over
- * several lines, whatever could be an error) makes a reader give up: it answers `undefined`, and `parse.ts` reads that
- * part through the full parser. So this file decides nothing about YAML; `test/syntax/quick-read.test.ts` holds it to
- * the full parser's tree, node for node and span for span.
+ * The quick reader builds nodes directly from the syntax that nearly every inventory uses: block
+ * maps and lists, flow collections, one-line plain and quoted scalars, and literal block scalars.
+ * For anything else (anchors, tags, rare escapes, multi-line strings, possible errors) it returns
+ * `undefined`, and `parse.ts` passes that part to the full parser.
+ *
+ * It is purely an optimization: `test/syntax/quick-read.test.ts` checks that its nodes and spans
+ * match the full parser's.
  */
 import type { Source } from '../text/source.js';
 import type { Entry, Node } from './node.js';
@@ -24,10 +26,10 @@ import {
 
 const commentAfter = / +#[^\n]*\n| *\n/y;
 
-/** What a whole text must not hold: line breaks and marks that only the full parser checks. */
+/** Characters, document markers and directives that need the full parser. */
 const unusual = /[\r\t\x85\u2028\u2029\ufeff]|^(?:---|\.\.\.|%)/m;
 
-/** A top-level section: the entry that was read, or undefined where the full parser has to read it. */
+/** A top-level section. `entry` is undefined if it needs the full parser. */
 export interface ParsedSection {
   readonly start: number;
   readonly end: number;
@@ -35,10 +37,13 @@ export interface ParsedSection {
   readonly entry: Entry | undefined;
 }
 
-/** What is before the document: comments and the line that begins it. */
+/** Leading comments and the `---` line. */
 const head = /(?: *(?:#[^\n]*)?\n)*--- *\n/y;
 
-/** The text, ending with a line break, and where its document begins; undefined where only the full parser can say. */
+/**
+ * Returns the text with a final line break, and the document's start; undefined if it needs the
+ * full parser.
+ */
 function documentIn({
   text,
 }: Source): { readonly text: string; readonly start: number } | undefined {
@@ -68,7 +73,7 @@ function readerAt(
   };
 }
 
-/** The map of a text that is one in braces, as JSON is; undefined if that is not what the text is. */
+/** Reads a document that is a single flow map, such as JSON; otherwise returns undefined. */
 export function readBraces(source: Source): Node | undefined {
   const document = documentIn(source);
   if (document === undefined) return undefined;
@@ -80,7 +85,9 @@ export function readBraces(source: Source): Node | undefined {
   return map !== undefined && endsAt(text, reader.at) ? map : undefined;
 }
 
-/** The sections of a block map at column 0, which together are the text; undefined if that is not what the text is. */
+/**
+ * Reads the sections of a document that is an unindented block map; otherwise returns undefined.
+ */
 export function readSections(source: Source): ParsedSection[] | undefined {
   const document = documentIn(source);
   if (document === undefined) return undefined;
@@ -110,7 +117,10 @@ export function readSections(source: Source): ParsedSection[] | undefined {
   return sections;
 }
 
-/** Reads the block map or list between the starts of two lines; undefined where the full parser has to read it. */
+/**
+ * Returns a function that reads the block map or list in a range of whole lines, or gives up with
+ * undefined.
+ */
 export function rangeReader(source: Source): (start: number, end: number) => Node | undefined {
   // A blank in place of the carriage return keeps all offsets, and matters only in block scalars.
   const wholeText = source.text.replaceAll('\r\n', ' \n');
@@ -128,12 +138,17 @@ export function rangeReader(source: Source): (start: number, end: number) => Nod
   };
 }
 
-/** A comment of that many characters with its line break: unlike blanks, it is never text of a block scalar above. */
+/**
+ * Returns a comment line of `length` characters as filler. Spaces could become part of a preceding
+ * block scalar.
+ */
 export function blankComment(length: number): string {
   return length < 2 ? '\n'.repeat(length) : `#${' '.repeat(length - 2)}\n`;
 }
 
-/** Where lines with a key at column 0 start; a bracket there closes what was opened above. */
+/**
+ * Finds the lines with a key at column 0. A closing bracket there belongs to the previous section.
+ */
 function sectionStarts(text: string, from: number): number[] | undefined {
   const starts: number[] = [];
   const line = /^[^\s#\]}-].*|^-[^ ].*/gm;
@@ -146,7 +161,7 @@ function sectionStarts(text: string, from: number): number[] | undefined {
   return starts;
 }
 
-/** The value after a key of a block map whose keys stand at column `indent`; `at` is at the colon. */
+/** Reads the value of a block map key at column `indent`, starting at the colon. */
 function readMapValue(reader: Reader, indent: number): Node | undefined {
   const { source, text, at: colon } = reader;
   reader.at = skipSpaces(text, colon + 1);
@@ -158,34 +173,34 @@ function readMapValue(reader: Reader, indent: number): Node | undefined {
   return { source, start: colon + 1, end: colon + 1, kind: 'null' };
 }
 
-/** Whether a line ends or a comment begins where blanks have ended. */
+/** Whether a line break or a comment starts at `offset`. */
 function isBlankAt(text: string, offset: number): boolean {
   const code = text.charCodeAt(offset);
   return code === 10 || (code === 35 && text.charCodeAt(offset - 1) === 32);
 }
 
-/** A block map or list whose first line starts at `content`. */
+/** Reads the block map or list that starts at `content`. */
 function readBlock(reader: Reader, content: number, column: number): Node | undefined {
   return isDash(reader.text, content)
     ? readList(reader, content, column)
     : readMap(reader, content, column);
 }
 
-/** A block map whose first key is at `content`; `at` and `column` are then those of what follows. */
+/** Reads the block map whose first key is at `content`, and advances to the next token. */
 function readMap(reader: Reader, content: number, column: number): Node | undefined {
   if (++reader.depth > deepest) return noResult;
   const { source, text } = reader;
   const entries: Entry[] = [];
-  let like = reader.last[column];
+  let previousEntries = reader.last[column];
   let names: Set<string> | undefined;
   let end = content;
   reader.at = content;
   reader.column = column;
   while (reader.at < text.length && reader.column === column && !isDash(text, reader.at)) {
     const { at } = reader;
-    let name = readSameKey(reader, like?.[entries.length]);
+    let name = readSameKey(reader, previousEntries?.[entries.length]);
     if (name === undefined) {
-      like = undefined;
+      previousEntries = undefined;
       name = readKey(reader);
       if (name === undefined || isRepeated(entries, (names = keysOf(entries, names)), name))
         return noResult;
@@ -201,11 +216,11 @@ function readMap(reader: Reader, content: number, column: number): Node | undefi
   if (reader.at < text.length && reader.column > column) return noResult;
   reader.depth--;
   reader.last[column] = entries;
-  // A copy has no room for more, which would be most of the memory of many small maps.
+  // Copying drops the array's spare capacity, which would dominate the memory of small maps.
   return { source, start: content, end, kind: 'map', entries: entries.slice(), marker: undefined };
 }
 
-/** A block list whose first dash is at `content`; `at` and `column` are then those of what follows. */
+/** Reads the block list whose first dash is at `content`, and advances to the next token. */
 function readList(reader: Reader, content: number, column: number): Node | undefined {
   if (++reader.depth > deepest) return noResult;
   const { source, text } = reader;
@@ -226,7 +241,7 @@ function readList(reader: Reader, content: number, column: number): Node | undef
   return { source, start: content, end, kind: 'list', items: items.slice(), marker: undefined };
 }
 
-/** What follows a dash: a map that starts on its line, or a value on its line. */
+/** Reads the map or value that starts on the same line as a dash. */
 function readItem(reader: Reader, column: number): Node | undefined {
   const { text, at } = reader;
   key.lastIndex = at;
@@ -236,7 +251,10 @@ function readItem(reader: Reader, column: number): Node | undefined {
   return readLineValue(reader, column);
 }
 
-/** A value that ends on its line; what follows must not be indented deeper than `indent`, or it might go on there. */
+/**
+ * Reads a value that starts on this line. Gives up if the line after it is indented past `indent`,
+ * since that may continue the value.
+ */
 function readLineValue(reader: Reader, indent: number): Node | undefined {
   if (reader.text.charCodeAt(reader.at) === 124) return readBlockText(reader, indent);
   const value = readInline(reader, indent);
@@ -250,7 +268,7 @@ function readLineValue(reader: Reader, indent: number): Node | undefined {
   return reader.at < text.length && reader.column > indent ? noResult : value;
 }
 
-/** Moves to the next text that is neither blank nor a comment; its column is known then. */
+/** Skips whitespace and comments, and updates `column`. */
 function passBlanks(reader: Reader): void {
   const { text, at: start } = reader;
   const offset = contentAt(text, start);
@@ -273,7 +291,7 @@ function contentAt(text: string, start: number): number {
   }
 }
 
-/** Whether a text holds nothing but blanks and comments from `at` on, a comment after a blank. */
+/** Whether only whitespace and comments follow `offset`, starting with whitespace. */
 function endsAt(text: string, offset: number): boolean {
   const isApart = text.charCodeAt(offset) === 32 || text.charCodeAt(offset) === 10;
   return isApart && contentAt(text, offset) >= text.length;

@@ -1,7 +1,8 @@
 /**
- * Quoted scalars whose line breaks js-yaml folds in another way than PyYAML: blank lines after an escaped line break,
- * and U+0085, U+2028 and U+2029, which are line breaks to PyYAML (YAML 1.1) and text to every YAML 1.2 parser. Outside
- * quotes those three would change what the lines mean, and are an error.
+ * Folds line breaks in quoted scalars as PyYAML does. js-yaml differs on blank lines after an
+ * escaped line break, and on U+0085, U+2028 and U+2029, which are line breaks in YAML 1.1 but
+ * ordinary characters in 1.2. Outside quotes those three would change the structure, so they are an
+ * error.
  */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import type { Source } from '../text/source.js';
@@ -13,21 +14,21 @@ const breakRun = /[ \t]*(?:\r\n|[\r\n\x85\u2028\u2029])[ \t\r\n\x85\u2028\u2029]
 const escapeOrBreakRun =
   /\\(?:\r\n|[\r\n\x85\u2028\u2029])[ \t\r\n\x85\u2028\u2029]*|\\[^]|[ \t]*(?:\r\n|[\r\n\x85\u2028\u2029])[ \t\r\n\x85\u2028\u2029]*/g;
 
-/** True if a text holds one of the three. */
+/** Whether `text` contains U+0085, U+2028 or U+2029. */
 export function hasOldLineBreak(text: string): boolean {
   return oldLineBreak.test(text);
 }
 
-/** True if a double-quoted text has an escaped line break. */
-export function hasEscapedLineBreak(written: string): boolean {
-  return /\\[\r\n]/.test(written);
+/** True if a double-quoted scalar has an escaped line break. */
+export function hasEscapedLineBreak(rawText: string): boolean {
+  return /\\[\r\n]/.test(rawText);
 }
 
 /** The value of a quoted scalar, with its line breaks folded as PyYAML folds them. */
-export function foldedAsPyYaml(written: string, event: ScalarEvent): string {
+export function foldedAsPyYaml(rawText: string, event: ScalarEvent): string {
   if (event.style === SCALAR_STYLE.SINGLE_QUOTED)
-    return written.replace(breakRun, folded).replaceAll("''", "'");
-  const escaped = written.replace(escapeOrBreakRun, (match) => {
+    return rawText.replace(breakRun, folded).replaceAll("''", "'");
+  const escaped = rawText.replace(escapeOrBreakRun, (match) => {
     if (!match.startsWith('\\')) return inEscapes(folded(match));
     return breaksOf(match).length === 0 ? match : inEscapes(breaksOf(match).slice(1).join(''));
   });
@@ -39,7 +40,7 @@ export function foldedAsPyYaml(written: string, event: ScalarEvent): string {
   });
 }
 
-/** The first of them that is outside quotes. */
+/** Reports the first U+0085, U+2028 or U+2029 outside quotes. */
 export function findOldLineBreak(
   source: Source,
   text: string,
@@ -65,7 +66,10 @@ function isQuoted(event: ScalarEvent): boolean {
   return event.style === SCALAR_STYLE.SINGLE_QUOTED || event.style === SCALAR_STYLE.DOUBLE_QUOTED;
 }
 
-/** A run of line breaks as one: a line feed folds to a blank or makes way for the others, the rest stay. */
+/**
+ * Folds a run of line breaks. A lone line feed becomes a space; a leading one in a longer run is
+ * dropped.
+ */
 function folded(run: string): string {
   const breaks = breaksOf(run);
   if (breaks[0] !== '\n') return breaks.join('');
@@ -73,7 +77,9 @@ function folded(run: string): string {
 }
 
 function breaksOf(run: string): string[] {
-  return (run.match(anyLineBreak) ?? []).map((each) => (/[\u2028\u2029]/.test(each) ? each : '\n'));
+  return (run.match(anyLineBreak) ?? []).map((lineBreak) =>
+    /[\u2028\u2029]/.test(lineBreak) ? lineBreak : '\n',
+  );
 }
 
 function inEscapes(text: string): string {

@@ -1,6 +1,6 @@
 /**
- * Plain scalars that mean one thing to Ansible and another to YAML 1.2, where most editors and tools are: a document
- * in, one warning for each spelling out, with both readings and the way to write it that nobody can misread.
+ * Warns about plain scalars that Ansible reads differently from YAML 1.2, which most editors and
+ * tools use. Each spelling gets one warning, with both readings and an unambiguous alternative.
  */
 import type { Help } from '../diagnostics/suggestion.js';
 import type { Span } from '../text/source.js';
@@ -14,19 +14,19 @@ import { isoText } from './timestamps.js';
 
 interface ScalarReading {
   readonly type: 'string' | 'null' | 'bool' | 'number' | 'date';
-  /** The value in words, as a message shows it. */
+  /** The value as it appears in a message. */
   readonly shown: string;
 }
 
 interface Spelling {
-  /** The first place without a tag; undefined until one is found. */
+  /** The first untagged occurrence; undefined until one is found. */
   first: Span | undefined;
   readonly ansible: ScalarReading;
   readonly core: ScalarReading;
   count: number;
 }
 
-/** Warnings about the plain scalars of a document, keys included, in the order of their first places. */
+/** Returns warnings about ambiguous keys and values, in order of first occurrence. */
 export function findDifferentReadings(document: Document): Diagnostic[] {
   if (document.root === undefined) return [];
   const spellings = new Map<string, Spelling | undefined>();
@@ -47,33 +47,36 @@ export function findDifferentReadings(document: Document): Diagnostic[] {
   return warnings.sort((a, b) => a.span.start - b.span.start);
 }
 
-/** The scalars without quotes that may be something else than a string; what an alias repeats may occur twice. */
+/** Collects the unquoted scalars that may not be strings. Aliased ones can appear twice. */
 function candidates(root: Node): Span[] {
   const spans: Span[] = [];
-  const waiting: Collection[] = [];
-  const look = (node: Node): void => {
-    if (node.kind === 'map' || node.kind === 'list') waiting.push(node);
+  const stack: Collection[] = [];
+  const visit = (node: Node): void => {
+    if (node.kind === 'map' || node.kind === 'list') stack.push(node);
     else if (mayDiffer(node)) spans.push(node);
   };
-  look(root);
+  visit(root);
   const done = root.source.text.includes('*') ? new Set<Node>() : undefined;
   const settings = settingsOf(root);
-  for (let node = waiting.pop(); node !== undefined; node = waiting.pop()) {
+  for (let node = stack.pop(); node !== undefined; node = stack.pop()) {
     if (node === settings) continue;
     if (done?.has(node) === true) continue;
     done?.add(node);
     if (node.kind === 'map') {
       for (const entry of node.entries) {
-        look(entry.value);
+        visit(entry.value);
         if (startsLikeNumber(entry) && plainType(entry.key) === 'string') spans.push(entry);
       }
     } else if (node.words?.some((word) => isLikeNumber(word.charCodeAt(0))) !== false)
-      node.items.forEach(look);
+      node.items.forEach(visit);
   }
   return spans;
 }
 
-/** What only this program reads, and so can be read in one way only: `off` in `ansible.lint` means what it says. */
+/**
+ * Returns `ansible.lint`, which is exempt: only this program reads it, so `off` is unambiguous
+ * there.
+ */
 function settingsOf(root: Node): Node | undefined {
   const ansible = root.kind === 'map' ? findEntry(root, 'ansible')?.value : undefined;
   return ansible?.kind === 'map' ? findEntry(ansible, 'lint')?.value : undefined;
@@ -81,7 +84,7 @@ function settingsOf(root: Node): Node | undefined {
 
 type Collection = MapNode | ListNode;
 
-/** Addresses and versions: no number and no date has two dots. */
+/** Matches addresses and versions. Numbers and dates never contain two dots. */
 const dotted = /\.[^.]*\./;
 
 function mayDiffer(node: Exclude<Node, Collection>): boolean {
@@ -111,7 +114,7 @@ function isLikeNumber(code: number): boolean {
 }
 
 function newSpelling(text: string): Spelling | undefined {
-  // Most numbers are plain decimal integers, which everyone reads alike.
+  // Most numbers are plain decimal integers, which all parsers read the same way.
   if (/^(?:0|[1-9]\d{0,14})$/.test(text)) return undefined;
   const ansible = readingOfAnsible(text);
   const core = readingOfCore(text);
@@ -126,7 +129,7 @@ function warning(text: string, { ansible, core, count }: Spelling, first: Span):
   return diagnostic('syntax/reads-differently', first, message, { help: helpFor(text, ansible) });
 }
 
-/** The spelling that everyone reads as text and, where there is one, that everyone reads as Ansible's value. */
+/** Suggests the quoted form and, if there is one, an unambiguous spelling of Ansible's value. */
 function helpFor(text: string, ansible: ScalarReading): Help {
   const asText = writeText(`"${text}"`, {
     suffix: ' if it is text',
@@ -143,9 +146,9 @@ function readingOfAnsible(text: string): ScalarReading {
     case 'bool':
       return { type: 'bool', shown: String(boolValue(text)) };
     case 'int':
-      return { type: 'number', shown: shownNumber(parseInteger(text)) };
+      return { type: 'number', shown: numberText(parseInteger(text)) };
     case 'float':
-      return { type: 'number', shown: shownNumber(parseFloatingPoint(text)) };
+      return { type: 'number', shown: numberText(parseFloatingPoint(text)) };
     case 'timestamp':
       return { type: 'date', shown: `the date \`${isoText(text) ?? text}\`` };
     case 'string':
@@ -161,12 +164,12 @@ const coreBool = /^(?:true|True|TRUE|false|False|FALSE)$/;
 const coreInteger = /^[-+]?[0-9]+$|^0o[0-7]+$|^0x[0-9a-fA-F]+$/;
 const coreFloat = /^[-+]?(?:\.[0-9]+|[0-9]+(?:\.[0-9]*)?)(?:[eE][-+]?[0-9]+)?$/;
 
-/** What the core schema of YAML 1.2 makes of a plain scalar. */
+/** Resolves a plain scalar with the YAML 1.2 core schema. */
 function readingOfCore(text: string): ScalarReading {
   if (coreNull.test(text)) return { type: 'null', shown: 'null' };
   if (coreBool.test(text)) return { type: 'bool', shown: text.toLowerCase() };
-  if (coreInteger.test(text)) return { type: 'number', shown: shownNumber(coreIntegerValue(text)) };
-  if (coreFloat.test(text)) return { type: 'number', shown: shownNumber(parseFloatingPoint(text)) };
+  if (coreInteger.test(text)) return { type: 'number', shown: numberText(coreIntegerValue(text)) };
+  if (coreFloat.test(text)) return { type: 'number', shown: numberText(parseFloatingPoint(text)) };
   return textReading;
 }
 
@@ -175,7 +178,7 @@ function coreIntegerValue(text: string): ReturnType<typeof parseInteger> {
   return parseInteger(text.startsWith('0x') ? text : text.replace(/^([-+]?)0+(?=[0-9])/, '$1'));
 }
 
-function shownNumber(value: number | bigint | string): string {
+function numberText(value: number | bigint | string): string {
   if (value === 'too-large') return 'a number that is too large';
   return Object.is(value, -0) ? '-0' : String(value);
 }

@@ -1,4 +1,4 @@
-/** What the rules of `explain.ts` look at, and what they answer. */
+/** The input and output types of the rules in `explain.ts`. */
 import type { Code } from '../diagnostics/codes.js';
 import type { Help } from '../diagnostics/suggestion.js';
 import type { Refusal } from './events.js';
@@ -6,31 +6,31 @@ import type { FlowLayout } from './flow-layout.js';
 import { endOfLine, skipBlanks, startOfLine } from './scan/characters.js';
 import type { YamlRefusal } from './yaml-events.js';
 
-/** What is known about a text that was refused. */
+/** A parse error with its context. */
 export interface Refused {
   readonly text: string;
   readonly refusal: Refusal;
   readonly layout: FlowLayout;
-  /** What `yaml` says, where it was asked. */
+  /** The error from the `yaml` package, if it was tried too. */
   readonly second: YamlRefusal | undefined;
-  /** The line of the refusal: its first character, its end, its first character that is not a blank. */
+  /** The failing line's start, end and first non-blank character. */
   readonly lineStart: number;
   readonly lineEnd: number;
   readonly contentStart: number;
 }
 
-/** A place and what to say about it. */
+/** A rule's result, which becomes a diagnostic. */
 export interface Explanation {
   readonly start: number;
   readonly end: number;
   readonly message: string;
   readonly help?: Help;
-  /** `syntax/invalid` unless it says otherwise. */
+  /** Defaults to `syntax/invalid`. */
   readonly code?: Code;
   readonly related?: { readonly start: number; readonly end: number; readonly message: string };
 }
 
-/** Gathers what the rules look at. */
+/** Gathers the context of a parse error. */
 export function refusedAt(
   text: string,
   refusal: Refusal,

@@ -1,6 +1,6 @@
 /**
- * Scalars: their event in, their node out, resolved as PyYAML resolves them. A scalar that its tag or its own text makes
- * impossible is reported and becomes a string or a null that later phases can live with.
+ * Builds scalar nodes from events, resolving types as PyYAML does. An invalid scalar is reported
+ * and replaced by a string or null, so that later phases can continue.
  */
 import { setAnchor } from './anchors.js';
 import { skipBlanks, tagSpan, type Builder } from './builder.js';
@@ -34,7 +34,7 @@ export function buildScalar(builder: Builder, event: ScalarEvent): Node {
 /** A node for a scalar without a tag, or as if it had none. */
 function untagged(builder: Builder, event: ScalarEvent): Node {
   if (event.valueStart < 0) {
-    const offset = emptyPlace(builder, event);
+    const offset = emptyValueOffset(builder, event);
     builder.end = offset;
     return { source: builder.source, start: offset, end: offset, kind: 'null' };
   }
@@ -73,31 +73,31 @@ function tagged(builder: Builder, event: ScalarEvent): Node {
   }
   if (meaning === 'unset') return unset(builder, event);
   const isEmpty = event.valueStart < 0;
-  const written = isEmpty ? emptyText(builder, event) : writtenText(builder, event);
-  builder.end = written.end;
-  const node = asTagged(builder, meaning, written);
+  const scalar = isEmpty ? emptyText(builder, event) : readScalar(builder, event);
+  builder.end = scalar.end;
+  const node = asTagged(builder, meaning, scalar);
   if (node !== undefined) return node;
   builder.diagnostics.push(
     tagMismatch(tagSpan(builder, event), meaning, isEmpty ? 'nothing' : 'text'),
   );
-  return stringNode(builder, written.start, written.end, written.text);
+  return stringNode(builder, scalar.start, scalar.end, scalar.text);
 }
 
 function emptyText(builder: Builder, event: ScalarEvent): WrittenText {
-  const start = emptyPlace(builder, event);
+  const start = emptyValueOffset(builder, event);
   return { start, end: start, text: '' };
 }
 
-function writtenText(builder: Builder, event: ScalarEvent): WrittenText {
+function readScalar(builder: Builder, event: ScalarEvent): WrittenText {
   const text = scalarText(builder, event);
   const start = scalarStart(builder, event);
   return { start, end: scalarEnd(builder, event, start), text };
 }
 
-/** The node that a tag makes of a text; undefined if the tag does not describe such a text. */
-function asTagged(builder: Builder, meaning: TagMeaning, written: WrittenText): Node | undefined {
+/** Converts a scalar to its tag's type; undefined if it is not valid for that tag. */
+function asTagged(builder: Builder, meaning: TagMeaning, scalar: WrittenText): Node | undefined {
   const { source } = builder;
-  const { start, end, text } = written;
+  const { start, end, text } = scalar;
   switch (meaning) {
     case 'plain':
       return resolvedNode(builder, { start, end, text }, plainType(text));
@@ -140,8 +140,10 @@ function unset(builder: Builder, event: ScalarEvent): Node {
   return { source, start: event.tagStart, end: event.tagEnd, kind: 'unset' };
 }
 
-/** Where an empty value is: after its tag and anchor, else right after its colon or dash. */
-function emptyPlace(builder: Builder, event: ScalarEvent): number {
+/**
+ * Returns the offset of an empty value: after its tag and anchor, or else after its colon or dash.
+ */
+function emptyValueOffset(builder: Builder, event: ScalarEvent): number {
   const properties = Math.max(event.tagEnd, event.anchorEnd);
   if (properties >= 0) return properties;
   if (builder.indicator === '') return builder.end;

@@ -1,31 +1,37 @@
-/** How a string is written so that Ansible's loader and every reader of YAML 1.1 or 1.2 take it for that very string. */
+/**
+ * Chooses how to write a string so that Ansible and any YAML 1.1 or 1.2 parser read it back
+ * unchanged.
+ */
 import { unicodePattern } from '../text/unicode-pattern.js';
 import { plainType } from './plain-scalars.js';
 
-/** Letters, digits, punctuation and single blanks; starts with nothing that YAML or a reader could take for syntax. */
+/**
+ * Letters, digits, punctuation and spaces, with a first character that cannot be mistaken for
+ * syntax.
+ */
 const ordinary = unicodePattern(String.raw`^[\p{L}\p{N}_/.~$\\(^][\p{L}\p{N}\p{M}\p{P}\p{S} ]*$`);
 const singleQuotable = unicodePattern(String.raw`^[^'\p{C}\p{Zl}\p{Zp}]*$`);
 const syntaxInside = /: |:$| #|^---|^\.\.\.| $/;
-/** What some reader takes for a number, a date or a word. */
+/** Strings that some parsers read as a number, date or boolean. */
 const numberLike =
   /^[-+]?(?:\.?[0-9][0-9_,]*\.?[0-9_]*(?:[eE][-+]?[0-9]+)?|0[xXoObB][0-9a-fA-F_]+|[0-9][0-9_]*(?::[0-9]{1,2})+(?:\.[0-9_]*)?|\.(?:inf|nan))$/i;
-const otherLike = /^(?:[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}.*|[eE][0-9]+|[yYnN])$/;
-/** What JSON leaves raw and YAML does not allow, or hides. */
+const dateOrKeywordLike = /^(?:[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}.*|[eE][0-9]+|[yYnN])$/;
+/** Characters that `JSON.stringify` does not escape but that are invisible or forbidden in YAML. */
 const invisible =
   /[\u007f-\u009f\u00ad\u061c\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff\ufff9-\ufffb\ufffe\uffff]/g;
 
-/** True if the text is that string without quotes, as a key or a value outside flow collections. */
+/** Whether a string can be written unquoted, as a key or value outside flow collections. */
 export function isPlainText(text: string): boolean {
   return (
     ordinary.test(text) &&
     !syntaxInside.test(text) &&
     plainType(text) === 'string' &&
     !numberLike.test(text) &&
-    !otherLike.test(text)
+    !dateOrKeywordLike.test(text)
   );
 }
 
-/** True for several lines that a literal block scalar shows as they are. */
+/** Whether a multi-line string can be written as a literal block scalar without hiding anything. */
 export function isBlockText(text: string): boolean {
   return (
     /[^\n]\n/.test(text) &&
@@ -35,7 +41,7 @@ export function isBlockText(text: string): boolean {
   );
 }
 
-/** The text in quotes, on one line: in single ones where double ones would need escapes. */
+/** Quotes a string on one line, using single quotes if that avoids escapes. */
 export function quoted(text: string): string {
   return /["\\]/.test(text) && singleQuotable.test(text) ? `'${text}'` : doubleQuoted(text);
 }

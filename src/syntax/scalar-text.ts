@@ -1,7 +1,7 @@
 /**
- * The text of a scalar: its event in, the string that Ansible reads out, and where it is written. Follows PyYAML where
- * YAML 1.2 reads otherwise: a block scalar that ends with the file has no final line break that the file has not, and
- * U+0085, U+2028 and U+2029 are line breaks.
+ * Computes a scalar's string value and span from its event. Follows PyYAML rather than YAML 1.2 in
+ * two cases: a block scalar at the end of the file has a final line break only if the file does,
+ * and U+0085, U+2028 and U+2029 are line breaks.
  */
 import type { Builder } from './builder.js';
 import { report, skipBlanks } from './builder.js';
@@ -12,15 +12,15 @@ const lineBreak = /[\r\n]/;
 const escapedCharacter = /\\(?:u([0-9a-fA-F]{4})|U([0-9a-fA-F]{8})|[^])/g;
 const blockHeader = /[|>][0-9+-]*/y;
 
-/** The string that a scalar holds. Reports escapes that name no character. */
+/** Returns a scalar's string value. Reports escapes that are not valid characters. */
 export function scalarText(builder: Builder, event: ScalarEvent): string {
   const { text } = builder;
   switch (event.style) {
     case SCALAR_STYLE.PLAIN: {
       if (!event.fast) return getScalarValue(text, event);
-      const written = text.slice(event.valueStart, event.valueEnd);
-      if (!builder.unfolded) return written;
-      return lineBreak.test(written) ? getScalarValue(text, { ...event, fast: false }) : written;
+      const rawText = text.slice(event.valueStart, event.valueEnd);
+      if (!builder.unfolded) return rawText;
+      return lineBreak.test(rawText) ? getScalarValue(text, { ...event, fast: false }) : rawText;
     }
     case SCALAR_STYLE.SINGLE_QUOTED:
     case SCALAR_STYLE.DOUBLE_QUOTED:
@@ -82,19 +82,19 @@ function blockText(text: string, event: ScalarEvent): string {
 
 function quotedText(builder: Builder, event: ScalarEvent): string {
   const { text } = builder;
-  const written = text.slice(event.valueStart, event.valueEnd);
+  const rawText = text.slice(event.valueStart, event.valueEnd);
   if (event.style === SCALAR_STYLE.DOUBLE_QUOTED && !event.fast)
-    checkEscapes(builder, event.valueStart, written);
-  if (builder.oldLineBreaks && hasOldLineBreak(written)) return foldedAsPyYaml(written, event);
-  if (event.fast) return written;
-  const escapedBreak = event.style === SCALAR_STYLE.DOUBLE_QUOTED && hasEscapedLineBreak(written);
-  return escapedBreak ? foldedAsPyYaml(written, event) : getScalarValue(text, event);
+    checkEscapes(builder, event.valueStart, rawText);
+  if (builder.oldLineBreaks && hasOldLineBreak(rawText)) return foldedAsPyYaml(rawText, event);
+  if (event.fast) return rawText;
+  const escapedBreak = event.style === SCALAR_STYLE.DOUBLE_QUOTED && hasEscapedLineBreak(rawText);
+  return escapedBreak ? foldedAsPyYaml(rawText, event) : getScalarValue(text, event);
 }
 
-/** Reports the first escape that is half of a surrogate pair (PyYAML joins no pairs) or no character at all. */
-function checkEscapes(builder: Builder, offset: number, written: string): void {
-  if (!/\\u|\\U/.test(written)) return;
-  for (const match of written.matchAll(escapedCharacter)) {
+/** Reports the first escape that is out of range or a surrogate (PyYAML does not join pairs). */
+function checkEscapes(builder: Builder, offset: number, rawText: string): void {
+  if (!/\\u|\\U/.test(rawText)) return;
+  for (const match of rawText.matchAll(escapedCharacter)) {
     const code = parseInt(match[1] ?? match[2] ?? '0', 16);
     const start = offset + match.index;
     const end = start + match[0].length;

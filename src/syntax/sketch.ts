@@ -1,5 +1,5 @@
 /**
- * Builds a tree from the scanner's tokens, for a text that does not parse. Never fails and does not
+ * Builds a tree from the scanner's tokens, for a file that does not parse. Never fails and does not
  * validate: tokens that fit nowhere are skipped. Keys and spans are those of the parser, but values
  * are approximate: aliases are null, merge keys are ordinary keys, and lines are not folded.
  */
@@ -22,7 +22,7 @@ interface SketchReader {
 
 const maxDepth = 110;
 
-/** The top-level map of a text; it is empty if the text has none. */
+/** Sketches a source's top-level map, which is empty if there is none. */
 export function sketchOf(source: Source): MapNode {
   const end = source.text.length;
   const entries = sketchRange(source, 0, end).flatMap((node) =>
@@ -172,12 +172,12 @@ function readFlow(reader: SketchReader, bracket: Token): Node {
 
 function scalarOf(source: Source, { kind, start, end }: Token): Node {
   if (kind === 'alias') return { source, start, end, kind: 'null' };
-  const written = source.text.slice(kind === 'block' ? endOfLine(source.text, start) : start, end);
-  const resolved = kind === 'plain' ? resolvePlain(source, start, written) : undefined;
-  return resolved ?? { source, start, end, kind: 'string', value: unquoted(written) };
+  const rawText = source.text.slice(kind === 'block' ? endOfLine(source.text, start) : start, end);
+  const resolved = kind === 'plain' ? resolvePlain(source, start, rawText) : undefined;
+  return resolved ?? { source, start, end, kind: 'string', value: unquoted(rawText) };
 }
 
-/** A value with the effect of its tag, most importantly that it is secret. */
+/** Applies a tag to a value. Above all, `!vault` must still mark it as secret. */
 function withTag(node: Node, tag: Token | undefined): Node {
   if (tag === undefined) return node;
   const { source } = node;

@@ -1,8 +1,8 @@
-/** How a value is written, for rules that depend on quotes. */
+/** Inspects a value's source form, for rules that depend on quotes or tags. */
 import type { Span } from '../text/source.js';
 import type { Node } from './node.js';
 
-/** True for a scalar written without quotes and not as a block; false for one that is not written at all. */
+/** Whether a node is a non-empty plain scalar, rather than a quoted or block scalar. */
 export function isPlain(node: Node): boolean {
   if (
     node.kind === 'map' ||
@@ -14,7 +14,7 @@ export function isPlain(node: Node): boolean {
   return !`"'|>`.includes(node.source.text.charAt(node.start));
 }
 
-/** True if a tag is before what is written at a span, with or without an anchor between them. */
+/** Whether a tag precedes the span, possibly with an anchor in between. */
 export function hasTag({ source, start }: Span): boolean {
   return /(?:^|[\s,[{])!\S*\s+(?:&\S+\s+)?$/.test(
     source.text.slice(Math.max(0, start - 200), start),

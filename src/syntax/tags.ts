@@ -1,6 +1,6 @@
 /**
- * YAML tags: the raw text of a tag and the document's `%TAG` handles in, its meaning out. What is not accepted is named
- * in a message that lists what is.
+ * Resolves YAML tags using the document's `%TAG` handles, and builds the errors for unknown or
+ * mismatched tags.
  */
 import { textAt, type Span } from '../text/source.js';
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
@@ -8,7 +8,7 @@ import { asWord, nearestName } from './advice.js';
 import type { DocumentEvent } from './events.js';
 import { isMarker, markedKinds, markers, type Marker } from './markers.js';
 
-/** What an accepted tag says about its value; `plain` is `!`: resolve it as if it had no quotes. */
+/** The supported tags. `plain` is the bare `!`, which resolves a value as if it were unquoted. */
 export type TagMeaning =
   | 'plain'
   | 'str'
@@ -48,8 +48,8 @@ const meanings = new Map<string, TagMeaning>([
   ['!unset', 'unset'],
 ]);
 
-/** What a tag accepts, in words. */
-const takes: Readonly<Record<Exclude<TagMeaning, Marker>, string>> = {
+/** The value that each tag expects, for messages. */
+const expectedValues: Readonly<Record<Exclude<TagMeaning, Marker>, string>> = {
   plain: 'anything',
   str: 'a scalar',
   int: 'an integer',
@@ -66,10 +66,10 @@ const takes: Readonly<Record<Exclude<TagMeaning, Marker>, string>> = {
 };
 
 function expectedBy(meaning: TagMeaning): string {
-  return isMarker(meaning) ? `a ${markedKinds[meaning]}` : takes[meaning];
+  return isMarker(meaning) ? `a ${markedKinds[meaning]}` : expectedValues[meaning];
 }
 
-/** The accepted tags as messages name them. */
+/** The supported tags, as listed in messages. */
 const accepted = ['!vault', '!unsafe', ...markers.map((name) => `!${name}`), '!unset'];
 const acceptedCore = [
   '!!str',
@@ -81,7 +81,7 @@ const acceptedCore = [
   '!!map',
   '!!seq',
 ];
-/** Tags of YAML 1.1 that Ansible's output has no place for: never a typo. */
+/** Valid YAML 1.1 tags that Ansible's output cannot represent. They are not treated as typos. */
 const otherCoreTags = new Set(['!!set', '!!omap', '!!pairs', '!!binary', '!!value', '!!yaml']);
 
 /** The handles of a document, from its directives. */
@@ -96,12 +96,12 @@ export function tagHandles(document: DocumentEvent): TagHandles {
   return handles;
 }
 
-/** The meaning of a tag written `raw`; undefined if it is not accepted. */
+/** Resolves a tag's source text; undefined if the tag is not supported. */
 export function tagMeaning(raw: string, handles: TagHandles): TagMeaning | undefined {
   return meanings.get(fullTag(raw, handles));
 }
 
-/** Says that the tag written at `span` is not accepted, and which are. */
+/** Returns the error for an unsupported tag, with a suggestion or the list of supported tags. */
 export function unknownTag(span: Span): Diagnostic {
   const raw = textAt(span);
   const near = otherCoreTags.has(raw)
@@ -113,7 +113,7 @@ export function unknownTag(span: Span): Diagnostic {
   });
 }
 
-/** Says that the tag written at `span` is on `found`, which it does not describe. */
+/** Returns the error for a tag on the wrong kind of value. */
 export function tagMismatch(span: Span, meaning: TagMeaning, actualKind: string): Diagnostic {
   const raw = textAt(span);
   return diagnostic(

@@ -1,12 +1,15 @@
-/** What is wrong with a text before anyone reads it as YAML: encrypted as a whole, or raw control characters in it. */
+/** Checks that run before parsing: whole-file encryption and raw control characters. */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import type { Source } from '../text/source.js';
 
-/** What PyYAML's reader refuses: all but tab, line breaks and printable characters; also halves of surrogate pairs. */
-const refused = /[^\t\n\r -~\x85\xa0-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/u;
-const everyRefused = new RegExp(refused.source, 'gu');
+/**
+ * Characters that PyYAML rejects: lone surrogates, and anything unprintable except tabs and line
+ * breaks.
+ */
+const forbidden = /[^\t\n\r -~\x85\xa0-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/u;
+const allForbidden = new RegExp(forbidden.source, 'gu');
 
-/** A file that Ansible Vault encrypted as a whole. */
+/** Reports a file that is entirely encrypted with Ansible Vault. */
 export function findWholeFileVault(source: Source): Diagnostic | undefined {
   if (!source.text.startsWith('$ANSIBLE_VAULT;')) return undefined;
   const end = /[\r\n]|$/.exec(source.text)?.index ?? 0;
@@ -20,12 +23,12 @@ export function findWholeFileVault(source: Source): Diagnostic | undefined {
   );
 }
 
-/** The first raw control character and how many more there are; undefined for a clean text. */
+/** Reports the first raw control character, if any, with a count of the rest. */
 export function findControlCharacters(source: Source): Diagnostic | undefined {
   const { text } = source;
-  const first = refused.exec(text);
+  const first = forbidden.exec(text);
   if (first === null) return undefined;
-  const count = text.match(everyRefused)?.length ?? 1;
+  const count = text.match(allForbidden)?.length ?? 1;
   const name = `U+${first[0].charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`;
   const suffix = count === 1 ? '' : `, and ${count - 1} more`;
   return diagnostic(
@@ -36,7 +39,7 @@ export function findControlCharacters(source: Source): Diagnostic | undefined {
   );
 }
 
-/** The text with every such character replaced by U+FFFD, for looking for other errors. */
+/** Replaces control characters with U+FFFD, so that parsing can find other errors. */
 export function withoutControlCharacters(text: string): string {
-  return text.replace(everyRefused, '\ufffd');
+  return text.replace(allForbidden, '\ufffd');
 }

@@ -1,19 +1,20 @@
 /**
- * Timestamps as Ansible shows them: PyYAML makes a Python date of the text, and Ansible prints its `isoformat()`.
+ * Formats timestamps as Ansible does: PyYAML parses them into Python dates, and Ansible prints
+ * their `isoformat()`.
  */
 
 const timestamp =
   /^(\d{4})-(\d\d?)-(\d\d?)(?:(?:[Tt]|[ \t]+)(\d\d?):(\d\d):(\d\d)(?:\.(\d*))?(?:[ \t]*(Z|([-+])(\d\d?)(?::(\d\d))?))?)?$/;
 const minutesPerDay = 24 * 60;
 
-/** True if a text has the form of a timestamp, whether or not there is such a day. */
+/** Whether a string looks like a timestamp, even if the date does not exist. */
 export function isTimestamp(text: string): boolean {
   return timestamp.test(text);
 }
 
 /**
- * The ISO text of a timestamp: the date, or date, `T`, time, a fraction of six digits unless it is zero, and the
- * written offset. Undefined for a day, time or offset that does not exist.
+ * Formats a timestamp as ISO 8601, with six fractional digits unless they are all zero, and with
+ * its original UTC offset. Returns undefined for an invalid date, time or offset.
  */
 export function isoText(text: string): string | undefined {
   const match = timestamp.exec(text);
@@ -36,7 +37,7 @@ function isDay(year: number, month: number, day: number): boolean {
   return day <= days;
 }
 
-/** `+00:00` for `Z`; undefined if it is a day or more. */
+/** Formats a UTC offset (`Z` becomes `+00:00`); undefined if it is 24 hours or more. */
 function offsetText(
   zone: string | undefined,
   sign: string | undefined,
@@ -46,8 +47,8 @@ function offsetText(
   if (zone === undefined) return '';
   const total = Number(hours) * 60 + Number(minutes);
   if (total >= minutesPerDay) return undefined;
-  const shown = sign === '-' && total > 0 ? '-' : '+';
-  return `${shown}${twoDigits(String(Math.floor(total / 60)))}:${twoDigits(String(total % 60))}`;
+  const normalizedSign = sign === '-' && total > 0 ? '-' : '+';
+  return `${normalizedSign}${twoDigits(String(Math.floor(total / 60)))}:${twoDigits(String(total % 60))}`;
 }
 
 function twoDigits(digits: string): string {

@@ -1,6 +1,6 @@
 /**
- * Events → tree: what every reader of YAML text shares, so that two of them cannot differ in what a text means. Checks
- * what concerns the document as a whole: that there is one, not empty, and only one.
+ * Builds a document's tree from parser events. Both YAML libraries feed this builder, so they
+ * cannot interpret a file differently. Also checks that there is exactly one non-empty document.
  */
 import type { Source } from '../text/source.js';
 import { startOf } from '../text/source.js';
@@ -13,8 +13,8 @@ import { findOldLineBreak } from './quoted-text.js';
 import { tagHandles } from './tags.js';
 
 /**
- * The tree of the events of `text`, which has the offsets of `source`. `unfolded` says that the events were read from
- * a text with its flow collections on one line.
+ * Builds the tree from the events of `text`, whose offsets match `source`. `unfolded` is true if
+ * flow collections were rewritten onto one line before parsing.
  */
 export function buildDocument(
   source: Source,
@@ -28,11 +28,11 @@ export function buildDocument(
   const oldLineBreak = builder.oldLineBreaks ? findOldLineBreak(source, text, events) : undefined;
   if (oldLineBreak !== undefined) return nothing(source, [oldLineBreak]);
   const root = buildRoot(builder, first);
-  const several = events.length > builder.at;
-  if (several) reportSeveral(builder);
+  const hasMoreDocuments = events.length > builder.at;
+  if (hasMoreDocuments) reportSecondDocument(builder);
   else if (isAbsent(root, events))
     return nothing(source, [...builder.diagnostics, emptyFile(source)]);
-  const usable = !several && !builder.overBudget;
+  const usable = !hasMoreDocuments && !builder.overBudget;
   return {
     value: {
       source,
@@ -69,7 +69,7 @@ function emptyFile(source: Source): Diagnostic {
 }
 
 /** Points at the `---` of the second document, or at its first line if it has none. */
-function reportSeveral(builder: Builder): void {
+function reportSecondDocument(builder: Builder): void {
   const { text } = builder;
   const marker = /^(?:---|\.\.\.)(?=\s|$)/gm;
   marker.lastIndex = builder.end;

@@ -1,6 +1,6 @@
 /**
- * Nodes of scalars whose type is known: text and type in, node out. A number or a date that cannot be is reported, and
- * becomes the string that it is written as.
+ * Builds nodes for scalars whose type is known. An invalid number or date is reported and kept as a
+ * string.
  */
 import { anyOf, quoteValue } from './advice.js';
 import { report, type Builder, type Range } from './builder.js';
@@ -9,7 +9,7 @@ import { maxDigits, parseFloatingPoint, parseInteger, type NumberFailure } from 
 import { boolValue, type PlainType } from './plain-scalars.js';
 import { isoText } from './timestamps.js';
 
-/** Inside brackets, PyYAML takes a leading `?` for the mark of a key. */
+/** Reports a leading `?` inside brackets, which PyYAML reads as a key indicator. */
 export function reportQuestionMark(builder: Builder, start: number, end: number): void {
   const text = builder.text.slice(start, end);
   report(
@@ -23,15 +23,15 @@ export function reportQuestionMark(builder: Builder, start: number, end: number)
   );
 }
 
-/** The text of a scalar, without quotes and folded, and where it is written. */
+/** A scalar's unquoted and folded text, with its range in the source. */
 export interface WrittenText extends Range {
   readonly text: string;
 }
 
-/** The node of a scalar that is of type `type`. */
-export function resolvedNode(builder: Builder, written: WrittenText, type: PlainType): Node {
+/** Builds a scalar node of the given type. */
+export function resolvedNode(builder: Builder, scalar: WrittenText, type: PlainType): Node {
   const { source } = builder;
-  const { start, end, text } = written;
+  const { start, end, text } = scalar;
   switch (type) {
     case 'string':
       return stringNode(builder, start, end, text);
@@ -60,23 +60,23 @@ export function resolvedNode(builder: Builder, written: WrittenText, type: Plain
   }
 }
 
-/** A string that is written from `start` to `end`. */
+/** Builds a string node that spans `start` to `end`. */
 export function stringNode(builder: Builder, start: number, end: number, value: string): Node {
   return { source: builder.source, start, end, kind: 'string', value };
 }
 
-/** An integer or a float; a text that is not one, is not finite or is too large is reported. */
-export function numberNode(builder: Builder, written: WrittenText, kind: 'int' | 'float'): Node {
+/** Builds an integer or float node. Reports a number that is malformed, not finite or too large. */
+export function numberNode(builder: Builder, scalar: WrittenText, kind: 'int' | 'float'): Node {
   const { source } = builder;
-  const { start, end, text } = written;
+  const { start, end, text } = scalar;
   if (kind === 'int') {
     const value = parseInteger(text);
     if (typeof value !== 'string') return { source, start, end, kind, value };
-    return badNumber(builder, written, kind, value);
+    return badNumber(builder, scalar, kind, value);
   }
   const value = parseFloatingPoint(text);
   if (typeof value !== 'string') return { source, start, end, kind, value };
-  return badNumber(builder, written, kind, value);
+  return badNumber(builder, scalar, kind, value);
 }
 
 function badNumber(
@@ -86,14 +86,14 @@ function badNumber(
   failure: NumberFailure,
 ): Node {
   const help = anyOf('quote it if it is text', quoteValue(text));
-  const written = text.length > 40 ? `${text.slice(0, 20)}…` : text;
+  const excerpt = text.length > 40 ? `${text.slice(0, 20)}…` : text;
   switch (failure) {
     case 'malformed':
       report(
         builder,
         'syntax/invalid',
         { start, end },
-        { message: `\`${written}\` looks like a number to Ansible, but is not a valid one`, help },
+        { message: `\`${excerpt}\` looks like a number to Ansible, but is not a valid one`, help },
       );
       break;
     case 'not-finite':
@@ -101,7 +101,7 @@ function badNumber(
         builder,
         'syntax/not-finite',
         { start, end },
-        { message: `\`${written}\`${whereOf(builder)} is not a finite number`, help },
+        { message: `\`${excerpt}\`${keySuffix(builder)} is not a finite number`, help },
       );
       break;
     case 'too-large': {
@@ -110,7 +110,7 @@ function badNumber(
         builder,
         'syntax/number-too-large',
         { start, end },
-        { message: `\`${written}\` ${limit}`, help },
+        { message: `\`${excerpt}\` ${limit}`, help },
       );
       break;
     }
@@ -118,12 +118,12 @@ function badNumber(
   return stringNode(builder, start, end, text);
 }
 
-/** The key that a value belongs to, for a message that shows no text around it. */
-function whereOf({ keyText }: Builder): string {
+/** Names the current key, for messages that are shown without a source excerpt. */
+function keySuffix({ keyText }: Builder): string {
   return keyText === undefined ? '' : ` in \`${keyText}\``;
 }
 
-/** The ISO text of a date; a date that does not exist is reported. */
+/** Builds a string node with the date in ISO format. Reports a date that does not exist. */
 export function dateNode(builder: Builder, start: number, end: number, text: string): Node {
   const iso = isoText(text);
   if (iso === undefined) {

@@ -1,12 +1,12 @@
 /**
- * `!unsafe` on a collection: every string below it, at any depth, becomes an unsafe one, as Ansible's `wrap_var` does;
- * numbers, bools, nulls, dates and vault values stay. Shared nodes stay shared, and what an anchor inside names
- * elsewhere stays as it was.
+ * Applies `!unsafe` to a collection. Like Ansible's `wrap_var`, it marks every nested string as
+ * unsafe and leaves numbers, booleans, nulls, dates and vault values unchanged. Shared nodes stay
+ * shared, and outside aliases to an anchor in the collection are not affected.
  */
 import type { Builder } from './builder.js';
 import type { Node } from './node.js';
 
-/** The value with all its strings unsafe. */
+/** Returns a copy of the value with all its strings marked as unsafe. */
 export function unsafeValue(builder: Builder, node: Node, done = new Map<Node, Node>()): Node {
   const cached = done.get(node);
   if (cached !== undefined) return cached;

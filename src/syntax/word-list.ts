@@ -1,11 +1,12 @@
 /**
- * A flow list of plain words on one line, such as the tags of a host. There may be a hundred thousand such words, and
- * hardly one of their places is ever asked for: so the list keeps its words, and reads the text again for the nodes.
+ * A compact node for a one-line flow list of plain words, such as a host's tags. An inventory can
+ * have 100,000 such words and their spans are rarely needed, so the list stores only strings and
+ * builds its item nodes on demand.
  */
 import type { Source } from '../text/source.js';
 import type { ListNode, Node, StringNode } from './node.js';
 
-/** The list `[word, …]` from `start` to `end`: its words in order, separated by commas and blanks alone. */
+/** Creates the list `[word, …]`. Only commas and spaces may separate the words in the source. */
 export function wordList(
   source: Source,
   start: number,

@@ -1,6 +1,7 @@
 /**
- * JSON text → YAML that a person would write: block style, no anchors, long texts as block scalars. A string is left
- * plain only where both Ansible's loader and YAML 1.2 read it as that string; numbers keep every digit.
+ * Converts JSON to readable YAML: block style, no anchors, and block scalars for multi-line
+ * strings. A string is unquoted only if both Ansible and YAML 1.2 read it back unchanged. Numbers
+ * keep every digit.
  */
 import type { Scalar } from 'yaml';
 import { loadYaml } from './lazy-yaml.js';
@@ -29,8 +30,8 @@ export function jsonToYaml(json: string): string {
 }
 
 /**
- * Not allowed raw, line breaks to Ansible's loader, or what a terminal would obey. Texts that hold one are in double
- * quotes, where the library itself escapes controls of ASCII.
+ * Characters that YAML forbids, Ansible reads as line breaks, or a terminal would interpret.
+ * Strings that contain them are double-quoted; the library itself escapes ASCII control characters.
  */
 const escaped =
   /[\x7f-\x9f\u061c\u200b\u200e\u200f\u2028-\u202e\u2060-\u2069\ufeff\ufff9-\ufffb\ufffe\uffff\ud800-\udfff\u{e0000}-\u{e0fff}]/gu;
@@ -41,7 +42,7 @@ function escapeOf(character: string): string {
   return code < 0x10000 ? `\\u${digits.padStart(4, '0')}` : `\\U${digits.padStart(8, '0')}`;
 }
 
-/** A float as it was written, with the dot that Ansible's loader needs to see one. */
+/** A float's original digits, with the decimal point that Ansible needs to recognize it. */
 class WrittenFloat {
   constructor(readonly text: string) {}
 }
@@ -62,7 +63,9 @@ function styleOf(text: string): Scalar.Type {
   return plainType(text) === 'string' && !looksLikeNumber(text) ? 'PLAIN' : 'QUOTE_DOUBLE';
 }
 
-/** Several lines without anything that a block scalar would hide or could not hold. */
+/**
+ * Whether a multi-line string can be written as a block scalar without hiding or losing anything.
+ */
 function isBlockText(text: string): boolean {
   return (
     /[^\n]\n/.test(text) &&
@@ -71,7 +74,7 @@ function isBlockText(text: string): boolean {
   );
 }
 
-/** Plain texts that only YAML 1.2 reads as numbers. */
+/** Whether YAML 1.2 could read the string as a number, even if Ansible would not. */
 function looksLikeNumber(text: string): boolean {
   return /^[-+]?(?:0o[0-7]+|0x[0-9a-fA-F]+|\.?[0-9][0-9.]*(?:[eE][-+]?[0-9]+)?)$/.test(text);
 }

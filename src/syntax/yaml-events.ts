@@ -1,7 +1,7 @@
 /**
- * The event stream of a text as `yaml` reads it: its concrete syntax tree turned into the events of `events.ts`, so
- * that both readers share one builder. Used where js-yaml refuses a text, and by the test that holds the two together.
- * The library comes in as an argument, since loading it is what the hot path avoids.
+ * Converts the `yaml` package's concrete syntax tree to the events in `events.ts`, so that both
+ * parsers share one tree builder. Used if js-yaml rejects the input, and by the test that compares
+ * the two. The library is passed in because the fast path must not load it.
  */
 import type { CST } from 'yaml';
 import {
@@ -16,13 +16,15 @@ import {
 import type { YamlLibrary } from './lazy-yaml.js';
 import { scalarEvent, type Properties } from './yaml-scalars.js';
 
-/** A refusal with the code that `yaml` gives it. */
+/** A parse error with the `yaml` package's error code. */
 export interface YamlRefusal extends Refusal {
   readonly code: string;
 }
 
-/** Judgements about meaning, which are made elsewhere, and exactly as Ansible makes them. */
-const notSyntax = new Set<string>([
+/**
+ * Semantic errors, which are ignored here because the tree builder applies Ansible's rules instead.
+ */
+const semanticCodes = new Set<string>([
   'TAG_RESOLVE_FAILED',
   'BAD_COLLECTION_TYPE',
   'KEY_OVER_1024_CHARS',
@@ -41,7 +43,7 @@ interface EventWalk {
 /** Thrown inside this file when a tree is deeper than the walk may recurse. */
 const depthExceeded = new Error(tooDeep);
 
-/** The events of a text, or the first error that `yaml` finds. */
+/** Parses YAML into events, or returns the first error that `yaml` finds. */
 export function readYamlEvents(text: string, yaml: YamlLibrary): readonly Event[] | YamlRefusal {
   try {
     const tokens = [...new yaml.Parser().parse(text.replace(loneCarriageReturn, '\n'))];
@@ -57,7 +59,7 @@ export function readYamlEvents(text: string, yaml: YamlLibrary): readonly Event[
   }
 }
 
-/** Narrows a result of this reader. */
+/** Whether the result is a parse error. */
 export function isYamlRefusal(result: readonly Event[] | YamlRefusal): result is YamlRefusal {
   return isRefusal(result);
 }
@@ -66,7 +68,9 @@ function findRefusal(tokens: readonly CST.Token[], yaml: YamlLibrary): YamlRefus
   const composer = new yaml.Composer({ uniqueKeys: false, logLevel: 'silent', schema: 'failsafe' });
   for (const document of composer.compose(tokens, true, 0)) {
     const warnings = document.warnings.filter((warning) => warning.code === 'BAD_DIRECTIVE');
-    const errors = [...document.errors, ...warnings].filter((error) => !notSyntax.has(error.code));
+    const errors = [...document.errors, ...warnings].filter(
+      (error) => !semanticCodes.has(error.code),
+    );
     const first = errors.sort((a, b) => a.pos[0] - b.pos[0])[0];
     if (first !== undefined)
       return { reason: first.message, offset: first.pos[0], code: first.code };
@@ -95,7 +99,7 @@ function addDirectives(walk: EventWalk, tokens: readonly CST.Token[]): void {
   }
 }
 
-/** True for the document that `yaml` sees before a `...` that ends nothing. */
+/** Whether this is the empty document that `yaml` creates for a stray `...`. */
 function isAbsent({ start, value }: CST.Document): boolean {
   return (
     value === undefined &&

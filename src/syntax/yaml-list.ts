@@ -1,11 +1,11 @@
-/** One more item in a list of a YAML file that is not an inventory: a program's settings. Comments and styles stay. */
+/** Adds an item to a list in another program's YAML settings, preserving comments and style. */
 import { loadYaml } from './lazy-yaml.js';
 
 export type ListChange = { readonly text: string } | 'there' | 'unfit';
 
 /**
- * The text with `item` in the list `key` at its top, which is made where it is not there. `there` if `has` finds it among the
- * items; `unfit` where the text is not a map with such a list.
+ * Adds `item` to the top-level list `key`, creating the list if needed. Returns `there` if `has`
+ * finds the item already, or `unfit` if the document is not a valid map or `key` is not a list.
  */
 export function addToYamlList(
   text: string,
@@ -27,19 +27,19 @@ export function addToYamlList(
     return { text: added };
   if (items.length === 0) document.set(key, [item]);
   else document.addIn([key], item);
-  const written = document.toString({
+  const updated = document.toString({
     lineWidth: 0,
     indentSeq: !/^\s*[^\s#-][^\n]*:[^\S\n]*\n(?:[^\S\n]*#[^\n]*\n)*- /m.test(text),
     flowCollectionPadding: /[[{] /.test(text),
   });
-  return { text: written };
+  return { text: updated };
 }
 
 function endLine(text: string): string {
   return text === '' || text.endsWith('\n') ? text : `${text}\n`;
 }
 
-/** Whether the document ends before the text does. */
+/** Whether the text contains the document end marker `...`. */
 function hasEnd(text: string): boolean {
   return /^\.\.\.(?:\s|$)/m.test(text);
 }

@@ -1,8 +1,11 @@
-/** Scalar tokens of `yaml` as scalar events: offsets of the text, style, and how a block scalar is indented and ends. */
+/**
+ * Converts the `yaml` package's scalar tokens to events with offsets, style, indentation and
+ * chomping.
+ */
 import type { CST } from 'yaml';
 import { CHOMPING_MODE, EVENT_ID, SCALAR_STYLE, type ScalarEvent } from './events.js';
 
-/** Where the tag and the anchor of a node are written; -1 where it has none. */
+/** The offsets of a node's anchor and tag; -1 if absent. */
 export interface Properties {
   readonly anchorStart: number;
   readonly anchorEnd: number;
@@ -10,7 +13,7 @@ export interface Properties {
   readonly tagEnd: number;
 }
 
-/** The event of a scalar token, or of a value that is not written. */
+/** Returns the event for a scalar token or an empty value. */
 export function scalarEvent(
   text: string,
   token: CST.Token | null | undefined,
@@ -39,7 +42,10 @@ export function scalarEvent(
   };
 }
 
-/** The styles of scalars on a line: how many characters a quote takes, and what makes the value differ from the text. */
+/**
+ * For each flow scalar style: the width of its quote, and a pattern for text that needs folding or
+ * unescaping.
+ */
 const flowStyles = {
   scalar: { style: SCALAR_STYLE.PLAIN, quote: 0, folded: /[\r\n]/ },
   'single-quoted-scalar': {
@@ -94,7 +100,7 @@ function blockScalar(text: string, token: CST.BlockScalar, properties: Propertie
   };
 }
 
-/** Columns before the first line that has text, or -1. */
+/** Returns the indentation of the first non-blank line, or -1. */
 function firstIndent(content: string): number {
   return /^(?:[ ]*(?:\r\n|[\r\n]))*([ ]*)(?=[^ \r\n])/.exec(content)?.[1]?.length ?? -1;
 }

@@ -1,6 +1,6 @@
-/** IP addresses. Node's network module is slow to load, so only who asks about one pays for it. */
+/** IP address checks. `node:net` is slow to load, so it is loaded on first use. */
 
-/** Whether a text is an IPv4 or IPv6 address, without brackets. */
+/** Whether a string is an IPv4 or IPv6 address, without brackets. */
 export function isAddress(text: string): boolean {
   return process.getBuiltinModule('node:net').isIP(text) !== 0;
 }
@@ -9,7 +9,10 @@ export function isIPv6(text: string): boolean {
   return process.getBuiltinModule('node:net').isIPv6(text);
 }
 
-/** Whether the C library takes a text for an IPv4 address, never for a name: beside `10.0.0.1` also `10.1`, `1` and `0x7f.1`. */
+/**
+ * Whether the C library treats a string as an IPv4 address rather than a name. Besides `10.0.0.1`,
+ * that includes `10.1`, `1` and `0x7f.1`.
+ */
 export function isNumericAddress(text: string): boolean {
   const parts = text.split('.');
   if (parts.length > 4 || !parts.every((part) => numberForm.test(part))) return false;

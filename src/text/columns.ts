@@ -1,28 +1,31 @@
-/** Text in columns of a terminal, measured as it shows it. */
+/** Measures and aligns text by its display width in a terminal. */
 import { cellsOf } from './terminal.js';
 
-/** How many columns a text takes; what a terminal must not see is counted as it is escaped. */
+/** Returns the display width in columns. Unsafe characters are measured in their escaped form. */
 export function textWidth(text: string): number {
   return /^[\x20-\x7e]*$/.test(text)
     ? text.length
     : cellsOf(text).reduce((sum, cell) => sum + cell.width, 0);
 }
 
-/** The text, escaped for a terminal, cut to `width` columns with `…` at its end. */
-function fitted(text: string, width: number): string {
+/** Escapes text for a terminal and truncates it to `width` columns with `…`. */
+function truncate(text: string, width: number): string {
   const cells = cellsOf(text);
-  const shown = (count: number): string =>
+  const firstCells = (count: number): string =>
     cells
       .slice(0, count)
       .map((cell) => cell.shown)
       .join('');
-  if (cells.reduce((sum, cell) => sum + cell.width, 0) <= width) return shown(cells.length);
+  if (cells.reduce((sum, cell) => sum + cell.width, 0) <= width) return firstCells(cells.length);
   let used = 1;
   const end = cells.findIndex((cell) => (used += cell.width) > width);
-  return `${shown(Math.max(end, 0))}…`;
+  return `${firstCells(Math.max(end, 0))}…`;
 }
 
-/** Rows of cells as lines, columns two blanks apart, no blanks at the end; with `most` no line is wider, the widest columns giving way, the first one last. */
+/**
+ * Formats rows as a table with two spaces between columns and no trailing spaces. Truncates cells
+ * to fit `maxWidth`, if given.
+ */
 export function alignColumns(
   rows: readonly (readonly string[])[],
   maxWidth: number | undefined,
@@ -32,11 +35,11 @@ export function alignColumns(
     rows.reduce((widest, row) => Math.max(widest, textWidth(row[column] ?? '')), 0),
   );
   const limits =
-    maxWidth === undefined ? widths : narrowed(widths, maxWidth - gap.length * (count - 1));
+    maxWidth === undefined ? widths : shrinkColumns(widths, maxWidth - gap.length * (count - 1));
   return rows.map((row) =>
     row
       .map((cell, column) => {
-        const text = fitted(cell, limits[column] ?? 0);
+        const text = truncate(cell, limits[column] ?? 0);
         return text + ' '.repeat(Math.max(0, (limits[column] ?? 0) - textWidth(text)));
       })
       .join(gap)
@@ -45,16 +48,23 @@ export function alignColumns(
 }
 
 const gap = '  ';
-const narrowest = 8;
+const minColumnWidth = 8;
 
-/** Widths whose sum is at most `most`, as far as columns can be narrowed: always the widest by one, the first column last. */
-function narrowed(widths: readonly number[], maxWidth: number): readonly number[] {
-  const left = [...widths];
-  for (let excess = left.reduce((sum, width) => sum + width, 0) - maxWidth; excess > 0; excess--) {
-    const widest = Math.max(...left.slice(1));
-    const column = widest > narrowest ? left.lastIndexOf(widest) : 0;
-    if ((left[column] ?? 0) <= narrowest) break;
-    left[column] = (left[column] ?? 0) - 1;
+/**
+ * Shrinks columns to a total of `maxWidth`, if possible. The widest shrinks first; the leftmost
+ * only as a last resort.
+ */
+function shrinkColumns(widths: readonly number[], maxWidth: number): readonly number[] {
+  const newWidths = [...widths];
+  for (
+    let excess = newWidths.reduce((sum, width) => sum + width, 0) - maxWidth;
+    excess > 0;
+    excess--
+  ) {
+    const widest = Math.max(...newWidths.slice(1));
+    const column = widest > minColumnWidth ? newWidths.lastIndexOf(widest) : 0;
+    if ((newWidths[column] ?? 0) <= minColumnWidth) break;
+    newWidths[column] = (newWidths[column] ?? 0) - 1;
   }
-  return left;
+  return newWidths;
 }

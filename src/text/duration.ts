@@ -1,6 +1,6 @@
 /**
- * Durations as Go's `time.ParseDuration` takes them: `5s`, `+1h2m3.5s`, `-300ms`, `0`. Takes time in proportion to the
- * text.
+ * Parses durations like Go's `time.ParseDuration`, in linear time: `5s`, `+1h2m3.5s`, `-300ms`,
+ * `0`.
  */
 
 const units: Readonly<Record<string, bigint>> = {
@@ -17,13 +17,13 @@ const units: Readonly<Record<string, bigint>> = {
 const wholeDuration =
   /^[+-]?(?:0|(?:(?:[0-9]+(?:\.[0-9]*)?|\.[0-9]+)(?:ns|us|\u00b5s|\u03bcs|ms|s|m|h))+)$/;
 
-/** Go keeps durations in 64 bits with a sign. */
+/** Go stores durations as signed 64-bit integers. */
 const limit = 1n << 63n;
 
-/** The longest duration, as messages write it. */
+/** The longest duration, formatted for messages. */
 export const maxDuration = '2562047h47m16.854775807s';
 
-/** The nanoseconds of a duration, of which Go drops fractions; undefined for text that is not a duration, or too long a one. */
+/** Converts a duration to whole nanoseconds; undefined if it is invalid or overflows. */
 export function nanosecondsOf(text: string): bigint | undefined {
   if (!isDurationText(text)) return undefined;
   let sum = 0n;
@@ -40,7 +40,7 @@ export function nanosecondsOf(text: string): bigint | undefined {
   return sum === limit ? undefined : sum;
 }
 
-/** True for text of the form of a duration, however long it lasts. */
+/** Whether a string has the syntax of a duration, even if it overflows. */
 export function isDurationText(text: string): boolean {
   return wholeDuration.test(text);
 }

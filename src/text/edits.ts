@@ -1,13 +1,13 @@
-/** Edits of a text, and positions across them. */
+/** Applies text edits and maps offsets across them. */
 import { memo } from './memo.js';
 import type { Span } from './source.js';
 
-/** `text` takes the place of the span. */
+/** Replaces the span with `text`. */
 export interface TextEdit extends Span {
   readonly text: string;
 }
 
-/** The text after `edits`, which are sorted and do not overlap. */
+/** Applies `edits`, which must be sorted and must not overlap. */
 export function edited(text: string, edits: readonly TextEdit[]): string {
   let offset = 0;
   let after = '';
@@ -20,7 +20,10 @@ export function edited(text: string, edits: readonly TextEdit[]): string {
 
 const startsByEdits = new WeakMap<readonly TextEdit[], readonly number[]>();
 
-/** Where an offset in the edited text was before `edits`. All of a replacement maps to the start of what it replaced. */
+/**
+ * Maps an offset in the edited text back to the original. An offset inside a replacement maps to
+ * its start.
+ */
 export function offsetBefore(edits: readonly TextEdit[], offset: number): number {
   const starts = memo(startsByEdits, edits, startsAfter);
   let low = 0;

@@ -1,13 +1,13 @@
-/** Letters in one case, to compare names: each character by itself, so that a text keeps its length. */
+/** Case folding for comparing names. Works one character at a time, so the length never changes. */
 
 const plain = /^[ -~]*$/;
 
-/** The text in lower case; a character whose small form is of another length stays. */
+/** Converts to lower case, except for characters whose lower-case form has a different length. */
 export function foldCase(text: string): string {
   return plain.test(text) ? text.toLowerCase() : text.split('').map(foldUnit).join('');
 }
 
 function foldUnit(unit: string): string {
-  const small = unit.toLowerCase();
-  return small.length === 1 ? small : unit;
+  const lowerCase = unit.toLowerCase();
+  return lowerCase.length === 1 ? lowerCase : unit;
 }

@@ -1,15 +1,16 @@
 /**
- * Hosts next to each other that differ only in a number → one entry with a range: `web[01:12].example.org`. Order is
- * kept: a range stands for the very sequence of hosts that it replaces.
+ * Folds consecutive hosts that differ only in a number into a range such as
+ * `web[01:12].example.org`. A range expands to exactly the hosts that it replaces, in the same
+ * order.
  */
 
-/** Some hosts that are written as one: `what` is the same text for all of them. */
+/** A host to fold. Only hosts with the same `signature` can share a range. */
 export interface Foldable {
   readonly name: string;
   readonly what: string;
 }
 
-/** One or several neighbours: `name` stands for all of them. */
+/** A single host, or a range with the hosts that it covers. */
 export interface Folded<T> {
   readonly name: string;
   readonly members: readonly T[];
@@ -65,7 +66,10 @@ function longestRun(hosts: readonly Foldable[], index: number): NameRun {
   return { before, after, from, to: last, step, length };
 }
 
-/** What two names have around the one number in which they differ; undefined where that cannot be a range. */
+/**
+ * Splits two names around the one number in which they differ; undefined if they cannot form a
+ * range.
+ */
 function commonFrame(
   left: string,
   right: string,
@@ -91,14 +95,14 @@ function commonFrame(
   return { before: left.slice(0, start), after: left.slice(left.length - end), from, to };
 }
 
-/** The number as a range that begins with `from` writes it: padded, if `from` is. */
+/** Formats a number with the same zero padding as `from`. */
 function numberLike(from: string, number: number): string {
   return from.startsWith('0') && from.length > 1
     ? String(number).padStart(from.length, '0')
     : String(number);
 }
 
-/** A padded range has ends of one length. */
+/** Both ends of a zero-padded range must have the same length. */
 function fits(from: string, to: string): boolean {
   return !from.startsWith('0') || from.length === 1 || from.length === to.length;
 }
@@ -114,7 +118,7 @@ function rangeName({ before, after, from, to, step }: NameRun): string {
 /** Host names with ranges folded: at most `maxNames` of them, and a count of the rest. */
 export function namesText(names: readonly string[], maxNames = 6): string {
   const folded = foldRanges(names.map((name) => ({ name, what: '' })));
-  const shown = folded.slice(0, folded.length === maxNames + 1 ? maxNames + 1 : maxNames);
-  const rest = names.length - shown.reduce((sum, { members }) => sum + members.length, 0);
-  return shown.map(({ name }) => name).join(', ') + (rest === 0 ? '' : ` and ${rest} more`);
+  const visibleRanges = folded.slice(0, folded.length === maxNames + 1 ? maxNames + 1 : maxNames);
+  const rest = names.length - visibleRanges.reduce((sum, { members }) => sum + members.length, 0);
+  return visibleRanges.map(({ name }) => name).join(', ') + (rest === 0 ? '' : ` and ${rest} more`);
 }

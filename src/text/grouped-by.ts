@@ -1,4 +1,4 @@
-/** Things with the same key together: groups in the order of their first, things in theirs; one without a key is in none. */
+/** Groups items by key, preserving their order. Skips items whose key is undefined. */
 export function groupedBy<T, K>(
   items: Iterable<T>,
   keyOf: (item: T) => K | undefined,

@@ -1,4 +1,4 @@
-/** Whether a text is the URL of a web service: without a user, a query or a fragment in it. */
+/** Whether a string is an HTTP or HTTPS URL without a user name, query or fragment. */
 export function isHttpUrl(text: string): boolean {
   if (!URL.canParse(text)) return false;
   const { protocol, username, search, hash } = new URL(text);

@@ -1,2 +1,2 @@
-/** What an inventory is called in a folder. */
+/** The default file names of an inventory. */
 export const inventoryNames = ['inventory.yaml', 'inventory.yml'] as const;

@@ -1,25 +1,30 @@
 /**
- * Many names, ordered so that the one nearest to a text is found without a look at each: names that begin alike are
- * compared together, up to where they differ too much. A search that would still take long is given up.
+ * An index for finding the nearest of many names without comparing each one. The sorted names act
+ * as a trie: a shared prefix is compared once, and skipped as soon as it differs too much. A search
+ * that still takes too long is abandoned.
  */
 import { foldCase } from './fold-case.js';
 import { memo } from './memo.js';
 
-/** Beginnings of names that one search compares. */
-const maxBeginnings = 3_000;
+/** The maximum number of prefixes that one search compares. */
+const maxPrefixes = 3_000;
 
-/** Finds the nearest of names. */
+/** Looks up names by edit distance. */
 export interface NameIndex {
-  /** Takes names until there are `size`. */
+  /** Reads more names until the index has `size` of them. */
   grow(size: number): void;
   /**
-   * The name with the fewest edits from `name`, at most `limit`, of equal ones the first by code unit; `name` itself and
-   * `except` do not count. What an edit is, `suggest.ts` says: a swap of neighbours alone is one, another case none.
+   * Returns the nearest name within `limit` edits, excluding `name` itself and `except`. Ties go to
+   * the first by code unit. As in `suggest.ts`, a single swap of adjacent characters is one edit,
+   * and case is ignored.
    */
   nearest(name: string, limit: number, except?: string): string | undefined;
 }
 
-/** An index without names, for those that `names` gives. It may grow: then names are added to small parts that are merged. */
+/**
+ * Creates an empty index that `grow` fills from `names`. New names go into small buckets, which are
+ * merged over time.
+ */
 export function createNameIndex(names: Iterator<string>): NameIndex {
   const parts: NameBucket[] = [];
   let taken = 0;
@@ -58,7 +63,7 @@ export function indexNames(names: readonly string[]): NameIndex {
   return index;
 }
 
-/** Names in order, and by what they are in lower case. */
+/** A batch of names, both sorted and keyed by their lower-case form. */
 interface NameBucket {
   readonly sorted: readonly string[];
   readonly byFolded: ReadonlyMap<string, readonly string[]>;
@@ -81,13 +86,14 @@ interface Wanted {
   readonly edits: number;
 }
 
-/** The first name that is at most so many edits away; with none, one that differs only in case. */
-function firstAt({ sorted, byFolded }: NameBucket, wanted: Wanted): string | undefined {
-  const { name, except, folded, edits } = wanted;
-  if (edits === 0) return byFolded.get(folded)?.find((other) => other !== name && other !== except);
-  const search: NameSearch = { ...wanted, sorted, beginnings: 0 };
+/** Returns the first name within `edits` edits. With zero edits, it may differ only in case. */
+function firstAt({ sorted, byFolded }: NameBucket, query: Wanted): string | undefined {
+  const { name, except, folded, edits } = query;
+  if (edits === 0)
+    return byFolded.get(folded)?.find((candidate) => candidate !== name && candidate !== except);
+  const search: NameSearch = { ...query, sorted, beginnings: 0 };
   const nearby = firstWithin(search, 0, sorted.length, firstRow(edits));
-  return edits === 1 ? firstOf(nearby, firstSwapped(wanted, byFolded)) : nearby;
+  return edits === 1 ? firstOf(nearby, firstSwapped(query, byFolded)) : nearby;
 }
 
 function byCodeUnit(left: string, right: string): number {
@@ -100,7 +106,7 @@ function firstOf(left: string | undefined, right: string | undefined): string | 
   return left < right ? left : right;
 }
 
-/** The first name that differs from the text only by two neighbours in the other order. */
+/** Returns the first name that differs from the query only by a swap of adjacent characters. */
 function firstSwapped(
   { folded, except }: Wanted,
   byFolded: ReadonlyMap<string, readonly string[]>,
@@ -123,11 +129,14 @@ interface NameSearch extends Wanted {
   beginnings: number;
 }
 
-/** The edits between a beginning of some names and those beginnings of the name looked for that can be near enough. */
+/**
+ * A banded row of the edit distance matrix: the distances from one indexed prefix to the query's
+ * prefixes.
+ */
 interface Row {
-  /** Characters of the beginning. */
+  /** The length of the indexed prefix. */
   readonly depth: number;
-  /** The first is for a beginning of the name that is shorter by `edits`, the last for one that is longer by as many. */
+  /** One distance for each query prefix of length `depth - edits` to `depth + edits`. */
   readonly distances: readonly number[];
 }
 
@@ -138,7 +147,10 @@ function firstRow(edits: number): Row {
   return { depth: 0, distances };
 }
 
-/** The first name from `start` to `end` within the edits; these names begin alike, as far as `row` goes. */
+/**
+ * Returns the first match between `start` and `end`. These names share a prefix of length
+ * `row.depth`.
+ */
 function firstWithin(search: NameSearch, start: number, end: number, row: Row): string | undefined {
   const { sorted, name, edits } = search;
   const { depth, distances } = row;
@@ -150,7 +162,7 @@ function firstWithin(search: NameSearch, start: number, end: number, row: Row): 
       return completeName;
     from++;
   }
-  while (from < end && search.beginnings < maxBeginnings) {
+  while (from < end && search.beginnings < maxPrefixes) {
     const character = sorted[from]?.charAt(depth) ?? '';
     const to = endOfCharacter(sorted, from, end, { depth, character });
     search.beginnings++;
@@ -162,7 +174,7 @@ function firstWithin(search: NameSearch, start: number, end: number, row: Row): 
   return undefined;
 }
 
-/** Where the names end that have `character` at `depth`, as the one at `start` has. */
+/** Returns the end of the run of names from `start` that have `character` at index `depth`. */
 function endOfCharacter(
   sorted: readonly string[],
   start: number,
@@ -179,7 +191,7 @@ function endOfCharacter(
   return low;
 }
 
-/** The row after one more character; undefined where nothing that follows can be within the edits. */
+/** Extends the prefix by one character; undefined if no name with that prefix can match. */
 function nextRow(
   { depth, distances }: Row,
   { folded, edits }: NameSearch,

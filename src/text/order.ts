@@ -1,6 +1,6 @@
-/** The one order of names in output: by code point, the same on every machine (no locale). */
+/** The sort order for all names in output: by code point, regardless of locale. */
 
-/** Compares two strings by code point, as Python sorts them (UTF-16 order differs only where surrogates are). */
+/** Compares two strings by code point, as Python does. UTF-16 order differs only for surrogates. */
 export function byCodePoint(left: string, right: string): number {
   if (left === right) return 0;
   const order = left < right ? -1 : 1;

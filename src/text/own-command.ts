@@ -1,19 +1,22 @@
 /**
- * Command lines of this program that messages print: complete with the inventory and quoted, so that a person can copy
- * them. Every message that suggests a command for an inventory takes it from here.
+ * Builds the commands that messages suggest. They name the inventory and are quoted, so users can
+ * paste them into a shell. Every message that suggests a command for an inventory uses this module.
  */
 import { fileWord } from './shell-word.js';
 
-/** The command line with these words after the program and its inventory. Words of the user's are quoted by the caller. */
+/** Prefixes `words` with the program and its inventory. The caller must quote any user input. */
 export type CommandFor = (words: string) => string;
 
-/** About the inventory that a file or folder names; undefined for the one that the program finds by itself. */
+/**
+ * Builds commands for the inventory in `file` (a file or folder), or for the default one if it is
+ * undefined.
+ */
 export function commandFor(file: string | undefined): CommandFor {
   const start = file === undefined ? 'inventory-script' : `inventory-script -i ${fileWord(file)}`;
   return (words) => `${start} ${words}`;
 }
 
-/** What to do with a file of this name that Ansible reads by itself. */
+/** Suggests `import` for a file in one of Ansible's own formats. */
 export function importHelp(name: string): string {
   return `if this is an Ansible inventory, convert it: \`inventory-script import -i ${fileWord(name)}\``;
 }

@@ -1,6 +1,6 @@
-/** Paths into values as people write them: `vmango.listen`, `a["b.c"]`. */
+/** Formats and parses value paths such as `vmango.listen` and `a["b.c"]`. */
 
-/** Keys joined by dots; a key that could be misread is in brackets and double quotes, an index in brackets. */
+/** Joins keys with dots. Writes ambiguous keys as `["key"]` and indexes as `[0]`. */
 export function pathText(keys: readonly (string | number)[]): string {
   return keys.reduce<string>((text, key) => {
     if (typeof key === 'number') return `${text}[${key}]`;
@@ -9,7 +9,10 @@ export function pathText(keys: readonly (string | number)[]): string {
   }, '');
 }
 
-/** The keys that a written path means; undefined if it is not a path. A `vars.` before it is not part of it. */
+/**
+ * Splits a path into keys; undefined if it is malformed. A leading `vars.` gets no special
+ * treatment.
+ */
 export function parsePath(text: string): string[] | undefined {
   const keys: string[] = [];
   const step = /(?:^|\.)([^\s."'[\]]+)|\[("(?:[^"\\]|\\.)*")\]/y;

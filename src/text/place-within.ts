@@ -1,18 +1,18 @@
-/** Places inside a written text. */
+/** Maps a range in a string value to its span in the source. */
 import type { Span, Spanned } from './source.js';
 
 /**
- * Where in the file a part of a written text is: exact for plain and simply quoted text on one line, else the
- * whole scalar.
+ * Returns the span of a substring. It is exact for one-line scalars without escapes; otherwise it
+ * covers the whole scalar.
  */
 export function placeWithin(
   { value, span }: Spanned<string>,
   { start, end }: { readonly start: number; readonly end: number },
 ): Span {
   const { source } = span;
-  const written = source.text.slice(span.start, span.end);
-  const isQuoted = /^(["']).*\1$/.test(written) && written.slice(1, -1) === value;
-  if (written !== value && !isQuoted) return span;
-  const first = span.start + (written === value ? 0 : 1);
+  const rawText = source.text.slice(span.start, span.end);
+  const isQuoted = /^(["']).*\1$/.test(rawText) && rawText.slice(1, -1) === value;
+  if (rawText !== value && !isQuoted) return span;
+  const first = span.start + (rawText === value ? 0 : 1);
   return { source, start: first + start, end: first + end };
 }

@@ -1,10 +1,15 @@
-/** Finds a word of a string in the source text of its scalar, whatever its style: folded, in a block, or with escapes. */
+/**
+ * Locates a word in a scalar's source text, even if the scalar is folded, a block or contains
+ * escapes.
+ */
 import { memo } from './memo.js';
 import { textAt, type Span, type Spanned } from './source.js';
 
 /** An anchor or tag, then an opening quote or the first line of a block scalar. */
 const header = /^(?:[!&]\S*\s+)*(?:(["'])|[|>].*)?/;
-/** The source text of one character, by quote. Escapes for white space are in the first group. */
+/**
+ * Matches one source character for each quote style. The first group captures whitespace escapes.
+ */
 const units: Readonly<Record<string, RegExp>> = {
   '"': /(\\[\snrtvf_LP])|\\(?:x..|u....|U.{8}|.)|\S/gu,
   "'": /''|\S/gu,
@@ -12,7 +17,10 @@ const units: Readonly<Record<string, RegExp>> = {
 
 const offsetsBySpan = new WeakMap<Span, Uint32Array>();
 
-/** Where the characters from `start` to `end` of a value are written; the whole scalar if escapes hide them. */
+/**
+ * Returns the span of a substring, or of the whole scalar if the substring is not written
+ * literally.
+ */
 export function placeWord(
   scalar: Spanned<string>,
   { start, end }: { readonly start: number; readonly end: number },
@@ -27,11 +35,11 @@ export function placeWord(
 
 /** YAML only changes white space and escapes, so the other characters of value and source correspond one to one. */
 function align({ value, span }: Spanned<string>): Uint32Array {
-  const written = textAt(span);
-  const [lead = '', quote = ''] = header.exec(written) ?? [];
+  const rawText = textAt(span);
+  const [lead = '', quote = ''] = header.exec(rawText) ?? [];
   const offsets = new Uint32Array(value.length);
   const character = /\S/gu;
-  for (const unit of written.slice(lead.length).matchAll(units[quote] ?? /\S/gu)) {
+  for (const unit of rawText.slice(lead.length).matchAll(units[quote] ?? /\S/gu)) {
     if (unit[1] !== undefined) continue;
     const match = character.exec(value);
     if (match === null) break;

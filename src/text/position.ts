@@ -1,4 +1,4 @@
-/** Offset → line and column, for rendering only. Line starts are found once for each source and kept. */
+/** Converts offsets to lines and columns for display. Line starts are cached per source. */
 import { memo } from './memo.js';
 import type { Source, Span } from './source.js';
 
@@ -19,7 +19,10 @@ export function positionAt(source: Source, offset: number): Position {
   return { line: low + 1, column: codePoints(source, start, end) + 1 };
 }
 
-/** Which of the ascending line starts, the first of which is 0, is the last at or before `offset`. */
+/**
+ * Returns the index of the line that contains `offset`. `starts` must be ascending and begin with
+ * 0.
+ */
 export function lineIndex(starts: readonly number[], offset: number): number {
   let low = 0;
   let high = starts.length - 1;
@@ -32,18 +35,18 @@ export function lineIndex(starts: readonly number[], offset: number): number {
 }
 
 /**
- * The offset of a place that a person names, both counted from 1; without a column that of the first key or item of the
- * line. Undefined past the end of the text; a column past the end of its line is that end.
+ * Converts a 1-based line and column to an offset. The column defaults to the line's first key or
+ * item, and is clamped to the end of the line. Returns undefined if the line does not exist.
  */
 export function offsetAt(source: Source, line: number, column?: number): number | undefined {
   if (line > startsOf(source).length) return undefined;
   const { start, end } = lineRange(source, line);
-  const written = source.text.slice(start, end);
+  const lineText = source.text.slice(start, end);
   if (column === undefined)
-    return start + (/^(?:[ \t]|-(?=[ \t]))*/.exec(written)?.[0].length ?? 0);
+    return start + (/^(?:[ \t]|-(?=[ \t]))*/.exec(lineText)?.[0].length ?? 0);
   return (
     start +
-    Array.from(written)
+    Array.from(lineText)
       .slice(0, column - 1)
       .join('').length
   );
@@ -66,7 +69,7 @@ export function lineRange(
 /** `name:line:column` of the start of a span. */
 export function placeOf(span: Span): string {
   const { line, column } = positionAt(span.source, span.start);
-  // A word of the command line as a whole has no line.
+  // A whole command-line argument has no line or column.
   if (span.start === 0 && span.source.path.startsWith('--')) return span.source.name;
   return `${span.source.name}:${line}:${column}`;
 }
@@ -84,7 +87,9 @@ function startsOf(source: Source): readonly number[] {
   });
 }
 
-/** Counts of a whole text at every `blockLength` units, so that lines of many megabytes are counted only once. */
+/**
+ * Code point counts are cached every `blockLength` units, so that huge lines are scanned only once.
+ */
 const blockLength = 65_536;
 const blockCounts = new WeakMap<Source, readonly number[]>();
 
@@ -113,7 +118,7 @@ function codePoints(source: Source, start: number, end: number): number {
   );
 }
 
-/** Code points that begin in a range of UTF-16 units: all units but the second halves of pairs. */
+/** Counts the code points in a range by skipping low surrogates. */
 function count(text: string, start: number, end: number): number {
   let total = 0;
   for (let index = start; index < end; index++) {

@@ -1,4 +1,7 @@
-/** Relations between absolute paths that also hold on Windows. `style` is that of this machine, except in tests. */
+/**
+ * Path helpers that also work on Windows. `style` defaults to the current platform; tests override
+ * it.
+ */
 import nativeStyle from 'node:path';
 
 /** The path from `folder` to `path` with `/`, as Git and inventories write it. Absolute if they are on different drives. */

@@ -1,6 +1,7 @@
 /**
- * Keys by which Ansible marks its own values in JSON (`__ansible_vault`, `__ansible_unsafe`, `__ansible_type`). A map with
- * one would be another value to Ansible, or break its reading of the whole inventory.
+ * Whether Ansible reserves a key for marking special values in JSON (`__ansible_vault`,
+ * `__ansible_unsafe`, `__ansible_type`). Ansible would misread a map with such a key, or reject the
+ * whole inventory.
  */
 export function isReservedKey(key: string): boolean {
   return key.startsWith('__ansible_');

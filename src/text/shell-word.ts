@@ -1,18 +1,21 @@
-/** A text as one word of a POSIX shell's command line, quoted only where it must be. */
+/** Quotes strings for a POSIX shell, only if necessary. */
 import { isUnsafe } from './terminal.js';
 
-/** Nothing in the word is what no terminal may see: the shell makes it when it reads the word. */
+/**
+ * Quotes one argument. Characters that are unsafe in a terminal are generated with `printf`, so the
+ * result is safe to print.
+ */
 export function shellWord(text: string): string {
   if (isUnsafe(text)) return `"$(printf '${formatOf(text)}')"`;
   return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
 }
 
-/** The name of a file as such a word, which no program takes for a flag. */
+/** Quotes a file name, adding `./` if it could be mistaken for a flag. */
 export function fileWord(name: string): string {
   return shellWord(name.startsWith('-') ? `./${name}` : name);
 }
 
-/** A format that `printf` prints as the text, in bytes where it is not safe. */
+/** Returns a `printf` format that prints `text`, with octal escapes for unsafe characters. */
 function formatOf(text: string): string {
   return text
     .replace(/[\\%]/g, (character) => character + character)

@@ -1,6 +1,6 @@
-/** A command line taken apart as a shell does it, without expansions: quotes and backslashes, nothing else. */
+/** Splits a command line like a shell. Handles quotes and backslashes, but no expansions. */
 
-/** The words; undefined where a quote is never closed. */
+/** Returns the words, or undefined if a quote is not closed. */
 export function shellWords(text: string): readonly string[] | undefined {
   const words: string[] = [];
   const piece = /(\s+)|'([^']*)'|"((?:[^"\\]|\\.)*)"|\\(.)|([^\s'"\\]+)/gsy;

@@ -1,24 +1,29 @@
 /**
- * Texts and places in them. A `Span` names a place by offsets into its own source; line and column are computed
+ * Source files and spans. A `Span` stores offsets into its source; lines and columns are computed
  * only when a message is rendered (`position.ts`).
  */
 
-/** A text that was read. `path` is absolute, `name` is how messages call it; `text` has no byte-order mark. */
+/**
+ * A source file. `path` is absolute, `name` is used in messages, and `text` has no byte-order mark.
+ */
 export interface Source {
   readonly path: string;
   readonly name: string;
   readonly text: string;
-  /** Where the file is a link, or is reached through one. */
+  /** Set if the file is a symlink or is reached through one. */
   readonly link?: SourceLink | undefined;
-  /** Parts of the text that must never be printed, beside what every text shows of itself (`diagnostics/redact.ts`). */
+  /**
+   * Ranges that must never be printed, in addition to those that `diagnostics/redact.ts` detects
+   * itself.
+   */
   readonly secrets?: readonly { readonly start: number; readonly end: number }[] | undefined;
 }
 
-/** Where the links on the way to a file lead. */
+/** The resolved paths of a symlinked file. */
 export interface SourceLink {
-  /** The path of the file without links. */
+  /** The file's real path. */
   readonly target: string;
-  /** The relative paths in the file that are only there beside the target, as they are written: absolute. */
+  /** Maps each declared path that exists only relative to the target to its absolute path. */
   readonly paths: Map<string, string>;
 }
 
@@ -29,13 +34,13 @@ export interface Span {
   readonly end: number;
 }
 
-/** A value together with the place where it was written. */
+/** A value with its source location. */
 export interface Spanned<T> {
   readonly value: T;
   readonly span: Span;
 }
 
-/** A bare span of something that has one (a syntax node, an entry), so that what keeps it holds no tree. */
+/** Copies only the span of a node or entry, so that storing it does not keep the tree alive. */
 export function spanOf({ source, start, end }: Span): Span {
   return { source, start, end };
 }
@@ -50,10 +55,13 @@ export function startOf(source: Source): Span {
   return { source, start: 0, end: 0 };
 }
 
-/** The place of what is in no file, but on the command line: messages about it have no position. */
+/**
+ * The span for things that are not in a file, such as command-line arguments. Their messages have
+ * no position.
+ */
 export const nowhere: Span = startOf({ path: '', name: '', text: '' });
 
-/** True for what is in no file. By value, because each part of the built program has its own `nowhere`. */
+/** Whether a span is `nowhere`. Compares by value, because each bundle has its own copy. */
 export function isNowhere({ source }: Span): boolean {
   return source.path === '' && source.name === '' && source.text === '';
 }

@@ -1,31 +1,32 @@
-/** Did-you-mean: the known name nearest to one that is not known. */
+/** "Did you mean" suggestions: finds the known name closest to an unknown one. */
 import { distance } from 'fastest-levenshtein';
 import { foldCase } from './fold-case.js';
 import { memo } from './memo.js';
 import { createNameIndex, type NameIndex } from './name-index.js';
 
-/** Names that are known: a collection of them, or the keys of a map. */
+/** The known names: an iterable, or the keys of a map. */
 export type NameCollection = Iterable<string> | ReadonlyMap<string, unknown>;
 
-/** How often a large collection is gone through before it is worth an index. */
+/** The number of linear searches after which a large collection is indexed. */
 const maxScans = 8;
 const minIndexed = 64;
 const searches = new WeakMap<object, { scans: number; index: NameIndex | undefined }>();
 
-/** From this many characters on a name may differ in so many edits from the one that was meant. */
+/** Pairs of minimum name length and maximum edit distance. */
 const editLimits = [
   [8, 3],
   [5, 2],
   [2, 1],
 ] as const;
 
-/** Longer names have no suggestion: what they cost to compare grows with the square of their length. */
+/** Longer names get no suggestion, because comparing them takes quadratic time. */
 const maxLength = 250;
 
 /**
- * The candidate nearest to `name` by edit distance, if it is near enough to be meant: at most 1 edit for names of 2 to 4
- * characters, 2 for up to 7, 3 for longer ones. Two neighbours in the wrong order are 1 edit, a difference in case is not an edit.
- * Equal distances go to the candidate that comes first by code point; the name itself is never suggested.
+ * Returns the closest candidate by edit distance, if it is a plausible typo: at most 1 edit for
+ * names of 2 to 4 characters, 2 for up to 7, and 3 for longer ones. Swapping adjacent characters is
+ * 1 edit, and case is ignored. Ties go to the candidate that sorts first. Never returns `name`
+ * itself.
  */
 export function nearest(name: string, names: NameCollection): string | undefined {
   const limit = editLimits.find(([length]) => name.length >= length)?.[1] ?? 0;
@@ -40,31 +41,34 @@ function nearestWithin(
 ): string | undefined {
   const index = indexOf(names);
   return index === undefined
-    ? nearestByScan(name, listed(names), limit, except)
+    ? nearestByScan(name, iterateNames(names), limit, except)
     : index.nearest(name, limit, except);
 }
 
-/** What an unknown name probably means. */
+/** The likely corrections for an unknown name. */
 export interface LikelyNames {
   readonly name: string;
   /** Another name that is only one edit away too, if there is one. */
   readonly rivals: readonly string[];
-  /** True for an obvious typo: one edit away from `name` alone, and not just another member of its series. */
+  /**
+   * True for an obvious typo: only `name` is within one edit, and the two are not a series like
+   * `db1` and `db2`.
+   */
   readonly isCertain: boolean;
 }
 
 /** The nearest name, and how certain it is; undefined if none is near. `names` must not be an iterator. */
-export function likelyNames(written: string, names: NameCollection): LikelyNames | undefined {
-  const name = nearest(written, names);
+export function likelyNames(unknownName: string, names: NameCollection): LikelyNames | undefined {
+  const name = nearest(unknownName, names);
   if (name === undefined) return undefined;
-  const edits = editsBetween(foldCase(written), foldCase(name));
-  const rival = edits > 1 ? undefined : nearestWithin(written, names, edits, name);
+  const edits = editsBetween(foldCase(unknownName), foldCase(name));
+  const rival = edits > 1 ? undefined : nearestWithin(unknownName, names, edits, name);
   if (rival !== undefined) return { name, rivals: [rival], isCertain: false };
-  const isCertain = edits === 0 || (edits === 1 && !isSameSeries(written, name));
+  const isCertain = edits === 0 || (edits === 1 && !isSameSeries(unknownName, name));
   return { name, rivals: [], isCertain };
 }
 
-/** Names such as `db1` and `db2`, or `zone_a` and `zone_b`, are near on purpose: they differ in a number or a short word. */
+/** Names such as `db1` and `db2`, or `zone_a` and `zone_b`, are similar on purpose: they differ in a number or a short word. */
 function isSameSeries(first: string, second: string): boolean {
   const labelsOf = (name: string): string =>
     (name.match(/\p{N}+|\p{Lu}?\p{Ll}+|\p{L}+/gu) ?? [])
@@ -73,24 +77,24 @@ function isSameSeries(first: string, second: string): boolean {
   return labelsOf(first) !== labelsOf(second);
 }
 
-function listed(names: NameCollection): Iterable<string> {
+function iterateNames(names: NameCollection): Iterable<string> {
   return names instanceof Map
     ? (names as ReadonlyMap<string, unknown>).keys()
     : (names as Iterable<string>);
 }
 
-/** The index of a large collection that many names are looked for in; undefined for any other. */
+/** Returns an index if the collection is large and searched often; otherwise undefined. */
 function indexOf(names: NameCollection): NameIndex | undefined {
   const size = sizeOf(names);
   if (size === undefined || size < minIndexed) return undefined;
   const lookup = memo(searches, names, () => ({ scans: 0, index: undefined }));
   if (++lookup.scans <= maxScans) return undefined;
-  lookup.index ??= createNameIndex(listed(names)[Symbol.iterator]());
+  lookup.index ??= createNameIndex(iterateNames(names)[Symbol.iterator]());
   lookup.index.grow(size);
   return lookup.index;
 }
 
-/** How many names there are, for a collection to which names are only added. */
+/** Returns the size of a map, set or array. Indexing assumes that collections only grow. */
 function sizeOf(names: NameCollection): number | undefined {
   if (names instanceof Map || names instanceof Set) return names.size;
   return Array.isArray(names) ? names.length : undefined;
@@ -120,13 +124,15 @@ function nearestByScan(
   return best;
 }
 
-/** Insertions, deletions and replacements that lead from one text to the other; a swap of neighbours counts once. */
+/**
+ * Returns the Levenshtein distance, except that a single swap of adjacent characters counts as 1.
+ */
 function editsBetween(first: string, second: string): number {
   const edits = distance(first, second);
   return edits === 2 && isSwap(first, second) ? 1 : edits;
 }
 
-/** True if the texts differ only by two neighbours in the other order. */
+/** Whether the strings differ only by a swap of adjacent characters. */
 function isSwap(first: string, second: string): boolean {
   if (first.length !== second.length) return false;
   let start = 0;
@@ -138,18 +144,18 @@ function isSwap(first: string, second: string): boolean {
   );
 }
 
-/** The question that proposes a name. */
+/** Formats a suggestion as a question. */
 export function didYouMean(name: string): string {
   return `did you mean \`${name}\`?`;
 }
 
 const maxListed = 12;
 
-/** Lists the names for a help text; undefined if there are none or many. */
+/** Lists the names for a help message; undefined if there are none or too many. */
 export function knownNames(names: NameCollection): string | undefined {
   const size = sizeOf(names) ?? 0;
   if (size === 0 || size > maxListed) return undefined;
-  return `known: ${[...listed(names)].map((name) => `\`${name}\``).join(', ')}`;
+  return `known: ${[...iterateNames(names)].map((name) => `\`${name}\``).join(', ')}`;
 }
 
 /**
@@ -157,8 +163,8 @@ export function knownNames(names: NameCollection): string | undefined {
  * For a name in a file, `unknownNameHelp` of `syntax/advice.ts` also suggests the edit.
  */
 export function suggestion(name: string, names: NameCollection): string | undefined {
-  const candidates = sizeOf(names) === undefined ? [...listed(names)] : names;
-  const near = nearest(name, candidates) ?? fullName(name, [...listed(candidates)]);
+  const candidates = sizeOf(names) === undefined ? [...iterateNames(names)] : names;
+  const near = nearest(name, candidates) ?? fullName(name, [...iterateNames(candidates)]);
   return near === undefined ? knownNames(candidates) : didYouMean(near);
 }
 

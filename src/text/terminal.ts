@@ -1,7 +1,8 @@
 /**
- * Text that is safe and well measured on a terminal. Nothing that a terminal or a reader could take for a command
- * survives: control characters, characters that reorder or hide text, and halves of surrogate pairs are written as
- * escapes. All text of the user's goes through here on its way to a person. Widths follow Unicode's East Asian Width as terminals apply it.
+ * Escapes and measures text for a terminal. Control characters, characters that reorder or hide
+ * text, and lone surrogates are escaped, so that input cannot control the terminal or mislead the
+ * reader. All user input passes through here before it is displayed. Widths follow Unicode's East
+ * Asian Width, as terminals apply it.
  */
 
 /** Controls, line separators, bidirectional and invisible formatting, tags, halves of surrogate pairs, and the noncharacters that YAML forbids. */
@@ -10,12 +11,12 @@ const unsafe =
 
 const shortEscapes: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\t': '\\t' };
 
-/** The text with every unsafe character written as an escape (`\x1b`, `\u202e`), line breaks and tabs too. */
+/** Escapes every unsafe character (`\x1b`, `\u202e`), including line breaks and tabs. */
 export function escapeControls(text: string): string {
   return text.replace(unsafe, escapeOf);
 }
 
-/** The same for text of several lines, which stay lines; colours may be kept that the text has been given. */
+/** Like `escapeControls`, but keeps line breaks and, optionally, colour codes. */
 export function escapeLines(text: string, keepsColours = false): string {
   if (/^[\n\x20-\x7e]*$/.test(text)) return text;
   return text
@@ -24,12 +25,12 @@ export function escapeLines(text: string, keepsColours = false): string {
     .join('');
 }
 
-/** A colour, as `styleText` of Node and this program write it. */
+/** An ANSI colour code, as written by Node's `styleText` and by this program. */
 const colour = '\u001b\\[\\d+(?:;\\d+)*m';
 const colourOrBreak = new RegExp(`(\\n|${colour})`);
 const colourOrLayout = new RegExp(`([\\t\\n]|${colour})`);
 
-/** A JSON document that means the same, and holds no unsafe character but its line breaks. */
+/** Escapes unsafe characters in JSON without changing its value. Keeps line breaks. */
 export function escapeJson(json: string): string {
   if (/^[\n\x20-\x7e]*$/.test(json)) return json;
   return json.replace(unsafe, (characters) =>
@@ -37,14 +38,14 @@ export function escapeJson(json: string): string {
   );
 }
 
-/** Each UTF-16 unit as JSON and JavaScript write it. */
+/** Escapes each UTF-16 code unit as `\uXXXX`. */
 function unitsOf(text: string): string {
   return Array.from({ length: text.length }, (_, index) => text.charCodeAt(index).toString(16))
     .map((digits) => `\\u${digits.padStart(4, '0')}`)
     .join('');
 }
 
-/** What is printed as it is, as a terminal may see it; line breaks and tabs stay, and colours that it has been given. */
+/** Escapes raw output for a terminal. Keeps line breaks, tabs and, optionally, colour codes. */
 export function escapeForTerminal(text: string, keepsColours = false): string {
   if (/^[\t\n\x20-\x7e]*$/.test(text)) return text;
   return text
@@ -53,7 +54,7 @@ export function escapeForTerminal(text: string, keepsColours = false): string {
     .join('');
 }
 
-/** True for a text that holds an unsafe character. */
+/** Whether a string contains an unsafe character. */
 export function isUnsafe(text: string): boolean {
   return text.search(unsafe) >= 0;
 }
@@ -67,7 +68,7 @@ function escapeOf(character: string): string {
   return code < 0x10000 ? `\\u${digits.padStart(4, '0')}` : `\\u{${digits}}`;
 }
 
-/** One character as a person sees it: its range in the text, what to print for it, and how many columns that takes. */
+/** One grapheme: its range in the input, its printable form and its display width. */
 export interface Cell {
   readonly start: number;
   readonly end: number;
@@ -78,7 +79,7 @@ export interface Cell {
 const tabStop = 4;
 let graphemes: Intl.Segmenter | undefined;
 
-/** The cells of a piece of a line that starts at `column`; tabs become blanks up to the next multiple of four columns. */
+/** Splits part of a line into cells, starting at `column`. Expands tabs to four-column stops. */
 export function cellsOf(line: string, column = 0): Cell[] {
   const cells: Cell[] = [];
   for (const { segment, index } of segmentsOf(line)) {
@@ -98,7 +99,7 @@ function segmentsOf(line: string): Iterable<{ readonly segment: string; readonly
   return graphemes.segment(line);
 }
 
-/** Columns of one grapheme: those of its widest character, since the others combine with it. */
+/** A grapheme is as wide as its widest character, since the others combine with it. */
 function widthOf(grapheme: string): number {
   if (/[\p{Emoji_Presentation}\ufe0f]/u.test(grapheme)) return 2;
   let width = 0;

@@ -1,6 +1,6 @@
-/** Prose for a terminal. */
+/** Word wrapping for terminal output. */
 
-/** Words on lines of at most `width` columns, each after `indent`; a word that is longer has a line of its own. */
+/** Wraps text to `width` columns, including `indent`. A longer word gets its own line. */
 export function wrap(text: string, width: number, indent = ''): string {
   const lines: string[] = [];
   let line = '';

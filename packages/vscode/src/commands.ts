@@ -49,7 +49,7 @@ export async function diffAgainstHead(server: Server, views: TextViews): Promise
   await views.show('Changes since HEAD', stdout, folder);
 }
 
-/** `resource` is the file whose title bar has the button, if the command was started there. */
+/** Opens the report. If the command was run from an editor's title bar, `resource` is that file. */
 export async function openReport(
   server: Server,
   reports: Reports,

@@ -11,7 +11,7 @@ import { showStatus } from './status.js';
 import { TextViews } from './text-views.js';
 import { validateWorkspace } from './validate.js';
 
-/** What other extensions get from `exports`. */
+/** The API that other extensions get through `exports`. */
 export type Api = Pick<Server, 'status'>;
 
 let activeServer: Server | undefined;

@@ -1,4 +1,6 @@
-/** Finds the inventories that a command applies to, and saves them: the program reads files, not editors. */
+/**
+ * Finds the inventories that a command applies to, and saves them because commands read from disk.
+ */
 import { existsSync } from 'node:fs';
 import { CancellationError, languages, window, workspace, type Uri } from 'vscode';
 import { documentSelector, type Server } from './server.js';
@@ -16,12 +18,12 @@ export async function findInventories(server: Server, file?: Uri): Promise<[Uri,
   const owners = file?.scheme === 'file' ? await server.inventories(file) : [];
   const inventories = owners.length > 0 ? owners : await server.inventories();
   // The server also knows files that were deleted but are still open.
-  const [first, ...others] = inventories.filter(({ fsPath }) => existsSync(fsPath));
+  const [first, ...rest] = inventories.filter(({ fsPath }) => existsSync(fsPath));
   if (first === undefined)
     throw new Error(
       'This workspace has no inventory. Run "Inventory: Create Inventory…", or set inventoryScript.inventory.',
     );
-  return [first, ...others];
+  return [first, ...rest];
 }
 
 /** Like `findInventories`, but asks the user to choose if there are several. */

@@ -1,4 +1,4 @@
-/** The commands that the server's code lenses run. Their arguments arrive as JSON of the protocol. */
+/** The commands that the server's code lenses run. Their arguments are plain LSP objects. */
 import { commands, Location, Position, Range, Uri } from 'vscode';
 import type * as protocol from 'vscode-languageclient';
 

@@ -67,23 +67,25 @@ export class Problems implements Disposable {
     const liveKeys = new Set(live.map(keyOf));
     const validated = this.#validated
       .get(uri.toString())
-      ?.filter((each) => !liveKeys.has(keyOf(each)));
-    const diagnostics = withoutEchoes(uri, [...live, ...(validated ?? [])]);
+      ?.filter((diagnostic) => !liveKeys.has(keyOf(diagnostic)));
+    const diagnostics = withoutDuplicates(uri, [...live, ...(validated ?? [])]);
     // Setting diagnostics raises the event that calls this method.
-    const shown = this.#collection.get(uri) ?? [];
+    const published = this.#collection.get(uri) ?? [];
     if (
-      diagnostics.length !== shown.length ||
-      diagnostics.some((diagnostic, index) => diagnostic !== shown[index])
+      diagnostics.length !== published.length ||
+      diagnostics.some((diagnostic, index) => diagnostic !== published[index])
     )
       this.#collection.set(uri, diagnostics);
   }
 }
 
 /** Omits syntax errors on lines where another extension already shows one. */
-function withoutEchoes(uri: Uri, diagnostics: Diagnostic[]): Diagnostic[] {
+function withoutDuplicates(uri: Uri, diagnostics: Diagnostic[]): Diagnostic[] {
   if (diagnostics.length === 0) return diagnostics;
-  const others = languages.getDiagnostics(uri).filter(({ source }) => otherParsers.has(source));
-  const lines = new Set(others.map(({ range }) => range.start.line));
+  const parserErrors = languages
+    .getDiagnostics(uri)
+    .filter(({ source }) => otherParsers.has(source));
+  const lines = new Set(parserErrors.map(({ range }) => range.start.line));
   return diagnostics.filter(
     (diagnostic) => !commonCodes.has(codeOf(diagnostic)) || !lines.has(diagnostic.range.start.line),
   );

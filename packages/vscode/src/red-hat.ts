@@ -1,7 +1,8 @@
 /**
- * Selects the schema that Red Hat's YAML extension uses for inventories. By itself, it takes every `inventory.yaml` for one of
- * Ansible's static inventories and reports false errors. Our schema would repeat the messages of the language server, so it only
- * applies when the server is not running; otherwise the extension gets a schema that accepts everything.
+ * Selects the schema that Red Hat's YAML extension uses for inventories. By default, it treats
+ * every `inventory.yaml` as a static Ansible inventory and reports false errors. Our schema would
+ * duplicate the language server's diagnostics, so it only applies when the server is not running;
+ * otherwise the extension gets a schema that accepts everything.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

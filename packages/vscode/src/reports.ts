@@ -1,4 +1,6 @@
-/** Shows the page of `report` in a web view, one for each inventory, and renews it when a file of that inventory is saved. */
+/**
+ * Shows each inventory's HTML report in a webview, and refreshes it when one of its files is saved.
+ */
 import { createHash } from 'node:crypto';
 import {
   languages,
@@ -13,8 +15,9 @@ import { folderOf, run } from './run.js';
 import { documentSelector, type Server } from './server.js';
 
 /**
- * The page navigates by the fragment of its address, but web views only scroll when such a link is clicked. This script follows the
- * links, returns to the same view when the page is renewed, and removes the editor's default styles.
+ * The page navigates by URL fragment, but a webview only scrolls when such a link is clicked. This
+ * script follows the links, restores the current view after a refresh, and removes the editor's
+ * default styles.
  */
 const adapter = `{
   const editor = acquireVsCodeApi();
@@ -76,7 +79,7 @@ export class Reports implements Disposable {
     return panel;
   }
 
-  /** The page keeps its content security policy, which is only extended by the digest of the adapter. */
+  /** Renders the report. Its content security policy is extended only by the adapter's hash. */
   async #render(inventory: Uri): Promise<string> {
     const { stdout, stderr } = await run(this.server.program(), folderOf(inventory), [
       'report',

@@ -1,4 +1,4 @@
-/** Runs a command of the program, for features that are not a part of the language server. */
+/** Runs CLI commands, for features that the language server does not provide. */
 import { execFile } from 'node:child_process';
 import { dirname } from 'node:path';
 import { CancellationError, ProgressLocation, Uri, window, workspace } from 'vscode';
@@ -18,8 +18,9 @@ export function folderOf(file: Uri): Uri {
 }
 
 /**
- * Resolves for every exit code. Rejects if the program cannot run or the user cancels it, and in an untrusted workspace, where
- * commands could start programs from its Git configuration or send credentials to the address of a state.
+ * Runs a command and resolves whatever its exit code. Rejects if the program cannot start or the
+ * user cancels it. Also rejects in an untrusted workspace, where a command could run programs from
+ * the Git configuration or send credentials to a state's URL.
  */
 export async function run(
   program: Program,

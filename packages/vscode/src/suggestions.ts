@@ -1,4 +1,4 @@
-/** Completion that the server cannot provide by itself: when its menu opens, and the template for an empty file. */
+/** Client-side completion: decides when the menu opens, and offers a template for empty files. */
 import { commands, CompletionItem, CompletionItemKind, SnippetString, window } from 'vscode';
 import type { LanguageClient, Middleware } from 'vscode-languageclient/node';
 import snippets from '../snippets.json' with { type: 'json' };
@@ -6,7 +6,7 @@ import snippets from '../snippets.json' with { type: 'json' };
 /** The editor's command that opens the menu. The server attaches it to items after which more can be completed. */
 export const triggerSuggest = 'editor.action.triggerSuggest';
 
-/** The ends of lines after which a key or a value is due. */
+/** Matches a line that ends where a key or value is expected. */
 const unfinished = /[ [{./<]$/;
 
 /**

@@ -15,10 +15,10 @@ import type { DiagnosticsByFile, Problems } from './problems.js';
 import { folderOf, run } from './run.js';
 import type { Server } from './server.js';
 
-/** A text with a location, as `validate --format json` prints it. Lines and columns start at 1. */
+/** A message and its location in `validate --format json`. Lines and columns start at 1. */
 interface Note {
   readonly message: string;
-  /** Missing, like the numbers, if the text has no location. */
+  /** Absent, along with the lines and columns, if the message has no location. */
   readonly file?: string;
   readonly line: number;
   readonly column: number;

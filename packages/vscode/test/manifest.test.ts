@@ -1,4 +1,4 @@
-/** What the extension contributes without code: its snippets are valid, and its settings and commands are documented. */
+/** Checks that the extension's snippets are valid and its settings and commands are documented. */
 import { readFileSync } from 'node:fs';
 import { expect } from 'chai';
 import { validatePath } from '../../../src/pipeline.js';
@@ -6,7 +6,7 @@ import { memorySystem } from '../../../test/support/memory-system.js';
 import manifest from '../manifest.json' with { type: 'json' };
 import snippets from '../snippets.json' with { type: 'json' };
 
-describe('the manifest of the extension', () => {
+describe('the extension manifest', () => {
   it('has every command and setting described in the README', () => {
     const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
     const { commands, configuration } = manifest.contributes;

@@ -13,7 +13,7 @@ const surroundings = {
   isTrusted: true,
 };
 
-describe('the program of the extension', () => {
+describe('the program that the extension runs', () => {
   for (const [setting, path] of Object.entries({
     'inventory-script': 'inventory-script',
     '/opt/my tools/program': '/opt/my tools/program',

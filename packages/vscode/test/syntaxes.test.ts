@@ -13,7 +13,7 @@ interface Grammar {
   ): { tokens: { startIndex: number; endIndex: number; scopes: string[] }[]; ruleStack: unknown };
 }
 
-/** Texts, and the tokens that our grammars find in them as `text=first word of the scope`. */
+/** YAML samples and their expected tokens, each as `text=first word of the scope`. */
 const cases: Readonly<Record<string, string>> = {
   'a: "x ${net.ips[0].v4}"': 'net=entity ips=variable 0=constant v4=variable',
   'a: ${net.id}': 'net=entity id=variable',

@@ -1,6 +1,6 @@
 /**
  * The packaged extension in a real VS Code. All tests share one window on a copy of `fixtures/fleet`, which starts in Restricted
- * Mode. `UPDATE_GOLDEN=1` also renews the pictures in `images/`.
+ * Mode. `UPDATE_GOLDEN=1` also updates the screenshots in `images/`.
  */
 import { execFileSync } from 'node:child_process';
 import {
@@ -67,7 +67,7 @@ describe('the extension in VS Code', function () {
     expect(statSync(join(home, 'extension.vsix')).size).to.be.below(3_000_000);
   });
 
-  it('runs no program of an untrusted workspace', async () => {
+  it('does not run programs from an untrusted workspace', async () => {
     await workbench.open(web);
     await workbench.command('inventoryScript.diff');
     await workbench.sees(notification, 'disabled in Restricted Mode');
@@ -114,7 +114,7 @@ describe('the extension in VS Code', function () {
     });
   });
 
-  it('leads from an empty file to an inventory with an upstream', async () => {
+  it('builds an inventory with an upstream from an empty file by completion', async () => {
     const draft = 'draft/inventory.yaml';
     mkdirSync(join(folder, 'draft'));
     writeFileSync(join(folder, draft), '');
@@ -173,7 +173,7 @@ describe('the extension in VS Code', function () {
   it('shows the hosts of a lens', async () => {
     await workbench.open(web);
     await eventually(async () => {
-      // The editor replaces the elements of lenses whenever it renews them, which can swallow a click.
+      // The editor recreates lens elements on every refresh, which can swallow a click.
       await workbench.page
         .locator('.codelens-decoration a', { hasText: '5 hosts' })
         .first()
@@ -254,7 +254,7 @@ describe('the extension in VS Code', function () {
       expect(targets).to.include(`${web}#L11,7`);
     });
 
-    it('opens the report of the chosen inventory, follows its links and renews it', async () => {
+    it('opens the report of the chosen inventory, follows its links and refreshes it', async () => {
       await workbench.open('tags.yaml');
       await Promise.all([
         workbench.command('inventoryScript.report'),
@@ -309,10 +309,10 @@ describe('the extension in VS Code', function () {
       await workbench.expectServer('setting');
     });
 
-    describe('beside yaml-language-server', () => {
+    describe('alongside yaml-language-server', () => {
       before(() => workbench.command('yaml.start'));
 
-      it('leaves static inventories their schema', async () => {
+      it('does not override the schema of static inventories', async () => {
         await workbench.open('static/inventory.yaml');
         await workbench.expectProblems('static/inventory.yaml', ['other: Missing property "all".']);
       });

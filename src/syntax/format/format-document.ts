@@ -12,9 +12,9 @@ import { layOut } from './layout.js';
 type FormatRange = Pick<Span, 'start' | 'end'>;
 
 /**
- * The edits that format a source, in order; none if it is formatted already. With a `range`, only
- * its lines are formatted, or else the top-level keys around it, if indenting those lines alone
- * would change a value. A text with syntax errors has no edits, and the errors are returned.
+ * Returns the edits that format a source, in order. With a `range`, formats only its lines, or the
+ * enclosing top-level sections if reindenting those lines alone would change a value. A source with
+ * syntax errors yields those errors and no edits.
  */
 export function formatDocument(source: Source, range?: FormatRange): Outcome<readonly TextEdit[]> {
   const { text } = source;

@@ -14,7 +14,7 @@ const syntaxCharacters = /[{}[\]"'\\#*]/;
 /** Without quotes, editing `1.2.3` to `1.3` would turn it into a number. */
 const versionLike = /^\d/;
 
-/** Whether a quoted scalar is the same string without its quotes, to every reader of YAML. */
+/** Whether every YAML parser would read a quoted scalar as the same string without its quotes. */
 export function hasNeedlessQuotes(text: string, { start, end, depth }: Token): boolean {
   const content = text.slice(start + 1, end - 1);
   return (

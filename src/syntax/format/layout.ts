@@ -1,6 +1,6 @@
 /**
- * The edits that format a valid YAML text. They only change whitespace and remove quotes, so no edit
- * contains a value. Lines are never joined or split.
+ * Computes the edits that format valid YAML. They only change whitespace and remove quotes, so no
+ * edit contains a value. Lines are never joined or split.
  */
 import { lineBreakOf, skipBlanks } from '../scan/characters.js';
 import { isProperty, type Token } from '../scan/token.js';
@@ -31,9 +31,9 @@ interface Layout extends Nesting {
   readonly text: string;
   readonly lineBreak: string;
   readonly replace: Replace;
-  /** True for a text in braces, which other programs may read as JSON. */
+  /** True for a document in braces, which other programs may read as JSON. */
   readonly keepsQuotes: boolean;
-  /** The comments on the latest lines that are in one column. */
+  /** The current run of trailing comments that share a column. */
   readonly sideComments: SideComment[];
   /** The number of line breaks since the last of them. */
   linesSinceComment: number;
@@ -46,7 +46,7 @@ interface Layout extends Nesting {
   blockHeader: string | undefined;
 }
 
-/** The edits for a text with these tokens, in order and without overlaps. */
+/** Returns the formatting edits, in order and without overlaps. */
 export function layOut(text: string, tokens: readonly Token[]): LayoutEdit[] {
   const edits: LayoutEdit[] = [];
   const content = tokens.filter(({ kind }) => kind !== 'comment');

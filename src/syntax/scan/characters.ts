@@ -84,7 +84,7 @@ export function startOfPreviousLine(text: string, start: number): number {
   return startOfLine(text, start - (text[start - 2] === '\r' && text[start - 1] === '\n' ? 2 : 1));
 }
 
-/** The line break that the first line of a text ends with; LF if there is none. */
+/** Returns the first line's line ending, or LF if it has none. */
 export function lineBreakOf(text: string): string {
   return text.slice(endOfLine(text, 0), startOfNextLine(text, 0)) || '\n';
 }

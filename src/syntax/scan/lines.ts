@@ -1,6 +1,6 @@
 /**
  * Scans one line of block YAML without its context: dashes, key, value and comment. For callers
- * that start in the middle of a large text, such as at a cursor.
+ * that start in the middle of a large file, such as at a cursor.
  */
 import {
   endOfLine,
@@ -71,7 +71,10 @@ export function* linesFrom(text: string, start: number, maxLines = Infinity): Ge
   }
 }
 
-/** The last search that went further back than this many characters is kept: it repeats with each key typed in a long list. */
+/**
+ * The last search that went back further than this is cached, because it repeats on every keystroke
+ * in a long list.
+ */
 const maxUncachedDistance = 16_384;
 let longSearch:
   | {
@@ -100,7 +103,7 @@ export function parentLine(text: string, child: Line, column: number): Line | un
 
 function searchParent(text: string, column: number, isItem: boolean): Line | undefined {
   for (let start = text.length; start > 0 && (column > 0 || isItem);) {
-    // This passes every line of a long list, so it looks only at line feeds and first characters.
+    // This visits every line of a long list, so it only checks line feeds and first characters.
     start = start < 2 ? 0 : text.lastIndexOf('\n', start - 2) + 1;
     const content = skipBlanks(text, start);
     const indent = content - start;

@@ -1,6 +1,6 @@
 /**
- * Where scalars, keys, tags and anchors end, by PyYAML's rules. This is the only definition of a
- * key outside the parsers. Every function accepts broken text.
+ * Finds the ends of scalars, keys, tags and anchors by PyYAML's rules. This is the only definition
+ * of a key outside the parsers. Every function accepts invalid YAML.
  */
 import {
   endOfLine,
@@ -112,14 +112,14 @@ export function isQuote(character: string | undefined): character is '"' | "'" {
   return character === '"' || character === "'";
 }
 
-/** The text between quotes, or the text itself. Only the escapes of JSON are replaced. */
-export function unquoted(written: string): string {
-  const quote = written[0];
-  if (!isQuote(quote) || written.length < 2 || !written.endsWith(quote)) return written;
-  const content = written.slice(1, -1);
+/** Strips a scalar's quotes, if any. Of the backslash escapes, only JSON's are decoded. */
+export function unquoted(rawText: string): string {
+  const quote = rawText[0];
+  if (!isQuote(quote) || rawText.length < 2 || !rawText.endsWith(quote)) return rawText;
+  const content = rawText.slice(1, -1);
   if (quote === "'") return content.replaceAll("''", "'");
   try {
-    return content.includes('\\') ? String(JSON.parse(written)) : content;
+    return content.includes('\\') ? String(JSON.parse(rawText)) : content;
   } catch {
     return content;
   }

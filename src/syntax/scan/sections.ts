@@ -1,5 +1,5 @@
 /**
- * Divides a text into its top-level keys, and their lists into items, by indentation alone. This
+ * Divides a file into its top-level keys, and their lists into items, by indentation alone. This
  * takes a few milliseconds for a megabyte. A line in brackets can be indented like a key or an
  * item; `isBoundary` rules that out.
  */
@@ -18,7 +18,7 @@ export interface Section {
   readonly end: number;
 }
 
-/** The sections of a text, in order. The lines before the first key belong to none. */
+/** Returns the top-level sections in order. Lines before the first key are not included. */
 export function scanSections(text: string): Section[] {
   // A line break is much faster to search for than the start of a line.
   const lineStarts = Array.from(text.matchAll(/\n(?!- )[^\s#]/g), ({ index }) => index + 1);

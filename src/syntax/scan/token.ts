@@ -1,4 +1,4 @@
-/** The tokens of a YAML text. Only whitespace lies between two tokens. */
+/** YAML tokens. Only whitespace lies between two tokens. */
 
 export type TokenKind =
   | 'plain'

@@ -1,7 +1,7 @@
 /**
- * The tolerant scanner: any text in, its tokens out, in linear time. On valid YAML it agrees with
- * the parser. On broken YAML the damage stays local: a quote that is not closed ends with its line,
- * and a bracket that is not closed ends with the lines that are indented below its key or dash.
+ * An error-tolerant scanner that tokenizes any input in linear time. On valid YAML it agrees with
+ * the parser. On invalid YAML the damage stays local: an unclosed quote ends with its line, and an
+ * unclosed bracket ends with the block indented under its key or dash.
  */
 import { memo } from '../../text/memo.js';
 import type { Source, Span } from '../../text/source.js';
@@ -39,13 +39,13 @@ interface Scanner {
   depth: number;
   /** The kind of the last token that is not a comment. */
   lastKind: TokenKind | undefined;
-  /** The first token of what becomes a key if a colon follows. */
+  /** The first token of a potential key, which a following colon would confirm. */
   key: OpenToken | undefined;
   /** True after the colon of a key, where no other entry can start on the same line. */
   isInValue: boolean;
   /** The offset of the outermost open bracket. */
   flowStart: number;
-  /** The last look ahead. Brackets before its end share its result, which keeps the work linear. */
+  /** The last lookahead. Brackets before its end share its result, which keeps the work linear. */
   lookahead: { readonly end: number; readonly isClosed: boolean };
 }
 
@@ -62,7 +62,7 @@ const kindsByCharacter: ReadonlyMap<string, TokenKind> = new Map([
   ['*', 'alias'],
 ]);
 
-/** The tokens of a text, in order. Never fails. */
+/** Returns all tokens in order. Never fails. */
 export function scanTokens(text: string, options: ScanOptions = {}): Token[] {
   return [...streamTokens(text, options)];
 }
@@ -74,7 +74,10 @@ export function lastToken(text: string, options: ScanOptions): Token | undefined
   return last;
 }
 
-/** The tokens one by one, for texts of any size. `startsEntry` of a key is set only once its colon has been read. */
+/**
+ * Yields tokens lazily, for input of any size. A key's `startsEntry` is set only once its colon has
+ * been read.
+ */
 export function* streamTokens(text: string, options: ScanOptions): Generator<Token> {
   const { start = 0, end = text.length, isStrict = false } = options;
   const scanner = createScanner(text, start, startOfLine(text, start), isStrict);

@@ -17,7 +17,7 @@ import { findExtensionTools, findWorkbench } from '../../../../scripts/vscode-to
 
 export const projectRoot = fileURLToPath(new URL('../../../..', import.meta.url));
 
-/** Steps that end what was started. The caller runs them in reverse order, even if the start fails. */
+/** Teardown steps. The caller runs them in reverse order, even if the launch fails. */
 export type Cleanups = (() => unknown)[];
 
 /** How long a test waits for one condition. */
@@ -53,7 +53,7 @@ const settings = {
   'yaml.schemas': { './static-inventory.json': 'inventory.yaml' },
 };
 
-/** The manifests of the extensions that only tests need, by the name of their source. */
+/** The manifests of the test-only extensions, keyed by source file name. */
 const testExtensions = {
   probe: {
     publisher: 'test',

@@ -8,7 +8,7 @@ import * as vscode from 'vscode';
 import { createMessageConnection } from 'vscode-languageserver-protocol/node';
 import type { Api } from '../../src/extension.js';
 
-/** What a function of a test receives. Paths are relative to the workspace. */
+/** The API passed to functions that tests evaluate. Paths are relative to the workspace. */
 export const host = {
   vscode,
   uri: (path: string) =>

@@ -1,4 +1,4 @@
-/** What tests do in a running workbench. Paths are relative to the workspace. */
+/** Drives a running workbench from tests. Paths are relative to the workspace. */
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { expect } from 'chai';
@@ -27,7 +27,10 @@ export class Workbench {
     private readonly probe: MessageConnection,
   ) {}
 
-  /** Runs `action` in the extension host. It cannot use variables around it; parameters and the result travel as JSON. */
+  /**
+   * Runs `action` in the extension host. It cannot capture variables; its parameters and result are
+   * sent as JSON.
+   */
   evaluate<Parameters extends unknown[], Result>(
     action: (api: typeof host, ...parameters: Parameters) => Result,
     ...parameters: Parameters
@@ -63,7 +66,7 @@ export class Workbench {
     );
   }
 
-  /** Opens a file and replaces a text in it, without saving. The cursor ends up after the new text. */
+  /** Opens a file and replaces text in it, without saving. The cursor ends up after the new text. */
   async replace(path: string, oldText: string, newText: string): Promise<void> {
     await this.open(path, oldText);
     await this.evaluate(
@@ -109,7 +112,7 @@ export class Workbench {
     });
   }
 
-  /** Waits for the origin of the running program, or for another state of the server. */
+  /** Waits until the server is running from the given origin, or is in the given state. */
   async expectServer(originOrState: string): Promise<void> {
     await eventually(async () => {
       const server = await this.evaluate(({ status }) => status());
@@ -173,10 +176,10 @@ export class Workbench {
     });
   }
 
-  /** With `UPDATE_GOLDEN=1`, replaces a picture of the extension's README. */
+  /** With `UPDATE_GOLDEN=1`, updates a screenshot in the extension's README. */
   async picture(name: string): Promise<void> {
     if (process.env.UPDATE_GOLDEN !== '1') return;
-    // Colours and lenses arrive later than what the test has waited for.
+    // Colours and code lenses may still be loading when the test's own condition is met.
     await pause(3000);
     await this.page.screenshot({
       path: join(projectRoot, 'packages/vscode/images', `${name}.png`),
