@@ -1,4 +1,4 @@
-# Prints what each host of an inventory is, without connecting to it:
+# Prints a summary of each host, without connecting to it:
 #   ansible-playbook -i examples/company/web/staging/inventory.yaml examples/company/summary.yml
 - name: Summarise each host
   hosts: all

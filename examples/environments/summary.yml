@@ -1,5 +1,5 @@
 # Prints the tags and services of each host, without connecting to it:
-#   ansible-playbook -i examples/environments/staging/inventory.yaml examples/environments/tell.yml
+#   ansible-playbook -i examples/environments/staging/inventory.yaml examples/environments/summary.yml
 - name: Summarize each host
   hosts: all
   gather_facts: false

@@ -1,5 +1,5 @@
 # Prints the variables and services of each host, without connecting to it:
-#   ansible-playbook -i examples/inventory/richt.yaml examples/inventory/tell.yml
+#   ansible-playbook -i examples/inventory/richt.yaml examples/inventory/summary.yml
 - name: Summarize each host
   hosts: hypervisor
   gather_facts: false

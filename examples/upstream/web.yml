@@ -1,4 +1,4 @@
-# Configures the web servers. Works before and after `network.yml`; tasks that need the network are skipped before:
+# Configures the web servers. Tasks that need the network are skipped until `network.yml` has run:
 #   ansible-playbook -i web/inventory.yaml web.yml
 # It does not connect to the servers, but writes their files to made/.
 - name: Configure web servers

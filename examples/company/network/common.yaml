@@ -1,4 +1,4 @@
-# What both environments of the network share.
+# Definitions shared by the network team's staging and production inventories.
 tags:
   router:
     order: 10

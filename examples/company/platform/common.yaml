@@ -1,4 +1,4 @@
-# What both environments of the platform share.
+# Definitions shared by the platform team's staging and production inventories.
 tags:
   db:
     order: 10

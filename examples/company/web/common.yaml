@@ -1,4 +1,4 @@
-# What both environments of the web servers share.
+# Definitions shared by the web team's staging and production inventories.
 tags:
   web:
     order: 10

@@ -6,7 +6,7 @@ include: [../common/*.yaml]
 vars:
   stage: production
 
-# Every host has these beside its own. The order of `production` is above that of the shared tags, so it gives them other values.
+# Defaults for every host. `production` has a higher order than the shared tags, so it overrides their values.
 host_defaults:
   tags: [production]
   transport: {type: ssh, user: deploy}

@@ -1,4 +1,4 @@
-# Ansible's host patterns, and inventories that it reads together. The fields of an entry: scripts/catalogue.mjs.
+# Ansible's host patterns, and inventories that it reads together. See scripts/catalogue.mjs for the entry format.
 
 ansible/host-pattern:
   cause: >-

@@ -1,8 +1,8 @@
-# Definitions and references, whether a host uses them or not. The fields of an entry: scripts/catalogue.mjs.
+# Definitions and references, whether a host uses them or not. See scripts/catalogue.mjs for the entry format.
 
 check/state:
   cause: >-
-    The `state` section names a place where no state can be kept.
+    The `state` section does not describe a valid storage location.
   example: |
     state: {type: s3, bucket: My_States, key: network/state.json}
     hosts: []
@@ -15,7 +15,7 @@ check/state:
 
 check/duplicate-definition:
   cause: >-
-    The same name is defined twice, usually in two included files. There is no rule which definition would win.
+    The same name is defined twice, usually in two included files. Neither definition takes precedence.
   example:
     inventory.yaml: |
       include: [web.yaml]
@@ -74,8 +74,8 @@ check/host-range:
     hosts:
       - name: web[3:1]
   fix: >-
-    Write the smaller end first: `[1:3]`, `[01:12]`, `[a:f]`, or `[0:20:5]` with a step. Both ends of a padded range have the
-    same number of digits.
+    Write the lower bound first: `[1:3]`, `[01:12]`, `[a:f]`, or `[0:20:5]` with a step. Both ends of a padded range
+    have the same number of digits.
   corrected: |
     hosts:
       - name: web[1:3]
@@ -164,7 +164,7 @@ check/include-order:
 
 check/service-file:
   cause: >-
-    A service is defined both in a `file` and in place, or its file has fields that do not belong there.
+    A service is defined both in a `file` and inline, or its file has fields that do not belong there.
   example:
     inventory.yaml: |
       services:
@@ -226,7 +226,7 @@ check/path:
           main: {path: etc/motd, template: {inline: hello}}
     hosts: []
   fix: >-
-    Write an absolute path of a file. For unit files and drop-ins you can omit `path`.
+    Write an absolute file path. For unit files and drop-ins you can omit `path`.
   corrected: |
     services:
       motd:
@@ -292,7 +292,7 @@ check/owner:
           main: {path: /etc/motd, owner: "root:root", template: {inline: hello}}
     hosts: []
   fix: >-
-    Write the name or the number of one account. User and group are two fields.
+    Write a single account name or numeric ID. `owner` and `group` are separate fields.
   corrected: |
     services:
       motd:
@@ -472,7 +472,7 @@ check/jump-host:
       - {name: bastion, transport: {type: ssh, host: 192.0.2.1}}
       - {name: web1, transport: {type: ssh, proxy_jump: {host: bastoin}}}
   fix: >-
-    Write the name of a host of this inventory. For other hosts, write text as for `ssh -J`.
+    Write the name of a host of this inventory. For other hosts, write a string in the format of `ssh -J`.
   corrected: |
     hosts:
       - {name: bastion, transport: {type: ssh, host: 192.0.2.1}}
@@ -499,7 +499,7 @@ check/transport-user:
     hosts:
       - {name: web1, transport: {type: ssh, user: " admin"}}
   fix: >-
-    Write the name without spaces, and not with `-` at the start.
+    Write the name without spaces or a leading `-`.
   corrected: |
     hosts:
       - {name: web1, transport: {type: ssh, user: admin}}
@@ -535,7 +535,7 @@ check/transport-and-vars:
 
 check/misplaced-marker:
   cause: >-
-    A `!replace`, `!append` or `!unset` is at a place where nothing is merged: outside variables, or inside a list.
+    A `!replace`, `!append` or `!unset` is used where nothing is merged: outside variables, or inside a list.
   example: |
     vars: !replace {timeout: 5}
     hosts: []
@@ -648,7 +648,8 @@ check/similar-variable:
 
 check/group-collision:
   cause: >-
-    Two groups, or a group and a host, have the same name for Ansible. Characters that group names cannot have become `_`.
+    Two groups, or a group and a host, have the same name for Ansible. Characters that are invalid in group names are
+    replaced with `_`.
   example: |
     tags:
       web-eu: {}
@@ -671,7 +672,8 @@ check/expression:
       compose: {rack: "lookup('env', 'RACK')"}
     hosts: []
   fix: >-
-    Correct the expression, and use only variables of the inventory. Whatever needs the outside world belongs in a play.
+    Correct the expression, and use only variables of the inventory. Anything that depends on external state belongs in
+    a play.
   corrected: |
     ansible:
       compose: {rack: "inventory_hostname[:2]"}

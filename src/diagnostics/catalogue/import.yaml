@@ -1,4 +1,4 @@
-# Turning an inventory of Ansible into one of this format. The fields of an entry: scripts/catalogue.mjs.
+# Turning an inventory of Ansible into one of this format. See scripts/catalogue.mjs for the entry format.
 
 import/no-ansible:
   cause: >-
@@ -10,7 +10,7 @@ import/no-ansible:
 
 import/ansible-failed:
   cause: >-
-    Ansible cannot read the sources. The message repeats what Ansible says.
+    Ansible cannot read the sources. The message quotes Ansible's error.
   example:
     hosts: |
       [web
@@ -52,7 +52,8 @@ import/skipped-file:
       web2
   command: import -i sources
   fix: >-
-    Rename the file, or name it with a further `-i`. If it is not a part of the inventory, move it away or pass `--force`.
+    Rename the file, or pass it with an additional `-i`. If it is not a part of the inventory, move it away or pass
+    `--force`.
 
 import/encrypted-file:
   cause: >-
@@ -79,7 +80,7 @@ import/json:
 
 import/name:
   cause: >-
-    A group or a host has a name that tags or hosts cannot have here.
+    A group or a host has a name that is not a valid tag or host name in this format.
   example:
     hosts.yml: |
       _web:
@@ -172,8 +173,8 @@ import/unrelated-depth:
 
 import/file-over-inline:
   cause: >-
-    A value in a `group_vars` file wins over the value of a more specific group, because that one is written in the inventory
-    file itself. Hardly anybody expects that rule of Ansible. The import keeps the value.
+    A value in a `group_vars` file wins over the value of a more specific group, because the latter is set in the
+    inventory file itself. This Ansible precedence rule is easy to overlook. The import keeps the value.
   example:
     hosts: |
       [web]
@@ -188,8 +189,8 @@ import/file-over-inline:
 
 import/unused-value:
   cause: >-
-    A value of the sources wins on no host, and is omitted. Another file or line of the same group or host replaces it, keeping
-    it would change a host, or you passed `--drop-losing`.
+    A value in the sources is omitted because no host ends up using it. Either a later file or line for the same group
+    or host replaces it, or keeping it would change a host's variables, or you passed `--drop-losing`.
   example:
     hosts.yml: |
       web:
@@ -197,20 +198,20 @@ import/unused-value:
         vars: {tier: two}
   command: import -i hosts.yml --drop-losing
   fix: >-
-    Nothing, unless you expected the value to win.
+    No action is needed unless you expected the value to win.
 
 import/host-variable:
   cause: >-
-    A value becomes a variable of single hosts, because no order of tags would give it to exactly the right ones.
+    A value is set on individual hosts, because no order of tags would give it to exactly the right ones.
   situation: >-
     Group `a` wins over group `b` for one variable, and `b` over `a` for another.
   fix: >-
-    Nothing, since every host keeps its value. To have the value in a tag, make the groups agree.
+    No action is needed, since every host keeps its value. To have the value in a tag, make the groups agree.
 
 import/replaced-map:
   cause: >-
-    A map replaces the map of a weaker group, as Ansible does by default. Here maps merge, so the result marks it with
-    `!replace`.
+    A map replaces the map of a lower-precedence group, as Ansible does by default. inventory-script merges maps, so the
+    result marks it with `!replace`.
   example:
     hosts.yml: |
       all:
@@ -220,11 +221,11 @@ import/replaced-map:
           db: {hosts: {db1: }}
   command: import -i hosts.yml
   fix: >-
-    Nothing, if the replacement is intended. To merge the maps, remove `!replace` from the result.
+    No action is needed if the replacement is intended. To merge the maps, remove `!replace` from the result.
 
 import/unused-vars-file:
   cause: >-
-    A variables file is unused: there is no group or host of its name, or Ansible ignores its extension.
+    A variables file is unused: there is no group or host with that name, or Ansible ignores its extension.
   example:
     hosts: |
       [webservers]
@@ -250,7 +251,7 @@ import/host-order:
   situation: >-
     One group lists `a` before `b`, another one `b` before `a`.
   fix: >-
-    Nothing, unless a play depends on the order, for example with `serial` or `groups['web'][0]`.
+    No action is needed unless a play depends on the order, for example with `serial` or `groups['web'][0]`.
 
 import/ansible-warning:
   cause: >-
@@ -271,7 +272,7 @@ import/no-hostvars:
       {"web": {"hosts": ["web1"]}}
   command: import --json hosts.json
   fix: >-
-    If the script has variables for single hosts, add what it prints for `--host NAME` to `_meta.hostvars`.
+    If the script has variables for individual hosts, add what it prints for `--host NAME` to `_meta.hostvars`.
   corrected:
     hosts.json: |
       {"web": {"hosts": ["web1"]}, "_meta": {"hostvars": {"web1": {"http_port": 80}}}}

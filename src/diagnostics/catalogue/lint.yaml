@@ -1,4 +1,4 @@
-# Unused and doubtful configuration. The fields of an entry: scripts/catalogue.mjs.
+# Unused and doubtful configuration. See scripts/catalogue.mjs for the entry format.
 
 lint/unused-tag:
   cause: >-
@@ -99,7 +99,7 @@ lint/unset-variable:
 
 lint/overridden-value:
   cause: >-
-    Every host that could get this value gets another one from a stronger layer, so the value has no effect.
+    Every host that could get this value gets a different one from a higher layer, so the value has no effect.
   example: |
     tags:
       web: {order: 10, vars: {timeout: 5}}
@@ -180,7 +180,7 @@ lint/option-like-value:
 
 lint/version-as-number:
   cause: >-
-    A version such as `1.10` is a number in YAML, and its last zero is lost: Ansible gets 1.1.
+    A version such as `1.10` is a number in YAML, and its trailing zero is lost: Ansible gets 1.1.
   example: |
     hosts: [{name: web1, vars: {app_version: 1.10}}]
   fix: >-
@@ -237,7 +237,7 @@ lint/empty-section:
 
 lint/empty-group:
   cause: >-
-    The condition of a group is true on no host. Plays for that group do nothing.
+    The condition of a group is not true for any host. Plays for that group do nothing.
   example: |
     ansible:
       groups: {large: "memory > 512"}
@@ -253,7 +253,7 @@ lint/empty-group:
 
 lint/shared-values:
   cause: >-
-    `--list` prints at least 5 MB, most of it values that hosts share. Ansible takes long to read them.
+    `--list` prints at least 5 MB, most of it values that hosts share. Ansible is slow to read them.
   example: |
     vars:
       line: &line "a line of the banner that every host shows"
@@ -303,7 +303,7 @@ lint/not-written:
 
 lint/unused-ignore:
   cause: >-
-    A comment silences a message that is not reported at its place. It would hide a future problem.
+    A comment silences a message that is not reported on that line. It would hide a future problem.
   example: |
     # inventory-script: ignore lint/unused-tag
     tags:
@@ -311,7 +311,7 @@ lint/unused-ignore:
     hosts:
       - {name: web1, tags: [web]}
   fix: >-
-    Remove the comment, or the code from it.
+    Remove the code from the comment, or remove the whole comment.
   corrected: |
     tags:
       web: {}

@@ -1,15 +1,14 @@
-# Finding and reading files. The fields of an entry: scripts/catalogue.mjs.
+# Finding and reading files. See scripts/catalogue.mjs for the entry format.
 
 load/not-found:
   cause: >-
-    A file that is named does not exist. Nothing is loaded from it, so definitions that other files rely on may be
-    missing too.
+    A referenced file does not exist. Nothing is loaded from it, so definitions that other files rely on may be missing
+    too.
   example: |
     include: [tgas.yaml]
     hosts: []
   fix: >-
-    Correct the path. A relative path starts at the folder of the file that it is written in, not at the working
-    directory.
+    Correct the path. Paths are relative to the file that contains them, not to the working directory.
   corrected:
     inventory.yaml: |
       include: [tags.yaml]
@@ -28,7 +27,7 @@ load/unreadable:
     tags/web.yaml: |
       tags: {web: {}}
   fix: >-
-    The message names the reason. Name the files of a folder with a glob, and check permissions with `ls -l`.
+    The message names the reason. Use a glob to include the files in a folder, and check permissions with `ls -l`.
   corrected:
     inventory.yaml: |
       include: [tags/*.yaml]
@@ -44,7 +43,7 @@ load/not-text:
 
 load/shebang-needs-plain-text:
   cause: >-
-    A file starts with `#!`, but the system cannot start it. A byte-order mark before the `#!` or a carriage return at
+    A file starts with `#!`, but the system cannot execute it. A byte-order mark before the `#!` or a carriage return at
     the end of the line hides the name of the program.
   situation: >-
     An executable inventory was saved on Windows with CRLF line endings. `ansible-playbook -i inventory.yaml` then fails
@@ -71,7 +70,7 @@ load/include-cycle:
 
 load/include-no-match:
   cause: >-
-    A glob in `include` matches no file. That is allowed, since a folder may still be empty, but it is often a typing error.
+    A glob in `include` matches no file. That is allowed, since a folder may still be empty, but it is often a typo.
   example: |
     include: [tags/*.yml]
     hosts: []
@@ -101,8 +100,8 @@ load/url:
 
 load/ambiguous-folder:
   cause: >-
-    A folder was named in place of an inventory, and it contains both `inventory.yaml` and `inventory.yml`. The program does
-    not guess which one is meant.
+    The inventory path is a folder that contains both `inventory.yaml` and `inventory.yml`. The program does not guess
+    which one is meant.
   example:
     production/inventory.yaml: |
       hosts: [{name: web1}]

@@ -1,4 +1,4 @@
-# Results that are lists, pages and files. The fields of an entry: scripts/catalogue.mjs.
+# Results that are lists, pages and files. See scripts/catalogue.mjs for the entry format.
 
 report/no-value:
   cause: >-
@@ -20,7 +20,8 @@ report/omitted:
       - {name: router1, vars: {ansible_connection: network_cli}}
   command: hosts --format ssh-config
   fix: >-
-    Nothing, if the list does not need it. Otherwise change the value that the message names, or choose another `--format`.
+    No action is needed if the list does not need it. Otherwise change the value that the message names, or choose
+    another `--format`.
 
 report/not-written:
   cause: >-

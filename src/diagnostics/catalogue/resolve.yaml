@@ -1,4 +1,4 @@
-# What the selected hosts get. The fields of an entry: scripts/catalogue.mjs.
+# What the selected hosts get. See scripts/catalogue.mjs for the entry format.
 
 resolve/marker-no-effect:
   cause: >-
@@ -111,7 +111,7 @@ resolve/duplicate-assignment:
 
 resolve/equal-service-order:
   cause: >-
-    Two services of a host have the same `order`, so it is undecided which of them is set up first.
+    Two services of a host have the same `order`, so it is ambiguous which of them is set up first.
   example: |
     services:
       nginx: {order: 10, binaries: {package: {type: deb, package: nginx}}}
@@ -164,7 +164,7 @@ resolve/expression:
     hosts:
       - {name: web1}
   fix: >-
-    Give values that may be missing a default, or remove `strict: true` to skip such hosts.
+    Add a default for values that may be missing, or remove `strict: true` to skip such hosts.
   corrected: |
     ansible:
       strict: true
@@ -247,14 +247,15 @@ resolve/compose-and-transport:
 
 resolve/keyed-group:
   cause: >-
-    The key of a keyed group gives a value that cannot name a group: a number, true or false, an empty text or a secret.
+    The key of a keyed group gives a value that cannot name a group: a number, true or false, an empty string or a
+    secret.
   example: |
     ansible:
       keyed_groups: [{key: rack, prefix: rack}]
     hosts:
       - {name: web1, vars: {rack: 7}}
   fix: >-
-    Turn the value into text, or name the group after another variable.
+    Convert the value to a string, or name the group after another variable.
   corrected: |
     ansible:
       keyed_groups: [{key: rack | string, prefix: rack}]

@@ -1,8 +1,8 @@
-# The shape of one file. The fields of an entry: scripts/catalogue.mjs.
+# The shape of one file. See scripts/catalogue.mjs for the entry format.
 
 schema/unknown-field:
   cause: >-
-    A field does not exist at this place. It may be misspelled, indented wrongly, or a variable that belongs in `vars`.
+    A field is not allowed here. It may be misspelled, indented wrongly, or a variable that belongs in `vars`.
   example: |
     hosts:
       - name: web1
@@ -61,7 +61,7 @@ schema/invalid-value:
 
 schema/invalid-name:
   cause: >-
-    A name contains characters that names cannot have. Names become parts of Ansible groups, variables and file paths.
+    A name contains invalid characters. Names become parts of Ansible groups, variables and file paths.
   example: |
     hosts:
       - name: web 1
@@ -88,7 +88,8 @@ schema/plugin:
 
 schema/no-hosts:
   cause: >-
-    Neither the inventory nor any file that it includes has `hosts`. The file is probably not an inventory, or a part of one.
+    Neither the inventory nor any file that it includes has `hosts`. The file is probably not an inventory, or is only
+    part of one.
   example: |
     tags:
       web: {}

@@ -1,4 +1,4 @@
-# States: where applied values of exports are kept. The fields of an entry: scripts/catalogue.mjs.
+# States: where applied values of exports are kept. See scripts/catalogue.mjs for the entry format.
 
 state/unreadable:
   cause: >-
@@ -11,7 +11,7 @@ state/unreadable:
 
 state/invalid:
   cause: >-
-    A file that should be a state is damaged, or is something else.
+    The state file is damaged, or is not a state file at all.
   example:
     inventory.yaml: |
       exports: {vpc_id: {type: string}}
@@ -20,8 +20,8 @@ state/invalid:
       {"format": 1, "lineage":
   command: exports
   fix: >-
-    Restore the file from a backup. If there is none, remove it and apply again: values that were given with `--set` must
-    then be given again. For a state of Terraform, write `type: terraform` in the `state` section.
+    Restore the file from a backup. If there is none, remove it and apply again: values that were given with `--set`
+    must then be given again. For a Terraform state, write `type: terraform` in the `state` section.
 
 state/newer-format:
   cause: >-
@@ -57,7 +57,8 @@ state/forbidden:
 
 state/unreachable:
   cause: >-
-    The service that keeps the state does not answer, or its answer makes no sense. The request was repeated several times.
+    The service that keeps the state does not respond, or its response is invalid. The request was retried several
+    times.
   situation: >-
     The S3 endpoint is only reachable through a VPN that is not connected.
   fix: >-
@@ -77,8 +78,8 @@ state/locked:
   situation: >-
     A CI job is running `inventory-script apply` on the same inventory, or was killed while it did.
   fix: >-
-    Wait until the other run has finished, for example with `--lock-timeout 60`. The message names the user, the machine and
-    the time. Only if that run no longer exists: `inventory-script state unlock --force`.
+    Wait until the other run has finished, for example with `--lock-timeout 60`. The message names the user, the machine
+    and the time. If you are sure that the run has ended, use `inventory-script state unlock --force`.
 
 state/lock-not-removed:
   cause: >-
@@ -91,7 +92,7 @@ state/lock-not-removed:
 
 state/not-ignored:
   cause: >-
-    A state with unencrypted secrets lies in a Git working tree and is not ignored. The next `git add .` would publish the
+    A state with unencrypted secrets is in a Git working tree and is not ignored. The next `git add .` would publish the
     secrets.
   situation: >-
     `inventory-script apply --allow-sensitive` wrote `.inventory.state.json`, and `.gitignore` does not list it.
@@ -116,7 +117,7 @@ state/type-mismatch:
   situation: >-
     `replicas` was declared as `string` and applied as "three"; now it is declared as `integer`.
   fix: >-
-    Give the value again with `inventory-script apply --set replicas=3`, or change the type back.
+    Set the value again with `inventory-script apply --set replicas=3`, or change the type back.
 
 state/unresolved:
   cause: >-
@@ -135,16 +136,17 @@ state/unresolved:
 
 state/no-version:
   cause: >-
-    An earlier version of a state was requested that is not kept. Only as many versions are kept as `history` in the `state`
-    section says, 10 by default.
+    The requested version is not in the state's history. `history` in the `state` section sets how many versions are
+    kept; the default is 10.
   situation: >-
     `inventory-script state rollback 3` was run after many newer versions, or after `inventory-script state purge`.
   fix: >-
-    Choose one of the versions that `inventory-script state history` lists, or give the values again with `apply --set`.
+    Choose one of the versions that `inventory-script state history` lists, or set the values again with `apply --set`.
 
 state/lineage:
   cause: >-
-    A state would be replaced by one that was not made from it. The two inventories may have nothing to do with each other.
+    A state would be replaced by one that is not derived from it. The two inventories may have nothing to do with each
+    other.
   situation: >-
     `inventory-script state push` was run on an inventory that was already applied at its new place.
   fix: >-
@@ -157,7 +159,7 @@ state/older:
   situation: >-
     A backup was pushed with `inventory-script state push` after another user had applied newer values.
   fix: >-
-    To bring back old values, use `inventory-script state rollback`. If the newer values should go, add `--force`.
+    To bring back old values, use `inventory-script state rollback`. To discard the newer values, add `--force`.
 
 state/sensitive:
   cause: >-
@@ -175,8 +177,8 @@ state/sensitive:
 
 state/vault:
   cause: >-
-    A secret cannot be encrypted or decrypted: the password is missing, unreadable or wrong, several vault IDs could
-    encrypt, or the vault text is damaged.
+    A secret cannot be encrypted or decrypted: the password is missing, unreadable or wrong, it is unclear which vault
+    ID to encrypt with, or the vault text is damaged.
   situation: >-
     `token` was applied with `--vault-id prod@prod.txt`, and is now set again with another password.
   fix: >-
@@ -221,7 +223,7 @@ state/set-literal:
     hosts: []
   command: apply --set zone=example.net
   fix: >-
-    Change the value in the inventory, or replace `value` by `type` there, so that it can be given.
+    Change the value in the inventory, or replace `value` with `type` so that it can be set on the command line.
   corrected: |
     exports: {zone: {type: string}}
     hosts: []
@@ -239,7 +241,7 @@ state/set-value:
 
 state/set-file:
   cause: >-
-    A file given with `--set-file` cannot be read, or does not hold named values.
+    A file given with `--set-file` cannot be read, or does not contain a map of names to values.
   example:
     inventory.yaml: |
       exports: {vpc_id: {type: string}}

@@ -1,4 +1,4 @@
-# The text of one file. The fields of an entry: scripts/catalogue.mjs.
+# The text of one file. See scripts/catalogue.mjs for the entry format.
 
 syntax/invalid:
   cause: >-
@@ -7,7 +7,7 @@ syntax/invalid:
     hosts:
       - {name: web1, tags: [web}
   fix: >-
-    Look at the marked place and just before it. The usual reasons are a bracket or quote that is never closed, a wrong
+    Check the marked position and the text just before it. Common causes are an unclosed bracket or quote, incorrect
     indentation, a tab, and a leftover merge marker such as `<<<<<<<`.
   corrected: |
     tags: {web: {}}
@@ -16,8 +16,8 @@ syntax/invalid:
 
 syntax/invalid-space:
   cause: >-
-    A character that only looks like a space is used where YAML needs a real one. YAML takes it for text, so the line means
-    something else or nothing at all.
+    A character that only looks like a space is used where YAML needs a real one. YAML treats it as text, which changes
+    the meaning of the line or makes it invalid.
   situation: >-
     A line was copied from a web page or a chat, and the space after `listen:` is a no-break space (U+00A0).
   fix: >-
@@ -26,7 +26,7 @@ syntax/invalid-space:
 syntax/odd-space:
   cause: >-
     An unquoted value has a character that only looks like a space, such as a no-break space. YAML accepts it as part of
-    the text, but hardly anybody wants it there.
+    the text, but it is rarely intended.
   situation: >-
     In `motd: hello`, copied from a web page, the space before `hello` is followed by a no-break space (U+00A0). The value
     then starts with that character, and comparing it with `hello` fails.
@@ -35,11 +35,11 @@ syntax/odd-space:
 
 syntax/empty:
   cause: >-
-    A file is empty, or holds nothing but comments. An inventory needs at least `hosts`.
+    A file is empty, or contains only comments. An inventory needs at least `hosts`.
   example: |
     # to be written
   fix: >-
-    Add the content, or remove the file from `include`. An inventory without any hosts says so.
+    Add the content, or remove the file from `include`. For an inventory without hosts, write `hosts: []`.
   corrected: |
     hosts: []
 
@@ -59,7 +59,8 @@ syntax/multiple-documents:
 
 syntax/whole-file-vault:
   cause: >-
-    A file is encrypted as a whole with Ansible Vault. The program never decrypts anything, so it cannot read the file.
+    A file is encrypted as a whole with Ansible Vault. The program does not decrypt inventory files, so it cannot read
+    the file.
   example: |
     $ANSIBLE_VAULT;1.1;AES256
     36613961303635316133346536343732
@@ -99,8 +100,8 @@ syntax/key-not-string:
 
 syntax/unknown-tag:
   cause: >-
-    A value has a YAML tag that is not supported. Supported are `!vault`, `!unsafe`, `!replace`, `!append`, `!unset` and
-    YAML's own tags such as `!!str`.
+    A value has a YAML tag that is not supported. The supported tags are `!vault`, `!unsafe`, `!replace`, `!append`,
+    `!unset` and YAML's own tags such as `!!str`.
   example: |
     hosts: []
     vars:
@@ -114,7 +115,7 @@ syntax/unknown-tag:
 
 syntax/tag-mismatch:
   cause: >-
-    A YAML tag is on a kind of value that it cannot describe. For example, `!append` needs a list and `!replace` a map.
+    A YAML tag is applied to the wrong kind of value. For example, `!append` needs a list and `!replace` a map.
   example: |
     hosts: []
     vars:
@@ -143,7 +144,7 @@ syntax/unknown-anchor:
 
 syntax/duplicate-anchor:
   cause: >-
-    The same anchor is defined twice in a file. An alias would then mean a different value depending on where it stands.
+    The same anchor is defined twice in a file. An alias would then mean a different value depending on its position.
   example: |
     hosts: []
     vars:
@@ -202,7 +203,7 @@ syntax/not-finite:
     vars:
       limit: .inf
   fix: >-
-    Use a real number or null, or quote the value to pass it on as text.
+    Use a finite number or null, or quote the value to pass it on as text.
   corrected: |
     hosts: []
     vars:
@@ -238,7 +239,7 @@ syntax/invalid-date:
 
 syntax/reserved-scalar:
   cause: >-
-    An unquoted `=` or `<<` stands in place of a value. YAML reserves both, and Ansible fails to load them.
+    An unquoted `=` or `<<` is used as a value. YAML reserves both, and Ansible fails to load them.
   example: |
     hosts: []
     vars:

@@ -1,8 +1,8 @@
-# Types and declared variables. The fields of an entry: scripts/catalogue.mjs.
+# Types and declared variables. See scripts/catalogue.mjs for the entry format.
 
 types/syntax:
   cause: >-
-    A type cannot be parsed. A bracket is missing, for example, or a list type does not say what its items are.
+    A type cannot be parsed. A bracket is missing, for example, or a list type has no item type.
   example: |
     hosts: []
     variables:
@@ -52,7 +52,7 @@ types/cycle:
     types:
       Folder: {name: string, parent: Folder}
   fix: >-
-    Write `any` in one place of the cycle.
+    Break the cycle by replacing one of its types with `any`.
   corrected: |
     hosts: []
     types:

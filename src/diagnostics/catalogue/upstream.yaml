@@ -1,4 +1,4 @@
-# Values of other inventories. The fields of an entry: scripts/catalogue.mjs.
+# Values of other inventories. See scripts/catalogue.mjs for the entry format.
 
 upstream/source:
   cause: >-
@@ -147,7 +147,7 @@ upstream/unknown-field:
 
 upstream/wrong-type:
   cause: >-
-    The value behind a reference has a type that does not fit the place where the reference stands.
+    A referenced value does not have the type that is expected where it is used.
   example:
     inventory.yaml: |
       upstreams: {network: {source: network}}
@@ -168,8 +168,8 @@ upstream/wrong-type:
 
 upstream/in-text:
   cause: >-
-    A reference inside a longer text stands for a list or a map. Only text, numbers, booleans and null
-    can become a part of a text.
+    A reference inside a string resolves to a list or a map. Only strings, numbers, booleans and null can be embedded in
+    a string.
   example:
     inventory.yaml: |
       upstreams: {network: {source: network}}
@@ -188,9 +188,9 @@ upstream/in-text:
 
 upstream/sensitive:
   cause: >-
-    A secret of an upstream is used where it is needed before the play can decrypt it. This applies to an expression, a field of a
-    component or transport, a text with templates, or a text in an export. Sensitive Terraform outputs are refused too,
-    because they are not encrypted.
+    A secret of an upstream is used where it is needed before the play can decrypt it. This applies to an expression, a
+    field of a component or transport, a string that contains templates, or a longer string in an export. Sensitive
+    Terraform outputs are refused too, because they are not encrypted.
   example:
     inventory.yaml: |
       upstreams: {network: {source: network}}
@@ -210,8 +210,8 @@ upstream/sensitive:
 
 upstream/plain-secret:
   cause: >-
-    The value of a sensitive export or field is written unencrypted in the inventory. Other inventories receive it as it is
-    written.
+    The value of a sensitive export or field is written unencrypted in the inventory. Other inventories also receive it
+    unencrypted.
   example: |
     exports:
       token: {type: string, sensitive: true, value: s3cr3t}
@@ -235,8 +235,8 @@ upstream/reserved-key:
 
 upstream/template:
   cause: >-
-    Text from an upstream would become a part of a template, and Ansible would run it as code. Values of other inventories
-    are never trusted that far.
+    Text from an upstream would become a part of a template, and Ansible would run it as code. Values of other
+    inventories are never trusted as code.
   example:
     inventory.yaml: |
       upstreams: {network: {source: network}}
@@ -246,7 +246,7 @@ upstream/template:
       exports: {banner: {value: "it's ready"}}
       hosts: []
   fix: >-
-    Make the reference a variable of its own, and use that variable in the template.
+    Assign the reference to a separate variable, and use that variable in the template.
   corrected:
     inventory.yaml: |
       upstreams: {network: {source: network}}

@@ -1,5 +1,5 @@
 #!/usr/bin/env inventory-script
-# The databases of staging, behind the bastion of the network.
+# The staging databases, reached through the network's bastion.
 plugin: inventory-script
 include: [../../common/*.yaml, ../common.yaml]
 

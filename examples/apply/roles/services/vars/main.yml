@@ -74,7 +74,7 @@ apply_processes: >-
   {%- endfor -%}
   {{- ns.list -}}
 
-# Units without a way to reload (`ExecReload`), as systemd reports them; they restart instead.
+# Units that systemd cannot reload (no `ExecReload`); they are restarted instead.
 apply_not_reloadable: >-
   {{ (apply_reload | default({})).results | default([]) | selectattr('stdout_lines', 'defined')
      | selectattr('stdout_lines', 'contains', 'CanReload=no') | map(attribute='item.unit') | list }}
