@@ -1,6 +1,7 @@
 /**
- * One request over HTTP and its whole answer. By Node's own client: `fetch` reads answers with WebAssembly, which takes
- * ten gigabytes of address space, and ends the process where it has less (`ulimit -v`). Failures are values.
+ * Sends an HTTP request and reads the whole response. It uses `node:http` because `fetch` parses
+ * responses with WebAssembly, which reserves 10 GB of address space and crashes the process under a
+ * lower `ulimit -v`. Failures are returned, not thrown.
  */
 import type { ClientRequest, IncomingMessage } from 'node:http';
 
@@ -9,27 +10,27 @@ export interface HttpRequest {
   readonly url: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly body?: string;
-  /** After so long without the whole answer the request has failed. */
+  /** The request fails if the response is not complete after this time. */
   readonly timeoutMilliseconds: number;
 }
 
 export interface HttpResponse {
   readonly status: number;
-  /** The value of a header by its name in lower case. */
+  /** Looks up a header by its lower-case name. */
   readonly header: (name: string) => string | undefined;
   readonly body: string;
 }
 
-/** No answer: none in time, or none at all. */
+/** The reason why there is no usable response. */
 export interface HttpFailure {
   readonly failure: 'timeout' | 'network' | 'too-large';
   readonly detail: string;
 }
 
-/** Answers larger than this many bytes are refused. */
-const maxAnswerBytes = 64 * 1024 * 1024;
+/** Larger responses are rejected. */
+const maxResponseBytes = 64 * 1024 * 1024;
 
-/** A whole request; redirects are answers like any other. */
+/** Sends a request and reads the whole response. Redirects are returned, not followed. */
 export function requestOverHttp({
   method,
   url,
@@ -54,8 +55,8 @@ export function requestOverHttp({
     };
     let outgoing: ClientRequest;
     try {
-      outgoing = request(url, { method, headers, signal }, (answer) => {
-        readAnswer(answer).then(resolve, fail);
+      outgoing = request(url, { method, headers, signal }, (response) => {
+        readResponse(response).then(resolve, fail);
       });
     } catch (error) {
       fail(error);
@@ -66,20 +67,20 @@ export function requestOverHttp({
   });
 }
 
-async function readAnswer(answer: IncomingMessage): Promise<HttpResponse | HttpFailure> {
+async function readResponse(response: IncomingMessage): Promise<HttpResponse | HttpFailure> {
   const chunks: Buffer[] = [];
   let length = 0;
-  for await (const chunk of answer as AsyncIterable<Buffer>) {
+  for await (const chunk of response as AsyncIterable<Buffer>) {
     length += chunk.length;
-    if (length > maxAnswerBytes) return tooLarge();
+    if (length > maxResponseBytes) return tooLarge();
     chunks.push(chunk);
   }
-  const bytes = decompress(Buffer.concat(chunks), answer.headers['content-encoding']);
+  const bytes = decompress(Buffer.concat(chunks), response.headers['content-encoding']);
   if (bytes === undefined) return tooLarge();
   return {
-    status: answer.statusCode ?? 0,
+    status: response.statusCode ?? 0,
     header: (name) => {
-      const value = answer.headers[name];
+      const value = response.headers[name];
       return Array.isArray(value) ? value.join(', ') : value;
     },
     body: new TextDecoder().decode(bytes),
@@ -87,13 +88,13 @@ async function readAnswer(answer: IncomingMessage): Promise<HttpResponse | HttpF
 }
 
 function tooLarge(): HttpFailure {
-  return { failure: 'too-large', detail: `the answer has more than ${maxAnswerBytes} bytes` };
+  return { failure: 'too-large', detail: `the answer has more than ${maxResponseBytes} bytes` };
 }
 
-/** What was sent, also where it is kept compressed; undefined if it is too large then. */
+/** Decodes a body according to its `Content-Encoding`; undefined if the result is too large. */
 function decompress(bytes: Buffer, encoding: string | undefined): Buffer | undefined {
   const { brotliDecompressSync, unzipSync } = process.getBuiltinModule('node:zlib');
-  const limit = { maxOutputLength: maxAnswerBytes };
+  const limit = { maxOutputLength: maxResponseBytes };
   try {
     switch (bytes.length === 0 ? undefined : encoding?.trim().toLowerCase()) {
       case 'gzip':
@@ -111,7 +112,10 @@ function decompress(bytes: Buffer, encoding: string | undefined): Buffer | undef
   }
 }
 
-/** What went wrong, in words that say what was expected; of several attempts to connect the first counts. */
+/**
+ * Describes a network error for users. If several connection attempts failed, the first one is
+ * reported.
+ */
 function describeError(error: unknown): string {
   const cause = error instanceof AggregateError ? (error.errors[0] as unknown) : error;
   if (!(cause instanceof Error)) return String(cause);

@@ -1,8 +1,8 @@
 /**
  * The library: `import { loadInventory, resolveHosts, nodeSystem } from 'inventory-script'`.
- * Functions read only through the `System` that they get, and never throw on what users write: faults come back as
- * diagnostics. They are synchronous, but `loadApplied` and `resolveApplied` return a promise where states of upstreams are
- * read. Described in `docs/library.md`.
+ * Functions do all I/O through the `System` passed to them. They never throw on invalid input;
+ * problems are returned as diagnostics. They are synchronous, except that `loadApplied` and
+ * `resolveApplied` return a promise if upstream states must be read. See `docs/library.md`.
  */
 export { emitHost, emitList } from './ansible/list.js';
 export type { Declarations } from './check/types.js';

@@ -1,8 +1,8 @@
 /**
- * Packages that only some runs need, loaded at the first use: what Ansible calls pays for none of them. Works in ES
- * modules and in a CommonJS bundle, where `import.meta.url` may be undefined.
+ * Loads rarely needed packages on first use, so that they do not slow down `--list` and `--host`.
+ * Works in ES modules and in a CommonJS bundle, where `import.meta.url` may be undefined.
  */
-/** A function that gives the package `name`, loaded when it is first called. */
+/** Returns a function that loads the package `name` on its first call, and returns it. */
 export function lazyPackage(name: string): () => unknown {
   let loaded: unknown;
   return () => {

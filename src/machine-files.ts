@@ -1,6 +1,6 @@
 /**
- * Files of the user as they are beside their content: owner, group, permissions, and a new text for one that keeps all of
- * it. Failures are values.
+ * Reads and sets the owner, group and permissions of files, and overwrites a file without changing
+ * them. Failures are returned, not thrown.
  */
 import {
   chmodSync,
@@ -16,26 +16,26 @@ import {
 } from 'node:fs';
 import { rawPath } from './raw-path.js';
 
-/** Why a file or folder could not be made, or put in the place of another. */
+/** The reason why a file or folder could not be created or replaced. */
 export interface WriteFailure {
   readonly failure: 'exists' | 'missing' | 'forbidden' | 'io-error';
   readonly detail: string;
-  /** True where the file is left with neither its old text nor the new one. */
+  /** True if the file was left partly written, with neither its old nor its new content. */
   readonly isTorn?: boolean;
 }
 
-/** What a file is beside its content. */
+/** The ownership, permissions and link count of a file. */
 export interface FileFacts {
-  /** Permissions, with the bits for set-user-id, set-group-id and sticky. */
+  /** The permissions, including the setuid, setgid and sticky bits. */
   readonly mode: number;
-  /** The ids of its user and its group. */
+  /** The user ID and group ID. */
   readonly owner: number;
   readonly group: number;
-  /** How many names it has. */
+  /** The number of hard links. */
   readonly links: number;
 }
 
-/** What a file is, links followed; undefined where there is none. */
+/** Returns the metadata of a file, following links; undefined if it does not exist. */
 export function factsOf(path: string): FileFacts | undefined {
   let facts: FileFacts | undefined;
   attempt(() => {
@@ -45,7 +45,10 @@ export function factsOf(path: string): FileFacts | undefined {
   return facts;
 }
 
-/** Gives a file to this owner and group. The owner first: a change of it takes the bits for set-user-id and set-group-id away. */
+/**
+ * Sets the owner, group and permissions of a file. The owner is set first, because that clears the
+ * setuid and setgid bits.
+ */
 export function giveTo(
   path: string,
   { owner, group, mode }: Omit<FileFacts, 'links'>,
@@ -66,15 +69,15 @@ export function setMode(path: string, mode: number): WriteFailure | undefined {
 }
 
 /**
- * Gives an existing file another text. What is longer than the old text goes first: a full disk is found out while the
- * old text is still there.
+ * Overwrites an existing file in place. The part beyond the old length is written first, so that a
+ * full disk is detected while the old content is still intact.
  */
 export function writeThrough(path: string, text: string): WriteFailure | undefined {
   let descriptor: number | undefined;
-  const unopened = attempt(() => {
+  const openFailure = attempt(() => {
     descriptor = openSync(rawPath(path), constants.O_RDWR | constants.O_NOFOLLOW);
   });
-  if (descriptor === undefined) return unopened;
+  if (descriptor === undefined) return openFailure;
   const file = descriptor;
   const bytes = Buffer.from(text, 'utf8');
   let old: Buffer | undefined;
@@ -96,10 +99,10 @@ export function writeThrough(path: string, text: string): WriteFailure | undefin
       ftruncateSync(file, before.length);
       fsyncSync(file);
     }) !== undefined;
-  const unclosed = attempt(() => {
+  const closeFailure = attempt(() => {
     closeSync(file);
   });
-  return isTorn ? { ...failure, isTorn } : (failure ?? unclosed);
+  return isTorn ? { ...failure, isTorn } : (failure ?? closeFailure);
 }
 
 function writeAt(file: number, bytes: Uint8Array, position: number): void {
@@ -107,10 +110,10 @@ function writeAt(file: number, bytes: Uint8Array, position: number): void {
     done += writeSync(file, bytes, done, bytes.length - done, position + done);
 }
 
-/** Why no file has such a path; Node's own words name its functions. */
+/** Replaces Node's own message for such a path, which refers to Node's API. */
 export const nullInPath = 'a path cannot contain a NUL character';
 
-/** Does it, and gives the failure of the file system that kept it from being done. */
+/** Runs a file system operation and returns its failure, or undefined on success. */
 export function attempt(act: () => void): WriteFailure | undefined {
   try {
     act();
@@ -120,7 +123,7 @@ export function attempt(act: () => void): WriteFailure | undefined {
   }
 }
 
-/** The failure that an error of the file system stands for; throws any other error again. */
+/** Converts a file system error to a `WriteFailure`. Rethrows any other error. */
 export function writeFailureOf(error: unknown): WriteFailure {
   const { code, message } = error as NodeJS.ErrnoException;
   switch (code) {

@@ -1,12 +1,13 @@
 /**
- * The ways in which a secret enters the process without passing through a command line or a temporary file: a hidden
- * prompt, a file or pipe, and the output of a program. Failures are values and never contain what was read.
+ * Reads secrets without exposing them on a command line or in a temporary file: from a hidden
+ * prompt, a file or pipe, or the output of a program. Failures are returned, not thrown, and never
+ * contain what was read.
  */
 import { closeSync, openSync, readSync, writeSync } from 'node:fs';
 import { attempt, writeFailureOf } from './machine-files.js';
 import { rawPath } from './raw-path.js';
 
-/** The bytes of a secret, or why there are none, as a clause such as "it is a folder". */
+/** The bytes of a secret, or the reason why it cannot be read, such as "it is a folder". */
 export type SecretRead = { readonly bytes: Uint8Array } | { readonly reason: string };
 
 export interface SecretProgram {
@@ -54,7 +55,8 @@ function prompt(question: string): Promise<SecretRead> {
   return new Promise((resolve) => {
     let answer: SecretRead = { reason: 'the prompt was cancelled' };
     lines.once('line', (line) => {
-      // The rest of a pasted text arrives in the same turn; keeping only its first line would go unnoticed.
+      // Further pasted lines arrive in the same tick. Reject them rather than silently keep only
+      // the first.
       let rest = '';
       lines.on('line', (nextLine) => (rest += nextLine));
       queueMicrotask(() => {

@@ -1,6 +1,7 @@
 /**
- * The door to what only some commands need of the machine: files that must survive a crash, the network, processes,
- * names and chance. `System.machine()` gives it, loaded at the first call. Failures are values, as in `system.ts`.
+ * Operating system services that only some commands need: crash-safe files, the network, processes,
+ * host and user names, and random values. They are available through `System.machine()`. Failures
+ * are returned, not thrown, as in `system.ts`.
  * Loads late: `--list` without a state needs neither network nor locks.
  */
 import {
@@ -46,55 +47,55 @@ export type { SecretRead } from './machine-secrets.js';
 
 export interface Machine {
   /**
-   * Makes a new file with exactly these permissions, and returns when it is on the disk; never touches one that
-   * exists. If it fails, nothing is left behind.
+   * Creates a file with exactly these permissions and flushes it to disk. Never changes an existing
+   * file, and leaves nothing behind on failure.
    */
   createDurably(path: string, text: string, mode: number): WriteFailure | undefined;
-  /** Puts a file in the place of another, in one step. */
+  /** Atomically replaces `to` with `from`. */
   rename(from: string, to: string): WriteFailure | undefined;
-  /** Removes a file; one that is not there is fine. */
+  /** Removes a file. A missing file is not an error. */
   remove(path: string): WriteFailure | undefined;
-  /** Returns when what happened to the names in a folder is on the disk, where the file system can do that. */
+  /** Flushes the entries of a folder to disk, if the file system supports that. */
   syncFolder(path: string): void;
-  /** Where a symbolic link points, as it is written in it; undefined for anything else. */
+  /** Returns the unresolved target of a symbolic link; undefined if the path is not a link. */
   linkTarget(path: string): string | undefined;
-  /** Makes a symbolic link at `path` with this text; never touches what exists. */
+  /** Creates a symbolic link to `target` at `path`. Never replaces anything. */
   createLink(target: string, path: string): WriteFailure | undefined;
-  /** The permissions of a file; undefined where there is none. */
+  /** Returns the permissions of a file; undefined if it does not exist. */
   modeOf(path: string): number | undefined;
-  /** What a file is, links followed; undefined where there is none. */
+  /** Returns the metadata of a file, following links; undefined if it does not exist. */
   factsOf(path: string): FileFacts | undefined;
-  /** Gives a file to this owner and group, with exactly these permissions. */
+  /** Sets the owner, group and permissions of a file. */
   giveTo(path: string, facts: Omit<FileFacts, 'links'>): WriteFailure | undefined;
   setMode(path: string, mode: number): WriteFailure | undefined;
   /**
-   * Gives an existing file another text, and returns when it is on the disk; everything else of the file stays. Where the
-   * disk is full the old text stays.
+   * Overwrites an existing file in place and flushes it to disk, keeping its metadata. If the disk
+   * is full, the old content is kept.
    */
   writeThrough(path: string, text: string): WriteFailure | undefined;
-  /** Whether the system starts a file for this user: an exec bit alone does not say so. */
+  /** Whether this user can execute a file. The executable bit alone does not guarantee that. */
   mayExecute(path: string): boolean;
-  /** What is mounted where, as Linux lists it in `mountinfo`; empty elsewhere. */
+  /** The content of `/proc/self/mountinfo` on Linux; empty on other systems. */
   mounts(): string;
-  /** A whole request; redirects are answers like any other. */
+  /** Sends a request and reads the whole response. Redirects are returned, not followed. */
   fetch(request: HttpRequest): Promise<HttpResponse | HttpFailure>;
-  /** Everything from standard input, as text. */
+  /** Reads all of standard input as text. */
   readInput(): string | WriteFailure;
   /** Reads passwords and other secrets. */
   readonly secrets: SecretInput;
-  /** The name of the machine, and of the user of this process. */
+  /** The host name, and the name of the current user. */
   readonly host: string;
   readonly user: string;
   readonly processId: number;
-  /** Equal for processes that see each other's ids. */
+  /** Identifies the PID namespace. Process IDs are comparable only if this is equal. */
   readonly processSpace: string;
-  /** Whether a process with this id is alive here. */
+  /** Whether a process with this ID is running. */
   isRunning(processId: number): boolean;
   /** A new UUID. */
   randomId(): string;
-  /** A number from 0 up to 1, 1 excluded. */
+  /** A random number in the range [0, 1). */
   random(): number;
-  /** The SHA-256 digest of a text in UTF-8, in hexadecimal digits. */
+  /** The hexadecimal SHA-256 digest of a string's UTF-8 encoding. */
   sha256(text: string): string;
   sleep(milliseconds: number): Promise<void>;
 }
@@ -147,40 +148,43 @@ export function nodeMachine(): Machine {
 
 function createDurably(path: string, text: string, mode: number): WriteFailure | undefined {
   let descriptor: number | undefined;
-  const failed = attempt(() => {
+  const openFailure = attempt(() => {
     descriptor = openSync(
       rawPath(path),
       constants.O_WRONLY | constants.O_CREAT | constants.O_EXCL | constants.O_NOFOLLOW,
       mode,
     );
   });
-  if (descriptor === undefined) return failed;
+  if (descriptor === undefined) return openFailure;
   const file = descriptor;
-  const unfinished =
+  const writeFailure =
     protect(file, mode) ??
     attempt(() => {
       const bytes = Buffer.from(text, 'utf8');
       for (let offset = 0; offset < bytes.length;) offset += writeSync(file, bytes, offset);
       fsyncSync(file);
     });
-  const unclosed = attempt(() => {
+  const closeFailure = attempt(() => {
     closeSync(file);
   });
-  const failure = unfinished ?? unclosed;
+  const failure = writeFailure ?? closeFailure;
   if (failure !== undefined) remove(path);
   return failure;
 }
 
-/** Gives an open file exactly these permissions, or says that it has more. */
+/**
+ * Sets the permissions of an open file. Fails if the file system leaves it more accessible than
+ * requested.
+ */
 function protect(file: number, mode: number): WriteFailure | undefined {
-  let kept = 0;
+  let actualMode = 0;
   const failure = attempt(() => {
     if ((fstatSync(file).mode & 0o777) !== mode) fchmodSync(file, mode);
-    kept = fstatSync(file).mode & 0o777;
+    actualMode = fstatSync(file).mode & 0o777;
   });
   return (
     failure ??
-    ((kept & ~mode) === 0
+    ((actualMode & ~mode) === 0
       ? undefined
       : { failure: 'io-error', detail: 'the file system cannot restrict access to it' })
   );
@@ -193,7 +197,7 @@ function remove(path: string): WriteFailure | undefined {
   return failure?.failure === 'missing' ? undefined : failure;
 }
 
-/** Some file systems cannot; what was renamed is then as safe as they make it. */
+/** Ignores errors, because some file systems cannot sync a folder. */
 function syncFolder(path: string): void {
   let descriptor: number | undefined;
   attempt(() => {
@@ -240,7 +244,7 @@ function readInput(): string | WriteFailure {
   );
 }
 
-/** Whether a process with this id is alive on this machine. */
+/** Whether a process with this ID is running on this machine. */
 export function isRunning(processId: number): boolean {
   try {
     return process.kill(processId, 0);
@@ -257,7 +261,10 @@ function userName(): string {
   }
 }
 
-/** On Linux the running kernel and the space of process ids in it: containers may share a host's name, not these. */
+/**
+ * Returns the boot ID and PID namespace on Linux. Unlike the host name, these tell containers
+ * apart.
+ */
 function processSpace(): string | undefined {
   try {
     return `${readFileSync('/proc/sys/kernel/random/boot_id', 'latin1').trim()} ${readlinkSync('/proc/self/ns/pid')}`;
@@ -267,8 +274,9 @@ function processSpace(): string | undefined {
 }
 
 /**
- * Makes a folder and those above it; one that exists is fine. Node's own `recursive` never ends where a file system denies
- * that a folder can be in it (`/proc`, automounts), and reports a read-only one as a folder that is missing.
+ * Creates a folder and its parents, unless it exists. Node's `recursive` option is avoided: it
+ * loops forever on file systems that refuse new folders (`/proc`, automounts), and reports a
+ * read-only file system as a missing folder.
  */
 export function makeFolders(path: string, mode = 0o777): void {
   try {

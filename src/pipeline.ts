@@ -1,7 +1,8 @@
 /**
- * The phases in order: load → check → resolve. Joins their diagnostics and decides what goes on: resolving stops only
- * for what could not be built, so that one run reports every independent fault. Whatever needs hosts or diagnostics goes
- * through here; completion needs only names, and reads them from the loaded files.
+ * Runs the phases in order (load → check → resolve) and combines their diagnostics. After an error,
+ * only the parts that could not be built are skipped, so that one run reports all independent
+ * errors. Everything that needs hosts or diagnostics goes through this module. Completion needs
+ * only names, and reads them from the loaded files.
  */
 import { withoutSecrets } from './diagnostics/conceal.js';
 import { hasErrors, inFileOrder, type Diagnostic, type Outcome } from './diagnostics/diagnostic.js';
@@ -34,9 +35,9 @@ import { runSteps, type Steps } from './text/steps.js';
 export interface LoadedInventory {
   readonly workspace: Workspace;
   readonly inventory: Inventory;
-  /** Its types and declared variables, if it has some. */
+  /** Its types and declared variables, if any. */
   readonly declarations: Declarations | undefined;
-  /** What it exports, with types, and with values as far as they are known. */
+  /** The exports with their types, and their values if known. */
   readonly exports: readonly OwnExport[];
   /** False if loading or checking found an error. */
   readonly sound: boolean;
@@ -44,7 +45,10 @@ export interface LoadedInventory {
   readonly lacksLayer: LacksLayer;
 }
 
-/** Reads the inventory at `path` (absolute) with every file that it names, and checks all definitions. */
+/**
+ * Reads the inventory at the absolute `path` with all files that it references, and checks all
+ * definitions.
+ */
 export function loadInventory(
   system: System,
   path: string,
@@ -54,8 +58,9 @@ export function loadInventory(
 }
 
 /**
- * The same with the values that upstreams have applied; at once, unless there are upstreams whose states are to be read,
- * over the network as `outside`, and from files of `states`.
+ * Like `loadInventory`, but with the values that upstreams have applied. Returns a promise only if
+ * there are upstreams. Remote states are read through `outside`, and state files through `states`
+ * if it is set.
  */
 export function loadApplied(
   system: System,
@@ -69,13 +74,16 @@ export function loadApplied(
     : upstreams.readStates(outside, { files, drafts }).then((states) => check(resume(states)));
 }
 
-/** Where what is loaded comes from, if not from its `System` alone. */
+/** Overrides how files are parsed and stored, and where states are read from. */
 export interface AppliedOptions
   extends Pick<LoadOptions, 'parse' | 'store'>, Pick<StateSources, 'drafts'> {
   readonly states?: System | undefined;
 }
 
-/** What the upstreams of the inventory at `path` have applied, by their names; undefined where it has none. */
+/**
+ * Reads the state of each upstream of the inventory at `path`. The list is empty if it has no
+ * upstreams.
+ */
 export async function readUpstreamStates(
   system: System,
   path: string,
@@ -90,7 +98,7 @@ export async function readUpstreamStates(
   }));
 }
 
-/** The state of an upstream, and what makes its values known. */
+/** The state of an upstream, with advice on how to apply it. */
 export interface UpstreamState {
   readonly name: string;
   readonly read: StateRead;
@@ -130,8 +138,8 @@ function check({ value: workspace, diagnostics }: Outcome<Workspace>): Outcome<L
 const noExports: Outcome<readonly OwnExport[]> = { value: [], diagnostics: [] };
 
 /**
- * Resolves the selected hosts of a loaded inventory. Its diagnostics are only those of resolving; join them with
- * those of loading, and use the value only if neither holds an error.
+ * Resolves the selected hosts of a loaded inventory. The diagnostics cover only this phase: combine
+ * them with those from loading, and use the value only if neither contains an error.
  */
 export function resolveHosts(
   { workspace, inventory, declarations, sound, lacksLayer }: LoadedInventory,
@@ -149,21 +157,24 @@ export function resolveHosts(
   });
 }
 
-/** An inventory that is loaded and resolved, with everything that was found, in file order. */
+/** A loaded and resolved inventory, with all diagnostics in file order. */
 export interface Resolution {
   readonly loaded: LoadedInventory;
   readonly resolved: ResolvedInventory;
   readonly diagnostics: readonly Diagnostic[];
-  /** False if something is an error: then `resolved` holds only what could be built. */
+  /** False if there is an error, in which case `resolved` contains only what could be built. */
   readonly valid: boolean;
-  /** The comments that silence, and the names in them that silenced a warning: of `validatePath` only. */
+  /**
+   * The ignore comments, and the names in them that suppressed a warning. Set only by
+   * `validatePath` and its variants.
+   */
   readonly silencing?: {
     readonly comments: readonly IgnoreComment[];
     readonly used: ReadonlySet<Span>;
   };
 }
 
-/** All phases for the inventory at `path`; no state is read. */
+/** Loads, checks and resolves the inventory at `path`, without reading any state. */
 export function resolvePath(
   system: System,
   path: string,
@@ -173,7 +184,7 @@ export function resolvePath(
   return resolve(loadInventory(system, path, options), selection);
 }
 
-/** The same with the values that upstreams have applied. */
+/** Like `resolvePath`, but with the values that upstreams have applied. */
 export function resolveApplied(
   system: System,
   path: string,
@@ -182,7 +193,7 @@ export function resolveApplied(
 ): Resolution | Promise<Resolution> {
   const loaded = loadApplied(system, path, outside);
   return loaded instanceof Promise
-    ? loaded.then((each) => resolve(each, selection))
+    ? loaded.then((outcome) => resolve(outcome, selection))
     : resolve(loaded, selection);
 }
 
@@ -200,7 +211,10 @@ function resolve(loaded: Outcome<LoadedInventory>, selection: Selection): Resolu
   };
 }
 
-/** Diagnostics in the order in which the files were read, in each from its start; what aliases repeat is reported once. */
+/**
+ * Sorts diagnostics by the order in which files were read, then by position. Removes duplicates
+ * caused by YAML aliases.
+ */
 export function inReadingOrder(
   { workspace }: LoadedInventory,
   diagnostics: readonly Diagnostic[],
@@ -209,7 +223,7 @@ export function inReadingOrder(
     diagnostics,
     workspace.documents.map((document) => document.source.path),
   );
-  const distinct = sorted.filter((each, index) => !isSame(each, sorted[index - 1]));
+  const distinct = sorted.filter((diagnostic, index) => !isSame(diagnostic, sorted[index - 1]));
   const { upstreams, secrets } = workspace;
   return [...withoutSecrets(upstreams?.withOrigins(distinct) ?? distinct, secrets)];
 }
@@ -223,7 +237,10 @@ function isSame({ code, span, message }: Diagnostic, previous: Diagnostic | unde
   );
 }
 
-/** What `validate` finds: all errors, and the warnings that no other command computes, but for those that a comment silences. */
+/**
+ * Like `resolvePath`, but adds the warnings that only `validate` computes, and applies ignore
+ * comments.
+ */
 export function validatePath(
   system: System,
   path: string,
@@ -233,7 +250,7 @@ export function validatePath(
   return runSteps(validateSteps(system, path, selection, options));
 }
 
-/** The same, one phase per step. */
+/** Like `validatePath`, but yields after each phase. */
 export function* validateSteps(
   system: System,
   path: string,
@@ -249,7 +266,7 @@ export function* validateSteps(
   return yield* withWarnings(resolution, selection);
 }
 
-/** The same with the values that upstreams have applied. */
+/** Like `validatePath`, but with the values that upstreams have applied. */
 export async function validateApplied(
   system: System,
   path: string,
@@ -267,7 +284,7 @@ const commentsOf = /* @__PURE__ */ oncePerObject(findIgnoreComments);
 
 function* withWarnings(resolution: Resolution, selection: Selection): Steps<Resolution> {
   const { documents, files } = resolution.loaded.workspace;
-  const isWhole = selection.hosts.length + selection.tags.length === 0;
+  const selectsAllHosts = selection.hosts.length + selection.tags.length === 0;
   const blanks = documents.flatMap(oddBlanksOf);
   const readings = documents.flatMap(readingsOf);
   yield;
@@ -276,11 +293,11 @@ function* withWarnings(resolution: Resolution, selection: Selection): Steps<Reso
     ...blanks.map(warnOfOddBlank),
     ...documents.flatMap(findMergeOverlaps),
     ...findSimilarVariables(files, resolution.loaded.declarations?.variables),
-    ...(isWhole && resolution.valid ? findIdleMarkers(files, resolution.resolved) : []),
+    ...(selectsAllHosts && resolution.valid ? findIdleMarkers(files, resolution.resolved) : []),
   ];
   const allDiagnostics = withoutFollowUps(
     inReadingOrder(resolution.loaded, [
-      ...withoutNamesOfBlanks(resolution.diagnostics, blanks),
+      ...withoutOddSpaceNames(resolution.diagnostics, blanks),
       ...warnings,
     ]),
   );
@@ -288,39 +305,45 @@ function* withWarnings(resolution: Resolution, selection: Selection): Steps<Reso
   const used = new Set<Span>();
   return {
     ...resolution,
-    diagnostics: withoutSilenced(allDiagnostics, (each) => each, comments, used),
+    diagnostics: withoutSilenced(allDiagnostics, (diagnostic) => diagnostic, comments, used),
     silencing: { comments, used },
   };
 }
 
-/** What a name with such a blank becomes for Ansible matters to nobody. */
-function withoutNamesOfBlanks(
+/**
+ * Drops warnings about variable names that contain an unusual space, since the space itself is
+ * reported.
+ */
+function withoutOddSpaceNames(
   diagnostics: readonly Diagnostic[],
   blanks: readonly OddBlank[],
 ): readonly Diagnostic[] {
   if (blanks.length === 0) return diagnostics;
-  const scalars = new Set(blanks.map(({ scalar }) => placeKey(scalar)));
+  const scalars = new Set(blanks.map(({ scalar }) => positionKey(scalar)));
   return diagnostics.filter(
-    ({ code, span }) => code !== 'check/variable-name' || !scalars.has(placeKey(span)),
+    ({ code, span }) => code !== 'check/variable-name' || !scalars.has(positionKey(span)),
   );
 }
 
-function placeKey({ source, start }: Span): string {
+function positionKey({ source, start }: Span): string {
   return `${start} ${source.path}`;
 }
 
-/** A warning about what is an error already says nothing new; one about a character says why there is the error. */
+/**
+ * Drops warnings at positions that already have an error. A warning about an unusual space is kept,
+ * because it may explain the error.
+ */
 function withoutFollowUps(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
   const errors = diagnostics.filter((diagnostic) => diagnostic.severity === 'error');
-  const wrong = new Set(errors.map(({ span }) => placeKey(span)));
-  const blank = new Set(
-    errors.filter(({ code }) => code === 'syntax/invalid-space').map(({ span }) => placeKey(span)),
+  const errorPositions = new Set(errors.map(({ span }) => positionKey(span)));
+  const spaceErrorPositions = new Set(
+    errors.filter(({ code }) => code === 'syntax/invalid-space').map(({ span }) => positionKey(span)),
   );
-  return wrong.size === 0
+  return errorPositions.size === 0
     ? diagnostics
     : diagnostics.filter(
         ({ severity, code, span }) =>
           severity === 'error' ||
-          !(code === 'syntax/odd-space' ? blank : wrong).has(placeKey(span)),
+          !(code === 'syntax/odd-space' ? spaceErrorPositions : errorPositions).has(positionKey(span)),
       );
 }

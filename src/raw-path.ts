@@ -1,18 +1,19 @@
 /**
- * Paths whose bytes are not UTF-8, as texts: each byte that is not stands as a lone surrogate, U+DC00 and the byte, as
- * in Python, and so for Ansible. Node's own texts lose these bytes; whatever hands a path to Node goes through here.
+ * Represents paths that are not valid UTF-8 as strings. Each invalid byte becomes the lone
+ * surrogate U+DC00 + byte, as in Python's `surrogateescape` and therefore in Ansible. Node's own
+ * decoding loses these bytes, so every path that is passed to Node must go through this module.
  */
 import { readFileSync, readlinkSync } from 'node:fs';
 import { relative } from 'node:path';
 
-/** What stands for bytes that Node has lost. */
+/** The character that Node substitutes for invalid bytes. */
 export const lostBytes = '\ufffd';
 
-/** A sequence of UTF-8, or one byte that is in none, where each byte is a character. */
+/** Matches valid UTF-8 or a single invalid byte, in a string with one character per byte. */
 const sequence =
   /[^\x80-\xff]+|[\xc2-\xdf][\x80-\xbf]|\xe0[\xa0-\xbf][\x80-\xbf]|[\xe1-\xec\xee\xef][\x80-\xbf]{2}|\xed[\x80-\x9f][\x80-\xbf]|\xf0[\x90-\xbf][\x80-\xbf]{2}|[\xf1-\xf3][\x80-\xbf]{3}|\xf4[\x80-\x8f][\x80-\xbf]{2}|[\x80-\xff]/g;
 
-/** A text of bytes that are meant to be UTF-8. */
+/** Decodes UTF-8, escaping invalid bytes as lone surrogates. */
 export function textFromBytes(bytes: Buffer): string {
   return bytes
     .toString('latin1')
@@ -23,7 +24,7 @@ export function textFromBytes(bytes: Buffer): string {
     );
 }
 
-/** The path as Node takes it. */
+/** Converts a path for Node's file functions: to a `Buffer` if it contains escaped bytes. */
 export function rawPath(path: string): string | Buffer {
   if (!/[\udc80-\udcff]/u.test(path)) return path;
   return Buffer.concat(
@@ -35,33 +36,38 @@ export function rawPath(path: string): string | Buffer {
   );
 }
 
-/** The working directory; that of Linux where Node's text of it has lost bytes. */
+/** Returns the working directory. If Node's version has lost bytes, it is read from `/proc`. */
 export function workingDirectory(): string {
   const path = process.cwd();
   return path.includes(lostBytes)
-    ? (attempted(() => textFromBytes(readlinkSync('/proc/self/cwd', 'buffer'))) ?? path)
+    ? (orUndefined(() => textFromBytes(readlinkSync('/proc/self/cwd', 'buffer'))) ?? path)
     : path;
 }
 
-/** The arguments of this process; those of Linux where Node's texts of them have lost bytes. */
+/**
+ * Returns the command-line arguments. If Node's version has lost bytes, they are read from `/proc`.
+ */
 export function ownArguments(): string[] {
   const args = process.argv.slice(2);
   if (!args.some((argument) => argument.includes(lostBytes))) return args;
-  const bytes = attempted(() => readFileSync('/proc/self/cmdline')) ?? Buffer.of();
+  const bytes = orUndefined(() => readFileSync('/proc/self/cmdline')) ?? Buffer.of();
   const rawArguments = bytes.toString('latin1').split('\0').slice(0, -1).slice(-args.length);
   return rawArguments.length === args.length
     ? rawArguments.map((argument) => textFromBytes(Buffer.from(argument, 'latin1')))
     : args;
 }
 
-/** A folder as another process may be started in, which knows its path only as a text of Node's: from here on. */
+/**
+ * Returns a `cwd` for `spawn`, which accepts only strings. A folder with invalid bytes is reached
+ * through `/proc/self/cwd` if possible.
+ */
 export function folderToStartIn(folder: string): string {
   if (typeof rawPath(folder) === 'string') return folder;
-  const way = relative(workingDirectory(), folder);
-  return typeof rawPath(way) === 'string' ? `/proc/self/cwd/${way}` : folder;
+  const relativeFolder = relative(workingDirectory(), folder);
+  return typeof rawPath(relativeFolder) === 'string' ? `/proc/self/cwd/${relativeFolder}` : folder;
 }
 
-function attempted<Value>(act: () => Value): Value | undefined {
+function orUndefined<Value>(act: () => Value): Value | undefined {
   try {
     return act();
   } catch {

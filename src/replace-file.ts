@@ -1,25 +1,26 @@
 /**
- * Puts a text in the place of a file of the user as if they had edited it: owner, group, permissions, hard links, access
- * control lists and extended attributes stay. A complete copy is on the disk first. It takes the place of the file in one
- * step where it can be given to the same owner and no other name leads to the file; else the text goes through the file
- * itself, and the copy stays beside it until that is done. Nothing is lost by a crash or a full disk.
+ * Replaces the content of a user's file as an editor would, keeping its owner, group, permissions,
+ * hard links, access control lists and extended attributes. A complete copy is written to disk
+ * first. If the copy can get the same owner and the file has no other hard links, the copy is
+ * renamed over it. Otherwise, the file is overwritten in place, and the copy is kept until that is
+ * done. Either way, a crash or a full disk loses no data.
  */
 import type { System, WriteFailure } from './system.js';
 
 export interface Replacement {
-  /** The file itself: links are followed before. */
+  /** The file to replace, with links already resolved. */
   readonly path: string;
   readonly text: string;
-  /** Where the copy is while it is made, in the same folder. */
+  /** The path of the temporary copy, in the same folder. */
   readonly scratch: string;
-  /** True to take the file from everybody but its owner. */
+  /** True to make the file accessible only to its owner. */
   readonly isPrivate?: boolean;
 }
 
-/** A complete copy on the disk, which `put` puts in its place, or `drop` removes. */
+/** A complete copy on disk. `commit` replaces the file with it, and `discard` removes it. */
 export interface Prepared {
-  readonly put: () => WriteFailure | undefined;
-  readonly drop: () => void;
+  readonly commit: () => WriteFailure | undefined;
+  readonly discard: () => void;
 }
 
 export async function replaceFile(
@@ -27,7 +28,7 @@ export async function replaceFile(
   replacement: Replacement,
 ): Promise<WriteFailure | undefined> {
   const prepared = await prepareReplacement(system, replacement);
-  return 'failure' in prepared ? prepared : prepared.put();
+  return 'failure' in prepared ? prepared : prepared.commit();
 }
 
 export async function prepareReplacement(
@@ -40,31 +41,32 @@ export async function prepareReplacement(
   if (facts === undefined) return { failure: 'missing', detail: 'no such file' };
   if (isReadOnly(system, path)) return { failure: 'forbidden', detail: 'it is read-only' };
   const mode = isPrivate ? 0o600 : facts.mode;
-  // While the copy is made its group may be another: nobody reads it whom the file is kept from.
+  // The copy may start out with a different group, so keep it private unless the file is open to
+  // everyone.
   const failure = machine.createDurably(
     scratch,
     text,
     mode & ((mode & 0o007) === 0 ? 0o700 : 0o777),
   );
   if (failure !== undefined) return failure;
-  const drop = (): void => {
+  const discard = (): void => {
     machine.remove(scratch);
   };
-  const isAlone = facts.links === 1 && machine.giveTo(scratch, { ...facts, mode }) === undefined;
-  if (isAlone && !isPrivate) await copyAttributes(system, path, scratch);
+  const canRename = facts.links === 1 && machine.giveTo(scratch, { ...facts, mode }) === undefined;
+  if (canRename && !isPrivate) await copyAttributes(system, path, scratch);
   return {
-    drop,
-    put: () => (isAlone ? putInPlace(system, replacement) : putThrough(system, replacement, mode)),
+    discard,
+    commit: () => (canRename ? replaceByRename(system, replacement) : replaceByOverwrite(system, replacement, mode)),
   };
 }
 
-/** True for a file that nobody may write, whatever a superuser can. */
+/** Whether a file has no write permission bits, even though a superuser could still write to it. */
 export function isReadOnly(system: System, path: string): boolean {
   const mode = system.machine().modeOf(path);
   return mode !== undefined && (mode & 0o222) === 0;
 }
 
-function putInPlace(
+function replaceByRename(
   system: System,
   { path, scratch }: Pick<Replacement, 'path' | 'scratch'>,
 ): WriteFailure | undefined {
@@ -73,16 +75,18 @@ function putInPlace(
   return failure;
 }
 
-/** The copy stays where the file is neither as it was nor as it is to be. */
-function putThrough(
+/**
+ * Overwrites the file in place. If that leaves it partly written, the copy is kept for recovery.
+ */
+function replaceByOverwrite(
   system: System,
   { path, text, scratch, isPrivate = false }: Replacement,
   mode: number,
 ): WriteFailure | undefined {
   const machine = system.machine();
-  const exposed = isPrivate ? machine.setMode(path, mode) : undefined;
-  const failure = exposed ?? machine.writeThrough(path, text);
-  // To write to a file may take the bits for set-user-id and set-group-id away.
+  const chmodFailure = isPrivate ? machine.setMode(path, mode) : undefined;
+  const failure = chmodFailure ?? machine.writeThrough(path, text);
+  // Writing to a file may clear its setuid and setgid bits.
   if (machine.factsOf(path)?.mode !== mode) machine.setMode(path, mode);
   if (failure?.isTorn === true)
     return {
@@ -93,7 +97,10 @@ function putThrough(
   return failure;
 }
 
-/** As far as the machine has a `cp` that knows them: Node has no way to access control lists and extended attributes. */
+/**
+ * Copies access control lists and extended attributes if the system's `cp` supports that. Node has
+ * no API for them.
+ */
 async function copyAttributes(system: System, from: string, to: string): Promise<void> {
   await system.run('cp', [
     '--attributes-only',

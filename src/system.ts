@@ -1,7 +1,9 @@
 /**
- * Disk, environment and clock as values that functions take, so that tests run on a system in memory. Failures are values:
- * nothing here throws for a missing or unreadable file. Beside it only the cache and the terminal (`cli/terminal/`) use files of
- * their own, and what only some commands need is after `machine()`; `test/architecture.test.ts` lists all of these doors.
+ * The file system, environment and clock as an object that is passed to functions, so that tests
+ * can run in memory. Failures are returned, not thrown, including those for missing or unreadable
+ * files. Services that only some commands need are behind `machine()`. Apart from these, only the
+ * cache and the terminal (`cli/terminal/`) do their own I/O; `test/architecture.test.ts` lists all
+ * exceptions.
  */
 import {
   closeSync,
@@ -50,34 +52,37 @@ export interface Unreadable {
 }
 
 /**
- * Which content a file has. Equal `id`s: the same file, not changed in between, unless so soon after `changedAt`
- * that its times could not show it.
+ * Identifies a version of a file. Equal `id`s mean the same, unchanged file, unless it was modified
+ * again within the time stamp resolution after `changedAt`.
  */
 export interface Stamp {
-  /** Device, inode, size, and both times in nanoseconds, as one text. */
+  /** The device, inode, size, mtime and ctime (in nanoseconds), joined into one string. */
   readonly id: string;
-  /** The later of the times of its content and of its inode, in milliseconds since 1970. */
+  /** The later of mtime and ctime, in milliseconds since 1970. */
   readonly changedAt: number;
 }
 
-/** The stamp is that of the file the bytes were read from, taken before they were read. */
+/** The stamp is taken from the open file, before its bytes are read. */
 export type FileRead = { readonly bytes: Uint8Array; readonly stamp: Stamp } | Unreadable;
 
 export type { WriteFailure };
 
-/** How a program is run; what is not given is as it is for this process. */
+/** Options for running a program. `cwd` and `env` default to those of this process. */
 export interface RunOptions {
   readonly cwd?: string;
   readonly env?: Readonly<Record<string, string | undefined>>;
-  /** What it reads from its standard input; nothing by default. */
+  /** The program's standard input; empty by default. */
   readonly input?: string | undefined;
-  /** True to give its standard output as bytes, in `output`; `stdout` is empty then. */
+  /** True to return standard output as bytes in `output`, leaving `stdout` empty. */
   readonly asBytes?: boolean | undefined;
-  /** Gets its standard input and output before `run` returns, in place of `input` and `stdout`. */
+  /** Called with the program's pipes before `run` returns. Replaces `input` and `stdout`. */
   readonly dialogue?: (stdin: InputPipe, stdout: OutputPipe) => void;
 }
 
-/** The standard input of a running program. It is declared here so that users of the library need no types of Node.js. */
+/**
+ * The standard input of a running program. Declared here so that library users do not need Node's
+ * type definitions.
+ */
 export interface InputPipe {
   write(text: string): unknown;
   end(): unknown;
@@ -88,7 +93,10 @@ export interface OutputPipe extends AsyncIterable<string | Uint8Array> {
   setEncoding(encoding: 'utf8'): this;
 }
 
-/** What a program said and how it ended (a signal counts as 128), or that it could not be started. */
+/**
+ * The output and exit code of a program (128 if a signal ended it), or the reason why it could not
+ * be started.
+ */
 export type ProgramRun =
   | {
       readonly exitCode: number;
@@ -101,38 +109,55 @@ export type ProgramRun =
 export interface System {
   readonly cwd: string;
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** Reads a whole file. A file that changes meanwhile is reported, never returned torn. */
+  /**
+   * Reads a whole file. Fails if the file changes during the read, rather than returning mixed
+   * content.
+   */
   readFile(path: string): FileRead;
-  /** What `readFile` would say of a file, without reading it: its stamp, or why it cannot be read. */
+  /** Returns the stamp of a file without reading it, or the reason why it cannot be read. */
   stampOf(path: string): Stamp | Unreadable;
   /** The names in a folder, sorted by code unit; undefined if it is not a readable folder. */
   listFolder(path: string): readonly string[] | undefined;
-  /** What is at a path, links followed; undefined if there is nothing. */
+  /** Returns the type of the entry at a path, following links; undefined if it does not exist. */
   kindOf(path: string): 'file' | 'folder' | 'other' | undefined;
   /** The path with all links resolved; the path itself if it does not exist. */
   realPath(path: string): string;
-  /** Makes a new file with these permissions; never touches one that exists. undefined means that it is written. */
+  /**
+   * Creates a file with these permissions; never changes an existing one. Returns undefined on
+   * success.
+   */
   createFile(path: string, text: string, mode: number): WriteFailure | undefined;
-  /** Makes a folder and those above it; one that exists is fine. undefined means that it is there. */
+  /** Creates a folder and its parents, unless it exists. Returns undefined on success. */
   makeFolder(path: string): WriteFailure | undefined;
-  /** Makes a new empty folder that only this user can read, among the temporary ones; gives its path without links. A signal that ends this process removes it. */
+  /**
+   * Creates an empty temporary folder that only this user can read, and returns its real path. The
+   * folder is removed if a signal terminates the process.
+   */
   makeTemporaryFolder(): { readonly path: string } | WriteFailure;
-  /** Removes a folder with all that is in it; what cannot be removed stays. */
+  /** Removes a folder recursively, ignoring errors. */
   removeFolder(path: string): void;
-  /** Runs a program, found on the PATH of its environment, to its end. Never rejects. */
+  /**
+   * Runs a program and waits for it to exit. It is looked up on the PATH of its own environment.
+   * Never rejects.
+   */
   run(program: string, args: readonly string[], options?: RunOptions): Promise<ProgramRun>;
-  /** The time of day, in milliseconds since 1970. */
+  /** The current time, in milliseconds since 1970. */
   now(): number;
-  /** What only commands that change or ask something outside need; loaded at the first call. */
+  /** Returns the services that only some commands need, loading them on the first call. */
   machine(): Machine;
 }
 
-/** A system with these answers in the place of its own; everything else is asked of `system`, at the time of the question. */
+/**
+ * Returns a system that overrides some members, and delegates all others to `system` on each
+ * access.
+ */
 export function overlay(system: System, changes: Partial<System>): System {
   return Object.create(system, Object.getOwnPropertyDescriptors(changes)) as System;
 }
 
-/** Files larger than this many bytes are refused: no inventory is that large, and a string of it may not fit. */
+/**
+ * Larger files are rejected: no inventory is that large, and the content may not fit in a string.
+ */
 export const maxFileBytes = 256 * 1024 * 1024;
 
 /** The `System` of this process. */
@@ -186,9 +211,10 @@ export const nodeSystem: System = {
     }
   },
   makeTemporaryFolder() {
-    // Before the folder is there: a signal between the two would leave it.
+    // Install the handlers first, so that a signal right after the folder is created cannot leave
+    // it behind.
     if (temporaryFolders.size === 0)
-      for (const signal of endingSignals) process.once(signal, endWithoutFolders);
+      for (const signal of terminationSignals) process.once(signal, cleanUpAndExit);
     try {
       const path = realpathSync.native(
         mkdtempSync(`${process.env.TMPDIR ?? '/tmp'}/inventory-script-`),
@@ -196,7 +222,7 @@ export const nodeSystem: System = {
       temporaryFolders.add(path);
       return { path };
     } catch (error) {
-      stopWaitingForSignals();
+      removeSignalHandlers();
       return writeFailureOf(error);
     }
   },
@@ -204,31 +230,31 @@ export const nodeSystem: System = {
     try {
       rmSync(path, { recursive: true, force: true });
     } catch {
-      // What stays is in the folder for temporary files.
+      // Any leftovers are in the system's temporary folder.
     }
-    if (temporaryFolders.delete(path)) stopWaitingForSignals();
+    if (temporaryFolders.delete(path)) removeSignalHandlers();
   },
   run,
   now: Date.now,
   machine: nodeMachine,
 };
 
-/** Those that are not removed yet: what is in them may be secret. */
+/** The temporary folders that still exist. They may contain secrets. */
 const temporaryFolders = new Set<string>();
-const endingSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+const terminationSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
-function stopWaitingForSignals(): void {
+function removeSignalHandlers(): void {
   if (temporaryFolders.size === 0)
-    for (const signal of endingSignals) process.off(signal, endWithoutFolders);
+    for (const signal of terminationSignals) process.off(signal, cleanUpAndExit);
 }
 
-/** Ends as the signal does that came, but leaves no temporary folder behind. */
-function endWithoutFolders(signal: NodeJS.Signals): void {
+/** Removes all temporary folders, then raises the signal again to terminate the process. */
+function cleanUpAndExit(signal: NodeJS.Signals): void {
   for (const path of [...temporaryFolders]) nodeSystem.removeFolder(path);
   process.kill(process.pid, signal);
 }
 
-/** The module is slow to load, so only what runs programs pays for it. */
+/** Loads `node:child_process` on demand, because it is slow to load. */
 function run(
   program: string,
   args: readonly string[],
@@ -245,16 +271,16 @@ function run(
       env: { ...(env ?? process.env) },
       stdio: [(input ?? dialogue) === undefined ? 'ignore' : 'pipe', 'pipe', 'pipe'],
     });
-    // A program that reads no further says so by how it ends.
+    // Ignore write errors: if the program stops reading, its exit code shows the problem.
     child.stdin?.on('error', () => undefined);
     const stdoutChunks: Buffer[] = [];
-    const err: Buffer[] = [];
+    const stderrChunks: Buffer[] = [];
     if (dialogue && child.stdin && child.stdout) dialogue(child.stdin, child.stdout);
     else {
       child.stdin?.end(input);
       child.stdout?.on('data', (chunk: Buffer) => stdoutChunks.push(chunk));
     }
-    child.stderr?.on('data', (chunk: Buffer) => err.push(chunk));
+    child.stderr?.on('data', (chunk: Buffer) => stderrChunks.push(chunk));
     child.on('error', (error) => {
       const { failure, detail } = writeFailureOf(error);
       resolve(
@@ -268,20 +294,22 @@ function run(
       resolve({
         exitCode: code ?? 128,
         stdout: asBytes ? '' : textOf(output),
-        stderr: Buffer.concat(err).toString(),
+        stderr: Buffer.concat(stderrChunks).toString(),
         ...(asBytes ? { output } : {}),
       });
     });
   });
 }
 
-/** What a program said: names of files may be in it. */
+/** Decodes the output of a program, preserving invalid bytes because it may contain file names. */
 function textOf(output: Buffer): string {
   const text = output.toString();
   return text.includes(lostBytes) ? textFromBytes(output) : text;
 }
 
-/** Opens a regular file of a size that may be read. Never waits for the writer of a named pipe. */
+/**
+ * Opens a regular file within the size limit and passes it to `use`. Never blocks on a named pipe.
+ */
 function withFile<T>(
   path: string,
   use: (descriptor: number, stats: BigIntStats) => T | Unreadable,
@@ -383,6 +411,6 @@ function removeQuietly(path: string): void {
   try {
     unlinkSync(rawPath(path));
   } catch {
-    // The failure to write is what the caller hears of.
+    // The caller reports the original write failure instead.
   }
 }

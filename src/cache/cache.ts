@@ -1,30 +1,36 @@
 /**
- * The cache of what `--list` prints, off unless the inventory or the user asks for it. A run that finds an entry
- * prints it without loading the resolver; `--host` takes its part of the entry of the whole list.
+ * Caches the output of `--list`. The cache is off unless the inventory or the user enables it. On a
+ * hit, the entry is printed without loading the resolver; `--host` extracts its host from the entry
+ * for the whole list.
  *
- * Why an entry is right. The output of a run that succeeds is a function of
- *   1. the program and the Node that runs it, the inventory's path, and the options: all in the entry's key, which is
- *      compared as a whole; the digest of the built program stands for the program;
- *   2. what the `System` answered while the inventory was loaded: nothing else is asked, since `System` is the only
- *      door to the world (an architecture test holds the rest of the program to it). `observe` records every question
- *      with its answer, absence too, and gives up where a question is none that can be asked again. The folder that
- *      messages name files from is left out: a run that succeeds prints no message.
- * So if the key is the same and every question is answered as it was, a new run would print the same bytes.
+ * Correctness. The output of a successful run depends on only two things:
  *
- * One answer is not compared in full: a file's content, by its stamp instead (device, inode, size, and both times in
- * nanoseconds, from the descriptor that was read). Writing moves its inode's time, which no program can set, and
- * replacing gives another inode. Only a change within the clock's own step after an earlier one leaves the same time;
- * so a file that had changed less than 2 s before it was read is compared by the hash of its content as well. Of a file
- * that changes while it is read the stamp from before is recorded, so the entry is already out of date. What a stamp
- * does not show at once is writing through a shared memory mapping, which no editor does.
+ * 1. The digest of the built program, the Node version, the inventory's path and the options. These
+ * form the entry's key, which is compared in full.
  *
- * Whether an entry may be used is in the entry, since the inventory is not read: who asked for it, and its timeout.
- * If the inventory changes its mind, it has changed, and the entry holds no more.
+ * 2. The results of the `System` calls made while the inventory was loaded. All I/O goes through
+ * `System`, which an architecture test enforces. `observe` records every call with its result,
+ * including missing files, and disables caching if a call cannot be repeated. The working directory
+ * is not recorded: it only affects file names in messages, and a successful run prints none.
  *
- * Why an entry is whole. It is written to a file of its own name and takes its place in one step; the trailer comes
- * last. Trailer, header, body and each host's part have checksums, which are compared. Only a large body is not read
- * twice for that while the file's seal (`seal.ts`) is unbroken: then nothing has written to it, and no crash can have
- * lost a part.
+ * If the key matches and every call still has the same result, a new run would therefore print the
+ * same bytes.
+ *
+ * Files are compared by their stamp rather than their content: the device, inode, size, mtime and
+ * ctime (in nanoseconds) of the descriptor that was read. A write updates the ctime, which programs
+ * cannot set, and replacing the file changes the inode. Only two changes within one clock tick can
+ * have the same time, so a file that changed less than 2 s before it was read is also compared by a
+ * hash of its content. The stamp is taken before reading, so a change during the read invalidates
+ * the entry. Writes through a shared memory mapping may not update the stamp immediately, but
+ * editors do not write that way.
+ *
+ * A hit does not read the inventory, so the entry itself records its timeout and who enabled the
+ * cache. Changing these settings changes an inventory file, which invalidates the entry.
+ *
+ * Integrity. An entry is written to a temporary file, trailer last, and then renamed atomically.
+ * The trailer, the header, the body and each host have checksums, which are verified on reading. To
+ * avoid reading a large body twice, its checksum is skipped while the file's seal (`seal.ts`) is
+ * intact: the seal shows that the file was neither modified nor cut short by a crash.
  */
 import { isAbsolute, join, resolve } from 'node:path';
 import type { System } from '../system.js';
@@ -55,32 +61,39 @@ export interface CachePlan {
 }
 
 /**
- * The setting of an inventory: cache its output (`timeout` in seconds), no setting, or never cache it, even if the user
- * asks for it.
+ * The cache setting of an inventory: enabled (`timeout` is in seconds), `none` if it has no
+ * setting, or `never` if its output must not be cached even if the user enables the cache.
  */
 export type CacheWish = { readonly timeout: number | undefined } | 'none' | 'never';
 
-/** The subfolder of the entries. */
+/** The subfolder of the cache that contains compiled code. */
 export const codeFolderName = 'v8';
 
 const switchVariable = 'INVENTORY_SCRIPT_CACHE';
 const folderVariable = 'INVENTORY_SCRIPT_CACHE_DIR';
 
-/** The first setting decides: the option, the environment, or (later) the inventory. Undefined: no cache. */
+/**
+ * Decides how a run uses the cache. The flag overrides the environment, which overrides the
+ * inventory (checked later). Returns undefined if the cache must not be used.
+ */
 export function planCache(system: System, flag: CacheFlag): CachePlan | undefined {
-  const wish = switchOf(system.env[switchVariable]);
-  if (flag === 'avoid' || (flag === undefined && wish === false)) return undefined;
+  const isEnabled = parseSwitch(system.env[switchVariable]);
+  if (flag === 'avoid' || (flag === undefined && isEnabled === false)) return undefined;
   const folder = cacheFolder(system);
   if (folder === undefined) return undefined;
-  return { folder, reads: flag === undefined, isAskedFor: flag === 'refresh' || wish === true };
+  return {
+    folder,
+    reads: flag === undefined,
+    isAskedFor: flag === 'refresh' || isEnabled === true,
+  };
 }
 
 /** The folder of the cache; undefined if the environment does not define one. */
 export function cacheFolder({ env, cwd }: System): string | undefined {
-  const named = env[folderVariable] ?? '';
-  if (named !== '') return resolve(cwd, named);
-  const shared = env.XDG_CACHE_HOME ?? '';
-  if (isAbsolute(shared)) return join(shared, 'inventory-script');
+  const customFolder = env[folderVariable] ?? '';
+  if (customFolder !== '') return resolve(cwd, customFolder);
+  const cacheHome = env.XDG_CACHE_HOME ?? '';
+  if (isAbsolute(cacheHome)) return join(cacheHome, 'inventory-script');
   const home = env.HOME ?? '';
   return isAbsolute(home) ? join(home, '.cache', 'inventory-script') : undefined;
 }
@@ -138,7 +151,7 @@ export function recordList(
   const { wish, observations, chunks } = run;
   if (observations === undefined || wish === 'never' || (wish === 'none' && !plan.isAskedFor))
     return undefined;
-  if (!hasFolder(disk, plan.folder)) return undefined;
+  if (!ensureFolder(disk, plan.folder)) return undefined;
   const key = entryKey(options);
   const header: Omit<Header, 'hosts'> = {
     key,
@@ -148,16 +161,17 @@ export function recordList(
     enabledBy: wish === 'none' ? 'environment' : 'inventory',
     observations,
   };
-  return recordEntry(disk, placeOf(plan, key), chunks, header);
+  return recordEntry(disk, entryLocation(plan, key), chunks, header);
 }
 
-/** Whether an entry would be used now, provided that it may be; `foreign` means that another version wrote it. */
+/** Checks whether an entry is still up to date; `foreign` means that another version wrote it. */
 export function judgeEntry(
   system: System,
   { key, options, observations, timeout, createdAt }: Header,
 ): 'current' | 'outdated' | 'foreign' {
   if (key !== entryKey(options)) return 'foreign';
-  return isInTime(timeout, createdAt, system.now()) && askAgain(system, observations) !== undefined
+  return isUnexpired(timeout, createdAt, system.now()) &&
+    askAgain(system, observations) !== undefined
     ? 'current'
     : 'outdated';
 }
@@ -168,20 +182,20 @@ export function judgeEntry(
  */
 export function codeFolder(disk: Disk, plan: CachePlan | undefined): string | undefined {
   if (plan === undefined) return undefined;
-  const isThere = plan.isAskedFor
-    ? hasFolder(disk, plan.folder)
+  const isUsable = plan.isAskedFor
+    ? ensureFolder(disk, plan.folder)
     : disk.judgeFolder(plan.folder) === 'usable';
-  return isThere ? join(plan.folder, codeFolderName) : undefined;
+  return isUsable ? join(plan.folder, codeFolderName) : undefined;
 }
 
 /** Whether there is a usable folder; creates it if it is missing. */
-function hasFolder(disk: Disk, folder: string): boolean {
+function ensureFolder(disk: Disk, folder: string): boolean {
   if (disk.judgeFolder(folder) === 'missing') disk.makeFolder(folder);
   return disk.judgeFolder(folder) === 'usable';
 }
 
 /** A valid, open entry. Call `renew` after using it, so that later runs have less to check. */
-interface FoundEntry {
+interface CacheHit {
   readonly entry: CacheEntry;
   readonly renew: () => void;
 }
@@ -191,10 +205,10 @@ function findEntry(
   disk: Disk,
   plan: CachePlan,
   options: ListOptions,
-): FoundEntry | undefined {
+): CacheHit | undefined {
   if (!plan.reads || disk.judgeFolder(plan.folder) !== 'usable') return undefined;
   const key = entryKey(options);
-  const location = placeOf(plan, key);
+  const location = entryLocation(plan, key);
   const entry = openEntry(disk, location.path, system.now());
   if (entry === undefined) return undefined;
   const { header } = entry;
@@ -219,21 +233,21 @@ function mayBeUsed(
   currentTime: number,
 ): boolean {
   if (enabledBy === 'environment' && !plan.isAskedFor) return false;
-  return isInTime(timeout, createdAt, currentTime);
+  return isUnexpired(timeout, createdAt, currentTime);
 }
 
-function isInTime(timeout: number | null, createdAt: number, currentTime: number): boolean {
+function isUnexpired(timeout: number | null, createdAt: number, currentTime: number): boolean {
   return (
     timeout === null || (currentTime >= createdAt && currentTime - createdAt <= timeout * 1000)
   );
 }
 
-/** Everything that the output depends on, except for answers of the `System`, as one text. */
+/** Serializes everything that the output depends on, except for the results of `System` calls. */
 function entryKey({ path, compact, tags, services }: ListOptions): string {
   return JSON.stringify([build, process.version, path, compact, tags, services]);
 }
 
-function placeOf({ folder }: CachePlan, key: string): EntryLocation {
+function entryLocation({ folder }: CachePlan, key: string): EntryLocation {
   return { folder, path: join(folder, entryFile(shortDigest(key))) };
 }
 
@@ -249,7 +263,7 @@ function asDocument(part: Buffer, indentation: number): Uint8Array {
   );
 }
 
-function switchOf(value = ''): boolean | undefined {
+function parseSwitch(value = ''): boolean | undefined {
   const word = value.toLowerCase();
   if (['1', 'true', 'yes', 'on'].includes(word)) return true;
   return ['0', 'false', 'no', 'off'].includes(word) ? false : undefined;

@@ -11,13 +11,13 @@ export function crc32(bytes: Uint8Array, start = 0): number {
   return native(bytes, start);
 }
 
-/** Up to this size, computing it is faster than loading zlib. */
+/** Up to this size, computing a checksum in JavaScript is faster than loading zlib. */
 const maxPlainBytes = 64 * 1024;
 
 let native: ((bytes: Uint8Array, start?: number) => number) | undefined;
 let table: Int32Array | undefined;
 
-/** The same with a table. */
+/** Like `crc32`, but uses a lookup table instead of zlib. */
 export function plainCrc32(bytes: Uint8Array, start = 0): number {
   table ??= crcTable();
   let crc = ~start;
@@ -33,9 +33,9 @@ function crcTable(): Int32Array {
   });
 }
 
-/** A digest of a text in 16 hexadecimal digits, for file names. */
+/** Hashes a string to 16 hexadecimal digits, for file names. */
 export function shortDigest(text: string): string {
   return [shortHash(text), shortHash(text, 0x9e3779b9)]
-    .map((each) => each.toString(16).padStart(8, '0'))
+    .map((hash) => hash.toString(16).padStart(8, '0'))
     .join('');
 }

@@ -1,8 +1,9 @@
 /**
- * Loads a part of the program together with the code that V8 compiled in an earlier run, and saves that code for the
- * next run. From Node 22.12 on, this uses Node's own compile cache. Older versions use one file for each part. It is
- * named after the exact source file, read only if it is complete and belongs to the user, checked by V8, and replaced
- * if V8 rejects it. Without the cache, it uses the code that the build compiled, if that was done by the same Node.
+ * Loads a part of the program together with the code that V8 compiled in an earlier run, and saves
+ * that code for the next run. Node 22.12 and later have their own compile cache. On older versions,
+ * each part has one cache file, named after the path and stamp of its source. The file is read only
+ * if it is complete and belongs to the user, and is replaced if V8 rejects it. If the cache is off,
+ * the code precompiled by the build is used, provided that the Node version matches.
  */
 import { basename, dirname, join } from 'node:path';
 import type { System } from '../system.js';
@@ -23,8 +24,9 @@ export interface LoadedPart {
 const headBytes = 12;
 
 /**
- * Loads the CommonJS module at `path`; `require` belongs to a module next to it. `folder` contains
- * the compiled code; undefined to use that of the build.
+ * Loads the CommonJS module at `path`; `require` must belong to a module in the same folder.
+ * `folder` contains the compiled code; if it is undefined, the code precompiled by the build is
+ * used.
  */
 export function loadPart(
   system: System,
@@ -41,7 +43,7 @@ export function loadPart(
   return { exports: require(path), keep: () => undefined };
 }
 
-/** The types are those of the oldest supported Node. */
+/** Adds `enableCompileCache`, which the types of the oldest supported Node version lack. */
 type NodeModule = typeof import('node:module') & {
   readonly enableCompileCache?: (folder: string) => unknown;
 };

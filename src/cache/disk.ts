@@ -40,7 +40,10 @@ export interface FileInFolder {
 }
 
 export interface Disk {
-  /** Whether a folder exists and only the user can access it; otherwise, a text with the reason. */
+  /**
+   * Checks that a folder exists and that only the user can access it; `unusable` gives the reason
+   * if not.
+   */
   judgeFolder(path: string): 'usable' | 'missing' | { readonly unusable: string };
   /** Creates a folder that only the user can access, and its parents. */
   makeFolder(path: string): void;
@@ -61,7 +64,7 @@ export interface Disk {
   remove(path: string): boolean;
   /** Removes a folder with its content; false if it does not exist. */
   removeTree(path: string): boolean;
-  /** The files in a folder, by name. */
+  /** Lists the files in a folder, sorted by name. */
   list(folder: string): readonly FileInFolder[];
   /** How long the machine has been running, in milliseconds. */
   uptime(): number;
@@ -72,7 +75,7 @@ export interface Disk {
 /** The disk of this machine. */
 export const nodeDisk: Disk = {
   judgeFolder(path) {
-    return attempt(() => judge(statSync(path))) ?? 'missing';
+    return attempt(() => statusFromStats(statSync(path))) ?? 'missing';
   },
   makeFolder(path) {
     attempt(() => {
@@ -113,9 +116,9 @@ export const nodeDisk: Disk = {
   write(descriptor, bytes) {
     for (let done = 0; done < bytes.length;) {
       const from = done;
-      const written = attempt(() => writeSync(descriptor, bytes, from)) ?? 0;
-      if (written === 0) return false;
-      done += written;
+      const bytesWritten = attempt(() => writeSync(descriptor, bytes, from)) ?? 0;
+      if (bytesWritten === 0) return false;
+      done += bytesWritten;
     }
     return true;
   },
@@ -155,7 +158,7 @@ export const nodeDisk: Disk = {
   isRunning,
 };
 
-function judge(stats: Stats): ReturnType<Disk['judgeFolder']> {
+function statusFromStats(stats: Stats): ReturnType<Disk['judgeFolder']> {
   if (!stats.isDirectory()) return { unusable: 'it is not a folder' };
   if (stats.uid !== process.geteuid?.()) return { unusable: 'it belongs to another user' };
   return isPrivate(stats)

@@ -1,15 +1,15 @@
 /**
- * The layout of an entry: one file of
+ * The layout of a cache entry. It is one file with four parts:
  *   body     the bytes of standard output, exactly
- *   index    a hash table of the hosts' places in the body: slots of `slotBytes`, a power of two of them
- *   header   JSON: what the entry answers, and what must still hold
- *   trailer  `trailerBytes`: lengths, checksums, and which layout this is
+ *   index    a hash table of the hosts' positions in the body: 2^n slots of `slotBytes` each
+ *   header   JSON: the request, and the conditions under which the entry is valid
+ *   trailer  `trailerBytes`: lengths, checksums, and a marker that identifies the layout
  * The trailer is written last, and then the file is sealed. Numbers are little-endian.
  */
 import { crc32 } from './checksum.js';
 import type { Observation } from './observe.js';
 
-/** What the output of a list depends on, besides the program and the answers of the `System`. */
+/** The options that the output of `--list` depends on. */
 export interface ListOptions {
   /** Absolute path of the inventory. */
   readonly path: string;
@@ -18,9 +18,12 @@ export interface ListOptions {
   readonly services: readonly string[];
 }
 
-/** What an entry answers, and for how long. */
+/** The request that an entry was recorded for, and the conditions under which it is valid. */
 export interface Header {
-  /** Everything that the output depends on, except for answers of the `System`: `entryKey`. */
+  /**
+   * Everything that the output depends on, except for the results of `System` calls. See
+   * `entryKey`.
+   */
   readonly key: string;
   /** The part of the key that the user chose. */
   readonly options: ListOptions;
@@ -58,7 +61,7 @@ export interface HostRecord {
 export const slotBytes = 20;
 export const trailerBytes = 44;
 
-/** Increases when the layout or the meaning of the header changes. */
+/** Must be changed whenever the layout or the meaning of the header changes. */
 const magic = 'invcache';
 
 export function encodeTrailer(trailer: Trailer): Uint8Array {
@@ -94,11 +97,14 @@ export function decodeTrailer(bytes: Buffer, fileSize: number): Trailer | undefi
   return size === fileSize ? trailer : undefined;
 }
 
-/** The index of these positions. At most half of its slots are used, so that lookups take only a few steps. */
-export function encodeIndex(places: readonly HostRecord[]): Uint8Array {
-  const slots = places.length === 0 ? 0 : 2 ** Math.ceil(Math.log2(places.length * 2));
+/**
+ * Builds the hash table of hosts. At most half of its slots are used, so that lookups take only a
+ * few steps.
+ */
+export function encodeIndex(records: readonly HostRecord[]): Uint8Array {
+  const slots = records.length === 0 ? 0 : 2 ** Math.ceil(Math.log2(records.length * 2));
   const bytes = Buffer.alloc(slots * slotBytes);
-  for (const record of places) {
+  for (const record of records) {
     let slot = record.hash % slots;
     while (bytes.readUInt32LE(slot * slotBytes + 8) !== 0) slot = (slot + 1) % slots;
     const offset = slot * slotBytes;

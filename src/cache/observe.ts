@@ -1,14 +1,14 @@
 /**
- * Records the questions to the `System` and their answers while an inventory is loaded, so that a later run can repeat
- * them. Missing files, names in a folder and targets of links are answers too. `cache.ts` explains why equal answers
- * mean equal output.
+ * Records the `System` calls (questions) and their results (answers) while an inventory is loaded,
+ * so that a later run can repeat them. This includes missing files, folder listings and link
+ * targets. `cache.ts` explains why equal answers mean equal output.
  */
 import type { Stamp, System, Unreadable } from '../system.js';
 
 /** `content` of a file, `kind` of a path, `names` in a folder, `target` of a path after all links. */
 export type Question = 'content' | 'kind' | 'names' | 'target';
 
-/** A text, the names in a folder, or null if nothing exists. */
+/** A string, the names in a folder, or null if the path does not exist. */
 export type Answer = string | readonly string[] | null;
 
 /** A question with its answer. For a file that changed just before it was read, also a hash of its content. */
@@ -26,26 +26,34 @@ export interface Observer {
   observations(): readonly Observation[] | undefined;
 }
 
-/** How long after a change a file may change again without a new time stamp: the coarsest clock of any file system. */
-const doubtfulMilliseconds = 2000;
+/**
+ * The coarsest time stamp resolution of any file system. Two changes within this time may get the
+ * same stamp.
+ */
+const stampResolutionMilliseconds = 2000;
 
 interface AnswerRecord {
   readonly answer: Answer;
   /** The content of a file whose time stamp is not reliable yet. */
-  readonly doubtful: Uint8Array | undefined;
+  readonly recentContent: Uint8Array | undefined;
 }
 
-/** Records an answer. `doubtful` is the content of a file whose time stamp is not reliable yet. */
-type Remember = (question: Question, path: string, answer: Answer, doubtful?: Uint8Array) => void;
+/** Records an answer. `recentContent` is the content of a file whose time stamp is not reliable yet. */
+type Remember = (
+  question: Question,
+  path: string,
+  answer: Answer,
+  recentContent?: Uint8Array,
+) => void;
 
 /** A system that answers like `system` and records the answers. */
 export function observe(system: System): Observer {
   const records = new Map<string, AnswerRecord>();
   let isComplete = true;
-  const remember: Remember = (question, path, answer, doubtful) => {
+  const remember: Remember = (question, path, answer, recentContent) => {
     const key = `${question} ${path}`;
     const record = records.get(key);
-    if (record === undefined) records.set(key, { answer, doubtful });
+    if (record === undefined) records.set(key, { answer, recentContent });
     else if (!isSame(record.answer, answer)) isComplete = false;
   };
   const unrepeatable = (): System => {
@@ -59,8 +67,8 @@ export function observe(system: System): Observer {
 }
 
 /**
- * All other operations, except for the folder that messages are relative to, go through `unrepeatable`: the output of a
- * run that uses them is not cached.
+ * Wraps `system` to record its reads. Every other operation except `cwd` goes through
+ * `unrepeatable`, which prevents the output from being cached.
  */
 function observedSystem(system: System, remember: Remember, unrepeatable: () => System): System {
   return {
@@ -77,7 +85,7 @@ function observedSystem(system: System, remember: Remember, unrepeatable: () => 
           'content',
           path,
           contentAnswer(read.stamp),
-          isDoubtful(read.stamp, askedAt) ? read.bytes : undefined,
+          isRecent(read.stamp, askedAt) ? read.bytes : undefined,
         );
       return read;
     },
@@ -110,8 +118,9 @@ function observedSystem(system: System, remember: Remember, unrepeatable: () => 
 }
 
 /**
- * Repeats all questions. Undefined if an answer has changed. Otherwise the observations, without the hashes of files
- * whose time stamps are reliable by now; the same list if nothing was removed.
+ * Repeats all recorded calls, and returns undefined if a result has changed. Otherwise returns the
+ * observations, minus the hashes of files whose time stamps have become reliable. If no hash was
+ * dropped, this is the original array.
  */
 export function askAgain(
   system: System,
@@ -130,16 +139,16 @@ export function askAgain(
     const read = system.readFile(path);
     if (!('stamp' in read) || read.stamp.id !== answer || digest(read.bytes) !== sha256)
       return undefined;
-    const isTrusted = !isDoubtful(read.stamp, askedAt);
+    const isTrusted = !isRecent(read.stamp, askedAt);
     isRenewed ||= isTrusted;
     currentObservations.push(isTrusted ? { question, path, answer } : observation);
   }
   return isRenewed ? currentObservations : observations;
 }
 
-/** Whether a file that is read with this time stamp could change again and keep it. */
-function isDoubtful({ changedAt }: Stamp, readAt: number): boolean {
-  return changedAt >= readAt - doubtfulMilliseconds;
+/** Whether a file changed so shortly before it was read that another change could go unnoticed. */
+function isRecent({ changedAt }: Stamp, readAt: number): boolean {
+  return changedAt >= readAt - stampResolutionMilliseconds;
 }
 
 function ask(system: System, question: Question, path: string): Answer {
@@ -159,24 +168,26 @@ function contentAnswer(result: Stamp | Unreadable): string {
   return 'failure' in result ? result.failure : result.id;
 }
 
-function observationOf([key, { answer, doubtful }]: [string, AnswerRecord]): Observation {
-  const blank = key.indexOf(' ');
+function observationOf([key, { answer, recentContent }]: [string, AnswerRecord]): Observation {
+  const space = key.indexOf(' ');
   const observation = {
-    question: key.slice(0, blank) as Question,
-    path: key.slice(blank + 1),
+    question: key.slice(0, space) as Question,
+    path: key.slice(space + 1),
     answer,
   };
-  return doubtful === undefined ? observation : { ...observation, sha256: digest(doubtful) };
+  return recentContent === undefined
+    ? observation
+    : { ...observation, sha256: digest(recentContent) };
 }
 
 function isSame(left: Answer, right: Answer): boolean {
   if (left === right) return true;
   if (typeof left !== 'object' || typeof right !== 'object' || left === null || right === null)
     return false;
-  return left.length === right.length && left.every((each, index) => each === right[index]);
+  return left.length === right.length && left.every((name, index) => name === right[index]);
 }
 
-/** Loaded only for a file that has just changed, since loading it is slow. */
+/** Loads `node:crypto` on demand: it is slow to load, and only recently changed files need it. */
 function digest(bytes: Uint8Array): string {
   return process.getBuiltinModule('node:crypto').createHash('sha256').update(bytes).digest('hex');
 }

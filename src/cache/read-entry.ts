@@ -52,7 +52,7 @@ export function closeEntry(disk: Disk, { file }: CacheEntry): void {
 export function readBody(disk: Disk, entry: CacheEntry): Iterable<Uint8Array> | undefined {
   const { bodyLength } = entry.trailer;
   if (bodyLength <= maxCheckedBytes) return readSmallBody(disk, entry);
-  if (!entry.isSealed && !isWhole(disk, entry)) return undefined;
+  if (!entry.isSealed && !isBodyIntact(disk, entry)) return undefined;
   return closingAfter(disk, entry, piecesOf(disk, entry, bodyLength));
 }
 
@@ -64,7 +64,7 @@ function readSmallBody(disk: Disk, entry: CacheEntry): readonly Uint8Array[] | u
   return [body];
 }
 
-/** The body and the index, unchanged, in chunks. */
+/** Reads the body and the index in chunks, without verifying checksums. */
 export function readUnjudged(disk: Disk, entry: CacheEntry): Iterable<Uint8Array> {
   return piecesOf(disk, entry, entry.trailer.bodyLength + entry.trailer.slots * slotBytes);
 }
@@ -81,7 +81,7 @@ export function readHost(disk: Disk, entry: CacheEntry, name: string): Buffer | 
       return undefined;
     const record = decodeSlot(slot);
     if (record === undefined) return undefined;
-    const bytes = record.hash === hash ? readPlace(disk, entry, record, name) : undefined;
+    const bytes = record.hash === hash ? readRecord(disk, entry, record, name) : undefined;
     if (bytes !== undefined) return bytes;
   }
   return undefined;
@@ -107,7 +107,7 @@ function readEntry(disk: Disk, file: OpenFile, currentTime: number): CacheEntry 
   };
 }
 
-function readPlace(
+function readRecord(
   disk: Disk,
   { file, trailer }: CacheEntry,
   { offset, length, crc }: HostRecord,
@@ -121,7 +121,7 @@ function readPlace(
   return bytes.subarray(0, start.length).equals(start) ? bytes.subarray(start.length) : undefined;
 }
 
-function isWhole(disk: Disk, entry: CacheEntry): boolean {
+function isBodyIntact(disk: Disk, entry: CacheEntry): boolean {
   const { bodyLength, bodyCrc } = entry.trailer;
   const memory = alignedBuffer(Math.min(pieceBytes, bodyLength));
   let crc = 0;
@@ -156,8 +156,8 @@ function* closingAfter(
 }
 
 /**
- * Memory that the system can fill at full speed. A separate large buffer would start 16 bytes into a page, which makes
- * copying up to four times slower on some processors.
+ * Allocates a buffer that the kernel can fill at full speed. By default, a large buffer starts 16
+ * bytes into a page, which makes copying up to four times slower on some processors.
  */
 function alignedBuffer(length: number): Buffer {
   return Buffer.allocUnsafeSlow(length + 64).subarray(64);

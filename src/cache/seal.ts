@@ -1,25 +1,25 @@
 /**
- * The seal of a cache file: when the file is complete, the time of its last write is set back by a fixed amount. Any
- * later write breaks the seal, and so does setting that time again, since this changes the time of the inode, which no
- * program can set.
+ * Seals a complete cache file by setting its mtime to a fixed amount before its ctime. Any later
+ * write breaks the seal. So does restoring the mtime, because that updates the ctime, which
+ * programs cannot set.
  */
 import type { Disk, OpenFile } from './disk.js';
 
 /** Longer than the error of any file system clock. */
-const backMilliseconds = 10_000;
+const backdateMilliseconds = 10_000;
 
-/** How long it may take to move the file into place: two steps of a coarse clock. */
+/** How long it may take to rename the file: two ticks of a coarse clock. */
 const toleranceMilliseconds = 8;
 
 /** Seals a file that is open for writing; false if this fails. */
 export function seal(disk: Disk, descriptor: number): boolean {
   const changedAt = disk.changedAt(descriptor);
-  return changedAt !== undefined && disk.setTime(descriptor, changedAt - backMilliseconds);
+  return changedAt !== undefined && disk.setTime(descriptor, changedAt - backdateMilliseconds);
 }
 
 /**
- * Whether a file that was created at this time is unchanged since it was sealed, and the machine has been running since
- * then, so that all of it has reached the disk.
+ * Whether a file is unchanged since it was sealed, and the machine has not restarted since
+ * `createdAt`. A crash could otherwise have lost some of its data.
  */
 export function isSealed(
   disk: Disk,
@@ -28,6 +28,6 @@ export function isSealed(
   currentTime: number,
 ): boolean {
   const age = currentTime - createdAt;
-  const later = file.changedAt - backMilliseconds - file.modifiedAt;
-  return later > -1 && later < toleranceMilliseconds && age >= 0 && age < disk.uptime();
+  const drift = file.changedAt - backdateMilliseconds - file.modifiedAt;
+  return drift > -1 && drift < toleranceMilliseconds && age >= 0 && age < disk.uptime();
 }

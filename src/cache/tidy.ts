@@ -27,14 +27,14 @@ export function codeFile(name: string): string {
   return `${name}${codeEnding}`;
 }
 
-/** A new name for the unfinished file that will be at `path`. */
+/** Returns a unique temporary path for a file that will be renamed to `path`. */
 export function partPath(path: string): string {
   return `${path}.${process.pid}.${Math.random().toString(36).slice(2)}${partEnding}`;
 }
 
 /** The entries in a folder, the oldest first. */
 export function entriesIn(disk: Disk, folder: string): readonly FileInFolder[] {
-  const entries = disk.list(folder).filter((each) => each.name.endsWith(entryEnding));
+  const entries = disk.list(folder).filter((file) => file.name.endsWith(entryEnding));
   return entries.sort((a, b) => a.modifiedAt - b.modifiedAt);
 }
 

@@ -17,7 +17,7 @@ import {
 import { closeEntry, openEntry, readUnjudged } from './read-entry.js';
 import { entryLimit, tidyFolder } from './tidy.js';
 
-/** A chunk of the output. A chunk that is exactly `"name": {…}` of a host has its name. */
+/** A chunk of the output. `host` is set if the chunk is exactly the `"name": {…}` of one host. */
 export interface Chunk {
   readonly text: string;
   readonly host?: string;
@@ -27,7 +27,7 @@ export interface Chunk {
 export interface Delivery {
   /** The output as bytes, in chunks, each valid until the next one. */
   readonly output: Iterable<Uint8Array>;
-  /** Call it once, with whether the reader received everything. */
+  /** Call this once at the end. `isDelivered` is true if the reader received all output. */
   readonly finish: (isDelivered: boolean) => void;
 }
 
@@ -37,7 +37,7 @@ export interface EntryLocation {
   readonly path: string;
 }
 
-/** What is known of a body so far. */
+/** The state of a body that is being written. */
 interface Body {
   readonly draft: CacheDraft;
   length: number;
@@ -110,7 +110,7 @@ function* bytesOf(body: Body, chunks: Iterable<Chunk>): Generator<Uint8Array> {
       // A character takes at most three bytes.
       const maxBytes = text.length * 3;
       if (filled > 0 && maxBytes > batchBytes - filled) {
-        yield keep(body, batch.subarray(0, filled));
+        yield appendToBody(body, batch.subarray(0, filled));
         filled = 0;
       }
       const isSmall = maxBytes <= batchBytes;
@@ -126,9 +126,9 @@ function* bytesOf(body: Body, chunks: Iterable<Chunk>): Generator<Uint8Array> {
         });
       }
       if (isSmall) filled += bytes.length;
-      else yield keep(body, bytes);
+      else yield appendToBody(body, bytes);
     }
-    if (filled > 0) yield keep(body, batch.subarray(0, filled));
+    if (filled > 0) yield appendToBody(body, batch.subarray(0, filled));
     isComplete = true;
   } finally {
     if (!isComplete) giveUp(body.draft);
@@ -136,7 +136,7 @@ function* bytesOf(body: Body, chunks: Iterable<Chunk>): Generator<Uint8Array> {
 }
 
 /** Adds bytes to the body and returns them. */
-function keep(body: Body, bytes: Uint8Array): Uint8Array {
+function appendToBody(body: Body, bytes: Uint8Array): Uint8Array {
   body.crc = crc32(bytes, body.crc);
   body.length += bytes.length;
   if (body.length > entryLimit) giveUp(body.draft);

@@ -81,7 +81,7 @@ export const stateFlags = {
   },
 } as const satisfies Flags;
 
-/** Flags that name vault passwords, as Ansible's do. */
+/** Flags for vault passwords, with the same names as in Ansible. */
 export const vaultFlags = {
   'vault-id': {
     kind: 'texts',
@@ -114,7 +114,7 @@ export function formatFlag<const Format extends readonly [string, ...string[]]>(
   return { kind: 'choice', value: 'FORMAT', description: 'output format', choices };
 }
 
-/** What is printed for each value of `formatFlag`; text if a format is not listed. */
+/** Declares the kind of output for each value of `formatFlag`. Unlisted formats print text. */
 export function printsByFormat<const Format extends string>(
   kinds: Readonly<Record<Format, OutputKind>>,
 ): readonly PrintCase<'format'>[] {
@@ -125,7 +125,7 @@ export function printsByFormat<const Format extends string>(
   }));
 }
 
-/** What is printed by commands with `--json`. */
+/** The kind of output of commands with `--json`. */
 export const printsByJson: readonly PrintCase<'json'>[] = [
   { flag: 'json', is: true, kind: 'json' },
 ];

@@ -40,7 +40,7 @@ async function run(args: readonly string[], scriptPath: string): Promise<Command
   );
 }
 
-/** The request of Ansible; undefined if the arguments are for the full command line. */
+/** Parses a `--list` or `--host` call; undefined if the arguments need the full command line. */
 async function readRequest(args: readonly string[]): Promise<HotRequest | undefined> {
   const request = parseHotArguments(args);
   if (request === undefined || !mayBeCommand(request)) return request;

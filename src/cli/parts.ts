@@ -1,7 +1,7 @@
 /**
  * The parts of the program that `main.ts` loads on demand. In the build, each is a separate file
- * next to the program, loaded with its compiled code if that is cached. In the sources, each is a
- * normal module.
+ * next to the program, loaded with its cached compiled code if there is any. When running from
+ * source, each is a normal module.
  */
 import { codeFolder, planCache, type CacheFlag } from '../cache/cache.js';
 import { loadPart, type LoadedPart } from '../cache/code-cache.js';

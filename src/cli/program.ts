@@ -17,7 +17,7 @@ import { outputKind, safeResult } from './terminal/safe-output.js';
 import { withProgress } from './terminal/progress.js';
 import { versionText } from './version.js';
 
-/** `runProgram` with progress for long runs. */
+/** Like `runProgram`, but shows progress during long runs. */
 export async function runForPerson(
   system: System,
   args: readonly string[],
@@ -27,7 +27,7 @@ export async function runForPerson(
   const isQuick = commandOf(ordered, allCommands)?.isQuick === true;
   if (isQuick || ordered.includes('--watch') || asksForHelp(ordered, valueFlags(allCommands)))
     return await runProgram(system, args, scriptPath);
-  // Progress would overwrite the prompt of Ansible.
+  // The progress line would overwrite Ansible's password prompt.
   if (ordered.some((word) => /^--ask-vault-pass$|(?:^|[@=])prompt$/.test(word)))
     return await runProgram(system, args, scriptPath);
   return await withProgress(system, (watched) => runProgram(watched, args, scriptPath));
@@ -45,27 +45,31 @@ export async function runProgram(
 ): Promise<CommandResult> {
   const takesValue = valueFlags(commands);
   const ordered = commandFirst(args, commands);
-  const chosen = commandOf(ordered, commands);
-  if (chosen === undefined) throw new Error('the command without a name is missing');
+  const selectedCommand = commandOf(ordered, commands);
+  if (selectedCommand === undefined) throw new Error('the command without a name is missing');
   if (asksForHelp(ordered, takesValue))
-    return { exitCode: 0, stdout: helpText(chosen, commands, terminalWidth('stdout')), stderr: '' };
+    return {
+      exitCode: 0,
+      stdout: helpText(selectedCommand, commands, terminalWidth('stdout')),
+      stderr: '',
+    };
   try {
     const words = joinDashes(ordered, takesValue);
     if (words.includes('-'))
       throw new Misuse(
         'cannot read an inventory from standard input; specify a file (included paths are relative to it)',
       );
-    if (chosen.name === '') checkCommand(system, words, commands);
+    if (selectedCommand.name === '') checkCommand(system, words, commands);
     const parsed = withOutputFormat(
-      chosen,
-      quickParse(chosen, words) ?? (await fullParse(commands, words)),
+      selectedCommand,
+      quickParse(selectedCommand, words) ?? (await fullParse(commands, words)),
     );
     if (parsed.version === true) return { exitCode: 0, stdout: versionText(), stderr: '' };
-    const context = { system, scriptPath, ...readCommon(chosen, parsed, commands) };
-    const result = await chosen.run(context, readOptions(chosen, parsed));
-    return safeResult(system, result, outputKind(chosen, parsed), context.colour);
+    const context = { system, scriptPath, ...readCommon(selectedCommand, parsed, commands) };
+    const result = await selectedCommand.run(context, readOptions(selectedCommand, parsed));
+    return safeResult(system, result, outputKind(selectedCommand, parsed), context.colour);
   } catch (error) {
-    if (isMisuse(error)) return misuse(error, chosen, args, commands);
+    if (isMisuse(error)) return misuse(error, selectedCommand, args, commands);
     throw error;
   }
 }
@@ -89,7 +93,7 @@ function joinDashes(args: readonly string[], takesValue: ReadonlySet<string>): s
   });
 }
 
-/** `--help` or `-h`, and not as the value of another flag. */
+/** Whether the arguments contain `--help` or `-h`, other than as the value of a flag. */
 function asksForHelp(args: readonly string[], takesValue: ReadonlySet<string>): boolean {
   return args.some(
     (arg, index) => (arg === '--help' || arg === '-h') && !takesValue.has(args[index - 1] ?? ''),

@@ -4,7 +4,7 @@ import packageJson from '../../package.json' with { type: 'json' };
 /** The version of this tool. */
 export const version: string = packageJson.version;
 
-/** Of the Node that runs this. */
+/** The version of the running Node.js. */
 export const nodeVersion: string = process.versions.node;
 
 const platform = `${process.platform}-${process.arch}`;

@@ -1,7 +1,7 @@
 /**
- * Compares two inventories and returns everything that changes for Ansible and for the inventories that use their
- * exports. Comments, layout, the order of keys and of a host's tags, and the file or layer that defines something are
- * not differences. Pure: both sides are already resolved.
+ * Compares two inventories and returns everything that changes for Ansible and for the consumers of
+ * their exports. It ignores comments, layout, the order of keys and of a host's tags, and which
+ * file or layer defines something. It does no I/O: both sides are already resolved.
  */
 import type { ResolvedHost } from '../resolve/resolve.js';
 import { compareExports, type ExportUse } from './exports.js';
@@ -15,7 +15,7 @@ import { compareTags } from './tags.js';
 import { compareUpstreams } from './upstreams.js';
 import { compareVariables } from './variables.js';
 
-/** `uses` are the references of other inventories to its exports, if they were looked up. */
+/** `uses` are the references from other inventories to the exports, if they were looked up. */
 export function compareInventories(old: Side, current: Side, uses?: readonly ExportUse[]): Diff {
   const matches = matchHosts(old.resolved, current.resolved);
   const renames = findTagRenames(old.resolved, current.resolved);
@@ -64,13 +64,17 @@ function compareHosts({ pairs, added, removed, renamed }: HostMatches, old: Side
       hosts: undefined,
       tags: tagsOf(resolvedHost),
     })),
-    ...renamed.map(({ old: was, new: is, address }): Change => ({
+    ...renamed.map(({ old: oldHost, new: newHost, address }): Change => ({
       ...base,
       action: 'renamed',
-      name: is.host.name,
-      old: { name: was.host.name, value: shownText(address), place: was.host.definition.name },
-      new: { value: shownText(address), place: is.host.definition.name },
-      hosts: [is.host.name],
+      name: newHost.host.name,
+      old: {
+        name: oldHost.host.name,
+        value: shownText(address),
+        place: oldHost.host.definition.name,
+      },
+      new: { value: shownText(address), place: newHost.host.definition.name },
+      hosts: [newHost.host.name],
     })),
     ...(moved.length === 0
       ? []
@@ -81,7 +85,7 @@ function compareHosts({ pairs, added, removed, renamed }: HostMatches, old: Side
             name: '',
             old: undefined,
             new: { place: moved[0]?.new.host.definition.name },
-            hosts: moved.map(({ new: is }) => is.host.name),
+            hosts: moved.map(({ new: newHost }) => newHost.host.name),
           },
         ]),
   ];

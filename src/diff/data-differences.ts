@@ -8,12 +8,14 @@ export interface DataDifference {
   readonly new: Data | undefined;
 }
 
-/** All differences under `keys`. `isSameText` decides which texts are equal. Lists are compared as a whole. */
+/**
+ * Lists all differences under `keys`. `isSameText` compares strings. Lists are compared as a whole.
+ */
 export function dataDifferences(
   old: Data | undefined,
   current: Data | undefined,
   keys: readonly string[],
-  isSameText: (old: string, now: string) => boolean,
+  isSameText: (old: string, current: string) => boolean,
 ): DataDifference[] {
   const [before, after] = [fieldsOf(old), fieldsOf(current)];
   if (before !== undefined && after !== undefined) {
@@ -27,7 +29,7 @@ export function dataDifferences(
 function isSame(
   old: Data | undefined,
   current: Data | undefined,
-  isSameText: (old: string, now: string) => boolean,
+  isSameText: (old: string, current: string) => boolean,
 ): boolean {
   if (old === undefined || current === undefined) return old === current;
   if (isSpecial(old) || isSpecial(current))

@@ -9,7 +9,7 @@ import type { OwnExport } from '../upstream/own-exports.js';
 import type { Aspect, Change, ConsumerReference, Shown, Side } from './model.js';
 import { shownJson, shownNode, shownSecret, shownText } from './shown.js';
 
-/** A reference of another inventory to an export of this one. */
+/** A reference from another inventory to an export of this one. */
 export interface ExportUse extends ConsumerReference {
   readonly exported: string;
 }
@@ -19,17 +19,17 @@ export function compareExports(
   old: Pick<Side, 'exports'>,
   current: Pick<Side, 'exports'>,
   uses: readonly ExportUse[] | undefined,
-  isSame: (left: Node, other: Node) => boolean = identical,
+  isSame: (left: Node, right: Node) => boolean = identical,
 ): Change[] {
   const [before, after] = [old, current].map(
-    ({ exports }) => new Map(exports.map((each) => [each.name, each])),
+    ({ exports }) => new Map(exports.map((exported) => [exported.name, exported])),
   );
   return [...new Set([...(before?.keys() ?? []), ...(after?.keys() ?? [])])]
     .sort(byCodePoint)
     .flatMap((name): Change[] => {
-      const [was, is] = [before?.get(name), after?.get(name)];
+      const [oldExport, newExport] = [before?.get(name), after?.get(name)];
       const consumers =
-        was === undefined
+        oldExport === undefined
           ? undefined
           : uses
               ?.filter(({ exported }) => exported === name)
@@ -41,18 +41,22 @@ export function compareExports(
         cause: undefined,
         consumers,
       };
-      if (was === undefined || is === undefined) {
+      if (oldExport === undefined || newExport === undefined) {
         return [
           {
             ...base,
-            action: was === undefined ? 'added' : 'removed',
+            action: oldExport === undefined ? 'added' : 'removed',
             keys: [],
-            old: was && wholeExport(was),
-            new: is && wholeExport(is),
+            old: oldExport && wholeExport(oldExport),
+            new: newExport && wholeExport(newExport),
           },
         ];
       }
-      return compareOne(was, is, isSame).map((each) => ({ ...base, action: 'changed', ...each }));
+      return compareOne(oldExport, newExport, isSame).map((change) => ({
+        ...base,
+        action: 'changed',
+        ...change,
+      }));
     });
 }
 
@@ -61,48 +65,51 @@ function wholeExport(exported: OwnExport): Aspect {
   const { type, value, sensitive } = exported;
   return {
     type: shownText(typeText(type)),
-    value: value && shownValue(value, sensitive),
+    value: value && displayValue(value, sensitive),
     place: exported,
   };
 }
 
 function compareOne(
-  was: OwnExport,
-  is: OwnExport,
-  isSame: (left: Node, other: Node) => boolean,
+  oldExport: OwnExport,
+  newExport: OwnExport,
+  isSame: (left: Node, right: Node) => boolean,
 ): Pick<Change, 'keys' | 'old' | 'new'>[] {
   const changes: Pick<Change, 'keys' | 'old' | 'new'>[] = [];
-  if (typeKey(was.type) !== typeKey(is.type))
+  if (typeKey(oldExport.type) !== typeKey(newExport.type))
     changes.push({
       keys: ['type'],
-      old: { value: shownType(was, is), place: was.typeSpan ?? was },
-      new: { value: shownType(is, was), place: is.typeSpan ?? is },
+      old: { value: displayType(oldExport, newExport), place: oldExport.typeSpan ?? oldExport },
+      new: { value: displayType(newExport, oldExport), place: newExport.typeSpan ?? newExport },
     });
-  if (was.sensitive !== is.sensitive)
+  if (oldExport.sensitive !== newExport.sensitive)
     changes.push({
       keys: ['sensitive'],
-      old: { value: shownJson(was.sensitive), place: was },
-      new: { value: shownJson(is.sensitive), place: is },
+      old: { value: shownJson(oldExport.sensitive), place: oldExport },
+      new: { value: shownJson(newExport.sensitive), place: newExport },
     });
   const isUnchanged =
-    was.value === undefined || is.value === undefined
-      ? was.value === is.value
-      : isSame(was.value, is.value);
+    oldExport.value === undefined || newExport.value === undefined
+      ? oldExport.value === newExport.value
+      : isSame(oldExport.value, newExport.value);
   if (!isUnchanged) {
-    // What is secret on either side is redacted on both.
+    // Anything that is secret on either side is redacted on both.
     const show = (value: Node): Shown =>
-      shownValue(markSecrets(markSecrets(value, was), is), was.sensitive || is.sensitive);
+      displayValue(
+        markSecrets(markSecrets(value, oldExport), newExport),
+        oldExport.sensitive || newExport.sensitive,
+      );
     changes.push({
       keys: ['value'],
-      old: was.value && { value: show(was.value), place: was.value },
-      new: is.value && { value: show(is.value), place: is.value },
+      old: oldExport.value && { value: show(oldExport.value), place: oldExport.value },
+      new: newExport.value && { value: show(newExport.value), place: newExport.value },
     });
   }
   return changes;
 }
 
-/** Named types may differ only in their definitions. */
-function shownType({ type }: OwnExport, otherExport: OwnExport): Shown {
+/** Shows a type by name, and adds its definition if both sides use the same name. */
+function displayType({ type }: OwnExport, otherExport: OwnExport): Shown {
   const name = typeText(type);
   return shownText(
     name === typeText(otherExport.type)
@@ -111,6 +118,6 @@ function shownType({ type }: OwnExport, otherExport: OwnExport): Shown {
   );
 }
 
-function shownValue(value: Node, isSecret: boolean): Shown {
+function displayValue(value: Node, isSecret: boolean): Shown {
   return isSecret ? shownSecret : shownNode(value);
 }

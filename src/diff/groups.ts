@@ -1,6 +1,6 @@
 /**
- * Compares the groups that expressions create, and the options that determine the names of groups. Groups of tags and
- * services follow from these and are not reported again.
+ * Compares the groups that expressions create, and the options that determine group names. Changes
+ * to the groups of tags and services are reported with the tag or service instead.
  */
 import type { AnsibleOptions } from '../model/inventory.js';
 import { tagGroup } from '../model/safe-name.js';
@@ -24,37 +24,37 @@ export function compareGroups(
   const olderName = olderNames(old, current, renames);
   const tagsBefore = tagGroups(old);
   const tagsAfter = tagGroups(current);
-  const kept = new Set([...after.keys()].map(olderName));
-  const names = new Set([...after.keys(), ...[...before.keys()].filter((name) => !kept.has(name))]);
+  const survivingNames = new Set([...after.keys()].map(olderName));
+  const names = new Set([...after.keys(), ...[...before.keys()].filter((name) => !survivingNames.has(name))]);
   return [...names].sort(byCodePoint).flatMap((name): Change[] => {
-    const [was, is] = [before.get(after.has(name) ? olderName(name) : name), after.get(name)];
+    const [oldGroup, newGroup] = [before.get(after.has(name) ? olderName(name) : name), after.get(name)];
     const isTag = tagsBefore.has(name) || tagsAfter.has(name);
     const base = { subject: 'group' as const, name, keys: [], cause: undefined };
-    if (!isTag && is === undefined && was !== undefined)
+    if (!isTag && newGroup === undefined && oldGroup !== undefined)
       return [
         {
           ...base,
           action: 'removed',
-          old: { place: makerOf(was)?.span },
+          old: { place: originOf(oldGroup)?.span },
           new: undefined,
           hosts: namesOf(
-            pairs.filter((pair) => was.hosts.has(pair.old.host.name)).map((pair) => pair.new),
+            pairs.filter((pair) => oldGroup.hosts.has(pair.old.host.name)).map((pair) => pair.new),
           ),
         },
       ];
-    if (!isTag && was === undefined && is !== undefined)
+    if (!isTag && oldGroup === undefined && newGroup !== undefined)
       return [
         {
           ...base,
           action: 'added',
           old: undefined,
-          new: { place: makerOf(is)?.span },
-          cause: causeOf(makerOf(is)),
-          hosts: [...is.hosts.keys()],
+          new: { place: originOf(newGroup)?.span },
+          cause: causeOf(originOf(newGroup)),
+          hosts: [...newGroup.hosts.keys()],
         },
-        ...compareChildren(name, was, is),
+        ...compareChildren(name, oldGroup, newGroup),
       ];
-    return [...compareHosts(name, was, is, pairs), ...compareChildren(name, was, is)];
+    return [...compareHosts(name, oldGroup, newGroup, pairs), ...compareChildren(name, oldGroup, newGroup)];
   });
 }
 
@@ -67,23 +67,23 @@ function tagGroups({ resolved }: Side): ReadonlySet<string> {
 /** The old name of a tag's group, if the tag was renamed. */
 function olderNames(old: Side, current: Side, renames: TagRenames): (name: string) => string {
   const names = new Map(
-    [...renames].map(([was, is]) => [
-      tagGroup(is, current.resolved.inventory.ansible),
-      tagGroup(was, old.resolved.inventory.ansible),
+    [...renames].map(([oldTag, newTag]) => [
+      tagGroup(newTag, current.resolved.inventory.ansible),
+      tagGroup(oldTag, old.resolved.inventory.ansible),
     ]),
   );
   return (name) => names.get(name) ?? name;
 }
 
-function makerOf({ hosts, children }: ConstructedGroup): GroupOrigin | undefined {
+function originOf({ hosts, children }: ConstructedGroup): GroupOrigin | undefined {
   return [...hosts.values(), ...children.values()][0];
 }
 
-function causeOf(maker: GroupOrigin | undefined): Cause | undefined {
+function causeOf(origin: GroupOrigin | undefined): Cause | undefined {
   return (
-    maker && {
-      kind: maker.section,
-      name: maker.text,
+    origin && {
+      kind: origin.section,
+      name: origin.text,
       order: undefined,
       how: 'edited',
       over: undefined,
@@ -93,39 +93,39 @@ function causeOf(maker: GroupOrigin | undefined): Cause | undefined {
 
 function compareHosts(
   name: string,
-  was: ConstructedGroup | undefined,
-  is: ConstructedGroup | undefined,
+  oldGroup: ConstructedGroup | undefined,
+  newGroup: ConstructedGroup | undefined,
   pairs: readonly HostPair[],
 ): Change[] {
-  if ((was?.hosts.size ?? 0) + (is?.hosts.size ?? 0) === 0) return [];
-  const gathered = gather<{ readonly action: 'joined' | 'left'; readonly maker: GroupOrigin }>();
-  const add = (action: 'joined' | 'left', maker: GroupOrigin, host: ResolvedHost): void => {
-    gathered.add(`${action} ${maker.section} ${maker.text}`, host, () => ({ action, maker }));
+  if ((oldGroup?.hosts.size ?? 0) + (newGroup?.hosts.size ?? 0) === 0) return [];
+  const collector = gather<{ readonly action: 'joined' | 'left'; readonly origin: GroupOrigin }>();
+  const add = (action: 'joined' | 'left', origin: GroupOrigin, host: ResolvedHost): void => {
+    collector.add(`${action} ${origin.section} ${origin.text}`, host, () => ({ action, origin }));
   };
   for (const pair of pairs) {
-    const [before, after] = [was?.hosts.get(pair.old.host.name), is?.hosts.get(pair.new.host.name)];
+    const [before, after] = [oldGroup?.hosts.get(pair.old.host.name), newGroup?.hosts.get(pair.new.host.name)];
     if (before === undefined && after !== undefined) add('joined', after, pair.new);
     if (before !== undefined && after === undefined) add('left', before, pair.new);
   }
-  return [...gathered.all.values()].map(({ what: { action, maker }, hosts }) => ({
+  return [...collector.all.values()].map(({ what: { action, origin }, hosts }) => ({
     subject: 'group',
     action,
     name,
     keys: [],
-    old: action === 'left' ? { place: maker.span } : undefined,
-    new: action === 'joined' ? { place: maker.span } : undefined,
+    old: action === 'left' ? { place: origin.span } : undefined,
+    new: action === 'joined' ? { place: origin.span } : undefined,
     hosts: namesOf(hosts),
-    cause: causeOf(maker),
+    cause: causeOf(origin),
   }));
 }
 
 /** The child groups that expressions add to a group. */
 function compareChildren(
   name: string,
-  was: ConstructedGroup | undefined,
-  is: ConstructedGroup | undefined,
+  oldGroup: ConstructedGroup | undefined,
+  newGroup: ConstructedGroup | undefined,
 ): Change[] {
-  const [before, after] = [was, is].map((group) =>
+  const [before, after] = [oldGroup, newGroup].map((group) =>
     [...(group?.children.keys() ?? [])].sort(byCodePoint),
   );
   if (before?.join() === after?.join()) return [];
@@ -137,8 +137,8 @@ function compareChildren(
       action: 'changed',
       name,
       keys: ['children'],
-      old: { value: shownJson(before ?? []), place: spanOf(was) },
-      new: { value: shownJson(after ?? []), place: spanOf(is) },
+      old: { value: shownJson(before ?? []), place: spanOf(oldGroup) },
+      new: { value: shownJson(after ?? []), place: spanOf(newGroup) },
       hosts: undefined,
       cause: undefined,
     },

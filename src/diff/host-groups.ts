@@ -1,6 +1,7 @@
 /**
- * Groups changes of variables for display. Changes with the same hosts and the same cause are shown together. If many
- * hosts have the same changes with different values, one of them is shown as an example.
+ * Groups variable changes for display. Changes with the same hosts and the same cause are shown
+ * together. If many hosts have the same changes with different values, one of them is shown as an
+ * example.
  */
 import type { Cause, Change } from './model.js';
 import { causeKey } from './variables.js';
@@ -10,12 +11,15 @@ export interface HostGroup {
   readonly hosts: readonly string[];
   readonly cause: Cause | undefined;
   readonly changes: readonly Change[];
-  /** What differs between the hosts, if `changes` are those of the first host: only places, or values too. */
+  /**
+   * How the other hosts differ from the first one, whose `changes` are shown: in source positions
+   * only, or in values too.
+   */
   readonly differ: 'nothing' | 'places' | 'values';
 }
 
-/** The minimum number of groups that differ only in values to show only one of them. */
-const manyGroups = 4;
+/** If at least this many groups differ only in their values, just one of them is shown. */
+const minGroupsToFold = 4;
 
 export function groupByHosts(changes: readonly Change[]): readonly HostGroup[] {
   const setOf = hostSets();
@@ -29,7 +33,7 @@ export function groupByHosts(changes: readonly Change[]): readonly HostGroup[] {
     changes: groupedChanges,
     differ: 'nothing',
   }));
-  return fold(fold(hostGroups, 2, 'places', valuesOf), manyGroups, 'values', () => '');
+  return fold(fold(hostGroups, 2, 'places', valuesOf), minGroupsToFold, 'values', () => '');
 }
 
 /** Assigns numbers to lists of names: equal lists have the same number. */
@@ -54,20 +58,20 @@ function valuesOf({ old, new: current }: Change): string {
     : `${old?.value?.words ?? ''} → ${current?.value?.words ?? ''}`;
 }
 
-/** Merges hosts with the same changes into one group if there are at least `least` of them. */
+/** Merges groups with the same changes into one, if there are at least `minGroups` of them. */
 function fold(
   groups: readonly HostGroup[],
   minGroups: number,
   differ: HostGroup['differ'],
   valueOf: (change: Change) => string,
 ): readonly HostGroup[] {
-  const alike = groupedBy(groups, ({ cause, changes }) =>
+  const groupsByChanges = groupedBy(groups, ({ cause, changes }) =>
     [
       causeKey(cause),
       ...changes.map((change) => `${change.action} ${change.name} ${valueOf(change)}`),
     ].join('\n'),
   );
-  return [...alike.values()].flatMap((similar) =>
+  return [...groupsByChanges.values()].flatMap((similar) =>
     similar.length < minGroups
       ? similar
       : [{ ...similar[0], hosts: similar.flatMap(({ hosts }) => hosts), differ }],

@@ -1,19 +1,19 @@
-/** Collects the hosts that share something under a key, and shares equal lists. */
+/** Helpers for grouping the hosts that share a change, and for caching comparisons. */
 import type { ResolvedHost } from '../resolve/resolve.js';
 import { memo } from '../text/memo.js';
 
-/** The hosts of each key, in the order in which the keys were first added. */
-export interface Gathered<T> {
+/** A change, and the hosts that share it. */
+export interface SharedChange<T> {
   readonly what: T;
   readonly hosts: ResolvedHost[];
 }
 
-/** Collects hosts by key; `make` is called once for each. */
+/** Collects hosts by key, in insertion order. `make` is called once per key. */
 export function gather<T>(): {
-  readonly all: ReadonlyMap<string, Gathered<T>>;
+  readonly all: ReadonlyMap<string, SharedChange<T>>;
   readonly add: (key: string, host: ResolvedHost, make: () => T) => void;
 } {
-  const entries = new Map<string, Gathered<T>>();
+  const entries = new Map<string, SharedChange<T>>();
   return {
     all: entries,
     add: (key, host, make) => {
@@ -24,7 +24,7 @@ export function gather<T>(): {
   };
 }
 
-/** Caches a computed value for two objects. */
+/** Memoizes a function of two objects. */
 export function forPairs<A extends object, B extends object, V>(
   make: (left: A, right: B) => V,
 ): (left: A, right: B) => V {

@@ -42,7 +42,7 @@ const titles: Readonly<Record<Subject, string>> = {
   variable: 'Variables',
 };
 
-/** The sections that have changes, in this order. */
+/** Returns the sections that have changes, in the order of `titles`. */
 export function sectionsOf({ changes, hosts }: Diff): readonly DiffSection[] {
   return (Object.keys(titles) as Subject[]).flatMap((subject): DiffSection[] => {
     const subjectChanges = changes.filter((change) => change.subject === subject);
@@ -92,24 +92,24 @@ const signs: Readonly<Record<Change['action'], ChangeLine['sign']>> = {
   moved: '~',
 };
 
-/** Hosts of one kind with the same tags in one line. */
+/** Combines hosts with the same action and the same tags into one line. */
 function hostBlocks(changes: readonly Change[]): Block[] {
-  const alike = groupedBy(changes, ({ action, name, tags = [] }) =>
+  const groups = groupedBy(changes, ({ action, name, tags = [] }) =>
     action === 'renamed' ? `renamed ${name}` : `${action} ${tags.join(' ')}`,
   );
-  return [...alike.values()].map((similar) => {
+  return [...groups.values()].map((similar) => {
     const [first] = similar;
     if (first.action === 'renamed')
       return [
         line('~', [
           `${first.old?.name ?? ''} → ${first.name}`,
           `same address ${first.new?.value?.words ?? ''}`,
-          places(first),
+          positionsText(first),
         ]),
       ];
     if (first.action === 'moved')
       return [
-        line('~', [namesText(first.hosts ?? [], 12), 'moved in the host order', places(first)]),
+        line('~', [namesText(first.hosts ?? [], 12), 'moved in the host order', positionsText(first)]),
       ];
     const count = similar.length === 1 ? '' : ` (${similar.length} hosts)`;
     const tags =
@@ -121,7 +121,7 @@ function hostBlocks(changes: readonly Change[]): Block[] {
           12,
         )}${count}`,
         tags,
-        places(first) + (similar.length === 1 ? '' : ' …'),
+        positionsText(first) + (similar.length === 1 ? '' : ' …'),
       ]),
     ];
   });
@@ -134,11 +134,11 @@ function blockOf(change: Change): Block {
   if (action === 'joined' || action === 'left') return memberBlock(change, subjectName);
   if (keys[0] === 'listed') return [listedLine(change)];
   const title = action === 'renamed' ? `${prefix}${change.old?.name ?? ''} → ${name}` : subjectName;
-  const on = hosts === undefined ? '' : concernedText(subject, hosts);
-  return [...valueLines(change, title, on), ...originLines(change), ...consumerLines(change)];
+  const hostsText = hosts === undefined ? '' : affectedHostsText(subject, hosts);
+  return [...valueLines(change, title, hostsText), ...originLines(change), ...consumerLines(change)];
 }
 
-function concernedText(subject: Change['subject'], hosts: readonly string[]): string {
+function affectedHostsText(subject: Change['subject'], hosts: readonly string[]): string {
   if (hosts.length > 0) return `on ${counted(hosts.length, 'host')}: ${namesText(hosts, 3)}`;
   return subject === 'group' ? '' : 'on no host';
 }
@@ -156,7 +156,7 @@ function memberBlock(
       `${title}${state}`,
       `on ${counted(hosts.length, 'host')}: ${namesText(hosts)}`,
       reason,
-      placeText(current ?? old) + (hosts.length > 1 && subject === 'tag' ? ' …' : ''),
+      positionText(current ?? old) + (hosts.length > 1 && subject === 'tag' ? ' …' : ''),
     ]),
   ];
 }
@@ -171,20 +171,20 @@ function listedLine({ name, hosts = [], tags, new: current }: Change): ChangeLin
     `tag ${name}`,
     description,
     `on ${counted(hosts.length, 'host')}: ${namesText(hosts)}`,
-    placeText(current),
+    positionText(current),
   ]);
 }
 
 /** One line if the values are short, otherwise one for each side. */
-function valueLines({ action, old, new: current }: Change, title: string, on: string): Block {
+function valueLines({ action, old, new: current }: Change, title: string, hostsText: string): Block {
   const sign = signs[action];
   if (action !== 'changed' || old === undefined || current === undefined) {
     return [
       line(sign, [
         title,
-        shorten(valueText(current ?? old), maxValue),
-        on,
-        places({ old, new: current }),
+        shorten(valueText(current ?? old), maxValueLength),
+        hostsText,
+        positionsText({ old, new: current }),
       ]),
     ];
   }
@@ -193,15 +193,15 @@ function valueLines({ action, old, new: current }: Change, title: string, on: st
     current.value?.isSecret === true &&
     old.value.words === current.value.words
   ) {
-    return [line(sign, [title, 'different value (not shown)', on, places({ old, new: current })])];
+    return [line(sign, [title, 'different value (not shown)', hostsText, positionsText({ old, new: current })])];
   }
   if (old.value !== undefined && old.value.words === current.value?.words) {
     return [
       line(sign, [
         title,
-        `different value, still shown as ${shorten(valueText(current), maxValue)}`,
-        on,
-        places({ old, new: current }),
+        `different value, still shown as ${shorten(valueText(current), maxValueLength)}`,
+        hostsText,
+        positionsText({ old, new: current }),
       ]),
     ];
   }
@@ -209,13 +209,13 @@ function valueLines({ action, old, new: current }: Change, title: string, on: st
   const isLong = valueText(old).length + valueText(current).length > 60;
   const parts = isLong ? partDifference(old.value, current.value) : undefined;
   if (parts !== undefined)
-    return [line(sign, [title, on, places({ old, new: current })]), ...partLines(parts)];
+    return [line(sign, [title, hostsText, positionsText({ old, new: current })]), ...partLines(parts)];
   if (before.length + after.length <= 60)
-    return [line(sign, [title, `${before} → ${after}`, on, places({ old, new: current })])];
+    return [line(sign, [title, `${before} → ${after}`, hostsText, positionsText({ old, new: current })])];
   return [
-    line(sign, [title, on]),
-    line('-', [`  ${before}`, placeText(old)]),
-    line('+', [`  ${after}`, placeText(current)]),
+    line(sign, [title, hostsText]),
+    line('-', [`  ${before}`, positionText(old)]),
+    line('+', [`  ${after}`, positionText(current)]),
   ];
 }
 
@@ -227,15 +227,15 @@ function partLines({ what, counts: [before, after], removed, added }: PartDiffer
     return [line(' ', [`  same ${before} ${what} in a different order`])];
   const rest = Math.max(0, removed.length - maxParts) + Math.max(0, added.length - maxParts);
   return [
-    ...removed.slice(0, maxParts).map((text) => line('-', [`  ${shorten(text, maxValue)}`])),
-    ...added.slice(0, maxParts).map((text) => line('+', [`  ${shorten(text, maxValue)}`])),
+    ...removed.slice(0, maxParts).map((text) => line('-', [`  ${shorten(text, maxValueLength)}`])),
+    ...added.slice(0, maxParts).map((text) => line('+', [`  ${shorten(text, maxValueLength)}`])),
     line(' ', [
       `  ${rest === 0 ? '' : `and ${rest} more; `}${before === after ? `of ${before} ${what}` : `${before} → ${after} ${what}`}`,
     ]),
   ];
 }
 
-/** Where the current value of an upstream comes from. */
+/** Lines that show where the new value of an upstream export comes from. */
 function originLines({ origins = [] }: Change): Block {
   return origins.map((origin) => line(' ', [`  ${exportOriginText(origin)}`]));
 }
@@ -311,26 +311,26 @@ function valueText(aspect: Aspect | undefined): string {
     .join(' = ');
 }
 
-const maxValue = 120;
+const maxValueLength = 120;
 
-/** Both texts; if they are long, only the part around the first difference. */
+/** Returns both strings. Long ones are cut to the part around their first difference. */
 function contrast(old: string, current: string): readonly [string, string] {
-  if (old.length <= maxValue && current.length <= maxValue) return [old, current];
+  if (old.length <= maxValueLength && current.length <= maxValueLength) return [old, current];
   let commonLength = 0;
   while (commonLength < old.length && old[commonLength] === current[commonLength]) commonLength++;
   const from = Math.max(0, commonLength - 30);
   const cut = (text: string): string =>
-    shorten(from === 0 ? text : `…${text.slice(from)}`, maxValue);
+    shorten(from === 0 ? text : `…${text.slice(from)}`, maxValueLength);
   return [cut(old), cut(current)];
 }
 
-function places({ old, new: current }: Pick<Change, 'old' | 'new'>): string {
-  const [before, after] = [placeText(old), placeText(current)];
+function positionsText({ old, new: current }: Pick<Change, 'old' | 'new'>): string {
+  const [before, after] = [positionText(old), positionText(current)];
   if (before === '' || before === after) return after;
   return after === '' ? before : `${before} → ${after}`;
 }
 
-function placeText(aspect: Aspect | undefined): string {
+function positionText(aspect: Aspect | undefined): string {
   return aspect?.place === undefined ? '' : placeOf(aspect.place);
 }
 

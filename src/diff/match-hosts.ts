@@ -1,6 +1,6 @@
 /**
- * Matches the hosts of both sides: by name, then removed and added hosts by address, if only one host on each side has
- * it. There is no other guess at renamed hosts.
+ * Matches the hosts of both sides by name. A removed and an added host count as a rename only if
+ * they have the same address and no other host on either side has it.
  */
 import type { ResolvedHost, ResolvedInventory } from '../resolve/resolve.js';
 import { receivedValues } from '../resolve/received-values.js';
@@ -26,21 +26,21 @@ export interface HostMatches {
 export function matchHosts(old: ResolvedInventory, current: ResolvedInventory): HostMatches {
   const before = new Map(old.hosts.map((host) => [host.host.name, host]));
   const after = new Set(current.hosts.map(({ host }) => host.name));
-  const gone = old.hosts.filter(({ host }) => !after.has(host.name));
-  const come = current.hosts.filter(({ host }) => !before.has(host.name));
+  const oldOnly = old.hosts.filter(({ host }) => !after.has(host.name));
+  const newOnly = current.hosts.filter(({ host }) => !before.has(host.name));
   const renamed =
-    gone.length === 0 || come.length === 0 ? [] : findRenamed(old, current, gone, come);
-  const olderOf = new Map(renamed.map((each) => [each.new, each.old]));
-  const isGone = new Set(renamed.map((each) => each.old));
+    oldOnly.length === 0 || newOnly.length === 0 ? [] : findRenamed(old, current, oldOnly, newOnly);
+  const olderOf = new Map(renamed.map((rename) => [rename.new, rename.old]));
+  const renamedOldHosts = new Set(renamed.map((rename) => rename.old));
   const pairs: HostPair[] = [];
   for (const resolvedHost of current.hosts) {
-    const older = before.get(resolvedHost.host.name) ?? olderOf.get(resolvedHost);
-    if (older !== undefined) pairs.push({ old: older, new: resolvedHost });
+    const oldHost = before.get(resolvedHost.host.name) ?? olderOf.get(resolvedHost);
+    if (oldHost !== undefined) pairs.push({ old: oldHost, new: resolvedHost });
   }
   return {
     pairs,
-    added: come.filter((each) => !olderOf.has(each)),
-    removed: gone.filter((each) => !isGone.has(each)),
+    added: newOnly.filter((host) => !olderOf.has(host)),
+    removed: oldOnly.filter((host) => !renamedOldHosts.has(host)),
     renamed,
   };
 }
@@ -48,16 +48,16 @@ export function matchHosts(old: ResolvedInventory, current: ResolvedInventory): 
 function findRenamed(
   old: ResolvedInventory,
   current: ResolvedInventory,
-  gone: readonly ResolvedHost[],
-  come: readonly ResolvedHost[],
+  oldOnly: readonly ResolvedHost[],
+  newOnly: readonly ResolvedHost[],
 ): HostMatches['renamed'] {
   const [before, after] = [groupedBy(old.hosts, addressOf), groupedBy(current.hosts, addressOf)];
-  const isCome = new Set(come);
-  return gone.flatMap((resolvedHost) => {
+  const newOnlySet = new Set(newOnly);
+  return oldOnly.flatMap((resolvedHost) => {
     const address = addressOf(resolvedHost);
     if (address === undefined || before.get(address)?.length !== 1) return [];
-    const [candidate, another] = after.get(address) ?? [];
-    return candidate !== undefined && another === undefined && isCome.has(candidate)
+    const [candidate, secondCandidate] = after.get(address) ?? [];
+    return candidate !== undefined && secondCandidate === undefined && newOnlySet.has(candidate)
       ? [{ old: resolvedHost, new: candidate, address: address.split(' ')[0] ?? '' }]
       : [];
   });
@@ -87,16 +87,16 @@ export function movedHosts(
   pairs: readonly HostPair[],
   old: ResolvedInventory,
 ): readonly HostPair[] {
-  const places = new Map(old.hosts.map((host, index) => [host, index]));
-  const order = pairs.map((pair) => places.get(pair.old) ?? 0);
+  const oldPositions = new Map(old.hosts.map((host, index) => [host, index]));
+  const order = pairs.map((pair) => oldPositions.get(pair.old) ?? 0);
   if (order.every((position, index) => index === 0 || position > (order[index - 1] ?? 0)))
     return [];
-  const kept = longestRise(order);
-  return pairs.filter((_, index) => !kept.has(index));
+  const unmoved = longestIncreasingSubsequence(order);
+  return pairs.filter((_, index) => !unmoved.has(index));
 }
 
 /** The positions of a longest increasing subsequence. */
-function longestRise(order: readonly number[]): ReadonlySet<number> {
+function longestIncreasingSubsequence(order: readonly number[]): ReadonlySet<number> {
   const ends: number[] = [];
   const before: number[] = [];
   for (const [index, value] of order.entries()) {
@@ -110,7 +110,7 @@ function longestRise(order: readonly number[]): ReadonlySet<number> {
     before[index] = low === 0 ? -1 : (ends[low - 1] ?? -1);
     ends[low] = index;
   }
-  const kept = new Set<number>();
-  for (let index = ends.at(-1) ?? -1; index >= 0; index = before[index] ?? -1) kept.add(index);
-  return kept;
+  const unmoved = new Set<number>();
+  for (let index = ends.at(-1) ?? -1; index >= 0; index = before[index] ?? -1) unmoved.add(index);
+  return unmoved;
 }

@@ -1,6 +1,6 @@
 /**
- * Matches the tags of both sides: by name, then removed and added tags if the match is evident. A tag counts as renamed
- * if the same hosts list the new one and most of its content is the same; never if there are two candidates.
+ * Matches the tags of both sides by name. A removed and an added tag count as a rename if the same
+ * hosts list them, most of their content is the same, and there is no other candidate.
  */
 import type { Tag } from '../model/inventory.js';
 import type { ResolvedInventory } from '../resolve/resolve.js';
@@ -16,31 +16,34 @@ interface RenameCandidate {
   readonly tag: Tag;
   /** The hosts that list the tag and exist on both sides. */
   readonly hosts: string;
-  /** What two tags must have in common to be candidates. */
-  readonly frame: string;
+  /** The hosts, order and services, which must be equal for two tags to match. */
+  readonly signature: string;
 }
 
-/** If more pairs of tags have the same hosts and services, only those with identical content are compared. */
+/**
+ * Above this many candidate pairs with one signature, only tags with identical content are
+ * compared.
+ */
 const maxPairs = 10_000;
 
 export function findTagRenames(old: ResolvedInventory, current: ResolvedInventory): TagRenames {
   const [before, after] = [old.inventory.tags, current.inventory.tags];
-  const gone = [...before.values()].filter(({ name }) => !after.has(name));
-  const come = [...after.values()].filter(({ name }) => !before.has(name));
-  if (gone.length === 0 || come.length === 0) return new Map();
+  const oldOnly = [...before.values()].filter(({ name }) => !after.has(name));
+  const newOnly = [...after.values()].filter(({ name }) => !before.has(name));
+  if (oldOnly.length === 0 || newOnly.length === 0) return new Map();
   const common = commonHosts(old, current);
-  const [was, is] = [candidates(old, gone, common), candidates(current, come, common)];
+  const [removedTags, addedTags] = [candidates(old, oldOnly, common), candidates(current, newOnly, common)];
   const renames = new Map<string, string>();
-  const taken = new Set<string>();
-  for (const isMeant of [isSame, isEdited]) {
-    const pairs = evidentPairs(
-      was.filter(({ tag }) => !renames.has(tag.name)),
-      is.filter(({ tag }) => !taken.has(tag.name)),
-      isMeant,
+  const matchedNames = new Set<string>();
+  for (const isMatch of [isSame, isEdited]) {
+    const pairs = unambiguousPairs(
+      removedTags.filter(({ tag }) => !renames.has(tag.name)),
+      addedTags.filter(({ tag }) => !matchedNames.has(tag.name)),
+      isMatch,
     );
     for (const [oldCandidate, newCandidate] of pairs) {
       renames.set(oldCandidate.tag.name, newCandidate.tag.name);
-      taken.add(newCandidate.tag.name);
+      matchedNames.add(newCandidate.tag.name);
     }
   }
   return renames;
@@ -49,36 +52,36 @@ export function findTagRenames(old: ResolvedInventory, current: ResolvedInventor
 type IsMatch = (left: RenameCandidate, right: RenameCandidate) => boolean;
 
 /** Pairs of tags that match only each other. */
-function evidentPairs(
-  was: readonly RenameCandidate[],
-  is: readonly RenameCandidate[],
-  isMeant: IsMatch,
+function unambiguousPairs(
+  removedTags: readonly RenameCandidate[],
+  addedTags: readonly RenameCandidate[],
+  isMatch: IsMatch,
 ): (readonly [RenameCandidate, RenameCandidate])[] {
-  const before = groupedBy(was, ({ frame }) => frame);
-  const after = groupedBy(is, ({ frame }) => frame);
-  return [...before].flatMap(([frame, ones]) => {
-    const newCandidates = after.get(frame) ?? [];
-    if (ones.length * newCandidates.length <= maxPairs)
-      return pairsAmong(ones, newCandidates, isMeant);
-    const alike = groupedBy(newCandidates, variablesText);
-    return [...groupedBy(ones, variablesText)].flatMap(([text, oldCandidates]) => {
-      const meant = alike.get(text) ?? [];
-      return oldCandidates.length * meant.length <= maxPairs
-        ? pairsAmong(oldCandidates, meant, isMeant)
+  const before = groupedBy(removedTags, ({ signature }) => signature);
+  const after = groupedBy(addedTags, ({ signature }) => signature);
+  return [...before].flatMap(([signature, oldCandidates]) => {
+    const newCandidates = after.get(signature) ?? [];
+    if (oldCandidates.length * newCandidates.length <= maxPairs)
+      return pairsAmong(oldCandidates, newCandidates, isMatch);
+    const newByVariables = groupedBy(newCandidates, variablesText);
+    return [...groupedBy(oldCandidates, variablesText)].flatMap(([text, oldAlike]) => {
+      const newAlike = newByVariables.get(text) ?? [];
+      return oldAlike.length * newAlike.length <= maxPairs
+        ? pairsAmong(oldAlike, newAlike, isMatch)
         : [];
     });
   });
 }
 
 function pairsAmong(
-  ones: readonly RenameCandidate[],
+  oldCandidates: readonly RenameCandidate[],
   newCandidates: readonly RenameCandidate[],
-  isMeant: IsMatch,
+  isMatch: IsMatch,
 ): (readonly [RenameCandidate, RenameCandidate])[] {
-  return ones.flatMap((oldCandidate) => {
-    const [match, another] = newCandidates.filter((other) => isMeant(oldCandidate, other));
-    if (match === undefined || another !== undefined) return [];
-    return ones.filter((rival) => isMeant(rival, match)).length === 1
+  return oldCandidates.flatMap((oldCandidate) => {
+    const [match, secondMatch] = newCandidates.filter((candidate) => isMatch(oldCandidate, candidate));
+    if (match === undefined || secondMatch !== undefined) return [];
+    return oldCandidates.filter((rival) => isMatch(rival, match)).length === 1
       ? [[oldCandidate, match] as const]
       : [];
   });
@@ -109,18 +112,21 @@ function candidates(
   }
   return tags.map((tag) => {
     const names = [...(listed.get(tag.name) ?? [])].sort().join(' ');
-    return { tag, hosts: names, frame: [names, tag.order, servicesText(tag)].join('\n') };
+    return { tag, hosts: names, signature: [names, tag.order, servicesText(tag)].join('\n') };
   });
 }
 
-/** For tags with the same frame: their content is identical and not empty. */
+/** Whether two tags with the same signature have identical, non-empty content. */
 function isSame(left: RenameCandidate, right: RenameCandidate): boolean {
   const hasContent =
     (left.tag.vars?.entries.length ?? 0) + left.tag.services.length + left.hosts.length > 0;
   return hasContent && sameVars(left.tag, right.tag) === 1;
 }
 
-/** For tags with the same frame: hosts list them, and at least half of their content is the same. */
+/**
+ * Whether two tags with the same signature are listed by some host and share at least half of their
+ * variables.
+ */
 function isEdited(left: RenameCandidate, right: RenameCandidate): boolean {
   return left.hosts !== '' && sameVars(left.tag, right.tag) >= 0.5;
 }
@@ -132,7 +138,10 @@ function servicesText({ services }: Tag): string {
     .join();
 }
 
-/** The share of variables that are the same, from 0 to 1. The name of the tag may differ in texts. */
+/**
+ * Returns the fraction of variables that are the same, treating the old and new tag names as equal
+ * inside values.
+ */
 function sameVars({ name, vars: left }: Tag, { name: newName, vars: right }: Tag): number {
   const size = Math.max(left?.entries.length ?? 0, right?.entries.length ?? 0);
   if (size === 0 || left === undefined || right === undefined) return size === 0 ? 1 : 0;

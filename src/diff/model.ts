@@ -1,7 +1,7 @@
 /**
- * The differences between two inventories as plain data: what is compared (`Side`), and one `Change` for each
- * difference, which lists all hosts that share it. Values are in the form in which they are displayed and contain no
- * secrets.
+ * The differences between two inventories as plain data: the inputs (`Side`), and one `Change` for
+ * each difference, which lists all hosts that share it. Values are already formatted for display
+ * and contain no secrets.
  */
 import type { Layer } from '../report/explain/layers.js';
 import type { ResolvedInventory } from '../resolve/resolve.js';
@@ -20,7 +20,7 @@ export interface Side {
   readonly exports: readonly OwnExport[];
   /** Every reference to an upstream, with its result. */
   readonly uses: readonly ReferenceUse[];
-  /** The folder of its entry file. Paths are equal if they are equal relative to it. */
+  /** The folder of the entry file. Paths are compared relative to it. */
   readonly folder: string;
 }
 
@@ -41,15 +41,15 @@ export type Subject =
  */
 export type Action = 'added' | 'removed' | 'changed' | 'renamed' | 'joined' | 'left' | 'moved';
 
-/** A value in the form in which it is displayed. */
+/** A value formatted for display. */
 export interface Shown {
   /** JSON on one line; secrets are `"<redacted>"`. */
   readonly json: string;
   /** The value as text for people. */
   readonly words: string;
-  /** True if a part is redacted: equal texts may then stand for different values. */
+  /** True if a part is redacted, in which case different values may look the same. */
   readonly isSecret: boolean;
-  /** The items of a list or the lines of a text, if nothing in it is redacted. */
+  /** The items of a list or the lines of a string, if nothing in it is redacted. */
   readonly parts?: Parts | undefined;
 }
 
@@ -69,15 +69,16 @@ export interface Aspect {
   readonly place: Span | undefined;
 }
 
-/** Why the value of hosts changed. */
+/** The reason why a value changed for some hosts. */
 export interface Cause {
-  /** What sets the value: the name and order of a tag, or the references to an upstream. */
+  /** The kind of layer that sets the value. For `upstream`, `name` lists the changed references. */
   readonly kind: Exclude<Layer['kind'], 'tool'> | 'upstream';
   readonly name: string | undefined;
   readonly order: number | undefined;
   /**
-   * `edited`: the value itself was changed. `joined`, `left`: hosts gained or lost the tag. `silent`: it no longer sets
-   * a value there. `wins`: it now takes precedence over the layer that won before (`over`).
+   * `edited`: the value itself was changed. `joined`, `left`: hosts gained or lost the tag.
+   * `silent`: the layer no longer sets the value. `wins`: the layer now takes precedence over the
+   * previous winner (`over`).
    */
   readonly how: 'edited' | 'joined' | 'left' | 'silent' | 'wins';
   readonly over: string | undefined;
@@ -90,7 +91,7 @@ export interface ConsumerReference {
   readonly place: Span;
 }
 
-/** A change of something that exists on at least one side. */
+/** Classifies a change by the sides on which its subject exists. */
 export function actionOf(old: unknown, current: unknown): 'added' | 'removed' | 'changed' {
   if (old === undefined) return 'added';
   return current === undefined ? 'removed' : 'changed';
@@ -104,7 +105,8 @@ export interface Change {
    */
   readonly name: string;
   /**
-   * What changed in it: the keys in a service, `type` of an export, or the path of a variable starting with its name.
+   * The part that changed: keys in a service, `type` of an export, or the path of a variable,
+   * starting with its name.
    */
   readonly keys: readonly string[];
   readonly old: Aspect | undefined;
@@ -120,20 +122,20 @@ export interface Change {
   readonly consumers?: readonly ConsumerReference[] | undefined;
 }
 
-/** A definition that exists on one side only. */
+/** Creates the change for a definition that exists on one side only. */
 export function definedOnce(
   subject: Change['subject'],
   name: string,
-  was: Span | undefined,
-  is: Span | undefined,
+  oldSpan: Span | undefined,
+  newSpan: Span | undefined,
 ): Change {
   return {
     subject,
-    action: actionOf(was, is),
+    action: actionOf(oldSpan, newSpan),
     name,
     keys: [],
-    old: was && { place: was },
-    new: is && { place: is },
+    old: oldSpan && { place: oldSpan },
+    new: newSpan && { place: newSpan },
     hosts: undefined,
     cause: undefined,
   };

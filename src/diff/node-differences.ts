@@ -51,7 +51,10 @@ function compare(
     differences.push({ keys, old, new: current });
 }
 
-/** Maps with secret differences are compared as a whole; keys are reported only for values that may be displayed. */
+/**
+ * Reports secret differences for the value as a whole. Keys are reported only for values that may
+ * be displayed.
+ */
 function compareSecrets(
   old: Node | undefined,
   current: Node | undefined,
@@ -61,7 +64,7 @@ function compareSecrets(
   if (old !== undefined && current !== undefined && sameValue(old, current)) return;
   const nested: Difference[] = [];
   if (old?.kind === 'map' && current?.kind === 'map') compareMaps(old, current, keys, nested);
-  const plain = nested.filter((each) => !isSecret(each.old) && !isSecret(each.new));
+  const plain = nested.filter((difference) => !isSecret(difference.old) && !isSecret(difference.new));
   if (plain.length === 0 || plain.length < nested.length)
     differences.push({ keys, old, new: current });
   differences.push(...plain);
@@ -71,7 +74,10 @@ function isSecret(node: Node | undefined): boolean {
   return node !== undefined && isSensitive(node);
 }
 
-/** Equality for hosts: merge markers are ignored, since they have already been applied. */
+/**
+ * Compares values as hosts receive them: merge markers are ignored, since they have already been
+ * applied.
+ */
 function sameValue(left: Node, right: Node): boolean {
   if (left === right) return true;
   if (left.kind === 'list')
@@ -81,11 +87,11 @@ function sameValue(left: Node, right: Node): boolean {
       left.items.every((item, index) => isSameItem(item, right.items[index]))
     );
   if (left.kind !== 'map' || right.kind !== 'map') return identical(left, right);
-  const places = keyIndexer(right.entries);
+  const indexOf = keyIndexer(right.entries);
   return (
     left.entries.length === right.entries.length &&
     left.entries.every(({ key, value }) =>
-      isSameItem(value, right.entries[places(key) ?? -1]?.value),
+      isSameItem(value, right.entries[indexOf(key) ?? -1]?.value),
     )
   );
 }
@@ -111,9 +117,9 @@ function compareMaps(
   keys: readonly string[],
   differences: Difference[],
 ): void {
-  const places = keyIndexer(old.entries);
+  const indexOf = keyIndexer(old.entries);
   for (const entry of current.entries) {
-    const index = places(entry.key);
+    const index = indexOf(entry.key);
     compare(
       index === undefined ? undefined : old.entries[index]?.value,
       entry.value,
@@ -121,8 +127,8 @@ function compareMaps(
       differences,
     );
   }
-  const kept = keyIndexer(current.entries);
+  const newIndexOf = keyIndexer(current.entries);
   for (const entry of old.entries)
-    if (kept(entry.key) === undefined)
+    if (newIndexOf(entry.key) === undefined)
       compare(entry.value, undefined, [...keys, entry.key], differences);
 }

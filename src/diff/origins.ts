@@ -32,37 +32,37 @@ export function originFinder(
   const layers = { old: lastLayers(old), new: lastLayers(current) };
   const changedReferences = referenceChanges(old.uses, current.uses);
   const newName = (name: string): string => renames.get(name) ?? name;
-  const namesBefore = lastOf(
+  const namesBefore = cacheLast(
     ({ tags }: ResolvedHost) => new Set(tags.map((tag) => newName(tag.name))),
   );
-  const namesNow = lastOf(({ tags }: ResolvedHost) => new Set(tags.map((tag) => tag.name)));
+  const namesAfter = cacheLast(({ tags }: ResolvedHost) => new Set(tags.map((tag) => tag.name)));
   return (pair, oldKeys, newKeys) => {
     const before = withNewNames(leafAt(layers.old(pair.old), oldKeys), newName);
     const after = leafAt(layers.new(pair.new), newKeys);
     const [winners, newWinners] = [before?.winners ?? [], after?.winners ?? []];
-    // If several lists are joined, the one that made the difference counts.
-    const lost =
-      winners.find((winner) => !newWinners.some((other) => isSame(winner, other))) ??
+    // If several lists are joined, pick the one that differs between the sides.
+    const oldWinner =
+      winners.find((winner) => !newWinners.some((counterpart) => isSame(winner, counterpart))) ??
       winners.at(-1);
-    const won =
-      newWinners.find((winner) => !winners.some((other) => isSame(winner, other))) ??
+    const newWinner =
+      newWinners.find((winner) => !winners.some((counterpart) => isSame(winner, counterpart))) ??
       newWinners.at(-1);
     const cause = causeOf({
-      lost,
-      won,
+      oldWinner,
+      newWinner,
       remover: after?.remover,
       before,
       after,
       tagsBefore: namesBefore(pair.old),
-      tagsNow: namesNow(pair.new),
+      tagsAfter: namesAfter(pair.new),
       changedReferences,
     });
-    const top = won ?? after?.remover;
+    const top = newWinner ?? after?.remover;
     return {
-      old: lost && spanOf(lost.span),
+      old: oldWinner && spanOf(oldWinner.span),
       new: top && spanOf(top.span),
       cause,
-      isSameLayer: lost !== undefined && top !== undefined && sameLayer(lost.layer, top.layer),
+      isSameLayer: oldWinner !== undefined && top !== undefined && sameLayer(oldWinner.layer, top.layer),
     };
   };
 }
@@ -70,9 +70,9 @@ export function originFinder(
 /** The winners on both sides, with the current names of tags. */
 interface LeafChange {
   readonly tagsBefore: ReadonlySet<string>;
-  readonly tagsNow: ReadonlySet<string>;
-  readonly lost: Contribution | undefined;
-  readonly won: Contribution | undefined;
+  readonly tagsAfter: ReadonlySet<string>;
+  readonly oldWinner: Contribution | undefined;
+  readonly newWinner: Contribution | undefined;
   readonly remover: Contribution | undefined;
   readonly before: Leaf | undefined;
   readonly after: Leaf | undefined;
@@ -81,19 +81,19 @@ interface LeafChange {
 
 function causeOf({
   tagsBefore,
-  tagsNow,
-  lost,
-  won,
+  tagsAfter,
+  oldWinner,
+  newWinner,
   remover,
   before,
   after,
   changedReferences,
 }: LeafChange): Cause | undefined {
-  const top = won ?? remover;
-  const isLeft = ({ kind, name }: Layer): boolean => kind === 'tag' && !tagsNow.has(name ?? '');
-  if (top === undefined) return lost && cause(lost.layer, isLeft(lost.layer) ? 'left' : 'silent');
-  if (lost !== undefined && sameLayer(lost.layer, top.layer)) {
-    const references = changedReferences(lost.span, top.span);
+  const top = newWinner ?? remover;
+  const isLeft = ({ kind, name }: Layer): boolean => kind === 'tag' && !tagsAfter.has(name ?? '');
+  if (top === undefined) return oldWinner && cause(oldWinner.layer, isLeft(oldWinner.layer) ? 'left' : 'silent');
+  if (oldWinner !== undefined && sameLayer(oldWinner.layer, top.layer)) {
+    const references = changedReferences(oldWinner.span, top.span);
     return references.length === 0
       ? cause(top.layer, 'edited')
       : {
@@ -106,17 +106,17 @@ function causeOf({
   }
   if (top.layer.kind === 'tag' && !tagsBefore.has(top.layer.name ?? ''))
     return cause(top.layer, 'joined');
-  if (lost === undefined) return cause(top.layer, 'edited');
-  if (isLeft(lost.layer)) return cause(lost.layer, 'left');
-  if (!hasPart(before, top.layer)) return cause(top.layer, 'edited');
-  const isBeaten = after?.losers.some((loser) => sameLayer(loser.layer, lost.layer)) === true;
-  return isBeaten
-    ? { ...cause(top.layer, 'wins'), over: lost.layer.name ?? lost.layer.kind }
-    : cause(lost.layer, 'silent');
+  if (oldWinner === undefined) return cause(top.layer, 'edited');
+  if (isLeft(oldWinner.layer)) return cause(oldWinner.layer, 'left');
+  if (!contributesTo(before, top.layer)) return cause(top.layer, 'edited');
+  const isOverridden = after?.losers.some((loser) => sameLayer(loser.layer, oldWinner.layer)) === true;
+  return isOverridden
+    ? { ...cause(top.layer, 'wins'), over: oldWinner.layer.name ?? oldWinner.layer.kind }
+    : cause(oldWinner.layer, 'silent');
 }
 
 /** Whether a layer set something at the leaf, even if it was overridden. */
-function hasPart(leaf: Leaf | undefined, layer: Layer): boolean {
+function contributesTo(leaf: Leaf | undefined, layer: Layer): boolean {
   return [...(leaf?.losers ?? []), ...(leaf?.winners ?? [])].some((writer) =>
     sameLayer(writer.layer, layer),
   );
@@ -162,11 +162,11 @@ function leafAt(layers: readonly Layer[], keys: readonly string[]): Leaf | undef
 }
 
 function lastLayers({ resolved }: Side): (host: ResolvedHost) => readonly Layer[] {
-  return lastOf((host) => layersOf(host, resolved.inventory));
+  return cacheLast((host) => layersOf(host, resolved.inventory));
 }
 
 /** Caches a computed value for consecutive requests for the same host. */
-function lastOf<T>(compute: (host: ResolvedHost) => T): (host: ResolvedHost) => T {
+function cacheLast<T>(compute: (host: ResolvedHost) => T): (host: ResolvedHost) => T {
   let last: { readonly host: ResolvedHost; readonly value: T } | undefined;
   return (host) => {
     if (last?.host !== host) last = { host, value: compute(host) };
@@ -174,7 +174,9 @@ function lastOf<T>(compute: (host: ResolvedHost) => T): (host: ResolvedHost) => 
   };
 }
 
-/** The references in two versions of a text whose values have changed. */
+/**
+ * Returns a function that lists the references in an unedited value that now resolve differently.
+ */
 function referenceChanges(
   old: readonly ReferenceUse[],
   current: readonly ReferenceUse[],
@@ -185,11 +187,11 @@ function referenceChanges(
     if (old.length === 0 || current.length === 0 || textAt(oldSpan) !== textAt(newSpan)) return [];
     const key = `${oldSpan.source.path}:${oldSpan.start} ${newSpan.source.path}:${newSpan.start}`;
     return memo(cache, key, () => {
-      const was = new Map(before(oldSpan).map((use) => [use.name, use.result]));
+      const oldResults = new Map(before(oldSpan).map((use) => [use.name, use.result]));
       return [
         ...new Set(
           after(newSpan).flatMap(({ name, result }) =>
-            was.has(name) && !sameFound(was.get(name), result) ? [name] : [],
+            oldResults.has(name) && !sameFound(oldResults.get(name), result) ? [name] : [],
           ),
         ),
       ];
@@ -208,7 +210,7 @@ function usesWithin(uses: readonly ReferenceUse[]): (span: Span) => readonly Ref
         memo(byFile, useSpan.source.path, () => []).push({ use, span: useSpan });
       }
       for (const unsorted of byFile.values())
-        unsorted.sort((left, other) => left.span.start - other.span.start);
+        unsorted.sort((left, right) => left.span.start - right.span.start);
     }
     const sorted = byFile.get(source.path) ?? [];
     const matches: ReferenceUse[] = [];

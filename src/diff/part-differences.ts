@@ -1,6 +1,6 @@
 /**
- * Compares two lists, or the lines of two texts, and returns the parts that only one of them has. If there are none,
- * only the order differs.
+ * Compares two lists, or the lines of two strings, and returns the parts that only one of them has.
+ * If there are none, only the order differs.
  */
 import type { Shown } from './model.js';
 
@@ -29,7 +29,7 @@ export function partDifference(
     : undefined;
 }
 
-/** The texts that occur in one list, but not (or less often) in the other. */
+/** Multiset difference: removes one occurrence from `texts` for each item of `excluded`. */
 function without(texts: readonly string[], excluded: readonly string[]): readonly string[] {
   const counts = new Map<string, number>();
   for (const text of excluded) counts.set(text, (counts.get(text) ?? 0) + 1);

@@ -2,7 +2,10 @@
 import { findEntry, type Document, type Node } from '../syntax/node.js';
 import type { Span } from '../text/source.js';
 
-/** The value at the path `keys` in the file `path`; or the innermost key that exists. */
+/**
+ * Returns the span of the value at `keys` in the file `path`, or else of the innermost key that
+ * exists.
+ */
 export function placeOfKeys(
   documents: readonly Document[],
   path: string,

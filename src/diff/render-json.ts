@@ -93,12 +93,12 @@ export function changeJson(
     ...optional(
       'consumers',
       consumers,
-      (all) =>
-        `[${all
+      (references) =>
+        `[${references
           .map(({ reference, place }) =>
             object([
               ['reference', string(reference)],
-              ['place', placeJson(place)],
+              ['place', positionJson(place)],
             ]),
           )
           .join(', ')}]`,
@@ -114,7 +114,7 @@ function aspectJson({ name, type, value, place }: Aspect): string {
     ...optional('type', type, ({ json }) => json),
     ...optional('value', value, ({ json }) => json),
     ...(value?.isSecret === true ? [['redacted', 'true'] as const] : []),
-    ...optional('place', place, placeJson),
+    ...optional('place', place, positionJson),
   ]);
 }
 
@@ -128,7 +128,7 @@ function causeJson({ kind, name, order, how, over }: Cause): string {
   ]);
 }
 
-function placeJson({ source, start }: Span): string {
+function positionJson({ source, start }: Span): string {
   const { line, column } = positionAt(source, start);
   return object([
     ['file', string(source.path)],

@@ -1,7 +1,8 @@
 /**
- * Formats a diff as a review comment: a summary, and a collapsible section for each kind of change. All text of the
- * user is in fences that are longer than any fence in it, so that it is never interpreted as markup. The result has at
- * most `limit` characters; lines that do not fit are counted.
+ * Formats a diff as a review comment: a summary, and a collapsible section for each kind of change.
+ * User text is wrapped in a fence longer than any run of backticks in it, so that it is never
+ * interpreted as markup. The result has at most `limit` characters; lines that do not fit are
+ * counted.
  */
 import { escapeControls } from '../text/terminal.js';
 import { sectionsOf, summaryOf, type Block, type ChangeLine, type DiffSection } from './lines.js';
@@ -13,7 +14,7 @@ import { counted } from '../text/counted.js';
 export const markdownLimit = 60_000;
 
 /** Sections with more lines than this are collapsed at first. */
-const openLines = 40;
+const maxOpenLines = 40;
 /** Room for the sentence at the end, and for the number of omitted lines in each section. */
 const reserve = 200;
 const countLength = 40;
@@ -41,25 +42,27 @@ export function renderDiffMarkdown(
   const parts = sections.map((section, index) =>
     sectionMarkdown(section, (shares[index] ?? 0) - 1),
   );
-  const left = parts.reduce((sum, part) => sum + part.left, 0);
+  const omitted = parts.reduce((sum, part) => sum + part.omitted, 0);
   const rest =
-    left === 0
+    omitted === 0
       ? []
       : [
-          `… and ${counted(left, 'more line')}, too many for a comment. To see all changes, run ${codeSpan(escapeControls(command))}.\n`,
+          `… and ${counted(omitted, 'more line')}, too many for a comment. To see all changes, run ${codeSpan(escapeControls(command))}.\n`,
         ];
   return [head, ...parts.map(({ text }) => text), ...rest].join('\n');
 }
 
-/** Divides the available room: each part gets what it needs, or an equal share with the others that need more. */
-export function sharesOf(wanted: readonly number[], room: number): readonly number[] {
+/**
+ * Divides `room` fairly: small parts get all they need, and the larger ones share the rest equally.
+ */
+export function sharesOf(lengths: readonly number[], room: number): readonly number[] {
   const shares: number[] = [];
-  let left = room;
-  const smallestFirst = [...wanted.entries()].sort(([, left], [, other]) => left - other);
-  for (const [done, [index, length]] of smallestFirst.entries()) {
-    const share = Math.min(length, Math.floor(left / (wanted.length - done)));
+  let remaining = room;
+  const smallestFirst = [...lengths.entries()].sort(([, a], [, b]) => a - b);
+  for (const [rank, [index, length]] of smallestFirst.entries()) {
+    const share = Math.min(length, Math.floor(remaining / (lengths.length - rank)));
     shares[index] = share;
-    left -= share;
+    remaining -= share;
   }
   return shares;
 }
@@ -68,21 +71,21 @@ export function sharesOf(wanted: readonly number[], room: number): readonly numb
 function sectionMarkdown(
   { title, count, blocks }: DiffSection,
   room: number,
-): { readonly text: string; readonly left: number } {
+): { readonly text: string; readonly omitted: number } {
   const fence = '`'.repeat(Math.max(3, longestTicks(blocks) + 1));
   const wrap = (lines: readonly string[]): string => {
-    const open = lines.length <= openLines ? ' open' : '';
+    const open = lines.length <= maxOpenLines ? ' open' : '';
     return `<details${open}><summary>${title}: ${counted(count, 'change')}</summary>\n\n${fence}diff\n${lines.join('\n')}\n${fence}\n\n</details>\n`;
   };
   const lines = blocks.flatMap((block) => block.map(markdownLine));
   const fullText = wrap(lines);
-  if (fullText.length <= room) return { text: fullText, left: 0 };
+  if (fullText.length <= room) return { text: fullText, omitted: 0 };
   let length = wrap([]).length + countLength;
   const fits = lines.findIndex((line) => (length += line.length + 1) > room);
-  const left = lines.length - fits;
+  const omitted = lines.length - fits;
   return {
-    text: wrap([...lines.slice(0, fits), `  … ${counted(left, 'more line')}`]),
-    left,
+    text: wrap([...lines.slice(0, fits), `  … ${counted(omitted, 'more line')}`]),
+    omitted,
   };
 }
 
@@ -99,10 +102,10 @@ function longestTicks(blocks: readonly Block[]): number {
   return longest;
 }
 
-/** A code span of any text. */
+/** Wraps a string in a code span, even if it contains backticks. */
 export function codeSpan(text: string): string {
   const ticks = '`'.repeat(
-    Math.max(0, ...[...text.matchAll(/`+/g)].map(([each]) => each.length)) + 1,
+    Math.max(0, ...[...text.matchAll(/`+/g)].map(([run]) => run.length)) + 1,
   );
   const pad = /^`|`$|^ .* $/.test(text) ? ' ' : '';
   return `${ticks}${pad}${text}${pad}${ticks}`;

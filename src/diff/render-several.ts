@@ -12,9 +12,9 @@ import { codeSpan, markdownLimit, renderDiffMarkdown, sharesOf } from './render-
 import { renderDiffText, type DiffPaint, type SideNames } from './render-text.js';
 
 export interface InventoryDiff {
-  /** The inventory as messages name it. */
+  /** The display name of the inventory. */
   readonly file: string;
-  /** The changed files that it depends on, and what they are to it. */
+  /** The changed files that the inventory depends on, with their roles. */
   readonly causes: readonly { readonly file: string; readonly role: string }[];
   /** Undefined if the change cannot affect it; `errors` if a side has errors. */
   readonly result: Compared | 'errors' | undefined;
@@ -91,9 +91,9 @@ export function renderSeveralMarkdown(
     const [fullText = '', share] = [fullTexts[index], Math.max(shares[index] ?? 0, minDiffLength)];
     return fullText.length <= share ? fullText : section(compared, share - 1);
   });
-  const shown = leadingWithin(texts, room);
+  const sections = leadingWithin(texts, room);
   return (
-    head + shown.join('') + (shown.length < texts.length ? note(texts.length - shown.length) : '')
+    head + sections.join('') + (sections.length < texts.length ? note(texts.length - sections.length) : '')
   );
 }
 
@@ -103,7 +103,7 @@ export function exitCodeOf(inventories: readonly InventoryDiff[]): 0 | 1 | 2 {
   return withChanges(inventories).length > 0 ? 1 : 0;
 }
 
-/** The first texts that together have at most `maxLength` characters. */
+/** Returns the longest prefix of `texts` whose total length is at most `maxLength`. */
 function leadingWithin(texts: readonly string[], maxLength: number): readonly string[] {
   let length = 0;
   return texts.filter((text) => (length += text.length) <= maxLength);
@@ -124,13 +124,13 @@ function summaryLine(
   { file, causes, result }: InventoryDiff,
   quote: (name: string) => string,
 ): string {
-  const shown = causes
+  const causeNames = causes
     .slice(0, maxShownCauses)
     .map((cause) =>
       cause.file === file ? 'the file itself' : `${quote(cause.file)} (${cause.role})`,
     );
-  const rest = causes.length > shown.length ? ` and ${causes.length - shown.length} more` : '';
-  return `${quote(file)}: ${resultText(result)}${shown.length === 0 ? '' : `; affected by ${shown.join(', ')}${rest}`}`;
+  const rest = causes.length > causeNames.length ? ` and ${causes.length - causeNames.length} more` : '';
+  return `${quote(file)}: ${resultText(result)}${causeNames.length === 0 ? '' : `; affected by ${causeNames.join(', ')}${rest}`}`;
 }
 
 function resultText(result: InventoryDiff['result']): string {

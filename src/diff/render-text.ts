@@ -52,11 +52,11 @@ export function lineText(sign: ChangeLine['sign'], text: string): string {
 
 /** "HEAD~1 (3f2a9c1)  fleet/inventory.yaml". */
 export function sideText({ kind, name, commit, path, isThere }: SideName): string {
-  const places = {
+  const labels = {
     revision: `${name} (${commit?.slice(0, 10) ?? ''})  ${path}`,
     'working tree': `working tree  ${path}`,
     path,
   };
-  const label = places[kind];
+  const label = labels[kind];
   return escapeControls(isThere ? label : `${label} (does not exist)`);
 }

@@ -1,6 +1,6 @@
 /**
- * Handles names of definitions in values that expressions return. These names are derived from the content of the
- * definition, whose changes are reported for the service. Values that differ only in such names are therefore equal.
+ * Ignores the generated names of service definitions in the results of expressions. These names are
+ * derived from the content of the definition, and that change is already reported for the service.
  */
 import { definitionVariable } from '../model/definition-variable.js';
 import { isSensitive } from '../secrecy/secrecy.js';
@@ -8,7 +8,7 @@ import type { Node } from '../syntax/node.js';
 import type { Side } from './model.js';
 import { differences, type Difference } from './node-differences.js';
 
-/** Whether a difference consists only of names of definitions. */
+/** Returns a function that checks whether two values differ only in generated definition names. */
 export function definitionComparer(old: Side, current: Side): (difference: Difference) => boolean {
   let renamed: ReadonlyMap<string, string> | undefined;
   return ({ old: before, new: after }) => {
@@ -25,8 +25,8 @@ function renamedDefinitions(old: Side, current: Side): ReadonlyMap<string, strin
   for (const service of before.services.values()) {
     const newService = after.services.get(service.name);
     if (newService === undefined) continue;
-    const [was, is] = [definitionVariable(service), definitionVariable(newService)];
-    if (was !== is) renamed.set(was, is);
+    const [oldName, newName] = [definitionVariable(service), definitionVariable(newService)];
+    if (oldName !== newName) renamed.set(oldName, newName);
   }
   return renamed;
 }

@@ -25,10 +25,10 @@ export function sameLayers(
   const compare = (before: readonly Tag[], after: readonly Tag[]): boolean =>
     before.length === after.length &&
     before.every((tag, index) => tagPairs.get(tag) === after[index]);
-  const remembered = forPairs(compare);
-  return ({ old: was, new: is }) =>
-    (was.isAlone ? compare : remembered)(was.tags, is.tags) &&
-    sameVars(was.host.definition.vars, is.host.definition.vars);
+  const cachedCompare = forPairs(compare);
+  return ({ old: oldHost, new: newHost }) =>
+    (oldHost.isAlone ? compare : cachedCompare)(oldHost.tags, newHost.tags) &&
+    sameVars(oldHost.host.definition.vars, newHost.host.definition.vars);
 }
 
 /** Tags with the same content and order: old → new. */
@@ -38,9 +38,9 @@ function sameTags(
   renames: TagRenames,
 ): ReadonlyMap<Tag, Tag> {
   const tagPairs = new Map<Tag, Tag>();
-  for (const [name, was] of before) {
-    const is = after.get(renames.get(name) ?? name);
-    if (is?.order === was.order && sameVars(was.vars, is.vars)) tagPairs.set(was, is);
+  for (const [name, oldTag] of before) {
+    const newTag = after.get(renames.get(name) ?? name);
+    if (newTag?.order === oldTag.order && sameVars(oldTag.vars, newTag.vars)) tagPairs.set(oldTag, newTag);
   }
   return tagPairs;
 }

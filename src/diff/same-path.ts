@@ -1,4 +1,4 @@
-/** Compares paths of two inventories that were made absolute. */
+/** Compares absolute paths from two inventories that may be in different folders. */
 import { isAbsolute } from 'node:path';
 import { relativePath } from '../text/relative-path.js';
 

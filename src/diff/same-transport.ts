@@ -4,11 +4,12 @@ import { identical } from '../resolve/unify.js';
 import type { Node } from '../syntax/node.js';
 import type { HostPair } from './match-hosts.js';
 
-/** False if it is not certain. */
+/** A conservative check: it may return false for transports that are in fact equal. */
 export function sameTransport({ old, new: current }: HostPair): boolean {
   const [before, after] = [old.host.definition.transport, current.host.definition.transport];
   if (before === undefined || after === undefined) return before === after;
-  // The path of a key file depends on the file that declares it, which may be that of a default.
+  // The path of a key file is relative to the file that declares it, which may be a file with host
+  // defaults.
   return (
     before.source.path === after.source.path &&
     old.host.address === current.host.address &&

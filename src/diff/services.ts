@@ -27,15 +27,15 @@ export function compareServices(
 function compareDefinitions(old: Side, current: Side): Change[] {
   const [before, after] = [old.resolved.inventory.services, current.resolved.inventory.services];
   return namesOfBoth(before, after).flatMap((name): Change[] => {
-    const [was, is] = [before.get(name), after.get(name)];
-    if (was === undefined || is === undefined) return [definedOnce('service', name, was, is)];
-    const changes = [...compareOrder(was, is), ...compareComponents(old, current, was, is)];
+    const [oldService, newService] = [before.get(name), after.get(name)];
+    if (oldService === undefined || newService === undefined) return [definedOnce('service', name, oldService, newService)];
+    const changes = [...compareOrder(oldService, newService), ...compareComponents(old, current, oldService, newService)];
     const hosts =
       changes.length === 0
         ? []
         : namesOf(
             current.resolved.hosts.filter(({ services }) =>
-              services.some(({ service }) => service === is),
+              services.some(({ service }) => service === newService),
             ),
           );
     return changes.map((change) => ({ ...change, hosts }));
@@ -49,59 +49,59 @@ function namesOfBoth(
   return [...new Set([...before.keys(), ...after.keys()])].sort(byCodePoint);
 }
 
-function compareOrder(was: Service, is: Service): Change[] {
+function compareOrder(oldService: Service, newService: Service): Change[] {
   const aspect = ({ order, orderSpan, ...span }: Service): Change['old'] => ({
     value: shownJson(order ?? 0),
     place: orderSpan ?? span,
   });
-  return was.order === is.order
+  return oldService.order === newService.order
     ? []
     : [
         {
           subject: 'service',
           action: 'changed',
-          name: is.name,
+          name: newService.name,
           keys: ['order'],
-          old: aspect(was),
-          new: aspect(is),
+          old: aspect(oldService),
+          new: aspect(newService),
           hosts: undefined,
           cause: undefined,
         },
       ];
 }
 
-function compareComponents(old: Side, current: Side, was: Service, is: Service): Change[] {
+function compareComponents(old: Side, current: Side, oldService: Service, newService: Service): Change[] {
   const isSamePath = pathComparer(old, current);
   const secret = new Set(
-    [was, is].flatMap(({ components }) =>
+    [oldService, newService].flatMap(({ components }) =>
       components.configs.filter(({ sensitive }) => sensitive).map(({ name }) => name),
     ),
   );
   return dataDifferences(
-    componentData(was.components),
-    componentData(is.components),
+    componentData(oldService.components),
+    componentData(newService.components),
     [],
     isSamePath,
   ).map(({ keys, old: before, new: after }) => ({
     subject: 'service',
     action: actionOf(before, after),
-    name: is.name,
+    name: newService.name,
     keys,
     old:
       before === undefined
         ? undefined
-        : { value: shownPart(before, keys, secret), place: placeIn(old, was, keys) },
+        : { value: displayPart(before, keys, secret), place: spanInService(old, oldService, keys) },
     new:
       after === undefined
         ? undefined
-        : { value: shownPart(after, keys, secret), place: placeIn(current, is, keys) },
+        : { value: displayPart(after, keys, secret), place: spanInService(current, newService, keys) },
     hosts: undefined,
     cause: undefined,
   }));
 }
 
 /** A part of a component. The text of a config that is sensitive on either side is not shown. */
-function shownPart(
+function displayPart(
   data: Data,
   [section, name = '', ...field]: readonly string[],
   secret: ReadonlySet<string>,
@@ -126,40 +126,40 @@ function withoutText({ template, ...rest }: ConfigData): Data {
 /** Absolute paths are equal if they are equal relative to the folders of the inventories. */
 function pathComparer(old: Side, current: Side): (oldPath: string, newPath: string) => boolean {
   const folders = { old: old.folder, new: current.folder };
-  return (left, other) => samePath(folders, left, other);
+  return (left, right) => samePath(folders, left, right);
 }
 
-function placeIn({ documents }: Side, service: Service, keys: readonly string[]): Span {
+function spanInService({ documents }: Side, service: Service, keys: readonly string[]): Span {
   const base = service.file === undefined ? ['services', service.name] : [];
   return placeOfKeys(documents, service.components.path, [...base, ...keys]) ?? service;
 }
 
 interface AssignmentChange {
   readonly name: string;
-  readonly was: Assignment | undefined;
-  readonly is: Assignment | undefined;
+  readonly oldAssignment: Assignment | undefined;
+  readonly newAssignment: Assignment | undefined;
   readonly cause: Cause | undefined;
 }
 
 /** The hosts that gained or lost a service, or have it in another state. */
 function compareMembers(pairs: readonly HostPair[], renames: TagRenames): Change[] {
   const changesOf = forPairs(changedServices);
-  const gathered = gather<AssignmentChange>();
+  const collector = gather<AssignmentChange>();
   for (const pair of pairs) {
-    for (const { name, was, is } of changesOf(pair.old.services, pair.new.services)) {
-      const cause = causeOf(pair, was, is, (tag) => renames.get(tag) ?? tag);
+    for (const { name, oldAssignment, newAssignment } of changesOf(pair.old.services, pair.new.services)) {
+      const cause = causeOf(pair, oldAssignment, newAssignment, (tag) => renames.get(tag) ?? tag);
       const key = [
         name,
-        was?.tagService.state,
-        was?.tag.name,
-        is?.tagService.state,
-        is?.tag.name,
+        oldAssignment?.tagService.state,
+        oldAssignment?.tag.name,
+        newAssignment?.tagService.state,
+        newAssignment?.tag.name,
         cause?.how,
       ].join(' ');
-      gathered.add(key, pair.new, () => ({ name, was, is, cause }));
+      collector.add(key, pair.new, () => ({ name, oldAssignment, newAssignment, cause }));
     }
   }
-  return [...gathered.all.values()]
+  return [...collector.all.values()]
     .map(({ what, hosts }) => memberChange(what, hosts))
     .sort((a, b) => byCodePoint(a.name, b.name));
 }
@@ -167,19 +167,19 @@ function compareMembers(pairs: readonly HostPair[], renames: TagRenames): Change
 const membershipActions = { added: 'joined', removed: 'left', changed: 'changed' } as const;
 
 function memberChange(
-  { name, was, is, cause }: AssignmentChange,
+  { name, oldAssignment, newAssignment, cause }: AssignmentChange,
   hosts: readonly ResolvedHost[],
 ): Change {
   const aspect = (assignment: Assignment | undefined): Change['old'] =>
     assignment && { value: shownText(assignment.tagService.state), place: assignment.tagService };
-  const action = actionOf(was, is);
+  const action = actionOf(oldAssignment, newAssignment);
   return {
     subject: 'service',
     action: membershipActions[action],
     name,
     keys: action === 'changed' ? ['state'] : [],
-    old: aspect(was),
-    new: aspect(is),
+    old: aspect(oldAssignment),
+    new: aspect(newAssignment),
     hosts: namesOf(hosts),
     cause,
   };
@@ -188,60 +188,60 @@ function memberChange(
 function changedServices(
   before: readonly Assignment[],
   after: readonly Assignment[],
-): readonly Pick<AssignmentChange, 'name' | 'was' | 'is'>[] {
-  const [was, is] = [before, after].map(
+): readonly Pick<AssignmentChange, 'name' | 'oldAssignment' | 'newAssignment'>[] {
+  const [oldByName, newByName] = [before, after].map(
     (assignments) =>
       new Map(assignments.map((assignment) => [assignment.service.name, assignment])),
   );
-  return namesOfBoth(was ?? new Map(), is ?? new Map())
-    .map((name) => ({ name, was: was?.get(name), is: is?.get(name) }))
-    .filter((each) => each.was?.tagService.state !== each.is?.tagService.state);
+  return namesOfBoth(oldByName ?? new Map(), newByName ?? new Map())
+    .map((name) => ({ name, oldAssignment: oldByName?.get(name), newAssignment: newByName?.get(name) }))
+    .filter((change) => change.oldAssignment?.tagService.state !== change.newAssignment?.tagService.state);
 }
 
 function causeOf(
   { old, new: current }: HostPair,
-  was: Assignment | undefined,
-  is: Assignment | undefined,
+  oldAssignment: Assignment | undefined,
+  newAssignment: Assignment | undefined,
   newName: (tag: string) => string,
 ): Cause | undefined {
   const base = { kind: 'tag' as const, over: undefined };
-  if (is !== undefined) {
-    const isNew = !old.tags.some(({ name }) => newName(name) === is.tag.name);
-    return { ...base, name: is.tag.name, order: is.tag.order, how: isNew ? 'joined' : 'edited' };
+  if (newAssignment !== undefined) {
+    const isNew = !old.tags.some(({ name }) => newName(name) === newAssignment.tag.name);
+    return { ...base, name: newAssignment.tag.name, order: newAssignment.tag.order, how: isNew ? 'joined' : 'edited' };
   }
-  if (was === undefined) return undefined;
-  const name = newName(was.tag.name);
+  if (oldAssignment === undefined) return undefined;
+  const name = newName(oldAssignment.tag.name);
   return {
     ...base,
     name,
-    order: was.tag.order,
+    order: oldAssignment.tag.order,
     how: current.tags.some((tag) => tag.name === name) ? 'silent' : 'left',
   };
 }
 
-/** The declared sources of secrets; they are never read. */
+/** Compares the declarations of secret sources. The secrets themselves are never read. */
 export function compareSecretSources(old: Side, current: Side): Change[] {
   const [before, after] = [
     old.resolved.inventory.secretSources,
     current.resolved.inventory.secretSources,
   ];
   return namesOfBoth(before, after).flatMap((name): Change[] => {
-    const [was, is] = [before.get(name), after.get(name)];
+    const [oldSource, newSource] = [before.get(name), after.get(name)];
     const base = { subject: 'secret_source' as const, name, hosts: undefined, cause: undefined };
-    if (was === undefined || is === undefined) return [definedOnce('secret_source', name, was, is)];
+    if (oldSource === undefined || newSource === undefined) return [definedOnce('secret_source', name, oldSource, newSource)];
     const isSame =
       dataDifferences(
-        secretSourceData([was]),
-        secretSourceData([is]),
+        secretSourceData([oldSource]),
+        secretSourceData([newSource]),
         [],
         pathComparer(old, current),
       ).length === 0;
-    const aspect = ({ file, ...span }: typeof was): Change['old'] => ({
+    const aspect = ({ file, ...span }: typeof oldSource): Change['old'] => ({
       value: shownText(file?.value ?? ''),
       place: file?.span ?? span,
     });
     return isSame
       ? []
-      : [{ ...base, action: 'changed', keys: ['file'], old: aspect(was), new: aspect(is) }];
+      : [{ ...base, action: 'changed', keys: ['file'], old: aspect(oldSource), new: aspect(newSource) }];
   });
 }

@@ -1,6 +1,6 @@
 /**
- * Values in the form in which they are displayed: vault text and sensitive values are redacted, and unknown values show
- * the reference that they wait for.
+ * Formats values for display: vault text and sensitive values are redacted, and unknown values show
+ * the reference that they depend on.
  */
 import { dataToJson, nodeToJson, type JsonStyle } from '../model/json.js';
 import type { Data } from '../model/component-data.js';
@@ -36,7 +36,10 @@ export function shownNode(node: Node): Shown {
   };
 }
 
-/** One side of a change. If the other side is sensitive, this one may be the same secret before it was marked. */
+/**
+ * Formats one side of a change. It is redacted if the other side is sensitive, because it may be
+ * the same secret, unmarked.
+ */
 export function shownSide(node: Node, counterpart: Node | undefined): Shown {
   const mayBeSecret =
     counterpart !== undefined &&
@@ -60,7 +63,7 @@ function partsOf(node: Node): Parts | undefined {
   return node.kind === 'string' || node.kind === 'unsafe' ? linesOf(node.value) : undefined;
 }
 
-/** A text of one line has no parts. */
+/** Splits a multi-line string into parts; undefined for a single line. */
 function linesOf(text: string): Parts | undefined {
   return text.trimEnd().includes('\n')
     ? { what: 'lines', texts: () => text.replace(/\n$/, '').split('\n') }
@@ -86,7 +89,7 @@ export function shownText(text: string): Shown {
 /** Formats JSON for people. */
 export function shownJson(value: number | boolean | readonly string[]): Shown {
   const text = Array.isArray(value)
-    ? `[${value.map((each) => JSON.stringify(each)).join(', ')}]`
+    ? `[${value.map((item) => JSON.stringify(item)).join(', ')}]`
     : JSON.stringify(value);
   return { json: text, words: text, isSecret: false };
 }

@@ -27,20 +27,20 @@ export function compareTags(
 
 function compareDefinitions(old: Side, current: Side, renames: TagRenames): Change[] {
   const [before, after] = [old.resolved.inventory.tags, current.resolved.inventory.tags];
-  const oldNames = new Map([...renames].map(([was, is]) => [is, was]));
+  const oldNames = new Map([...renames].map(([from, to]) => [to, from]));
   const hostsWith = hostsByTag(current);
-  const gone = [...before.keys()].filter((name) => !renames.has(name) && !after.has(name));
-  return [...after.keys(), ...gone].sort(byCodePoint).flatMap((name): Change[] => {
-    const [was, is] = [before.get(oldNames.get(name) ?? name), after.get(name)];
+  const removedNames = [...before.keys()].filter((name) => !renames.has(name) && !after.has(name));
+  return [...after.keys(), ...removedNames].sort(byCodePoint).flatMap((name): Change[] => {
+    const [oldTag, newTag] = [before.get(oldNames.get(name) ?? name), after.get(name)];
     const base = { subject: 'tag' as const, name, keys: [], hosts: undefined, cause: undefined };
-    if (was === undefined || is === undefined) return [definedOnce('tag', name, was, is)];
-    const changes = compareFields({ side: old, tag: was }, { side: current, tag: is }, renames);
-    if (was.name === name) return changes;
+    if (oldTag === undefined || newTag === undefined) return [definedOnce('tag', name, oldTag, newTag)];
+    const changes = compareFields({ side: old, tag: oldTag }, { side: current, tag: newTag }, renames);
+    if (oldTag.name === name) return changes;
     const renamed: Change = {
       ...base,
       action: 'renamed',
-      old: { name: was.name, place: was },
-      new: { place: is },
+      old: { name: oldTag.name, place: oldTag },
+      new: { place: newTag },
       hosts: hostsWith(name),
     };
     return [renamed, ...changes];
@@ -68,8 +68,8 @@ interface TagOnSide {
 }
 
 function compareFields(
-  { side: old, tag: was }: TagOnSide,
-  { side: current, tag: is }: TagOnSide,
+  { side: old, tag: oldTag }: TagOnSide,
+  { side: current, tag: newTag }: TagOnSide,
   renames: TagRenames,
 ): Change[] {
   const change = (
@@ -79,24 +79,24 @@ function compareFields(
   ): Change => ({
     subject: 'tag',
     action: 'changed',
-    name: is.name,
+    name: newTag.name,
     keys: [key],
-    old: { value: shownJson(before), place: placeOfField(old, was, key) },
-    new: { value: shownJson(after), place: placeOfField(current, is, key) },
+    old: { value: shownJson(before), place: spanOfField(old, oldTag, key) },
+    new: { value: shownJson(after), place: spanOfField(current, newTag, key) },
     hosts: undefined,
     cause: undefined,
   });
   const [before, after] = [
-    was.includes.map(({ name }) => renames.get(name) ?? name),
-    is.includes.map(({ name }) => name),
+    oldTag.includes.map(({ name }) => renames.get(name) ?? name),
+    newTag.includes.map(({ name }) => name),
   ].map((names) => [...new Set(names)].sort(byCodePoint));
   return [
-    ...(was.order === is.order ? [] : [change('order', was.order, is.order)]),
+    ...(oldTag.order === newTag.order ? [] : [change('order', oldTag.order, newTag.order)]),
     ...(before?.join() === after?.join() ? [] : [change('includes', before ?? [], after ?? [])]),
   ];
 }
 
-function placeOfField({ documents }: Side, tag: Tag, key: string): Span {
+function spanOfField({ documents }: Side, tag: Tag, key: string): Span {
   return placeOfKeys(documents, tag.source.path, ['tags', tag.name, key]) ?? tag;
 }
 
@@ -117,7 +117,7 @@ function compareMembers(
   const changesOf = forPairs((before: readonly Tag[], after: readonly Tag[]) =>
     changedTags(before, after, newName),
   );
-  const gathered = gather<MembershipChange>();
+  const collector = gather<MembershipChange>();
   for (const pair of pairs) {
     const { joined, left } = changesOf(pair.old.tags, pair.new.tags);
     const chains = {
@@ -126,20 +126,20 @@ function compareMembers(
     };
     const add = (action: 'joined' | 'left', tag: Tag, host: ResolvedHost): void => {
       const chain = chains[action](tag);
-      gathered.add([action, tag.name, ...chain].join(' '), pair.new, () => ({
+      collector.add([action, tag.name, ...chain].join(' '), pair.new, () => ({
         action,
         tag,
         through: chain.slice(0, -1),
-        place: placeOfListed(host, chain[0]),
+        place: spanOfListedTag(host, chain[0]),
       }));
     };
     for (const tag of joined) add('joined', tag, pair.new);
     for (const tag of left) add('left', tag, pair.old);
     for (const { name, isListed } of changedListing(pair, newName)) {
       const tag = current.resolved.inventory.tags.get(name);
-      const isKept = tag !== undefined && pair.new.tags.includes(tag) && !joined.includes(tag);
-      if (isKept)
-        gathered.add(`listed ${String(isListed)} ${name}`, pair.new, () => ({
+      const isOnBothSides = tag !== undefined && pair.new.tags.includes(tag) && !joined.includes(tag);
+      if (isOnBothSides)
+        collector.add(`listed ${String(isListed)} ${name}`, pair.new, () => ({
           action: 'changed',
           tag,
           through: isListed ? [] : chains.joined(tag).slice(0, -1),
@@ -147,7 +147,7 @@ function compareMembers(
         }));
     }
   }
-  return [...gathered.all.values()]
+  return [...collector.all.values()]
     .map(({ what, hosts }) => memberChange(what, hosts, newName))
     .sort((a, b) => byCodePoint(a.name, b.name));
 }
@@ -197,11 +197,11 @@ function changedTags(
     before.every(({ name }, index) => newName(name) === after[index]?.name)
   )
     return noChange;
-  const was = new Set(before.map(({ name }) => newName(name)));
-  const is = new Set(after.map(({ name }) => name));
+  const oldNames = new Set(before.map(({ name }) => newName(name)));
+  const newNames = new Set(after.map(({ name }) => name));
   return {
-    joined: after.filter(({ name }) => !was.has(name)),
-    left: before.filter(({ name }) => !is.has(newName(name))),
+    joined: after.filter(({ name }) => !oldNames.has(name)),
+    left: before.filter(({ name }) => !newNames.has(newName(name))),
   };
 }
 
@@ -218,22 +218,22 @@ function changedListing(
     before.every((name, index) => newName(name) === after[index])
   )
     return [];
-  const was = new Set(before.map(newName));
-  const is = new Set(after);
+  const oldNames = new Set(before.map(newName));
+  const newNames = new Set(after);
   return [
-    ...[...is].filter((name) => !was.has(name)).map((name) => ({ name, isListed: true })),
-    ...[...was].filter((name) => !is.has(name)).map((name) => ({ name, isListed: false })),
+    ...[...newNames].filter((name) => !oldNames.has(name)).map((name) => ({ name, isListed: true })),
+    ...[...oldNames].filter((name) => !newNames.has(name)).map((name) => ({ name, isListed: false })),
   ];
 }
 
-const listedPlaces = new WeakMap<ResolvedHost, ReadonlyMap<string, Span>>();
+const listedSpans = new WeakMap<ResolvedHost, ReadonlyMap<string, Span>>();
 
-function placeOfListed(resolved: ResolvedHost, tag: string | undefined): Span {
+function spanOfListedTag(resolved: ResolvedHost, tag: string | undefined): Span {
   const { definition } = resolved.host;
-  const places = memo(
-    listedPlaces,
+  const spans = memo(
+    listedSpans,
     resolved,
     () => new Map(definition.tags.places().map((mention) => [mention.name, mention])),
   );
-  return places.get(tag ?? '') ?? definition.name;
+  return spans.get(tag ?? '') ?? definition.name;
 }

@@ -59,38 +59,38 @@ function compareDeclared(old: Side, current: Side): Change[] {
   return [...new Set([...(before?.keys() ?? []), ...(after?.keys() ?? [])])]
     .sort(byCodePoint)
     .flatMap((name): Change[] => {
-      const [was, is] = [before?.get(name), after?.get(name)];
+      const [oldUpstream, newUpstream] = [before?.get(name), after?.get(name)];
       const base = { subject: 'upstream' as const, name, hosts: undefined, cause: undefined };
-      if (was === undefined || is === undefined) return [definedOnce('upstream', name, was, is)];
-      if (sourceOf(old, was.directory) === sourceOf(current, is.directory)) return [];
-      const aspect = ({ directory }: typeof was): Change['old'] => ({
+      if (oldUpstream === undefined || newUpstream === undefined) return [definedOnce('upstream', name, oldUpstream, newUpstream)];
+      if (sourceOf(old, oldUpstream.directory) === sourceOf(current, newUpstream.directory)) return [];
+      const aspect = ({ directory }: typeof oldUpstream): Change['old'] => ({
         value: shownText(directory?.value ?? ''),
         place: directory?.span,
       });
-      return [{ ...base, action: 'changed', keys: ['source'], old: aspect(was), new: aspect(is) }];
+      return [{ ...base, action: 'changed', keys: ['source'], old: aspect(oldUpstream), new: aspect(newUpstream) }];
     });
 }
 
-/** One of several identical references is enough. */
+/** Compares the results of references. Repeated references are compared only once. */
 function compareValues(old: readonly ReferenceUse[], current: readonly ReferenceUse[]): Change[] {
   const [before, after] = [byName(old), byName(current)];
   return [...after.keys()].sort(byCodePoint).flatMap((name): Change[] => {
-    const [was, is] = [before.get(name), after.get(name)];
-    if (was === undefined || is === undefined || sameFound(was.result, is.result)) return [];
-    const change = (keys: readonly string[], shown: typeof shownFound): Change => ({
+    const [oldUse, newUse] = [before.get(name), after.get(name)];
+    if (oldUse === undefined || newUse === undefined || sameFound(oldUse.result, newUse.result)) return [];
+    const change = (keys: readonly string[], display: typeof displayResult): Change => ({
       subject: 'upstream',
       action: 'changed',
       name,
       keys,
-      old: aspectOf(was, is, shown),
-      new: aspectOf(is, was, shown),
+      old: aspectOf(oldUse, newUse, display),
+      new: aspectOf(newUse, oldUse, display),
       hosts: undefined,
       cause: undefined,
-      origins: is.origins(),
+      origins: newUse.origins(),
     });
     return [
-      ...(sameType(was.result, is.result) ? [] : [change(['type'], shownType)]),
-      ...(sameValue(was.result, is.result) ? [] : [change([], shownFound)]),
+      ...(sameType(oldUse.result, newUse.result) ? [] : [change(['type'], displayType)]),
+      ...(sameValue(oldUse.result, newUse.result) ? [] : [change([], displayResult)]),
     ];
   });
 }
@@ -104,18 +104,18 @@ function byName(uses: readonly ReferenceUse[]): ReadonlyMap<string, ReferenceUse
 function aspectOf(
   { name, result: lookup, locate }: ReferenceUse,
   counterpart: ReferenceUse,
-  shown: typeof shownFound,
+  display: typeof displayResult,
 ): Change['old'] {
   return lookup.kind === 'failed'
     ? { value: undefined, place: locate() }
-    : { value: shown(name, lookup, counterpart.result), place: lookup.exported ?? locate() };
+    : { value: display(name, lookup, counterpart.result), place: lookup.exported ?? locate() };
 }
 
-function shownType(_: string, { type }: UsableResult): Shown {
+function displayType(_: string, { type }: UsableResult): Shown {
   return shownText(typeText(type));
 }
 
-function shownFound(
+function displayResult(
   name: string,
   result: UsableResult,
   counterpart: ReferenceUse['result'],

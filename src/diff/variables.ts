@@ -26,16 +26,16 @@ import { shownNode, shownSide } from './shown.js';
 /** A difference of one variable, with its name on both sides. */
 interface VariableDifference extends Difference {
   readonly oldKeys: readonly string[];
-  /** By its safe name. */
+  /** The safe name of the variable. */
   readonly variable: string;
   /** True if a single layer sets it on each side, which is the same for all hosts with this difference. */
-  readonly isOfOneLayer: boolean;
+  readonly isFromOneLayer: boolean;
 }
 
 type VariableDifferences = readonly VariableDifference[];
 
 /** A difference with its origin, and the hosts that have it. */
-interface Shared {
+interface SharedDifference {
   readonly difference: VariableDifference;
   readonly origin: Origin;
   readonly hosts: ResolvedHost[];
@@ -50,12 +50,12 @@ export function compareVariables(
 ): Change[] {
   const compareHost = hostComparer(old, current, renames);
   const originOf = sharedOrigins(old, current, renames);
-  const shared = new Map<string, Shared>();
-  const byObject = new Map<VariableDifference, Map<Origin, Shared>>();
+  const shared = new Map<string, SharedDifference>();
+  const byObject = new Map<VariableDifference, Map<Origin, SharedDifference>>();
   for (const pair of pairs) {
     for (const difference of compareHost(pair)) {
       const origin = originOf(pair, difference);
-      const row = memo(byObject, difference, () => new Map<Origin, Shared>());
+      const row = memo(byObject, difference, () => new Map<Origin, SharedDifference>());
       let sharedChange = row.get(origin);
       if (sharedChange === undefined) {
         const key = keyOf(difference, origin);
@@ -70,7 +70,7 @@ export function compareVariables(
   return [...shared.values()].map(changeOf);
 }
 
-function changeOf({ difference, origin, hosts }: Shared): Change {
+function changeOf({ difference, origin, hosts }: SharedDifference): Change {
   const { keys, oldKeys, old, new: current } = difference;
   const [name, before] = [pathText(keys), pathText(oldKeys)];
   return {
@@ -89,10 +89,10 @@ function changeOf({ difference, origin, hosts }: Shared): Change {
   };
 }
 
-/** Merges differences that look the same. */
+/** Returns a key that is equal for differences that look the same, so that they are merged. */
 function keyOf(
   { keys, old, new: current }: Difference,
-  { cause, old: oldPlace, new: newPlace }: Origin,
+  { cause, old: oldSpan, new: newSpan }: Origin,
 ): string {
   const spanKey = (span: Origin['old']): string =>
     span === undefined ? '' : `${span.source.path}:${span.start}`;
@@ -102,8 +102,8 @@ function keyOf(
     pathText(keys),
     value(old),
     value(current),
-    spanKey(oldPlace),
-    spanKey(newPlace),
+    spanKey(oldSpan),
+    spanKey(newSpan),
     causeKey(cause),
   ].join('\n');
 }
@@ -120,21 +120,21 @@ function sharedOrigins(
 ): (pair: HostPair, difference: VariableDifference) => Origin {
   const find = originFinder(old, current, renames);
   const originsByTags = new Map<unknown, Map<unknown, Map<VariableDifference, Origin>>>();
-  const ofLayers = new Map<VariableDifference, Origin>();
+  const layerOrigins = new Map<VariableDifference, Origin>();
   const isShared = hasSharedVars(old) || hasSharedVars(current);
-  const alike = new Map<string, Origin>();
+  const originsByKey = new Map<string, Origin>();
   const unique = (origin: Origin): Origin => {
     const spanKey = (span: Origin['old']): string =>
       span === undefined ? '' : `${span.source.path}:${span.start}`;
     const key = `${causeKey(origin.cause)}\n${spanKey(origin.old)}\n${spanKey(origin.new)}`;
-    const existing = alike.get(key);
-    if (existing === undefined) alike.set(key, origin);
+    const existing = originsByKey.get(key);
+    if (existing === undefined) originsByKey.set(key, origin);
     return existing ?? origin;
   };
   return (pair, difference) => {
     const { keys, oldKeys, variable } = difference;
-    const ofLayer = ofLayers.get(difference);
-    if (ofLayer !== undefined) return ofLayer;
+    const layerOrigin = layerOrigins.get(difference);
+    if (layerOrigin !== undefined) return layerOrigin;
     if (setsItself(pair.old, variable) || setsItself(pair.new, variable))
       return unique(find(pair, oldKeys, keys));
     const row = memo(
@@ -145,13 +145,16 @@ function sharedOrigins(
     const origins = memo(row, pair.new.tags, () => new Map<VariableDifference, Origin>());
     const origin = memo(origins, difference, () => unique(find(pair, oldKeys, keys)));
     // A change in one layer is the same for every host that gets the value from there.
-    if (difference.isOfOneLayer && origin.isSameLayer && !isShared)
-      ofLayers.set(difference, origin);
+    if (difference.isFromOneLayer && origin.isSameLayer && !isShared)
+      layerOrigins.set(difference, origin);
     return origin;
   };
 }
 
-/** Whether two tags share their variables by an alias, so that these do not identify the tag. */
+/**
+ * Whether two tags share their `vars` through a YAML alias, in which case a value does not identify
+ * its tag.
+ */
 function hasSharedVars({ resolved }: Side): boolean {
   const vars = [...resolved.inventory.tags.values()].flatMap((tag) => tag.vars ?? []);
   return new Set(vars).size < vars.length;
@@ -167,7 +170,7 @@ function setsItself({ host, composed }: ResolvedHost, variable: string): boolean
   );
 }
 
-/** Also as they are written, since `variable_names: verbatim` uses these names. */
+/** Includes the original names too, since `variable_names: verbatim` uses those. */
 const safeNames = new WeakMap<MapNode, ReadonlySet<string>>();
 
 function safeNamesOf(vars: MapNode): ReadonlySet<string> {
@@ -187,42 +190,42 @@ function hostComparer(
   const compareOne = variableComparer();
   const compareLists = listComparer(old, current, compareOne);
   const isSame = sameLayers(old, current, renames);
-  const isSameMeant = sameMeaning(old, current);
+  const isEquivalent = equivalenceCheck(old, current);
   return (pair) => {
-    const merged = isSame(pair) ? nothing : compareLists(pair);
-    const isOwnSame =
+    const merged = isSame(pair) ? noDifferences : compareLists(pair);
+    const hasSameHostValues =
       sameTransport(pair) && pair.old.composed.length + pair.new.composed.length === 0;
-    return isOwnSame && merged.length === 0
+    return hasSameHostValues && merged.length === 0
       ? merged
-      : withOwn(pair, merged, isOwnSame, isSameMeant);
+      : withHostValues(pair, merged, hasSameHostValues, isEquivalent);
   };
 }
 
 /** Differences of merged variables, and of those from the transport and expressions, which take precedence. */
-function withOwn(
+function withHostValues(
   { old, new: current }: HostPair,
   merged: VariableDifferences,
-  isOwnSame: boolean,
-  isSameMeant: SameMeaning,
+  hasSameHostValues: boolean,
+  isEquivalent: IsEquivalent,
 ): VariableDifferences {
   const [before, after] = [ownValues(old), ownValues(current)];
   if (before.size + after.size === 0) return merged;
   const variableDifferences = merged.filter(
     ({ variable }) => !before.has(variable) && !after.has(variable),
   );
-  if (isOwnSame) return variableDifferences;
+  if (hasSameHostValues) return variableDifferences;
   for (const name of [...new Set([...after.keys(), ...before.keys()])].sort(byCodePoint)) {
     const valueOf = (values: ReadonlyMap<string, Node>, host: ResolvedHost): Node | undefined =>
-      values.get(name) ?? host.variables().find((each) => safeName(each.name) === name)?.value;
+      values.get(name) ?? host.variables().find((variable) => safeName(variable.name) === name)?.value;
     const ownDifferences = differences(valueOf(before, old), valueOf(after, current), [
       name,
-    ]).filter((each) => !isSameMeant(name, each));
+    ]).filter((difference) => !isEquivalent(name, difference));
     variableDifferences.push(
       ...ownDifferences.map((difference) => ({
         ...difference,
         oldKeys: difference.keys,
         variable: name,
-        isOfOneLayer: false,
+        isFromOneLayer: false,
       })),
     );
   }
@@ -230,14 +233,14 @@ function withOwn(
 }
 
 /**
- * Whether texts of a variable differ only in the location of the inventories, or in something that another change
- * reports.
+ * Checks whether two values of a variable differ only because of the inventories' locations, or
+ * because of a change that is reported elsewhere.
  */
-type SameMeaning = (name: string, difference: Difference) => boolean;
+type IsEquivalent = (name: string, difference: Difference) => boolean;
 
 type Folders = Readonly<Record<'old' | 'new', string>>;
 
-function sameMeaning(old: Side, current: Side): SameMeaning {
+function equivalenceCheck(old: Side, current: Side): IsEquivalent {
   const folders: Folders = { old: old.folder, new: current.folder };
   const isSameButForNames = definitionComparer(old, current);
   return (name, difference) =>
@@ -260,27 +263,30 @@ type CompareOne = (
   name: string,
 ) => VariableDifferences;
 
-const nothing: VariableDifferences = [];
+const noDifferences: VariableDifferences = [];
 
-/** Compares two variables with the same name; shared ones only once. */
+/**
+ * Returns a function that compares two variables with the same name, caching the results for shared
+ * variables.
+ */
 function variableComparer(): CompareOne {
   const cache = new Map<Variable | undefined, Map<Variable | undefined, VariableDifferences>>();
   const compute: CompareOne = (old, current, name) => {
     const nodeDifferences = differences(old?.value, current?.value, [
       current?.name ?? old?.name ?? name,
     ]);
-    const isOfOneLayer = old?.scope === 'layer' && current?.scope === 'layer';
+    const isFromOneLayer = old?.scope === 'layer' && current?.scope === 'layer';
     return nodeDifferences.length === 0
-      ? nothing
+      ? noDifferences
       : nodeDifferences.map((difference) => ({
           ...difference,
           oldKeys: [old?.name ?? difference.keys[0] ?? name, ...difference.keys.slice(1)],
           variable: name,
-          isOfOneLayer,
+          isFromOneLayer,
         }));
   };
   return (old, current, name) => {
-    if (old?.value === current?.value) return nothing;
+    if (old?.value === current?.value) return noDifferences;
     if ((old?.id ?? 0) < 0 || (current?.id ?? 0) < 0) return compute(old, current, name);
     const row = memo(cache, old, () => new Map<Variable | undefined, VariableDifferences>());
     return memo(row, current, () => compute(old, current, name));
@@ -293,28 +299,28 @@ function listComparer(
   current: Side,
   compareOne: CompareOne,
 ): (pair: HostPair) => VariableDifferences {
-  const { names, oldPlaces, newPlaces } = joinNames(old.resolved.names, current.resolved.names);
+  const { names, oldPositions, newPositions } = joinNames(old.resolved.names, current.resolved.names);
   const compute = (
     before: readonly Variable[],
     after: readonly Variable[],
   ): VariableDifferences => {
     const variableDifferences: VariableDifference[] = [];
-    const positionOf = (variable: Variable | undefined, places: Int32Array): number =>
-      variable === undefined ? names.length : (places[variable.rank] ?? names.length);
+    const positionOf = (variable: Variable | undefined, positions: Int32Array): number =>
+      variable === undefined ? names.length : (positions[variable.rank] ?? names.length);
     for (let oldIndex = 0, newIndex = 0; oldIndex < before.length || newIndex < after.length;) {
-      const [was, is] = [before[oldIndex], after[newIndex]];
-      const [older, newer] = [positionOf(was, oldPlaces), positionOf(is, newPlaces)];
+      const [oldVariable, newVariable] = [before[oldIndex], after[newIndex]];
+      const [older, newer] = [positionOf(oldVariable, oldPositions), positionOf(newVariable, newPositions)];
       const position = Math.min(older, newer);
       if (older === position) oldIndex++;
       if (newer === position) newIndex++;
       const result = compareOne(
-        older === position ? was : undefined,
-        newer === position ? is : undefined,
+        older === position ? oldVariable : undefined,
+        newer === position ? newVariable : undefined,
         names[position] ?? '',
       );
       if (result.length > 0) variableDifferences.push(...result);
     }
-    return variableDifferences.length === 0 ? nothing : variableDifferences;
+    return variableDifferences.length === 0 ? noDifferences : variableDifferences;
   };
   const shared = forPairs(compute);
   const hasOwnList = ({ isAlone, host }: ResolvedHost): boolean =>
@@ -326,18 +332,18 @@ function listComparer(
     );
 }
 
-/** The names of both sides in one order, and the index of each name of a side in it. */
+/** Merges the names of both sides into one sorted list, and maps each side's indexes into it. */
 function joinNames(
   old: readonly string[],
   current: readonly string[],
 ): {
   readonly names: readonly string[];
-  readonly oldPlaces: Int32Array;
-  readonly newPlaces: Int32Array;
+  readonly oldPositions: Int32Array;
+  readonly newPositions: Int32Array;
 } {
   const names = [...new Set([...old, ...current])].sort(byCodePoint);
-  const places = new Map(names.map((name, index) => [name, index]));
-  const placesOf = (side: readonly string[]): Int32Array =>
-    Int32Array.from(side, (name) => places.get(name) ?? 0);
-  return { names, oldPlaces: placesOf(old), newPlaces: placesOf(current) };
+  const positions = new Map(names.map((name, index) => [name, index]));
+  const positionsOf = (side: readonly string[]): Int32Array =>
+    Int32Array.from(side, (name) => positions.get(name) ?? 0);
+  return { names, oldPositions: positionsOf(old), newPositions: positionsOf(current) };
 }

@@ -52,7 +52,9 @@ export async function inspectAnsible(
   return [inspectUnparsed(settings), inspectPlugins(settings), ...ignored];
 }
 
-/** The settings that differ from Ansible's defaults; text before the JSON is a warning. */
+/**
+ * Parses the settings that differ from Ansible's defaults, skipping any warnings before the JSON.
+ */
 function parseSettings(text: string): readonly DumpedSetting[] | undefined {
   try {
     const settings: unknown = JSON.parse(text.slice(Math.max(0, text.indexOf('['))));
@@ -87,29 +89,29 @@ function inspectUnparsed(settings: readonly DumpedSetting[]): CheckResult {
 function inspectPlugins(settings: readonly DumpedSetting[]): CheckResult {
   const setting = settings.find((setting) => setting.name === 'INVENTORY_ENABLED');
   const names = Array.isArray(setting?.value)
-    ? setting.value.map((each) => String(each).replace(/^ansible\.(?:builtin|legacy)\./, ''))
+    ? setting.value.map((plugin) => String(plugin).replace(/^ansible\.(?:builtin|legacy)\./, ''))
     : undefined;
   if (names === undefined) return ok('enable-plugins', '`enable_plugins` has its default value');
-  const from = `\`enable_plugins\` (set in \`${setting?.origin ?? ''}\`)`;
+  const settingLabel = `\`enable_plugins\` (set in \`${setting?.origin ?? ''}\`)`;
   if (!names.includes('script'))
     return {
       subject: 'enable-plugins',
       level: 'error',
-      message: `${from} does not contain \`script\`, so Ansible cannot run the inventory`,
+      message: `${settingLabel} does not contain \`script\`, so Ansible cannot run the inventory`,
       remedy:
         'remove the setting; `plugin: inventory-script` already keeps other inventory plugins from reading the file',
     };
-  const lost = [
+  const brokenFeatures = [
     names.includes('host_list') ? [] : '`-i web1,` (needs `host_list`)',
     names.includes('auto')
       ? []
       : 'inventories of other plugins, such as `constructed` (need `auto`)',
   ].flat();
-  if (lost.length === 0) return ok('enable-plugins', `${from} contains \`script\``);
+  if (brokenFeatures.length === 0) return ok('enable-plugins', `${settingLabel} contains \`script\``);
   return {
     subject: 'enable-plugins',
     level: 'warning',
-    message: `${from} breaks ${lost.join(' and ')}`,
+    message: `${settingLabel} breaks ${brokenFeatures.join(' and ')}`,
     remedy:
       'remove the setting; `plugin: inventory-script` already keeps other inventory plugins from reading the file',
   };

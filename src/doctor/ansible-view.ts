@@ -1,17 +1,17 @@
 import type { CarriedVariables } from '../ansible/host-carriers.js';
 import type { Node } from '../syntax/node.js';
 
-/** What Ansible gets of an inventory, as far as files of variables beside it matter. */
+/** The inventory as Ansible receives it, for comparison with `group_vars` and `host_vars` files. */
 export interface AnsibleView {
   readonly hostVariables: ReadonlyMap<string, ReadonlySet<string>>;
   /** The variables of a host that are stored in groups; every `group_vars` file overrides them. */
   readonly carriedBy: CarriedVariables;
-  /** The hosts of each group, those of its children too. */
+  /** The hosts of each group, including those of its children. */
   readonly groups: ReadonlyMap<string, readonly string[]>;
   /** The value of a host's variable, by the name that Ansible gets. */
   readonly valueOf: (host: string, name: string) => Node | undefined;
   /** The value that the tag of a group sets, or `vars` for the group `all`. */
   readonly tagValue: (group: string, name: string) => Node | undefined;
-  /** The order of the tag of a group; that of `all` lies below every other. */
+  /** The order of a group's tag. `all` has the lowest order. */
   readonly orderOf: (group: string) => number | undefined;
 }

@@ -35,12 +35,12 @@ export interface DoctorRequest {
    */
   readonly inventory:
     { readonly path: string } | { readonly missing: string; readonly remedy: string | undefined };
-  /** The path as specified; a folder has its own findings. */
+  /** The inventory path as the user specified it. A folder gets additional checks. */
   readonly named: string | undefined;
-  /** The folder of the playbooks, and other inventories of the same plays, as they were written. */
+  /** The values of `--playbook-dir` and `--with-inventory`. */
   readonly playbookFolder?: string | undefined;
   readonly otherInventories?: readonly string[];
-  /** The Node that runs this. */
+  /** The version of the running Node.js. */
   readonly node: string;
   readonly disk: Disk;
 }
@@ -165,7 +165,7 @@ function viewOf({ resolved }: Resolution): AnsibleView {
     valueOf: (host, name) => values(host)?.get(name),
     tagValue: (group, name) =>
       (group === 'all' ? vars : [tagOf.get(group)?.vars])
-        .flatMap((each) => each?.entries ?? [])
+        .flatMap((map) => map?.entries ?? [])
         .find(({ key }) => variableName(key, ansible) === name)?.value,
     orderOf: (group) => (group === 'all' ? -Infinity : tagOf.get(group)?.order),
     hostVariables: new Map(

@@ -28,7 +28,7 @@ export const subjects = [
 export interface CheckResult {
   readonly subject: (typeof subjects)[number];
   readonly level: CheckLevel;
-  /** One sentence of fact, in lower case, the user's names in backticks. */
+  /** One factual sentence in lower case, with user-defined names in backticks. */
   readonly message: string;
   /** What to do: an imperative, or a command. */
   readonly remedy?: string;

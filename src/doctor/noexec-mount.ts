@@ -3,21 +3,24 @@
  * which they were made: of two with the same mount point, the later one hides the earlier.
  */
 
-/** The mount point, from the text of `/proc/self/mountinfo`; `path` has no links. */
+/**
+ * Returns the `noexec` mount point that contains `path`, if any. `mounts` is the content of
+ * `/proc/self/mountinfo`, and `path` must not contain links.
+ */
 export function noexecMount(mounts: string, path: string): string | undefined {
-  let holder = { point: '', options: '' };
+  let mount = { point: '', options: '' };
   for (const line of mounts.split('\n')) {
-    const [, , , , written = '', options = ''] = line.split(' ');
-    const point = unescaped(written);
+    const [, , , , escapedPoint = '', options = ''] = line.split(' ');
+    const point = unescaped(escapedPoint);
     const isAbove = path === point || path.startsWith(point.endsWith('/') ? point : `${point}/`);
-    if (point !== '' && isAbove && point.length >= holder.point.length) holder = { point, options };
+    if (point !== '' && isAbove && point.length >= mount.point.length) mount = { point, options };
   }
-  return holder.options.split(',').includes('noexec') ? holder.point : undefined;
+  return mount.options.split(',').includes('noexec') ? mount.point : undefined;
 }
 
-/** Blanks and backslashes of a mount point are written as three octal digits for each byte. */
-function unescaped(written: string): string {
-  return written.replace(/\\([0-7]{3})/g, (_, digits: string) =>
+/** Decodes the three-digit octal escapes that `mountinfo` uses for whitespace and backslashes. */
+function unescaped(escapedPoint: string): string {
+  return escapedPoint.replace(/\\([0-7]{3})/g, (_, digits: string) =>
     String.fromCharCode(Number.parseInt(digits, 8)),
   );
 }

@@ -7,7 +7,10 @@ import type { System } from '../system.js';
 import { startOf } from '../text/source.js';
 import { ok, type CheckResult } from './finding.js';
 
-/** Only of a state in a file that holds unencrypted sensitive values. */
+/**
+ * Warns if a state file with unencrypted sensitive values could be committed. Other backends are
+ * not checked.
+ */
 export async function inspectOwnState(
   system: System,
   { workspace }: LoadedInventory,

@@ -13,14 +13,14 @@ export interface VarsEntry {
   readonly value: Node;
   /** Absolute path of the file. */
   readonly file: string;
-  /** Its position in messages. */
+  /** The position for messages, as `file:line`. */
   readonly place: string;
 }
 
 export interface VarsFolder {
-  /** The variables of each group or host, in files called like it or in its folder. */
+  /** The variables of each group or host, from the file or folder with its name. */
   readonly owners: ReadonlyMap<string, readonly VarsEntry[]>;
-  /** What cannot be read, and why: a sentence each. */
+  /** One message for each file or folder that cannot be read. */
   readonly unreadable: readonly string[];
 }
 
@@ -68,7 +68,10 @@ function filesBelow(
   });
 }
 
-/** The top-level names; none of a file that is encrypted or not YAML, which Ansible itself will judge. */
+/**
+ * Reads the top-level variables of a file. Encrypted or invalid files yield none and are left to
+ * Ansible.
+ */
 function variablesIn(system: System, path: string, unreadable: string[]): readonly VarsEntry[] {
   const { value: source, diagnostics } = readSource(system, path);
   for (const { code, message } of diagnostics)

@@ -20,7 +20,7 @@ export interface VarsFolders {
   readonly hosts: VarsFolder;
 }
 
-/** The variables of files that the inventory has too. */
+/** Finds the variables in these folders that the inventory also sets. */
 export function findRepeated(
   { groups, hosts }: VarsFolders,
   view: AnsibleView,
@@ -32,41 +32,45 @@ export function findRepeated(
       entries.filter(({ name, value }) => isWithin(value, view.tagValue(group, name))),
     ),
   );
-  const ofHosts = [...hosts.owners].flatMap(([host, entries]) =>
+  const hostEntries = [...hosts.owners].flatMap(([host, entries]) =>
     entries.filter(({ name, value }) => isWithin(value, view.valueOf(host, name))),
   );
-  const ofHost = new Set(ofHosts);
-  /** True if a host has the value of a group's file from the inventory, or that of a stronger file. */
-  const isSettled = (host: string, group: string, { name, value }: VarsEntry): boolean => {
+  const hostEntrySet = new Set(hostEntries);
+  /**
+   * Whether the inventory already gives the host this value, or repeats a file that overrides it.
+   */
+  const isCovered = (host: string, group: string, { name, value }: VarsEntry): boolean => {
     if (isWithin(value, view.valueOf(host, name))) return true;
     const isSame = (entry: VarsEntry): boolean => entry.name === name;
-    if (hosts.owners.get(host)?.some((entry) => isSame(entry) && ofHost.has(entry)) === true)
+    if (hosts.owners.get(host)?.some((entry) => isSame(entry) && hostEntrySet.has(entry)) === true)
       return true;
     return owners.some(
       ([otherGroup, entries]) =>
-        isStronger(view, otherGroup, group) &&
+        overrides(view, otherGroup, group) &&
         hostsOf.get(otherGroup)?.has(host) === true &&
         entries.some((entry) => isSame(entry) && inTags.has(entry)),
     );
   };
-  const ofGroups = owners.flatMap(([group, entries]) => {
+  const groupEntries = owners.flatMap(([group, entries]) => {
     const members = [...(hostsOf.get(group) ?? [])];
     return entries.filter(
       (entry) =>
         inTags.has(entry) ||
-        (members.length > 0 && members.every((host) => isSettled(host, group, entry))),
+        (members.length > 0 && members.every((host) => isCovered(host, group, entry))),
     );
   });
-  return new Set([...ofGroups, ...ofHosts]);
+  return new Set([...groupEntries, ...hostEntries]);
 }
 
-/** True if the tag of one group lies over that of another; every tag lies over `all`. */
-function isStronger({ orderOf }: AnsibleView, group: string, otherGroup: string): boolean {
+/**
+ * Whether the tag of `group` takes precedence over that of `otherGroup`. Every tag overrides `all`.
+ */
+function overrides({ orderOf }: AnsibleView, group: string, otherGroup: string): boolean {
   const [order, otherOrder] = [orderOf(group), orderOf(otherGroup)];
   return order !== undefined && otherOrder !== undefined && order > otherOrder;
 }
 
-/** True if a value is another one or, of a map, a part of it. */
+/** Whether `value` equals `container` or, for maps, is a subset of it. */
 function isWithin(value: Node, container: Node | undefined): boolean {
   if (container === undefined) return false;
   if (value.kind !== 'map' || container.kind !== 'map') return identical(value, container);
@@ -77,8 +81,8 @@ function isWithin(value: Node, container: Node | undefined): boolean {
 const maxNames = 3;
 
 /**
- * One finding for all files that contain only such variables, and one for each other file with
- * some.
+ * Reports one finding for all files that contain only repeated variables, and one for each file
+ * that contains some.
  */
 export function inspectRepeated(
   system: System,
@@ -91,7 +95,7 @@ export function inspectRepeated(
   for (const [file, variables] of groupedBy(entries, (entry) => entry.file)) {
     const repeatedEntries = variables.filter((entry) => repeated.has(entry));
     if (repeatedEntries.length === variables.length) redundantFiles.push(file);
-    else if (repeatedEntries.length > 0) findings.push(partly(system, file, repeatedEntries));
+    else if (repeatedEntries.length > 0) findings.push(partlyRepeatedFinding(system, file, repeatedEntries));
   }
   const [first] = redundantFiles;
   if (first === undefined) return findings;
@@ -101,32 +105,32 @@ export function inspectRepeated(
     {
       subject: subjectOf(first),
       level: 'warning',
-      message: `${listed(names)} ${verb} values of the inventory`,
+      message: `${nameList(names)} ${verb} values of the inventory`,
       remedy: `remove ${names.length === 1 ? 'it' : 'them'}, so that each value has a single source: rm ${names.map(shellWord).join(' ')}`,
     },
     ...findings,
   ];
 }
 
-function partly(system: System, file: string, repeatedEntries: readonly VarsEntry[]): CheckResult {
+function partlyRepeatedFinding(system: System, file: string, repeatedEntries: readonly VarsEntry[]): CheckResult {
   const verb = repeatedEntries.length === 1 ? 'repeats' : 'repeat';
   return {
     subject: subjectOf(file),
     level: 'warning',
-    message: `${listed(repeatedEntries.map(({ name }) => name))} in \`${displayName(system.cwd, file)}\` ${verb} values of the inventory`,
+    message: `${nameList(repeatedEntries.map(({ name }) => name))} in \`${displayName(system.cwd, file)}\` ${verb} values of the inventory`,
     remedy: `remove ${repeatedEntries.length === 1 ? 'it' : 'them'} there, so that each value has a single source`,
   };
 }
 
-function listed(names: readonly string[]): string {
-  const shown = names.slice(0, maxNames).map((name) => `\`${name}\``);
-  const remaining = names.length - shown.length;
-  if (remaining > 0) return `${shown.join(', ')} and ${remaining} more`;
-  const last = shown.pop() ?? '';
-  return shown.length === 0 ? last : `${shown.join(', ')} and ${last}`;
+function nameList(names: readonly string[]): string {
+  const quotedNames = names.slice(0, maxNames).map((name) => `\`${name}\``);
+  const remaining = names.length - quotedNames.length;
+  if (remaining > 0) return `${quotedNames.join(', ')} and ${remaining} more`;
+  const last = quotedNames.pop() ?? '';
+  return quotedNames.length === 0 ? last : `${quotedNames.join(', ')} and ${last}`;
 }
 
-/** A file of `host_vars` may lie in a folder for its host. */
+/** Searches upwards, because a file in `host_vars` may be inside a folder for its host. */
 function subjectOf(file: string): CheckResult['subject'] {
   for (let folder = dirname(file); folder !== dirname(folder); folder = dirname(folder)) {
     if (basename(folder) === 'host_vars') return 'host-vars';

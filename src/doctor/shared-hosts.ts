@@ -9,19 +9,22 @@ import type { System } from '../system.js';
 import { displayName } from '../text/display-name.js';
 import type { CheckResult } from './finding.js';
 
-/** Compares the hosts of an inventory with those of `others`, paths as they were written. */
+/**
+ * Compares the hosts of an inventory with those of the inventories at `otherPaths`, which may be
+ * relative.
+ */
 export function inspectSources(
   system: System,
   { resolved }: Resolution,
-  others: readonly string[],
+  otherPaths: readonly string[],
 ): readonly CheckResult[] {
-  const own = new Set(resolved.hosts.map(({ host }) => host.name));
-  return others.flatMap((written): CheckResult[] => {
-    const path = resolve(system.cwd, written);
+  const hostNames = new Set(resolved.hosts.map(({ host }) => host.name));
+  return otherPaths.flatMap((otherPath): CheckResult[] => {
+    const path = resolve(system.cwd, otherPath);
     const file = system.kindOf(path) === 'folder' ? resolve(path, 'inventory.yaml') : path;
-    const other = validatePath(system, file);
+    const otherResolution = validatePath(system, file);
     const name = displayName(system.cwd, file);
-    if (!other.valid)
+    if (!otherResolution.valid)
       return [
         {
           subject: 'inventory',
@@ -29,20 +32,20 @@ export function inspectSources(
           message: `\`${name}\` is not valid, so its hosts cannot be compared`,
         },
       ];
-    const shared = other.resolved.hosts
+    const shared = otherResolution.resolved.hosts
       .map(({ host }) => host.name)
-      .filter((host) => own.has(host));
-    const hasCarriers = [resolved, other.resolved].some(
+      .filter((host) => hostNames.has(host));
+    const hasCarriers = [resolved, otherResolution.resolved].some(
       ({ inventory }) => inventory.ansible.variables === 'groups',
     );
     if (shared.length === 0 || !hasCarriers) return [];
-    const shown = shared.slice(0, 3).map((host) => `\`${host}\``);
-    const more = shared.length > 3 ? ` and ${shared.length - 3} more` : '';
+    const quotedNames = shared.slice(0, 3).map((host) => `\`${host}\``);
+    const suffix = shared.length > 3 ? ` and ${shared.length - 3} more` : '';
     return [
       {
         subject: 'inventory',
         level: 'warning',
-        message: `${shown.join(', ')}${more} ${shared.length === 1 ? 'is' : 'are'} also in \`${name}\`; with \`variables: groups\` the order of the inventories does not determine which values win`,
+        message: `${quotedNames.join(', ')}${suffix} ${shared.length === 1 ? 'is' : 'are'} also in \`${name}\`; with \`variables: groups\` the order of the inventories does not determine which values win`,
         remedy: 'define each host in one inventory, or set `variables: hosts` in both',
       },
     ];

@@ -11,14 +11,14 @@ import { fileWord, shellWord } from '../text/shell-word.js';
 import { ok, type CheckResult } from './finding.js';
 import { noexecMount } from './noexec-mount.js';
 
-/** A file that was found, and its text. */
+/** The inventory file and its content. */
 export interface SourceFile {
-  /** Absolute, as it was named: a link's own path. */
+  /** The absolute path, without resolving links. */
   readonly path: string;
   /** Its name in messages. */
   readonly name: string;
   readonly text: string;
-  /** The folder that was named in its place, if one was. */
+  /** The folder that the user specified instead of the file, if any. */
   readonly namedFolder: string | undefined;
 }
 
@@ -69,12 +69,12 @@ function inspectExecution(
   const isExecutable = system.machine().mayExecute(path);
   if (isExecutable && shebang !== undefined) return ok('exec-bit', `\`${name}\` is executable`);
   if (shebang !== undefined) {
-    const { kind, reason, remedy } = refusalOf(system, path);
+    const { kind, reason, remedy } = explainNotExecutable(system, path);
     return {
       subject: 'exec-bit',
       level: 'error',
       message: `\`${name}\` has a shebang but is not executable${kind === 'bit' ? '' : `: ${reason}`}, so Ansible does not run it`,
-      remedy: kind === 'mount' ? `${remedy}, or ${givesProgram}` : remedy,
+      remedy: kind === 'mount' ? `${remedy}, or ${passProgramRemedy}` : remedy,
     };
   }
   if (isExecutable) {
@@ -89,16 +89,16 @@ function inspectExecution(
     subject: 'exec-bit',
     level: 'note',
     message: `\`${name}\` is not executable, so it cannot be passed to \`-i\` directly`,
-    remedy: `add \`#!/usr/bin/env inventory-script\` as the first line and run \`chmod +x ${word}\`, or ${givesProgram}`,
+    remedy: `add \`#!/usr/bin/env inventory-script\` as the first line and run \`chmod +x ${word}\`, or ${passProgramRemedy}`,
   };
 }
 
-const givesProgram = 'pass the program to Ansible: -i "$(command -v inventory-script)"';
+const passProgramRemedy = 'pass the program to Ansible: -i "$(command -v inventory-script)"';
 
 const executable = 0o111;
 
-/** Why the system does not start a file that is there, and what to do. */
-function refusalOf(
+/** Explains why an existing file cannot be executed, and how to fix that. */
+function explainNotExecutable(
   system: System,
   path: string,
 ): {
@@ -155,21 +155,21 @@ function inspectShebang(system: System, shebang: string): CheckResult {
   return inspectProgram(system, named, rest);
 }
 
-/** Where a program is looked for, as the end of a sentence. */
-function searchedPlace(program: string): string {
+/** Describes where a program was looked for, as a suffix for a message. */
+function searchSuffix(program: string): string {
   if (!program.includes('/')) return ' on the PATH';
   return isAbsolute(program) ? '' : ' (relative to the working directory)';
 }
 
-/** The program that the shebang points to. */
-function inspectProgram(system: System, written: string, words: readonly string[]): CheckResult {
-  const program = findProgram(system, written);
+/** Checks the program that the shebang points to. */
+function inspectProgram(system: System, programName: string, words: readonly string[]): CheckResult {
+  const program = findProgram(system, programName);
   if (program === undefined) {
-    const [blocked] = programPlaces(system, written).filter(
+    const [blocked] = programPaths(system, programName).filter(
       (path) => system.kindOf(path) === 'file',
     );
     if (blocked !== undefined) {
-      const { reason, remedy } = refusalOf(system, blocked);
+      const { reason, remedy } = explainNotExecutable(system, blocked);
       return {
         subject: 'shebang',
         level: 'error',
@@ -180,42 +180,42 @@ function inspectProgram(system: System, written: string, words: readonly string[
     return {
       subject: 'shebang',
       level: 'error',
-      message: `the shebang points to \`${written}\`, which does not exist${searchedPlace(written)}`,
-      remedy: written.includes('/')
+      message: `the shebang points to \`${programName}\`, which does not exist${searchSuffix(programName)}`,
+      remedy: programName.includes('/')
         ? 'use the path of an existing program'
         : 'install it, or add its folder to the PATH',
     };
   }
-  const isOurs =
-    basename(written).startsWith('inventory-script') ||
+  const isInventoryScript =
+    basename(programName).startsWith('inventory-script') ||
     words.some((word) => basename(word).startsWith('inventory-script'));
-  if (!isOurs)
+  if (!isInventoryScript)
     return {
       subject: 'shebang',
       level: 'warning',
-      message: `the shebang points to \`${written}\`, which is not inventory-script`,
+      message: `the shebang points to \`${programName}\`, which is not inventory-script`,
       remedy: 'use `#!/usr/bin/env inventory-script`',
     };
   return ok('shebang', `the shebang points to \`${program}\``);
 }
 
 /** Finds an executable file, on the PATH if the name does not contain a slash. */
-export function findProgram(system: System, written: string): string | undefined {
-  return programPlaces(system, written).find(
+export function findProgram(system: System, programName: string): string | undefined {
+  return programPaths(system, programName).find(
     (path) => system.kindOf(path) === 'file' && system.machine().mayExecute(path),
   );
 }
 
-/** Where the system looks for a program. */
-function programPlaces(system: System, written: string): readonly string[] {
-  if (written.includes('/')) return [resolve(system.cwd, written)];
+/** Lists the paths at which the system looks for a program. */
+function programPaths(system: System, programName: string): readonly string[] {
+  if (programName.includes('/')) return [resolve(system.cwd, programName)];
   return (system.env.PATH ?? '')
     .split(delimiter)
     .filter((folder) => folder !== '')
-    .map((folder) => resolve(system.cwd, folder, written));
+    .map((folder) => resolve(system.cwd, folder, programName));
 }
 
-/** Extensions of files that Ansible's own YAML reader takes. */
+/** The file extensions that Ansible's own YAML inventory plugin accepts. */
 const readAsYaml = new Set(['', '.yaml', '.yml', '.json']);
 
 function inspectGuard({ name, text }: SourceFile, hasShebang: boolean): CheckResult {
@@ -248,15 +248,15 @@ function inspectLink(system: System, { path, name }: SourceFile): readonly Check
   const target = system.realPath(path);
   const [folder, targetFolder] = [dirname(path), dirname(target)];
   if (target === path || system.realPath(folder) === targetFolder) return [];
-  const holds = (parent: string): boolean =>
-    ['group_vars', 'host_vars'].some((each) => system.kindOf(join(parent, each)) === 'folder');
-  const isLost = holds(targetFolder) && !holds(folder);
+  const hasVarsFolder = (parent: string): boolean =>
+    ['group_vars', 'host_vars'].some((subfolder) => system.kindOf(join(parent, subfolder)) === 'folder');
+  const missesVars = hasVarsFolder(targetFolder) && !hasVarsFolder(folder);
   return [
     {
       subject: 'symlink',
-      level: isLost ? 'warning' : 'note',
-      message: `\`${name}\` is a link to \`${target}\`: Ansible looks for \`group_vars\` and \`host_vars\` in \`${folder}\`, next to the link${isLost ? `, not in \`${targetFolder}\`, which contains them` : ''}`,
-      ...(isLost
+      level: missesVars ? 'warning' : 'note',
+      message: `\`${name}\` is a link to \`${target}\`: Ansible looks for \`group_vars\` and \`host_vars\` in \`${folder}\`, next to the link${missesVars ? `, not in \`${targetFolder}\`, which contains them` : ''}`,
+      ...(missesVars
         ? {
             remedy: `pass the file itself to Ansible, or link the folders too: -i ${shellWord(target)}`,
           }

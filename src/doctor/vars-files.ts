@@ -21,10 +21,10 @@ export function inspectVarsFiles(
   view: AnsibleView | undefined,
 ): readonly CheckResult[] {
   const findings = [...new Set(folders)].flatMap((folder) => inspectFolder(system, folder, view));
-  const isWrong = findings.some(({ subject, level }) => subject === 'group-vars' && level !== 'ok');
+  const hasProblem = findings.some(({ subject, level }) => subject === 'group-vars' && level !== 'ok');
   const isFirst = (finding: CheckResult): boolean =>
     findings.find(({ level }) => level === 'ok') === finding;
-  return findings.filter((finding) => finding.level !== 'ok' || (!isWrong && isFirst(finding)));
+  return findings.filter((finding) => finding.level !== 'ok' || (!hasProblem && isFirst(finding)));
 }
 
 function inspectFolder(
@@ -50,7 +50,7 @@ function inspectFolder(
   ];
 }
 
-/** Ansible stops at a file that it may not read, whatever reads it here. */
+/** An unreadable file is an error, because Ansible aborts on it. */
 function unreadableFinding(subject: CheckResult['subject'], message: string): CheckResult {
   return {
     subject,
@@ -61,13 +61,13 @@ function unreadableFinding(subject: CheckResult['subject'], message: string): Ch
 }
 
 function inspectGroups(
-  sets: VarsFolder['owners'],
+  owners: VarsFolder['owners'],
   view: AnsibleView,
   repeated: ReadonlySet<VarsEntry>,
 ): readonly CheckResult[] {
-  if (sets.size === 0) return [];
+  if (owners.size === 0) return [];
   const findings: CheckResult[] = [];
-  for (const [group, variables] of sets) {
+  for (const [group, variables] of owners) {
     const hosts = view.groups.get(group);
     if (hosts === undefined) {
       findings.push({
@@ -81,10 +81,10 @@ function inspectGroups(
       if (repeated.has(variable)) continue;
       const { name } = variable;
       const merged = hosts.filter((host) => view.hostVariables.get(host)?.has(name) === true);
-      const weaker = merged.filter((host) => view.carriedBy(host).has(name));
-      const stronger = merged.filter((host) => !weaker.includes(host));
-      if (stronger.length > 0) findings.push(loses(variable, stronger, hosts));
-      if (weaker.length > 0) findings.push(wins(variable, weaker, hosts));
+      const hostsWithGroupValue = merged.filter((host) => view.carriedBy(host).has(name));
+      const hostsWithHostValue = merged.filter((host) => !hostsWithGroupValue.includes(host));
+      if (hostsWithHostValue.length > 0) findings.push(overriddenFinding(variable, hostsWithHostValue, hosts));
+      if (hostsWithGroupValue.length > 0) findings.push(overridingFinding(variable, hostsWithGroupValue, hosts));
     }
   }
   return findings.length === 0 && repeated.size === 0
@@ -92,50 +92,50 @@ function inspectGroups(
     : findings;
 }
 
-function loses(
+function overriddenFinding(
   { name, place }: VarsEntry,
   hosts: readonly string[],
-  all: readonly string[],
+  groupHosts: readonly string[],
 ): CheckResult {
   return {
     subject: 'group-vars',
     level: 'warning',
-    message: `\`${name}\` at ${place} is overridden by the inventory for ${hostsText(hosts, all)}`,
+    message: `\`${name}\` at ${place} is overridden by the inventory for ${hostsText(hosts, groupHosts)}`,
     remedy:
       'move it to a tag in the inventory or to `host_vars`, which has precedence, or remove it',
   };
 }
 
-function wins(
+function overridingFinding(
   { name, place }: VarsEntry,
   hosts: readonly string[],
-  all: readonly string[],
+  groupHosts: readonly string[],
 ): CheckResult {
   return {
     subject: 'group-vars',
     level: 'warning',
-    message: `\`${name}\` at ${place} overrides the inventory for ${hostsText(hosts, all)}, because the value is stored in a group (\`variables: groups\`)`,
+    message: `\`${name}\` at ${place} overrides the inventory for ${hostsText(hosts, groupHosts)}, because the value is stored in a group (\`variables: groups\`)`,
     remedy: 'move it to a tag in the inventory, or remove it',
   };
 }
 
-/** Some hosts of a group. */
-function hostsText(hosts: readonly string[], all: readonly string[]): string {
-  if (hosts.length === all.length) return 'every host of the group';
-  const shown = hosts
+/** Describes which hosts of a group are affected. */
+function hostsText(hosts: readonly string[], groupHosts: readonly string[]): string {
+  if (hosts.length === groupHosts.length) return 'every host of the group';
+  const hostList = hosts
     .slice(0, 3)
     .map((host) => `\`${host}\``)
     .join(', ');
-  return `${shown}${hosts.length > 3 ? ` and ${hosts.length - 3} more` : ''}`;
+  return `${hostList}${hosts.length > 3 ? ` and ${hosts.length - 3} more` : ''}`;
 }
 
 function inspectHosts(
-  sets: VarsFolder['owners'],
+  owners: VarsFolder['owners'],
   view: AnsibleView,
   repeated: ReadonlySet<VarsEntry>,
 ): readonly CheckResult[] {
   const findings: CheckResult[] = [];
-  for (const [host, variables] of sets) {
+  for (const [host, variables] of owners) {
     const merged = view.hostVariables.get(host);
     if (merged === undefined) {
       findings.push({

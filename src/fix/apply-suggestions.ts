@@ -19,7 +19,7 @@ import { safeSubset } from './safe-subset.js';
 /** A suggestion that was applied. */
 export interface AppliedFix {
   readonly suggestion: Suggestion;
-  /** Where it starts in the original text. */
+  /** The start of the edit in the original text. */
   readonly place: Span;
   /** Its file, with links resolved. */
   readonly path: string;
@@ -28,7 +28,7 @@ export interface AppliedFix {
 /** An error that a fix would lead to. */
 interface NewError {
   readonly error: Diagnostic;
-  /** The inventory that would have it, as messages name it. */
+  /** The display name of the inventory that would have the error. */
   readonly inventory: string;
 }
 
@@ -42,20 +42,23 @@ export type SkippedFix = { readonly diagnostic: Diagnostic } & (
 
 export interface FixOutcome {
   readonly files: readonly FixedFile[];
-  /** By path and position. */
+  /** Sorted by path and position. */
   readonly applied: readonly AppliedFix[];
   readonly skipped: readonly SkippedFix[];
-  /** Reads the fixed texts. */
+  /** A system that reads the fixed files. */
   readonly system: System;
-  /** The inventories with the original texts, and with the fixed ones. */
+  /** The inventories before and after the fixes. */
   readonly before: readonly Resolution[];
   readonly after: readonly Resolution[];
 }
 
-/** How often the inventories are validated at most, so that the time stays proportional to their size. */
+/**
+ * The maximum number of validation runs, which keeps the time linear in the size of the
+ * inventories.
+ */
 const maxTrials = 100;
 
-/** The texts after some fixes, and what `validate` reports about them. */
+/** The files after some fixes, and the results of validating them. */
 interface EditedVersion {
   readonly files: EditedFiles;
   readonly resolutions: readonly Resolution[];
@@ -79,9 +82,9 @@ interface FixSearch {
 }
 
 /**
- * Fixes the inventories at `paths` (absolute) together: an edit of a file that they share must suit all of them. `neighbours`
- * are inventories that are not fixed, but must not get a new error either. With `onlyFile`, a path with links resolved, no
- * other file is edited.
+ * Fixes the inventories at the absolute `paths` together: an edit to a shared file must work for
+ * all of them. `neighbours` are inventories that are not fixed, but must not get a new error
+ * either. If `onlyFile` (a path with links resolved) is set, no other file is edited.
  */
 export function applySuggestions(
   system: System,
@@ -96,9 +99,9 @@ export function applySuggestions(
     rejected: new Map(),
     trials: 0,
   };
-  const original = validated(search, editedFiles(system), []);
+  const original = validateVersion(search, editedFiles(system), []);
   let version = original;
-  for (let previous; previous !== version; version = improved(search, version)) previous = version;
+  for (let previous; previous !== version; version = applySafeFixes(search, version)) previous = version;
   return {
     files: version.files.changed(),
     applied: version.applied.toSorted(
@@ -111,7 +114,7 @@ export function applySuggestions(
   };
 }
 
-function validated(
+function validateVersion(
   search: FixSearch,
   files: EditedFiles,
   applied: EditedVersion['applied'],
@@ -131,10 +134,11 @@ function validated(
 }
 
 /**
- * `base` with the fixes that are safe; `base` itself if none is. The same correction in many places is tried as one, so that
- * a typo that was copied to every host does not use up the trials.
+ * Applies the safe fixes to `base`, and returns `base` itself if there are none. Identical
+ * corrections are tried together, so that a typo that was copied to every host does not use up the
+ * trials.
  */
-function improved(search: FixSearch, base: EditedVersion): EditedVersion {
+function applySafeFixes(search: FixSearch, base: EditedVersion): EditedVersion {
   const corrections = groupedBy(
     candidatesIn(search, base, diagnosticsOf(base)),
     ({ suggestion }) => `${textAt(suggestion.span)}\n${suggestion.replacement}`,
@@ -152,7 +156,10 @@ function improved(search: FixSearch, base: EditedVersion): EditedVersion {
   return best;
 }
 
-/** Applies `fixes`, then those of the errors that they uncover. Returns the first new error if one remains. */
+/**
+ * Applies `fixes`, then fixes the errors that they uncover. Returns the first new error if one
+ * remains.
+ */
 function attempt(
   search: FixSearch,
   base: EditedVersion,
@@ -173,25 +180,25 @@ function attempt(
   }
 }
 
-/** Of fixes that overlap, only the first is applied. */
+/** Applies `fixes` and validates the result. If fixes overlap, only the first is applied. */
 function withFixes(
   search: FixSearch,
   { files, applied }: EditedVersion,
   fixes: readonly FixCandidate[],
 ): EditedVersion {
-  const separate: FixCandidate[] = [];
+  const disjointFixes: FixCandidate[] = [];
   const ends = new Map<string, number>();
   for (const fix of fixes.toSorted((a, b) => a.suggestion.span.start - b.suggestion.span.start)) {
     const { start, end } = fix.suggestion.span;
     if (start < (ends.get(fix.path) ?? 0)) continue;
     ends.set(fix.path, end);
-    separate.push(fix);
+    disjointFixes.push(fix);
   }
-  const edits = separate.map(({ suggestion }) => ({
+  const edits = disjointFixes.map(({ suggestion }) => ({
     ...suggestion.span,
     text: suggestion.replacement,
   }));
-  return validated(search, files.withEdits(edits), [...applied, ...separate]);
+  return validateVersion(search, files.withEdits(edits), [...applied, ...disjointFixes]);
 }
 
 /** The errors that an inventory did not have in `base`, and those that a fix should have removed. */
@@ -206,7 +213,9 @@ function newErrors(base: EditedVersion, version: EditedVersion): NewError[] {
   });
 }
 
-/** The certain fixes of `diagnostics`. None is fixed twice, which ends any cycle of fixes. */
+/**
+ * Returns the certain fixes for `diagnostics`. No diagnostic is fixed twice, so fixes cannot loop.
+ */
 function candidatesIn(
   { onlyFile }: FixSearch,
   version: EditedVersion,

@@ -1,6 +1,6 @@
 /**
- * Shows what `validate --fix` changes, without secrets. Suggestions never add or remove a line, so the lines of both texts
- * pair up by number and no search for differences is needed.
+ * Shows what `validate --fix` changes, without secrets. Suggestions never add or remove a line, so
+ * the lines of both versions pair up by number and no diff algorithm is needed.
  */
 import { secretsOf } from '../diagnostics/conceal.js';
 import { secretRanges } from '../diagnostics/redact.js';
@@ -12,7 +12,7 @@ import type { Source } from '../text/source.js';
 import type { FixOutcome } from './apply-suggestions.js';
 import type { FixedFile } from './edited-files.js';
 
-/** The two texts of a file, each with its secrets. */
+/** A file before and after the fixes, each version with its secrets. */
 export interface FileChange {
   readonly before: Source;
   readonly after: Source;
@@ -23,7 +23,7 @@ export type DiffLine = readonly [style: 'title' | '@' | ' ' | '-' | '+', text: s
 
 const contextLines = 3;
 
-/** The change of one of the files of `outcome`. */
+/** Pairs both versions of a fixed file with the secrets that `outcome` found in them. */
 export function changeOf(
   { path, name, before, after }: FixedFile,
   outcome: FixOutcome,
@@ -41,12 +41,12 @@ export function changeOf(
   return { before: sourceOf(before, outcome.before), after: sourceOf(after, outcome.after) };
 }
 
-/** Whether a line, counted from 1, contains a secret in either text. */
+/** Whether a line (1-based) contains a secret in either version. */
 export function hasSecret({ before, after }: FileChange, line: number): boolean {
   return secretsIn(before, line).length + secretsIn(after, line).length > 0;
 }
 
-/** The unified diff of a file, for people: it has neither secrets nor carriage returns. */
+/** Yields a unified diff for display, with secrets redacted and carriage returns removed. */
 export function* unifiedDiff(change: FileChange): Generator<DiffLine> {
   const { before, after } = change;
   const lastLine = positionAt(before, before.text.length - 1).line;
@@ -60,7 +60,7 @@ export function* unifiedDiff(change: FileChange): Generator<DiffLine> {
       for (const sign of isChanged(line) ? (['-', '+'] as const) : ([' '] as const)) {
         yield [
           sign,
-          sign + (sign === '-' ? shownLine(before, after, line) : shownLine(after, before, line)),
+          sign + (sign === '-' ? redactedLine(before, after, line) : redactedLine(after, before, line)),
         ];
         if (line === lastLine && !before.text.endsWith('\n'))
           yield [' ', '\\ No newline at end of file'];
@@ -87,8 +87,11 @@ function hunksOf(lastLine: number, isChanged: (line: number) => boolean): Hunk[]
   return hunks;
 }
 
-/** A fix can reveal that a value is secret. The other text does not say where it is, so its whole line is redacted. */
-function shownLine(source: Source, counterpart: Source, line: number): string {
+/**
+ * Redacts the secrets in a line. If a secret was recognized only in the other version, for example
+ * because a fix revealed it, its position here is unknown and the whole line is redacted.
+ */
+function redactedLine(source: Source, counterpart: Source, line: number): string {
   const secrets = secretsIn(source, line);
   if (secrets.length < secretsIn(counterpart, line).length) return redacted;
   const offset = lineRange(source, line).start;

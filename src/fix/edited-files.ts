@@ -1,4 +1,7 @@
-/** Files with edits that are not written yet. Every round of edits gives a new value, so a fix can be tried and dropped. */
+/**
+ * An immutable set of files with unsaved edits. Each round of edits returns a new set, so a fix can
+ * be tried and discarded.
+ */
 import { overlay, type FileRead, type System } from '../system.js';
 import { edited, offsetBefore, type TextEdit } from '../text/edits.js';
 import { groupedBy } from '../text/grouped-by.js';
@@ -16,11 +19,14 @@ export interface FixedFile {
 }
 
 export interface EditedFiles {
-  /** Reads the edited texts. */
+  /** A system that reads the edited files. */
   readonly system: System;
-  /** Adds a round of edits, which refer to the current texts, are sorted within each file, and do not overlap. */
+  /**
+   * Adds a round of edits. They must refer to the current contents, be sorted within each file, and
+   * not overlap.
+   */
   withEdits(edits: readonly TextEdit[]): EditedFiles;
-  /** Where a span of a current text starts in the original one, as an empty span. */
+  /** Maps the start of a span in an edited file back to the original file, as an empty span. */
   originalPlace(span: Span): Span;
   /** The files whose text differs from the original, in the order of their first edits. */
   changed(): FixedFile[];
@@ -32,7 +38,7 @@ interface EditedText {
   readonly rounds: readonly (readonly TextEdit[])[];
 }
 
-/** The files of `disk`, so far without edits. */
+/** Wraps the files of `disk`, with no edits yet. */
 export function editedFiles(disk: System): EditedFiles {
   const realPaths = new Map<string, string>();
   const realPath = (path: string): string => memo(realPaths, path, () => disk.realPath(path));

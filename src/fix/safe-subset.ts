@@ -1,8 +1,9 @@
 /** Finds the fixes that can be applied together, with few trials if most of them can. */
 
 /**
- * The `fixes` that pass `isSafe` together with `accepted`, in order. Tries all of them, then halves, down to single fixes;
- * each trial gets what was accepted so far, followed by the new fixes. The last successful trial is that of the result.
+ * Returns the `fixes` that pass `isSafe` together with `accepted`, in order. Tries all of them
+ * first, then bisects down to single fixes. Each trial gets the fixes accepted so far, followed by
+ * the new ones, so the last successful trial contains exactly the final set.
  */
 export function safeSubset<Fix>(
   fixes: readonly Fix[],

@@ -7,7 +7,7 @@ import { relativePath } from '../text/relative-path.js';
 import type { ProgramRun, System } from '../system.js';
 import { nearest, didYouMean } from '../text/suggest.js';
 
-/** Why git could not answer, as a message for users. */
+/** The reason why a Git operation failed, as a message for users. */
 export interface GitFailure {
   readonly problem: string;
   readonly help?: string | undefined;
@@ -31,7 +31,10 @@ export interface Commit {
   readonly id: string;
 }
 
-/** Variables that would make git use another repository than that of the folder. They are set in Git hooks. */
+/**
+ * Variables that would point Git at a different repository than the folder's. Git sets them in
+ * hooks.
+ */
 const repositoryVariables = [
   'GIT_DIR',
   'GIT_WORK_TREE',
@@ -44,27 +47,27 @@ const repositoryVariables = [
 ];
 
 /**
- * Prints file names unescaped, and prevents Git from running commands of the repository's configuration when it reads
- * the index.
+ * Makes Git print file names unescaped, and prevents it from running the repository's `fsmonitor`
+ * command when it reads the index.
  */
 const settings = ['-c', 'core.quotePath=false', '-c', 'core.fsmonitor=false'];
 
 /**
- * The repository that contains a file or folder, which need not exist, and the path in it. For a link, this is the link
- * itself or, if it is outside of any repository, its target.
+ * Finds the repository that contains a path, which need not exist, and returns it with the path
+ * relative to its root. A link is followed only if it is not in a repository itself.
  */
 export async function findRepository(
   system: System,
   path: string,
 ): Promise<{ readonly repository: Repository; readonly path: string } | GitFailure> {
-  const result = await findAround(system, path);
+  const result = await findEnclosing(system, path);
   if (!('problem' in result)) return result;
   const real = system.realPath(path);
-  const realResult = real === path ? result : await findAround(system, real);
+  const realResult = real === path ? result : await findEnclosing(system, real);
   return 'problem' in realResult ? result : realResult;
 }
 
-async function findAround(
+async function findEnclosing(
   system: System,
   path: string,
 ): Promise<{ readonly repository: Repository; readonly path: string } | GitFailure> {
@@ -89,7 +92,7 @@ export async function openRepository(
       problem: `cannot run git: ${result.detail}`,
       help: 'install git, or compare two files or folders: `diff OLD NEW`',
     };
-  if (result.exitCode !== 0) return whyNone(folder, result.stderr);
+  if (result.exitCode !== 0) return explainNoRepository(folder, result.stderr);
   const root = result.stdout.replace(/\n$/, '').replaceAll('/', sep);
   return { root, run: (args, options) => runGit(system, root, args, options) };
 }
@@ -99,10 +102,10 @@ export async function resolveRevision(
   repository: Repository,
   revision: string,
 ): Promise<Commit | GitFailure> {
-  // The text of `:/text` extends to the end, so `^{commit}` cannot follow it.
+  // The search text in `:/text` runs to the end of the argument, so `^{commit}` cannot follow it.
   const name = revision.startsWith(':') ? await objectOf(repository, revision) : revision;
   const id = isOption(name) ? '' : await objectOf(repository, `${name}^{commit}`);
-  return id === '' ? whyUnknown(repository, revision) : { revision, id };
+  return id === '' ? explainUnknownRevision(repository, revision) : { revision, id };
 }
 
 /** The ID of the named object, or '' if it does not exist. */
@@ -156,7 +159,7 @@ function isOption(revision: string): boolean {
 }
 
 /** Uses git's own message unless ours is more helpful. */
-function whyNone(folder: string, message: string): GitFailure {
+function explainNoRepository(folder: string, message: string): GitFailure {
   if (message.includes('not a git repository'))
     return {
       problem: `\`${folder}\` is not in a git repository`,
@@ -176,7 +179,7 @@ function whyNone(folder: string, message: string): GitFailure {
   };
 }
 
-async function whyUnknown(repository: Repository, revision: string): Promise<GitFailure> {
+async function explainUnknownRevision(repository: Repository, revision: string): Promise<GitFailure> {
   if (isOption(revision))
     return {
       problem: `invalid revision ${JSON.stringify(revision)}: a revision cannot be empty or start with a dash`,

@@ -1,8 +1,8 @@
 /**
- * The files of a commit as a `System`: everything in the repository is as in the commit. Links are followed, as are
- * submodules that are checked out. Files outside the repository are those on this machine.
- * File contents are read from git in batches: reading a file that is not loaded yet fails, and `fetchWanted` then loads
- * all such files at once.
+ * Exposes the files of a commit as a `System`. Links are followed, as are submodules that are
+ * checked out. Paths outside the repository are read from disk.
+ * Contents are read from Git in batches: reading a file that is not loaded yet fails, and
+ * `fetchMissing` then loads all such files at once.
  */
 import { join } from 'node:path';
 import type { System } from '../system.js';
@@ -13,12 +13,12 @@ import { isLink, isModule, systemOf, want, type TreeEntry, type Tree } from './t
 export interface RevisionTree {
   /** Reads files as they are in the commit. */
   readonly system: System;
-  /** The same, but files that are not in the commit are read from this machine. */
+  /** Like `system`, but files that are not in the commit are read from disk. */
   readonly withUntracked: System;
   /** Loads the files whose reads failed; false if there are none. */
-  fetchWanted(): Promise<boolean>;
-  /** Loads files in advance, unless there are more than `most`. */
-  prefetch(isWanted: (path: string) => boolean, maxFiles?: number): Promise<void>;
+  fetchMissing(): Promise<boolean>;
+  /** Loads the matching files in advance, unless there are more than `maxFiles`. */
+  prefetch(matches: (path: string) => boolean, maxFiles?: number): Promise<void>;
 }
 
 /** Opens the files of a commit. */
@@ -43,10 +43,10 @@ export async function openRevision(
   return {
     system: systemOf(tree, false),
     withUntracked: systemOf(tree, true),
-    fetchWanted: () => fetchWanted(tree),
-    prefetch: async (isWanted, maxFiles = Infinity) => {
+    fetchMissing: () => fetchMissing(tree),
+    prefetch: async (matches, maxFiles = Infinity) => {
       const files = [...tree.entries].filter(
-        ([path, entry]) => isFile(entry) && isWanted(join(tree.root, path)),
+        ([path, entry]) => isFile(entry) && matches(join(tree.root, path)),
       );
       if (files.length <= maxFiles) for (const [, entry] of files) want(tree, entry);
       await fetchContents(tree);
@@ -98,15 +98,15 @@ function isFile(entry: TreeEntry): boolean {
   return !isLink(entry) && !isModule(entry);
 }
 
-async function fetchWanted(tree: Tree): Promise<boolean> {
+async function fetchMissing(tree: Tree): Promise<boolean> {
   const modules = [...tree.modules].filter(
     (path) => tree.entries.has(path) && !tree.failedModules.has(path),
   );
-  const wasWanted = tree.wanted.size + modules.length > 0;
+  const hadRequests = tree.wanted.size + modules.length > 0;
   await fetchContents(tree);
   for (const path of modules) await openModule(tree, path);
   tree.modules.clear();
-  return wasWanted;
+  return hadRequests;
 }
 
 /** Loads all missing contents, with one run of git for each repository. */
@@ -142,14 +142,17 @@ function readBatch(output: Uint8Array, contents: Tree['contents']): void {
   }
 }
 
-/** Adds the files of a submodule from its checkout, at the commit that this one refers to. */
+/**
+ * Adds the files of a submodule from its checkout, at the commit that the parent repository
+ * records.
+ */
 async function openModule(tree: Tree, path: string): Promise<void> {
   const entry = tree.entries.get(path);
   const folder = join(tree.root, path);
   if (entry === undefined) return;
   const module = await openRepository(tree.base, folder);
-  const isOwn = !('problem' in module) && module.root === tree.base.realPath(folder);
-  const failure = isOwn
+  const isCheckedOut = !('problem' in module) && module.root === tree.base.realPath(folder);
+  const failure = isCheckedOut
     ? await list(tree, module, entry.id, `${path}/`)
     : { problem: 'it is not checked out' };
   if (failure !== undefined) {

@@ -1,5 +1,5 @@
 /**
- * Whether git would commit a file of a work tree. This asks git itself, which applies all its rules for ignored files.
+ * Checks whether Git would commit a file. Git itself is asked, so that all its ignore rules apply.
  */
 import { dirname, join } from 'node:path';
 import { relativePath } from '../text/relative-path.js';
@@ -17,7 +17,7 @@ export type Tracking =
   /** The file is in a work tree, but git could not answer. */
   | { readonly state: 'unknown'; readonly reason: string; readonly help: string | undefined };
 
-/** Undefined for a file outside of any work tree. For a link, its target counts. */
+/** Returns the status of a file, following links; undefined if it is outside any work tree. */
 export async function trackingOf(system: System, file: string): Promise<Tracking | undefined> {
   const real = system.realPath(file);
   const repository = await openRepository(system, dirname(real));

@@ -1,6 +1,7 @@
 /**
- * The files of a commit as a `System`. Links are followed inside the repository; paths outside are passed on to the
- * system below. Contents that are not loaded yet are recorded, and reading them fails.
+ * Exposes the files of a commit as a `System`. Links are followed inside the repository; paths
+ * outside it are passed to the base system. Reading a file that is not loaded yet fails, and queues
+ * it for the next fetch.
  */
 import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { relativePath } from '../text/relative-path.js';
@@ -14,15 +15,18 @@ export interface TreeEntry {
   readonly repository: Repository;
 }
 
-/** What has been read of a commit. */
+/** The parts of a commit that have been read so far. */
 export interface Tree {
   readonly base: System;
   readonly root: string;
-  /** By path from the root; for folders, the names in them. */
+  /** Keyed by path relative to the root, like `folders`, which holds the names in each folder. */
   readonly entries: Map<string, TreeEntry>;
   readonly folders: Map<string, Set<string>>;
   readonly contents: Map<string, Uint8Array | 'missing'>;
-  /** The IDs of contents and the paths of submodules that were requested but not loaded. */
+  /**
+   * The blob IDs that were requested but are not loaded yet. `modules` does the same for submodule
+   * paths.
+   */
   readonly wanted: Map<string, Repository>;
   readonly modules: Set<string>;
   readonly failedModules: Map<string, string>;
@@ -36,7 +40,7 @@ export function isModule({ mode }: TreeEntry): boolean {
   return mode === '160000';
 }
 
-/** Records that a content is needed. */
+/** Queues the content of an entry for the next fetch. */
 export function want(tree: Tree, { id, repository }: TreeEntry): void {
   if (!tree.contents.has(id)) tree.wanted.set(id, repository);
 }
@@ -47,13 +51,13 @@ type Location =
   | { readonly kind: 'folder'; readonly path: string }
   | { readonly kind: 'outside'; readonly path: string }
   | { readonly kind: 'module'; readonly path: string }
-  | { readonly kind: 'circle' }
+  | { readonly kind: 'cycle' }
   | { readonly kind: 'missing' };
 
 const maxLinks = 40;
 
-function locate(tree: Tree, written: string): Location {
-  let path = relativePath(tree.root, resolve(tree.base.cwd, written));
+function locate(tree: Tree, requestedPath: string): Location {
+  let path = relativePath(tree.root, resolve(tree.base.cwd, requestedPath));
   for (let links = 0; links <= maxLinks; links++) {
     if (path === '..' || path.startsWith('../') || isAbsolute(path))
       return { kind: 'outside', path: resolve(tree.root, path) };
@@ -61,10 +65,13 @@ function locate(tree: Tree, written: string): Location {
     if (typeof step !== 'string') return step;
     path = relativePath(tree.root, step);
   }
-  return { kind: 'circle' };
+  return { kind: 'cycle' };
 }
 
-/** The location of a path without links; or the absolute path after the first link that leads outside. */
+/**
+ * Looks up a path. If it contains a link, returns the absolute path with the first link resolved
+ * instead.
+ */
 function follow(tree: Tree, path: string): Location | string {
   if (tree.folders.has(path)) return { kind: 'folder', path };
   for (let end = path.indexOf('/'); ; end = path.indexOf('/', end + 1)) {
@@ -89,46 +96,46 @@ function follow(tree: Tree, path: string): Location | string {
   }
 }
 
-/** `withUntracked`: files that are not in the commit are read from the system below. */
+/** With `withUntracked`, files that are not in the commit are read from the base system. */
 export function systemOf(tree: Tree, withUntracked: boolean): System {
   const { base } = tree;
   /** The system that handles a path outside of the commit. */
-  const otherOf = (location: Location): System | undefined =>
+  const fallbackFor = (location: Location): System | undefined =>
     location.kind === 'outside' || (withUntracked && location.kind === 'missing')
       ? base
       : undefined;
-  const pathOf = (location: Location, written: string): string =>
-    location.kind === 'outside' ? location.path : written;
+  const pathOf = (location: Location, requestedPath: string): string =>
+    location.kind === 'outside' ? location.path : requestedPath;
   return {
     ...base,
     cwd: base.cwd,
     env: base.env,
     readFile(path) {
       const location = locate(tree, path);
-      return otherOf(location)?.readFile(pathOf(location, path)) ?? read(tree, location);
+      return fallbackFor(location)?.readFile(pathOf(location, path)) ?? read(tree, location);
     },
     stampOf(path) {
       const location = locate(tree, path);
-      const result = otherOf(location)?.stampOf(pathOf(location, path)) ?? read(tree, location);
+      const result = fallbackFor(location)?.stampOf(pathOf(location, path)) ?? read(tree, location);
       return 'stamp' in result ? result.stamp : result;
     },
     listFolder(path) {
       const location = locate(tree, path);
       if (location.kind === 'folder') return [...(tree.folders.get(location.path) ?? [])].sort();
-      return otherOf(location)?.listFolder(pathOf(location, path));
+      return fallbackFor(location)?.listFolder(pathOf(location, path));
     },
     kindOf(path) {
       const location = locate(tree, path);
       if (location.kind === 'file' || location.kind === 'folder') return location.kind;
       return location.kind === 'module'
         ? 'folder'
-        : otherOf(location)?.kindOf(pathOf(location, path));
+        : fallbackFor(location)?.kindOf(pathOf(location, path));
     },
     realPath(path) {
       const location = locate(tree, path);
       if (location.kind === 'file' || location.kind === 'folder')
         return join(tree.root, location.path);
-      return otherOf(location)?.realPath(pathOf(location, path)) ?? path;
+      return fallbackFor(location)?.realPath(pathOf(location, path)) ?? path;
     },
   };
 }
@@ -141,7 +148,7 @@ function read(tree: Tree, location: Location): FileRead {
   switch (location.kind) {
     case 'folder':
       return failed('folder', 'it is a folder');
-    case 'circle':
+    case 'cycle':
       return failed('io-error', 'its symbolic links form a cycle');
     case 'module':
       return failed('io-error', tree.failedModules.get(location.path) ?? 'it is in a submodule');

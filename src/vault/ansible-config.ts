@@ -26,7 +26,9 @@ export function ansibleConfig(system: System): (key: string) => Setting | undefi
   };
 }
 
-/** An absolute path, with `~` and the environment variables that are set expanded. */
+/**
+ * Resolves a path against `folder`, after expanding `~` and any environment variables that are set.
+ */
 export function expandPath({ env }: System, folder: string, path: string): string {
   const expanded = path
     .replace(/\$(?:\w+|\{\w+\})/g, (variable) => env[variable.replace(/\W/g, '')] ?? variable)
@@ -46,7 +48,7 @@ function readConfigFile(
   const { cwd, env } = system;
   const named =
     env.ANSIBLE_CONFIG === undefined ? [] : [expandPath(system, cwd, env.ANSIBLE_CONFIG)];
-  // Anyone could put a file there that names a program to run.
+  // In a world-writable folder, anyone could plant an `ansible.cfg` that runs a password script.
   const isUntrusted = ((system.machine().modeOf(cwd) ?? 0) & writableByAll) !== 0;
   const candidates = [
     ...named.map((path) => (system.kindOf(path) === 'folder' ? join(path, 'ansible.cfg') : path)),

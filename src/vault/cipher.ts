@@ -20,7 +20,10 @@ interface Library {
 
 const library = lazyPackage('ansible-vault') as () => Library;
 
-/** Vault text as `ansible-vault encrypt` writes it, with a final line break. The salt is random, so each call differs. */
+/**
+ * Encrypts in the format of `ansible-vault encrypt`, with a final line break. The salt is random,
+ * so each result differs.
+ */
 export function encrypt(plaintext: string, { label, bytes }: VaultPassword): string {
   const vault = new (library().Vault)({ password: bytes });
   return `${vault.encryptSync(plaintext, label === defaultLabel ? undefined : label)}\n`;

@@ -1,9 +1,12 @@
-/** Finds the vault IDs that Ansible would use, and the one that encrypts. Reads no password and runs no program. */
+/**
+ * Finds the vault IDs that Ansible would use, and the one to encrypt with. Does not read passwords
+ * or run programs.
+ */
 import type { System } from '../system.js';
 import { ansibleConfig, expandPath, unquote } from './ansible-config.js';
 import { defaultLabel, isValidLabel } from './vault-text.js';
 
-/** The vault options of a command line, which have the names of Ansible's. */
+/** The vault options of a command line, named as in Ansible. */
 export interface VaultOptions {
   /** Each `LABEL@SOURCE` or `SOURCE`, where the source is a file, a program or `prompt`. */
   readonly vaultIds: readonly string[];
@@ -17,13 +20,16 @@ export interface VaultOptions {
 /** A label, and where its password comes from. */
 export interface Identity {
   readonly label: string;
-  /** False if the label is the default because none was written; a client script then gets no `--vault-id`. */
+  /**
+   * False if no label was specified and the default is used; a client script then gets no
+   * `--vault-id`.
+   */
   readonly isLabelled: boolean;
   /** The absolute path of a file or program; undefined to prompt. */
   readonly path: string | undefined;
   /** The flag, environment variable or file that names it. */
   readonly origin: string;
-  /** Set for that of `newVaultId`. */
+  /** Set for the identity from `newVaultId`. */
   readonly isNew?: true;
 }
 

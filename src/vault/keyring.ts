@@ -19,9 +19,12 @@ import { looksEncrypted, parseVaultText, type VaultText } from './vault-text.js'
 export interface Keyring {
   /** False if neither a vault ID nor a label to encrypt with is configured. */
   readonly isConfigured: boolean;
-  /** New vault text. A password from a prompt has to be confirmed, unless it has decrypted something before. */
+  /**
+   * Encrypts a string. A password from a prompt must be confirmed, unless it has already decrypted
+   * something.
+   */
   encrypt(plaintext: string): Promise<{ readonly text: string } | VaultFault>;
-  /** Tries the passwords with the label of the text, then all others. */
+  /** Tries the passwords whose label matches the vault header first, then all others. */
   decrypt(text: string): Promise<Decrypted | VaultFault>;
 }
 
@@ -35,11 +38,14 @@ interface KeyringState {
   readonly system: System;
   readonly identities: Identities;
   readonly passwords: Map<Identity, Promise<VaultPassword | VaultFault>>;
-  /** The identities whose password is certainly not mistyped. */
+  /** The identities whose passwords are known to be typed correctly. */
   readonly verified: Set<Identity>;
 }
 
-/** The passwords of the command line, the environment and `ansible.cfg`. Await each call before making the next. */
+/**
+ * Opens the passwords from the command line, the environment and `ansible.cfg`. Await each method
+ * call before making the next.
+ */
 export function openKeyring(system: System, options: VaultOptions): Keyring {
   const identities = findIdentities(system, options);
   const session: KeyringState = { system, identities, passwords: new Map(), verified: new Set() };

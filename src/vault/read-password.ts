@@ -1,4 +1,7 @@
-/** Reads the password of a vault ID from a file, a program or a prompt, to the same bytes as Ansible. */
+/**
+ * Reads the password of a vault ID from a file, a program or a prompt, producing the same bytes as
+ * Ansible.
+ */
 import { parse } from 'node:path';
 import type { SecretRead } from '../machine.js';
 import type { System } from '../system.js';
@@ -56,7 +59,8 @@ async function runScript(
   path: string,
   { label, isLabelled }: Identity,
 ): Promise<SecretRead> {
-  // Node.js would pass any other text to the shell, which would run the password as a command.
+  // Node.js would run a file without a shebang through the shell, which would execute the password
+  // as a command.
   const read = system.readFile(path);
   if ('bytes' in read && !isProgram(read.bytes)) return { reason: 'it does not start with `#!`' };
   return await system.machine().secrets.run({

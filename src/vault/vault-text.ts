@@ -1,9 +1,10 @@
 /**
- * The structure of Ansible Vault text, which can be checked without a password: a header line, then salt, checksum and
- * ciphertext, each in hexadecimal digits, joined by line breaks and written in hexadecimal digits once more.
+ * Checks the structure of Ansible Vault text, which needs no password. A header line is followed by
+ * the payload: the hex-encoded salt, checksum and ciphertext, joined by line breaks and then
+ * hex-encoded again.
  */
 
-/** The label of text whose header names none. */
+/** The label to use if the header has none. */
 export const defaultLabel = 'default';
 
 const marker = '$ANSIBLE_VAULT';
@@ -15,7 +16,7 @@ export interface VaultText {
   readonly payload: string;
 }
 
-/** Whether a text claims to be vault text; it may still be damaged. */
+/** Whether a string starts with a vault header; the rest may still be damaged. */
 export function looksEncrypted(text: string): boolean {
   return text.startsWith(`${marker};`);
 }
@@ -54,7 +55,9 @@ function payloadDamage(payload: string): string | undefined {
   return isComplete ? undefined : 'digits are missing or were added';
 }
 
-/** Whether a label survives in a header: Ansible splits it at `;` and requires ASCII. */
+/**
+ * Whether a label can be stored in a header: Ansible splits the header at `;` and requires ASCII.
+ */
 export function isValidLabel(label: string): boolean {
   return /^[ -:<-~]+$/.test(label) && label === label.trim();
 }

@@ -46,7 +46,7 @@ const switches = new Set(['--list', '--compact', '--no-cache', '--refresh-cache'
 const flagsWithValue = new Set(['--host', '--inventory', '--tag', '--service']);
 
 export function parseHotArguments(args: readonly string[]): HotRequest | undefined {
-  const flags = gather(args);
+  const flags = collectFlags(args);
   if (flags === undefined) return undefined;
   const files = flags.values.get('--inventory') ?? [];
   const hosts = flags.values.get('--host') ?? [];
@@ -79,7 +79,7 @@ function cacheFlagOf(flags: ReadonlySet<string>): CacheFlag {
   return flags.has('--refresh-cache') ? 'refresh' : undefined;
 }
 
-function gather(args: readonly string[]): HotFlags | undefined {
+function collectFlags(args: readonly string[]): HotFlags | undefined {
   const flags: HotFlags = { switches: new Set(), values: new Map() };
   for (let index = 0; index < args.length; index++) {
     const { flag, value } = split(args[index] ?? '');
@@ -88,9 +88,9 @@ function gather(args: readonly string[]): HotFlags | undefined {
       continue;
     }
     if (!flagsWithValue.has(flag)) return undefined;
-    const taken = value ?? args[++index];
-    if (taken === undefined || taken === '' || taken.startsWith('-')) return undefined;
-    memo(flags.values, flag, () => []).push(taken);
+    const flagValue = value ?? args[++index];
+    if (flagValue === undefined || flagValue === '' || flagValue.startsWith('-')) return undefined;
+    memo(flags.values, flag, () => []).push(flagValue);
   }
   return flags;
 }

@@ -43,7 +43,7 @@ export function answerAnsible(
   if (request.kind === 'list') return list(system, request, located.path, disk);
   const loaded = loadApplied(system, located.path);
   return loaded instanceof Promise
-    ? loaded.then((each) => host(system, request, each))
+    ? loaded.then((outcome) => host(system, request, outcome))
     : host(system, request, loaded);
 }
 
@@ -58,15 +58,20 @@ function list(
   const observer = plan && observe(system);
   const answer = (resolution: Resolution): CommandResult => {
     const { resolved, valid } = resolution;
-    const diagnostics = valid ? unwanted(resolved) : resolution.diagnostics;
+    const diagnostics = valid ? unknownValueErrors(resolved) : resolution.diagnostics;
     if (!valid || diagnostics.length > 0)
       return failure(system, inReadingOrder(resolution.loaded, diagnostics));
     const { compact } = request;
     const chunks = emitListChunks(resolved, compact);
-    const run = { wish: wishOf(resolution), observations: observer?.observations(), chunks };
-    const kept = plan && recordList(system, { disk, plan }, { path, compact, tags, services }, run);
-    if (kept === undefined) return { exitCode: 0, stdout: textsOf(chunks), stderr: '' };
-    return { exitCode: 0, stdout: kept.output, stderr: '', delivered: kept.finish };
+    const run = {
+      wish: cacheSettingOf(resolution),
+      observations: observer?.observations(),
+      chunks,
+    };
+    const recording =
+      plan && recordList(system, { disk, plan }, { path, compact, tags, services }, run);
+    if (recording === undefined) return { exitCode: 0, stdout: textsOf(chunks), stderr: '' };
+    return { exitCode: 0, stdout: recording.output, stderr: '', delivered: recording.finish };
   };
   const resolution = resolveApplied(
     observer?.system ?? system,
@@ -78,17 +83,17 @@ function list(
 }
 
 /** Errors for unknown values, if the inventory requires all values to be known. */
-function unwanted(resolved: ResolvedInventory): readonly Diagnostic[] {
+function unknownValueErrors(resolved: ResolvedInventory): readonly Diagnostic[] {
   const { upstreams, ansible } = resolved.inventory;
   return upstreams.length > 0 && ansible.unknown === 'error' ? findUnknown(resolved) : [];
 }
 
 /**
- * What the inventory specifies about caching its output. `never` overrides flags and environment:
- * for output with the value of a sensitive export, and for output that depends on the network
- * without a timeout.
+ * Returns the cache setting of the inventory. It is `never`, which overrides flags and the
+ * environment, if the output contains a sensitive export, or if it depends on the network and has
+ * no timeout.
  */
-function wishOf({ resolved, loaded }: Resolution): CacheWish {
+function cacheSettingOf({ resolved, loaded }: Resolution): CacheWish {
   const { upstreams } = loaded.workspace;
   const wish = resolved.inventory.ansible.cache ?? 'none';
   if (upstreams === undefined) return wish;
@@ -111,7 +116,7 @@ function host(
   const diagnostics = isKnown
     ? [...loaded.diagnostics, ...resolved.diagnostics]
     : loaded.diagnostics;
-  const unknown = isKnown ? unwanted(resolved.value) : [];
+  const unknown = isKnown ? unknownValueErrors(resolved.value) : [];
   if (hasErrors(diagnostics) || unknown.length > 0)
     return failure(system, inReadingOrder(loaded.value, [...diagnostics, ...unknown]));
   const [resolvedHost] = resolved.value.hosts;

@@ -25,7 +25,7 @@ export interface Applied {
   readonly changes: readonly Change[];
   /** Exports without a value so far. */
   readonly unknown: readonly string[];
-  /** Outputs of Terraform that are not exports. */
+  /** Terraform outputs that are not declared as exports. */
   readonly leftOut: readonly string[];
   /** Exports whose values do not belong on a command line. */
   readonly sensitive?: readonly string[];
@@ -53,8 +53,8 @@ export function withoutChanges(
 }
 
 /**
- * Several lines; '' for an inventory that failed or was skipped, because standard error contains
- * the reason.
+ * Formats the result for one inventory. Returns '' if it failed or was skipped, because the reason
+ * goes to standard error.
  */
 export function appliedText(
   system: System,
@@ -62,17 +62,17 @@ export function appliedText(
   isDryRun: boolean,
   paint: DiffPaint,
 ): string {
-  const { path, result, changes, unknown, leftOut, notes: others = [] } = applied;
+  const { path, result, changes, unknown, leftOut, notes: extraNotes = [] } = applied;
   const name = displayName(system.cwd, path);
   if (result === 'failed' || result === 'skipped') return '';
   if (result === 'read_only')
     return `${escapeControls(`${name}: read-only, because its state belongs to Terraform or OpenTofu`)}\n`;
   const sensitive = new Set(applied.sensitive);
   const notes = [
-    ...others,
+    ...extraNotes,
     ...unknown.map(
-      (result) =>
-        `not known yet: ${result} (set it with --set ${result}=${sensitive.has(result) ? '-' : '…'})`,
+      (exportName) =>
+        `not known yet: ${exportName} (set it with --set ${exportName}=${sensitive.has(exportName) ? '-' : '…'})`,
     ),
     ...(leftOut.length === 0
       ? []
@@ -99,12 +99,12 @@ function headText(
   { result, place = '', serial, changes, unknown }: Applied,
   isDryRun: boolean,
 ): string {
-  const where = place.startsWith('/') ? displayName(system.cwd, place) : place;
+  const stateName = place.startsWith('/') ? displayName(system.cwd, place) : place;
   const isChanged = result === 'changed';
   const state =
     serial === undefined
       ? 'no state exists'
-      : `${isDryRun && isChanged ? 'would become ' : ''}serial ${serial} in ${where}`;
+      : `${isDryRun && isChanged ? 'would become ' : ''}serial ${serial} in ${stateName}`;
   const count = new Set(changes.map((change) => change.name)).size;
   const exportCount = count === 0 ? 'no export' : counted(count, 'export');
   const isEmpty = count === 0 && unknown.length === 0 && serial === undefined;
@@ -122,21 +122,21 @@ const resultWords: Readonly<Record<Result, string>> = {
 };
 
 /** "5 inventories: 2 changed, 3 unchanged". */
-export function summaryText(all: readonly Applied[], isDryRun: boolean): string {
+export function summaryText(results: readonly Applied[], isDryRun: boolean): string {
   const parts = Object.entries(resultWords).flatMap(([result, words]) => {
-    const count = all.filter((each) => each.result === result).length;
+    const count = results.filter((applied) => applied.result === result).length;
     const verb = isDryRun && result === 'changed' ? 'would change' : words;
     return count === 0 ? [] : [`${count} ${verb}`];
   });
-  return `${counted(all.length, 'inventory', 'inventories')}: ${parts.join(', ')}\n`;
+  return `${counted(results.length, 'inventory', 'inventories')}: ${parts.join(', ')}\n`;
 }
 
 const style: JsonStyle = { unit: '  ', redact: true, markTemplates: false };
 
 /** `{"format", "dry_run", "inventories": [{"path", "result", "state", "serial", "changes", "unknown", "ignored"}]}` */
-export function appliedJson(all: readonly Applied[], isDryRun: boolean): string {
+export function appliedJson(results: readonly Applied[], isDryRun: boolean): string {
   const inner = '      ';
-  const inventories = all.map((applied) =>
+  const inventories = results.map((applied) =>
     jsonObject(
       [
         ['path', JSON.stringify(applied.path)],

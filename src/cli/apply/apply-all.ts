@@ -8,14 +8,14 @@ import { readDeclarations, peerReader } from '../../load/read-declarations.js';
 import { openGraph, type Peer } from '../../upstream/graph.js';
 import { withoutChanges, type Applied } from './applied.js';
 
-/** An inventory and the paths of those that must be applied before it. */
-interface Stop {
+/** An inventory, with the paths of the upstreams that must be applied before it. */
+interface ApplyStep {
   readonly path: string;
   readonly needs: readonly string[];
-  readonly isForeign: boolean;
+  readonly isReadOnly: boolean;
 }
 
-/** For a skipped inventory, `cause` is the one that failed. */
+/** If an inventory was skipped, `cause` is the path of the upstream that was not applied. */
 export type AppliedStop = Applied & { readonly cause?: string };
 
 /** The result for each inventory, in the order in which they were applied. */
@@ -25,40 +25,40 @@ export async function applyAll(
   apply: (path: string) => Promise<Applied>,
 ): Promise<readonly AppliedStop[]> {
   const failed = new Set<string>();
-  const all: AppliedStop[] = [];
-  for (const { path: inventoryPath, needs, isForeign } of inOrder(store, path)) {
+  const results: AppliedStop[] = [];
+  for (const { path: inventoryPath, needs, isReadOnly } of inDependencyOrder(store, path)) {
     const cause = needs.find((need) => failed.has(need));
-    const applied = isForeign ? withoutChanges(inventoryPath, 'read_only') : undefined;
+    const applied = isReadOnly ? withoutChanges(inventoryPath, 'read_only') : undefined;
     const result =
       cause === undefined
         ? (applied ?? (await apply(inventoryPath)))
         : { ...withoutChanges(inventoryPath, 'skipped'), cause };
     if (result.result === 'failed' || result.result === 'skipped') failed.add(inventoryPath);
-    all.push(result);
+    results.push(result);
   }
-  return all;
+  return results;
 }
 
 /**
- * Every inventory once, dependencies first. Cycles are reported when the inventories in them are
- * applied.
+ * Lists every inventory once, dependencies first. A cycle is reported later, when its inventories
+ * are applied.
  */
-function inOrder(store: FileStore, path: string): readonly Stop[] {
+function inDependencyOrder(store: FileStore, path: string): readonly ApplyStep[] {
   const [entry, ...otherFiles] = readDeclarations(store, path).value;
-  if (entry === undefined) return [{ path, needs: [], isForeign: false }];
-  const stops: Stop[] = [];
-  const seen = new Set<Peer>();
+  if (entry === undefined) return [{ path, needs: [], isReadOnly: false }];
+  const steps: ApplyStep[] = [];
+  const visited = new Set<Peer>();
   const visit = (peer: Peer): void => {
-    if (seen.has(peer)) return;
-    seen.add(peer);
+    if (visited.has(peer)) return;
+    visited.add(peer);
     const upstreams = [...peer.upstreams.values()].filter((upstream) => upstream !== undefined);
     upstreams.forEach(visit);
-    stops.push({
+    steps.push({
       path: peer.path,
       needs: upstreams.map((upstream) => upstream.path),
-      isForeign: peer.files[0]?.state?.type === 'terraform',
+      isReadOnly: peer.files[0]?.state?.type === 'terraform',
     });
   };
   visit(openGraph(peerReader(store), [entry, ...otherFiles]).value);
-  return stops;
+  return steps;
 }

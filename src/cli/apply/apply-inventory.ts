@@ -1,6 +1,6 @@
 /**
- * Publishes the exports of one inventory to its state, or computes what that would change. All or
- * nothing.
+ * Publishes the exports of one inventory to its state, or computes what that would change. Either
+ * all exports are published or none.
  */
 import { withoutSecrets } from '../../diagnostics/conceal.js';
 import { diagnostic, type Diagnostic } from '../../diagnostics/diagnostic.js';
@@ -36,8 +36,8 @@ export interface ApplyRequest extends Pick<Encryption, 'keyring' | 'allowSensiti
   /** How long to wait for a lock held by another process, in milliseconds. */
   readonly patience: number;
   /**
-   * The texts of states that a dry run would have written so far, by location; undefined if it is
-   * not a dry run.
+   * The state documents that a dry run would have written so far, by location; undefined in a real
+   * run.
    */
   readonly drafts: Map<string, string> | undefined;
   /** References from other inventories to the exports; undefined if consumers were not searched. */
@@ -55,34 +55,34 @@ export async function applyInventory(
   request: ApplyRequest,
 ): Promise<Applied> {
   const { drafts, store, command } = request;
-  const own = await openOwnState(system, path, { drafts, store }, command);
-  if ('diagnostics' in own)
+  const state = await openOwnState(system, path, { drafts, store }, command);
+  if ('diagnostics' in state)
     return withoutChanges(
       path,
       'failed',
-      own.diagnostics.filter((diagnostic) => diagnostic.severity === 'error'),
+      state.diagnostics.filter((diagnostic) => diagnostic.severity === 'error'),
     );
   const { value, diagnostics } = await (drafts === undefined ? changeState : planChange)(
     system,
-    changeRequest(system, own, request),
+    changeRequest(system, state, request),
   );
   if (value === undefined)
     return withoutChanges(
       path,
       'failed',
-      withoutSecrets([...own.notApplied, ...diagnostics], own.secrets),
+      withoutSecrets([...state.notApplied, ...diagnostics], state.secrets),
     );
   if (value.content !== undefined) drafts?.set(value.place, envelopeText(value.content));
   const exposed =
-    drafts === undefined ? await findExposure(system, own.declaration, value.plan) : [];
+    drafts === undefined ? await findExposure(system, state.declaration, value.plan) : [];
   return {
     path,
-    ...describeChange(value, own, request.uses),
+    ...describeChange(value, state, request.uses),
     unknown: value.plan.unknown,
     leftOut: value.plan.leftOut,
-    sensitive: own.declared.filter(hasSecrets).map(({ name }) => name),
-    notes: secretNotes(value.changes, own, request),
-    diagnostics: withoutSecrets([...diagnostics, ...exposed], own.secrets),
+    sensitive: state.declared.filter(hasSecrets).map(({ name }) => name),
+    notes: secretNotes(value.changes, state, request),
+    diagnostics: withoutSecrets([...diagnostics, ...exposed], state.secrets),
   };
 }
 

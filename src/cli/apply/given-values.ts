@@ -10,7 +10,7 @@ import { escapeControls } from '../../text/terminal.js';
 import { decodeUtf8, describeByte } from '../../text/utf8.js';
 import { Misuse } from '../arguments/misuse.js';
 
-/** The flags of `apply` that supply values, as written. */
+/** The unparsed flags of `apply` that supply values. */
 export interface ValueFlags {
   /** Each `NAME=VALUE`; the value `-` is read from a prompt or from standard input. */
   readonly sets: readonly string[];
@@ -60,7 +60,11 @@ function parseAssignment(argument: string, flag: string, form: string): TextValu
   return parsed;
 }
 
-/** CI systems pass a missing secret as an empty variable. The name is not printed: after `$NAME` it is the secret. */
+/**
+ * Reads a value from the environment. An empty variable is an error, because CI systems pass
+ * missing secrets that way. The variable's name is never printed: if the user wrote `$NAME`, the
+ * shell has replaced it with the secret.
+ */
 function fromEnvironment({ env }: System, assignment: TextValue): GivenValue | Diagnostic {
   const { name, value } = assignment;
   const text = Object.hasOwn(env, value.text) ? env[value.text] : undefined;
@@ -86,7 +90,10 @@ async function fromInput(system: System, assignment: TextValue): Promise<GivenVa
   );
 }
 
-/** A single line loses its line break; several lines, such as a private key, are kept exactly. */
+/**
+ * Reads a value from a prompt or standard input. The final line break is removed from a single
+ * line, but multi-line input, such as a private key, is kept unchanged.
+ */
 async function readValue(
   system: System,
   question: string,
@@ -127,10 +134,10 @@ export function readGivenFile(
     return diagnostic(code, startOf(source), `cannot read \`${source.name}\`: ${read.detail}`);
   const text = decodeUtf8(read.bytes);
   if (typeof text === 'string') return { ...source, text };
-  const wrong = whollySecret({ ...source, text: text.text });
+  const redactedSource = whollySecret({ ...source, text: text.text });
   return diagnostic(
     code,
-    { source: wrong, start: text.offset, end: text.offset + 1 },
+    { source: redactedSource, start: text.offset, end: text.offset + 1 },
     `\`${source.name}\` is not valid UTF-8: unexpected byte ${describeByte(text.byte).name}`,
   );
 }

@@ -1,7 +1,7 @@
 /**
- * `apply`: publishes the exports of an inventory to its state, with `--all` after those of all its
- * upstreams. Each inventory is all or nothing: if there is an error, nothing is written, the old
- * state is kept, and the exit code is 1.
+ * `apply`: publishes the exports of an inventory to its state. With `--all`, its upstreams are
+ * applied first. Each inventory is applied atomically: if there is an error, nothing is written,
+ * the old state is kept, and the exit code is 1.
  * Loads late: only `apply` needs it.
  */
 import { hasErrors, type Diagnostic } from '../../diagnostics/diagnostic.js';
@@ -33,7 +33,7 @@ export interface ApplyOptions extends ValueFlags {
   readonly isDryRun: boolean;
   readonly all: boolean;
   readonly vault: VaultOptions;
-  /** Applies only to the named inventory, also with `all`. */
+  /** Applies only to the named inventory, even with `all`. */
   readonly rekey: boolean;
   readonly allowSensitive: boolean;
   /** Seconds to wait for a lock held by another process. */
@@ -73,15 +73,15 @@ export async function runApply(
       command: isNamed ? ownCommand(system, commandRequest, path) : commandForPath(system, path),
     });
   };
-  const all = options.all
+  const results = options.all
     ? await applyAll(store, located.path, apply)
     : [await apply(located.path)];
-  return resultOf(system, commandRequest, options, all);
+  return resultOf(system, commandRequest, options, results);
 }
 
 /**
- * Finds references to the exports of an inventory; undefined if no folder was given, an error text
- * if one does not exist.
+ * Returns a function that finds references to the exports of an inventory. Returns undefined if
+ * there are no folders, and an error message if one of them does not exist.
  */
 async function consumersBelow(
   system: System,
@@ -105,21 +105,21 @@ function resultOf(
   system: System,
   commandRequest: CommandRequest,
   { isDryRun, all: isAll, format }: ApplyOptions,
-  all: readonly AppliedStop[],
+  results: readonly AppliedStop[],
 ): CommandResult {
   const paint = painter(system, commandRequest.colour);
-  const isFailed = all.some(({ result }) => result === 'failed' || result === 'skipped');
+  const isFailed = results.some(({ result }) => result === 'failed' || result === 'skipped');
   const name = (path: string): string => escapeControls(displayName(system.cwd, path));
   const text = (): string =>
     [
-      ...all.map((each) => appliedText(system, each, isDryRun, paint)),
-      isAll ? summaryText(all, isDryRun) : '',
+      ...results.map((applied) => appliedText(system, applied, isDryRun, paint)),
+      isAll ? summaryText(results, isDryRun) : '',
       isDryRun && !isFailed ? 'dry run: nothing written\n' : '',
     ].join('');
   return {
     exitCode: isFailed ? 1 : 0,
-    stdout: format === 'json' ? appliedJson(all, isDryRun) : text(),
-    stderr: all
+    stdout: format === 'json' ? appliedJson(results, isDryRun) : text(),
+    stderr: results
       .map(({ path, cause, diagnostics }) =>
         cause === undefined
           ? diagnosticsText(system, diagnostics, commandRequest.colour)

@@ -1,11 +1,16 @@
-/** What `apply` adds to its list of changes about secrets, since that list shows them only as redacted. */
+/**
+ * Notes about secrets that `apply` prints after its list of changes, in which they are redacted.
+ */
 import { holdsRedacted, holdsUnencrypted } from '../../secrecy/secrecy.js';
 import type { ExportChange } from '../../state/changes.js';
 import { protectionOf } from '../../state/protection.js';
 import type { CommandFor } from '../../text/own-command.js';
 import type { OwnState } from '../inventory/own-state.js';
 
-/** One line each: the vault IDs of changed exports, what `--rekey` cannot change, and what earlier versions still hold. */
+/**
+ * Returns one-line notes on the vault IDs of changed exports, on exports that `--rekey` cannot
+ * change, and on secrets that remain in earlier versions.
+ */
 export function secretNotes(
   changes: readonly ExportChange[],
   { declared, declaration }: OwnState,

@@ -8,30 +8,33 @@ import { withoutUnsafe } from '../../state/nodes.js';
 import { nowhere, type Span } from '../../text/source.js';
 import type { OwnExport } from '../../upstream/own-exports.js';
 
-/** Where exports are declared, and who refers to them. */
+/** The declarations of exports, and the references to them. */
 export interface ExportPlaces {
   readonly declared: readonly (Span & { readonly name: string })[];
   /** Undefined if consumers were not searched. */
   readonly uses: readonly ExportUse[] | undefined;
 }
 
-/** Sorted by name. Positions are in the inventory: those of the values, or else of the exports. */
+/**
+ * Returns the differences, sorted by name. Each points to its value in the inventory, or to the
+ * export's declaration if the value is not there.
+ */
 export function stateDifferences(
   changes: readonly StateChange[],
   { declared, uses }: ExportPlaces,
 ): readonly Change[] {
   return changes.flatMap((change) => {
     const { name, before, after } = change;
-    const declaration = declared.find((each) => each.name === name);
-    const [old, now] = [before, after].map((content) => ({
+    const declaration = declared.find((candidate) => candidate.name === name);
+    const [old, current] = [before, after].map((content) => ({
       exports: content === undefined ? [] : [asExport(name, content, declaration)],
     }));
-    if (old === undefined || now === undefined) return [];
+    if (old === undefined || current === undefined) return [];
     const consumers = uses
       ?.filter(({ exported }) => exported === name)
       .map((use) => ({ reference: use.reference, place: use.place }));
     const differences = [
-      ...compareExports(old, now, undefined, isSameValue),
+      ...compareExports(old, current, undefined, isSameValue),
       ...originChange(change, declaration),
     ];
     return differences.map((difference) => ({

@@ -7,16 +7,16 @@
 import type { CommandResult } from '../terminal/output.js';
 import type { Context } from './context.js';
 
-/** The candidates for a value: names in the inventory, paths, or the given words. */
+/** The completion candidates for a value: names in the inventory, paths, or fixed words. */
 export type Offer =
   | 'hosts'
-  /** Hosts, or codes of messages if the word contains a slash. */
+  /** Hosts, or diagnostic codes if the word contains a slash. */
   | 'hosts-or-codes'
   | 'tags'
   | 'services'
   | 'exports'
   | 'groups'
-  /** A host pattern of Ansible. */
+  /** An Ansible host pattern. */
   | 'pattern'
   /** Hosts, tags and services. */
   | 'members'
@@ -24,7 +24,7 @@ export type Offer =
   | 'commands'
   | 'files'
   | 'folders'
-  /** Words, several of them separated by commas. */
+  /** Fixed words, which can be combined with commas. */
   | readonly string[];
 
 interface FlagText {
@@ -36,14 +36,14 @@ interface FlagText {
 }
 
 interface ValueFlagText extends FlagText {
-  /** What the value is called in help. */
+  /** The placeholder for the value in the help. */
   readonly value: string;
   readonly offers?: Offer;
 }
 
 export type Flag =
   | (FlagText & { readonly kind: 'switch' })
-  /** A value that can be used once. */
+  /** Takes a value and cannot be repeated. */
   | (ValueFlagText & { readonly kind: 'text' })
   /** One of several words; the first is the default. */
   | (ValueFlagText & { readonly kind: 'choice'; readonly choices: readonly [string, ...string[]] })
@@ -63,7 +63,10 @@ export interface Operand {
   /** The allowed words, each with its description. */
   readonly values?: Readonly<Record<string, string>>;
   readonly offers?: Offer;
-  /** What the first operand is, with its article, for the message if it is an inventory instead. */
+  /**
+   * A noun phrase for the first operand, such as "a host". Used in the error if an inventory is
+   * passed instead.
+   */
   readonly names?: string;
 }
 
@@ -78,7 +81,7 @@ export type Operands = Readonly<Record<string, Operand>>;
  */
 export type OutputKind = 'text' | 'json' | 'tree' | 'verbatim';
 
-/** What is printed if a flag has a value; without a flag, always. */
+/** The kind of output if `flag` has a certain value. A case without a flag always matches. */
 export interface PrintCase<Name extends string = string> {
   readonly kind: OutputKind;
   readonly flag?: Name;
@@ -109,7 +112,7 @@ export type Options<F extends Flags, O extends Operands> = {
 export interface CommandUsage<F extends Flags = Flags, O extends Operands = Operands> {
   /** The name of the command in lower case, with dashes; empty for `--list` and `--host`. */
   readonly name: string;
-  /** What it does, in lower case without a final period. */
+  /** A short description, in lower case without a final period. */
   readonly summary: string;
   /** The heading that the help lists it under; set in `commands.ts`. */
   readonly task?: string;
@@ -117,7 +120,9 @@ export interface CommandUsage<F extends Flags = Flags, O extends Operands = Oper
   /** Its own flags; can override common flags. */
   readonly flags: F;
   readonly examples: readonly [string, ...string[]];
-  /** One kind, or that of the first matching case; text if none matches. */
+  /**
+   * The kind of output, or a list of cases of which the first match applies. The default is text.
+   */
   readonly prints: Prints;
   /** False if the command does not use an inventory, except as an operand. */
   readonly isAboutInventory?: false;

@@ -1,6 +1,6 @@
 /**
- * Moves a FILE before the command to `-i`: `./inventory.yaml show --host gena`, as a shebang passes
- * it.
+ * Converts a FILE before the command to `-i FILE`. A shebang produces this order, as in
+ * `./inventory.yaml show --host gena`.
  */
 import type { CommandUsage } from './define-command.js';
 import { knownFlags } from './known-flags.js';
@@ -20,28 +20,31 @@ export function valueFlags(commands: readonly CommandUsage[]): ReadonlySet<strin
  * `--` is removed, because our operands never start with a dash.
  */
 export function commandFirst(
-  written: readonly string[],
+  rawArgs: readonly string[],
   commands: readonly CommandUsage[],
 ): readonly string[] {
   const commandNames: ReadonlySet<string> = new Set(commands.map(({ name }) => name));
-  const args = written.filter((each) => each !== '--');
-  const operands = operandPlaces(args, commands);
+  const args = rawArgs.filter((argument) => argument !== '--');
+  const operands = operandIndexes(args, commands);
   const [file, command] = operands.map((index) => args[index] ?? '');
-  const [filePlace, commandPlace] = operands;
-  if (file === undefined || filePlace === undefined) return args;
-  if (commandNames.has(file)) return [file, ...args.filter((_, index) => index !== filePlace)];
-  if (command === undefined || commandPlace === undefined || !commandNames.has(command))
+  const [fileIndex, commandIndex] = operands;
+  if (file === undefined || fileIndex === undefined) return args;
+  if (commandNames.has(file)) return [file, ...args.filter((_, index) => index !== fileIndex)];
+  if (command === undefined || commandIndex === undefined || !commandNames.has(command))
     return args;
-  const rest = args.filter((_, index) => index !== filePlace && index !== commandPlace);
+  const rest = args.filter((_, index) => index !== fileIndex && index !== commandIndex);
   return [command, ...rest, '--inventory', file];
 }
 
-/** The command in arguments in this order; the one for Ansible if there is none. */
+/**
+ * Finds the command in arguments reordered by `commandFirst`. Defaults to the unnamed command for
+ * `--list` and `--host`.
+ */
 export function commandOf<C extends CommandUsage>(
   args: readonly string[],
   commands: readonly C[],
 ): C | undefined {
-  const [index = -1] = operandPlaces(args, commands);
+  const [index = -1] = operandIndexes(args, commands);
   return (
     commands.find(({ name }) => name !== '' && name === args[index]) ??
     commands.find(({ name }) => name === '')
@@ -53,17 +56,17 @@ export function firstOperands(
   args: readonly string[],
   commands: readonly CommandUsage[],
 ): readonly string[] {
-  return operandPlaces(args, commands).map((index) => args[index] ?? '');
+  return operandIndexes(args, commands).map((index) => args[index] ?? '');
 }
 
 /** The positions of the first two operands: arguments that are neither flags nor their values. */
-function operandPlaces(args: readonly string[], commands: readonly CommandUsage[]): number[] {
+function operandIndexes(args: readonly string[], commands: readonly CommandUsage[]): number[] {
   const takesValue = valueFlags(commands);
-  const places: number[] = [];
-  for (let index = 0; index < args.length && places.length < 2; index++) {
+  const indexes: number[] = [];
+  for (let index = 0; index < args.length && indexes.length < 2; index++) {
     const argument = args[index] ?? '';
     if (takesValue.has(argument)) index++;
-    else if (!argument.startsWith('-')) places.push(index);
+    else if (!argument.startsWith('-')) indexes.push(index);
   }
-  return places;
+  return indexes;
 }

@@ -16,16 +16,16 @@ export interface HelpEntry {
   readonly text: string;
 }
 
-const widest = 100;
-const narrowest = 40;
+const maxWidth = 100;
+const minWidth = 40;
 
 /** The help of one command, or of the whole program if the command does not have a name. */
 export function helpText(
   command: CommandUsage,
   commands: readonly CommandUsage[],
-  columns: number = widest,
+  columns: number = maxWidth,
 ): string {
-  const width = Math.max(narrowest, Math.min(columns, widest));
+  const width = Math.max(minWidth, Math.min(columns, maxWidth));
   const isProgram = command.name === '';
   const parts = [
     usageLines(command)
@@ -72,7 +72,7 @@ function taskSections(commands: readonly CommandUsage[], width: number): readonl
   return [...sections, `${wrap(hint, width)}\n`];
 }
 
-/** A command line that can still be pasted into a shell if it takes several lines. */
+/** Wraps an example with backslashes, so that it can still be pasted into a shell. */
 function exampleText(example: string, width: number): string {
   if (example.length + 2 <= width) return `  ${example}\n`;
   const lines: string[] = [];

@@ -3,8 +3,8 @@ import { commonFlags } from '../flags.js';
 import type { CommandUsage, Flag } from './define-command.js';
 
 /**
- * The flags of all commands; a flag with several definitions is a switch if one of them is, and
- * otherwise has the first one.
+ * Returns the flags of all commands. If commands define a flag differently, a switch takes
+ * precedence; otherwise the first definition is used.
  */
 export function knownFlags(commands: readonly CommandUsage[]): ReadonlyMap<string, Flag> {
   const flags = new Map<string, Flag>(Object.entries(commonFlags));

@@ -20,7 +20,10 @@ export class Misuse extends Error {
   override readonly name = 'Misuse';
 }
 
-/** By name, not by class: in the built program, each module that loads late has its own copy of the class. */
+/**
+ * Checks the name instead of using `instanceof`, because each late-loaded module has its own copy
+ * of the class in the build.
+ */
 export function isMisuse(error: unknown): error is Misuse {
   return error instanceof Error && error.name === 'Misuse';
 }
@@ -39,10 +42,10 @@ export class UnknownCommand extends Misuse {
   }
 }
 
-const knownWords: ReadonlySet<string> = new Set(['list', 'host']);
+const ansibleFlagNames: ReadonlySet<string> = new Set(['list', 'host']);
 
 /** Commands of other tools, and their equivalents here. */
-const otherCommands: Readonly<Record<string, string>> = {
+const commandEquivalents: Readonly<Record<string, string>> = {
   check: 'validate',
   fmt: 'format',
   inspect: 'show',
@@ -54,7 +57,10 @@ const otherCommands: Readonly<Record<string, string>> = {
   why: 'explain',
 };
 
-/** Throws an error if the first operand that is not a file is not a command. */
+/**
+ * Throws `UnknownCommand` for the first operand that is not a file name. Used if no command was
+ * recognized.
+ */
 export function checkCommand(
   system: System,
   args: readonly string[],
@@ -82,7 +88,7 @@ export function misuse(
   commands: readonly CommandUsage[],
 ): CommandResult {
   const { fault, help } =
-    explainedByItself(error, command, commands) ?? explain(error.message, command, args, commands);
+    explainTypedError(error, command, commands) ?? explain(error.message, command, args, commands);
   const hint = `see inventory-script ${command.name === '' ? '' : `${command.name} `}--help`;
   return {
     exitCode: 2,
@@ -91,20 +97,20 @@ export function misuse(
   };
 }
 
-interface Explained {
+interface Explanation {
   readonly fault: string;
   readonly help: string | undefined;
 }
 
-function explainedByItself(
+function explainTypedError(
   error: Misuse,
   command: CommandUsage,
   commands: readonly CommandUsage[],
-): Explained | undefined {
+): Explanation | undefined {
   if (error instanceof MisplacedInventory)
     return { fault: misplacedInventory(command, error.operand), help: undefined };
   return error instanceof UnknownCommand
-    ? { fault: error.message, help: wordMeant(error.word, commands) }
+    ? { fault: error.message, help: suggestCommand(error.word, commands) }
     : undefined;
 }
 
@@ -113,11 +119,11 @@ function explain(
   command: CommandUsage,
   args: readonly string[],
   commands: readonly CommandUsage[],
-): Explained {
-  const habit = /^(?:Unknown|Not enough) argument/.test(message)
-    ? explainHabit(command, args)
+): Explanation {
+  const foreignFlag = /^(?:Unknown|Not enough) argument/.test(message)
+    ? explainForeignFlag(command, args)
     : undefined;
-  if (habit !== undefined) return habit;
+  if (foreignFlag !== undefined) return foreignFlag;
   const unknown = /^Unknown arguments?: (.+)$/m.exec(message)?.[1]?.split(', ');
   if (unknown !== undefined) return explainUnknown(unknown, command, args, commands);
   const choice = /Argument: (\S+), Given: "?([^",]*)"?, Choices: (.*)/.exec(message);
@@ -136,25 +142,28 @@ function explain(
 }
 
 /** Flags of other tools, and their equivalents here. */
-const otherFlags: ReadonlyMap<string, string> = new Map([
+const flagEquivalents: ReadonlyMap<string, string> = new Map([
   ['-chdir', 'inventory'],
   ['-f', 'format'],
   ['-v', 'version'],
   ['--max-warnings', 'strict'],
 ]);
 
-/** A flag as other tools write it, including long names with one dash, as in Terraform. */
-function explainHabit(command: CommandUsage, args: readonly string[]): Explained | undefined {
+/** Recognizes flags from other tools, including Terraform-style long names with one dash. */
+function explainForeignFlag(
+  command: CommandUsage,
+  args: readonly string[],
+): Explanation | undefined {
   for (const argument of args) {
-    const [written = ''] = argument.split('=');
-    const name = otherFlags.get(written) ?? written.slice(1);
-    if (written.startsWith('-') && flagsOf(command).has(name))
-      return { fault: `unknown flag ${written}`, help: `did you mean --${name}?` };
+    const [spelling = ''] = argument.split('=');
+    const name = flagEquivalents.get(spelling) ?? spelling.slice(1);
+    if (spelling.startsWith('-') && flagsOf(command).has(name))
+      return { fault: `unknown flag ${spelling}`, help: `did you mean --${name}?` };
   }
   return undefined;
 }
 
-function explainChoice([, name = '', value = '', choices = '']: readonly string[]): Explained {
+function explainChoice([, name = '', value = '', choices = '']: readonly string[]): Explanation {
   const allowedValues = choices.replaceAll('"', '');
   const near = nearest(value, allowedValues.split(', '));
   return {
@@ -164,16 +173,16 @@ function explainChoice([, name = '', value = '', choices = '']: readonly string[
 }
 
 /**
- * Unknown arguments. yargs reports flags without dashes, and also in camel case if they contain
- * dashes.
+ * Explains unknown arguments. yargs reports flags without their leading dashes, and repeats
+ * hyphenated names in camel case.
  */
 function explainUnknown(
   names: readonly string[],
   command: CommandUsage,
   args: readonly string[],
   commands: readonly CommandUsage[],
-): Explained {
-  const words = [...new Set(names.flatMap((name) => asWritten(name, args)))];
+): Explanation {
+  const words = [...new Set(names.flatMap((name) => originalSpelling(name, args)))];
   const [first = names[0] ?? ''] = words;
   if (first.startsWith('--')) {
     const owners = commands.filter((command) => Object.hasOwn(command.flags, first.slice(2)));
@@ -184,7 +193,8 @@ function explainUnknown(
       };
   }
   const fault = `unknown ${plural(words.length, first.startsWith('-') ? 'flag' : 'argument')} ${words.join(', ')}`;
-  if (first.startsWith('--')) return { fault, help: flagMeant(first.slice(2), command, commands) };
+  if (first.startsWith('--'))
+    return { fault, help: suggestFlag(first.slice(2), command, commands) };
   if (!first.startsWith('-') && takesFileFirst(command))
     return {
       fault,
@@ -197,15 +207,15 @@ function explainUnknown(
       fault: `${command.name} accepts only one inventory; unexpected ${first}`,
       help: undefined,
     };
-  return { fault, help: first.startsWith('-') ? undefined : wordMeant(first, commands) };
+  return { fault, help: first.startsWith('-') ? undefined : suggestCommand(first, commands) };
 }
 
 function titleOf({ name }: CommandUsage): string {
   return name === '' ? 'inventory-script itself' : name;
 }
 
-/** The argument that has this name, with its dashes. */
-function asWritten(name: string, args: readonly string[]): string[] {
+/** Finds the argument that yargs reported as `name`, and restores its dashes. */
+function originalSpelling(name: string, args: readonly string[]): string[] {
   if (args.some((arg) => arg === `--${name}` || arg.startsWith(`--${name}=`))) return [`--${name}`];
   if (args.includes(name)) return [name];
   return name.length === 1 && args.some((arg) => /^-[^-]/.test(arg) && arg.includes(name))
@@ -217,7 +227,7 @@ function asWritten(name: string, args: readonly string[]): string[] {
  * A suggestion for an unknown flag: a similar flag of this command, or the commands that have a
  * similar flag.
  */
-function flagMeant(
+function suggestFlag(
   name: string,
   command: CommandUsage,
   commands: readonly CommandUsage[],
@@ -247,8 +257,8 @@ function inventoryFirst(command: CommandUsage): string {
 }
 
 function misplacedInventory(command: CommandUsage, operand: string): string {
-  const [meant] = Object.values(command.operands);
-  return `expected ${meant?.names ?? 'an operand'}, got the file or folder ${operand}; use -i ${fileWord(operand)}`;
+  const [expected] = Object.values(command.operands);
+  return `expected ${expected?.names ?? 'an operand'}, got the file or folder ${operand}; use -i ${fileWord(operand)}`;
 }
 
 /** True if an operand looks like a file and exists, and no inventory was specified. */
@@ -266,13 +276,13 @@ export function isMisplaced(
 }
 
 /** A suggestion for an unknown word: a flag without its dashes, or a similar command. */
-function wordMeant(word: string, commands: readonly CommandUsage[]): string | undefined {
-  if (knownWords.has(word)) return `did you mean \`--${word}\`?`;
+function suggestCommand(word: string, commands: readonly CommandUsage[]): string | undefined {
+  if (ansibleFlagNames.has(word)) return `did you mean \`--${word}\`?`;
   const names = commands.map(({ name }) => name).filter((name) => name !== '');
-  const other = Object.hasOwn(otherCommands, word) ? otherCommands[word] : undefined;
-  const meant = other ?? nearest(word, names);
-  if (meant === undefined) return undefined;
+  const equivalent = Object.hasOwn(commandEquivalents, word) ? commandEquivalents[word] : undefined;
+  const suggestion = equivalent ?? nearest(word, names);
+  if (suggestion === undefined) return undefined;
   const apply = commands.find(({ name }) => name === 'apply');
-  const isAboutState = other === 'diff' && Object.hasOwn(apply?.flags ?? {}, 'dry-run');
-  return `did you mean \`${meant}\`${isAboutState ? ' or `apply --dry-run`' : ''}?`;
+  const isAboutState = equivalent === 'diff' && Object.hasOwn(apply?.flags ?? {}, 'dry-run');
+  return `did you mean \`${suggestion}\`${isAboutState ? ' or `apply --dry-run`' : ''}?`;
 }

@@ -8,10 +8,13 @@ import type { CommandUsage, Flag } from './define-command.js';
 import { flagsOf } from './known-flags.js';
 import type { ParsedArguments } from './read-options.js';
 
-/** Words that yargs gives a meaning: values of switches, quotes, `-i=FILE`, and empty values. */
+/** Words that yargs treats specially: values of switches, quotes, `-i=FILE`, and empty values. */
 const unusualWord = /^(?:true|false|)$|^-[^-].|^(?:--[^=]*=)?["']|^--[^=]*=(?:-|$)/;
 
-/** Parses the words of a command, its name first; undefined if they are unusual or incorrect. */
+/**
+ * Parses a command line that starts with the command's name; undefined if it is unusual or
+ * incorrect.
+ */
 export function quickParse(
   command: CommandUsage,
   words: readonly string[],
@@ -59,10 +62,11 @@ function readOperands(
   const remaining = [...words];
   const parsed: Record<string, unknown> = {};
   for (const [name, { isOptional, isRepeated, values }] of Object.entries(operands)) {
-    const own = remaining.splice(0, isRepeated === true ? remaining.length : 1);
-    if (own.length === 0 && isOptional !== true) return undefined;
-    if (values !== undefined && !own.every((word) => Object.hasOwn(values, word))) return undefined;
-    parsed[name] = isRepeated === true ? own : own[0];
+    const operandWords = remaining.splice(0, isRepeated === true ? remaining.length : 1);
+    if (operandWords.length === 0 && isOptional !== true) return undefined;
+    if (values !== undefined && !operandWords.every((word) => Object.hasOwn(values, word)))
+      return undefined;
+    parsed[name] = isRepeated === true ? operandWords : operandWords[0];
   }
   return remaining.length === 0 ? parsed : undefined;
 }

@@ -16,23 +16,23 @@ export function readOptions<F extends Flags, O extends Operands>(
   const values = new Map<string, unknown>();
   for (const [name, flag] of Object.entries(flags)) values.set(name, readFlag(name, flag, parsed));
   for (const [name, { isRepeated }] of Object.entries(operands))
-    values.set(name, isRepeated === true ? textsOf(parsed[name]) : parsed[name]);
+    values.set(name, isRepeated === true ? stringsOf(parsed[name]) : parsed[name]);
   return Object.fromEntries(values) as Options<F, O>;
 }
 
 function readFlag(name: string, flag: Flag, parsed: ParsedArguments): unknown {
-  const texts = textsOf(parsed[name]);
+  const strings = stringsOf(parsed[name]);
   switch (flag.kind) {
     case 'switch':
       return parsed[name] === true;
     case 'text':
-      return onlyOne(name, texts);
+      return onlyOne(name, strings);
     case 'choice':
-      return onlyOne(name, texts) ?? flag.choices[0];
+      return onlyOne(name, strings) ?? flag.choices[0];
     case 'names':
-      return namesIn(name, texts);
+      return namesIn(name, strings);
     case 'texts':
-      return texts;
+      return strings;
   }
 }
 
@@ -40,15 +40,15 @@ function readFlag(name: string, flag: Flag, parsed: ParsedArguments): unknown {
 export function readFiles({ flags }: CommandUsage, parsed: ParsedArguments): readonly string[] {
   // A command that redefines `--inventory` does not have an inventory.
   if (flags.inventory !== undefined) return [];
-  const files = [...textsOf(parsed.inventory), ...textsOf(parsed.FILE)];
+  const files = [...stringsOf(parsed.inventory), ...stringsOf(parsed.FILE)];
   if (files.includes('')) throw new Misuse('the inventory name is empty');
   if (files.length > 1 && flags.recursive === undefined)
     throw new Misuse(`expected one inventory, got ${files.join(' and ')}`);
   return files;
 }
 
-function textsOf(value: unknown): readonly string[] {
-  return [value].flat().filter((each): each is string => typeof each === 'string');
+function stringsOf(value: unknown): readonly string[] {
+  return [value].flat().filter((item): item is string => typeof item === 'string');
 }
 
 function onlyOne(flag: string, values: readonly string[]): string | undefined {

@@ -44,7 +44,7 @@ interface CacheRequest extends CommandRequest {
 }
 
 /** A file in the cache; `header` is undefined if it is damaged. */
-interface Kept {
+interface CacheFile {
   readonly file: FileInFolder;
   readonly header: Header | undefined;
 }
@@ -65,9 +65,9 @@ function runCache(
       stdout: '',
       stderr: 'inventory-script: cannot locate the cache folder: HOME is not set\n',
     };
-  const kept = keptIn(system, disk, folder, located?.path);
-  if (action === 'clear') return clear(disk, folder, kept, located?.path);
-  const contents: Contents = { folder, state: disk.judgeFolder(folder), kept };
+  const files = listCacheFiles(system, disk, folder, located?.path);
+  if (action === 'clear') return clear(disk, folder, files, located?.path);
+  const contents: Contents = { folder, state: disk.judgeFolder(folder), files };
   return success(request.format === 'json' ? asJson(system, contents) : asText(system, contents));
 }
 
@@ -75,17 +75,17 @@ function runCache(
 interface Contents {
   readonly folder: string;
   readonly state: ReturnType<Disk['judgeFolder']>;
-  readonly kept: readonly Kept[];
+  readonly files: readonly CacheFile[];
 }
 
-function keptIn(
+function listCacheFiles(
   system: System,
   disk: Disk,
   folder: string,
   inventory: string | undefined,
-): readonly Kept[] {
+): readonly CacheFile[] {
   if (disk.judgeFolder(folder) !== 'usable') return [];
-  const entries = entriesIn(disk, folder).map((file): Kept => {
+  const entries = entriesIn(disk, folder).map((file): CacheFile => {
     const entry = openEntry(disk, file.path, system.now());
     if (entry !== undefined) closeEntry(disk, entry);
     return { file, header: entry?.header };
@@ -95,42 +95,42 @@ function keptIn(
     : entries.filter(({ header }) => header?.options.path === inventory);
 }
 
-function asJson(system: System, { folder, state, kept }: Contents): string {
+function asJson(system: System, { folder, state, files }: Contents): string {
   const document = {
     folder,
     state: stateText(state),
-    entries: kept.map((each) => entryJson(system, each)),
-    total: totalSize(kept),
+    entries: files.map((entry) => entryJson(system, entry)),
+    total: totalSize(files),
     limit: folderLimit,
   };
   return `${escapeJson(JSON.stringify(document, undefined, 2))}\n`;
 }
 
-function asText(system: System, { folder, state, kept }: Contents): string {
-  const lines = kept.map((each) => `  ${escapeControls(entryText(system, each))}\n`).join('');
+function asText(system: System, { folder, state, files }: Contents): string {
+  const lines = files.map((entry) => `  ${escapeControls(entryText(system, entry))}\n`).join('');
   const note = state === 'usable' ? '' : ` (${stateText(state)})`;
-  const count = counted(kept.length, 'entry', 'entries');
-  return `${escapeControls(`${folder}${note}`)}\n${lines}${count}, ${sizeText(totalSize(kept))} of at most ${sizeText(folderLimit)}\n`;
+  const count = counted(files.length, 'entry', 'entries');
+  return `${escapeControls(`${folder}${note}`)}\n${lines}${count}, ${sizeText(totalSize(files))} of at most ${sizeText(folderLimit)}\n`;
 }
 
 function stateText(state: Contents['state']): string {
   return typeof state === 'string' ? state : `not used: ${state.unusable}`;
 }
 
-function totalSize(kept: readonly Kept[]): number {
-  return kept.reduce((sum, { file }) => sum + file.size, 0);
+function totalSize(files: readonly CacheFile[]): number {
+  return files.reduce((sum, { file }) => sum + file.size, 0);
 }
 
 function clear(
   disk: Disk,
   folder: string,
-  kept: readonly Kept[],
+  files: readonly CacheFile[],
   inventory: string | undefined,
 ): CommandResult {
   const removed =
     inventory === undefined
       ? clearAll(disk, folder)
-      : kept.map(({ file }) => file).filter(({ path }) => disk.remove(path));
+      : files.map(({ file }) => file).filter(({ path }) => disk.remove(path));
   const total = removed.reduce((sum, { size }) => sum + size, 0);
   return success(
     `removed ${counted(removed.length, 'entry', 'entries')}, ${sizeText(total)}, from ${escapeControls(folder)}\n`,
@@ -144,7 +144,7 @@ function clearAll(disk: Disk, folder: string): readonly FileInFolder[] {
   return clearFolder(disk, folder);
 }
 
-function entryJson(system: System, { file, header }: Kept): object {
+function entryJson(system: System, { file, header }: CacheFile): object {
   if (header === undefined) return { file: file.path, size: file.size, state: 'damaged' };
   const { options, createdAt, timeout, enabledBy, hosts } = header;
   const { path: inventory, compact, tags, services } = options;
@@ -165,7 +165,7 @@ function entryJson(system: System, { file, header }: Kept): object {
   };
 }
 
-function entryText(system: System, { file, header }: Kept): string {
+function entryText(system: System, { file, header }: CacheFile): string {
   if (header === undefined) return `${file.name}: ${sizeText(file.size)}, damaged`;
   const { path, compact, tags, services } = header.options;
   const options = [
@@ -190,9 +190,12 @@ function sizeText(bytes: number): string {
   return `${Number.isInteger(value) ? value : value.toFixed(1)} ${units[step] ?? ''}`;
 }
 
-/** The largest unit of which there are at least two, else seconds. */
+/** Formats a duration in the largest unit that gives a number of at least 2, or in seconds. */
 function durationText(seconds: number): string {
-  const [unit, length] = durationUnits.find(([, each]) => seconds >= 2 * each) ?? ['s', 1];
+  const [unit, length] = durationUnits.find(([, unitSeconds]) => seconds >= 2 * unitSeconds) ?? [
+    's',
+    1,
+  ];
   return `${Math.floor(seconds / length)} ${unit}`;
 }
 

@@ -1,6 +1,6 @@
 /**
- * `doctor [FILE …]`: checks everything around the inventory and reports findings with their fixes.
- * The exit code is 1 if there is an error, and with `--strict` also if there is a warning.
+ * `doctor [FILE …]`: checks the setup around the inventory and reports findings with their fixes.
+ * The exit code is 1 if there is an error or, with `--strict`, a warning.
  */
 import { nodeDisk } from '../../cache/disk.js';
 import { bySubject, examine, examineInventory, examineMachine } from '../../doctor/doctor.js';
@@ -88,7 +88,10 @@ async function runDoctor(system: System, request: DoctorCommandRequest): Promise
   return { exitCode: fails(findings, request) ? 1 : 0, stdout: `${stdout}\n`, stderr: '' };
 }
 
-/** Examines the machine once. The text omits what is fine about each inventory, and repeats no finding. */
+/**
+ * Checks the machine once, and then each inventory. The text output omits an inventory's passed
+ * checks, and prints each problem only once.
+ */
 async function examineSeveral(
   system: System,
   scope: Scope,

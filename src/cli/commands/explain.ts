@@ -1,8 +1,7 @@
 /**
  * `explain HOST [PATH]`: shows where each value of a host comes from and, with a path, which values
- * it overrides and why. With the code of a message instead of a host, explains the code. Hosts
- * whose tags conflict are explained too; the errors are then printed as well, and the exit code is
- * 1.
+ * it overrides and why. `explain CODE` explains a diagnostic code. A host with conflicting tags is
+ * still explained, but the errors are printed too and the exit code is 1.
  */
 import { resolve } from 'node:path';
 import { carriedVariables } from '../../ansible/host-carriers.js';
@@ -106,7 +105,9 @@ export const explainCommand = defineCommand({
   },
 });
 
-/** True for a code, also a misspelled one, but not for a path such as `network/staging`. */
+/**
+ * True for a code, even a misspelled one, but not for an existing path such as `network/staging`.
+ */
 function isAboutCode(system: System, word: string): boolean {
   return (
     Object.hasOwn(codes, word) ||
@@ -140,7 +141,7 @@ async function runExplain(system: System, request: ExplainRequest): Promise<Comm
   if (!isKnown) rejectVariable(host, resolved.names);
   const [resolvedHost] = resolved.hosts;
   const faults = inReadingOrder(loaded.value, [...loaded.diagnostics, ...diagnostics]).filter(
-    (each) => each.severity === 'error',
+    (fault) => fault.severity === 'error',
   );
   if (!isKnown || resolvedHost === undefined) return failure(system, faults, request.colour);
   const layers = layersOf(resolvedHost, resolved.inventory);
@@ -155,20 +156,20 @@ async function runExplain(system: System, request: ExplainRequest): Promise<Comm
     originsAt: loaded.value.workspace.upstreams?.originsAt,
     carrierOf: carrierFinder(loaded.value, host),
   };
-  const ofLeaves = (): string =>
+  const renderLeaves = (): string =>
     request.json
       ? explainJson(host, leaves, path !== undefined, explainContext)
       : explainText(leaves, path !== undefined, explainContext);
   const stdout =
     kind === undefined
-      ? ofLeaves()
+      ? renderLeaves()
       : (request.json ? membershipJson : membershipText)(kind, resolvedHost, resolved.inventory);
   return faults.length === 0
     ? { exitCode: 0, stdout, stderr: notAppliedText(system, loaded.diagnostics, request.colour) }
     : { ...failure(system, faults, request.colour), stdout };
 }
 
-/** Throws a `Misuse` if the word in the position of the host is a path into one of `variables`. */
+/** Throws a `Misuse` if the HOST operand is actually a variable path. */
 function rejectVariable(word: string, variables: readonly string[]): void {
   if (variables.includes(parsePath(word)?.[0] ?? ''))
     throw new Misuse(
@@ -176,7 +177,10 @@ function rejectVariable(word: string, variables: readonly string[]): void {
     );
 }
 
-/** Which groups carry variables of a host: that depends on what all hosts have. */
+/**
+ * Returns a lookup of the group that carries each variable of a host. This requires resolving all
+ * hosts.
+ */
 function carrierFinder(loaded: LoadedInventory, host: string): CarrierOf {
   if (loaded.inventory.ansible.variables === 'hosts') return () => undefined;
   const resolved = resolveHosts(loaded, everything);
@@ -199,13 +203,14 @@ function keysOf(layers: readonly Layer[], path: string): readonly string[] | und
 
 function unknownPath(host: string, path: string, layers: readonly Layer[]): Diagnostic {
   const keys = keysOf(layers, path);
-  const alternatives = nearestKnown(layers, keys ?? []);
+  const alternatives = findMissingKey(layers, keys ?? []);
   return diagnostic(
     'resolve/unknown-selection',
     nowhere,
     `host \`${host}\` has no variable \`${path}\``,
     {
-      help: helpForPath(layers, path, keys) ?? suggestion(alternatives.wanted, alternatives.paths),
+      help:
+        helpForPath(layers, path, keys) ?? suggestion(alternatives.missingPath, alternatives.paths),
     },
   );
 }
@@ -236,16 +241,16 @@ function helpForPath(
 }
 
 /** The path to the first missing key, and the paths of its siblings. */
-function nearestKnown(
+function findMissingKey(
   layers: readonly Layer[],
   keys: readonly string[],
-): { readonly wanted: string; readonly paths: readonly string[] } {
+): { readonly missingPath: string; readonly paths: readonly string[] } {
   for (let depth = 0; depth < keys.length; depth++) {
     const parentKeys = keys.slice(0, depth);
     const children = spelledKeys(layers, parentKeys);
-    const wanted = pathText(keys.slice(0, depth + 1));
+    const missingPath = pathText(keys.slice(0, depth + 1));
     if (!children.includes(keys[depth] ?? ''))
-      return { wanted, paths: children.map((key) => pathText([...parentKeys, key])) };
+      return { missingPath, paths: children.map((key) => pathText([...parentKeys, key])) };
   }
-  return { wanted: pathText(keys), paths: [] };
+  return { missingPath: pathText(keys), paths: [] };
 }

@@ -109,7 +109,7 @@ async function runExports(
     : await listApplied(system, located.path, command);
   if ('diagnostics' in listing) return failure(system, listing.diagnostics, request.colour);
   if (name !== undefined) {
-    const match = listing.exports.find((each) => each.name === name);
+    const match = listing.exports.find((exported) => exported.name === name);
     const printed =
       match === undefined ? unknownName(listing, name) : printOne(listing, match, options, command);
     return typeof printed === 'string'
@@ -120,7 +120,7 @@ async function runExports(
     return {
       exitCode: 0,
       stdout: `${jsonObject(
-        listing.exports.map((each) => [each.name, describeJson(each)]),
+        listing.exports.map((exported) => [exported.name, describeJson(exported)]),
         indented,
         '',
       )}\n`,
@@ -131,7 +131,7 @@ async function runExports(
     stdout:
       listing.exports.length === 0
         ? 'none\n'
-        : listing.exports.map((each) => `${escapeControls(lineOf(each))}\n`).join(''),
+        : listing.exports.map((exported) => `${escapeControls(lineOf(exported))}\n`).join(''),
     stderr: '',
   };
 }
@@ -178,19 +178,19 @@ function unknownName({ span, subject, exports }: Listing, name: string): Diagnos
     help:
       suggestion(
         name,
-        exports.map((each) => each.name),
+        exports.map((exported) => exported.name),
       ) ?? (exports.length === 0 ? 'there are no exports' : undefined),
   });
 }
 
 function printOne(
   { span }: Listing,
-  shown: ExportView,
+  view: ExportView,
   { json, raw }: ExportsOptions,
   command: CommandFor,
 ): string | Diagnostic {
-  const { name, value } = shown;
-  if (!json && !raw) return `${escapeControls(valueText(shown))}\n`;
+  const { name, value } = view;
+  if (!json && !raw) return `${escapeControls(valueText(view))}\n`;
   if (value === undefined || !isKnown(value)) {
     return diagnostic(
       'state/not-applied',
@@ -207,12 +207,12 @@ function printOne(
     : plainJson(value, oneLine, '');
 }
 
-function lineOf(shown: ExportView): string {
-  return `${shown.name}: ${typeText(shown.type)} = ${valueText(shown)}`;
+function lineOf(view: ExportView): string {
+  return `${view.name}: ${typeText(view.type)} = ${valueText(view)}`;
 }
 
-function valueText(shown: ExportView): string {
-  const { value, sensitive } = shown;
+function valueText(view: ExportView): string {
+  const { value, sensitive } = view;
   if (value === undefined || !isKnown(value)) return `(${unknownReason(value)})`;
   return shownValue({ value, sensitive });
 }
@@ -224,9 +224,9 @@ function unknownReason(value: Node | undefined): string {
     : 'known after upstream apply';
 }
 
-function describeJson(shown: ExportView): string {
-  const { type, value } = shown;
-  const sensitive = hasSecrets(shown) || (value !== undefined && holdsSensitive(value));
+function describeJson(view: ExportView): string {
+  const { type, value } = view;
+  const sensitive = hasSecrets(view) || (value !== undefined && holdsSensitive(value));
   const inner = '    ';
   return jsonObject(
     [
@@ -241,7 +241,7 @@ function describeJson(shown: ExportView): string {
   );
 }
 
-/** The JSON of a value for programs other than Ansible: what is unsafe to it is text to them. */
+/** Serializes a value for programs other than Ansible, with unsafe values as plain strings. */
 function plainJson(value: Node, style: JsonStyle, indent: string): string {
   return nodeToJson(withoutUnsafe(value), style, indent);
 }

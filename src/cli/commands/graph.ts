@@ -74,7 +74,7 @@ export const graphCommand = defineCommand({
     ),
 });
 
-/** Which hosts `graph` is about, and how it draws them. */
+/** The hosts that `graph` draws, and the output format. */
 interface GraphRequest extends CommandRequest, Selection {
   readonly format: 'text' | 'mermaid' | 'dot' | 'svg' | 'json';
 }
@@ -110,14 +110,14 @@ async function runGraph(
   if ('error' in located) return failure(system, [located.error], request.colour);
   const resolution = await resolveApplied(system, located.path, request);
   if (!resolution.valid) return failure(system, resolution.diagnostics, request.colour);
-  const drawn = await draw(system, request, options, resolution);
-  if (typeof drawn !== 'string')
-    return 'exitCode' in drawn ? drawn : failure(system, [drawn], request.colour);
+  const drawing = await draw(system, request, options, resolution);
+  if (typeof drawing !== 'string')
+    return 'exitCode' in drawing ? drawing : failure(system, [drawing], request.colour);
   const stderr = notAppliedText(system, resolution.diagnostics, request.colour);
   return await writeOutput(
     system,
     { ...options, colour: request.colour, origin: originOf(resolution.loaded) },
-    { exitCode: 0, stdout: drawn, stderr },
+    { exitCode: 0, stdout: drawing, stderr },
   );
 }
 
@@ -134,8 +134,8 @@ async function draw(
   const unknown = (message: string, help: string | undefined): Diagnostic =>
     diagnostic('resolve/unknown-selection', nowhere, message, { help });
   const focus: Focus[] = [];
-  for (const written of options.focus) {
-    const matches = findFocus(written, resolved, read);
+  for (const focusName of options.focus) {
+    const matches = findFocus(focusName, resolved, read);
     if ('fault' in matches) return unknown(matches.fault, matches.help);
     focus.push(...matches);
   }

@@ -105,7 +105,7 @@ export const hostsCommand = defineCommand({
     ),
 });
 
-/** Which hosts `hosts` is about, and how it prints them. */
+/** The hosts that `hosts` lists, and the output format. */
 interface HostsRequest extends CommandRequest, Selection {
   readonly strict: boolean;
   readonly format: 'names' | HostListFormat;
@@ -134,27 +134,27 @@ async function runHosts(
   if (isMisplaced(system, request, pattern)) throw new MisplacedInventory(pattern);
   if ('error' in located) return failure(system, [located.error], request.colour);
   const { value: loaded, diagnostics } = await loadApplied(system, located.path);
-  const chosen = chooseHosts(system, loaded, request, options);
-  const allDiagnostics = inReadingOrder(loaded, [...diagnostics, ...chosen.diagnostics]);
+  const matches = chooseHosts(system, loaded, request, options);
+  const allDiagnostics = inReadingOrder(loaded, [...diagnostics, ...matches.diagnostics]);
   if (hasErrors(allDiagnostics))
     return failure(
       system,
       allDiagnostics.filter((diagnostic) => diagnostic.severity === 'error'),
       request.colour,
     );
-  const { text, leftOut } = render(chosen, request, options);
-  const warnings = [...chosen.warnings, ...leftOutMessages(leftOut, loaded)];
-  const nobody =
-    chosen.hosts.length === 0 && chosen.isAsked ? 'inventory-script: no hosts match\n' : '';
-  const isAboutValues = options.where !== undefined || request.format !== 'names';
+  const { text, leftOut } = render(matches, request, options);
+  const warnings = [...matches.warnings, ...omissionWarnings(leftOut, loaded)];
+  const noMatchMessage =
+    matches.hosts.length === 0 && matches.isFiltered ? 'inventory-script: no hosts match\n' : '';
+  const usesValues = options.where !== undefined || request.format !== 'names';
   const stderr =
-    (isAboutValues ? notAppliedText(system, diagnostics, request.colour) : '') +
+    (usesValues ? notAppliedText(system, diagnostics, request.colour) : '') +
     diagnosticsText(system, warnings, request.colour) +
-    nobody;
+    noMatchMessage;
   return await writeOutput(
     system,
     { ...options, colour: request.colour, origin: originOf(loaded) },
-    { exitCode: nobody === '' ? 0 : 1, stdout: text, stderr },
+    { exitCode: noMatchMessage === '' ? 0 : 1, stdout: text, stderr },
   );
 }
 
@@ -168,14 +168,14 @@ function checkOptions({ columns, port, where }: HostsOptions): void {
   }
 }
 
-interface Chosen {
+interface HostMatches {
   readonly resolved: ResolvedInventory;
   /** In the order of the pattern. */
   readonly hosts: readonly ResolvedHost[];
-  /** What Ansible makes of all hosts. */
+  /** Returns the inventory as Ansible would read it. */
   readonly read: () => ReadInventory;
   /** True if there is a filter, so that the result may be empty. */
-  readonly isAsked: boolean;
+  readonly isFiltered: boolean;
   readonly diagnostics: readonly Diagnostic[];
   /** Warnings about the filters. */
   readonly warnings: readonly Diagnostic[];
@@ -187,13 +187,13 @@ function chooseHosts(
   loaded: LoadedInventory,
   request: HostsRequest,
   options: HostsOptions,
-): Chosen {
+): HostMatches {
   const { pattern, limit, where } = options;
   const selection = { hosts: request.hosts, tags: request.tags, services: request.services };
   const selected = resolveHosts(loaded, selection);
   const hasPattern = pattern !== undefined || limit !== undefined;
-  const isWhole = request.hosts.length + request.tags.length + request.services.length === 0;
-  const fullOutcome = isWhole || !hasPattern ? selected : resolveHosts(loaded, everything);
+  const selectsAll = request.hosts.length + request.tags.length + request.services.length === 0;
+  const fullOutcome = selectsAll || !hasPattern ? selected : resolveHosts(loaded, everything);
   const resolved = fullOutcome.value;
   let cached: ReadInventory | undefined;
   const read = (): ReadInventory => (cached ??= readBack(resolved));
@@ -202,32 +202,32 @@ function chooseHosts(
     ...(fullOutcome === selected ? [] : fullOutcome.diagnostics),
   ];
   const warnings: Diagnostic[] = [];
-  const isFine = loaded.sound && !hasErrors(diagnostics);
-  const note = <T>(outcome: Outcome<T>): T => {
+  const isValid = loaded.sound && !hasErrors(diagnostics);
+  const collect = <T>(outcome: Outcome<T>): T => {
     for (const diagnostic of outcome.diagnostics)
       (diagnostic.severity === 'error' ? diagnostics : warnings).push(diagnostic);
     return outcome.value;
   };
   const byName = new Map(selected.value.hosts.map((host) => [host.host.name, host]));
   let names: readonly string[] = [...byName.keys()];
-  if (hasPattern && isFine) {
+  if (hasPattern && isValid) {
     const limits = limit === undefined ? [] : limitPatterns(system, limit, diagnostics);
     const first =
       pattern === undefined
         ? resolved.hosts.map(({ host }) => host.name)
-        : note(matchHosts(read(), splitPattern(asked('PATTERN', pattern))));
+        : collect(matchHosts(read(), splitPattern(argumentSource('PATTERN', pattern))));
     const limitedNames =
-      limits.length === 0 ? undefined : new Set(note(matchHosts(read(), limits)));
+      limits.length === 0 ? undefined : new Set(collect(matchHosts(read(), limits)));
     names = first.filter((name) => byName.has(name) && limitedNames?.has(name) !== false);
   }
   let hosts = names.flatMap((name) => byName.get(name) ?? []);
   if (request.services.length > 0) hosts = hosts.filter((host) => host.services.length > 0);
-  if (where !== undefined && isFine && !hasErrors(diagnostics))
+  if (where !== undefined && isValid && !hasErrors(diagnostics))
     hosts = [
-      ...note(
+      ...collect(
         hostsWhere(
           { ...resolved, hosts },
-          asked('--where', where),
+          argumentSource('--where', where),
           loaded.inventory.ansible.strict || request.strict,
         ),
       ),
@@ -236,14 +236,14 @@ function chooseHosts(
     resolved,
     hosts,
     read,
-    isAsked: hasPattern || !isWhole || where !== undefined,
+    isFiltered: hasPattern || !selectsAll || where !== undefined,
     diagnostics,
     warnings,
   };
 }
 
-/** Makes a command-line text a source, so that messages can point into it. */
-function asked(name: string, text: string): Spanned<string> {
+/** Wraps a command-line argument in a `Source`, so that messages can point into it. */
+function argumentSource(name: string, text: string): Spanned<string> {
   const source: Source = { path: name.startsWith('--') ? name : `--${name}`, name, text };
   return { value: text, span: { source, start: 0, end: text.length } };
 }
@@ -254,7 +254,7 @@ function limitPatterns(
   limit: string,
   diagnostics: Diagnostic[],
 ): readonly Spanned<string>[] {
-  return splitPattern(asked('--limit', limit)).flatMap((pattern) => {
+  return splitPattern(argumentSource('--limit', limit)).flatMap((pattern) => {
     if (!pattern.value.startsWith('@')) return [pattern];
     const name = pattern.value.slice(1);
     const path = resolve(system.cwd, name);
@@ -279,7 +279,7 @@ function limitPatterns(
 }
 
 function render(
-  { resolved, read, hosts }: Chosen,
+  { resolved, read, hosts }: HostMatches,
   { format }: HostsRequest,
   { columns, port, variables, output }: HostsOptions,
 ): HostList {
@@ -305,8 +305,8 @@ function render(
   });
 }
 
-/** One warning for each reason. */
-function leftOutMessages(
+/** Creates one warning for each reason why hosts were omitted. */
+function omissionWarnings(
   leftOut: readonly LeftOut[],
   { inventory }: LoadedInventory,
 ): readonly Diagnostic[] {

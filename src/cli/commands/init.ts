@@ -1,10 +1,10 @@
 /**
  * `init [DIR]`: creates an inventory, an `ansible.cfg` that makes plays stop if the inventory
- * fails, and a `.gitignore`. It does not ask questions or overwrite files: existing files are kept
- * and reported, missing ones are created. An existing `.gitignore` belongs to the user: next to a
- * new inventory, the missing lines are printed, which is not a failure. If ansible-lint is
- * configured, the inventory is added to its `exclude_paths`. The exit code is 1 unless the
- * inventory is new and both inventory and settings are in place afterwards.
+ * fails, and a `.gitignore`. It never asks questions or overwrites files: existing files are kept
+ * and reported. If a `.gitignore` already exists next to a new inventory, the lines that it lacks
+ * are printed, which does not count as a failure. If ansible-lint is configured, the inventory is
+ * added to its `exclude_paths`. The exit code is 0 only if the inventory was created and all
+ * settings are in place.
  */
 import { join, resolve } from 'node:path';
 import { displayName } from '../../text/display-name.js';
@@ -53,7 +53,7 @@ const inventoryNames = ['inventory.yaml', 'inventory.yml'] as const;
 const configName = 'ansible.cfg';
 const ignoreName = '.gitignore';
 
-/** `init --link`: where an inventory exists, nothing but the link is made. */
+/** `init --link`: if an inventory already exists, only the link is created. */
 export async function runInitWithLink(
   system: System,
   scriptPath: string,
@@ -87,27 +87,27 @@ export async function runInit(system: System, directory = '.'): Promise<TextResu
       : 'kept';
   const config = write(system, join(folder, configName), starterConfig, 0o644);
   const ignore = write(system, join(folder, ignoreName), starterIgnore, 0o644);
-  const shown = (name: string): string =>
+  const nameOf = (name: string): string =>
     escapeControls(displayName(system.cwd, join(folder, name)));
-  const inventoryName = shown(existing ?? inventoryNames[0]);
+  const inventoryName = nameOf(existing ?? inventoryNames[0]);
   const notes = [
     ...describe(inventoryName, inventory, 'it was not changed'),
     ...(isConfigComplete(system, folder, config)
       ? []
       : describe(
-          shown(configName),
+          nameOf(configName),
           config,
           'add the line `any_unparsed_is_failed = true` to its section `[inventory]`',
         )),
-    ...(ignore === 'kept' ? [] : describe(shown(ignoreName), ignore, '')),
+    ...(ignore === 'kept' ? [] : describe(nameOf(ignoreName), ignore, '')),
   ];
-  const fates = [
+  const results = [
     [inventoryName, inventory],
-    [shown(configName), config],
-    [shown(ignoreName), ignore],
+    [nameOf(configName), config],
+    [nameOf(ignoreName), ignore],
   ] as const;
   const inventoryPath = join(folder, existing ?? inventoryNames[0]);
-  const lint = isOurs(system, inventoryPath)
+  const lint = isInventoryScriptFile(system, inventoryPath)
     ? await excludeFromLint(system, inventoryPath)
     : undefined;
   if (lint?.failure !== undefined) {
@@ -116,11 +116,11 @@ export async function runInit(system: System, directory = '.'): Promise<TextResu
       `\`${name}\` cannot be changed: ${lint.failure}; add to it: exclude_paths: [${escapeControls(lint.added)}]`,
     );
   }
-  const written = fates.flatMap(([name, fate]) => (fate === 'written' ? name : []));
+  const createdFiles = results.flatMap(([name, result]) => (result === 'written' ? name : []));
   return {
     exitCode: notes.length === 0 ? 0 : 1,
     stdout:
-      written.map((name) => `wrote ${name}\n`).join('') +
+      createdFiles.map((name) => `wrote ${name}\n`).join('') +
       (lint === undefined || lint.failure !== undefined
         ? ''
         : `added ${escapeControls(lint.added)} to exclude_paths in ${escapeControls(displayName(system.cwd, lint.settings))}\n`) +
@@ -131,8 +131,8 @@ export async function runInit(system: System, directory = '.'): Promise<TextResu
   };
 }
 
-/** Whether a file is an inventory of this format, and not Ansible's own. */
-function isOurs(system: System, path: string): boolean {
+/** Whether a file is an inventory-script inventory rather than a native Ansible one. */
+function isInventoryScriptFile(system: System, path: string): boolean {
   const read = system.readFile(path);
   return 'bytes' in read && new TextDecoder().decode(read.bytes).includes('inventory-script');
 }
@@ -143,18 +143,18 @@ function write(system: System, path: string, text: string, mode: number): Starte
   return failure.failure === 'exists' ? 'kept' : { failure: failure.detail };
 }
 
-function describe(name: string, fate: StarterResult, advice: string): string[] {
-  if (fate === 'written') return [];
+function describe(name: string, result: StarterResult, advice: string): string[] {
+  if (result === 'written') return [];
   return [
-    fate === 'kept'
+    result === 'kept'
       ? `\`${name}\` already exists; ${advice}`
-      : `\`${name}\` cannot be written: ${fate.failure}`,
+      : `\`${name}\` cannot be written: ${result.failure}`,
   ];
 }
 
 /** True if an existing `ansible.cfg` already contains the setting. */
-function isConfigComplete(system: System, folder: string, fate: StarterResult): boolean {
-  if (fate !== 'kept') return false;
+function isConfigComplete(system: System, folder: string, result: StarterResult): boolean {
+  if (result !== 'kept') return false;
   const read = system.readFile(join(folder, configName));
   if ('failure' in read) return false;
   let section = '';

@@ -46,7 +46,7 @@ export const lintCommand = defineCommand({
       scope: scopeOf(context, options),
       fix: options.fix,
       dryRun: options['dry-run'],
-      consumers: options.consumers.map((written) => folderAt(context.system, written)),
+      consumers: options.consumers.map((argument) => folderAt(context.system, argument)),
     };
     if (options['dry-run'] && !options.fix) throw new Misuse('--dry-run requires --fix');
     if (options.fix && options.watch) throw new Misuse('--fix and --watch cannot be used together');
@@ -57,9 +57,9 @@ export const lintCommand = defineCommand({
   },
 });
 
-function folderAt(system: System, written: string): string {
-  const path = resolve(system.cwd, written);
+function folderAt(system: System, argument: string): string {
+  const path = resolve(system.cwd, argument);
   if (system.kindOf(path) !== 'folder')
-    throw new Misuse(`--consumers expects a folder, got ${JSON.stringify(written)}`);
+    throw new Misuse(`--consumers expects a folder, got ${JSON.stringify(argument)}`);
   return path;
 }

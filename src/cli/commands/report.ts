@@ -92,7 +92,7 @@ async function runReport(
   if (output === '') throw new Misuse('expected a name, got an empty string');
   const located = locateInventory(system, request, true);
   if ('error' in located) return failure(system, [located.error], request.colour);
-  const availability = output === '-' ? 'free' : placeAt(system, output, force);
+  const availability = output === '-' ? 'free' : checkOutputPath(system, output, force);
   if (typeof availability !== 'string') return failure(system, [availability], request.colour);
   const resolution = await validateApplied(system, located.path, request);
   const { diagnostics, loaded } = resolution;
@@ -169,15 +169,15 @@ async function writePages(
   force: boolean,
 ): Promise<readonly Diagnostic[]> {
   const obstacles = pages
-    .map(({ output }) => placeAt(system, output, force))
+    .map(({ output }) => checkOutputPath(system, output, force))
     .filter((availability) => typeof availability !== 'string');
   if (obstacles.length > 0) return obstacles;
   for (const { output, text, origin } of pages) {
-    const noFolder = system.makeFolder(dirname(resolve(system.cwd, output)));
+    const folderError = system.makeFolder(dirname(resolve(system.cwd, output)));
     const fault =
-      noFolder === undefined
+      folderError === undefined
         ? await writeText(system, output, text, { force: true, origin })
-        : notWritten(system, output, noFolder.detail);
+        : notWritten(system, output, folderError.detail);
     if (fault !== undefined) return [fault];
   }
   return [];
@@ -195,7 +195,7 @@ async function reportedOf(
     states: loaded.workspace.upstreams?.states,
     originsAt: loaded.workspace.upstreams?.originsAt,
     exports: loaded.exports,
-    ownState: await ownApplied(system, loaded),
+    ownState: await readOwnState(system, loaded),
     diagnostics,
     nameOf: (path) => displayName(system.cwd, path),
   };
@@ -206,7 +206,7 @@ function digester(system: System): (text: string) => string {
   return (text) => Buffer.from(system.machine().sha256(text), 'hex').toString('base64');
 }
 
-/** Errors and missing states; other warnings are only on the page. */
+/** Formats errors and warnings about missing states. Other warnings appear only on the page. */
 function problemsText(
   system: System,
   diagnostics: readonly Diagnostic[],
@@ -219,7 +219,7 @@ function problemsText(
 }
 
 /** The state of the inventory itself, which only inventories with exports have. */
-async function ownApplied(
+async function readOwnState(
   system: System,
   { workspace, exports }: LoadedInventory,
 ): ReturnType<typeof readApplied> {
@@ -244,7 +244,7 @@ async function readApplied(
       digest !==
         sourceDigest(
           system,
-          exports.map((each) => ({ ...each, waits: undefined })),
+          exports.map((exported) => ({ ...exported, waits: undefined })),
         ),
   };
 }
@@ -257,7 +257,7 @@ function summary({ resolved, loaded, diagnostics }: Resolution): string {
 }
 
 /** Whether the output file exists, and if so, whether it can be replaced. */
-function placeAt(
+function checkOutputPath(
   system: System,
   output: string,
   force: boolean,

@@ -1,6 +1,6 @@
 /**
- * `schema [KIND]`: prints a JSON Schema of the format for editors. With an inventory, the schema
- * includes the names that it defines, as far as they can be read.
+ * `schema [KIND]`: prints a JSON Schema of the format for editors. If an inventory is specified,
+ * the schema includes all names that can be read from it.
  */
 import type { CommandRequest } from '../arguments/context.js';
 import { locateInventory } from '../inventory/locate.js';
@@ -43,29 +43,29 @@ const kinds = {
 type SchemaKind = keyof typeof kinds;
 
 function runSchema(system: System, request: CommandRequest, kind: SchemaKind): CommandResult {
-  if (request.file === undefined) return printed(jsonSchema(kinds[kind]));
+  if (request.file === undefined) return schemaResult(jsonSchema(kinds[kind]));
   const located = locateInventory(system, request);
   if ('error' in located) return failure(system, [located.error], request.colour);
   const { value: loaded, diagnostics } = loadInventory(system, located.path);
   if (loaded.workspace.files.length === 0) return failure(system, diagnostics, request.colour);
-  return printed(jsonSchema(kinds[kind], namesOf(loaded)));
+  return schemaResult(jsonSchema(kinds[kind], namesOf(loaded)));
 }
 
-function printed(schema: object): CommandResult {
+function schemaResult(schema: object): CommandResult {
   return { exitCode: 0, stdout: `${JSON.stringify(schema, null, 2)}\n`, stderr: '' };
 }
 
 function namesOf({ inventory, workspace, declarations }: LoadedInventory): SchemaNames {
   const components = [...inventory.services.values()].map((service) => service.components);
-  const named = (
-    of: (typeof components)[number]['binaries' | 'configs' | 'processes'][],
-  ): string[] => [...new Set(of.flatMap((each) => each.map(({ name }) => name)))];
+  const uniqueNames = (
+    lists: (typeof components)[number]['binaries' | 'configs' | 'processes'][],
+  ): string[] => [...new Set(lists.flatMap((list) => list.map(({ name }) => name)))];
   return {
     tags: [...inventory.tags.keys()],
     services: [...inventory.services.keys()],
-    binaries: named(components.map((component) => component.binaries)),
-    configs: named(components.map((component) => component.configs)),
-    processes: named(components.map((component) => component.processes)),
+    binaries: uniqueNames(components.map((component) => component.binaries)),
+    configs: uniqueNames(components.map((component) => component.configs)),
+    processes: uniqueNames(components.map((component) => component.processes)),
     types: [...((declarations?.types ?? workspace.upstreams?.types)?.names() ?? [])],
     variables: (declarations?.variables.variables ?? []).map(({ keys, type, required }) => ({
       keys,

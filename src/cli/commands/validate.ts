@@ -108,7 +108,7 @@ async function validateSeveral(
       inventories,
       paths.map((path) => reportOf(nameOf(path), validate(path), strict)),
     );
-  // A clash is reported in the later inventory, so those that a change does not affect come first.
+  // A clash is reported in the later of two inventories, so the unaffected ones come first.
   const affected = new Set(paths);
   const unaffected = allPaths.filter((path) => !affected.has(path));
   const validated = [...unaffected, ...paths].map((path) => ({

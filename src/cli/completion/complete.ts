@@ -1,8 +1,8 @@
 /**
- * Completes the word at the cursor: `inventory-script __complete SHELL WORD…`, with the words up to
- * the cursor, starting with the program's own name. The first line of the output says what to offer
- * if no candidate matches: `files`, `folders` or `nothing`. Each other line is a candidate, a tab
- * and its description. Never fails and prints nothing else.
+ * Implements `inventory-script __complete SHELL WORD…`, which completes the word at the cursor. The
+ * words run from the program's name up to the cursor. The first line of the output is the fallback
+ * if no candidate matches: `files`, `folders` or `nothing`. Each following line has a candidate, a
+ * tab and a description. Never fails and prints nothing else.
  */
 import { basename, resolve } from 'node:path';
 import { codes } from '../../diagnostics/codes.js';
@@ -23,7 +23,7 @@ interface ShellWord {
 }
 
 interface ShellOffer {
-  readonly otherwise: 'files' | 'folders' | 'nothing';
+  readonly fallback: 'files' | 'folders' | 'nothing';
   readonly candidates: readonly ShellWord[];
 }
 
@@ -38,19 +38,19 @@ interface ShellContext {
   readonly system: System;
   readonly scriptPath: string;
   readonly usages: readonly CommandUsage[];
-  /** The command without a name, until one is named. */
+  /** The command on the line, or the unnamed default command if there is none yet. */
   readonly usage: CommandUsage;
   readonly file: string | undefined;
   /** The operands of the command so far. */
   readonly operandCount: number;
-  readonly used: ReadonlySet<string>;
+  readonly usedFlags: ReadonlySet<string>;
   /** The flag whose value is being completed. */
-  readonly open: NamedFlag | undefined;
+  readonly pendingFlag: NamedFlag | undefined;
 }
 
-const nothing: ShellOffer = { otherwise: 'nothing', candidates: [] };
+const nothing: ShellOffer = { fallback: 'nothing', candidates: [] };
 
-/** The answer for `words`, of which the last one is completed; '' if there is no answer. */
+/** Completes the last of `words`, and returns the output for the shell script. */
 export function complete(
   system: System,
   words: readonly string[],
@@ -59,39 +59,39 @@ export function complete(
 ): string {
   const [name = '', ...typed] = words;
   const current = typed.pop() ?? '';
-  const executed = /\.ya?ml$/.test(basename(name)) ? name : undefined;
-  const context = { system, scriptPath, usages, ...readWords(usages, typed, executed) };
-  const { otherwise, candidates } = offer(context, current);
+  const executedInventory = /\.ya?ml$/.test(basename(name)) ? name : undefined;
+  const context = { system, scriptPath, usages, ...readWords(usages, typed, executedInventory) };
+  const { fallback, candidates } = offer(context, current);
   const lines = candidates.map(({ word, description }) =>
     description === undefined ? word : `${word}\t${description}`,
   );
-  return [otherwise, ...lines].map((line) => `${line}\n`).join('');
+  return [fallback, ...lines].map((line) => `${line}\n`).join('');
 }
 
 function readWords(
   usages: readonly CommandUsage[],
   words: readonly string[],
-  executed: string | undefined,
-): Pick<ShellContext, 'usage' | 'file' | 'operandCount' | 'used' | 'open'> {
+  executedInventory: string | undefined,
+): Pick<ShellContext, 'usage' | 'file' | 'operandCount' | 'usedFlags' | 'pendingFlag'> {
   const program = usages.find(({ name }) => name === '');
   if (program === undefined) throw new Error('the command without a name is missing');
   let usage = program;
-  let file = executed;
+  let file = executedInventory;
   let operandCount = 0;
-  let open: NamedFlag | undefined;
-  const used = new Set<string>();
+  let pendingFlag: NamedFlag | undefined;
+  const usedFlags = new Set<string>();
   for (const word of words) {
-    if (open !== undefined) {
-      if (open.name === 'inventory') file = word;
-      open = undefined;
+    if (pendingFlag !== undefined) {
+      if (pendingFlag.name === 'inventory') file = word;
+      pendingFlag = undefined;
     } else if (word.startsWith('-')) {
-      const [written = '', value] = word.split('=');
-      const named = flagAs(usages, usage, written);
+      const [spelling = '', value] = word.split('=');
+      const named = findFlag(usages, usage, spelling);
       if (named === undefined) continue;
       const { name, flag } = named;
-      if (flag.kind !== 'names' && flag.kind !== 'texts') used.add(name);
+      if (flag.kind !== 'names' && flag.kind !== 'texts') usedFlags.add(name);
       if (name === 'inventory' && value !== undefined) file = value;
-      open = flag.kind === 'switch' || value !== undefined ? undefined : named;
+      pendingFlag = flag.kind === 'switch' || value !== undefined ? undefined : named;
     } else {
       const command = usage === program ? usages.find(({ name }) => name === word) : undefined;
       if (command !== undefined) usage = command;
@@ -101,33 +101,33 @@ function readWords(
       }
     }
   }
-  return { usage, file, operandCount, used, open };
+  return { usage, file, operandCount, usedFlags, pendingFlag };
 }
 
 /** The flag with this spelling, as defined by the command or else by another one. */
-function flagAs(
+function findFlag(
   usages: readonly CommandUsage[],
   usage: CommandUsage,
-  written: string,
+  spelling: string,
 ): NamedFlag | undefined {
   for (const [name, flag] of [...flagsOf(usage), ...knownFlags(usages)])
-    if (written === `--${name}` || (flag.short !== undefined && written === `-${flag.short}`))
+    if (spelling === `--${name}` || (flag.short !== undefined && spelling === `-${flag.short}`))
       return { name, flag };
   return undefined;
 }
 
 function offer(context: ShellContext, current: string): ShellOffer {
-  const { usages, usage, open, used } = context;
-  if (open !== undefined) return offerFlagValue(context, open, current, '');
+  const { usages, usage, pendingFlag, usedFlags } = context;
+  if (pendingFlag !== undefined) return offerFlagValue(context, pendingFlag, current, '');
   const [, name, value] = /^(--[\w-]+)=(.*)$/.exec(current) ?? [];
-  const assigned = name === undefined ? undefined : flagAs(usages, usage, name);
+  const assigned = name === undefined ? undefined : findFlag(usages, usage, name);
   if (assigned !== undefined && assigned.flag.kind !== 'switch' && value !== undefined)
     return offerFlagValue(context, assigned, value, `--${assigned.name}=`);
   if (current.startsWith('-')) {
-    const unusedFlags = [...flagsOf(usage)].filter(([flag]) => !used.has(flag));
+    const unusedFlags = [...flagsOf(usage)].filter(([flag]) => !usedFlags.has(flag));
     return {
-      otherwise: 'nothing',
-      candidates: fitting(
+      fallback: 'nothing',
+      candidates: matchPrefix(
         unusedFlags.map(([flag, { description }]) => ({ word: `--${flag}`, description })),
         current,
       ),
@@ -138,8 +138,8 @@ function offer(context: ShellContext, current: string): ShellOffer {
       .filter((command) => command.name !== '')
       .map((command) => ({ word: command.name, description: command.summary }));
     return {
-      otherwise: context.file === undefined ? 'files' : 'nothing',
-      candidates: fitting(named, current),
+      fallback: context.file === undefined ? 'files' : 'nothing',
+      candidates: matchPrefix(named, current),
     };
   }
   return offerOperand(context, current);
@@ -151,25 +151,25 @@ function offerOperand(context: ShellContext, current: string): ShellOffer {
   const { values, offers } = operand;
   if (values === undefined) return offerValue(context, offers, current, '');
   const words = Object.entries(values).map(([word, description]) => ({ word, description }));
-  return { otherwise: 'nothing', candidates: fitting(words, current) };
+  return { fallback: 'nothing', candidates: matchPrefix(words, current) };
 }
 
-/** Completes the value of a flag; `before` is the text before it in the same word. */
+/** Completes the value of a flag; `prefix` is the text before it in the same word. */
 function offerFlagValue(
   context: ShellContext,
   { name, flag }: NamedFlag,
   current: string,
-  before: string,
+  prefix: string,
 ): ShellOffer {
   if (flag.kind === 'switch') return nothing;
   if (flag.kind === 'choice') {
     // The choices of another command do not apply here.
     const choices = flagsOf(context.usage).has(name) ? flag.choices : [];
-    return offerWords(choices, current, before);
+    return offerWords(choices, current, prefix);
   }
   return flag.kind === 'names'
-    ? offerListed(context, flag.offers, current, before)
-    : offerValue(context, flag.offers, current, before);
+    ? offerListed(context, flag.offers, current, prefix)
+    : offerValue(context, flag.offers, current, prefix);
 }
 
 /** Completes the last of several comma-separated names, without repeating names. */
@@ -177,83 +177,83 @@ function offerListed(
   context: ShellContext,
   offers: Offered | undefined,
   current: string,
-  before: string,
+  prefix: string,
 ): ShellOffer {
   const lead = /^.*,/.exec(current)?.[0] ?? '';
   const chosen = typeof offers === 'string' ? lead.split(',') : [];
-  const { otherwise, candidates } = offerValue(
+  const { fallback, candidates } = offerValue(
     context,
     offers,
     current.slice(lead.length),
-    before + lead,
+    prefix + lead,
   );
   const isChosen = (word: string): boolean =>
-    chosen.includes(word.slice(before.length + lead.length));
-  return { otherwise, candidates: candidates.filter(({ word }) => !isChosen(word)) };
+    chosen.includes(word.slice(prefix.length + lead.length));
+  return { fallback, candidates: candidates.filter(({ word }) => !isChosen(word)) };
 }
 
 function offerValue(
   context: ShellContext,
   offers: Offered | undefined,
   current: string,
-  before: string,
+  prefix: string,
 ): ShellOffer {
   switch (offers) {
     case undefined:
       return nothing;
     case 'files':
     case 'folders':
-      return { otherwise: offers, candidates: [] };
+      return { fallback: offers, candidates: [] };
     case 'revisions': {
       const { system } = context;
       const words = revisionsAround(system, system.cwd);
-      return { ...offerWords(words, current, before), otherwise: 'files' };
+      return { ...offerWords(words, current, prefix), fallback: 'files' };
     }
     case 'commands':
       return offerWords(
         context.usages.map(({ name }) => name).filter((name) => name !== ''),
         current,
-        before,
+        prefix,
       );
     case 'groups':
-      return offerWords(groupsOf(namesFor(context)), current, before);
+      return offerWords(groupsOf(namesFor(context)), current, prefix);
     case 'pattern': {
       const names = namesFor(context);
       const lead = /^(?:.*[,:])?[&!]?/.exec(current)?.[0] ?? '';
       const words = [...groupsOf(names), ...names.hosts];
-      return offerWords(words, current.slice(lead.length), before + lead);
+      return offerWords(words, current.slice(lead.length), prefix + lead);
     }
     case 'members': {
       const { hosts, tags, services } = namesFor(context);
-      return offerWords([...new Set([...tags, ...services, ...hosts])], current, before);
+      return offerWords([...new Set([...tags, ...services, ...hosts])], current, prefix);
     }
     case 'hosts-or-codes':
       return offerWords(
         current.includes('/') ? Object.keys(codes) : namesFor(context).hosts,
         current,
-        before,
+        prefix,
       );
     case 'hosts':
     case 'tags':
     case 'services':
     case 'exports':
-      return offerWords(namesFor(context)[offers], current, before);
+      return offerWords(namesFor(context)[offers], current, prefix);
     default:
-      return offerWords(offers, current, before);
+      return offerWords(offers, current, prefix);
   }
 }
 
-function offerWords(words: readonly string[], current: string, before: string): ShellOffer {
+function offerWords(words: readonly string[], current: string, prefix: string): ShellOffer {
   return {
-    otherwise: 'nothing',
-    candidates: fitting(
-      words.map((word) => ({ word: before + word })),
-      before + current,
+    fallback: 'nothing',
+    candidates: matchPrefix(
+      words.map((word) => ({ word: prefix + word })),
+      prefix + current,
     ),
   };
 }
 
-/** The groups that tags and services make, and those that Ansible has. */
+/** The groups of all tags and services, plus Ansible's built-in groups. */
 function groupsOf({ tags, services }: KnownNames): readonly string[] {
   return ['all', 'ungrouped', ...tags.map(safeName), ...services.map((name) => serviceGroup(name))];
 }
@@ -276,7 +276,7 @@ function namesFor({ system, file, scriptPath }: ShellContext): KnownNames {
   return 'path' in located ? namesIn(system, resolve(system.cwd, located.path)) : noNames;
 }
 
-function fitting(candidates: readonly ShellWord[], current: string): readonly ShellWord[] {
+function matchPrefix(candidates: readonly ShellWord[], current: string): readonly ShellWord[] {
   return candidates.filter(
     ({ word }) => word.startsWith(current) && !/\s/.test(word) && !isUnsafe(word),
   );

@@ -27,11 +27,11 @@ export function namesIn(system: System, path: string): KnownNames {
 function scanAll(
   system: System,
   path: string,
-  seen: Set<string>,
+  visited: Set<string>,
 ): readonly ScannedNames[] | undefined {
   const real = system.realPath(path);
-  if (seen.has(real)) return [];
-  seen.add(real);
+  if (visited.has(real)) return [];
+  visited.add(real);
   const read = system.readFile(path);
   if ('failure' in read) return [];
   const names = scanNames(new TextDecoder().decode(read.bytes));
@@ -43,7 +43,7 @@ function scanAll(
       ? expandFrom(system, file, include)
       : [resolveFrom(system, file, include)];
     for (const includedPath of paths) {
-      const includedNames = scanAll(system, includedPath, seen);
+      const includedNames = scanAll(system, includedPath, visited);
       if (includedNames === undefined) return undefined;
       for (const fileNames of includedNames) allNames.push(fileNames);
     }

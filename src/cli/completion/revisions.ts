@@ -1,6 +1,6 @@
 /**
- * Lists the branches and tags of the repository around a folder by reading Git's files, so that
- * completion does not start a program. What cannot be read is omitted.
+ * Lists the branches and tags of the repository that contains a folder. It reads Git's files
+ * directly, so that completion does not have to start Git. Unreadable files are skipped.
  */
 import { dirname, join, resolve } from 'node:path';
 import type { System } from '../../system.js';
@@ -10,12 +10,12 @@ const kinds = ['heads', 'tags', 'remotes'] as const;
 
 /** `HEAD`, then every branch and tag by its short name. */
 export function revisionsAround(system: System, folder: string): readonly string[] {
-  const home = gitFolder(system, folder);
-  if (home === undefined) return [];
+  const gitDir = gitFolder(system, folder);
+  if (gitDir === undefined) return [];
   const names = new Set(
-    kinds.flatMap((kind) => [...namesBelow(system, join(home, 'refs', kind), '', 0)]),
+    kinds.flatMap((kind) => [...namesBelow(system, join(gitDir, 'refs', kind), '', 0)]),
   );
-  for (const line of textOf(system, join(home, 'packed-refs')).split('\n')) {
+  for (const line of textOf(system, join(gitDir, 'packed-refs')).split('\n')) {
     const [, kind, name] = /^[0-9a-f]+ refs\/(heads|tags|remotes)\/(.+)$/.exec(line) ?? [];
     if (kind !== undefined && name !== undefined) names.add(name);
   }
@@ -23,8 +23,8 @@ export function revisionsAround(system: System, folder: string): readonly string
 }
 
 /**
- * The folder that contains the names of the repository; in a linked worktree, a file contains its
- * path.
+ * Finds the Git folder that contains the refs. In a linked worktree, `.git` is a file that points
+ * to it.
  */
 function gitFolder(system: System, folder: string): string | undefined {
   const gitPath = join(folder, '.git');
@@ -34,22 +34,22 @@ function gitFolder(system: System, folder: string): string | undefined {
   if (kind === 'folder') return gitPath;
   const linkTarget = /^gitdir: (.+)/.exec(textOf(system, gitPath))?.[1];
   if (linkTarget === undefined) return undefined;
-  const home = resolve(folder, linkTarget);
-  const common = textOf(system, join(home, 'commondir')).trim();
-  return common === '' ? home : resolve(home, common);
+  const gitDir = resolve(folder, linkTarget);
+  const common = textOf(system, join(gitDir, 'commondir')).trim();
+  return common === '' ? gitDir : resolve(gitDir, common);
 }
 
-const deepest = 8;
+const maxDepth = 8;
 
 function* namesBelow(
   system: System,
   folder: string,
-  before: string,
+  prefix: string,
   depth: number,
 ): Generator<string> {
-  if (depth > deepest) return;
-  for (const name of system.listFolder(join(folder, before)) ?? []) {
-    const path = before === '' ? name : `${before}/${name}`;
+  if (depth > maxDepth) return;
+  for (const name of system.listFolder(join(folder, prefix)) ?? []) {
+    const path = prefix === '' ? name : `${prefix}/${name}`;
     if (system.kindOf(join(folder, path)) === 'folder')
       yield* namesBelow(system, folder, path, depth + 1);
     else yield path;

@@ -1,6 +1,6 @@
 /**
- * Finds the names in the text of an inventory without parsing it, which takes a few milliseconds for
- * ten thousand hosts and works while the text has mistakes.
+ * Finds the names in an inventory file without parsing it. This takes a few milliseconds for ten
+ * thousand hosts, and works even if the file has errors.
  */
 import { findEntry, type Entry, type Node } from '../../syntax/node.js';
 import { isEnclosed, itemStarts, scanSections, type Section } from '../../syntax/scan/sections.js';
@@ -14,13 +14,15 @@ export type KnownNames = Readonly<
 
 /** The names in one file. */
 export interface ScannedNames extends KnownNames {
-  /** Patterns of hosts: a name may hold ranges. */
+  /** Host names, which may contain ranges. */
   readonly hosts: readonly string[];
-  /** What `include` names, as written. */
+  /** The unresolved paths and globs of `include`. */
   readonly includes: readonly string[];
 }
 
-/** A short cut for nearly every host: its first key is `name`, with one word as the value. */
+/**
+ * A fast path that matches nearly every host: its first key is `name`, with one word as the value.
+ */
 const leadingName = / *- (?:\{ ?)?name: (["']?)([\w.-]+)\1(?= ?[\r\n,}])/y;
 /** Aliases, merge keys, escapes and folded lines, which only the parser resolves. */
 const needsParser = /^\*|^<<$|[\\\r\n]/;

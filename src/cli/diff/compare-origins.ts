@@ -54,7 +54,10 @@ export async function compareOrigins(
   return { result: { diff, names: { old: before.name, new: after.name } }, sides };
 }
 
-/** For standard error: the errors of all sides, each once, or else the upstreams without values. */
+/**
+ * Formats the errors of all sides, without duplicates. If there are none, warns about unapplied
+ * upstreams.
+ */
 export function sideMessages(
   system: System,
   sides: readonly SideOutcome[],
@@ -77,7 +80,7 @@ export function sideMessages(
   return texts.join('');
 }
 
-/** Of an upstream that neither side has values of, one warning. */
+/** Warns about unapplied upstreams, once each even if both sides are affected. */
 function warnings(
   system: System,
   sides: readonly SideOutcome[],
@@ -86,7 +89,7 @@ function warnings(
   const diagnosticsByMessage = new Map(
     sides
       .flatMap(({ diagnostics }) => [...diagnostics].reverse())
-      .map((each) => [`${each.code} ${each.message}`, each]),
+      .map((diagnostic) => [`${diagnostic.code} ${diagnostic.message}`, diagnostic]),
   );
   return notAppliedText(
     system,

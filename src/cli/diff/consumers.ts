@@ -1,6 +1,7 @@
 /**
- * Finds who uses the exports of an inventory: searches every inventory in the given folders, as
- * they are on the newer side, for references. Errors in these inventories are not reported.
+ * Finds the consumers of an inventory's exports by searching all inventories in the given folders
+ * for references. The folders are read from the new side of the diff. Errors in these inventories
+ * are not reported.
  */
 import { dirname, join, resolve } from 'node:path';
 import { isWithin } from '../../text/relative-path.js';
@@ -14,16 +15,16 @@ import { byCodePoint } from '../../text/order.js';
 import { placeOf } from '../../text/position.js';
 import { pathFrom } from '../../text/path-from.js';
 
-/** Where consumers are looked for: in folders of a revision, or of the disk. */
-interface ConsumerPlace {
+/** The folders to search for consumers, either in a revision or on disk. */
+interface ConsumerScope {
   readonly folders: readonly string[];
   readonly tree: RevisionTree | undefined;
 }
 
-/** The references to exports of the inventory at `path`, in the order of files and places. */
+/** Finds the references to exports of the inventory at `path`, ordered by file and position. */
 export async function findUses(
   system: System,
-  { folders, tree }: ConsumerPlace,
+  { folders, tree }: ConsumerScope,
   path: string,
   parse: ParseText,
 ): Promise<readonly ExportUse[] | GitFailure> {
@@ -33,7 +34,7 @@ export async function findUses(
   if (missing >= 0)
     return { problem: `folder \`${folders[missing] ?? ''}\` for consumers does not exist` };
   await tree?.prefetch(
-    (each) => roots.some((root) => isWithin(root, each)) && /\.ya?ml$/.test(each),
+    (file) => roots.some((root) => isWithin(root, file)) && /\.ya?ml$/.test(file),
   );
   let uses: readonly ExportUse[];
   do {
@@ -43,12 +44,15 @@ export async function findUses(
     uses = inventories
       .filter((inventory) => inventory !== path)
       .flatMap((inventory) => usesIn(files, inventory, path, parse));
-  } while ((await tree?.fetchWanted()) === true);
-  // An included file that declares upstreams is found by itself, too.
+  } while ((await tree?.fetchMissing()) === true);
+  // Remove duplicates: an included file that declares upstreams is also found as an inventory.
   return [...new Map(uses.map((use) => [placeOf(use.place), use])).values()];
 }
 
-/** Every file that declares upstreams, or includes files that may. Hidden folders and those of packages are left out. */
+/**
+ * Yields every file with an `upstreams` or `include` section. Skips hidden folders and
+ * `node_modules`.
+ */
 function* inventoriesBelow(
   files: System,
   folder: string,
@@ -86,5 +90,5 @@ function usesIn(files: System, consumer: string, path: string, parse: ParseText)
   );
   return (upstreams?.uses ?? [])
     .filter(({ upstream }) => names.has(upstream))
-    .map(({ name, exported, locate: at }) => ({ exported, reference: name, place: at() }));
+    .map(({ name, exported, locate }) => ({ exported, reference: name, place: locate() }));
 }

@@ -6,10 +6,13 @@
 import { resolve } from 'node:path';
 import type { System } from '../../system.js';
 
-/** One side as requested. */
+/** One side of the comparison, as specified on the command line. */
 export type DiffOperand =
-  | { readonly kind: 'path'; readonly written: string }
-  /** `path` is below the top folder of the repository, or below the working directory if it begins with `./` or `../`. */
+  | { readonly kind: 'path'; readonly argument: string }
+  /**
+   * `path` is relative to the repository root, or to the working directory if it starts with `./`
+   * or `../`.
+   */
   | { readonly kind: 'revision'; readonly revision: string; readonly path: string | undefined }
   | { readonly kind: 'working tree' };
 
@@ -26,16 +29,16 @@ const workingTree: DiffOperand = { kind: 'working tree' };
 /** Parses at most two operands. */
 export function comparisonOf(
   system: System,
-  written: readonly string[],
+  words: readonly string[],
   onlyRevisions: boolean,
 ): Comparison {
-  const [first, second] = written;
+  const [first, second] = words;
   if (first === undefined) return { old: head, new: workingTree, fromMergeBase: false };
   const isPath = (operand: string): boolean =>
     !onlyRevisions && operand !== '' && system.kindOf(resolve(system.cwd, operand)) !== undefined;
   const operandOf = (operand: string): DiffOperand =>
     isPath(operand) || (!onlyRevisions && /^\.{0,2}\//.test(operand))
-      ? { kind: 'path', written: operand }
+      ? { kind: 'path', argument: operand }
       : revisionOf(operand);
   if (second !== undefined)
     return { old: operandOf(first), new: operandOf(second), fromMergeBase: false };
@@ -48,17 +51,17 @@ export function comparisonOf(
       fromMergeBase: dots === '...',
     };
   }
-  const only = operandOf(first);
-  return only.kind === 'path'
-    ? { old: head, new: only, fromMergeBase: false }
-    : { old: only, new: workingTree, fromMergeBase: false };
+  const soleOperand = operandOf(first);
+  return soleOperand.kind === 'path'
+    ? { old: head, new: soleOperand, fromMergeBase: false }
+    : { old: soleOperand, new: workingTree, fromMergeBase: false };
 }
 
 /**
- * Finds the colon before a path. Colons in braces do not count, nor does one at the start, which
- * has another meaning in Git.
+ * Splits `REVISION:PATH`. Ignores colons in braces and a leading colon, which have other meanings
+ * in Git.
  */
-function revisionOf(written: string): DiffOperand {
-  const [, revision, path] = /^((?:[^:{}]|\{[^{}]*\}?|\})+):(.*)$/s.exec(written) ?? [];
-  return { kind: 'revision', revision: revision ?? written, path };
+function revisionOf(argument: string): DiffOperand {
+  const [, revision, path] = /^((?:[^:{}]|\{[^{}]*\}?|\})+):(.*)$/s.exec(argument) ?? [];
+  return { kind: 'revision', revision: revision ?? argument, path };
 }

@@ -1,6 +1,6 @@
 /**
- * Decides what `diff` compares if it is about several inventories: those of two revisions, or of
- * two folders, paired by their paths. An inventory may exist on one side only.
+ * Pairs up the inventories of two revisions or two folders by path, for a `diff` of several
+ * inventories. An inventory may exist on one side only.
  */
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { ignoredFiles } from '../../git/changed-files.js';
@@ -25,11 +25,14 @@ import { resolveRange } from './revision-range.js';
 import { findEntry, type SideOrigin } from './side.js';
 
 export interface InventoryPair {
-  /** The inventory as messages name it. */
+  /** The display name of the inventory. */
   readonly file: string;
   readonly old: SideOrigin;
   readonly new: SideOrigin;
-  /** Undefined if the change cannot affect it; empty for folders, whose changes are not known. */
+  /**
+   * The changed files that affect the inventory; undefined if there are none. Always empty when
+   * comparing folders, whose changed files are unknown.
+   */
   readonly causes: readonly AffectingFile[] | undefined;
 }
 
@@ -43,7 +46,9 @@ export interface PairOptions {
   readonly git: boolean;
 }
 
-/** The pairs by path; undefined if the command line is about a single inventory. */
+/**
+ * Returns the pairs, sorted by path; undefined if the command line specifies a single inventory.
+ */
 export async function pairInventories(
   system: System,
   options: PairOptions,
@@ -85,9 +90,9 @@ async function pairFolders(
 ): Promise<readonly InventoryPair[] | GitFailure> {
   const { system } = store;
   const names = new Set<string>();
-  for (const written of [oldFolder, newFolder]) {
-    const root = resolve(system.cwd, written);
-    if (system.kindOf(root) !== 'folder') return { problem: `\`${written}\` is not a folder` };
+  for (const argument of [oldFolder, newFolder]) {
+    const root = resolve(system.cwd, argument);
+    if (system.kindOf(root) !== 'folder') return { problem: `\`${argument}\` is not a folder` };
     for (const path of await searchFolders(store, [root], (folder) => ignoredFiles(system, folder)))
       names.add(relative(root, path));
   }
@@ -108,7 +113,9 @@ async function pairFolders(
   }));
 }
 
-/** The machine, and a parser that keeps the trees of texts that both sides have. */
+/**
+ * The system, and a parser that reuses the syntax trees of files that are the same on both sides.
+ */
 interface SnapshotReader {
   readonly system: System;
   readonly parse: ParseText;
@@ -154,7 +161,10 @@ async function pairRevisions(
   }));
 }
 
-/** The path as Git names it. A link to a file stays, because it is an inventory of its own. */
+/**
+ * Resolves links to folders, to get the path that Git uses. A link to a file is kept, because it
+ * counts as a separate inventory.
+ */
 function throughFolderLinks(system: System, path: string): string {
   return system.kindOf(path) === 'folder'
     ? system.realPath(path)
@@ -200,6 +210,6 @@ async function readingFrom<T>(
 ): Promise<T> {
   let result: T;
   do result = await read(shareFiles(tree?.system ?? system, parse));
-  while ((await tree?.fetchWanted()) === true);
+  while ((await tree?.fetchMissing()) === true);
   return result;
 }

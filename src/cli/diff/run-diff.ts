@@ -53,9 +53,6 @@ export interface DiffOptions extends PairOptions {
   readonly consumers: readonly string[] | undefined;
 }
 
-/** The reason why the comparison failed. */
-type Trouble = GitFailure;
-
 export async function runDiff(
   system: System,
   request: CommandRequest,
@@ -66,17 +63,17 @@ export async function runDiff(
   const pairs = await pairInventories(system, options, parse);
   if (pairs !== undefined)
     return 'problem' in pairs
-      ? trouble(pairs)
+      ? failureResult(pairs)
       : await diffSeveral(system, pairs, options, settings);
   const comparison = comparisonOf(system, options.operands, options.git);
-  const absent = absentPaths(system, request, comparison);
-  if (absent.length > 0)
-    return { exitCode: 2, stdout: '', stderr: diagnosticsText(system, absent, request.colour) };
+  const pathErrors = missingPathErrors(system, request, comparison);
+  if (pathErrors.length > 0)
+    return { exitCode: 2, stdout: '', stderr: diagnosticsText(system, pathErrors, request.colour) };
   const origins = await originsOf(system, request, comparison);
-  if ('problem' in origins) return trouble(origins);
+  if ('problem' in origins) return failureResult(origins);
   const compared = await compareOrigins(system, origins, settings);
-  if (compared === undefined) return nowhere(system, request, comparison, origins);
-  if ('problem' in compared) return trouble(compared);
+  if (compared === undefined) return notFoundResult(system, request, comparison, origins);
+  if ('problem' in compared) return failureResult(compared);
   const { result, sides } = compared;
   const stderr = sideMessages(system, sides, request.colour);
   if (result === 'errors') return { exitCode: 2, stdout: '', stderr };
@@ -84,7 +81,7 @@ export async function runDiff(
   const render = {
     text: () => renderDiffText(diff, names, painter(system, request.colour)),
     json: () => renderDiffJson(diff, names),
-    markdown: () => renderDiffMarkdown(diff, names, { command: ownLine(options) }),
+    markdown: () => renderDiffMarkdown(diff, names, { command: textCommandLine(options) }),
   };
   const exitCode = diff.changes.length === 0 ? 0 : 1;
   return { exitCode, exitCodeOfLoss: 2, stdout: render[options.format](), stderr };
@@ -101,14 +98,14 @@ async function diffSeveral(
   const sides: SideOutcome[] = [];
   for (const pair of pairs) {
     const compared = pair.causes && (await compareOrigins(system, pair, settings));
-    if (compared !== undefined && 'problem' in compared) return trouble(compared);
+    if (compared !== undefined && 'problem' in compared) return failureResult(compared);
     inventories.push({ file: pair.file, causes: pair.causes ?? [], result: compared?.result });
     sides.push(...(compared?.sides ?? []));
   }
   const render = {
     text: () => renderSeveralText(inventories, painter(system, settings.colour)),
     json: () => renderSeveralJson(inventories),
-    markdown: () => renderSeveralMarkdown(inventories, ownLine(options)),
+    markdown: () => renderSeveralMarkdown(inventories, textCommandLine(options)),
   };
   const stderr = sideMessages(system, sides, settings.colour);
   return {
@@ -119,28 +116,31 @@ async function diffSeveral(
   };
 }
 
-/** Why two paths cannot be compared: only of git is it known what was not there yet. */
-function absentPaths(
+/**
+ * Reports missing inventories when two paths are compared. Only in a Git comparison does a missing
+ * side mean that the inventory was added or removed.
+ */
+function missingPathErrors(
   system: System,
   request: CommandRequest,
   { old, new: newOperand }: Comparison,
 ): readonly Diagnostic[] {
   if (old.kind !== 'path' || newOperand.kind !== 'path' || request.file !== undefined) return [];
-  return [old, newOperand].flatMap(({ written }) => {
-    const located = locateInventory(system, { ...request, file: written });
+  return [old, newOperand].flatMap(({ argument }) => {
+    const located = locateInventory(system, { ...request, file: argument });
     return 'error' in located ? [located.error] : [];
   });
 }
 
-/** The same comparison as text. */
-function ownLine({ operands, files, git, recursive, consumers = [] }: DiffOptions): string {
+/** Builds the command line that prints the same comparison in text format. */
+function textCommandLine({ operands, files, git, recursive, consumers = [] }: DiffOptions): string {
   const [file, ...otherFiles] = files;
   const words = [
     'diff',
     ...(git ? ['--git'] : []),
     ...(recursive ? ['--recursive'] : []),
     ...operands.map(fileWord),
-    ...otherFiles.flatMap((other) => ['-i', fileWord(other)]),
+    ...otherFiles.flatMap((otherFile) => ['-i', fileWord(otherFile)]),
     ...consumers.flatMap((folder) => ['--consumers', shellWord(folder)]),
   ];
   return commandFor(file)(words.join(' '));
@@ -151,19 +151,19 @@ async function originsOf(
   system: System,
   request: CommandRequest,
   { old, new: newOperand, fromMergeBase }: Comparison,
-): Promise<Origins | Trouble> {
-  const paths = [old, newOperand].flatMap((each) => (each.kind === 'path' ? [each.written] : []));
+): Promise<Origins | GitFailure> {
+  const paths = [old, newOperand].flatMap((side) => (side.kind === 'path' ? [side.argument] : []));
   if (paths.length > 0 && request.file !== undefined)
     return { problem: `expected one inventory, got ${request.file} and ${paths.join(' and ')}` };
-  const fromPath = (written: string): SideOrigin => ({
+  const fromPath = (argument: string): SideOrigin => ({
     kind: 'path',
-    name: written,
+    name: argument,
     commit: undefined,
-    target: resolve(system.cwd, written),
+    target: resolve(system.cwd, argument),
     tree: undefined,
   });
   if (old.kind === 'path' && newOperand.kind === 'path')
-    return { old: fromPath(old.written), new: fromPath(newOperand.written) };
+    return { old: fromPath(old.argument), new: fromPath(newOperand.argument) };
   const target = targetOf(system, request, paths[0], [old, newOperand]);
   const lookup =
     target === undefined
@@ -174,15 +174,15 @@ async function originsOf(
   const inRepository =
     'repository' in lookup
       ? join(repository.root, lookup.path)
-      : (ownPath(system, repository, old) ??
-        ownPath(system, repository, newOperand) ??
+      : (operandPath(system, repository, old) ??
+        operandPath(system, repository, newOperand) ??
         repository.root);
   const commits = await commitsOf(repository, [old, newOperand], fromMergeBase);
   if ('problem' in commits) return withPathHelp(system, commits);
   const originOf = async (
     operand: DiffOperand,
     commit: Commit | undefined,
-  ): Promise<SideOrigin | Trouble> => {
+  ): Promise<SideOrigin | GitFailure> => {
     if (operand.kind !== 'revision' || commit === undefined)
       return {
         kind: 'working tree',
@@ -191,7 +191,7 @@ async function originsOf(
         target: inRepository,
         tree: undefined,
       };
-    const path = ownPath(system, repository, operand) ?? inRepository;
+    const path = operandPath(system, repository, operand) ?? inRepository;
     if (!isWithin(repository.root, path))
       return { problem: `\`${path}\` is outside the repository \`${repository.root}\`` };
     const tree = await openRevision(system, repository, commit);
@@ -203,8 +203,11 @@ async function originsOf(
   return 'problem' in after ? after : { old: before, new: after };
 }
 
-/** Outside of a repository an operand that is not there is a file that is missing, unless it can only be a revision. */
-function missingFile(system: System, operands: readonly DiffOperand[]): Trouble | undefined {
+/**
+ * Outside a repository, reports a nonexistent operand as a missing file, unless it looks like a
+ * revision.
+ */
+function missingFile(system: System, operands: readonly DiffOperand[]): GitFailure | undefined {
   const areRevisions = operands.every((operand) => operand.kind === 'revision');
   const missing = operands.find(
     (operand) =>
@@ -221,8 +224,12 @@ function missingFile(system: System, operands: readonly DiffOperand[]): Trouble 
     : undefined;
 }
 
-/** Where the inventory of `REVISION:PATH` is. */
-function ownPath(system: System, { root }: Repository, operand: DiffOperand): string | undefined {
+/** Returns the absolute path of the inventory in a `REVISION:PATH` operand. */
+function operandPath(
+  system: System,
+  { root }: Repository,
+  operand: DiffOperand,
+): string | undefined {
   if (operand.kind !== 'revision' || operand.path === undefined) return undefined;
   return /^\.\.?(?:\/|$)/.test(operand.path)
     ? resolve(system.realPath(system.cwd), operand.path)
@@ -251,8 +258,11 @@ function targetOf(
   return operandsWithPath.length === 0 ? system.cwd : undefined;
 }
 
-/** An operand that git does not know may be a path that is not there, or one that `--git` hides. */
-function withPathHelp(system: System, failure: Trouble): Trouble {
+/**
+ * Adds help for an unknown revision, which may be a missing path, or a path that `--git` treats as
+ * a revision.
+ */
+function withPathHelp(system: System, failure: GitFailure): GitFailure {
   const { unknown, help } = failure;
   if (unknown === undefined || help !== undefined) return failure;
   if (system.kindOf(resolve(system.cwd, unknown)) !== undefined)
@@ -266,13 +276,13 @@ function withPathHelp(system: System, failure: Trouble): Trouble {
   };
 }
 
-function nowhere(
+function notFoundResult(
   system: System,
   request: CommandRequest,
   comparison: Comparison,
   { old, new: newOrigin }: Origins,
 ): CommandResult {
-  const path = [comparison.old, comparison.new].find((each) => each.kind === 'path')?.written;
+  const path = [comparison.old, comparison.new].find((side) => side.kind === 'path')?.argument;
   const located = locateInventory(system, { ...request, file: request.file ?? path });
   if (request.file === undefined && 'error' in located && old.target === newOrigin.target)
     return {
@@ -280,10 +290,12 @@ function nowhere(
       stdout: '',
       stderr: diagnosticsText(system, [located.error], request.colour),
     };
-  return trouble({ problem: `inventory \`${newOrigin.target}\` does not exist on either side` });
+  return failureResult({
+    problem: `inventory \`${newOrigin.target}\` does not exist on either side`,
+  });
 }
 
-function trouble(failure: Trouble): CommandResult {
+function failureResult(failure: GitFailure): CommandResult {
   return {
     exitCode: 2,
     stdout: '',

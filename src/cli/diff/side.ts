@@ -27,7 +27,7 @@ export interface SideOrigin {
   readonly kind: SideName['kind'];
   readonly name: string;
   readonly commit: string | undefined;
-  /** The inventory, or the folder to look for it. */
+  /** The inventory, or the folder in which to look for it. */
   readonly target: string;
   /** Undefined for files on this machine. */
   readonly tree: RevisionTree | undefined;
@@ -36,7 +36,7 @@ export interface SideOrigin {
 export interface LoadedSide {
   readonly name: SideName;
   readonly side: Side;
-  /** How to name the files of this side. */
+  /** If the side is a revision, file names are prefixed with it. */
   readonly diagnostics: readonly Diagnostic[];
   readonly valid: boolean;
   /** Undefined if there is no inventory. */
@@ -61,10 +61,16 @@ export function findEntry(
   };
 }
 
-/** Up to this number, the files below an inventory's folder probably all belong to it. */
-const maxParallelReads = 500;
+/**
+ * If an inventory's folder has at most this many files, they probably all belong to it and are
+ * prefetched.
+ */
+const maxPrefetchedFiles = 500;
 
-/** Loads and resolves the inventory at `path`; `parse` keeps the trees of texts that both sides have. */
+/**
+ * Loads and resolves the inventory at `path`. Pass the same `parse` for both sides to share syntax
+ * trees.
+ */
 export async function loadSide(
   system: System,
   origin: SideOrigin,
@@ -72,7 +78,7 @@ export async function loadSide(
   parse: ParseText,
 ): Promise<LoadedSide> {
   const { kind, name, commit, target, tree } = origin;
-  const called: SideName = {
+  const sideName: SideName = {
     kind,
     name,
     commit,
@@ -80,11 +86,11 @@ export async function loadSide(
     isThere: path !== undefined,
   };
   if (path === undefined)
-    return { name: called, side: emptySide(target), diagnostics: [], valid: true, path };
+    return { name: sideName, side: emptySide(target), diagnostics: [], valid: true, path };
   const files = tree?.system ?? system;
   await tree?.prefetch(
-    (each) => isWithin(dirname(path), each) && /\.(?:ya?ml|json)$/.test(each),
-    maxParallelReads,
+    (file) => isWithin(dirname(path), file) && /\.(?:ya?ml|json)$/.test(file),
+    maxPrefetchedFiles,
   );
   let loaded: Outcome<LoadedInventory>;
   let applied: AppliedExports;
@@ -94,7 +100,7 @@ export async function loadSide(
       states: tree?.withUntracked ?? system,
     });
     applied = await withApplied(tree?.withUntracked ?? system, loaded.value);
-  } while ((await tree?.fetchWanted()) === true);
+  } while ((await tree?.fetchMissing()) === true);
   const { value: resolved, diagnostics } = resolveHosts(loaded.value, everything);
   const allDiagnostics = inReadingOrder(loaded.value, [
     ...loaded.diagnostics,
@@ -103,7 +109,7 @@ export async function loadSide(
   ]);
   const { documents, upstreams } = loaded.value.workspace;
   return {
-    name: called,
+    name: sideName,
     side: {
       resolved,
       documents,
@@ -114,17 +120,17 @@ export async function loadSide(
     diagnostics:
       tree === undefined
         ? allDiagnostics
-        : allDiagnostics.map((diagnostic) => named(diagnostic, name, tree)),
+        : allDiagnostics.map((diagnostic) => withRevision(diagnostic, name, tree)),
     valid: allDiagnostics.every(({ severity }) => severity !== 'error'),
     path,
   };
 }
 
-/** A parser that reads a text once, however often and for whichever side it is asked. */
+/** Returns a parser that caches its results, so that each version of a file is parsed only once. */
 export function rememberingParser(): ParseText {
   const outcomesByPath = new Map<string, Outcome<Document>[]>();
   return (source) => {
-    // Where a link's paths lead is another matter on each side.
+    // Relative paths in a linked file may resolve differently on each side.
     if (source.link !== undefined) return parseDocument(source);
     const sameName = outcomesByPath.get(source.path) ?? [];
     const cached = sameName.find(
@@ -142,17 +148,15 @@ interface AppliedExports {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/**
- * The exports, including values from the inventory's own state, which is not read over the network.
- */
+/** Fills in exports that have no value from the inventory's state. States in S3 are not read. */
 async function withApplied(
   states: System,
   { exports, workspace }: LoadedInventory,
 ): Promise<AppliedExports> {
   const [entry] = workspace.files;
-  const waits = exports.some(({ value }) => value === undefined);
+  const needsState = exports.some(({ value }) => value === undefined);
   const declaration =
-    entry === undefined || !waits
+    entry === undefined || !needsState
       ? undefined
       : stateDeclarationOf(
           entry,
@@ -217,8 +221,12 @@ function emptySide(target: string): Side {
   };
 }
 
-/** The diagnostic with files called by the revision that they are of: `HEAD~1:fleet/inventory.yaml`. */
-function named(diagnostic: Diagnostic, revision: string, { system }: RevisionTree): Diagnostic {
+/** Prefixes the file names in a diagnostic with their revision: `HEAD~1:fleet/inventory.yaml`. */
+function withRevision(
+  diagnostic: Diagnostic,
+  revision: string,
+  { system }: RevisionTree,
+): Diagnostic {
   const name = ({ source, start, end }: Span): Span => ({
     source:
       system.kindOf(source.path) === undefined
@@ -230,6 +238,6 @@ function named(diagnostic: Diagnostic, revision: string, { system }: RevisionTre
   return {
     ...diagnostic,
     span: name(diagnostic.span),
-    related: diagnostic.related.map((each) => ({ ...each, span: name(each.span) })),
+    related: diagnostic.related.map((related) => ({ ...related, span: name(related.span) })),
   };
 }

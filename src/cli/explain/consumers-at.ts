@@ -13,10 +13,10 @@ import type { Span } from '../../text/source.js';
 import { escapeControls } from '../../text/terminal.js';
 import { findUses } from '../diff/consumers.js';
 
-/** An export of the inventory, and the references to it in the order of files and places. */
+/** An export of the inventory and the references to it, ordered by file and position. */
 export interface ExportConsumers {
   readonly name: string;
-  readonly at: Span;
+  readonly declaration: Span;
   readonly uses: readonly ExportUse[];
 }
 
@@ -42,15 +42,15 @@ export async function consumersAt(
   );
   return {
     name,
-    at: exported.entry,
+    declaration: exported.entry,
     uses: 'problem' in uses ? [] : uses.filter((use) => use.exported === name),
   };
 }
 
-export function consumersText({ name, at, uses }: ExportConsumers): string {
+export function consumersText({ name, declaration, uses }: ExportConsumers): string {
   const count = `${counted(uses.length, 'reference')} below the working directory`;
   return [
-    `${placeOf(at)}  export ${name}: ${count}`,
+    `${placeOf(declaration)}  export ${name}: ${count}`,
     ...uses.map(({ reference, place }) => `${placeOf(place)}  ${reference}`),
   ]
     .map((line) => `${escapeControls(line)}\n`)
@@ -58,16 +58,16 @@ export function consumersText({ name, at, uses }: ExportConsumers): string {
 }
 
 /** `{"place", "kind": "export", "name", "consumers": [{"reference", "place"}]}` */
-export function consumersJson({ name, at, uses }: ExportConsumers): string {
-  const placeData = ({ source, start }: Span): object => ({
+export function consumersJson({ name, declaration, uses }: ExportConsumers): string {
+  const positionData = ({ source, start }: Span): object => ({
     file: source.path,
     ...positionAt(source, start),
   });
   const data = {
-    place: placeData(at),
+    place: positionData(declaration),
     kind: 'export',
     name,
-    consumers: uses.map(({ reference, place }) => ({ reference, place: placeData(place) })),
+    consumers: uses.map(({ reference, place }) => ({ reference, place: positionData(place) })),
   };
   return `${JSON.stringify(data, null, 2)}\n`;
 }

@@ -1,6 +1,6 @@
 /**
- * The forms of `explain` that are about all hosts: `PATH --all` and `--group NAME`. If the
- * inventory has errors, they explain what could be resolved, print the errors and exit with 1.
+ * The forms of `explain` that cover all hosts: `PATH --all` and `--group NAME`. If the inventory
+ * has errors, they explain what could be resolved, print the errors and exit with 1.
  */
 import { readBack } from '../../ansible/read-back.js';
 import { diagnostic, type Diagnostic } from '../../diagnostics/diagnostic.js';
@@ -30,12 +30,12 @@ export function runExplainAll(
   path: string,
   json: boolean,
 ): Promise<CommandResult> {
-  const written = parsePath(path) ?? [];
-  if (written.length === 0)
+  const pathKeys = parsePath(path) ?? [];
+  if (pathKeys.length === 0)
     throw new Misuse(`--all expects a variable such as nginx.workers, got ${JSON.stringify(path)}`);
   return explainInventory(context, ({ resolved, loaded }) => {
     const keys =
-      written[0] === 'vars' && !resolved.names.includes('vars') ? written.slice(1) : written;
+      pathKeys[0] === 'vars' && !resolved.names.includes('vars') ? pathKeys.slice(1) : pathKeys;
     const sets = explainHosts(resolved, keys);
     if (sets.every(({ leaves }) => leaves.length === 0)) {
       const similar = similarPath(resolved, keys);
@@ -46,7 +46,7 @@ export function runExplainAll(
   });
 }
 
-/** `explain --group NAME`. The name of a tag or service stands for its group. */
+/** `explain --group NAME`. The name of a tag or service is accepted for its group. */
 export function runExplainGroup(
   context: Context,
   name: string,
@@ -83,7 +83,10 @@ function notFound(message: string, help: string | undefined): Diagnostic {
   return diagnostic('resolve/unknown-selection', nowhere, message, { help });
 }
 
-/** The path up to the first key that no host has, with the most similar key in its place. */
+/**
+ * Suggests a path: cuts `keys` off at the first key that no host has, and replaces it with the most
+ * similar one.
+ */
 function similarPath(
   { hosts, inventory }: ResolvedInventory,
   keys: readonly string[],

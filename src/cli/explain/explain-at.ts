@@ -41,9 +41,9 @@ interface FilePosition {
 export async function runExplainAt(
   system: System,
   request: CommandRequest & { readonly json: boolean },
-  written: string,
+  argument: string,
 ): Promise<CommandResult> {
-  const position = placeIn(written);
+  const position = parsePosition(argument);
   const path = resolve(system.cwd, position.file);
   const isInventory =
     request.file === undefined && (inventoryNames as readonly string[]).includes(basename(path));
@@ -55,7 +55,7 @@ export async function runExplainAt(
   const { value: loaded, diagnostics } = await loadApplied(system, located.path);
   const { value: resolved, diagnostics: conflicts } = resolveHosts(loaded, everything);
   const faults = inReadingOrder(loaded, [...diagnostics, ...conflicts]).filter(
-    (each) => each.severity === 'error',
+    (fault) => fault.severity === 'error',
   );
   const consumers = await consumersAt(system, loaded, path, position);
   if (consumers !== undefined) {
@@ -77,10 +77,10 @@ export async function runExplainAt(
     : { ...failure(system, faults, request.colour), stdout };
 }
 
-function placeIn(written: string): FilePosition {
-  const [, file, line = '', column] = /^(.+?):(\d{1,9})(?::(\d{1,9}))?$/.exec(written) ?? [];
+function parsePosition(argument: string): FilePosition {
+  const [, file, line = '', column] = /^(.+?):(\d{1,9})(?::(\d{1,9}))?$/.exec(argument) ?? [];
   if (file === undefined || Number(line) === 0 || Number(column ?? 1) === 0)
-    throw new Misuse(`--at expects FILE:LINE or FILE:LINE:COLUMN, got ${JSON.stringify(written)}`);
+    throw new Misuse(`--at expects FILE:LINE or FILE:LINE:COLUMN, got ${JSON.stringify(argument)}`);
   return { file, line: Number(line), column: column === undefined ? undefined : Number(column) };
 }
 
@@ -132,7 +132,7 @@ function find(
 function text(subject: Written, uses: readonly Use[], { hosts }: ResolvedInventory): string {
   const receivers = new Set(uses.filter((use) => use.lostTo === undefined).map(({ host }) => host));
   const head = `${placeOf(subject.span)}  ${describe(subject)}: ${receivers.size} of ${counted(hosts.length, 'host')}`;
-  return [head, ...uses.map(line)].map((each) => `${escapeControls(each)}\n`).join('');
+  return [head, ...uses.map(line)].map((row) => `${escapeControls(row)}\n`).join('');
 }
 
 function line({ host, keys, leaf, lostTo }: Use): string {
@@ -140,9 +140,9 @@ function line({ host, keys, leaf, lostTo }: Use): string {
   if (keys.length === 0) return `${name}  ${host.tags.map((tag) => tag.name).join(', ')}`.trimEnd();
   if (leaf === undefined) return `${name}  ${pathText(keys)}`;
   if (lostTo === undefined) return `${name}  ${pathText(keys)} = ${valueText(leaf)}`;
-  const instead = lostTo.length === 0 ? '' : `  ${originText(lostTo)}`;
-  const fate = leaf.losers.some(({ reason }) => reason === 'conflict') ? 'CONFLICT' : 'lost';
-  return `${name}  ${pathText(keys)}  ${leaf.outcome === 'nothing' ? 'is not set' : fate}${instead}`;
+  const winner = lostTo.length === 0 ? '' : `  ${originText(lostTo)}`;
+  const status = leaf.losers.some(({ reason }) => reason === 'conflict') ? 'CONFLICT' : 'lost';
+  return `${name}  ${pathText(keys)}  ${leaf.outcome === 'nothing' ? 'is not set' : status}${winner}`;
 }
 
 function describe(subject: Written): string {

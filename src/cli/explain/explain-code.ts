@@ -1,4 +1,4 @@
-/** `explain CODE`: what the code of a message means, an example, and what to change. */
+/** `explain CODE`: prints the meaning of a diagnostic code, an example, and the fix. */
 import { describeCode, summarizeCode, urlOfCode } from '../../diagnostics/catalogue.js';
 import type { Example } from '../../diagnostics/code-description.js';
 import { codes, type Code } from '../../diagnostics/codes.js';
@@ -10,7 +10,7 @@ import { terminalWidth, type CommandResult } from '../terminal/output.js';
 
 const maxWidth = 100;
 
-/** True for what can only be a code: names of hosts have no slash. */
+/** Whether a word has the form of a code. Host names cannot contain a slash. */
 export function looksLikeCode(word: string): boolean {
   return /^[a-z]+\/[a-z-]*$/.test(word);
 }
@@ -28,8 +28,8 @@ function isCode(word: string): word is Code {
 
 function unknownCode(word: string): string {
   const [folder = ''] = word.split('/');
-  const beside = Object.keys(codes).filter((code) => code.startsWith(`${folder}/`));
-  const help = suggestion(word, Object.keys(codes)) ?? suggestion(word, beside);
+  const siblings = Object.keys(codes).filter((code) => code.startsWith(`${folder}/`));
+  const help = suggestion(word, Object.keys(codes)) ?? suggestion(word, siblings);
   return `unknown code \`${word}\`${help === undefined ? '' : `; ${help}`}`;
 }
 
@@ -54,11 +54,14 @@ function codeText(code: Code, columns: number): string {
   return `${parts.join('\n\n')}\n`;
 }
 
-/** Each file under its name, then the command, unless it is that of the example before. */
-function exampleLines({ files, command }: Example, before?: Example): string[] {
+/**
+ * Formats each file under its name, followed by the command unless the previous example has the
+ * same one.
+ */
+function exampleLines({ files, command }: Example, previous?: Example): string[] {
   return [
     ...Object.entries(files).map(([name, text]) => `  ${name}\n${indented(text)}`),
-    ...(command === before?.command ? [] : [`  $ inventory-script ${command}`]),
+    ...(command === previous?.command ? [] : [`  $ inventory-script ${command}`]),
   ];
 }
 

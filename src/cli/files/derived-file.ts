@@ -1,15 +1,14 @@
 /**
- * Creates files derived from others, such that nobody can read them who could not read all of their
- * sources. As for every new file, the permissions are also limited by the folder and the user's
- * umask.
+ * Creates a file derived from other files, so that it is readable only by users who can read all of
+ * its sources. As with any new file, access is also limited by the folder and the user's umask.
  */
 import type { LoadedInventory } from '../../pipeline.js';
 import type { System, WriteFailure } from '../../system.js';
 
-/** What a file is made from. */
+/** The sources of a derived file. */
 export interface FileOrigin {
   readonly files: readonly string[];
-  /** Folders whose permissions keep others from those files. */
+  /** Folders whose permissions also restrict access to those files. */
   readonly folders?: readonly string[];
   /** True if it contains data that was encrypted before. */
   readonly isDecrypted?: boolean;
@@ -21,7 +20,9 @@ interface Permissions {
   readonly group: number | undefined;
 }
 
-/** The files that an inventory was read from, and those of its upstreams that declare values of it. */
+/**
+ * Lists the files of an inventory, and the upstream files that declare the exports that it uses.
+ */
 export function originOf({ workspace }: Pick<LoadedInventory, 'workspace'>): FileOrigin {
   const { documents, upstreams } = workspace;
   const ownPaths = documents.map(({ source }) => source.path);
@@ -31,8 +32,8 @@ export function originOf({ workspace }: Pick<LoadedInventory, 'workspace'>): Fil
   return { files: [...new Set([...ownPaths, ...upstreamPaths])] };
 }
 
-const ofGroup = 0o070;
-const ofOthers = 0o007;
+const groupBits = 0o070;
+const othersBits = 0o007;
 
 /** Creates a new file with at most these permissions; never changes an existing file. */
 export function createDerived(
@@ -46,19 +47,19 @@ export function createDerived(
   const machine = system.machine();
   const failure = system.createFile(path, '', permissions.mode);
   if (failure !== undefined) return failure;
-  const unfinished = keepToGroup(system, path, group) ?? machine.writeThrough(path, text);
-  if (unfinished !== undefined) machine.remove(path);
-  return unfinished;
+  const writeFailure = restrictToGroup(system, path, group) ?? machine.writeThrough(path, text);
+  if (writeFailure !== undefined) machine.remove(path);
+  return writeFailure;
 }
 
-/** The file belongs to the group, or no group may read it. */
-function keepToGroup(system: System, path: string, group: number): WriteFailure | undefined {
+/** Assigns the file to `group`. If that fails, removes the file's group permissions. */
+function restrictToGroup(system: System, path: string, group: number): WriteFailure | undefined {
   const machine = system.machine();
   const facts = machine.factsOf(path);
   if (facts === undefined || facts.group === group) return undefined;
   return machine.giveTo(path, { ...facts, group }) === undefined
     ? undefined
-    : machine.setMode(path, facts.mode & ~ofGroup);
+    : machine.setMode(path, facts.mode & ~groupBits);
 }
 
 function permissionsFrom(system: System, mode: number, origin: FileOrigin): Permissions {
@@ -66,32 +67,37 @@ function permissionsFrom(system: System, mode: number, origin: FileOrigin): Perm
   const access = [
     ...files.map(accessTo(system, 0o4)),
     ...folders.map(accessTo(system, 0o1)),
-  ].flatMap((each) => each ?? []);
-  const isForGroup = !isDecrypted && access.every((each) => each.ofGroup);
-  const isForOthers = !isDecrypted && access.every((each) => each.ofOthers);
-  const groups = new Set(access.filter((each) => !each.ofOthers).map((each) => each.group));
+  ].flatMap((source) => source ?? []);
+  const isForGroup = !isDecrypted && access.every((source) => source.allowsGroup);
+  const isForOthers = !isDecrypted && access.every((source) => source.allowsOthers);
+  const groups = new Set(
+    access.filter((source) => !source.allowsOthers).map((source) => source.group),
+  );
   const [group] = groups;
-  const hidden = (isForGroup && groups.size <= 1 ? 0 : ofGroup) | (isForOthers ? 0 : ofOthers);
-  return { mode: mode & ~hidden, group: (hidden & ofGroup) === 0 ? group : undefined };
+  const deniedBits =
+    (isForGroup && groups.size <= 1 ? 0 : groupBits) | (isForOthers ? 0 : othersBits);
+  return { mode: mode & ~deniedBits, group: (deniedBits & groupBits) === 0 ? group : undefined };
 }
 
 /**
- * Who has the permission of this bit in addition to the owner; undefined for anything but files and
- * folders, e.g. pipes.
+ * Returns a function that checks whether the group and others have a permission bit on a path. Its
+ * result is undefined for special files such as pipes.
  */
 function accessTo(
   system: System,
   bit: number,
 ): (
   path: string,
-) => { readonly ofGroup: boolean; readonly ofOthers: boolean; readonly group: number } | undefined {
+) =>
+  | { readonly allowsGroup: boolean; readonly allowsOthers: boolean; readonly group: number }
+  | undefined {
   return (path) => {
     const isOther = system.kindOf(path) === 'other';
     const facts = isOther ? undefined : system.machine().factsOf(path);
     return (
       facts && {
-        ofGroup: (facts.mode & (bit << 3)) !== 0,
-        ofOthers: (facts.mode & bit) !== 0,
+        allowsGroup: (facts.mode & (bit << 3)) !== 0,
+        allowsOthers: (facts.mode & bit) !== 0,
         group: facts.group,
       }
     );

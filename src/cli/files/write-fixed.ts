@@ -10,11 +10,11 @@ import type { System } from '../../system.js';
 import { startOf } from '../../text/source.js';
 import { prepareReplacement, replaceFile, type Prepared } from '../../replace-file.js';
 
-/** A changed file, and the copy that is to take its place. */
+/** A changed file, and the copy that will replace it. */
 interface PreparedFile {
   readonly file: FixedFile;
   readonly target: string;
-  readonly mark: string;
+  readonly byteOrderMark: string;
   readonly copy: Prepared;
 }
 
@@ -33,14 +33,14 @@ export async function writeFixed(
       prepared.push(result);
       continue;
     }
-    for (const { copy } of prepared) copy.drop();
+    for (const { copy } of prepared) copy.discard();
     return result;
   }
   for (const [index, { file, copy }] of prepared.entries()) {
-    const failure = copy.put();
+    const failure = copy.commit();
     if (failure === undefined) continue;
-    for (const pendingFile of prepared.slice(index + 1)) pendingFile.copy.drop();
-    for (const done of prepared.slice(0, index)) await restore(system, done);
+    for (const pendingFile of prepared.slice(index + 1)) pendingFile.copy.discard();
+    for (const replacedFile of prepared.slice(0, index)) await restore(system, replacedFile);
     return notWritten(file, failure.detail);
   }
   const machine = system.machine();
@@ -53,28 +53,33 @@ async function prepare(system: System, file: FixedFile): Promise<PreparedFile | 
   const { path, before, after } = file;
   const read = system.readFile(path);
   if ('failure' in read) return notWritten(file, read.detail);
-  const mark =
+  const byteOrderMark =
     read.bytes[0] === 0xef && read.bytes[1] === 0xbb && read.bytes[2] === 0xbf ? '\ufeff' : '';
   if (new TextDecoder().decode(read.bytes) !== before)
     return notWritten(file, 'it was changed in the meantime');
   const target = system.realPath(path);
   const copy = await prepareReplacement(system, {
     path: target,
-    text: mark + after,
+    text: byteOrderMark + after,
     scratch: scratchFor(system, target),
   });
-  return 'failure' in copy ? notWritten(file, copy.detail) : { file, target, mark, copy };
+  return 'failure' in copy ? notWritten(file, copy.detail) : { file, target, byteOrderMark, copy };
 }
 
-/** Beside the file, in a name that neither Ansible nor a glob of `include` reads. */
+/**
+ * Returns a temporary path next to the file, with a name that Ansible and `include` globs ignore.
+ */
 function scratchFor(system: System, target: string): string {
   return join(dirname(target), `.${basename(target)}.${system.machine().randomId()}.new`);
 }
 
-async function restore(system: System, { file, target, mark }: PreparedFile): Promise<void> {
+async function restore(
+  system: System,
+  { file, target, byteOrderMark }: PreparedFile,
+): Promise<void> {
   await replaceFile(system, {
     path: target,
-    text: mark + file.before,
+    text: byteOrderMark + file.before,
     scratch: scratchFor(system, target),
   });
 }

@@ -41,7 +41,7 @@ export async function writeOutput(
 }
 
 /**
- * Writes a text to a new file, or with `force` replaces an existing one; returns a diagnostic on
+ * Writes `text` to a new file, or with `force` replaces an existing one. Returns a diagnostic on
  * failure.
  */
 export async function writeText(

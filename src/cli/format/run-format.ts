@@ -28,7 +28,7 @@ import {
 import type { CommandResult } from '../terminal/output.js';
 
 interface FormatPlan {
-  /** The inventory as messages name it. */
+  /** The display name of the inventory. */
   readonly file: string;
   /** The edits of each file that is not formatted. */
   readonly changes: Map<Source, readonly [TextEdit, ...TextEdit[]]>;
@@ -126,7 +126,7 @@ function planFormat(store: FileStore, path: string): FormatPlan {
   const changes: FormatPlan['changes'] = new Map();
   let formattedCount = 0;
   for (const source of sources.values()) {
-    // Unlike those of the formatter, the store's syntax errors quote no secrets.
+    // Use the store's syntax errors, because the formatter's may quote secrets.
     const syntaxErrors = store
       .open(source.path)
       .diagnostics.filter(({ code }) => code.startsWith('syntax/'));
@@ -147,11 +147,11 @@ function planFormat(store: FileStore, path: string): FormatPlan {
 }
 
 function unformatted(edits: readonly [TextEdit, ...TextEdit[]]): Diagnostic {
-  const others = edits.length > 1 ? ` and in ${counted(edits.length - 1, 'other place')}` : '';
+  const suffix = edits.length > 1 ? ` and in ${counted(edits.length - 1, 'other place')}` : '';
   return diagnostic(
     'syntax/unformatted',
     spanOf(edits[0]),
-    `the file is not formatted here${others}`,
+    `the file is not formatted here${suffix}`,
     {
       help: 'run the command without `--check`',
     },

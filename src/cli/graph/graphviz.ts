@@ -8,7 +8,7 @@ const loadGraphviz = lazyPackage(
   '@hpcc-js/wasm-graphviz',
 ) as () => typeof import('@hpcc-js/wasm-graphviz');
 
-/** What the types of Node leave out. */
+/** The part of the `WebAssembly` global that is used here. Node's type definitions lack it. */
 interface Assembly {
   readonly WebAssembly: { readonly Memory: new (size: { readonly initial: number }) => object };
 }
@@ -22,7 +22,10 @@ export async function layOut(dot: string): Promise<string | undefined> {
   return graphviz.layout(dot, 'svg', 'dot');
 }
 
-/** Some versions of Node set ten gigabytes of addresses aside for each program, however little memory it takes. */
+/**
+ * Some Node versions reserve 10 GB of address space for each WebAssembly memory, however small it
+ * is.
+ */
 function hasAddressSpace(): boolean {
   const { WebAssembly: assembly } = globalThis as unknown as Assembly;
   try {

@@ -1,4 +1,7 @@
-/** The file of `import --report`: what was done, omitted and decided, for example for a pull request. */
+/**
+ * Renders the file for `import --report`: the result, omissions and decisions, for example for a
+ * pull request.
+ */
 import type { Diagnostic } from '../../diagnostics/diagnostic.js';
 import type { ImportResult } from '../../import/import.js';
 import type { Plan } from '../../import/plan.js';
@@ -8,14 +11,14 @@ import { escapeControls } from '../../text/terminal.js';
 import type { ImportOptions } from './request.js';
 import { nextSteps, summaryOf } from './summary.js';
 
-/** The omissions list these one by one. */
+/** Warnings that the "Not imported" section already lists individually. */
 const omissionCodes = new Set([
   'import/unused-value',
   'import/unused-vars-file',
   'import/skipped-file',
 ]);
 
-/** Markdown without empty sections. */
+/** Renders the report, omitting empty sections. */
 export function markdownReport(options: ImportOptions, result: ImportResult): string {
   const { inventory, plan, omissions, diagnostics } = result;
   const errors = diagnostics.filter(({ severity }) => severity === 'error');
@@ -24,7 +27,7 @@ export function markdownReport(options: ImportOptions, result: ImportResult): st
   );
   const steps = nextSteps(options, result);
   return [
-    `# Import of ${inertText(listOf(options.sources.concat(options.json ?? [])))}\n`,
+    `# Import of ${escapeMarkup(listOf(options.sources.concat(options.json ?? [])))}\n`,
     ...section('Result', summaryOf(options, result)),
     ...section(
       'Included files',
@@ -33,7 +36,7 @@ export function markdownReport(options: ImportOptions, result: ImportResult): st
     ...section('Errors', errors.map(diagnosticLine)),
     ...section(
       'Not imported',
-      omissions.map(({ span, text }) => located(span, text)),
+      omissions.map(({ span, text }) => withLocation(span, text)),
     ),
     ...section('Decisions', plan === undefined ? [] : decisionsOf(plan)),
     ...section('To review', warnings.map(diagnosticLine)),
@@ -42,7 +45,7 @@ export function markdownReport(options: ImportOptions, result: ImportResult): st
 }
 
 function decisionsOf({ raisedTags, retained, winning, moved }: Plan): readonly string[] {
-  const ofUngrouped = moved
+  const ungroupedVariables = moved
     .filter(({ reason }) => reason === 'ungrouped')
     .map(({ variable }) => variable);
   return [
@@ -56,23 +59,23 @@ function decisionsOf({ raisedTags, retained, winning, moved }: Plan): readonly s
         ? []
         : `\`${group.name}\` keeps defaults that no host uses yet: ${listOf(defaults)}`;
     }),
-    ...(ofUngrouped.length === 0
+    ...(ungroupedVariables.length === 0
       ? []
-      : [`the hosts of \`ungrouped\` set its variables themselves: ${listOf(ofUngrouped)}`]),
+      : [`the hosts of \`ungrouped\` set its variables themselves: ${listOf(ungroupedVariables)}`]),
   ];
 }
 
 function section(title: string, lines: readonly string[]): readonly string[] {
   return lines.length === 0
     ? []
-    : [`## ${title}\n\n${lines.map((line) => `- ${inertText(line)}\n`).join('')}`];
+    : [`## ${title}\n\n${lines.map((line) => `- ${escapeMarkup(line)}\n`).join('')}`];
 }
 
 function diagnosticLine({ span, message, code }: Diagnostic): string {
-  return located(span, `${message} (\`${code}\`)`);
+  return withLocation(span, `${message} (\`${code}\`)`);
 }
 
-function located(span: Span, text: string): string {
+function withLocation(span: Span, text: string): string {
   return isNowhere(span) ? text : `\`${placeOf(span)}\`: ${text}`;
 }
 
@@ -81,7 +84,7 @@ function listOf(names: Iterable<string>): string {
 }
 
 /** Keeps code spans, and escapes all other markup, since names come from the sources. */
-function inertText(text: string): string {
+function escapeMarkup(text: string): string {
   return escapeControls(text).replace(/`[^`]+`(?!`)|[\\`*_<[&]/g, (match) =>
     match.length > 1 ? match : `\\${match}`,
   );

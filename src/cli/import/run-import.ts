@@ -56,7 +56,7 @@ function findObstacles(
   ];
 }
 
-/** The inventory itself comes last, so that it never exists without the files that it includes. */
+/** Writes the main file last, so that it never exists without the files that it includes. */
 function writeFiles(
   system: System,
   target: string,
@@ -80,7 +80,7 @@ function writeFiles(
   return [];
 }
 
-/** An import that writes nothing has no report, so that the same command can be run again. */
+/** Writes no report if the import wrote nothing, so that the same command can be run again. */
 function writeReport(system: System, options: ImportOptions, result: ImportResult): Diagnostic[] {
   if (options.report === undefined || (result.inventory === undefined && !options.check)) return [];
   const path = resolve(system.cwd, options.report);
@@ -100,11 +100,18 @@ function print(system: System, options: ImportOptions, result: ImportResult): Co
   const { inventory, isEqual, hosts, tags, encrypted, omissions, diagnostics } = result;
   const exitCode = isEqual && !hasErrors(diagnostics) ? 0 : 1;
   if (options.format === 'json') {
-    const written = inventory === undefined ? null : (options.output ?? null);
+    const writtenPath = inventory === undefined ? null : (options.output ?? null);
     const omitted = omissions.reduce((sum, { count }) => sum + count, 0);
     return {
       exitCode,
-      stdout: renderJson(diagnostics, { equal: isEqual, written, hosts, tags, encrypted, omitted }),
+      stdout: renderJson(diagnostics, {
+        equal: isEqual,
+        written: writtenPath,
+        hosts,
+        tags,
+        encrypted,
+        omitted,
+      }),
       stderr: '',
     };
   }

@@ -1,4 +1,4 @@
-/** What `import` prints at the end: its result, and the commands to run next. */
+/** The summary that `import` prints at the end: its result, and the commands to run next. */
 import type { ImportResult } from '../../import/import.js';
 import { countOmissions } from '../../import/omission.js';
 import { counted } from '../../text/counted.js';

@@ -8,15 +8,15 @@ import { replaceFile } from '../../replace-file.js';
 import { addToYamlList } from '../../syntax/yaml-list.js';
 import type { System } from '../../system.js';
 
-/** The settings, the path that they were to get, and why they did not. */
+/** The settings file, the path to add to it, and the reason if that failed. */
 export interface LintExclusion {
   readonly settings: string;
   readonly added: string;
   readonly failure: string | undefined;
 }
 
-/** As ansible-lint looks for them: in a folder, then above it, up to the top of a repository. */
-const names = [
+/** ansible-lint looks for these files in a folder and its parents, up to the repository root. */
+const settingsNames = [
   '.ansible-lint',
   '.ansible-lint.yml',
   '.ansible-lint.yaml',
@@ -24,7 +24,7 @@ const names = [
   '.config/ansible-lint.yaml',
 ];
 
-/** The result; undefined if there are no settings or nothing to change. */
+/** Returns undefined if there is no settings file, or if the inventory is already excluded. */
 export async function excludeFromLint(
   system: System,
   inventory: string,
@@ -54,7 +54,7 @@ function findSettings(
   start: string,
 ): { readonly settings: string; readonly folder: string } | undefined {
   for (let folder = start; ; folder = dirname(folder)) {
-    const settings = names
+    const settings = settingsNames
       .map((name) => join(folder, name))
       .find((path) => system.kindOf(path) === 'file');
     if (settings !== undefined) return { settings, folder };

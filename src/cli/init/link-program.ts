@@ -1,6 +1,6 @@
 /**
- * `init --link`: a link to the program beside an inventory, so that `-i inventory-script` reads that inventory wherever the
- * play is started. Never replaces anything.
+ * `init --link`: creates a link to the program next to an inventory, so that passing the link to
+ * Ansible's `-i` reads that inventory from any working directory. Never replaces anything.
  */
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import type { System } from '../../system.js';
@@ -11,7 +11,7 @@ import type { TextResult } from '../terminal/output.js';
 
 const linkName = 'inventory-script';
 
-/** Makes the link in `folder`, an absolute path, to the program that was started by `scriptPath`. */
+/** Creates a link to the program at `scriptPath` in `folder`, which must be absolute. */
 export function linkProgram(system: System, folder: string, scriptPath: string): TextResult {
   const link = join(folder, linkName);
   const program = resolve(system.cwd, scriptPath);
@@ -35,7 +35,10 @@ export function linkProgram(system: System, folder: string, scriptPath: string):
   );
 }
 
-/** Relative where the program is installed in a project that the folder belongs to, so that Git can hold the link. */
+/**
+ * Returns a relative target if the program is installed in the project that contains `folder`, so
+ * that the link can be committed.
+ */
 function targetOf(folder: string, program: string): string {
   const end = program.indexOf(`${sep}node_modules${sep}`);
   const project = end === -1 ? undefined : program.slice(0, end);

@@ -89,7 +89,7 @@ export const starterConfig = `[inventory]
 any_unparsed_is_failed = true
 `;
 
-/** Lines of a `.gitignore` that keep states in files out of commits, wherever they lie by default. */
+/** The `.gitignore` patterns for state files with their default names. */
 export const stateIgnore = ['.*.state.json*', '.*.state.history/'] as const;
 
 export const starterIgnore = `# Files that Ansible creates.

@@ -2,7 +2,7 @@
  * Finds the inventory (format reference, section 12, "Finding the inventory"). Takes the name given
  * by the user and the path by which the program was started. Returns an absolute path, or the
  * reason why there is none, which `locate.ts` turns into a message. The file may still be
- * unreadable; whoever reads it reports that.
+ * unreadable, which the loader reports.
  */
 import { dirname, join, resolve } from 'node:path';
 import type { System } from '../../system.js';
@@ -11,7 +11,7 @@ import { inventoryNames } from '../../text/inventory-names.js';
 export interface FindRequest {
   /** FILE or `-i FILE`, if specified. */
   readonly file?: string | undefined;
-  /** The path by which the program was started: a symlink's own path. */
+  /** The path by which the program was started, without resolving symbolic links. */
   readonly scriptPath: string;
   /** True if the command has `--recursive`, which a message can then suggest. */
   readonly canRecurse?: boolean;
@@ -23,8 +23,8 @@ export interface FindRequest {
 export type NotFound =
   | {
       readonly cause: 'missing';
-      readonly place: string;
-      readonly written: string;
+      readonly missingPath: string;
+      readonly argument: string;
       readonly namedBy: string | undefined;
     }
   | {
@@ -45,7 +45,7 @@ export function findInventory(
   if (request.file !== undefined) return findNamed(system, request.file, undefined);
   const fromEnvironment = system.env[fileVariable] ?? '';
   if (fromEnvironment !== '') return findNamed(system, fromEnvironment, fileVariable);
-  const folders = placesOf(system, request.scriptPath);
+  const folders = defaultFolders(system, request.scriptPath);
   for (const folder of folders.keys()) {
     const located = lookIn(system, folder);
     if (located !== undefined) return located;
@@ -56,22 +56,22 @@ export function findInventory(
 /** A file, or a folder with an inventory, specified on the command line or by `namedBy`. */
 function findNamed(
   system: System,
-  written: string,
+  argument: string,
   namedBy: string | undefined,
 ): { readonly path: string } | NotFound {
-  const path = resolve(system.cwd, written);
+  const path = resolve(system.cwd, argument);
   const kind = system.kindOf(path);
   if (kind === 'folder')
     return lookIn(system, path) ?? { cause: 'empty-folder', folder: path, namedBy };
   if (kind !== undefined) return { path };
   const read = system.readFile(path);
   return 'failure' in read && read.failure === 'missing'
-    ? { cause: 'missing', place: path, written, namedBy }
+    ? { cause: 'missing', missingPath: path, argument, namedBy }
     : { path };
 }
 
 /** The folders to search if no inventory is specified, in order, each with a description. */
-function placesOf(system: System, scriptPath: string): ReadonlyMap<string, string> {
+function defaultFolders(system: System, scriptPath: string): ReadonlyMap<string, string> {
   const folders = new Map<string, string>();
   const add = (folder: string, description: string): void => {
     if (!folders.has(folder)) folders.set(folder, description);
@@ -87,12 +87,12 @@ function placesOf(system: System, scriptPath: string): ReadonlyMap<string, strin
 function lookIn(system: System, folder: string): { readonly path: string } | NotFound | undefined {
   const [first, second] = inventoryNames
     .map((name) => join(folder, name))
-    .filter((path) => isThere(system, path));
+    .filter((path) => fileExists(system, path));
   if (first === undefined) return undefined;
   return second === undefined ? { path: first } : { cause: 'ambiguous', folder };
 }
 
-function isThere(system: System, path: string): boolean {
+function fileExists(system: System, path: string): boolean {
   const kind = system.kindOf(path);
   return kind === 'file' || kind === 'other';
 }

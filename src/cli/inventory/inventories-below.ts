@@ -1,4 +1,4 @@
-/** Which folders below another one have an inventory: what may be meant if the folder itself has none. */
+/** Finds subfolders that contain an inventory, to suggest them if a folder has none of its own. */
 import { join } from 'node:path';
 import type { System } from '../../system.js';
 import { inventoryNames } from '../../text/inventory-names.js';
@@ -6,7 +6,7 @@ import { inventoryNames } from '../../text/inventory-names.js';
 const maxDepth = 3;
 const maxFolders = 200;
 
-/** The nearest first, and folders at one depth by name. Hidden folders and those of packages are left out. */
+/** Returns the folders sorted by depth, then by name. Skips hidden folders and `node_modules`. */
 export function foldersWithInventory(system: System, folder: string): readonly string[] {
   const matches: string[] = [];
   let remaining = maxFolders;

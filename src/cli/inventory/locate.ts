@@ -32,13 +32,13 @@ export function locateInventory(
     error.help !== undefined ||
     located.cause !== 'missing' ||
     located.namedBy !== undefined ||
-    /\/|\.ya?ml$/.test(located.written)
+    /\/|\.ya?ml$/.test(located.argument)
   )
     return { error };
   return {
     error: {
       ...error,
-      help: `for a host, use \`--host ${shellWord(located.written)}\``,
+      help: `for a host, use \`--host ${shellWord(located.argument)}\``,
     },
   };
 }
@@ -62,21 +62,21 @@ function describe(
 
 function missing(
   system: System,
-  { place, written, namedBy }: Extract<NotFound, { cause: 'missing' }>,
+  { missingPath, argument, namedBy }: Extract<NotFound, { cause: 'missing' }>,
   commandNames: readonly string[],
 ): Diagnostic {
-  const by = namedBy === undefined ? '' : ` (from \`${namedBy}\`)`;
-  const neighbour = nearest(basename(place), system.listFolder(dirname(place)) ?? []);
-  const meant =
-    (namedBy === undefined ? commandMeantBy(written, commandNames) : undefined) ??
-    (neighbour === undefined ? undefined : `\`${join(dirname(written), neighbour)}\``);
-  return diagnostic('load/not-found', nowhere, `\`${written}\`${by} does not exist`, {
-    help: meant === undefined ? undefined : `did you mean ${meant}?`,
+  const origin = namedBy === undefined ? '' : ` (from \`${namedBy}\`)`;
+  const neighbour = nearest(basename(missingPath), system.listFolder(dirname(missingPath)) ?? []);
+  const candidate =
+    (namedBy === undefined ? similarCommand(argument, commandNames) : undefined) ??
+    (neighbour === undefined ? undefined : `\`${join(dirname(argument), neighbour)}\``);
+  return diagnostic('load/not-found', nowhere, `\`${argument}\`${origin} does not exist`, {
+    help: candidate === undefined ? undefined : `did you mean ${candidate}?`,
   });
 }
 
 /** The command most similar to `word`, if any. */
-function commandMeantBy(word: string, commandNames: readonly string[]): string | undefined {
+function similarCommand(word: string, commandNames: readonly string[]): string | undefined {
   const command = nearest(word, commandNames);
   return command === undefined ? undefined : `the command \`${command}\``;
 }
@@ -86,11 +86,11 @@ function emptyFolder(
   { folder, namedBy }: Extract<NotFound, { cause: 'empty-folder' }>,
   canRecurse: boolean,
 ): Diagnostic {
-  const by = namedBy === undefined ? '' : ` (from \`${namedBy}\`)`;
-  const message = `folder \`${displayName(system.cwd, folder)}\`${by} does not contain \`${firstName}\` or \`${secondName}\``;
+  const origin = namedBy === undefined ? '' : ` (from \`${namedBy}\`)`;
+  const message = `folder \`${displayName(system.cwd, folder)}\`${origin} does not contain \`${firstName}\` or \`${secondName}\``;
   return diagnostic('load/not-found', nowhere, message, {
     help:
-      inventoriesIn(system, folder, canRecurse) ??
+      suggestInventories(system, folder, canRecurse) ??
       `specify a file, or create an inventory with \`inventory-script init ${fileWord(displayName(system.cwd, folder))}\``,
   });
 }
@@ -99,10 +99,10 @@ function ambiguous(system: System, folder: string): Diagnostic {
   const message = `\`${displayName(system.cwd, folder)}\` contains both \`${firstName}\` and \`${secondName}\``;
   return diagnostic(
     'load/ambiguous-folder',
-    placeOfFile(system, join(folder, firstName)),
+    startOfFile(system, join(folder, firstName)),
     message,
     {
-      related: [{ span: placeOfFile(system, join(folder, secondName)), message: 'the other file' }],
+      related: [{ span: startOfFile(system, join(folder, secondName)), message: 'the other file' }],
       help: 'remove one of them, or specify the file',
     },
   );
@@ -113,27 +113,31 @@ function nothingNamed(
   folders: ReadonlyMap<string, string>,
   canRecurse: boolean,
 ): Diagnostic {
-  const tried = [...folders]
+  const folderList = [...folders]
     .map(([folder, description]) => `\`${folder}\` (${description})`)
     .join(', ');
-  const message = `no inventory given, and no \`${firstName}\` or \`${secondName}\` found in ${tried}`;
+  const message = `no inventory given, and no \`${firstName}\` or \`${secondName}\` found in ${folderList}`;
   return diagnostic('load/not-found', nowhere, message, {
     help:
-      inventoriesIn(system, system.cwd, canRecurse) ??
+      suggestInventories(system, system.cwd, canRecurse) ??
       `specify one with \`-i FILE\` or \`${fileVariable}\`, or create one with \`inventory-script init\``,
   });
 }
 
-/** How to name the inventories in folders below this one; undefined if there are none. */
-function inventoriesIn(system: System, folder: string, canRecurse: boolean): string | undefined {
+/** Suggests `-i` flags for the inventories below `folder`; undefined if there are none. */
+function suggestInventories(
+  system: System,
+  folder: string,
+  canRecurse: boolean,
+): string | undefined {
   const names = foldersWithInventory(system, folder).map((path) => displayName(system.cwd, path));
   if (names.length === 0) return undefined;
-  const shown = names.slice(0, maxShownFolders).map((name) => `\`-i ${shellWord(name)}\``);
-  const rest = names.length - shown.length;
-  return `specify one of these inventories: ${shown.join(', ')}${rest > 0 ? ` and ${String(rest)} more` : ''}${canRecurse ? '; or use `--recursive` for all of them' : ''}`;
+  const flags = names.slice(0, maxShownFolders).map((name) => `\`-i ${shellWord(name)}\``);
+  const rest = names.length - flags.length;
+  return `specify one of these inventories: ${flags.join(', ')}${rest > 0 ? ` and ${String(rest)} more` : ''}${canRecurse ? '; or use `--recursive` for all of them' : ''}`;
 }
 
 /** The start of a file that was not read. */
-function placeOfFile(system: System, path: string): Span {
+function startOfFile(system: System, path: string): Span {
   return startOf({ path, name: displayName(system.cwd, path), text: '' });
 }

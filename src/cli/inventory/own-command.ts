@@ -1,4 +1,4 @@
-/** Command lines for messages, with the inventory specified in the same way as by the user. */
+/** Builds command lines for messages, naming the inventory the way the user did. */
 import { dirname } from 'node:path';
 import type { System } from '../../system.js';
 import { displayName } from '../../text/display-name.js';

@@ -35,24 +35,25 @@ export interface OwnState {
   readonly declaration: StateDeclaration;
   /** One warning for each upstream that has not been applied. */
   readonly notApplied: readonly Diagnostic[];
-  /** What diagnostics about the exports must not show. */
+  /** The secrets to redact in diagnostics about the exports. */
   readonly secrets: Secrets;
 }
 
 /**
- * Of a sound inventory, with what its upstreams have `applied`, or as it is `declared` alone; else why it is none. `drafts`
- * are states of upstreams that count as written, by their places.
+ * Loads the exports and the state declaration of an inventory, or returns its diagnostics if it has
+ * errors. With `applied`, the states of upstreams are read; with `declared`, they are not. Passing
+ * options implies `applied`, and their `drafts` replace the stored states at the same locations.
  */
 export async function openOwnState(
   system: System,
   path: string,
-  extent: 'applied' | 'declared' | AppliedOptions,
+  mode: 'applied' | 'declared' | AppliedOptions,
   command: CommandFor,
 ): Promise<OwnState | { readonly diagnostics: readonly Diagnostic[] }> {
   const { value: loaded, diagnostics } =
-    extent === 'declared'
+    mode === 'declared'
       ? loadInventory(system, path)
-      : await loadApplied(system, path, system, extent === 'applied' ? {} : extent);
+      : await loadApplied(system, path, system, mode === 'applied' ? {} : mode);
   const { files, documents, secrets } = loaded.workspace;
   const [file] = files;
   const source = documents[0]?.source;
@@ -68,8 +69,8 @@ export async function openOwnState(
 }
 
 /**
- * The location of an inventory's state, even if the rest of the inventory has errors; or the errors
- * that hide it.
+ * Finds the state declaration of an inventory, even if the rest has errors. Returns diagnostics if
+ * the declaration itself is unreadable or invalid.
  */
 export function findOwnState(
   system: System,
@@ -121,7 +122,7 @@ function exportsOf(
   }));
 }
 
-/** Why a value is not known, and which upstreams to apply for it. */
+/** Explains why a value is unknown, and which upstreams must be applied first. */
 function waitsOf(
   system: System,
   { upstreams }: Inventory,
@@ -136,9 +137,9 @@ function waitsOf(
     ),
   ];
   if (references.length === 0) return undefined;
-  const wanted = references.map(([name]) => name.split(/[.[]/));
+  const referencePaths = references.map(([name]) => name.split(/[.[]/));
   const commands = upstreams.flatMap(({ name, directory }) => {
-    const exports = wanted.flatMap(([upstream, exported]) =>
+    const exports = referencePaths.flatMap(([upstream, exported]) =>
       upstream === name && exported !== undefined ? [`\`--set ${exported}=…\``] : [],
     );
     if (directory === undefined || exports.length === 0) return [];

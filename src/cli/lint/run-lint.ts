@@ -82,7 +82,10 @@ async function lintOne(system: System, settings: LintRunOptions): Promise<CheckR
   return failure === undefined ? report : notFixed(report.file, failure);
 }
 
-/** Each inventory is fixed with the texts that those before it left; then all files are written, or none. */
+/**
+ * With `--fix`, each inventory sees the fixes of the previous ones. At the end, either all files
+ * are written or none.
+ */
 async function lintSeveral(
   system: System,
   scope: Scope,
@@ -143,7 +146,7 @@ function check(
   return { file, diagnostics, lines: [line], fields: { fixed: undefined } };
 }
 
-/** The new texts, and the report to print once they are written. */
+/** Computes the fixed files, and the report to print once they are written. */
 function planFixes(
   system: System,
   path: string,

@@ -1,7 +1,8 @@
 /**
- * Finds the inventories that changed files can affect. What an inventory depends on is recorded
- * while it is loaded, so includes, globs, links and upstreams follow the loader's own rules. Files
- * that it only names, such as templates and states, are added. No state is read.
+ * Finds the inventories that changed files can affect. The dependencies of an inventory are
+ * recorded while it is loaded, so includes, globs, links and upstreams follow the loader's own
+ * rules. Files that are referenced but not loaded, such as templates and states, are added
+ * afterwards. No state is read.
  */
 import { basename, dirname, join } from 'node:path';
 import { loadWorkspace, type Workspace } from '../../load/load.js';
@@ -18,19 +19,19 @@ import { pathFrom } from '../../text/path-from.js';
 import { pathAndParents } from '../../text/path-within.js';
 import { startOf, type Spanned } from '../../text/source.js';
 
-/** What a file is to an inventory. */
+/** How an inventory uses a file. */
 type Role =
   'inventory' | 'include' | 'service' | 'template' | 'secrets' | 'state' | 'upstream' | 'variables';
 
-/** A changed file, named as in messages. */
+/** A changed file, by its display name. */
 export interface AffectingFile {
   readonly file: string;
   readonly role: Role;
 }
 
 /**
- * Maps each affected one of `inventories`, in the same order, to the changed files that it depends
- * on. All paths are absolute; changed ones may be folders, or may no longer exist.
+ * Maps each affected inventory to the changed files that it depends on, keeping the order of
+ * `inventories`. All paths are absolute. Changed paths may be folders, or may no longer exist.
  */
 export function affectedInventories(
   store: FileStore,
@@ -56,7 +57,10 @@ export function affectedInventories(
   return affected;
 }
 
-/** Returns the changes of a path itself, of a link or submodule above it, and of the files below it. */
+/**
+ * Returns a function that finds the changes to a path, to a link or submodule above it, or to files
+ * below it.
+ */
 function changeFinder(
   system: System,
   changed: readonly string[],
@@ -75,7 +79,9 @@ function changeFinder(
   };
 }
 
-/** Links on the way to `path` whose target is missing. They count as changed, because their target is not known. */
+/**
+ * Finds dangling links in `path`. They count as changed, because their former targets are unknown.
+ */
 function brokenLinksAt(system: System, path: string): readonly string[] {
   if (system.kindOf(path) !== undefined) return [];
   return pathAndParents(path).filter(
@@ -111,7 +117,10 @@ function withRemovedFiles(system: System, changed: readonly string[]): System {
 
 type Dependency = readonly [path: string, role: Role];
 
-/** The files and folders that an inventory depends on. The first role of a path is the closest. */
+/**
+ * Lists the files and folders that an inventory depends on. If a path has several roles, the most
+ * specific comes first.
+ */
 function dependenciesOf(store: FileStore, inventory: string): readonly Dependency[] {
   const { workspace, readPaths, missingFolders } = loadAndRecord(store, inventory);
   const services = workspace.files.flatMap((file) => file.services);
@@ -137,8 +146,9 @@ function dependenciesOf(store: FileStore, inventory: string): readonly Dependenc
 }
 
 /**
- * `readPaths` includes missing files, and both names that the inventory of an upstream can have.
- * `missingFolders` are those that a glob could not search.
+ * Loads an inventory and records the paths that the loader accesses. `readPaths` includes missing
+ * files, and both possible file names of each upstream. `missingFolders` are the folders that a
+ * glob could not search.
  */
 function loadAndRecord(
   store: FileStore,

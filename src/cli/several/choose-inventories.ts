@@ -19,11 +19,13 @@ import { searchFolders } from './search-folders.js';
 import { shareFiles } from './share-files.js';
 
 export interface Inventories {
-  /** Absolute paths in the order of the operands; those below one folder by code point. */
+  /**
+   * Absolute paths in the order of the operands. Paths below one folder are sorted by code point.
+   */
   readonly paths: readonly string[];
-  /** The same, including the inventories that the change does not affect. */
+  /** Like `paths`, but including the inventories that the change does not affect. */
   readonly allPaths: readonly string[];
-  /** Why each inventory is affected; undefined if the command is not about a change. */
+  /** Why each inventory is affected; undefined unless the scope is limited to a change. */
   readonly causes: ReadonlyMap<string, readonly AffectingFile[]> | undefined;
   /** One error for each operand that does not lead to an inventory. */
   readonly errors: readonly Diagnostic[];
@@ -75,7 +77,7 @@ async function inventoriesAt(
   );
 }
 
-/** The absolute paths of the changed files; undefined if the command is not about a change. */
+/** The absolute paths of the changed files; undefined unless the scope is limited to a change. */
 async function changesOf(
   system: System,
   { operands, revisions, changed }: Scope,
@@ -88,7 +90,7 @@ async function changesOf(
   return range.changed;
 }
 
-/** The files that were removed since the last commit, which hooks do not pass. */
+/** Lists the files removed since the last commit, which Git hooks do not pass as arguments. */
 async function removedFiles(system: System): Promise<readonly string[]> {
   const lookup = await findRepository(system, system.cwd);
   const paths =

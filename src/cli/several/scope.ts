@@ -1,4 +1,4 @@
-/** The operands and flags with which a command works on several inventories. */
+/** The operands and flags that make a command work on several inventories. */
 import type { Context } from '../arguments/context.js';
 import type { Flags, Operand } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
@@ -33,10 +33,13 @@ export const scopeFlags = {
 
 /** Which inventories a command works on. */
 export interface Scope {
-  /** Files and folders as they were written; at least one. */
+  /** Files and folders from the command line; at least one. */
   readonly operands: readonly string[];
   readonly isRecursive: boolean;
-  /** Restricts it to what a change affects: revisions as for `diff`, or the changed files. */
+  /**
+   * Limits the scope to the inventories affected by a change, specified by `revisions` (as for
+   * `diff`) or by `changed` files.
+   */
   readonly revisions?: readonly string[] | undefined;
   readonly changed?: readonly string[] | undefined;
 }
@@ -48,7 +51,7 @@ interface ScopeOptions {
   readonly changed?: boolean;
 }
 
-/** Undefined if the command line is about a single inventory. */
+/** Returns undefined if the command line specifies a single inventory. */
 export function scopeOf(
   { files }: Context,
   { FILE, recursive, affected, changed = false }: ScopeOptions,

@@ -41,8 +41,8 @@ export function mayBeInventory(path: string): boolean {
 }
 
 /**
- * The absolute paths of the inventories below `folders`, by code point. Hidden files and folders
- * are skipped, and links to folders are not followed.
+ * Returns the absolute paths of the inventories below `folders`, sorted by code point. Hidden files
+ * and folders are skipped, and links to folders are not followed.
  */
 export async function searchFolders(
   store: FileStore,
@@ -82,7 +82,10 @@ async function filesBelow(
   return paths.filter(mayBeInventory);
 }
 
-/** `possible`: it has our sections, but may be a part of another inventory. */
+/**
+ * Decides whether a file is an inventory. `possible` means that it has inventory sections, but may
+ * be included by another file.
+ */
 function recognize(path: string, text: string | undefined): 'certain' | 'possible' | undefined {
   const name = basename(path);
   const hasUsualName = inventoryNames.some((usualName) => usualName === name);
@@ -90,7 +93,7 @@ function recognize(path: string, text: string | undefined): 'certain' | 'possibl
   if (/^#!.*\binventory-script\b/.test(text)) return 'certain';
   if (!name.includes('.')) return undefined;
   const firstWords = topLevelKeys(path, text);
-  // A typo must make a check fail, not hide the inventory from it.
+  // Tolerate a misspelt plugin name: a typo must fail the check, not hide the inventory from it.
   if (firstWords.has('plugin'))
     return isOwnPlugin(firstWords.get('plugin')) ? 'certain' : undefined;
   const keys = [...firstWords.keys()].filter((key) => !key.startsWith('x-'));
@@ -107,7 +110,10 @@ function isOwnPlugin(name = ''): boolean {
   return name === 'inventory-script' || nearest(name, ['inventory-script']) !== undefined;
 }
 
-/** True if a top-level key that resembles `hosts` has a list, which no group of Ansible's format has. */
+/**
+ * Whether a top-level key resembles `hosts` and has a list as its value. Groups in Ansible's own
+ * format are never lists.
+ */
 function hasMisspeltHosts(text: string): boolean {
   return [...text.matchAll(/^(\w+):\s*[-[]/gm)].some(
     ([, key = '']) => nearest(key, ['hosts']) !== undefined,
@@ -168,7 +174,10 @@ function listsHosts(text: string): boolean {
 
 const decoder = new TextDecoder();
 
-/** Undefined if the file cannot be read. Of a file without an extension, only the start matters. */
+/**
+ * Reads a file, or only its start if it has no extension (for the shebang). Undefined if it is
+ * unreadable.
+ */
 function textOf(system: System, path: string): string | undefined {
   const read = system.readFile(path);
   if ('failure' in read) return undefined;

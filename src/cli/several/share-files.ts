@@ -1,24 +1,24 @@
-/** The files of a run over several inventories: the disk is asked each question only once. */
+/** Caches file access in a run over several inventories, so that no lookup is repeated. */
 import { createFileStore, type FileStore } from '../../load/file-store.js';
 import type { ParseText } from '../../syntax/parse.js';
 import { overlay, type System } from '../../system.js';
 import { memo } from '../../text/memo.js';
 
-/** A store whose `system` remembers its answers too. It does not notice files that are written. */
+/** Creates a file store whose `system` caches its results too. It does not notice later writes. */
 export function shareFiles(system: System, parse?: ParseText): FileStore {
-  const readYaml = remembered((path) => system.readFile(path));
+  const readYaml = memoize((path) => system.readFile(path));
   const sharedSystem = overlay(system, {
     cwd: system.cwd,
     // A search also reads programs and other large files, which are not worth keeping.
     readFile: (path) => (/\.ya?ml$/.test(path) ? readYaml(path) : system.readFile(path)),
-    kindOf: remembered((path) => system.kindOf(path)),
-    listFolder: remembered((path) => system.listFolder(path)),
-    realPath: remembered((path) => system.realPath(path)),
+    kindOf: memoize((path) => system.kindOf(path)),
+    listFolder: memoize((path) => system.listFolder(path)),
+    realPath: memoize((path) => system.realPath(path)),
   });
   return createFileStore(sharedSystem, parse);
 }
 
-function remembered<T>(ask: (path: string) => T): (path: string) => T {
-  const answers = new Map<string, T>();
-  return (path) => memo(answers, path, ask);
+function memoize<T>(lookUp: (path: string) => T): (path: string) => T {
+  const results = new Map<string, T>();
+  return (path) => memo(results, path, lookUp);
 }

@@ -136,7 +136,7 @@ function planPush(
         ),
       );
   }
-  // Readers and earlier versions know the serials that were there.
+  // Never reuse a serial: readers may have seen it, and the history may contain it.
   const serial =
     previous === undefined || isSame || previous.serial < pushed.serial
       ? pushed.serial

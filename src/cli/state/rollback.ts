@@ -25,23 +25,23 @@ import { readVersion } from './versions.js';
 export async function rollBack(work: StateWork): Promise<Applied> {
   const { system, path, command, options } = work;
   const serial = serialOf(options.argument);
-  const own = await openOwnState(system, path, 'applied', command);
-  if ('diagnostics' in own)
+  const ownState = await openOwnState(system, path, 'applied', command);
+  if ('diagnostics' in ownState)
     return withoutChanges(
       path,
       'failed',
-      own.diagnostics.filter((diagnostic) => diagnostic.severity === 'error'),
+      ownState.diagnostics.filter((diagnostic) => diagnostic.severity === 'error'),
     );
-  const opened = backendOf(system, own.declaration);
+  const opened = backendOf(system, ownState.declaration);
   if ('fault' in opened)
-    return withoutChanges(path, 'failed', [faultOf(own.declaration, opened.fault)]);
+    return withoutChanges(path, 'failed', [faultOf(ownState.declaration, opened.fault)]);
   const { history } = opened.backend;
   const version = await readVersion(work, history, serial);
   if ('fault' in version) return withoutChanges(path, 'failed', [version.fault]);
   const listed = await history.list();
   // Skip the serial of the missing state, because readers may have seen it.
   const newest = 'serials' in listed ? Math.max(serial, ...listed.serials) + 1 : serial + 1;
-  const request = requestFor(work, own, version.state, newest);
+  const request = requestFor(work, ownState, version.state, newest);
   const { value, diagnostics } = await (options.isDryRun ? planChange : changeState)(
     system,
     request,
@@ -50,19 +50,19 @@ export async function rollBack(work: StateWork): Promise<Applied> {
     return withoutChanges(
       path,
       'failed',
-      withoutSecrets([...own.notApplied, ...diagnostics], own.secrets),
+      withoutSecrets([...ownState.notApplied, ...diagnostics], ownState.secrets),
     );
   return {
     path,
-    ...describeChange(value, own, undefined),
+    ...describeChange(value, ownState, undefined),
     unknown: value.plan.unknown,
     leftOut: [],
-    sensitive: own.declared.filter(hasSecrets).map(({ name }) => name),
+    sensitive: ownState.declared.filter(hasSecrets).map(({ name }) => name),
     notes: [
-      ...notesOn(own, version.state),
-      ...secretNotes(value.changes, own, { rekey: false, command }),
+      ...notesOn(ownState, version.state),
+      ...secretNotes(value.changes, ownState, { rekey: false, command }),
     ],
-    diagnostics: withoutSecrets(diagnostics, own.secrets),
+    diagnostics: withoutSecrets(diagnostics, ownState.secrets),
   };
 }
 
@@ -122,7 +122,10 @@ function requestFor(
   };
 }
 
-/** A secret that was unencrypted in the old version may come back as it was, unless it has been encrypted since. */
+/**
+ * Returns the exports that count as already stored. A secret that was unencrypted in the old
+ * version may be restored unencrypted, unless it has been encrypted since.
+ */
 function storedExports(version: State, current: State | undefined): State['exports'] {
   const encrypted = [...(current?.exports ?? [])].filter(
     ([, { value }]) => protectionOf(value).vaultIds.length > 0,
@@ -132,13 +135,15 @@ function storedExports(version: State, current: State | undefined): State['expor
 
 /** Notes on exports that the old version does not affect, or that cannot be restored. */
 function notesOn({ declared }: OwnState, version: State): readonly string[] {
-  const own = declared.filter(({ value }) => value !== undefined).map(({ name }) => name);
+  const declaredNames = declared.filter(({ value }) => value !== undefined).map(({ name }) => name);
   const names = new Set(declared.map(({ name }) => name));
   const dropped = [...version.exports.values()]
     .filter(({ name, origin }) => origin === 'given' && !names.has(name))
     .map(({ name }) => name);
   return [
-    ...(own.length === 0 ? [] : [`unaffected, because the inventory sets them: ${own.join(', ')}`]),
+    ...(declaredNames.length === 0
+      ? []
+      : [`unaffected, because the inventory sets them: ${declaredNames.join(', ')}`]),
     ...(dropped.length === 0
       ? []
       : [`not restored, because they are no longer exported: ${dropped.join(', ')}`]),

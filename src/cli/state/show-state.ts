@@ -96,8 +96,8 @@ function showText(
 }
 
 function exportLine(applied: AppliedExport, declaration: StateDeclaration): string {
-  const isGiven = applied.origin === 'given' && declaration.type !== 'terraform';
-  const notes = [...(isGiven ? ['given'] : []), ...describeProtection(applied.value)].join(', ');
+  const isSupplied = applied.origin === 'given' && declaration.type !== 'terraform';
+  const notes = [...(isSupplied ? ['given'] : []), ...describeProtection(applied.value)].join(', ');
   return `  ${applied.name}: ${typeText(applied.type)} = ${shownValue(applied)}${notes === '' ? '' : ` (${notes})`}`;
 }
 
@@ -162,8 +162,8 @@ function showJson(
 }
 
 /**
- * "2026-08-01T12:00:00Z by anna@build1 with inventory-script 0.1.0", without parts that are missing
- * in the state.
+ * Formats "2026-08-01T12:00:00Z by anna@build1 with inventory-script 0.1.0", omitting what the
+ * state does not record.
  */
 function writtenText({ time, user, tool }: State): string {
   return [time, user === undefined ? undefined : `by ${user}`, `with ${tool}`]

@@ -23,7 +23,7 @@ export interface StateOptions {
 
 export interface StateWork {
   readonly system: System;
-  /** The inventory: absolute. */
+  /** The absolute path of the inventory. */
   readonly path: string;
   readonly declaration: StateDeclaration;
   /** Creates a command line for the inventory, for messages. */
@@ -31,7 +31,7 @@ export interface StateWork {
   readonly options: StateOptions;
 }
 
-/** A diagnostic for a fault of the state, positioned at its declaration. */
+/** Converts a state error to a diagnostic at the state's declaration. */
 export function faultOf(
   declaration: StateDeclaration,
   { code, message, help }: StateFault,

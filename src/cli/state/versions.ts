@@ -133,7 +133,7 @@ function historyJson(location: string, versions: readonly StateVersion[]): strin
   return `${JSON.stringify({ place: location, versions: data }, undefined, 2)}\n`;
 }
 
-/** Removes all earlier versions, e.g. after a secret leaked; the present one stays. */
+/** Removes all earlier versions, e.g. after a secret has leaked. The current version is kept. */
 export async function purgeHistory(work: StateWork): Promise<Outcome<string | undefined>> {
   const { system, declaration, command, options } = work;
   const opened = backendOf(system, declaration);

@@ -26,14 +26,14 @@ export interface CheckFormat {
 
 export interface CheckReport {
   readonly diagnostics: readonly Diagnostic[];
-  /** What was done, and the summary; not escaped yet. */
+  /** Unescaped lines that list the actions taken, followed by the summary. */
   readonly lines: readonly string[];
   /** Additional top-level fields of the JSON document. */
   readonly fields?: object;
 }
 
 export interface InventoryReport extends CheckReport {
-  /** The inventory as messages name it. */
+  /** The display name of the inventory. */
   readonly file: string;
 }
 
@@ -60,9 +60,9 @@ export function checkResult(
 }
 
 /**
- * One report for all inventories, with a total. A diagnostic that several of them have occurs once,
- * with the highest severity that one of them gives it. Errors come first, so that the warnings of
- * other inventories cannot displace them.
+ * Merges the reports of all inventories and adds a total. A diagnostic shared by several
+ * inventories appears once, with its highest severity. Errors come first, so that warnings cannot
+ * push them past the output limit.
  */
 export function combineReports(
   inventories: Inventories,

@@ -1,11 +1,12 @@
-/** Names of files for services that annotate a repository. */
+/** Names files for CI annotations and code scanning. */
 import { isAbsolute } from 'node:path';
 import { relativePath } from '../../text/relative-path.js';
 import type { System } from '../../system.js';
 import type { Source } from '../../text/source.js';
 
 /**
- * The name of a file for such a service: relative to the checkout, if the workflow specifies it.
+ * Returns a function that names files relative to `GITHUB_WORKSPACE`, if that is set and contains
+ * them.
  */
 export function nameInRepository({ env }: System): (source: Source) => string {
   const checkout = env.GITHUB_WORKSPACE ?? '';

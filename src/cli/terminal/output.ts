@@ -1,8 +1,8 @@
 /**
- * The only module that writes to standard output and standard error. Writes are complete when a
- * function returns, into a pipe of any size, so the process can exit immediately. A closed pipe
- * (EPIPE) is not an error, but a full disk is. Node's own streams are avoided because they lose
- * pending data when a process exits. Control characters never reach a terminal, except for colours.
+ * The only module that writes to standard output and standard error. Writes are synchronous, even
+ * to a full pipe, so the process can exit immediately. A closed pipe (EPIPE) is not an error, but a
+ * full disk is. Node's own streams are avoided because they lose pending data when a process exits.
+ * Control characters never reach a terminal, except for colours.
  */
 import { fstatSync, writeSync } from 'node:fs';
 import { escapeForTerminal, escapeLines } from '../../text/terminal.js';
@@ -10,24 +10,26 @@ import { escapeForTerminal, escapeLines } from '../../text/terminal.js';
 /** The result of a write: success, a closed pipe, or the reason for the failure. */
 export type WriteResult = 'written' | 'closed' | { readonly failure: string };
 
-/** A piece of output; bytes are written before the next piece is asked for. */
+/**
+ * A piece of output. A buffer is written before the next piece is requested, so it can be reused.
+ */
 export type OutputPiece = string | Uint8Array;
 
 /** The output and exit code of a command (format reference, section 12). */
 export interface CommandResult {
   readonly exitCode: 0 | 1 | 2 | 70;
-  /** A text, or its pieces in order if it is large. */
+  /** A string, or a sequence of pieces for large output. */
   readonly stdout: string | Iterable<OutputPiece>;
   readonly stderr: string;
   /** True if `stdout` may contain colours added by this program. */
   readonly isColoured?: boolean;
   /** The exit code if writing to standard output fails; default 1. */
   readonly exitCodeOfLoss?: 2;
-  /** Called once with whether standard output took everything. */
+  /** Called once after writing. `isComplete` is true if all of `stdout` was written. */
   readonly delivered?: (isComplete: boolean) => void;
 }
 
-/** The result of a command whose output is short: one text. */
+/** The result of a command whose output is a single string. */
 export interface TextResult extends CommandResult {
   readonly stdout: string;
 }
@@ -35,25 +37,28 @@ export interface TextResult extends CommandResult {
 const stdout = 1;
 const stderr = 2;
 
-/** Texts are gathered up to this many bytes, so that small ones cost no system call each. */
+/** Strings are batched up to this many bytes, to avoid a system call for each small one. */
 const batchBytes = 256 * 1024;
-/** What a UTF-16 unit takes at most in UTF-8. */
+/** The maximum UTF-8 size of one UTF-16 code unit. */
 const maxBytesPerUnit = 3;
 
-/** Prints a command's result and returns the exit code, which is that of a failure if standard output could not take it. */
+/**
+ * Prints a command's result and returns its exit code, or a failure code if the output could not be
+ * written.
+ */
 export function deliver(result: CommandResult): CommandResult['exitCode'] {
   const pieces = typeof result.stdout === 'string' ? [result.stdout] : result.stdout;
-  const written = writeOut(
+  const outcome = writeOut(
     isTerminal('stdout') ? forTerminal(pieces, result.isColoured === true) : pieces,
   );
-  result.delivered?.(written === 'written');
+  result.delivered?.(outcome === 'written');
   writeErr(escapeLines(result.stderr, true));
-  if (typeof written === 'string') return result.exitCode;
-  writeErr(`inventory-script: the output cannot be written: ${written.failure}\n`);
+  if (typeof outcome === 'string') return result.exitCode;
+  writeErr(`inventory-script: the output cannot be written: ${outcome.failure}\n`);
   return result.exitCodeOfLoss ?? (result.exitCode === 0 ? 1 : result.exitCode);
 }
 
-/** The pieces as a terminal may see them. */
+/** Escapes the control characters in each piece. */
 function* forTerminal(pieces: Iterable<OutputPiece>, keepsColours: boolean): Generator<string> {
   const decoder = new TextDecoder();
   for (const piece of pieces) {
@@ -84,14 +89,12 @@ function writeOut(pieces: Iterable<OutputPiece>): WriteResult {
   return flush();
 }
 
-/**
- * Writes a text to standard error; failures are ignored, because there is nowhere to report them.
- */
+/** Writes to standard error. Failures are ignored, because there is nowhere to report them. */
 export function writeErr(text: string): void {
   writeAll(stderr, text);
 }
 
-/** Whether a person reads this stream on a terminal. */
+/** Whether the stream is connected to a terminal. */
 export function isTerminal(stream: 'stdout' | 'stderr'): boolean {
   return isTty(stream === 'stdout' ? stdout : stderr);
 }
@@ -144,7 +147,7 @@ const reasons = new Map<string | undefined, string>([
   ['EIO', 'input/output error'],
 ]);
 
-/** Waits without using the processor; a pipe that takes no more has no better answer for a synchronous writer. */
+/** Blocks without using the CPU. A synchronous writer has no other way to wait for a full pipe. */
 function sleep(milliseconds: number): void {
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, milliseconds);
 }

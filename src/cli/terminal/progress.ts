@@ -1,8 +1,8 @@
 /**
- * Shows on a terminal that a long run is still active: for how long, and how many files it has
- * read. It appears only if standard error is a terminal, after one second, and is removed before
- * anything else is printed. The work is synchronous, so a separate thread paints. Both communicate
- * through shared memory.
+ * Shows the elapsed time and the number of files read during a long run. The line appears after one
+ * second if standard error is a terminal, and is erased before anything else is printed. The main
+ * thread works synchronously, so a worker thread draws the line. The two communicate through shared
+ * memory.
  */
 import type { Machine } from '../../machine.js';
 import { overlay, type System } from '../../system.js';
@@ -14,7 +14,10 @@ const filesRead = 1;
 const painted = 2;
 const cleared = 3;
 
-/** Waits until the work is done. Shows progress if that takes long, and clears it at the end. */
+/**
+ * The worker's source code. It waits for the work to finish, shows progress if that takes long, and
+ * clears it at the end.
+ */
 const painter = `
 const { writeSync } = require('node:fs');
 const cells = new Int32Array(require('node:worker_threads').workerData);

@@ -9,7 +9,7 @@ import { decideColour } from './colour.js';
 import { isTerminal, terminalWidth, type CommandResult } from './output.js';
 
 /** The maximum number of diagnostics printed in one run; the others are only counted. */
-const limit = 50;
+const defaultMaxDiagnostics = 50;
 
 /**
  * The text of diagnostics for standard error, at most `maxDiagnostics`; '' if there are none.
@@ -19,7 +19,7 @@ export function diagnosticsText(
   system: System,
   diagnostics: readonly Diagnostic[],
   colour?: boolean,
-  maxDiagnostics = limit,
+  maxDiagnostics = defaultMaxDiagnostics,
 ): string {
   if (diagnostics.length === 0) return '';
   const terminal = isTerminal('stderr');

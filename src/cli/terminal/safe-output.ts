@@ -14,13 +14,15 @@ export function outputKind(
   parsed: Readonly<Record<string, unknown>>,
 ): OutputKind {
   if (typeof prints === 'string') return prints;
-  const holds = prints.find(
+  const match = prints.find(
     ({ flag, is }) => flag === undefined || valueOf(flags[flag], parsed[flag]) === is,
   );
-  return holds?.kind ?? 'text';
+  return match?.kind ?? 'text';
 }
 
-/** The value of a flag as a case names it: a choice that is not made has its first value. */
+/**
+ * Returns the value of a flag for matching a `PrintCase`. An omitted flag has its default value.
+ */
 function valueOf(flag: Flag | undefined, parsed: unknown): unknown {
   if (parsed !== undefined) return parsed;
   return flag?.kind === 'choice' ? flag.choices[0] : false;

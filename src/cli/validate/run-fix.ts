@@ -1,6 +1,6 @@
 /**
- * `validate --fix`: writes the fixes, or prints them as a diff, says which ones were not applied and why, and then reports on
- * the fixed inventories as `validate` does.
+ * `validate --fix`: writes the fixes or prints them as a diff, lists the skipped fixes with their
+ * reasons, and then validates the fixed inventories.
  * Loads late: only `validate --fix` needs it.
  */
 import { applySuggestions, type FixOutcome, type SkippedFix } from '../../fix/apply-suggestions.js';
@@ -27,10 +27,13 @@ export interface FixRequest extends CommandRequest, CheckFormat {
   readonly isDryRun: boolean;
 }
 
-/** How many fixes are listed, of those that were applied and of those that were not. */
+/** The maximum number of applied fixes to list, and likewise of skipped ones. */
 const maxListed = 50;
 
-/** `validate` reports on the files of the `System` that it gets. The exit code is that of the fixed files, also in a dry run. */
+/**
+ * `validate` must read files through the `System` passed to it. The exit code reflects the fixed
+ * files, even in a dry run.
+ */
 export async function runFix(
   system: System,
   request: FixRequest,

@@ -9,21 +9,22 @@ import type { System } from '../../system.js';
 /** Stops watching. */
 export type StopWatching = () => Promise<void>;
 
-export interface Watched {
-  /** Files and folders: whether they are changed, replaced, made or removed. */
+export interface WatchTargets {
+  /** Files and folders to watch for being changed, replaced, created or removed. */
   readonly paths: readonly string[];
-  /** Folders: whether an entry is added or removed. */
+  /** Folders to watch for added or removed entries. */
   readonly folders: readonly string[];
 }
 
 /**
- * Calls `onEvent` for each of these events, once the promise has resolved. Watches the folders that
- * contain the paths, so that files can be replaced or recreated; if a folder does not exist,
- * watches the nearest existing parent. Calls `onError` if the machine cannot watch (any more).
+ * Starts watching, and calls `onEvent` for every change after the promise has resolved. Watches the
+ * folders that contain the paths, so that files can be replaced or recreated; if a folder does not
+ * exist, watches its nearest existing parent. Calls `onError` if watching fails, at the start or
+ * later.
  */
 export async function watchFiles(
   system: System,
-  { paths, folders }: Watched,
+  { paths, folders }: WatchTargets,
   onEvent: () => void,
   onError: () => void,
 ): Promise<StopWatching> {
@@ -59,7 +60,10 @@ export async function watchFiles(
   return () => watcher.close();
 }
 
-/** The folder that holds `path`, or the nearest one above, and the name in it that is waited for. */
+/**
+ * Watches the nearest existing folder above `path`, and marks the entry that leads to `path` as
+ * relevant.
+ */
 function add(system: System, path: string, watched: Set<string>, relevant: Set<string>): void {
   let name = path;
   while (system.kindOf(dirname(name)) !== 'folder' && dirname(name) !== name) name = dirname(name);

@@ -1,8 +1,8 @@
 /**
- * `--watch`: runs a command again when something that it has read changes: the content of a file,
- * its absence, the names in a folder that a glob searched, or the target of a link. The run's
- * questions to the system are recorded and asked again after every event, so that only a real
- * difference causes a new run. Ctrl-C stops it.
+ * `--watch`: reruns a command when one of its inputs changes: the content or existence of a file,
+ * the entries of a folder that a glob searched, or the target of a link. The file system calls of a
+ * run are recorded and repeated after every event, so that only a real difference causes a new run.
+ * Ctrl-C stops it.
  */
 import { askAgain, observe, type Observation } from '../../cache/observe.js';
 import { overlay, type System } from '../../system.js';
@@ -23,27 +23,27 @@ export async function watchCommand(
   system: System,
   command: WatchedCommand,
 ): Promise<CommandResult> {
-  const bell = makeBell();
+  const signal = createChangeSignal();
   let changed: readonly string[] = [];
-  for (let runs = 0; !bell.isOver(); runs++) {
+  for (let runs = 0; !signal.isInterrupted(); runs++) {
     const { result, observations } = await runOnce(system, command);
     show(system, result, { number: runs, changed, watchesFiles: observations.length > 0 });
     let stop: StopWatching | undefined;
     const poll = { timer: undefined as NodeJS.Timeout | undefined };
     try {
       const startPolling = (): void => {
-        poll.timer ??= setInterval(bell.ring, pollMilliseconds);
+        poll.timer ??= setInterval(signal.notify, pollMilliseconds);
       };
       stop = await watchFiles(
         system,
         { paths: pathsOf(observations, false), folders: pathsOf(observations, true) },
-        bell.ring,
+        signal.notify,
         startPolling,
       );
-      // What happened before the watch began is found by asking; what happens from now on rings.
+      // Check for changes from before the watcher started. Later changes trigger events.
       changed = differences(system, observations);
-      while (changed.length === 0 && !bell.isOver()) {
-        await bell.quiet();
+      while (changed.length === 0 && !signal.isInterrupted()) {
+        await signal.waitUntilSettled();
         changed = differences(system, observations);
       }
     } finally {
@@ -51,7 +51,7 @@ export async function watchCommand(
       await stop?.();
     }
   }
-  bell.remove();
+  signal.dispose();
   if (isTerminal('stderr')) writeErr('\n');
   return { exitCode: 0, stdout: '', stderr: '' };
 }
@@ -62,16 +62,16 @@ async function runOnce(
 ): Promise<{ readonly result: CommandResult; readonly observations: readonly Observation[] }> {
   for (;;) {
     const observer = observe(system);
-    const result = await command(askingFiles(system, observer.system));
+    const result = await command(withObservedReads(system, observer.system));
     const observations = observer.observations();
     if (observations !== undefined) return { result, observations };
-    // A file changed while the run read it: the next run sees what it became.
+    // A file changed during the run, so wait briefly and run again.
     await new Promise((resolve) => setTimeout(resolve, quietMilliseconds));
   }
 }
 
-/** Questions about files go to `observed`; no others are remembered. */
-function askingFiles(system: System, observed: System): System {
+/** Routes only file reads through `observed`, so that other calls are not recorded. */
+function withObservedReads(system: System, observed: System): System {
   return overlay(system, {
     readFile: (path) => observed.readFile(path),
     listFolder: (path) => observed.listFolder(path),
@@ -80,7 +80,9 @@ function askingFiles(system: System, observed: System): System {
   });
 }
 
-/** The folders whose names were read, or all other paths that were asked about. */
+/**
+ * Returns the folders that were listed if `isListed` is true, otherwise all other observed paths.
+ */
 function pathsOf(observations: readonly Observation[], isListed: boolean): readonly string[] {
   return [
     ...new Set(
@@ -103,7 +105,7 @@ function differences(system: System, observations: readonly Observation[]): read
 }
 
 interface WatchRun {
-  /** How many came before it. */
+  /** The number of previous runs. */
   readonly number: number;
   /** The paths whose changes caused it. */
   readonly changed: readonly string[];
@@ -132,27 +134,27 @@ function show(
     );
 }
 
-/** Rung by events and by Ctrl-C. */
-interface Bell {
-  readonly ring: () => void;
+/** Lets the watch loop wait for file events and for Ctrl-C. */
+interface ChangeSignal {
+  readonly notify: () => void;
   /**
    * Waits for an event and then until there are none for a while; returns immediately after Ctrl-C.
    */
-  quiet(): Promise<void>;
-  isOver(): boolean;
-  remove(): void;
+  waitUntilSettled(): Promise<void>;
+  isInterrupted(): boolean;
+  dispose(): void;
 }
 
-function makeBell(): Bell {
-  let isRung = false;
-  let isOver = false;
+function createChangeSignal(): ChangeSignal {
+  let hasEvent = false;
+  let isInterrupted = false;
   let wake: () => void = () => undefined;
-  const ring = (): void => {
-    isRung = true;
+  const notify = (): void => {
+    hasEvent = true;
     wake();
   };
   const end = (): void => {
-    isOver = true;
+    isInterrupted = true;
     wake();
   };
   process.on('SIGINT', end).on('SIGTERM', end);
@@ -168,16 +170,16 @@ function makeBell(): Bell {
       };
     });
   return {
-    ring,
-    async quiet() {
-      while (!isRung && !isOver) await pause();
-      while (isRung && !isOver) {
-        isRung = false;
+    notify,
+    async waitUntilSettled() {
+      while (!hasEvent && !isInterrupted) await pause();
+      while (hasEvent && !isInterrupted) {
+        hasEvent = false;
         await pause(quietMilliseconds);
       }
     },
-    isOver: () => isOver,
-    remove() {
+    isInterrupted: () => isInterrupted,
+    dispose() {
       process.off('SIGINT', end).off('SIGTERM', end);
     },
   };
