@@ -48,7 +48,7 @@ export function requestOverHttp({
         signal.aborted
           ? {
               failure: 'timeout',
-              detail: `no answer within ${timeoutMilliseconds / 1000} seconds`,
+              detail: `no response within ${timeoutMilliseconds / 1000} seconds`,
             }
           : { failure: 'network', detail: describeError(error) },
       );
@@ -88,7 +88,7 @@ async function readResponse(response: IncomingMessage): Promise<HttpResponse | H
 }
 
 function tooLarge(): HttpFailure {
-  return { failure: 'too-large', detail: `the answer has more than ${maxResponseBytes} bytes` };
+  return { failure: 'too-large', detail: `the response is larger than ${maxResponseBytes} bytes` };
 }
 
 /** Decodes a body according to its `Content-Encoding`; undefined if the result is too large. */
@@ -120,10 +120,10 @@ function describeError(error: unknown): string {
   const cause = error instanceof AggregateError ? (error.errors[0] as unknown) : error;
   if (!(cause instanceof Error)) return String(cause);
   const { code = '', message } = cause as NodeJS.ErrnoException;
-  if (code === 'ECONNRESET') return 'the connection was closed before the whole answer came';
-  if (code.startsWith('HPE_')) return 'what answers there does not speak HTTP';
+  if (code === 'ECONNRESET') return 'the connection was closed before the response was complete';
+  if (code.startsWith('HPE_')) return 'the server does not speak HTTP';
   if (code === 'ERR_SSL_WRONG_VERSION_NUMBER' || message.includes('wrong version number'))
-    return 'what answers there does not speak HTTPS';
-  if (code.startsWith('Z_')) return 'the answer is not compressed as it says';
+    return 'the server does not speak HTTPS';
+  if (code.startsWith('Z_')) return 'the response cannot be decompressed';
   return message === '' ? code : message;
 }

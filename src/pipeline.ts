@@ -337,13 +337,17 @@ function withoutFollowUps(diagnostics: readonly Diagnostic[]): readonly Diagnost
   const errors = diagnostics.filter((diagnostic) => diagnostic.severity === 'error');
   const errorPositions = new Set(errors.map(({ span }) => positionKey(span)));
   const spaceErrorPositions = new Set(
-    errors.filter(({ code }) => code === 'syntax/invalid-space').map(({ span }) => positionKey(span)),
+    errors
+      .filter(({ code }) => code === 'syntax/invalid-space')
+      .map(({ span }) => positionKey(span)),
   );
   return errorPositions.size === 0
     ? diagnostics
     : diagnostics.filter(
         ({ severity, code, span }) =>
           severity === 'error' ||
-          !(code === 'syntax/odd-space' ? spaceErrorPositions : errorPositions).has(positionKey(span)),
+          !(code === 'syntax/odd-space' ? spaceErrorPositions : errorPositions).has(
+            positionKey(span),
+          ),
       );
 }

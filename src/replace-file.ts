@@ -56,7 +56,10 @@ export async function prepareReplacement(
   if (canRename && !isPrivate) await copyAttributes(system, path, scratch);
   return {
     discard,
-    commit: () => (canRename ? replaceByRename(system, replacement) : replaceByOverwrite(system, replacement, mode)),
+    commit: () =>
+      canRename
+        ? replaceByRename(system, replacement)
+        : replaceByOverwrite(system, replacement, mode),
   };
 }
 
@@ -91,7 +94,7 @@ function replaceByOverwrite(
   if (failure?.isTorn === true)
     return {
       ...failure,
-      detail: `${failure.detail}; it is incomplete, and whole in \`${scratch}\``,
+      detail: `${failure.detail}; the file is incomplete, but the full content is in \`${scratch}\``,
     };
   machine.remove(scratch);
   return failure;

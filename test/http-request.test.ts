@@ -74,11 +74,11 @@ describe('a request over HTTP', () => {
     expect(await get(url)).to.include({ status: 200, body: 'text' });
     expect(await get(`${url}large`)).to.deep.equal({
       failure: 'too-large',
-      detail: 'the answer has more than 67108864 bytes',
+      detail: 'the response is larger than 67108864 bytes',
     });
     expect(await get(`${url}plain`)).to.deep.equal({
       failure: 'network',
-      detail: 'the answer is not compressed as it says',
+      detail: 'the response cannot be decompressed',
     });
   });
 
@@ -93,7 +93,7 @@ describe('a request over HTTP', () => {
     });
     expect(await get(url)).to.deep.equal({
       failure: 'too-large',
-      detail: 'the answer has more than 67108864 bytes',
+      detail: 'the response is larger than 67108864 bytes',
     });
   });
 
@@ -104,7 +104,7 @@ describe('a request over HTTP', () => {
     for (const each of [url, `${url}begun`])
       expect(await get(each, 200)).to.deep.equal({
         failure: 'timeout',
-        detail: 'no answer within 0.2 seconds',
+        detail: 'no response within 0.2 seconds',
       });
   });
 
@@ -120,10 +120,10 @@ describe('a request over HTTP', () => {
     const gone = await serve(() => undefined);
     await new Promise((resolve) => servers.pop()?.close(resolve));
     const reasons: [url: string, detail: RegExp][] = [
-      [closing, /^the connection was closed before the whole answer came$/],
-      [`${closing}part`, /^the connection was closed before the whole answer came$/],
-      [other, /^what answers there does not speak HTTP$/],
-      [closing.replace('http:', 'https:'), /^what answers there does not speak HTTPS$/],
+      [closing, /^the connection was closed before the response was complete$/],
+      [`${closing}part`, /^the connection was closed before the response was complete$/],
+      [other, /^the server does not speak HTTP$/],
+      [closing.replace('http:', 'https:'), /^the server does not speak HTTPS$/],
       [gone, /^connect ECONNREFUSED 127\.0\.0\.1:\d+$/],
     ];
     for (const [url, detail] of reasons) {

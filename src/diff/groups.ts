@@ -25,9 +25,15 @@ export function compareGroups(
   const tagsBefore = tagGroups(old);
   const tagsAfter = tagGroups(current);
   const survivingNames = new Set([...after.keys()].map(olderName));
-  const names = new Set([...after.keys(), ...[...before.keys()].filter((name) => !survivingNames.has(name))]);
+  const names = new Set([
+    ...after.keys(),
+    ...[...before.keys()].filter((name) => !survivingNames.has(name)),
+  ]);
   return [...names].sort(byCodePoint).flatMap((name): Change[] => {
-    const [oldGroup, newGroup] = [before.get(after.has(name) ? olderName(name) : name), after.get(name)];
+    const [oldGroup, newGroup] = [
+      before.get(after.has(name) ? olderName(name) : name),
+      after.get(name),
+    ];
     const isTag = tagsBefore.has(name) || tagsAfter.has(name);
     const base = { subject: 'group' as const, name, keys: [], cause: undefined };
     if (!isTag && newGroup === undefined && oldGroup !== undefined)
@@ -54,7 +60,10 @@ export function compareGroups(
         },
         ...compareChildren(name, oldGroup, newGroup),
       ];
-    return [...compareHosts(name, oldGroup, newGroup, pairs), ...compareChildren(name, oldGroup, newGroup)];
+    return [
+      ...compareHosts(name, oldGroup, newGroup, pairs),
+      ...compareChildren(name, oldGroup, newGroup),
+    ];
   });
 }
 
@@ -103,7 +112,10 @@ function compareHosts(
     collector.add(`${action} ${origin.section} ${origin.text}`, host, () => ({ action, origin }));
   };
   for (const pair of pairs) {
-    const [before, after] = [oldGroup?.hosts.get(pair.old.host.name), newGroup?.hosts.get(pair.new.host.name)];
+    const [before, after] = [
+      oldGroup?.hosts.get(pair.old.host.name),
+      newGroup?.hosts.get(pair.new.host.name),
+    ];
     if (before === undefined && after !== undefined) add('joined', after, pair.new);
     if (before !== undefined && after === undefined) add('left', before, pair.new);
   }

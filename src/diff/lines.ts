@@ -109,7 +109,11 @@ function hostBlocks(changes: readonly Change[]): Block[] {
       ];
     if (first.action === 'moved')
       return [
-        line('~', [namesText(first.hosts ?? [], 12), 'moved in the host order', positionsText(first)]),
+        line('~', [
+          namesText(first.hosts ?? [], 12),
+          'moved in the host order',
+          positionsText(first),
+        ]),
       ];
     const count = similar.length === 1 ? '' : ` (${similar.length} hosts)`;
     const tags =
@@ -135,7 +139,11 @@ function blockOf(change: Change): Block {
   if (keys[0] === 'listed') return [listedLine(change)];
   const title = action === 'renamed' ? `${prefix}${change.old?.name ?? ''} → ${name}` : subjectName;
   const hostsText = hosts === undefined ? '' : affectedHostsText(subject, hosts);
-  return [...valueLines(change, title, hostsText), ...originLines(change), ...consumerLines(change)];
+  return [
+    ...valueLines(change, title, hostsText),
+    ...originLines(change),
+    ...consumerLines(change),
+  ];
 }
 
 function affectedHostsText(subject: Change['subject'], hosts: readonly string[]): string {
@@ -176,7 +184,11 @@ function listedLine({ name, hosts = [], tags, new: current }: Change): ChangeLin
 }
 
 /** One line if the values are short, otherwise one for each side. */
-function valueLines({ action, old, new: current }: Change, title: string, hostsText: string): Block {
+function valueLines(
+  { action, old, new: current }: Change,
+  title: string,
+  hostsText: string,
+): Block {
   const sign = signs[action];
   if (action !== 'changed' || old === undefined || current === undefined) {
     return [
@@ -193,7 +205,14 @@ function valueLines({ action, old, new: current }: Change, title: string, hostsT
     current.value?.isSecret === true &&
     old.value.words === current.value.words
   ) {
-    return [line(sign, [title, 'different value (not shown)', hostsText, positionsText({ old, new: current })])];
+    return [
+      line(sign, [
+        title,
+        'different value (not shown)',
+        hostsText,
+        positionsText({ old, new: current }),
+      ]),
+    ];
   }
   if (old.value !== undefined && old.value.words === current.value?.words) {
     return [
@@ -209,9 +228,14 @@ function valueLines({ action, old, new: current }: Change, title: string, hostsT
   const isLong = valueText(old).length + valueText(current).length > 60;
   const parts = isLong ? partDifference(old.value, current.value) : undefined;
   if (parts !== undefined)
-    return [line(sign, [title, hostsText, positionsText({ old, new: current })]), ...partLines(parts)];
+    return [
+      line(sign, [title, hostsText, positionsText({ old, new: current })]),
+      ...partLines(parts),
+    ];
   if (before.length + after.length <= 60)
-    return [line(sign, [title, `${before} → ${after}`, hostsText, positionsText({ old, new: current })])];
+    return [
+      line(sign, [title, `${before} → ${after}`, hostsText, positionsText({ old, new: current })]),
+    ];
   return [
     line(sign, [title, hostsText]),
     line('-', [`  ${before}`, positionText(old)]),

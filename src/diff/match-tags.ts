@@ -32,7 +32,10 @@ export function findTagRenames(old: ResolvedInventory, current: ResolvedInventor
   const newOnly = [...after.values()].filter(({ name }) => !before.has(name));
   if (oldOnly.length === 0 || newOnly.length === 0) return new Map();
   const common = commonHosts(old, current);
-  const [removedTags, addedTags] = [candidates(old, oldOnly, common), candidates(current, newOnly, common)];
+  const [removedTags, addedTags] = [
+    candidates(old, oldOnly, common),
+    candidates(current, newOnly, common),
+  ];
   const renames = new Map<string, string>();
   const matchedNames = new Set<string>();
   for (const isMatch of [isSame, isEdited]) {
@@ -79,7 +82,9 @@ function pairsAmong(
   isMatch: IsMatch,
 ): (readonly [RenameCandidate, RenameCandidate])[] {
   return oldCandidates.flatMap((oldCandidate) => {
-    const [match, secondMatch] = newCandidates.filter((candidate) => isMatch(oldCandidate, candidate));
+    const [match, secondMatch] = newCandidates.filter((candidate) =>
+      isMatch(oldCandidate, candidate),
+    );
     if (match === undefined || secondMatch !== undefined) return [];
     return oldCandidates.filter((rival) => isMatch(rival, match)).length === 1
       ? [[oldCandidate, match] as const]

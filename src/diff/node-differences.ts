@@ -64,7 +64,9 @@ function compareSecrets(
   if (old !== undefined && current !== undefined && sameValue(old, current)) return;
   const nested: Difference[] = [];
   if (old?.kind === 'map' && current?.kind === 'map') compareMaps(old, current, keys, nested);
-  const plain = nested.filter((difference) => !isSecret(difference.old) && !isSecret(difference.new));
+  const plain = nested.filter(
+    (difference) => !isSecret(difference.old) && !isSecret(difference.new),
+  );
   if (plain.length === 0 || plain.length < nested.length)
     differences.push({ keys, old, new: current });
   differences.push(...plain);

@@ -62,7 +62,8 @@ export function originFinder(
       old: oldWinner && spanOf(oldWinner.span),
       new: top && spanOf(top.span),
       cause,
-      isSameLayer: oldWinner !== undefined && top !== undefined && sameLayer(oldWinner.layer, top.layer),
+      isSameLayer:
+        oldWinner !== undefined && top !== undefined && sameLayer(oldWinner.layer, top.layer),
     };
   };
 }
@@ -91,7 +92,8 @@ function causeOf({
 }: LeafChange): Cause | undefined {
   const top = newWinner ?? remover;
   const isLeft = ({ kind, name }: Layer): boolean => kind === 'tag' && !tagsAfter.has(name ?? '');
-  if (top === undefined) return oldWinner && cause(oldWinner.layer, isLeft(oldWinner.layer) ? 'left' : 'silent');
+  if (top === undefined)
+    return oldWinner && cause(oldWinner.layer, isLeft(oldWinner.layer) ? 'left' : 'silent');
   if (oldWinner !== undefined && sameLayer(oldWinner.layer, top.layer)) {
     const references = changedReferences(oldWinner.span, top.span);
     return references.length === 0
@@ -109,7 +111,8 @@ function causeOf({
   if (oldWinner === undefined) return cause(top.layer, 'edited');
   if (isLeft(oldWinner.layer)) return cause(oldWinner.layer, 'left');
   if (!contributesTo(before, top.layer)) return cause(top.layer, 'edited');
-  const isOverridden = after?.losers.some((loser) => sameLayer(loser.layer, oldWinner.layer)) === true;
+  const isOverridden =
+    after?.losers.some((loser) => sameLayer(loser.layer, oldWinner.layer)) === true;
   return isOverridden
     ? { ...cause(top.layer, 'wins'), over: oldWinner.layer.name ?? oldWinner.layer.kind }
     : cause(oldWinner.layer, 'silent');

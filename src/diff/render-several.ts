@@ -93,7 +93,9 @@ export function renderSeveralMarkdown(
   });
   const sections = leadingWithin(texts, room);
   return (
-    head + sections.join('') + (sections.length < texts.length ? note(texts.length - sections.length) : '')
+    head +
+    sections.join('') +
+    (sections.length < texts.length ? note(texts.length - sections.length) : '')
   );
 }
 
@@ -129,7 +131,8 @@ function summaryLine(
     .map((cause) =>
       cause.file === file ? 'the file itself' : `${quote(cause.file)} (${cause.role})`,
     );
-  const rest = causes.length > causeNames.length ? ` and ${causes.length - causeNames.length} more` : '';
+  const rest =
+    causes.length > causeNames.length ? ` and ${causes.length - causeNames.length} more` : '';
   return `${quote(file)}: ${resultText(result)}${causeNames.length === 0 ? '' : `; affected by ${causeNames.join(', ')}${rest}`}`;
 }
 

@@ -40,7 +40,8 @@ function sameTags(
   const tagPairs = new Map<Tag, Tag>();
   for (const [name, oldTag] of before) {
     const newTag = after.get(renames.get(name) ?? name);
-    if (newTag?.order === oldTag.order && sameVars(oldTag.vars, newTag.vars)) tagPairs.set(oldTag, newTag);
+    if (newTag?.order === oldTag.order && sameVars(oldTag.vars, newTag.vars))
+      tagPairs.set(oldTag, newTag);
   }
   return tagPairs;
 }

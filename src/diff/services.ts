@@ -28,8 +28,12 @@ function compareDefinitions(old: Side, current: Side): Change[] {
   const [before, after] = [old.resolved.inventory.services, current.resolved.inventory.services];
   return namesOfBoth(before, after).flatMap((name): Change[] => {
     const [oldService, newService] = [before.get(name), after.get(name)];
-    if (oldService === undefined || newService === undefined) return [definedOnce('service', name, oldService, newService)];
-    const changes = [...compareOrder(oldService, newService), ...compareComponents(old, current, oldService, newService)];
+    if (oldService === undefined || newService === undefined)
+      return [definedOnce('service', name, oldService, newService)];
+    const changes = [
+      ...compareOrder(oldService, newService),
+      ...compareComponents(old, current, oldService, newService),
+    ];
     const hosts =
       changes.length === 0
         ? []
@@ -70,7 +74,12 @@ function compareOrder(oldService: Service, newService: Service): Change[] {
       ];
 }
 
-function compareComponents(old: Side, current: Side, oldService: Service, newService: Service): Change[] {
+function compareComponents(
+  old: Side,
+  current: Side,
+  oldService: Service,
+  newService: Service,
+): Change[] {
   const isSamePath = pathComparer(old, current);
   const secret = new Set(
     [oldService, newService].flatMap(({ components }) =>
@@ -94,7 +103,10 @@ function compareComponents(old: Side, current: Side, oldService: Service, newSer
     new:
       after === undefined
         ? undefined
-        : { value: displayPart(after, keys, secret), place: spanInService(current, newService, keys) },
+        : {
+            value: displayPart(after, keys, secret),
+            place: spanInService(current, newService, keys),
+          },
     hosts: undefined,
     cause: undefined,
   }));
@@ -146,7 +158,10 @@ function compareMembers(pairs: readonly HostPair[], renames: TagRenames): Change
   const changesOf = forPairs(changedServices);
   const collector = gather<AssignmentChange>();
   for (const pair of pairs) {
-    for (const { name, oldAssignment, newAssignment } of changesOf(pair.old.services, pair.new.services)) {
+    for (const { name, oldAssignment, newAssignment } of changesOf(
+      pair.old.services,
+      pair.new.services,
+    )) {
       const cause = causeOf(pair, oldAssignment, newAssignment, (tag) => renames.get(tag) ?? tag);
       const key = [
         name,
@@ -194,8 +209,14 @@ function changedServices(
       new Map(assignments.map((assignment) => [assignment.service.name, assignment])),
   );
   return namesOfBoth(oldByName ?? new Map(), newByName ?? new Map())
-    .map((name) => ({ name, oldAssignment: oldByName?.get(name), newAssignment: newByName?.get(name) }))
-    .filter((change) => change.oldAssignment?.tagService.state !== change.newAssignment?.tagService.state);
+    .map((name) => ({
+      name,
+      oldAssignment: oldByName?.get(name),
+      newAssignment: newByName?.get(name),
+    }))
+    .filter(
+      (change) => change.oldAssignment?.tagService.state !== change.newAssignment?.tagService.state,
+    );
 }
 
 function causeOf(
@@ -207,7 +228,12 @@ function causeOf(
   const base = { kind: 'tag' as const, over: undefined };
   if (newAssignment !== undefined) {
     const isNew = !old.tags.some(({ name }) => newName(name) === newAssignment.tag.name);
-    return { ...base, name: newAssignment.tag.name, order: newAssignment.tag.order, how: isNew ? 'joined' : 'edited' };
+    return {
+      ...base,
+      name: newAssignment.tag.name,
+      order: newAssignment.tag.order,
+      how: isNew ? 'joined' : 'edited',
+    };
   }
   if (oldAssignment === undefined) return undefined;
   const name = newName(oldAssignment.tag.name);
@@ -228,7 +254,8 @@ export function compareSecretSources(old: Side, current: Side): Change[] {
   return namesOfBoth(before, after).flatMap((name): Change[] => {
     const [oldSource, newSource] = [before.get(name), after.get(name)];
     const base = { subject: 'secret_source' as const, name, hosts: undefined, cause: undefined };
-    if (oldSource === undefined || newSource === undefined) return [definedOnce('secret_source', name, oldSource, newSource)];
+    if (oldSource === undefined || newSource === undefined)
+      return [definedOnce('secret_source', name, oldSource, newSource)];
     const isSame =
       dataDifferences(
         secretSourceData([oldSource]),
@@ -242,6 +269,14 @@ export function compareSecretSources(old: Side, current: Side): Change[] {
     });
     return isSame
       ? []
-      : [{ ...base, action: 'changed', keys: ['file'], old: aspect(oldSource), new: aspect(newSource) }];
+      : [
+          {
+            ...base,
+            action: 'changed',
+            keys: ['file'],
+            old: aspect(oldSource),
+            new: aspect(newSource),
+          },
+        ];
   });
 }

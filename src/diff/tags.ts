@@ -33,8 +33,13 @@ function compareDefinitions(old: Side, current: Side, renames: TagRenames): Chan
   return [...after.keys(), ...removedNames].sort(byCodePoint).flatMap((name): Change[] => {
     const [oldTag, newTag] = [before.get(oldNames.get(name) ?? name), after.get(name)];
     const base = { subject: 'tag' as const, name, keys: [], hosts: undefined, cause: undefined };
-    if (oldTag === undefined || newTag === undefined) return [definedOnce('tag', name, oldTag, newTag)];
-    const changes = compareFields({ side: old, tag: oldTag }, { side: current, tag: newTag }, renames);
+    if (oldTag === undefined || newTag === undefined)
+      return [definedOnce('tag', name, oldTag, newTag)];
+    const changes = compareFields(
+      { side: old, tag: oldTag },
+      { side: current, tag: newTag },
+      renames,
+    );
     if (oldTag.name === name) return changes;
     const renamed: Change = {
       ...base,
@@ -137,7 +142,8 @@ function compareMembers(
     for (const tag of left) add('left', tag, pair.old);
     for (const { name, isListed } of changedListing(pair, newName)) {
       const tag = current.resolved.inventory.tags.get(name);
-      const isOnBothSides = tag !== undefined && pair.new.tags.includes(tag) && !joined.includes(tag);
+      const isOnBothSides =
+        tag !== undefined && pair.new.tags.includes(tag) && !joined.includes(tag);
       if (isOnBothSides)
         collector.add(`listed ${String(isListed)} ${name}`, pair.new, () => ({
           action: 'changed',
@@ -221,8 +227,12 @@ function changedListing(
   const oldNames = new Set(before.map(newName));
   const newNames = new Set(after);
   return [
-    ...[...newNames].filter((name) => !oldNames.has(name)).map((name) => ({ name, isListed: true })),
-    ...[...oldNames].filter((name) => !newNames.has(name)).map((name) => ({ name, isListed: false })),
+    ...[...newNames]
+      .filter((name) => !oldNames.has(name))
+      .map((name) => ({ name, isListed: true })),
+    ...[...oldNames]
+      .filter((name) => !newNames.has(name))
+      .map((name) => ({ name, isListed: false })),
   ];
 }
 

@@ -61,13 +61,23 @@ function compareDeclared(old: Side, current: Side): Change[] {
     .flatMap((name): Change[] => {
       const [oldUpstream, newUpstream] = [before?.get(name), after?.get(name)];
       const base = { subject: 'upstream' as const, name, hosts: undefined, cause: undefined };
-      if (oldUpstream === undefined || newUpstream === undefined) return [definedOnce('upstream', name, oldUpstream, newUpstream)];
-      if (sourceOf(old, oldUpstream.directory) === sourceOf(current, newUpstream.directory)) return [];
+      if (oldUpstream === undefined || newUpstream === undefined)
+        return [definedOnce('upstream', name, oldUpstream, newUpstream)];
+      if (sourceOf(old, oldUpstream.directory) === sourceOf(current, newUpstream.directory))
+        return [];
       const aspect = ({ directory }: typeof oldUpstream): Change['old'] => ({
         value: shownText(directory?.value ?? ''),
         place: directory?.span,
       });
-      return [{ ...base, action: 'changed', keys: ['source'], old: aspect(oldUpstream), new: aspect(newUpstream) }];
+      return [
+        {
+          ...base,
+          action: 'changed',
+          keys: ['source'],
+          old: aspect(oldUpstream),
+          new: aspect(newUpstream),
+        },
+      ];
     });
 }
 
@@ -76,7 +86,8 @@ function compareValues(old: readonly ReferenceUse[], current: readonly Reference
   const [before, after] = [byName(old), byName(current)];
   return [...after.keys()].sort(byCodePoint).flatMap((name): Change[] => {
     const [oldUse, newUse] = [before.get(name), after.get(name)];
-    if (oldUse === undefined || newUse === undefined || sameFound(oldUse.result, newUse.result)) return [];
+    if (oldUse === undefined || newUse === undefined || sameFound(oldUse.result, newUse.result))
+      return [];
     const change = (keys: readonly string[], display: typeof displayResult): Change => ({
       subject: 'upstream',
       action: 'changed',

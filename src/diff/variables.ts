@@ -216,7 +216,8 @@ function withHostValues(
   if (hasSameHostValues) return variableDifferences;
   for (const name of [...new Set([...after.keys(), ...before.keys()])].sort(byCodePoint)) {
     const valueOf = (values: ReadonlyMap<string, Node>, host: ResolvedHost): Node | undefined =>
-      values.get(name) ?? host.variables().find((variable) => safeName(variable.name) === name)?.value;
+      values.get(name) ??
+      host.variables().find((variable) => safeName(variable.name) === name)?.value;
     const ownDifferences = differences(valueOf(before, old), valueOf(after, current), [
       name,
     ]).filter((difference) => !isEquivalent(name, difference));
@@ -299,7 +300,10 @@ function listComparer(
   current: Side,
   compareOne: CompareOne,
 ): (pair: HostPair) => VariableDifferences {
-  const { names, oldPositions, newPositions } = joinNames(old.resolved.names, current.resolved.names);
+  const { names, oldPositions, newPositions } = joinNames(
+    old.resolved.names,
+    current.resolved.names,
+  );
   const compute = (
     before: readonly Variable[],
     after: readonly Variable[],
@@ -309,7 +313,10 @@ function listComparer(
       variable === undefined ? names.length : (positions[variable.rank] ?? names.length);
     for (let oldIndex = 0, newIndex = 0; oldIndex < before.length || newIndex < after.length;) {
       const [oldVariable, newVariable] = [before[oldIndex], after[newIndex]];
-      const [older, newer] = [positionOf(oldVariable, oldPositions), positionOf(newVariable, newPositions)];
+      const [older, newer] = [
+        positionOf(oldVariable, oldPositions),
+        positionOf(newVariable, newPositions),
+      ];
       const position = Math.min(older, newer);
       if (older === position) oldIndex++;
       if (newer === position) newIndex++;

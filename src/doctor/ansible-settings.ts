@@ -107,7 +107,8 @@ function inspectPlugins(settings: readonly DumpedSetting[]): CheckResult {
       ? []
       : 'inventories of other plugins, such as `constructed` (need `auto`)',
   ].flat();
-  if (brokenFeatures.length === 0) return ok('enable-plugins', `${settingLabel} contains \`script\``);
+  if (brokenFeatures.length === 0)
+    return ok('enable-plugins', `${settingLabel} contains \`script\``);
   return {
     subject: 'enable-plugins',
     level: 'warning',

@@ -95,7 +95,8 @@ export function inspectRepeated(
   for (const [file, variables] of groupedBy(entries, (entry) => entry.file)) {
     const repeatedEntries = variables.filter((entry) => repeated.has(entry));
     if (repeatedEntries.length === variables.length) redundantFiles.push(file);
-    else if (repeatedEntries.length > 0) findings.push(partlyRepeatedFinding(system, file, repeatedEntries));
+    else if (repeatedEntries.length > 0)
+      findings.push(partlyRepeatedFinding(system, file, repeatedEntries));
   }
   const [first] = redundantFiles;
   if (first === undefined) return findings;
@@ -112,7 +113,11 @@ export function inspectRepeated(
   ];
 }
 
-function partlyRepeatedFinding(system: System, file: string, repeatedEntries: readonly VarsEntry[]): CheckResult {
+function partlyRepeatedFinding(
+  system: System,
+  file: string,
+  repeatedEntries: readonly VarsEntry[],
+): CheckResult {
   const verb = repeatedEntries.length === 1 ? 'repeats' : 'repeat';
   return {
     subject: subjectOf(file),

@@ -54,7 +54,7 @@ function inspectFolder(system: System, { path, namedFolder }: SourceFile): reado
     {
       subject: 'folder',
       level: otherFiles.length === 0 ? 'note' : 'warning',
-      message: `if \`-i\` is a folder, Ansible reads every file in it as an inventory${otherFiles.length === 0 ? '' : `, here also ${fileList}${otherFiles.length > 5 ? ` and ${otherFiles.length - 5} more` : ''}`}`,
+      message: `if \`-i\` is a folder, Ansible reads every file in it as an inventory${otherFiles.length === 0 ? '' : `, including ${fileList}${otherFiles.length > 5 ? ` and ${otherFiles.length - 5} more` : ''}`}`,
       remedy: `pass the file to Ansible: -i ${fileWord(displayName(system.cwd, path))}`,
     },
   ];
@@ -162,7 +162,11 @@ function searchSuffix(program: string): string {
 }
 
 /** Checks the program that the shebang points to. */
-function inspectProgram(system: System, programName: string, words: readonly string[]): CheckResult {
+function inspectProgram(
+  system: System,
+  programName: string,
+  words: readonly string[],
+): CheckResult {
   const program = findProgram(system, programName);
   if (program === undefined) {
     const [blocked] = programPaths(system, programName).filter(
@@ -249,7 +253,9 @@ function inspectLink(system: System, { path, name }: SourceFile): readonly Check
   const [folder, targetFolder] = [dirname(path), dirname(target)];
   if (target === path || system.realPath(folder) === targetFolder) return [];
   const hasVarsFolder = (parent: string): boolean =>
-    ['group_vars', 'host_vars'].some((subfolder) => system.kindOf(join(parent, subfolder)) === 'folder');
+    ['group_vars', 'host_vars'].some(
+      (subfolder) => system.kindOf(join(parent, subfolder)) === 'folder',
+    );
   const missesVars = hasVarsFolder(targetFolder) && !hasVarsFolder(folder);
   return [
     {

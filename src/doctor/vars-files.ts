@@ -21,7 +21,9 @@ export function inspectVarsFiles(
   view: AnsibleView | undefined,
 ): readonly CheckResult[] {
   const findings = [...new Set(folders)].flatMap((folder) => inspectFolder(system, folder, view));
-  const hasProblem = findings.some(({ subject, level }) => subject === 'group-vars' && level !== 'ok');
+  const hasProblem = findings.some(
+    ({ subject, level }) => subject === 'group-vars' && level !== 'ok',
+  );
   const isFirst = (finding: CheckResult): boolean =>
     findings.find(({ level }) => level === 'ok') === finding;
   return findings.filter((finding) => finding.level !== 'ok' || (!hasProblem && isFirst(finding)));
@@ -83,8 +85,10 @@ function inspectGroups(
       const merged = hosts.filter((host) => view.hostVariables.get(host)?.has(name) === true);
       const hostsWithGroupValue = merged.filter((host) => view.carriedBy(host).has(name));
       const hostsWithHostValue = merged.filter((host) => !hostsWithGroupValue.includes(host));
-      if (hostsWithHostValue.length > 0) findings.push(overriddenFinding(variable, hostsWithHostValue, hosts));
-      if (hostsWithGroupValue.length > 0) findings.push(overridingFinding(variable, hostsWithGroupValue, hosts));
+      if (hostsWithHostValue.length > 0)
+        findings.push(overriddenFinding(variable, hostsWithHostValue, hosts));
+      if (hostsWithGroupValue.length > 0)
+        findings.push(overridingFinding(variable, hostsWithGroupValue, hosts));
     }
   }
   return findings.length === 0 && repeated.size === 0
@@ -142,7 +146,7 @@ function inspectHosts(
         subject: 'host-vars',
         level: 'warning',
         message: `\`host_vars/${host}\` is unused: the host is not in this inventory`,
-        remedy: 'rename it after a host, or remove it',
+        remedy: 'rename it to match a host, or remove it',
       });
     }
     for (const variable of variables) {

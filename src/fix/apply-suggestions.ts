@@ -101,7 +101,8 @@ export function applySuggestions(
   };
   const original = validateVersion(search, editedFiles(system), []);
   let version = original;
-  for (let previous; previous !== version; version = applySafeFixes(search, version)) previous = version;
+  for (let previous; previous !== version; version = applySafeFixes(search, version))
+    previous = version;
   return {
     files: version.files.changed(),
     applied: version.applied.toSorted(

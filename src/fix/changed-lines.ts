@@ -60,7 +60,8 @@ export function* unifiedDiff(change: FileChange): Generator<DiffLine> {
       for (const sign of isChanged(line) ? (['-', '+'] as const) : ([' '] as const)) {
         yield [
           sign,
-          sign + (sign === '-' ? redactedLine(before, after, line) : redactedLine(after, before, line)),
+          sign +
+            (sign === '-' ? redactedLine(before, after, line) : redactedLine(after, before, line)),
         ];
         if (line === lastLine && !before.text.endsWith('\n'))
           yield [' ', '\\ No newline at end of file'];

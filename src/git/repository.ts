@@ -179,7 +179,10 @@ function explainNoRepository(folder: string, message: string): GitFailure {
   };
 }
 
-async function explainUnknownRevision(repository: Repository, revision: string): Promise<GitFailure> {
+async function explainUnknownRevision(
+  repository: Repository,
+  revision: string,
+): Promise<GitFailure> {
   if (isOption(revision))
     return {
       problem: `invalid revision ${JSON.stringify(revision)}: a revision cannot be empty or start with a dash`,

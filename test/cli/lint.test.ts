@@ -154,7 +154,7 @@ describe('lint', () => {
     ]);
     expect({ stdout, stderr }).to.deep.equal({
       stdout:
-        'inventory.yaml: no findings; not checked: what staging.yaml may use, because it has errors\n',
+        'inventory.yaml: no findings; skipped anything that staging.yaml may use, because it has errors\n',
       stderr: '',
     });
   });

@@ -232,7 +232,7 @@ describe('replacing a file', () => {
       request,
     );
     expect(failure?.detail).to.equal(
-      'no space left on device; it is incomplete, and whole in `/file.new`',
+      'no space left on device; the file is incomplete, but the full content is in `/file.new`',
     );
     expect(torn.files.get('/file.new')).to.equal('new');
   });

@@ -93,7 +93,7 @@ describe('a state in S3, on a service that', () => {
   it('never responds: four attempts with increasing delays, then an error, never an absent state', async () => {
     const { backend, pauses, requests } = await serve(() => undefined, 300);
     expect(summarizeResult(await backend.state(false).read())).to.match(
-      /^state\/unreachable: .* cannot be reached: no answer within 0\.3 seconds$/,
+      /^state\/unreachable: .* cannot be reached: no response within 0\.3 seconds$/,
     );
     expect(requests()).to.equal(4);
     expect(pauses).to.have.length(3);
@@ -233,7 +233,7 @@ describe('a state in S3, on a service that', () => {
       response.writeHead(200, { etag: '"1"' }).end(Buffer.alloc(65 * 1024 * 1024));
     });
     expect(summarizeResult(await backend.state(false).read())).to.match(
-      /^state\/unreachable: .* the answer has more than/,
+      /^state\/unreachable: .* the response is larger than/,
     );
     expect(requests()).to.equal(1);
   });

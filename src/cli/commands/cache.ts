@@ -25,7 +25,7 @@ export const cacheCommand = defineCommand({
     ACTION: {
       description: 'the action',
       values: {
-        show: 'print the cache folder and what each cached output was made from',
+        show: 'print the cache folder and the source of each cached output',
         clear: 'remove all cached output',
       },
     },

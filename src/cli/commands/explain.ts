@@ -36,7 +36,7 @@ import { looksLikeCode, runExplainCode } from '../explain/explain-code.js';
 export const explainCommand = defineCommand({
   name: 'explain',
   summary:
-    'show where a value comes from, why hosts are in a group, or what the code of a message means',
+    'show where a value comes from, why hosts are in a group, or what a diagnostic code means',
   operands: {
     HOST: {
       description: 'a host, or a code such as check/unknown-tag',

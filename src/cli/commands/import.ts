@@ -65,7 +65,7 @@ export const importCommand = defineCommand({
       description: 'write what was done, omitted and decided to this new Markdown file',
       offers: 'files',
     },
-    'drop-losing': { kind: 'switch', description: 'omit values of groups that win on no host' },
+    'drop-losing': { kind: 'switch', description: 'omit group values that no host ends up using' },
     format: formatFlag('text', 'json'),
     force: {
       kind: 'switch',

@@ -32,7 +32,7 @@ export const initCommand = defineCommand({
     link: {
       kind: 'switch',
       description:
-        'also link to the program next to the inventory, for ansible-playbook -i inventory-script; where an inventory exists, only make the link',
+        'also link to the program next to the inventory, for ansible-playbook -i inventory-script; if an inventory exists, create only the link',
     },
   },
   examples: ['inventory-script init fleet', 'inventory-script init --link'],

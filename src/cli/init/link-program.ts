@@ -27,7 +27,7 @@ export function linkProgram(system: System, folder: string, scriptPath: string):
     };
   }
   if (failure.failure !== 'exists')
-    return failed(`the link \`${name}\` cannot be made: ${failure.detail}`);
+    return failed(`the link \`${name}\` cannot be created: ${failure.detail}`);
   if (system.kindOf(link) === 'file' && system.realPath(link) === system.realPath(program))
     return { exitCode: 0, stdout: `${name} already links to the program\n`, stderr: '' };
   return failed(

@@ -136,7 +136,7 @@ function check(
   const broken = options.neighbours.broken.map((path) => displayName(system.cwd, path)).join(', ');
   const hint =
     (removable === 0 ? '' : `; --fix may remove ${removable}`) +
-    (broken === '' ? '' : `; not checked: what ${broken} may use, because it has errors`);
+    (broken === '' ? '' : `; skipped anything that ${broken} may use, because it has errors`);
   const { valid, loaded } = resolution;
   const file = displayName(system.cwd, loaded.workspace.path);
   const diagnostics = findings.map(({ diagnostic }) =>
