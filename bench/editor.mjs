@@ -76,7 +76,7 @@ for (let index = 0; index < edits; index++) {
   );
   const { user, system } = process.cpuUsage(before);
   cpu.push((user + system) / 1000);
-  const [located] = session.recall(path);
+  const [located] = session.locateCached(path);
   const lastTags = now.lastIndexOf('tags: [') + 7;
   completions.push(
     timed(() =>

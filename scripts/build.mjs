@@ -6,7 +6,7 @@
  *   dist/program.cjs              loaded for the full command line
  *   dist/complete.cjs             loaded for shell completion
  *   dist/usage.cjs                loaded to distinguish commands from files: the definitions of the commands as data
- *   dist/full-parse.cjs, dist/expressions.cjs, dist/judge-sections.cjs, …  modules that are loaded only when needed (`lateModules`)
+ *   dist/full-parse.cjs, dist/expressions.cjs, dist/validate-sections.cjs, …  modules that are loaded only when needed (`lateModules`)
  *   dist/compiled/                the code that V8 compiles for common commands; only for this Node, so it is not published
  *   dist/index.js, dist/index.d.ts  the library and its types; its dependencies are imported, not bundled
  *   dist/THIRD-PARTY-LICENSES.txt the licences of all bundled packages

@@ -4,7 +4,7 @@ import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { overridePath, unitFilePath } from '../model/claims.js';
 import { checkLocal } from '../model/local-path.js';
 import type { Components, Config, Name, Process } from '../model/inventory.js';
-import { meantName, unknownNameHelp, writeName } from '../syntax/advice.js';
+import { suggestName, unknownNameHelp, writeName } from '../syntax/advice.js';
 import { isDurationText, maxDuration, nanosecondsOf } from '../text/duration.js';
 import { carriesTemplate } from '@inventory-script/jinja/template-markers';
 import { checkOwners } from './accounts.js';
@@ -149,7 +149,7 @@ function checkUnit({ unit }: Process): Diagnostic[] {
       diagnostic('check/unit', span, `\`${value}\` is not the name of a \`.service\` unit`, {
         help:
           unitName.test(`${value}.service`) && !value.includes('.')
-            ? meantName(value, `${value}.service`, { isCertain: true })
+            ? suggestName(value, `${value}.service`, { isCertain: true })
             : undefined,
       }),
     ];

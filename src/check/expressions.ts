@@ -10,7 +10,7 @@ import {
 import type { AnsibleOptions, KeyedGroup, NamedExpression } from '../model/inventory.js';
 import { safeName } from '../model/safe-name.js';
 import { writeName } from '../syntax/advice.js';
-import { placeWithin } from '../text/place-within.js';
+import { spanWithin } from '../text/span-within.js';
 import type { Spanned } from '../text/source.js';
 
 /** All faults of expressions that need no host. */
@@ -93,7 +93,7 @@ function checkText(
   return [
     diagnostic(
       'check/expression',
-      placeWithin(text, error),
+      spanWithin(text, error),
       `${subject} ${problem}: ${error.message}`,
       { help: helpOfError(error) },
     ),

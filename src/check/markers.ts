@@ -1,13 +1,13 @@
 /** `!replace`, `!append` and `!unset` stand only inside variables, and not inside lists. */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
-import { placeAt, placesOfFile, type FieldRole } from '../schema/places.js';
+import { roleAt, rootRoles, type FieldRole } from '../schema/field-roles.js';
 import { markerOf, type Document, type Node } from '../syntax/node.js';
 
 /** All misplaced markers of one file. */
 export function checkMarkerPlaces({ root, usesMarkers }: Document): Diagnostic[] {
   if (!usesMarkers || root === undefined) return [];
   const diagnostics: Diagnostic[] = [];
-  outside(root, placesOfFile, diagnostics);
+  outside(root, rootRoles, diagnostics);
   return diagnostics;
 }
 
@@ -19,9 +19,9 @@ function outside(node: Node, region: FieldRole | undefined, diagnostics: Diagnos
   }
   complain(node, 'is only valid on variables', diagnostics);
   if (node.kind === 'list')
-    for (const item of node.items) outside(item, placeAt(region, '*'), diagnostics);
+    for (const item of node.items) outside(item, roleAt(region, '*'), diagnostics);
   if (node.kind === 'map')
-    for (const { key, value } of node.entries) outside(value, placeAt(region, key), diagnostics);
+    for (const { key, value } of node.entries) outside(value, roleAt(region, key), diagnostics);
 }
 
 function inside(node: Node, diagnostics: Diagnostic[]): void {

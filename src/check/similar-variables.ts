@@ -9,7 +9,7 @@ import type { FileDefinitions } from '../model/inventory.js';
 import { safeName } from '../model/safe-name.js';
 import { variableLayers } from '../model/variable-layers.js';
 import { isSensitive } from '../secrecy/secrecy.js';
-import { meantName } from '../syntax/advice.js';
+import { suggestName } from '../syntax/advice.js';
 import type { Entry, MapNode, Node } from '../syntax/node.js';
 import { memo, oncePerObject } from '../text/memo.js';
 import { pathText } from '../text/path-text.js';
@@ -185,7 +185,7 @@ function slipDiagnostic(
         meant.entry === undefined
           ? []
           : [{ span: meant.entry, message: `\`${meant.name}\` is set here` }],
-      help: meantName(suspect.key, meant.name, {
+      help: suggestName(suspect.key, meant.name, {
         suffix: ' If both are intended, declare both below `variables`',
       }),
     },

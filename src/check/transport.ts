@@ -10,7 +10,7 @@ import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { textOf } from '../model/read.js';
 import { safeName } from '../model/safe-name.js';
 import { transportNames } from '../model/transport-names.js';
-import { meantName } from '../syntax/advice.js';
+import { suggestName } from '../syntax/advice.js';
 import type { Entry, MapNode } from '../syntax/node.js';
 import { isIPv6 } from '../text/address.js';
 import type { Span } from '../text/source.js';
@@ -173,7 +173,7 @@ function checkOptions(options: MapNode | undefined): Diagnostic[] {
         `\`${entry.key}\` is not an \`ansible_*\` variable`,
         {
           help: /^[A-Za-z0-9_]+$/.test(entry.key)
-            ? meantName(entry.key, `ansible_${entry.key}`)
+            ? suggestName(entry.key, `ansible_${entry.key}`)
             : undefined,
         },
       ),

@@ -19,7 +19,7 @@ export interface ExcerptLine {
 
 /** A span over more lines than this is shown by its first line alone. */
 const maxLines = 3;
-const ellipsis: Cell = { start: 0, end: 0, shown: '…', width: 1 };
+const ellipsis: Cell = { start: 0, end: 0, printable: '…', width: 1 };
 
 /** The lines of `span`, each at most `width` columns; none if its source has no text. */
 export function excerptOf(span: Span, width: number): ExcerptLine[] {
@@ -81,7 +81,7 @@ function cut(
   const marked = cells.slice(first, to).filter((cell) => cell.start < mark.end);
   return {
     text: [...before, ...cells.slice(from, to), ...after]
-      .map((cell) => cell.shown)
+      .map((cell) => cell.printable)
       .join('')
       .trimEnd(),
     markStart: sum(before) + sum(cells.slice(from, first)),
@@ -113,7 +113,7 @@ function cellsIn(source: Source, line: RedactedRange, part: RedactedRange): Cell
     cells.push({
       start: Math.max(offset, start),
       end: Math.min(end, part.end),
-      shown: redacted,
+      printable: redacted,
       width: redacted.length,
     });
     offset = Math.min(end, part.end);

@@ -3,7 +3,7 @@
  * … is contains('app')`, `inventory_hostname == 'web1'`, `stage in ['dev', 'prod']`, and those that select from `hostvars`
  * and `groups`. Only literal strings are found, not computed ones.
  */
-import { placeWord } from '../text/place-word.js';
+import { wordSpan } from '../text/word-span.js';
 import { spanOf, type Span, type Spanned } from '../text/source.js';
 import { expressionAt, partsOf, type Expression } from './expressions.js';
 import { codeRanges, type JinjaForm, type ValueKeys } from './scan-jinja.js';
@@ -49,7 +49,7 @@ export function comparedNames(
       const name = code.slice(literal.start + 1, literal.end - 1);
       if (subject === undefined || literal.type !== 'constant' || literal.value !== name) return [];
       const start = range.start + literal.start + 1;
-      return [{ ...subject, name, span: placeWord(text, { start, end: start + name.length }) }];
+      return [{ ...subject, name, span: wordSpan(text, { start, end: start + name.length }) }];
     });
   });
 }

@@ -7,7 +7,7 @@ import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { isOfLint } from '../diagnostics/lint-codes.js';
 import type { Help } from '../diagnostics/suggestion.js';
 import type { Workspace } from '../load/load.js';
-import { meantName, unknownNameHelp } from '../syntax/advice.js';
+import { suggestName, unknownNameHelp } from '../syntax/advice.js';
 import { findEntry, type Entry, type Node } from '../syntax/node.js';
 
 export type LintLevel = Severity | 'off';
@@ -81,5 +81,5 @@ export function suggestedCode(name: string, isMeant: (code: Code) => boolean): H
   const bare = candidates.find((code) => code.split('/')[1] === name);
   return bare === undefined
     ? (unknownNameHelp(name, candidates) ?? 'see `docs/codes.md` for all codes')
-    : meantName(name, bare, { isCertain: true });
+    : suggestName(name, bare, { isCertain: true });
 }

@@ -10,7 +10,7 @@ import { definitionPrefix } from '../model/definition-variable.js';
 import { constructedGroup, serviceGroup, tagGroup, variableName } from '../model/safe-name.js';
 import { asWord, nearestName, unknownNameHelp } from '../syntax/advice.js';
 import { memo } from '../text/memo.js';
-import { placeWord } from '../text/place-word.js';
+import { wordSpan } from '../text/word-span.js';
 import type { Spanned } from '../text/source.js';
 import { declaredTypeAt, listedStrings } from '../types/type-at.js';
 import { plain, type Finding } from './finding.js';
@@ -68,7 +68,7 @@ function unknownVariablesIn(expression: Spanned<string>, linted: Linted): Diagno
     if (isGuarded && help === undefined) return [];
     return diagnostic(
       'lint/unknown-name',
-      placeWord(expression, token),
+      wordSpan(expression, token),
       `unknown variable \`${name}\` in expression`,
       {
         help: help ?? 'set the variable, or declare it in `variables`',

@@ -5,8 +5,8 @@ import { pathAt } from '../syntax/path-at.js';
 import type { Span } from '../text/source.js';
 import { builtIn, isAny, typeText, type Type } from '../types/type.js';
 import { parseReferences } from '../upstream/reference-text.js';
-import type { Names } from './analysis.js';
-import { addToSection, homeOf, type QuickFix } from './edits.js';
+import type { InventoryIndex } from './analysis.js';
+import { addToSection, fileForSection, type QuickFix } from './edits.js';
 import { expectedTypeAt } from './expected-type.js';
 import { nameAt } from './navigate.js';
 import type { LocatedDocument } from './session.js';
@@ -16,7 +16,7 @@ import { nodeAt } from './tree.js';
 export function addExport(
   located: LocatedDocument,
   span: Span,
-  inventories: readonly Names[],
+  inventories: readonly InventoryIndex[],
 ): QuickFix[] {
   const mention = nameAt(located, span.start);
   const upstream = inventories.find(({ path }) => path === mention?.scope);
@@ -31,11 +31,11 @@ export function addExport(
   };
   // At the end of a file, the entries of an existing section must come before a new section.
   const isNew = (section: string): number =>
-    Number(nodeAt(homeOf(upstream, section)?.root, section) === undefined);
+    Number(nodeAt(fileForSection(upstream, section)?.root, section) === undefined);
   const edits = Object.entries(sections)
     .filter(([, entries]) => entries.length > 0)
     .sort(([a], [b]) => isNew(a) - isNew(b))
-    .map(([section, entries]) => addToSection(homeOf(upstream, section), section, entries));
+    .map(([section, entries]) => addToSection(fileForSection(upstream, section), section, entries));
   return edits.every((edit) => edit !== undefined)
     ? [{ title: `Add the export \`${mention.name}\``, edits, isPreferred: false }]
     : [];

@@ -30,7 +30,7 @@ import { mentionsIn, type Mention } from './mentions.js';
 export type Draft = Member;
 
 /** An index of an inventory's files and the names in them. */
-export interface Names {
+export interface InventoryIndex {
   /** The entry file. */
   readonly path: string;
   /** The entry file first. */
@@ -40,12 +40,12 @@ export interface Names {
   /** The entry file of each upstream, by name. */
   readonly upstreams: ReadonlyMap<string, string>;
   /** All paths that the result depends on. */
-  readonly asked: ReadonlySet<string>;
+  readonly dependencies: ReadonlySet<string>;
   /** Every name in every file, collected on demand. */
   mentions(): readonly Mention[];
 }
 
-export interface Analysis extends Names {
+export interface Analysis extends InventoryIndex {
   /** The findings of `validate`. */
   readonly resolution: Resolution;
   /**
@@ -59,21 +59,21 @@ export interface Analysis extends Names {
 }
 
 /** The inventory at `path`, and how it is read. */
-export interface Reading {
+export interface AnalysisInput {
   readonly system: System;
   readonly path: string;
   /** The paths accessed through `system`. The set grows during the analysis. */
-  readonly asked: ReadonlySet<string>;
+  readonly dependencies: ReadonlySet<string>;
   readonly parse: ParseText;
 }
 
 /** Analyses an inventory. `before` is its previous analysis. */
-export function* analyse(reading: Reading, before?: Analysis): Steps<Analysis> {
-  const { system, path, parse } = reading;
+export function* analyse(input: AnalysisInput, before?: Analysis): Steps<Analysis> {
+  const { system, path, parse } = input;
   const store = createFileStore(system, parse);
   const resolution = yield* validateSteps(system, path, everything, { store });
   yield;
-  const names = readNames(reading, resolution.loaded.workspace);
+  const names = indexInventory(input, resolution.loaded.workspace);
   const { declarations, exports } = resolution.loaded;
   if (!names.drafts.some((draft) => draft.isBroken))
     return { ...names, resolution, bestResolution: () => resolution, declarations, exports };
@@ -107,7 +107,7 @@ function withSketches(store: FileStore): FileStore {
 
 /** All exports; those that cannot be read keep their previous type. */
 function exportsWithFallback(
-  { definitions }: Names,
+  { definitions }: InventoryIndex,
   exports: readonly OwnExport[],
   before: readonly OwnExport[],
 ): readonly OwnExport[] {
@@ -131,10 +131,10 @@ function exportsWithFallback(
 }
 
 /** Indexes an inventory's names, which is much faster than a full analysis. */
-export function readNames(
-  { system, path, asked, parse }: Reading,
+export function indexInventory(
+  { system, path, dependencies, parse }: AnalysisInput,
   workspace: Workspace = loadWorkspace(system, path, { parse }).value,
-): Names {
+): InventoryIndex {
   const drafts = workspace.members(sketchParts);
   const loaded = new Map(workspace.files.map((file) => [file.path, file]));
   const definitions = drafts
@@ -149,7 +149,7 @@ export function readNames(
     drafts,
     definitions,
     upstreams,
-    asked,
+    dependencies,
     mentions: () =>
       (mentions ??= withGroups(
         drafts.flatMap((draft) =>

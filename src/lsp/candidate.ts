@@ -4,7 +4,7 @@ import type { System } from '../system.js';
 import type { Analysis } from './analysis.js';
 import type { NameKind } from './mentions.js';
 import type { LocatedDocument } from './session.js';
-import type { CursorStep, CompletionTarget } from './where.js';
+import type { CursorStep, CompletionTarget } from './completion-target.js';
 
 export interface Candidate {
   readonly label: string;

@@ -14,8 +14,8 @@ import { groups, hostNames, names } from './complete-names.js';
 import { takesReference } from './complete-reference.js';
 import { keyOffers, type KeyOffer } from './complete-variables.js';
 import { pluginDescriptions } from './descriptions.js';
-import { stringsSet } from './variable-names.js';
-import type { CompletionTarget } from './where.js';
+import { assignedStrings } from './variable-names.js';
+import type { CompletionTarget } from './completion-target.js';
 
 const placeholder = '__cursor__';
 
@@ -146,7 +146,7 @@ function stringCandidates(
     }
     case 'value': {
       const type = declaredTypeAt(analysis.declarations?.variables.variables ?? [], keys);
-      return (listedStrings(type) ?? stringsSet(analysis, keys))
+      return (listedStrings(type) ?? assignedStrings(analysis, keys))
         .filter((value) => /^[^"'\\{\n]{1,80}$/.test(value))
         .map((value) => candidate(target, 'value', value));
     }

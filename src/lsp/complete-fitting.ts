@@ -10,7 +10,7 @@ import { exportDescription, fieldDescription, paragraphs } from './descriptions.
 import { expectedTypeAt, stepsBelowVars } from './expected-type.js';
 import { exportsOf } from './exports-of.js';
 import { partFits, partOfExport, partsOf, partValueText, type ValuePart } from './parts.js';
-import type { CompletionTarget } from './where.js';
+import type { CompletionTarget } from './completion-target.js';
 
 interface ReferenceOffer {
   /** The reference without `${}`. */

@@ -8,7 +8,7 @@ import type { System } from '../system.js';
 import { candidate, type Candidate, type CompletionContext } from './candidate.js';
 import { isBelow, isSearched, isYaml, readText, workTreeOf } from './find-inventories.js';
 import { isIncludable, isInventoryName, isMarkedEntry } from './recognize.js';
-import type { CompletionTarget } from './where.js';
+import type { CompletionTarget } from './completion-target.js';
 
 const maxEntries = 5000;
 const maxCandidates = 100;

@@ -14,8 +14,8 @@ import {
 import { descriptionIn } from './descriptions.js';
 import { serviceScope, type NameKind } from './mentions.js';
 import { hostsIn } from './navigate.js';
-import { pathsSet } from './variable-names.js';
-import type { CursorStep, CompletionTarget } from './where.js';
+import { assignedPaths } from './variable-names.js';
+import type { CursorStep, CompletionTarget } from './completion-target.js';
 
 /** The maximum number of hosts offered. */
 export const maxHosts = 500;
@@ -83,7 +83,7 @@ function keys(
       .filter(({ label }) => !target.siblings.has(label))
       .map((service) => ({ ...service, insert: keyed(target, service.label, '{}') }));
   if (!matches(target.path, ['variables'])) return [];
-  return pathsSet(analysis)
+  return assignedPaths(analysis)
     .filter((name) => !target.siblings.has(name))
     .map((name) => candidate(target, 'variable', name, { insert: keyed(target, name) }));
 }

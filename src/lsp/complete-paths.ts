@@ -11,7 +11,7 @@ import {
   type CompletionContext,
 } from './candidate.js';
 import { completeInventories } from './complete-inventories.js';
-import type { CursorStep, CompletionTarget } from './where.js';
+import type { CursorStep, CompletionTarget } from './completion-target.js';
 
 /** Returns the kind of file that the field at `path` refers to, if it holds a file path. */
 export function pathKindAt(

@@ -20,10 +20,10 @@ import {
   partValueText,
   type ValuePart,
 } from './parts.js';
-import type { CompletionTarget } from './where.js';
+import type { CompletionTarget } from './completion-target.js';
 
 /** The incomplete reference before the cursor. */
-interface Typing {
+interface PartialReference {
   readonly target: CompletionTarget;
   /** The text of the file. */
   readonly text: string;
@@ -44,7 +44,7 @@ export function completeReference(
       ? -1
       : openReference(target.before);
   if (open < 0) return undefined;
-  const typing: Typing = {
+  const partial: PartialReference = {
     target,
     text,
     analyses: context.analyses,
@@ -55,7 +55,7 @@ export function completeReference(
   if (upstream === undefined)
     return upstreams.map(({ name, directory }) =>
       referenceCandidate(
-        typing,
+        partial,
         { typed: target.before.slice(open + 2), label: name },
         {
           detail: directory?.value,
@@ -69,10 +69,10 @@ export function completeReference(
   if (exported === undefined || steps === '') {
     return exports.map((ownExport) =>
       referenceCandidate(
-        typing,
+        partial,
         { typed: exported ?? '', label: ownExport.name },
         {
-          ...insertion(typing, { name: ownExport.name }, ownExport, expected),
+          ...insertion(partial, { name: ownExport.name }, ownExport, expected),
           documentation: paragraphs(
             exportDescription(analysis.upstreams.get(upstream), ownExport.name, context.analyses),
             partValueText(partOfExport(ownExport)),
@@ -82,12 +82,12 @@ export function completeReference(
     );
   }
   const chosenExport = exports.find((declared) => declared.name === exported);
-  return chosenExport === undefined ? [] : completePart(typing, chosenExport, steps, expected);
+  return chosenExport === undefined ? [] : completePart(partial, chosenExport, steps, expected);
 }
 
 /** Suggests the fields, keys or items of the value that the reference points to so far. */
 function completePart(
-  typing: Typing,
+  partial: PartialReference,
   exported: OwnExport,
   steps: string,
   expected: Type | undefined,
@@ -100,22 +100,22 @@ function completePart(
   const part = reference?.kind === 'reference' ? partBelow(rootPart, reference.steps) : undefined;
   if (part === undefined) return [];
   const [, field, key = ''] = last;
-  const quote = typing.target.quote === '"' ? "'" : '"';
+  const quote = partial.target.quote === '"' ? "'" : '"';
   return partsOf(part).map(([name, childPart]) => {
     const documentation = paragraphs(
-      fieldDescription(part.type, name, typing.analyses),
+      fieldDescription(part.type, name, partial.analyses),
       partValueText(childPart),
     );
     if (field !== undefined && typeof name === 'string' && isWord(name))
       return referenceCandidate(
-        typing,
+        partial,
         { typed: field, label: name },
-        { ...insertion(typing, { name }, childPart, expected), documentation },
+        { ...insertion(partial, { name }, childPart, expected), documentation },
       );
     const bracketed = `${typeof name === 'number' ? name : quote + name + quote}]`;
     const rest = bracketEnd;
     const { insert, ...overrides } = insertion(
-      typing,
+      partial,
       { name: bracketed, rest },
       childPart,
       expected,
@@ -123,12 +123,12 @@ function completePart(
     const label = String(name);
     return field === undefined
       ? referenceCandidate(
-          typing,
+          partial,
           { typed: key, label, rest },
           { ...overrides, documentation, insert, filter: bracketed },
         )
       : referenceCandidate(
-          typing,
+          partial,
           { typed: `.${field}`, label },
           {
             ...overrides,
@@ -148,7 +148,7 @@ function isWord(name: string): boolean {
   return /^[A-Za-z0-9_][\w-]*$/.test(name);
 }
 
-function endOf({ text, cursor }: Typing, pattern: RegExp): number {
+function endOf({ text, cursor }: PartialReference, pattern: RegExp): number {
   pattern.lastIndex = cursor;
   return cursor + (pattern.exec(text)?.[0].length ?? 0);
 }
@@ -161,14 +161,14 @@ interface ReplacedText {
 }
 
 function referenceCandidate(
-  typing: Typing,
+  partial: PartialReference,
   { typed, label, rest = wordEnd }: ReplacedText,
   overrides: Parameters<typeof candidate>[3],
 ): Candidate {
   return {
-    ...candidate(typing.target, 'reference', label, overrides),
-    start: typing.cursor - typed.length,
-    end: endOf(typing, rest),
+    ...candidate(partial.target, 'reference', label, overrides),
+    start: partial.cursor - typed.length,
+    end: endOf(partial, rest),
   };
 }
 
@@ -177,14 +177,14 @@ function referenceCandidate(
  * could fit.
  */
 function insertion(
-  typing: Typing,
+  partial: PartialReference,
   { name, rest = wordEnd }: { readonly name: string; readonly rest?: RegExp },
   part: ValuePart,
   expected: Type | undefined,
 ): { readonly detail: string; readonly rank: number; readonly insert: string } {
   const rank = rankOf(part, expected);
   const needsStep = rank > 0 && ['object', 'map'].includes(plainType(part.type).kind);
-  const following = typing.text.slice(endOf(typing, rest));
+  const following = partial.text.slice(endOf(partial, rest));
   const isClosed = needsStep ? /^[}.[]/.test(following) : following.startsWith('}');
   const closing = needsStep ? '.' : '}';
   return { detail: typeText(part.type), rank, insert: isClosed ? name : name + closing };

@@ -2,7 +2,7 @@
 import { builtIns } from '../types/type.js';
 import { candidate, type Candidate, type CompletionContext } from './candidate.js';
 import { descriptionIn } from './descriptions.js';
-import type { CompletionTarget } from './where.js';
+import type { CompletionTarget } from './completion-target.js';
 
 export function completeTypes(
   { located: { analysis, draft }, analyses }: CompletionContext,

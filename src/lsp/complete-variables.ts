@@ -7,8 +7,8 @@ import { ansibleVariables } from './ansible-variables.js';
 import { candidate, keyed, type Candidate, type CompletionContext } from './candidate.js';
 import { fieldDescription, fieldsOf, variableDescription } from './descriptions.js';
 import { expectedTypeAt, stepsBelowVars } from './expected-type.js';
-import { keysSet } from './variable-names.js';
-import type { CompletionTarget } from './where.js';
+import { assignedKeys } from './variable-names.js';
+import type { CompletionTarget } from './completion-target.js';
 
 export type KeyOffer = Pick<Candidate, 'label' | 'detail' | 'documentation' | 'rank'>;
 
@@ -55,7 +55,7 @@ export function keyOffers(
       .filter((variable) => keys.every((key, index) => variable.keys[index] === key))
       .flatMap((variable) => variable.keys[keys.length] ?? []),
     ...fieldsOf(declaredTypeAt(declared, keys)).map(({ name }) => name),
-    ...keysSet(analysis, keys),
+    ...assignedKeys(analysis, keys),
   ]);
   return [...labels].map((label) => {
     const type = declaredTypeAt(declared, [...keys, label]);

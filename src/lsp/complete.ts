@@ -17,7 +17,7 @@ import { fieldsAt, schemasAt, takes, wordsAt } from './schema-at.js';
 import type { LocatedDocument } from './session.js';
 import { completeDefinition, fieldSnippet } from './snippets.js';
 import { typeFieldsAt } from './type-fields.js';
-import { completionTargetAt, type CompletionTarget } from './where.js';
+import { completionTargetAt, type CompletionTarget } from './completion-target.js';
 import { completeYamlTag } from './yaml-tags.js';
 
 export function complete(

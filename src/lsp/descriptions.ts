@@ -6,7 +6,7 @@ import { pathAt } from '../syntax/path-at.js';
 import { pathText } from '../text/path-text.js';
 import { declaredTypeAt, membersOf } from '../types/type-at.js';
 import { plainType, type Field, type Type } from '../types/type.js';
-import type { Analysis, Names } from './analysis.js';
+import type { Analysis, InventoryIndex } from './analysis.js';
 import { ansibleVariables } from './ansible-variables.js';
 import { nodeAt } from './tree.js';
 
@@ -20,7 +20,7 @@ export function paragraphs(...texts: readonly (string | undefined)[]): string | 
 
 /** Returns a definition's description, searching all files in the inventory. */
 export function descriptionIn(
-  names: Names | undefined,
+  names: InventoryIndex | undefined,
   section: 'tags' | 'exports' | 'types' | 'variables',
   name: string,
 ): string | undefined {
@@ -44,7 +44,7 @@ function refinementDescription(type: Node | undefined): string | undefined {
 /** The description of a named type, or of the one that it refines. */
 export function typeDescription(
   type: Type | undefined,
-  inventories: readonly Names[],
+  inventories: readonly InventoryIndex[],
 ): string | undefined {
   if (type?.kind === 'refined') return typeDescription(type.base, inventories);
   if (type?.kind !== 'named') return undefined;
@@ -66,7 +66,7 @@ export function fieldsOf(type: Type | undefined): readonly Field[] {
 export function fieldDescription(
   owner: Type | undefined,
   name: unknown,
-  inventories: readonly Names[],
+  inventories: readonly InventoryIndex[],
 ): string | undefined {
   const { span, type } = fieldsOf(owner).find((field) => field.name === name) ?? {};
   const draft =
@@ -98,7 +98,7 @@ export function exportDescription(
 export function variableDescription(
   analysis: Analysis,
   keys: readonly (string | number | null)[],
-  inventories: readonly Names[],
+  inventories: readonly InventoryIndex[],
 ): string | undefined {
   const declared = analysis.declarations?.variables.variables ?? [];
   const name = pathText(keys.map(String));

@@ -2,7 +2,7 @@
 import { findEntry, type Entry, type MapNode } from '../syntax/node.js';
 import { endOfLine, lineBreakOf } from '../syntax/scan/characters.js';
 import { textAt, spanOf, type Source, type Span } from '../text/source.js';
-import type { Draft, Names } from './analysis.js';
+import type { Draft, InventoryIndex } from './analysis.js';
 
 export interface Edit {
   readonly span: Span;
@@ -22,7 +22,7 @@ export function withLineEnds({ span, text }: Edit): Edit {
 }
 
 /** The file that a new definition belongs in: the first one with that section, or else the entry file. */
-export function homeOf({ drafts }: Names, section: string): Draft | undefined {
+export function fileForSection({ drafts }: InventoryIndex, section: string): Draft | undefined {
   return (
     drafts.find(
       ({ kind, root }) => kind !== 'service_file' && findEntry(root, section) !== undefined,

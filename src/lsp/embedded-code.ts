@@ -4,7 +4,7 @@ import type { FileKind } from '../schema/locate.js';
 import { scannedInInventory, scannedInService, type Scanned } from '../schema/reference-places.js';
 import type { MapNode, Node, StringNode } from '../syntax/node.js';
 import { memo } from '../text/memo.js';
-import { placeWord } from '../text/place-word.js';
+import { wordSpan } from '../text/word-span.js';
 import type { Span } from '../text/source.js';
 import { mayHoldReferences } from '../upstream/reference-text.js';
 import { entriesOf, itemsOf, nodeAt } from './tree.js';
@@ -86,7 +86,7 @@ function scannedBelow(scanned: Scanned | undefined, key: string): Scanned | unde
 }
 
 /** Returns the Jinja tokens with their spans in the file. String tokens exclude their quotes. */
-export function placedTokens({
+export function tokensWithSpans({
   node,
   form,
 }: JinjaText): readonly (JinjaToken & { readonly span: Span })[] {
@@ -95,6 +95,6 @@ export function placedTokens({
       token.kind === 'string'
         ? { ...token, text: token.text.slice(1, -1), start: token.start + 1, end: token.end - 1 }
         : token;
-    return { ...word, span: placeWord({ value: node.value, span: node }, word) };
+    return { ...word, span: wordSpan({ value: node.value, span: node }, word) };
   });
 }

@@ -4,7 +4,7 @@ import { declaredTypeAt, typeBelow } from '../types/type-at.js';
 import type { Type } from '../types/type.js';
 import { receiverOf } from '../upstream/receivers.js';
 import { schemasAt } from './schema-at.js';
-import type { CursorStep } from './where.js';
+import type { CursorStep } from './completion-target.js';
 
 export function expectedTypeAt(
   located: LocatedDocument,

@@ -9,7 +9,14 @@ import { unquoted } from '../syntax/scan/scalars.js';
 import { textAt, type Span } from '../text/source.js';
 import { addExport } from './add-export.js';
 import type { Analysis, Draft } from './analysis.js';
-import { addToSection, entryIn, homeOf, setOrder, withLineEnds, type QuickFix } from './edits.js';
+import {
+  addToSection,
+  entryIn,
+  fileForSection,
+  setOrder,
+  withLineEnds,
+  type QuickFix,
+} from './edits.js';
 import type { LocatedDocument } from './session.js';
 import { structureFixes } from './structure-fixes.js';
 
@@ -101,7 +108,7 @@ function definitionFixes(
   const name = unquoted(textAt(span));
   if (!/^[A-Za-z0-9][A-Za-z0-9_-]*$/.test(name)) return [];
   const define = (noun: string, section: string, value: string): QuickFix[] => {
-    const edit = addToSection(homeOf(analysis, section), section, [`${name}: ${value}`]);
+    const edit = addToSection(fileForSection(analysis, section), section, [`${name}: ${value}`]);
     return edit === undefined
       ? []
       : [{ title: `Add the ${noun} \`${name}\``, edits: [edit], isPreferred: false }];

@@ -7,7 +7,7 @@ import type { ObservedDisk } from './observe-disk.js';
 import type { Paths } from './paths.js';
 import type { Session } from './session.js';
 
-export interface Following {
+export interface WorkspaceContext {
   readonly connection: Connection;
   readonly client: Client;
   readonly session: Session;
@@ -23,17 +23,17 @@ export interface Following {
 const pollMilliseconds = 500;
 
 /** Call this once the editor has sent `initialized`. */
-export function followWorkspace(following: Following): void {
-  followFolders(following);
-  followFiles(following);
-  applySettings(following);
-  following.client.followSettings(() => {
-    applySettings(following);
-    following.onChange();
+export function followWorkspace(workspace: WorkspaceContext): void {
+  followFolders(workspace);
+  followFiles(workspace);
+  applySettings(workspace);
+  workspace.client.followSettings(() => {
+    applySettings(workspace);
+    workspace.onChange();
   });
 }
 
-function applySettings({ client, session, paths, disk, inventory }: Following): void {
+function applySettings({ client, session, paths, disk, inventory }: WorkspaceContext): void {
   const { settings } = client;
   const path = settings.inventory === '' ? inventory : resolve(paths.home(), settings.inventory);
   if (path !== undefined && disk.system.kindOf(path) === undefined)
@@ -41,7 +41,7 @@ function applySettings({ client, session, paths, disk, inventory }: Following): 
   session.configure({ inventory: path, lint: settings.lint });
 }
 
-function followFolders({ connection, client, session, paths, onChange }: Following): void {
+function followFolders({ connection, client, session, paths, onChange }: WorkspaceContext): void {
   if (client.capabilities.workspace?.workspaceFolders !== true) return;
   connection.workspace.onDidChangeWorkspaceFolders(({ added, removed }) => {
     const removedFolders = new Set(removed.map(({ uri }) => paths.folderOf(uri)));
@@ -57,7 +57,14 @@ function followFolders({ connection, client, session, paths, onChange }: Followi
  * Watches files, and polls those that the editor does not cover: upstreams and included files can
  * be outside its folders.
  */
-function followFiles({ connection, client, session, paths, disk, onChange }: Following): void {
+function followFiles({
+  connection,
+  client,
+  session,
+  paths,
+  disk,
+  onChange,
+}: WorkspaceContext): void {
   const touch = (changedPaths: readonly string[]): void => {
     if (changedPaths.length === 0) return;
     client.log('debug', `changed on disk: ${changedPaths.join(', ')}`);

@@ -17,7 +17,7 @@ import type { Analysis } from './analysis.js';
 import { paragraphs, variableDescription } from './descriptions.js';
 import { maxValueLength } from './parts.js';
 import type { LocatedDocument } from './session.js';
-import { keysSet } from './variable-names.js';
+import { assignedKeys } from './variable-names.js';
 
 /** The maximum number of distinct values in a hover. */
 const maxValues = 8;
@@ -32,7 +32,7 @@ export function aboutVariable(
   const [name = '', ...exactKeys] = keys
     .slice(0, keys.includes(null) ? keys.indexOf(null) : undefined)
     .map(String);
-  const sourceName = keysSet(analysis, []).find((key) => safeName(key) === name) ?? name;
+  const sourceName = assignedKeys(analysis, []).find((key) => safeName(key) === name) ?? name;
   const values = builtInVariables.has(name)
     ? undefined
     : (valuesText(

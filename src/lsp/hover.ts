@@ -18,7 +18,7 @@ import {
   paragraphs,
   pluginDescriptions,
 } from './descriptions.js';
-import { embeddedCode, placedTokens } from './embedded-code.js';
+import { embeddedCode, tokensWithSpans } from './embedded-code.js';
 import { stepsBelowVars } from './expected-type.js';
 import { exportsOf } from './exports-of.js';
 import {
@@ -95,7 +95,7 @@ function aboutKey(
 function aboutPlugin({ draft }: LocatedDocument, node: Node, offset: number): Hover | undefined {
   const token = embeddedCode(draft)
     .jinja.filter((code) => code.node === node)
-    .flatMap(placedTokens)
+    .flatMap(tokensWithSpans)
     .find(({ span }) => span !== node && span.start <= offset && offset < span.end);
   if (token?.kind !== 'filter' && token?.kind !== 'test') return undefined;
   const plugin = pluginDescriptions(token.kind).find(({ name }) => name === token.text);

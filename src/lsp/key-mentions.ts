@@ -7,19 +7,19 @@ import { variableName } from '../model/safe-name.js';
 import { sshVariables } from '../model/transport-names.js';
 import type { Entry, Node, StringNode } from '../syntax/node.js';
 import { parsePath } from '../text/path-text.js';
-import { placeWord } from '../text/place-word.js';
+import { wordSpan } from '../text/word-span.js';
 import type { Span } from '../text/source.js';
 import { isRefinement } from '../types/parse.js';
 import { isBuiltIn } from '../types/type.js';
 import { parseReferences, type Reference } from '../upstream/reference-text.js';
-import type { Draft, Names } from './analysis.js';
-import { embeddedCode, placedTokens } from './embedded-code.js';
+import type { Draft, InventoryIndex } from './analysis.js';
+import { embeddedCode, tokensWithSpans } from './embedded-code.js';
 import { scopeOfUpstream, type KeyMention, type KeyPath } from './mentions.js';
 import { entriesOf, itemsOf, nodeAt } from './tree.js';
 
 export interface KeySearch {
   /** Whether a key or string could contain a match. */
-  readonly wants: (text: string, span: Span) => boolean;
+  readonly mayContain: (text: string, span: Span) => boolean;
   readonly onMention: (mention: KeyMention) => void;
   /**
    * Called for two paths that share their nested keys, because one takes its value or type from the
@@ -29,7 +29,7 @@ export interface KeySearch {
 }
 
 interface KeyWalk extends KeySearch {
-  readonly names: Names;
+  readonly names: InventoryIndex;
 }
 
 /** Precedence of the layers. A tag uses its order, which falls between the inventory and a host. */
@@ -40,19 +40,20 @@ const strengths = {
 };
 
 /** Reports all mentions in the keys and strings that pass the search's filter. */
-export function searchKeys(names: Names, draft: Draft, search: KeySearch): void {
+export function searchKeys(names: InventoryIndex, draft: Draft, search: KeySearch): void {
   const walk: KeyWalk = { ...search, names };
   if (draft.kind !== 'service_file') {
     searchLayers(walk, draft);
     searchDeclarations(walk, draft);
   }
   const { jinja, references } = embeddedCode(draft);
-  for (const text of jinja.filter(({ node }) => search.wants(node.value, node)))
-    for (const { kind, text: name, keys, span } of placedTokens(text))
+  for (const text of jinja.filter(({ node }) => search.mayContain(node.value, node)))
+    for (const { kind, text: name, keys, span } of tokensWithSpans(text))
       if (kind !== 'local' && keys?.at(-1) === name && keys[0] !== null)
         report(walk, pathIn(walk, 'variable', keys), { name, span, role: 'read' });
   if (names.upstreams.size === 0) return;
-  for (const node of references) if (search.wants(node.value, node)) searchReferences(walk, node);
+  for (const node of references)
+    if (search.mayContain(node.value, node)) searchReferences(walk, node);
 }
 
 function searchLayers(walk: KeyWalk, { root }: Draft): void {
@@ -72,7 +73,7 @@ function searchLayers(walk: KeyWalk, { root }: Draft): void {
     for (const field of entriesOf(nodeAt(host, 'transport'))) {
       if (field.key === 'options') searchValue(walk, field.value, variables, strengths.host);
       const name = sshVariables.get(field.key);
-      if (name !== undefined && walk.wants(name, field))
+      if (name !== undefined && walk.mayContain(name, field))
         report(walk, childPath(walk, variables, name), {
           name,
           span: field,
@@ -90,7 +91,7 @@ function searchValue(walk: KeyWalk, node: Node | undefined, path: KeyPath, stren
     for (const item of node.items) searchValue(walk, item, childPath(walk, path, null), strength);
   for (const entry of entriesOf(node)) {
     const { key: name, value } = entry;
-    const mayMatch = walk.wants(name, entry);
+    const mayMatch = walk.mayContain(name, entry);
     if (!mayMatch && !mayHaveKeys(value)) continue;
     const entryPath = childPath(walk, path, name);
     if (mayMatch)
@@ -126,7 +127,7 @@ function searchDeclarations(walk: KeyWalk, { root }: Draft): void {
     for (const name of keys) {
       path = childPath(walk, path, name);
       offset = entry.key.indexOf(name, offset);
-      if (walk.wants(entry.key, entry))
+      if (walk.mayContain(entry.key, entry))
         report(walk, path, { name, span: spanInKey(entry, name, offset), role: 'declare' });
       offset += name.length;
     }
@@ -155,7 +156,7 @@ function searchType(walk: KeyWalk, node: Node | undefined, path: KeyPath): void 
   for (const entry of entriesOf(fields?.kind === 'map' ? fields : node)) {
     const name = entry.key.replace(/\?$/, '');
     const fieldPath = childPath(walk, path, name);
-    if (walk.wants(name, entry))
+    if (walk.mayContain(name, entry))
       report(walk, fieldPath, { name, span: spanInKey(entry, name), role: 'declare' });
     searchType(walk, entry.value, fieldPath);
   }
@@ -222,11 +223,11 @@ function childPath(
 }
 
 function spanInKey(entry: Entry, name: string, start = 0): Span {
-  return placeWord({ value: entry.key, span: entry }, { start, end: start + name.length });
+  return wordSpan({ value: entry.key, span: entry }, { start, end: start + name.length });
 }
 
 function spanInString(node: StringNode, name: string, start: number): Span {
-  return placeWord({ value: node.value, span: node }, { start, end: start + name.length });
+  return wordSpan({ value: node.value, span: node }, { start, end: start + name.length });
 }
 
 function report(

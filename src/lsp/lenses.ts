@@ -6,9 +6,9 @@ import { pathAt } from '../syntax/path-at.js';
 import { counted } from '../text/counted.js';
 import { placeOf } from '../text/position.js';
 import type { Source, Span } from '../text/source.js';
-import type { Names } from './analysis.js';
+import type { InventoryIndex } from './analysis.js';
 import { mentionAt, mentionsOf } from './navigate.js';
-import { isHere } from './outline.js';
+import { isDirectEntry } from './outline.js';
 import { isInventoryName } from './recognize.js';
 import type { LocatedDocument } from './session.js';
 
@@ -42,7 +42,7 @@ export function lensesIn({ draft: { kind, root } }: LocatedDocument): readonly L
 
 function entriesBelow(node: Node, key: string): readonly Entry[] {
   const value = node.kind === 'map' ? findEntry(node, key)?.value : undefined;
-  return value?.kind === 'map' ? value.entries.filter((entry) => isHere(entry, value)) : [];
+  return value?.kind === 'map' ? value.entries.filter((entry) => isDirectEntry(entry, value)) : [];
 }
 
 /**
@@ -77,7 +77,7 @@ export function hostsLens(
 export function referencesLens(
   located: LocatedDocument,
   offset: number,
-  inventories: readonly Names[],
+  inventories: readonly InventoryIndex[],
 ): LensContent {
   const definition = mentionAt(located, offset);
   const targets = (definition === undefined ? [] : mentionsOf(definition, inventories))

@@ -30,7 +30,7 @@ export function removalsFor(
 }
 
 /** Offers an ignore comment, which can only go above a line that starts with a key or a dash. */
-export function silencesFor({ code, span }: Diagnostic): QuickFix[] {
+export function ignoreFixesFor({ code, span }: Diagnostic): QuickFix[] {
   const { source } = span;
   if (!mayBeSilenced(code) || code === 'lint/unused-ignore' || code === 'lint/unknown-code')
     return [];

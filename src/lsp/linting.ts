@@ -20,7 +20,7 @@ export interface Linting {
   /**
    * Returns the validation diagnostics, with their configured severities, plus the lint findings.
    */
-  shown(analysis: Analysis): readonly Diagnostic[];
+  diagnostics(analysis: Analysis): readonly Diagnostic[];
   /** The findings for this exact analysis; empty until they have been computed. */
   findings(analysis: Analysis): readonly Finding[];
   /** Marks all findings as outdated after a change. */
@@ -38,7 +38,7 @@ export function createLinting(): Linting {
   /** The most recent findings, by entry file. */
   const last = new Map<string, readonly Finding[]>();
   return {
-    shown(analysis) {
+    diagnostics(analysis) {
       const settings = readSettings(analysis.resolution.loaded.workspace);
       const reported = analysis.resolution.diagnostics.flatMap((diagnostic) =>
         isOfLint(diagnostic.code) ? (graded(diagnostic, settings) ?? []) : [diagnostic],

@@ -6,7 +6,7 @@ import { comparedNames } from '../expr/compared-names.js';
 import type { ValueKeys } from '../expr/scan-jinja.js';
 import type { FileKind } from '../schema/locate.js';
 import { findEntry, type Entry, type MapNode, type Node, type StringNode } from '../syntax/node.js';
-import { placeWithin } from '../text/place-within.js';
+import { spanWithin } from '../text/span-within.js';
 import { spanOf, type Source, type Span } from '../text/source.js';
 import { isRefinement } from '../types/parse.js';
 import { isBuiltIn } from '../types/type.js';
@@ -73,7 +73,7 @@ export function isKeyMention(mention: Mention): mention is KeyMention {
 }
 
 /** Returns a key for a span that is the same in every inventory that includes its file. */
-export function placeKey({ source, start, end }: Span): string {
+export function spanKey({ source, start, end }: Span): string {
   return `${start} ${end} ${source.path}`;
 }
 
@@ -87,77 +87,78 @@ export interface MentionContext {
   readonly hasUpstreams: boolean;
 }
 
-interface Collecting extends MentionContext {
+interface Collector extends MentionContext {
   readonly mentions: Mention[];
 }
 
 /** Every mention in a file except those of keys, in order. */
 export function mentionsIn(root: MapNode, context: MentionContext): readonly Mention[] {
-  const collecting: Collecting = { ...context, mentions: [] };
-  if (context.kind === 'service_file') visitComponents(collecting, root, root.source.path);
-  else visitInventory(collecting, root);
+  const collector: Collector = { ...context, mentions: [] };
+  if (context.kind === 'service_file') visitComponents(collector, root, root.source.path);
+  else visitInventory(collector, root);
   const code = embeddedCode({ root, kind: context.kind });
-  for (const text of code.jinja) visitComparisons(collecting, text);
-  if (context.hasUpstreams) for (const node of code.references) visitReferences(collecting, node);
-  return collecting.mentions.sort((a, b) => a.span.start - b.span.start);
+  for (const text of code.jinja) visitComparisons(collector, text);
+  if (context.hasUpstreams) for (const node of code.references) visitReferences(collector, node);
+  return collector.mentions.sort((a, b) => a.span.start - b.span.start);
 }
 
-function visitInventory(to: Collecting, root: MapNode): void {
+function visitInventory(collector: Collector, root: MapNode): void {
   for (const { key, value } of root.entries) {
-    if (key === 'hosts') for (const item of itemsOf(value)) visitHost(to, item);
-    if (key === 'host_defaults') visitHostReferences(to, value);
-    if (key === 'ansible') visitParentGroups(to, value);
+    if (key === 'hosts') for (const item of itemsOf(value)) visitHost(collector, item);
+    if (key === 'host_defaults') visitHostReferences(collector, value);
+    if (key === 'ansible') visitParentGroups(collector, value);
     const read = readers[key];
-    if (read !== undefined) for (const entry of entriesOf(value)) read(to, entry);
+    if (read !== undefined) for (const entry of entriesOf(value)) read(collector, entry);
   }
 }
 
-function visitParentGroups(to: Collecting, ansible: Node): void {
+function visitParentGroups(collector: Collector, ansible: Node): void {
   for (const group of itemsOf(nodeAt(ansible, 'keyed_groups'))) {
     const parent = nodeAt(group, 'parent_group');
     if (parent?.kind === 'string')
       addMention(
-        to,
-        { kind: 'tag', name: parent.value, scope: to.inventory, compared: 'group' },
+        collector,
+        { kind: 'tag', name: parent.value, scope: collector.inventory, compared: 'group' },
         parent,
       );
   }
 }
 
-function visitComparisons(to: Collecting, { node, form }: JinjaText): void {
+function visitComparisons(collector: Collector, { node, form }: JinjaText): void {
   if (!/inventory_|group|hostvars/.test(node.value) || !/["']/.test(node.value)) return;
-  const scope = to.inventory;
+  const scope = collector.inventory;
   for (const { kind, name, span } of comparedNames({ value: node.value, span: node }, form)) {
-    if (kind === 'group') addMention(to, { kind: 'tag', name, scope, compared: 'group' }, span);
-    else if (kind !== 'value') addMention(to, { kind, name, scope, compared: 'name' }, span);
+    if (kind === 'group')
+      addMention(collector, { kind: 'tag', name, scope, compared: 'group' }, span);
+    else if (kind !== 'value') addMention(collector, { kind, name, scope, compared: 'name' }, span);
   }
 }
 
 /** For each section, the function that collects the definitions and references in one entry. */
-const readers: Readonly<Record<string, (to: Collecting, entry: Entry) => void>> = {
+const readers: Readonly<Record<string, (collector: Collector, entry: Entry) => void>> = {
   tags: visitTag,
-  services(to, entry) {
-    define(to, 'service', entry);
+  services(collector, entry) {
+    define(collector, 'service', entry);
     if (entry.value.kind === 'map')
-      visitComponents(to, entry.value, serviceScope(entry.source, entry.key));
+      visitComponents(collector, entry.value, serviceScope(entry.source, entry.key));
   },
-  secret_sources(to, entry) {
-    define(to, 'secret source', entry);
+  secret_sources(collector, entry) {
+    define(collector, 'secret source', entry);
   },
-  upstreams(to, entry) {
-    define(to, 'upstream', entry);
+  upstreams(collector, entry) {
+    define(collector, 'upstream', entry);
   },
-  exports(to, entry) {
-    define(to, 'export', entry);
+  exports(collector, entry) {
+    define(collector, 'export', entry);
     for (const field of entriesOf(entry.value))
-      if (field.key === 'type') visitType(to, field.value);
+      if (field.key === 'type') visitType(collector, field.value);
   },
-  types(to, entry) {
-    define(to, 'type', entry);
-    visitType(to, entry.value);
+  types(collector, entry) {
+    define(collector, 'type', entry);
+    visitType(collector, entry.value);
   },
-  variables(to, entry) {
-    if (entry.key !== '*') visitType(to, entry.value);
+  variables(collector, entry) {
+    if (entry.key !== '*') visitType(collector, entry.value);
   },
 };
 
@@ -166,60 +167,60 @@ export function serviceScope({ path }: Pick<Source, 'path'>, service: string): s
   return `${path}#${service}`;
 }
 
-function visitTag(to: Collecting, entry: Entry): void {
-  define(to, 'tag', entry);
+function visitTag(collector: Collector, entry: Entry): void {
+  define(collector, 'tag', entry);
   for (const { key, value } of entriesOf(entry.value)) {
-    if (key === 'includes') for (const item of itemsOf(value)) refer(to, 'tag', item);
+    if (key === 'includes') for (const item of itemsOf(value)) refer(collector, 'tag', item);
     else if (key === 'services')
       for (const serviceEntry of entriesOf(value))
         addMention(
-          to,
-          { kind: 'service', name: serviceEntry.key, scope: to.inventory },
+          collector,
+          { kind: 'service', name: serviceEntry.key, scope: collector.inventory },
           serviceEntry,
         );
   }
 }
 
-function visitHost(to: Collecting, item: Node): void {
+function visitHost(collector: Collector, item: Node): void {
   for (const { key, value } of entriesOf(item)) {
     if (key === 'name' && value.kind === 'string')
-      to.mentions.push({
+      collector.mentions.push({
         kind: 'host',
         name: value.value,
-        scope: to.inventory,
+        scope: collector.inventory,
         span: unquotedSpan(value, value.value),
         isDefinition: true,
         value: item,
       });
   }
-  visitHostReferences(to, item);
+  visitHostReferences(collector, item);
 }
 
 /** Collects the tags and the jump host that a host or `host_defaults` refers to. */
-function visitHostReferences(to: Collecting, owner: Node): void {
-  for (const item of itemsOf(nodeAt(owner, 'tags'))) refer(to, 'tag', item);
+function visitHostReferences(collector: Collector, owner: Node): void {
+  for (const item of itemsOf(nodeAt(owner, 'tags'))) refer(collector, 'tag', item);
   const jump = nodeAt(owner, 'transport', 'proxy_jump');
-  refer(to, 'host', nodeAt(jump, 'host'));
+  refer(collector, 'host', nodeAt(jump, 'host'));
   if (jump?.kind !== 'string' || jump.value.includes('{')) return;
   // ssh's syntax: a comma-separated list of `user@host:port`.
   for (const { 0: name, index } of jump.value.matchAll(
     /(?<=^|[,@])[^\s,@:[]+(?=(?::\d+)?(?:,|$))/g,
   )) {
-    const span = placeWithin(
+    const span = spanWithin(
       { value: jump.value, span: jump },
       { start: index, end: index + name.length },
     );
-    addMention(to, { kind: 'host', name, scope: to.inventory }, span);
+    addMention(collector, { kind: 'host', name, scope: collector.inventory }, span);
   }
 }
 
 const kinds = { binaries: 'binary', configs: 'config', processes: 'process' } as const;
 
-function visitComponents(to: Collecting, service: MapNode, scope: string): void {
+function visitComponents(collector: Collector, service: MapNode, scope: string): void {
   for (const { key, value } of service.entries) {
     if (key !== 'binaries' && key !== 'configs' && key !== 'processes') continue;
     for (const entry of entriesOf(value)) {
-      to.mentions.push({
+      collector.mentions.push({
         kind: kinds[key],
         name: entry.key,
         scope,
@@ -228,26 +229,26 @@ function visitComponents(to: Collecting, service: MapNode, scope: string): void 
         value: entry.value,
       });
       if (key === 'processes')
-        for (const field of entriesOf(entry.value)) visitProcessField(to, field, scope);
+        for (const field of entriesOf(entry.value)) visitProcessField(collector, field, scope);
     }
   }
 }
 
-function visitProcessField(to: Collecting, { key, value }: Entry, scope: string): void {
+function visitProcessField(collector: Collector, { key, value }: Entry, scope: string): void {
   if (key === 'after')
     for (const item of itemsOf(value))
       if (item.kind === 'string')
-        addMention(to, { kind: 'process', name: item.value, scope }, item);
+        addMention(collector, { kind: 'process', name: item.value, scope }, item);
   if (key !== 'restart_on' && key !== 'reload_on') return;
   for (const item of itemsOf(value)) {
     if (item.kind !== 'string') continue;
     const [, kind, name] = /^(binary|config)\.(.*)$/.exec(item.value) ?? [];
     if (name === undefined || (kind !== 'binary' && kind !== 'config')) continue;
-    const span = placeWithin(
+    const span = spanWithin(
       { value: item.value, span: item },
       { start: kind.length + 1, end: item.value.length },
     );
-    to.mentions.push({
+    collector.mentions.push({
       kind,
       name,
       scope,
@@ -263,23 +264,25 @@ const constraintKeys = new Set(['type', 'enum', 'required', 'description']);
 const word = /[A-Za-z0-9][\w-]*(?:\.[A-Za-z0-9][\w-]*)?/g;
 
 /** Collects the type names in a type expression, following the grammar in `types/parse.ts`. */
-function visitType(to: Collecting, node: Node): void {
+function visitType(collector: Collector, node: Node): void {
   if (node.kind === 'string') {
-    for (const match of node.value.matchAll(word)) visitTypeName(to, node, match[0], match.index);
+    for (const match of node.value.matchAll(word))
+      visitTypeName(collector, node, match[0], match.index);
   } else if (node.kind === 'map') {
     const [first, second] = node.entries;
     if (isRefinement(node)) {
       const type = findEntry(node, 'type');
-      if (type !== undefined) visitType(to, type.value);
+      if (type !== undefined) visitType(collector, type.value);
     } else if (first?.key === 'fields' && second === undefined) {
-      for (const { value } of entriesOf(first.value)) visitType(to, value);
+      for (const { value } of entriesOf(first.value)) visitType(collector, value);
     } else
-      for (const { key, value } of node.entries) if (!constraintKeys.has(key)) visitType(to, value);
+      for (const { key, value } of node.entries)
+        if (!constraintKeys.has(key)) visitType(collector, value);
   }
 }
 
 function visitTypeName(
-  to: Collecting,
+  collector: Collector,
   node: Node & { readonly kind: 'string' },
   name: string,
   start: number,
@@ -295,13 +298,13 @@ function visitTypeName(
   )
     return;
   const spanBetween = (from: number, end: number): Span =>
-    placeWithin({ value: node.value, span: node }, { start: from, end });
+    spanWithin({ value: node.value, span: node }, { start: from, end });
   const dot = name.indexOf('.');
   if (dot < 0) {
-    to.mentions.push({
+    collector.mentions.push({
       kind: 'type',
       name,
-      scope: to.inventory,
+      scope: collector.inventory,
       span: spanBetween(start, start + name.length),
       isDefinition: false,
       value: undefined,
@@ -309,18 +312,18 @@ function visitTypeName(
     return;
   }
   const upstream = name.slice(0, dot);
-  to.mentions.push({
+  collector.mentions.push({
     kind: 'upstream',
     name: upstream,
-    scope: to.inventory,
+    scope: collector.inventory,
     span: spanBetween(start, start + dot),
     isDefinition: false,
     value: undefined,
   });
-  to.mentions.push({
+  collector.mentions.push({
     kind: 'type',
     name: name.slice(dot + 1),
-    scope: scopeOfUpstream(to, upstream),
+    scope: scopeOfUpstream(collector, upstream),
     span: spanBetween(start + dot + 1, start + name.length),
     isDefinition: false,
     value: undefined,
@@ -335,40 +338,41 @@ export function scopeOfUpstream(
   return upstreams.get(name) ?? `unknown upstream ${name}`;
 }
 
-function visitReferences(to: Collecting, node: StringNode): void {
+function visitReferences(collector: Collector, node: StringNode): void {
   for (const piece of parseReferences(node.value).pieces) {
     if (piece.kind !== 'reference') continue;
     for (const kind of ['upstream', 'export'] as const) {
       const { name, start, end } = piece[kind];
-      const scope = kind === 'upstream' ? to.inventory : scopeOfUpstream(to, piece.upstream.name);
-      addMention(to, { kind, name, scope }, placeInScalar(node, piece.start, start, end));
+      const scope =
+        kind === 'upstream' ? collector.inventory : scopeOfUpstream(collector, piece.upstream.name);
+      addMention(collector, { kind, name, scope }, placeInScalar(node, piece.start, start, end));
     }
   }
 }
 
-function define(to: Collecting, kind: NameKind, entry: Entry): void {
-  to.mentions.push({
+function define(collector: Collector, kind: NameKind, entry: Entry): void {
+  collector.mentions.push({
     kind,
     name: entry.key,
-    scope: to.inventory,
+    scope: collector.inventory,
     span: unquotedSpan(entry, entry.key),
     isDefinition: true,
     value: entry.value,
   });
 }
 
-function refer(to: Collecting, kind: NameKind, item: Node | undefined): void {
+function refer(collector: Collector, kind: NameKind, item: Node | undefined): void {
   if (item?.kind === 'string')
-    addMention(to, { kind, name: item.value, scope: to.inventory }, item);
+    addMention(collector, { kind, name: item.value, scope: collector.inventory }, item);
 }
 
 /** Records a use of a name at `span`. */
 function addMention(
-  to: Collecting,
+  collector: Collector,
   { kind, name, scope, compared }: Pick<Mention, 'kind' | 'name' | 'scope' | 'compared'>,
   span: Span,
 ): void {
-  to.mentions.push({
+  collector.mentions.push({
     kind,
     name,
     scope,
@@ -381,5 +385,5 @@ function addMention(
 
 /** Returns a string's span without its quotes. */
 function unquotedSpan(span: Span, value: string): Span {
-  return placeWithin({ value, span: spanOf(span) }, { start: 0, end: value.length });
+  return spanWithin({ value, span: spanOf(span) }, { start: 0, end: value.length });
 }

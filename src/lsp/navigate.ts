@@ -11,9 +11,9 @@ import { groupedBy } from '../text/grouped-by.js';
 import { inventoryNames } from '../text/inventory-names.js';
 import { pathFrom } from '../text/path-from.js';
 import type { Span } from '../text/source.js';
-import type { Analysis, Draft, Names } from './analysis.js';
+import type { Analysis, Draft, InventoryIndex } from './analysis.js';
 import { pathKindAt } from './complete-paths.js';
-import { isKeyMention, placeKey, type KeyMention, type Mention } from './mentions.js';
+import { isKeyMention, spanKey, type KeyMention, type Mention } from './mentions.js';
 import { referencePartAt } from './reference-part.js';
 import { keyAt, mentionsOfKey } from './same-key.js';
 import type { LocatedDocument } from './session.js';
@@ -40,20 +40,23 @@ function lengthOf({ start, end }: Span): number {
 }
 
 /** All occurrences of the same name, including definitions, without duplicates. */
-export function mentionsOf(mention: Mention, inventories: readonly Names[]): readonly Mention[] {
+export function mentionsOf(
+  mention: Mention,
+  inventories: readonly InventoryIndex[],
+): readonly Mention[] {
   if (isKeyMention(mention)) return distinct(mentionsOfKey(mention.path, inventories));
   const scopes = scopesOf(mention, inventories);
   return distinct(namesakesOf(mention, inventories).filter(({ scope }) => scopes.has(scope)));
 }
 
 function distinct(mentions: readonly Mention[]): readonly Mention[] {
-  return [...new Map(mentions.map((mention) => [placeKey(mention.span), mention])).values()];
+  return [...new Map(mentions.map((mention) => [spanKey(mention.span), mention])).values()];
 }
 
 /** Returns the mentions of a name in any scope. A host range matches each of its hosts. */
 export function namesakesOf(
   { kind, name }: Pick<Mention, 'kind' | 'name'>,
-  inventories: readonly Names[],
+  inventories: readonly InventoryIndex[],
 ): readonly Mention[] {
   const names = new Set([name, ...(kind === 'host' ? hostsIn(name) : [])]);
   const isNamesake = (mention: Mention): boolean =>
@@ -72,8 +75,11 @@ export function hostsIn(pattern: string): readonly string[] {
  * Returns a mention's scope, plus all scopes linked to it through a shared file that contains the
  * name.
  */
-export function scopesOf(mention: Mention, inventories: readonly Names[]): ReadonlySet<string> {
-  const bySpan = groupedBy(namesakesOf(mention, inventories), ({ span }) => placeKey(span));
+export function scopesOf(
+  mention: Mention,
+  inventories: readonly InventoryIndex[],
+): ReadonlySet<string> {
+  const bySpan = groupedBy(namesakesOf(mention, inventories), ({ span }) => spanKey(span));
   const shared = [...bySpan.values()].filter((twins) => twins.length > 1);
   const scopes = new Set([mention.scope]);
   for (const scope of scopes)
@@ -84,7 +90,10 @@ export function scopesOf(mention: Mention, inventories: readonly Names[]): Reado
 }
 
 /** The definitions of a name in its own scope. */
-export function definitionsOf(mention: Mention, inventories: readonly Names[]): readonly Mention[] {
+export function definitionsOf(
+  mention: Mention,
+  inventories: readonly InventoryIndex[],
+): readonly Mention[] {
   return distinct(
     namesakesOf(mention, inventories).filter(
       ({ isDefinition, scope }) => isDefinition && scope === mention.scope,
@@ -117,7 +126,7 @@ export function definitionsAt(
   }));
 }
 
-function keyDefinitions(key: KeyMention, inventories: readonly Names[]): readonly Span[] {
+function keyDefinitions(key: KeyMention, inventories: readonly InventoryIndex[]): readonly Span[] {
   const strengthOf = ({ strength = -Number.MAX_VALUE }: KeyMention): number => strength;
   const isRelevant = ({ role, scope, path }: KeyMention): boolean =>
     role !== 'read' &&

@@ -27,7 +27,7 @@ const kinds: Readonly<Record<string, OutlineSymbol['kind']>> = {
 /** Sections with their definitions; services with their components. */
 export function outlineOf({ draft }: LocatedDocument): readonly OutlineSymbol[] {
   return draft.root.entries
-    .filter((entry) => isHere(entry, draft.root))
+    .filter((entry) => isDirectEntry(entry, draft.root))
     .map((entry) => ({ ...symbol(entry, 'section'), children: membersOf(entry) }));
 }
 
@@ -35,7 +35,7 @@ function membersOf({ key, value }: Entry): readonly OutlineSymbol[] {
   if (value.kind === 'list') return key === 'hosts' ? value.items.flatMap(hostSymbol) : [];
   if (value.kind !== 'map' || ['plugin', 'ansible', 'state'].includes(key)) return [];
   return value.entries
-    .filter((entry) => isHere(entry, value))
+    .filter((entry) => isDirectEntry(entry, value))
     .map((entry) => ({
       ...symbol(entry, kinds[key] ?? 'value'),
       children: key === 'services' ? componentsOf(entry.value) : [],
@@ -81,7 +81,7 @@ function symbol(entry: Entry, kind: OutlineSymbol['kind']): OutlineSymbol {
 }
 
 /** Whether an entry is written in the map itself rather than merged in with `<<`. */
-export function isHere(entry: Entry, map: Span): boolean {
+export function isDirectEntry(entry: Entry, map: Span): boolean {
   return entry.start >= map.start && entry.end <= map.end;
 }
 

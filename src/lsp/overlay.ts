@@ -14,7 +14,7 @@ export interface Buffer {
    * Whether the document is unedited. If so, the bytes on disk are preferred because they preserve
    * encoding problems.
    */
-  readonly isAsOpened: boolean;
+  readonly isUnedited: boolean;
 }
 
 /**
@@ -44,7 +44,7 @@ export function overlaySystem(
       recordAccess(path);
       const buffer = bufferAt(path);
       if (buffer === undefined) return system.readFile(path);
-      const onDisk = buffer.isAsOpened ? system.readFile(path) : undefined;
+      const onDisk = buffer.isUnedited ? system.readFile(path) : undefined;
       if (
         onDisk !== undefined &&
         !('failure' in onDisk) &&

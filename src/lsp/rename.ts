@@ -7,7 +7,7 @@ import { parseDocument } from '../syntax/parse.js';
 import { isPlainText } from '../syntax/scalar-style.js';
 import { placeOf } from '../text/position.js';
 import { textAt } from '../text/source.js';
-import type { Names } from './analysis.js';
+import type { InventoryIndex } from './analysis.js';
 import type { Edit } from './edits.js';
 import { isKeyMention, type KeyMention, type Mention } from './mentions.js';
 import { mentionAt, mentionsOf, namesakesOf, scopesOf } from './navigate.js';
@@ -24,7 +24,7 @@ export function renameableAt(located: LocatedDocument, offset: number): Mention 
 export function rename(
   mention: Mention,
   name: string,
-  inventories: readonly Names[],
+  inventories: readonly InventoryIndex[],
 ): readonly Edit[] | { readonly refusal: string } {
   const occurrences = mentionsOf(mention, inventories);
   const refusal = isKeyMention(mention)
@@ -46,7 +46,7 @@ export function rename(
 function spellingRefusal(
   { kind }: Mention,
   name: string,
-  inventories: readonly Names[],
+  inventories: readonly InventoryIndex[],
 ): string | undefined {
   const parsedName = /^[\w.:-]+$/.test(name)
     ? parseDocument({ path: '', name: '', text: name }).value.root
@@ -66,7 +66,7 @@ function nameRefusal(
   mention: Mention,
   name: string,
   occurrences: readonly Mention[],
-  inventories: readonly Names[],
+  inventories: readonly InventoryIndex[],
 ): string | undefined {
   const definitions = occurrences.filter(({ isDefinition }) => isDefinition);
   if (definitions.length === 0) return `the ${mention.kind} \`${mention.name}\` is not defined`;
@@ -82,7 +82,7 @@ function nameRefusal(
 function keyRefusal(
   mention: KeyMention,
   name: string,
-  inventories: readonly Names[],
+  inventories: readonly InventoryIndex[],
 ): string | undefined {
   const occurrences = mentionsOfKey(mention.path, inventories);
   const subject = `the ${mention.kind} \`${mention.name}\``;

@@ -6,9 +6,9 @@
 import { safeName } from '../model/safe-name.js';
 import { groupedBy } from '../text/grouped-by.js';
 import type { Span } from '../text/source.js';
-import type { Names } from './analysis.js';
+import type { InventoryIndex } from './analysis.js';
 import { searchKeys } from './key-mentions.js';
-import { placeKey, type KeyMention, type KeyPath } from './mentions.js';
+import { spanKey, type KeyMention, type KeyPath } from './mentions.js';
 import type { LocatedDocument } from './session.js';
 
 /** Links can form cycles, which would lead to ever longer paths. */
@@ -23,7 +23,7 @@ export function keyAt(
   const containsOffset = ({ start, end }: Span): boolean => start <= offset && offset <= end;
   const mentions: KeyMention[] = [];
   searchKeys(analysis, draft, {
-    wants: (_text, span) => containsOffset(span),
+    mayContain: (_text, span) => containsOffset(span),
     onMention: (mention) => mentions.push(mention),
   });
   return mentions.find(({ span, role }) => role !== 'transport' && containsOffset(span));
@@ -33,11 +33,14 @@ export function keyAt(
  * Returns the mentions of the last key in `path`. A location with several paths appears once per
  * path.
  */
-export function mentionsOfKey(path: KeyPath, inventories: readonly Names[]): readonly KeyMention[] {
+export function mentionsOfKey(
+  path: KeyPath,
+  inventories: readonly InventoryIndex[],
+): readonly KeyMention[] {
   const { namesakes, links } = searchName(path.keys.at(-1) ?? '', inventories);
   const unmatched = new Map(groupedBy(namesakes, (mention) => idOf(mention.path)));
   if (unmatched.size === 1 && unmatched.has(idOf(path))) return namesakes;
-  const bySpan = new Map(groupedBy(namesakes, ({ span }) => placeKey(span)));
+  const bySpan = new Map(groupedBy(namesakes, ({ span }) => spanKey(span)));
   const paths = new Map([[idOf(path), path]]);
   const add = (alias: KeyPath): void => {
     if (alias.keys.length <= maxKeys && paths.size < maxPaths) paths.set(idOf(alias), alias);
@@ -47,9 +50,9 @@ export function mentionsOfKey(path: KeyPath, inventories: readonly Names[]): rea
     for (const mention of takeMatches(unmatched, current)) {
       matches.add(mention);
       if (mention.path.keys.includes(null)) add(mention.path);
-      for (const twin of bySpan.get(placeKey(mention.span)) ?? [])
+      for (const twin of bySpan.get(spanKey(mention.span)) ?? [])
         if (twin !== mention) add(twin.path);
-      bySpan.delete(placeKey(mention.span));
+      bySpan.delete(spanKey(mention.span));
     }
     for (const [from, to] of links)
       if (current.keys.length > from.keys.length && startsWith(current, from))
@@ -62,7 +65,7 @@ export function mentionsOfKey(path: KeyPath, inventories: readonly Names[]): rea
 export function hasSibling(
   mentions: readonly KeyMention[],
   name: string,
-  inventories: readonly Names[],
+  inventories: readonly InventoryIndex[],
 ): boolean {
   const existing = searchName(name, inventories).namesakes.filter(({ role }) => role !== 'read');
   const byPath = new Map(groupedBy(existing, ({ path }) => idOf(path)));
@@ -88,7 +91,7 @@ type Link = readonly [KeyPath, KeyPath];
 /** All keys with a name, and all links in both directions. */
 function searchName(
   name: string,
-  inventories: readonly Names[],
+  inventories: readonly InventoryIndex[],
 ): { readonly namesakes: readonly KeyMention[]; readonly links: readonly Link[] } {
   const namesakes: KeyMention[] = [];
   const links = new Map<string, Link>();
@@ -99,7 +102,7 @@ function searchName(
   for (const names of inventories)
     for (const draft of names.drafts)
       searchKeys(names, draft, {
-        wants: (text) => text.includes(stem),
+        mayContain: (text) => text.includes(stem),
         onMention(mention) {
           if (mention.path.keys.at(-1) === name) namesakes.push(mention);
         },

@@ -1,6 +1,6 @@
 /** Looks up the schema at a path of keys, whether or not the text contains anything there. */
 import { schemaOf, type FileKind, type Schema } from '../schema/locate.js';
-import type { CursorStep } from './where.js';
+import type { CursorStep } from './completion-target.js';
 
 /** Returns the schemas at a path. There are several if the schema depends on a `type` field. */
 export function schemasAt(kind: FileKind, path: readonly CursorStep[]): readonly Schema[] {

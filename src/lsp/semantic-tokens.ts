@@ -1,7 +1,7 @@
 /** Semantic tokens for what YAML highlighting misses: names, and code inside strings. */
 import type { JinjaToken } from '../expr/scan-jinja.js';
 import { textAt, type Span } from '../text/source.js';
-import { embeddedCode, placedTokens } from './embedded-code.js';
+import { embeddedCode, tokensWithSpans } from './embedded-code.js';
 import { searchKeys } from './key-mentions.js';
 import type { Mention, NameKind } from './mentions.js';
 import type { LocatedDocument } from './session.js';
@@ -72,12 +72,12 @@ export function semanticTokens(
   const { jinja, references } = embeddedCode(draft);
   for (const { span, text, kind } of jinja
     .filter(({ node }) => isInRange(node))
-    .flatMap(placedTokens))
+    .flatMap(tokensWithSpans))
     if (kind !== 'string') add(span, text, typesByKind[kind]);
   const referenceSpans = new Set<Span>(references.filter(isInRange));
   if (referenceSpans.size > 0)
     searchKeys(analysis, draft, {
-      wants: (_text, span) => referenceSpans.has(span),
+      mayContain: (_text, span) => referenceSpans.has(span),
       onMention: addMention,
     });
   const ordered: SemanticToken[] = [];

@@ -7,11 +7,11 @@ import {
   type Range,
   type ServerCapabilities,
 } from 'vscode-languageserver/node';
-import type { Answering } from './answering.js';
+import type { RequestContext } from './request-context.js';
 import { toDiagnostic, toWorkspaceEdit } from './convert.js';
 import { fixAll } from './fix-all.js';
 import { fixesFor } from './fixes.js';
-import { removalsFor, silencesFor } from './lint-fixes.js';
+import { removalsFor, ignoreFixesFor } from './lint-fixes.js';
 import { unitOffset } from './positions.js';
 import type { LocatedDocument } from './session.js';
 
@@ -21,8 +21,8 @@ export const actionCapabilities: ServerCapabilities = {
   codeActionProvider: { codeActionKinds: [CodeActionKind.QuickFix, fixAllKind] },
 };
 
-export function serveActions(connection: Connection, answering: Answering): void {
-  const { locateAll, session, paths } = answering;
+export function serveActions(connection: Connection, requestContext: RequestContext): void {
+  const { locateAll, session, paths } = requestContext;
   connection.onCodeAction(({ textDocument, range, context: { only, triggerKind } }) => {
     const isRequested = (kind: string): boolean | undefined =>
       only?.some((prefix) => prefix === '' || `${kind}.`.startsWith(`${prefix}.`));
@@ -30,7 +30,7 @@ export function serveActions(connection: Connection, answering: Answering): void
     const actions =
       isRequested(CodeActionKind.QuickFix) === false
         ? []
-        : locatedFiles.flatMap((located) => quickFixes(answering, located, range));
+        : locatedFiles.flatMap((located) => quickFixes(requestContext, located, range));
     // "Fix all" revalidates the inventory, which is too slow to do on every cursor move.
     const wantsAll = isRequested(fixAllKind) ?? triggerKind === CodeActionTriggerKind.Invoked;
     const edits = wantsAll ? fixAll(session(), locatedFiles) : [];
@@ -50,7 +50,7 @@ export function serveActions(connection: Connection, answering: Answering): void
 }
 
 function quickFixes(
-  { session, paths }: Answering,
+  { session, paths }: RequestContext,
   { analysis, draft: { source } }: LocatedDocument,
   range: Range,
 ): CodeAction[] {
@@ -64,7 +64,7 @@ function quickFixes(
       [
         ...fixesFor(diagnostic, analysis, session().analyses()),
         ...removalsFor(diagnostic, analysis, findings),
-        ...silencesFor(diagnostic),
+        ...ignoreFixesFor(diagnostic),
       ].map(({ title, edits, isPreferred }) => ({
         title,
         kind: CodeActionKind.QuickFix,

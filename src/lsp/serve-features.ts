@@ -8,7 +8,7 @@ import {
 import type { System } from '../system.js';
 import { displayName } from '../text/display-name.js';
 import type { Span } from '../text/source.js';
-import type { Answering } from './answering.js';
+import type { RequestContext } from './request-context.js';
 import { complete } from './complete.js';
 import { toCompletions } from './completion-items.js';
 import { toLocation, toSymbol } from './convert.js';
@@ -47,13 +47,13 @@ export function serveFeatures(
     documents,
     paths,
     client,
-  }: Pick<Answering, 'session' | 'documents' | 'paths' | 'client'>,
+  }: Pick<RequestContext, 'session' | 'documents' | 'paths' | 'client'>,
 ): void {
   const locateAll = (uri: string): readonly LocatedDocument[] => {
     const path = paths.pathOf(uri);
     return path === undefined ? [] : session().locate(path);
   };
-  const answering: Answering = {
+  const requestContext: RequestContext = {
     locateAll,
     first: (uri) => locateAll(uri)[0],
     session,
@@ -61,24 +61,24 @@ export function serveFeatures(
     paths,
     client,
   };
-  serveFormatting(connection, answering);
-  serveCursorRequests(connection, system, answering);
-  serveNames(connection, answering);
-  serveFiles(connection, system, answering);
-  serveTokens(connection, answering);
-  serveLenses(connection, answering);
-  serveActions(connection, answering);
+  serveFormatting(connection, requestContext);
+  serveCursorRequests(connection, system, requestContext);
+  serveNames(connection, requestContext);
+  serveFiles(connection, system, requestContext);
+  serveTokens(connection, requestContext);
+  serveLenses(connection, requestContext);
+  serveActions(connection, requestContext);
 }
 
 function serveCursorRequests(
   connection: Connection,
   system: System,
-  { locateAll, session, documents, paths, client }: Answering,
+  { locateAll, session, documents, paths, client }: RequestContext,
 ): void {
   connection.onCompletion(({ textDocument, position }) => {
     const path = paths.pathOf(textDocument.uri);
     const document = documents.get(textDocument.uri);
-    const [located] = path === undefined ? [] : session().recall(path);
+    const [located] = path === undefined ? [] : session().locateCached(path);
     if (document === undefined || located === undefined) return [];
     const candidates = complete(
       { system, located, analyses: session().analyses() },
@@ -134,7 +134,7 @@ function distinct(spans: readonly Span[]): readonly Span[] {
 function serveFiles(
   connection: Connection,
   system: System,
-  { first, paths, client }: Answering,
+  { first, paths, client }: RequestContext,
 ): void {
   connection.onDocumentSymbol(({ textDocument }) => {
     const located = first(textDocument.uri);

@@ -1,11 +1,11 @@
 /** Formats files and ranges as the `format` command does. The client's tab size is ignored, so that both agree. */
 import type { Connection, TextEdit } from 'vscode-languageserver/node';
 import { formatDocument } from '../syntax/format/format-document.js';
-import type { Answering } from './answering.js';
+import type { RequestContext } from './request-context.js';
 import { rangeOf, unitOffset, type UnitRange } from './positions.js';
 
 /** Files that belong to no inventory or have syntax errors get no edits. */
-export function serveFormatting(connection: Connection, { first }: Answering): void {
+export function serveFormatting(connection: Connection, { first }: RequestContext): void {
   const format = (uri: string, range?: UnitRange): TextEdit[] => {
     const source = first(uri)?.draft.source;
     if (source === undefined) return [];

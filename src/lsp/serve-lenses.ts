@@ -13,7 +13,7 @@ import {
   type Connection,
   type ServerCapabilities,
 } from 'vscode-languageserver/node';
-import type { Answering } from './answering.js';
+import type { RequestContext } from './request-context.js';
 import type { Client } from './client.js';
 import { toLocation } from './convert.js';
 import { hostsLens, lensesIn, referencesLens, type Lens } from './lenses.js';
@@ -37,8 +37,8 @@ export function lensCapabilities(client: Client): ServerCapabilities {
   };
 }
 
-export function serveLenses(connection: Connection, answering: Answering): void {
-  const { first, client } = answering;
+export function serveLenses(connection: Connection, requestContext: RequestContext): void {
+  const { first, client } = requestContext;
   connection.onCodeLens(({ textDocument: { uri } }) => {
     const located = client.settings.codeLens ? first(uri) : undefined;
     if (located === undefined) return [];
@@ -47,7 +47,7 @@ export function serveLenses(connection: Connection, answering: Answering): void 
       data: { uri, kind },
     }));
   });
-  connection.onCodeLensResolve((lens) => resolveLens(lens, answering));
+  connection.onCodeLensResolve((lens) => resolveLens(lens, requestContext));
   connection.onExecuteCommand(({ command, arguments: args = [] }) => {
     const [title, locations, labels] = args as unknown[];
     if (command !== serverCommand || !Array.isArray(locations) || !Array.isArray(labels))
@@ -63,7 +63,10 @@ export function serveLenses(connection: Connection, answering: Answering): void 
   });
 }
 
-function resolveLens(lens: CodeLens, { locateAll, session, paths, client }: Answering): CodeLens {
+function resolveLens(
+  lens: CodeLens,
+  { locateAll, session, paths, client }: RequestContext,
+): CodeLens {
   const { uri, kind } = lens.data as { readonly uri: string; readonly kind: Lens['kind'] };
   const { start, end } = lens.range;
   const locatedFiles = locateAll(uri);

@@ -11,13 +11,13 @@ import {
   type TextDocumentPositionParams,
   type WorkDoneProgressParams,
 } from 'vscode-languageserver/node';
-import type { Names } from './analysis.js';
-import type { Answering } from './answering.js';
+import type { InventoryIndex } from './analysis.js';
+import type { RequestContext } from './request-context.js';
 import { toLocation, toWorkspaceEdit, toWorkspaceSymbol } from './convert.js';
 import { isKeyMention } from './mentions.js';
 import { mentionAt, mentionsOf } from './navigate.js';
 import { rename, renameableAt } from './rename.js';
-import { withoutParts } from './place.js';
+import { withoutParts } from './assign-inventories.js';
 import { rangeOf, unitOffset } from './positions.js';
 import type { LocatedDocument } from './session.js';
 import { propertyOf } from './settings.js';
@@ -30,19 +30,19 @@ export const nameCapabilities: ServerCapabilities = {
   workspaceSymbolProvider: { workDoneProgress: true },
 };
 
-export function serveNames(connection: Connection, answering: Answering): void {
-  const { paths } = answering;
+export function serveNames(connection: Connection, requestContext: RequestContext): void {
+  const { paths } = requestContext;
   connection.onRequest(ReferencesRequest.type, async (params) => {
-    const mention = answerAt(answering, params, mentionAt);
+    const mention = answerAt(requestContext, params, mentionAt);
     if (mention === undefined) return [];
-    return await search(answering, params, (inventories) =>
+    return await search(requestContext, params, (inventories) =>
       mentionsOf(mention, inventories)
         .filter(({ isDefinition }) => params.context.includeDeclaration || !isDefinition)
         .map(({ span }) => toLocation(span, paths)),
     );
   });
   connection.onDocumentHighlight((params) =>
-    answerAt(answering, params, (located, offset) => {
+    answerAt(requestContext, params, (located, offset) => {
       const mention = mentionAt(located, offset);
       return (mention === undefined ? [] : mentionsOf(mention, [located.analysis]))
         .filter(({ span }) => span.source.path === located.draft.source.path)
@@ -55,28 +55,28 @@ export function serveNames(connection: Connection, answering: Answering): void {
     }),
   );
   connection.onPrepareRename((params) => {
-    const mention = answerAt(answering, params, renameableAt);
+    const mention = answerAt(requestContext, params, renameableAt);
     return mention && { range: rangeOf(mention.span), placeholder: mention.name };
   });
   connection.onRequest(RenameRequest.type, async (params) => {
-    const mention = answerAt(answering, params, renameableAt);
+    const mention = answerAt(requestContext, params, renameableAt);
     const edits =
       mention === undefined
         ? { refusal: 'there is nothing to rename here' }
-        : await search(answering, params, (inventories) =>
+        : await search(requestContext, params, (inventories) =>
             rename(mention, params.newName, inventories),
           );
     return 'refusal' in edits
       ? new ResponseError(LSPErrorCodes.RequestFailed, edits.refusal)
       : toWorkspaceEdit(edits, paths);
   });
-  serveWorkspace(connection, answering);
+  serveWorkspace(connection, requestContext);
 }
 
-function serveWorkspace(connection: Connection, answering: Answering): void {
-  const { paths, locateAll, session } = answering;
+function serveWorkspace(connection: Connection, requestContext: RequestContext): void {
+  const { paths, locateAll, session } = requestContext;
   connection.onRequest(WorkspaceSymbolRequest.type, (params) =>
-    search(answering, params, (inventories) =>
+    search(requestContext, params, (inventories) =>
       workspaceSymbols(params.query, inventories).map((name) => toWorkspaceSymbol(name, paths)),
     ),
   );
@@ -85,14 +85,14 @@ function serveWorkspace(connection: Connection, answering: Answering): void {
     const inventories =
       typeof uri === 'string'
         ? locateAll(uri).map(({ analysis }) => analysis)
-        : withoutParts(session().everywhere());
+        : withoutParts(session().searchWorkspace());
     return inventories.map(({ path }) => paths.uriOf(path)).sort();
   });
 }
 
 /** Answers for a position in the file's first inventory. Other inventories that share the file are found through the name. */
 function answerAt<T>(
-  { first }: Answering,
+  { first }: RequestContext,
   { textDocument, position }: TextDocumentPositionParams,
   feature: (located: LocatedDocument, offset: number) => T,
 ): T | undefined {
@@ -102,13 +102,13 @@ function answerAt<T>(
 
 /** Answers from all inventories of the workspace, and shows progress while they are read. */
 function search<T>(
-  { client, session }: Answering,
+  { client, session }: RequestContext,
   { workDoneToken }: WorkDoneProgressParams,
-  feature: (inventories: readonly Names[]) => T,
+  feature: (inventories: readonly InventoryIndex[]) => T,
 ): Promise<T> {
   return client.withProgress(
     'Searching inventories',
-    () => feature(session().everywhere()),
+    () => feature(session().searchWorkspace()),
     workDoneToken,
   );
 }

@@ -6,7 +6,7 @@ import {
   type SemanticTokens,
   type ServerCapabilities,
 } from 'vscode-languageserver/node';
-import type { Answering } from './answering.js';
+import type { RequestContext } from './request-context.js';
 import { rangeOf, unitOffset } from './positions.js';
 import { semanticTokens, tokenTypes } from './semantic-tokens.js';
 import type { LocatedDocument } from './session.js';
@@ -19,7 +19,7 @@ export const tokenCapabilities: ServerCapabilities = {
   },
 };
 
-export function serveTokens({ languages }: Connection, { first }: Answering): void {
+export function serveTokens({ languages }: Connection, { first }: RequestContext): void {
   languages.semanticTokens.on(({ textDocument }) => encodeTokens(first(textDocument.uri)));
   languages.semanticTokens.onRange(({ textDocument, range }) =>
     encodeTokens(first(textDocument.uri), range),

@@ -1,6 +1,6 @@
 /**
  * The session state: open documents, the analyses of the inventories they need, and a cache of
- * parsed files. `place.ts` decides which inventories are needed.
+ * parsed files. `assign-inventories.ts` decides which inventories are needed.
  */
 import { parseSteps, type ParseText } from '../syntax/parse.js';
 import { readSource } from '../load/read-source.js';
@@ -9,17 +9,17 @@ import type { Source } from '../text/source.js';
 import { runSteps, type Steps } from '../text/steps.js';
 import {
   analyse,
-  readNames,
+  indexInventory,
   type Analysis,
   type Draft,
-  type Names,
-  type Reading,
+  type InventoryIndex,
+  type AnalysisInput,
 } from './analysis.js';
 import type { FindInventories } from './find-inventories.js';
 import type { Linting } from './linting.js';
 import { overlaySystem, type Buffer } from './overlay.js';
 
-export interface Root<T extends Names = Analysis> {
+export interface Root<T extends InventoryIndex = Analysis> {
   analysis: T;
   isStale: boolean;
 }
@@ -33,9 +33,9 @@ export interface SessionState {
   /** By the path of the entry file, with symbolic links resolved. */
   readonly roots: Map<string, Root>;
   /** Inventories in the client's folders that no open file needs. */
-  readonly closedRoots: Map<string, Root<Names>>;
+  readonly closedRoots: Map<string, Root<InventoryIndex>>;
   /** Open files whose inventories have not been searched for yet. */
-  readonly unplaced: Set<string>;
+  readonly unassigned: Set<string>;
   /** The role of each open document (`roleOf`). */
   readonly roles: Map<string, { readonly text: string; readonly role: string }>;
   /** Open files that belong to no inventory. */
@@ -49,7 +49,7 @@ export interface SessionState {
 }
 
 /** Parses a source, or returns the cached result if it has not changed. */
-export function parseKept(sessionState: SessionState, source: Source): ReturnType<ParseText> {
+export function parseCached(sessionState: SessionState, source: Source): ReturnType<ParseText> {
   return runSteps(parseChanged(sessionState, source));
 }
 
@@ -74,17 +74,17 @@ export function* analyseStale(sessionState: SessionState): Steps {
   for (const root of sessionState.roots.values()) {
     if (!root.isStale) continue;
     const before = root.analysis;
-    const reading = readingOf(sessionState, before.path);
+    const input = analysisInputOf(sessionState, before.path);
     // Loading is a single step, so edited files are parsed ahead of it.
     for (const {
       source: { path, text },
     } of before.drafts) {
       if ((sessionState.buffers.get(nameOf(sessionState, path))?.text ?? text) === text) continue;
-      const { value: source } = readSource(reading.system, path);
+      const { value: source } = readSource(input.system, path);
       if (source !== undefined) yield* parseChanged(sessionState, source);
       yield;
     }
-    const analysis = yield* analyse(reading, before);
+    const analysis = yield* analyse(input, before);
     // A request that could not wait may have produced a newer analysis.
     if (root.analysis !== before) continue;
     root.analysis = analysis;
@@ -97,17 +97,17 @@ export function* analyseStale(sessionState: SessionState): Steps {
 export function* warmUp(sessionState: SessionState): Steps {
   for (const { analysis } of sessionState.roots.values()) {
     for (const { source } of analysis.drafts) yield* parseSteps(source);
-    yield* analyse(readingOf(sessionState, analysis.path), analysis);
+    yield* analyse(analysisInputOf(sessionState, analysis.path), analysis);
   }
 }
 
-function readingOf(sessionState: SessionState, path: string): Reading {
+function analysisInputOf(sessionState: SessionState, path: string): AnalysisInput {
   const dependencies = new Set<string>([path]);
   return {
     system: overlaySystem(sessionState.system, sessionState.buffers, dependencies),
     path,
-    asked: dependencies,
-    parse: (source) => parseKept(sessionState, source),
+    dependencies,
+    parse: (source) => parseCached(sessionState, source),
   };
 }
 
@@ -115,19 +115,19 @@ export function openRoot(sessionState: SessionState, path: string): void {
   const key = sessionState.system.realPath(path);
   if (!sessionState.roots.has(key))
     sessionState.roots.set(key, {
-      analysis: runSteps(analyse(readingOf(sessionState, path))),
+      analysis: runSteps(analyse(analysisInputOf(sessionState, path))),
       isStale: false,
     });
   sessionState.closedRoots.delete(key);
 }
 
 /** The names of an inventory that no open file needs; undefined for one that is open. */
-export function readClosed(sessionState: SessionState, path: string): Names | undefined {
+export function readClosed(sessionState: SessionState, path: string): InventoryIndex | undefined {
   const key = sessionState.system.realPath(path);
   if (sessionState.roots.has(key)) return undefined;
   const cached = sessionState.closedRoots.get(key);
   if (cached?.isStale === false) return cached.analysis;
-  const analysis = readNames(readingOf(sessionState, path));
+  const analysis = indexInventory(analysisInputOf(sessionState, path));
   sessionState.closedRoots.set(key, { analysis, isStale: false });
   return analysis;
 }
@@ -138,7 +138,7 @@ export function invalidate(
 ): void {
   linting.invalidate();
   for (const root of [...roots.values(), ...closedRoots.values()])
-    root.isStale ||= paths.some((path) => root.analysis.asked.has(path));
+    root.isStale ||= paths.some((path) => root.analysis.dependencies.has(path));
 }
 
 /** Checks files on disk for changes, because not every client reports them. */
@@ -162,7 +162,7 @@ export function nameOf({ system, buffers }: SessionState, path: string): string 
 
 export function draftIn(
   { system, buffers }: SessionState,
-  { drafts }: Names,
+  { drafts }: InventoryIndex,
   path: string,
 ): Draft | undefined {
   const real = buffers.get(path)?.real ?? system.realPath(path);
@@ -172,7 +172,7 @@ export function draftIn(
   );
 }
 
-export function isHeld(sessionState: SessionState, path: string): boolean {
+export function belongsToInventory(sessionState: SessionState, path: string): boolean {
   return [...sessionState.roots.values()].some(
     ({ analysis }) => draftIn(sessionState, analysis, path) !== undefined,
   );

@@ -8,20 +8,20 @@ import type { Diagnostic } from '../diagnostics/diagnostic.js';
 import type { Finding } from '../lint/finding.js';
 import type { System } from '../system.js';
 import { runSteps, type Steps } from '../text/steps.js';
-import type { Analysis, Draft, Names } from './analysis.js';
+import type { Analysis, Draft, InventoryIndex } from './analysis.js';
 import { inventoryFinder } from './find-inventories.js';
 import { createLinting } from './linting.js';
 import { overlaySystem } from './overlay.js';
-import { isInventory, place, prune, searchRoots } from './place.js';
+import { isInventory, assignInventories, prune, searchRoots } from './assign-inventories.js';
 import { roleOf } from './recognize.js';
 import { byFile, changesOf } from './published.js';
 import {
   analyseStale,
   warmUp,
   draftIn,
-  isHeld,
+  belongsToInventory,
   nameOf,
-  parseKept,
+  parseCached,
   readClosed,
   invalidate,
   invalidateChanged,
@@ -55,15 +55,15 @@ export interface Session {
   /** The inventories that a file belongs to, up to date. */
   locate(path: string): readonly LocatedDocument[];
   /** Like `locate`, but uses the last analysis. For requests that must be fast. */
-  recall(path: string): readonly LocatedDocument[];
+  locateCached(path: string): readonly LocatedDocument[];
   /** Analyses everything again and discards the result, so that the first edit of a large inventory runs optimised code. */
   warmUp(): Steps;
   /** Every inventory that an open file needs. */
   analyses(): readonly Analysis[];
   /** Like `analyses`, plus a fresh index of every other inventory in the client's folders. */
-  everywhere(): readonly Names[];
+  searchWorkspace(): readonly InventoryIndex[];
   /** Like `searchWorkspace`, but reuses the last search unless a change was reported. */
-  lastSearched(): readonly Names[];
+  lastSearched(): readonly InventoryIndex[];
   /** The files and folders on disk that the diagnostics depend on. */
   dependencies(): readonly string[];
   /** Applies the user's settings. `inventory` is an absolute path. */
@@ -96,7 +96,7 @@ export function createSession(
     buffers: new Map(),
     roots: new Map(),
     closedRoots: new Map(),
-    unplaced: new Set(),
+    unassigned: new Set(),
     roles: new Map(),
     orphans: new Set(),
     documents: new Map(),
@@ -113,7 +113,7 @@ export function createSession(
         byFile(
           [...sessionState.roots.values()].map(({ analysis }) => analysis),
           (path) => nameOf(sessionState, path),
-          (analysis) => sessionState.linting.shown(analysis),
+          (analysis) => sessionState.linting.diagnostics(analysis),
         ),
         published,
       );
@@ -122,7 +122,7 @@ export function createSession(
       refresh(sessionState);
       return locatedIn(sessionState, path);
     },
-    recall(path) {
+    locateCached(path) {
       if (sessionState.roots.size === 0) refresh(sessionState);
       return locatedIn(sessionState, path);
     },
@@ -140,7 +140,7 @@ export function createSession(
 function documentMethods(
   sessionState: SessionState,
 ): Pick<Session, 'put' | 'close' | 'touch' | 'setFolders'> {
-  const { system, buffers, unplaced } = sessionState;
+  const { system, buffers, unassigned } = sessionState;
   let version = 0;
   return {
     put(path, text) {
@@ -151,9 +151,9 @@ function documentMethods(
         real: buffer?.real ?? system.realPath(path),
         text,
         version: ++version,
-        isAsOpened: buffer === undefined,
+        isUnedited: buffer === undefined,
       });
-      if (buffer === undefined) unplaced.add(path);
+      if (buffer === undefined) unassigned.add(path);
       invalidate(sessionState, [path, system.realPath(path)]);
     },
     close(path) {
@@ -161,7 +161,7 @@ function documentMethods(
       sessionState.orphans.delete(path);
       sessionState.roles.delete(path);
       // The version on disk may include open files that the closed document did not.
-      for (const openPath of buffers.keys()) unplaced.add(openPath);
+      for (const openPath of buffers.keys()) unassigned.add(openPath);
       invalidate(sessionState, [path, system.realPath(path)]);
     },
     touch(paths) {
@@ -173,12 +173,12 @@ function documentMethods(
           dirname(path),
           dirname(system.realPath(path)),
         ]);
-      for (const path of buffers.keys()) unplaced.add(path);
+      for (const path of buffers.keys()) unassigned.add(path);
     },
     setFolders(folders) {
       sessionState.folders = folders;
       sessionState.searchResult = undefined;
-      for (const path of buffers.keys()) unplaced.add(path);
+      for (const path of buffers.keys()) unassigned.add(path);
     },
   };
 }
@@ -188,11 +188,11 @@ function workspaceMethods(
   sessionState: SessionState,
 ): Pick<
   Session,
-  'everywhere' | 'lastSearched' | 'dependencies' | 'configure' | 'folders' | 'withOpenTexts'
+  'searchWorkspace' | 'lastSearched' | 'dependencies' | 'configure' | 'folders' | 'withOpenTexts'
 > {
-  const { roots, closedRoots, buffers, unplaced } = sessionState;
+  const { roots, closedRoots, buffers, unassigned } = sessionState;
   return {
-    everywhere() {
+    searchWorkspace() {
       invalidateChanged(sessionState);
       sessionState.searchResult = undefined;
       return indexWorkspace(sessionState);
@@ -200,14 +200,14 @@ function workspaceMethods(
     lastSearched: () => indexWorkspace(sessionState),
     dependencies: () =>
       [
-        ...new Set([...roots.values()].flatMap(({ analysis }) => [...analysis.asked])),
+        ...new Set([...roots.values()].flatMap(({ analysis }) => [...analysis.dependencies])),
         ...[...closedRoots.values()].map(({ analysis }) => analysis.path),
       ].filter((path) => !buffers.has(path)),
     configure({ inventory, lint }) {
       sessionState.inventory = inventory;
       sessionState.isLintEnabled = lint;
       if (!lint) sessionState.linting = createLinting();
-      for (const path of buffers.keys()) unplaced.add(path);
+      for (const path of buffers.keys()) unassigned.add(path);
     },
     withOpenTexts: () => overlaySystem(sessionState.system, buffers, new Set()),
     folders: () => sessionState.folders,
@@ -215,7 +215,7 @@ function workspaceMethods(
 }
 
 /** Indexes every inventory in the client's folders, including those without an open file. */
-function indexWorkspace(sessionState: SessionState): readonly Names[] {
+function indexWorkspace(sessionState: SessionState): readonly InventoryIndex[] {
   refresh(sessionState);
   const paths = (sessionState.searchResult ??= sessionState.find([
     ...sessionState.folders,
@@ -239,7 +239,7 @@ function* lintIn(sessionState: SessionState): Steps {
   yield* sessionState.linting.steps(
     analyses,
     overlaySystem(sessionState.system, sessionState.buffers, new Set()),
-    (source) => parseKept(sessionState, source),
+    (source) => parseCached(sessionState, source),
   );
 }
 
@@ -255,28 +255,30 @@ function locatedIn(sessionState: SessionState, path: string): LocatedDocument[] 
  * open file needs.
  */
 function refresh(sessionState: SessionState): void {
-  const { roots, closedRoots, buffers, unplaced, roles, orphans, documents } = sessionState;
+  const { roots, closedRoots, buffers, unassigned, roles, orphans, documents } = sessionState;
   runSteps(analyseStale(sessionState));
   // A file that its inventory no longer includes, or whose role has changed, may be a part of another inventory.
   for (const { path, text } of buffers.values()) {
     if (roles.get(path)?.text !== text) {
       const role = roleOf(path, text);
-      if (roles.get(path)?.role !== role) unplaced.add(path);
+      if (roles.get(path)?.role !== role) unassigned.add(path);
       roles.set(path, { text, role });
     }
-    if (!orphans.has(path) && !isHeld(sessionState, path)) unplaced.add(path);
+    if (!orphans.has(path) && !belongsToInventory(sessionState, path)) unassigned.add(path);
   }
-  for (const path of unplaced) {
+  for (const path of unassigned) {
     if (!buffers.has(path)) continue;
-    place(sessionState, path);
-    if (isHeld(sessionState, path)) orphans.delete(path);
+    assignInventories(sessionState, path);
+    if (belongsToInventory(sessionState, path)) orphans.delete(path);
     else orphans.add(path);
   }
-  unplaced.clear();
+  unassigned.clear();
   prune(sessionState);
   if (documents.size <= 2 * buffers.size + maxSpareDocuments) return;
   const used = new Set(
-    [...roots.values(), ...closedRoots.values()].flatMap(({ analysis }) => [...analysis.asked]),
+    [...roots.values(), ...closedRoots.values()].flatMap(({ analysis }) => [
+      ...analysis.dependencies,
+    ]),
   );
   for (const path of documents.keys()) if (!used.has(path)) documents.delete(path);
 }

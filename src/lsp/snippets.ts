@@ -2,7 +2,7 @@
 import type { FileKind, Schema } from '../schema/locate.js';
 import { candidate, matches, stepsInService, type Candidate } from './candidate.js';
 import { takes } from './schema-at.js';
-import type { CompletionTarget } from './where.js';
+import type { CompletionTarget } from './completion-target.js';
 
 /** By section: what the snippet defines, its first line, and the lines that are indented below that. */
 type SnippetTable = ReadonlyMap<unknown, readonly [string, ...string[]]>;

@@ -1,7 +1,7 @@
 /** The keys of a map that refines a type, with their descriptions. The schema leaves these maps open, so they are listed here. */
 import type { FileKind } from '../schema/locate.js';
 import type { ConstraintName } from '../types/constraints.js';
-import type { CursorStep } from './where.js';
+import type { CursorStep } from './completion-target.js';
 
 const constraints: Readonly<Record<ConstraintName, string>> = {
   enum: 'The allowed values.',

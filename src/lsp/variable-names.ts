@@ -2,11 +2,11 @@
 import type { ValueKeys } from '../expr/scan-jinja.js';
 import { isSensitive } from '../secrecy/secrecy.js';
 import type { Node } from '../syntax/node.js';
-import type { Names } from './analysis.js';
+import type { InventoryIndex } from './analysis.js';
 import { entriesOf, itemsOf, nodeAt } from './tree.js';
 
 /** Each layer's value at a path. Sensitive values are omitted, since even their keys are secret. */
-function valuesSet({ definitions }: Names, keys: ValueKeys): readonly Node[] {
+function assignedValues({ definitions }: InventoryIndex, keys: ValueKeys): readonly Node[] {
   const layers = definitions
     .flatMap((file) => [file, ...file.tags, ...file.hosts])
     .flatMap(({ vars }) => vars ?? []);
@@ -21,16 +21,16 @@ function valuesSet({ definitions }: Names, keys: ValueKeys): readonly Node[] {
 
 /** The maximum number of keys, strings or paths offered. */
 const maxNames = 1000;
-const keysByInventory = new WeakMap<Names, Map<string, readonly string[]>>();
+const keysByInventory = new WeakMap<InventoryIndex, Map<string, readonly string[]>>();
 
 /** The distinct keys below a path. */
-export function keysSet(names: Names, keys: ValueKeys): readonly string[] {
+export function assignedKeys(names: InventoryIndex, keys: ValueKeys): readonly string[] {
   const keysByPath = keysByInventory.get(names) ?? new Map<string, readonly string[]>();
   const path = JSON.stringify(keys);
   const childKeys =
     keysByPath.get(path) ??
     distinct(
-      valuesSet(names, keys)
+      assignedValues(names, keys)
         .flatMap(entriesOf)
         .map(({ key }) => key),
     );
@@ -39,16 +39,16 @@ export function keysSet(names: Names, keys: ValueKeys): readonly string[] {
 }
 
 /** The distinct strings at a path. */
-export function stringsSet(names: Names, keys: ValueKeys): readonly string[] {
+export function assignedStrings(names: InventoryIndex, keys: ValueKeys): readonly string[] {
   return distinct(
-    valuesSet(names, keys).flatMap((node) => (node.kind === 'string' ? node.value : [])),
+    assignedValues(names, keys).flatMap((node) => (node.kind === 'string' ? node.value : [])),
   );
 }
 
 /**
  * Returns dotted paths of up to three keys, as used in declarations. Skips keys that need quoting.
  */
-export function pathsSet(names: Names): readonly string[] {
+export function assignedPaths(names: InventoryIndex): readonly string[] {
   const pathsIn = (node: Node, depth: number): string[] =>
     (depth === 0 || isSensitive(node) ? [] : entriesOf(node))
       .filter(({ key }) => /^\w[\w-]*$/.test(key))
@@ -56,7 +56,7 @@ export function pathsSet(names: Names): readonly string[] {
         key,
         ...pathsIn(value, depth - 1).map((path) => `${key}.${path}`),
       ]);
-  return distinct(valuesSet(names, []).flatMap((layer) => pathsIn(layer, 3)));
+  return distinct(assignedValues(names, []).flatMap((layer) => pathsIn(layer, 3)));
 }
 
 function distinct(texts: readonly string[]): readonly string[] {

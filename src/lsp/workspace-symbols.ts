@@ -1,6 +1,6 @@
 /** Searches the definitions of all inventories by name. */
 import type { Span } from '../text/source.js';
-import type { Names } from './analysis.js';
+import type { InventoryIndex } from './analysis.js';
 import { shortName } from './lenses.js';
 import type { NameKind } from './mentions.js';
 
@@ -20,7 +20,7 @@ const maxSymbols = 500;
  */
 export function workspaceSymbols(
   query: string,
-  inventories: readonly Names[],
+  inventories: readonly InventoryIndex[],
 ): readonly WorkspaceName[] {
   const matches = new Map<string, WorkspaceName & { readonly rank: number }>();
   for (const names of inventories) {
@@ -40,7 +40,7 @@ export function workspaceSymbols(
  * Yields all definitions, including variables that are declared, composed, or set by the inventory
  * or a tag.
  */
-function* definitionsOf(names: Names): Generator<Omit<WorkspaceName, 'inventory'>> {
+function* definitionsOf(names: InventoryIndex): Generator<Omit<WorkspaceName, 'inventory'>> {
   yield* names.mentions().filter(({ isDefinition }) => isDefinition);
   for (const { variables, vars, tags, ansible } of names.definitions) {
     const layers = [vars, ...tags.map((tag) => tag.vars)];

@@ -3,7 +3,7 @@ import { isAny, plainType } from '../types/type.js';
 import { candidate, type Candidate, type CompletionContext } from './candidate.js';
 import { takesCode } from './embedded-code.js';
 import { expectedTypeAt } from './expected-type.js';
-import type { CompletionTarget } from './where.js';
+import type { CompletionTarget } from './completion-target.js';
 
 export const yamlTags: ReadonlyMap<string, string> = new Map([
   ['!append', 'Adds these items to the list of the lower layers instead of replacing it.'],

@@ -4,7 +4,7 @@
 import type { Code } from '../diagnostics/codes.js';
 import { diagnostic, type Diagnostic, type Related } from '../diagnostics/diagnostic.js';
 import type { ConditionResult, EvalResult, ExpressionError } from '../expr/expressions.js';
-import { placeWithin } from '../text/place-within.js';
+import { spanWithin } from '../text/span-within.js';
 import type { Span, Spanned } from '../text/source.js';
 import type { DescribeHosts } from './host-list.js';
 
@@ -72,7 +72,7 @@ export function faultCollector(
     if (recorded === undefined)
       skipped.set(text.span, {
         subject,
-        span: placeWithin(text, error),
+        span: spanWithin(text, error),
         error,
         last: host,
         count: 1,
@@ -134,7 +134,7 @@ function notEvaluated(
   const remedy = error.kind === 'undefined' ? 'give it a `default(…)`' : 'fix it';
   return {
     code: 'resolve/expression',
-    span: placeWithin(text, error),
+    span: spanWithin(text, error),
     before: `${subject} cannot be evaluated on `,
     after: `: ${error.message}`,
     help:
@@ -157,7 +157,7 @@ function notACondition(
 ): ExpressionFault {
   return {
     code: 'resolve/not-a-condition',
-    span: placeWithin(text, error),
+    span: spanWithin(text, error),
     before: `${subject}: expected true or false, got ${gives}, which excludes `,
     help: error.help,
   };

@@ -12,7 +12,7 @@ import type { Inventory } from '../model/inventory.js';
 import { isSensitive } from '../secrecy/secrecy.js';
 import { findEntry, type Node } from '../syntax/node.js';
 import { memo } from '../text/memo.js';
-import { placeWithin } from '../text/place-within.js';
+import { spanWithin } from '../text/span-within.js';
 import { spanOf, type Spanned } from '../text/source.js';
 import { pathsBelow, sensitivePaths } from '../types/sensitive-fields.js';
 import { typeOfUnknown } from '../upstream/found.js';
@@ -103,7 +103,7 @@ function contentOf(value: Node): Content {
 function faultOf(text: Spanned<string>, read: VariableRead, secret: Node): ExpressionFault {
   return {
     code: 'upstream/sensitive',
-    span: placeWithin(text, read),
+    span: spanWithin(text, read),
     before: `an expression cannot use \`${text.value.slice(read.start, read.end)}\`, which contains a sensitive value on `,
     related: [{ span: spanOf(secret), message: 'the sensitive value is set here' }],
     help: 'only a play can decrypt it: use a template in `vars`, or `group_by` in the play',

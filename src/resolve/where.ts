@@ -14,7 +14,7 @@ import {
 } from '../expr/expressions.js';
 import { rawOfData } from '../expr/convert.js';
 import { byCodePoint } from '../text/order.js';
-import { placeWithin } from '../text/place-within.js';
+import { spanWithin } from '../text/span-within.js';
 import type { Spanned } from '../text/source.js';
 import { faultCollector, withoutValues } from './expression-faults.js';
 import { hostDescriber } from './host-list.js';
@@ -63,7 +63,7 @@ export function hostsWhere(
       diagnostics.push(
         diagnostic(
           'resolve/condition-skipped',
-          placeWithin(condition, error),
+          spanWithin(condition, error),
           `the condition fails on ${hostText}: ${error.message}`,
           { help: error.help ?? 'with `--strict` this is an error' },
         ),
@@ -85,7 +85,7 @@ function invalidCondition(condition: Spanned<string>, error: ExpressionError): D
   const problem = error.kind === 'unsupported' ? 'cannot be used' : 'is invalid';
   return diagnostic(
     'check/expression',
-    placeWithin(condition, error),
+    spanWithin(condition, error),
     `the condition ${problem}: ${error.message}`,
     { help: helpText(helpOfError(error)) },
   );

@@ -4,16 +4,16 @@
  */
 import type { MapNode, Node } from '../syntax/node.js';
 import { isOrdinaryHost } from './ordinary-host.js';
-import { hostList, placeAt, type FieldRole } from './places.js';
+import { hostList, roleAt, type FieldRole } from './field-roles.js';
 
 export type Plain = string | number | boolean | null | Plain[] | { [key: string]: Plain };
 
 /** A placeholder for hosts that need no validation. */
 const ordinaryHost: Plain = { name: 'ordinary' };
 
-/** Converts a node whose role is `region`. `__proto__` is treated as an ordinary key. */
-export function toPlain(node: Node, region: FieldRole | undefined): Plain {
-  if (region === 'free') return null;
+/** Converts a node whose role is `role`. `__proto__` is treated as an ordinary key. */
+export function toPlain(node: Node, role: FieldRole | undefined): Plain {
+  if (role === 'free') return null;
   switch (node.kind) {
     case 'string':
     case 'vault':
@@ -30,23 +30,23 @@ export function toPlain(node: Node, region: FieldRole | undefined): Plain {
       return null;
     case 'list': {
       if (node.words !== undefined) return [...node.words];
-      const itemRole = placeAt(region, '*');
-      if (region === hostList)
+      const itemRole = roleAt(role, '*');
+      if (role === hostList)
         return node.items.map((item) =>
           isOrdinaryHost(item) ? ordinaryHost : toPlain(item, itemRole),
         );
       return node.items.map((item) => toPlain(item, itemRole));
     }
     case 'map':
-      return mapToPlain(node, region);
+      return mapToPlain(node, role);
   }
 }
 
-function mapToPlain(node: MapNode, region: FieldRole | undefined): Plain {
+function mapToPlain(node: MapNode, role: FieldRole | undefined): Plain {
   const plain: Record<string, Plain> = {};
-  if (region === 'variables' || region === 'options') return plain;
+  if (role === 'variables' || role === 'options') return plain;
   for (const { key, value } of node.entries) {
-    const data = toPlain(value, placeAt(region, key));
+    const data = toPlain(value, roleAt(role, key));
     if (key === '__proto__') Object.defineProperty(plain, key, { value: data, enumerable: true });
     else plain[key] = data;
   }

@@ -7,8 +7,8 @@ import { writeText } from '../syntax/advice.js';
 import { findEntry, type Node } from '../syntax/node.js';
 import { nanosecondsOf } from '../text/duration.js';
 import { variantsOf, type DataLocation } from './locate.js';
-import { plainerHelp } from './plainer-value.js';
-import { fitsPointer, writtenText } from './written-text.js';
+import { conversionHelp } from './conversion-help.js';
+import { fitsPointer, inlineText } from './inline-text.js';
 
 /** Returns the replacement for a value's source text; undefined if the intent is unclear. */
 type Correction = (valueText: string, node: Node) => string | undefined;
@@ -44,7 +44,7 @@ export function shorthandHelp(located: DataLocation, pointer: string): Help | un
   const { node, parent, name } = located;
   if (name !== undefined && mapsOfNames.some((pattern) => fitsPointer(pattern, pointer)))
     return namesAsMap(name, node);
-  const valueText = writtenText(node);
+  const valueText = inlineText(node);
   if (valueText === undefined) return pointer === '/hosts' ? hostsHelp(node) : undefined;
   if (fitsPointer('/binaries/*/version', pointer) && isNumber(node) && isRpm(parent))
     return `write it in full, \`epoch:version-release.arch\`: \`version: "0:${valueText}-1.noarch"\``;
@@ -54,7 +54,7 @@ export function shorthandHelp(located: DataLocation, pointer: string): Help | un
     node.kind === 'string' || takesAnyScalar.test(pointer) ? correct?.(valueText, node) : undefined;
   if (corrected !== undefined)
     return writeText(corrected, { lead: leadOf(pattern, located), span: node });
-  return name === undefined ? undefined : plainerHelp(located, name);
+  return name === undefined ? undefined : conversionHelp(located, name);
 }
 
 /** Returns the prefix shown before a corrected value: its field name or list dash. */
@@ -77,7 +77,7 @@ function transportOf(type: string): string {
 
 /** Suggests converting a name, or a list of names, to a map with those keys. */
 function namesAsMap(key: string, node: Node): Help | undefined {
-  const names = (node.kind === 'list' ? node.items : [node]).map(writtenText);
+  const names = (node.kind === 'list' ? node.items : [node]).map(inlineText);
   return names.every((name) => name !== undefined && /^[A-Za-z0-9][\w-]*$/.test(name))
     ? writeText(`{${names.map((name) => `${name ?? ''}: {}`).join(', ')}}`, {
         lead: `${key}: `,
@@ -133,7 +133,7 @@ const valueAliases: Readonly<Record<string, string>> = {
 };
 
 /** Translates another tool's value to ours, if the result is in `allowed`. */
-export function otherValue(value: string, allowed: readonly string[]): string | undefined {
+export function translateValue(value: string, allowed: readonly string[]): string | undefined {
   const equivalent = Object.hasOwn(valueAliases, value) ? valueAliases[value] : undefined;
   return equivalent !== undefined && allowed.includes(equivalent) ? equivalent : undefined;
 }

@@ -5,7 +5,7 @@
 import type { ErrorObject } from 'ajv';
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import type { Help } from '../diagnostics/suggestion.js';
-import { meantName, nearestName, unknownNameHelp, writeText } from '../syntax/advice.js';
+import { suggestName, nearestName, unknownNameHelp, writeText } from '../syntax/advice.js';
 import { describeNode } from '../syntax/describe-node.js';
 import { findEntry, type Node } from '../syntax/node.js';
 import { importHelp } from '../text/own-command.js';
@@ -19,10 +19,10 @@ import {
   type FileKind,
   type DataLocation,
 } from './locate.js';
-import { placeAt, placesOfFile, type FieldRole as WrittenPlace } from './places.js';
-import { judgeSections } from './judge-sections.js';
-import { misnamedField, otherFieldHelp } from './other-fields.js';
-import { missingFieldHelp, otherValue, shorthandHelp } from './shorthands.js';
+import { roleAt, rootRoles, type FieldRole } from './field-roles.js';
+import { validateSections } from './validate-sections.js';
+import { misnamedField, fieldAliasHelp } from './field-aliases.js';
+import { missingFieldHelp, translateValue, shorthandHelp } from './shorthands.js';
 import { toPlain, type Plain } from './plain.js';
 import * as validators from './inventory-validator.generated.js';
 
@@ -43,7 +43,7 @@ export function validateShape(root: Node, kind: FileKind): Diagnostic[] {
       ),
     ];
   }
-  const roles = kind === 'service_file' ? undefined : placesOfFile;
+  const roles = kind === 'service_file' ? undefined : rootRoles;
   const diagnostics = describeErrors(root, kind, runValidators(toPlain(root, roles), kind));
   if (!root.source.text.includes('!vault')) return diagnostics;
   const reportedOffsets = new Set(diagnostics.map((diagnostic) => diagnostic.span.start));
@@ -59,7 +59,7 @@ function runValidators(data: Plain, kind: FileKind): readonly ErrorObject[] {
   const validate = validators[kind];
   const errors = validate(data) ? [] : (validate.errors ?? []);
   const late = lateSectionsOf(data as Readonly<Record<string, Plain>>, kind);
-  return late === undefined ? errors : [...errors, ...judgeSections(late)];
+  return late === undefined ? errors : [...errors, ...validateSections(late)];
 }
 
 /** Picks out the sections that need the on-demand validator; undefined if there are none. */
@@ -95,13 +95,13 @@ function errorKey(keyword: string, pointer: string, field: string): string {
 }
 
 /** The location of a schema error, with its JSON pointer. */
-interface FaultyPlace extends DataLocation {
+interface ErrorLocation extends DataLocation {
   readonly pointer: string;
 }
 
 function describeError(
   error: ErrorObject,
-  located: FaultyPlace,
+  located: ErrorLocation,
   kind: FileKind,
   reported: ReadonlySet<string>,
 ): Diagnostic | undefined {
@@ -127,7 +127,7 @@ function describeError(
   }
 }
 
-function unknownField(located: FaultyPlace, field: string, kind: FileKind): Diagnostic {
+function unknownField(located: ErrorLocation, field: string, kind: FileKind): Diagnostic {
   const { pointer } = located;
   const span = entrySpan(located, field);
   if (pointer === '' && kind === 'service_file' && declarationOnly.has(field)) {
@@ -168,11 +168,11 @@ function isWrapper({ node, schema }: DataLocation, field: string): boolean {
   return value?.kind === 'map' && value.entries.some((entry) => fields.includes(entry.key));
 }
 
-function unknownFieldHelp(located: FaultyPlace, field: string, kind: FileKind): Help | undefined {
+function unknownFieldHelp(located: ErrorLocation, field: string, kind: FileKind): Help | undefined {
   const allowedFields = fieldsOf(located.schema, located.node);
   const fieldHelp =
     movedFieldHelp(located, field, kind) ??
-    otherFieldHelp(located, field, located.pointer) ??
+    fieldAliasHelp(located, field, located.pointer) ??
     spacedHelp(field, allowedFields);
   if (fieldHelp !== undefined) return fieldHelp;
   const suggested = unknownNameHelp(field, allowedFields);
@@ -184,7 +184,7 @@ function unknownFieldHelp(located: FaultyPlace, field: string, kind: FileKind): 
 }
 
 /** Help for a valid field in the wrong place. */
-function movedFieldHelp(located: FaultyPlace, field: string, kind: FileKind): string | undefined {
+function movedFieldHelp(located: ErrorLocation, field: string, kind: FileKind): string | undefined {
   const { pointer } = located;
   const allowedFields = fieldsOf(located.schema, located.node);
   if (
@@ -252,7 +252,7 @@ export function isAnsibleGroup(node: Node, field: string): boolean {
 
 /** Reports a missing field. If it is present under a wrong name, reports only that name instead. */
 function missingField(
-  located: FaultyPlace,
+  located: ErrorLocation,
   field: string,
   kind: FileKind,
   reported: ReadonlySet<string>,
@@ -272,7 +272,7 @@ function missingField(
 }
 
 function unknownVariant(
-  located: FaultyPlace,
+  located: ErrorLocation,
   reported: ReadonlySet<string>,
 ): Diagnostic | undefined {
   const isReported =
@@ -293,10 +293,10 @@ function unknownVariant(
 
 /** Suggests the likely value, or lists the allowed ones. */
 function valueHelp(value: string, allowed: readonly string[]): Help | undefined {
-  const equivalent = otherValue(value, allowed);
+  const equivalent = translateValue(value, allowed);
   return equivalent === undefined
     ? unknownNameHelp(value, allowed)
-    : meantName(value, equivalent, { isCertain: true });
+    : suggestName(value, equivalent, { isCertain: true });
 }
 
 function badName(located: DataLocation, name: string): Diagnostic {
@@ -310,7 +310,7 @@ function badName(located: DataLocation, name: string): Diagnostic {
   );
 }
 
-function wrongType(located: FaultyPlace): Diagnostic {
+function wrongType(located: ErrorLocation): Diagnostic {
   const subject = located.key === undefined ? '' : `\`${located.name ?? ''}\`: `;
   return diagnostic(
     'schema/wrong-type',
@@ -336,10 +336,10 @@ function allowedHelp({ node, schema }: DataLocation): Help | undefined {
   const allowed = [schema.const, ...(schema.enum ?? [])].filter(
     (value) => typeof value === 'string',
   );
-  const equivalent = otherValue(node.value, allowed);
+  const equivalent = translateValue(node.value, allowed);
   return equivalent === undefined
     ? nearestName(node.value, allowed)
-    : meantName(node.value, equivalent, { isCertain: true });
+    : suggestName(node.value, equivalent, { isCertain: true });
 }
 
 /**
@@ -349,11 +349,11 @@ function allowedHelp({ node, schema }: DataLocation): Help | undefined {
 function misplacedVaults(
   node: Node,
   key: string,
-  region: WrittenPlace | undefined,
+  role: FieldRole | undefined,
   diagnostics: Diagnostic[],
 ): Diagnostic[] {
-  if (region === 'variables' || region === 'options' || region === 'free') return diagnostics;
-  if (node.kind === 'vault' && region !== 'setting') {
+  if (role === 'variables' || role === 'options' || role === 'free') return diagnostics;
+  if (node.kind === 'vault' && role !== 'setting') {
     diagnostics.push(
       diagnostic(
         'schema/wrong-type',
@@ -362,10 +362,10 @@ function misplacedVaults(
       ),
     );
   } else if (node.kind === 'list') {
-    for (const item of node.items) misplacedVaults(item, key, placeAt(region, '*'), diagnostics);
+    for (const item of node.items) misplacedVaults(item, key, roleAt(role, '*'), diagnostics);
   } else if (node.kind === 'map') {
     for (const entry of node.entries)
-      misplacedVaults(entry.value, entry.key, placeAt(region, entry.key), diagnostics);
+      misplacedVaults(entry.value, entry.key, roleAt(role, entry.key), diagnostics);
   }
   return diagnostics;
 }

@@ -52,7 +52,7 @@ interface NameOptions extends AdviceOptions {
 }
 
 /** Advises "did you mean `intended`?" for the name `actual`. */
-export function meantName(actual: string, intended: string, options: NameOptions = {}): Advice {
+export function suggestName(actual: string, intended: string, options: NameOptions = {}): Advice {
   const { style = asScalar, rivals = [], isCertain = false, suffix = '' } = options;
   return {
     text: didYouMean(intended) + suffix,
@@ -66,7 +66,7 @@ export function meantName(actual: string, intended: string, options: NameOptions
 /** Advises "write `intended`" for the name `actual`. */
 export function writeName(actual: string, intended: string, options: NameOptions = {}): Advice {
   return {
-    ...meantName(actual, intended, options),
+    ...suggestName(actual, intended, options),
     text: `write \`${intended}\`${options.suffix ?? ''}`,
   };
 }
@@ -78,7 +78,7 @@ export function nearestName(
   style?: NameStyle,
 ): Advice | undefined {
   const likely = likelyNames(actual, names);
-  return likely && meantName(actual, likely.name, { ...likely, style });
+  return likely && suggestName(actual, likely.name, { ...likely, style });
 }
 
 /**

@@ -3,14 +3,14 @@
  * are limited, so that a few lines cannot produce a billion nodes.
  */
 import { likelyNames } from '../text/suggest.js';
-import { anyOf, asWord, meantName, quoteValue } from './advice.js';
-import { report, standIn, type Anchor, type Builder, type Range } from './builder.js';
+import { anyOf, asWord, suggestName, quoteValue } from './advice.js';
+import { report, placeholderNode, type Anchor, type Builder, type Range } from './builder.js';
 import type { AliasEvent } from './events.js';
 import type { Node } from './node.js';
 import { spanOf } from '../text/source.js';
 
 /** The maximum nesting depth of maps and lists. */
-export const deepest = 100;
+export const maxDepth = 100;
 
 interface Anchored {
   readonly anchorStart: number;
@@ -62,11 +62,11 @@ export function buildAlias(builder: Builder, event: AliasEvent): Node {
   builder.height = 0;
   if (anchor?.node === undefined) {
     reportUnknown(builder, { start, end }, name, anchor);
-    return standIn(builder, start, end);
+    return placeholderNode(builder, start, end);
   }
-  if (builder.depth + anchor.height > deepest) {
+  if (builder.depth + anchor.height > maxDepth) {
     reportTooDeep(builder, start, end);
-    return standIn(builder, start, end);
+    return placeholderNode(builder, start, end);
   }
   builder.nodes += anchor.nodes;
   builder.expanded += anchor.nodes;
@@ -84,19 +84,19 @@ export function buildAlias(builder: Builder, event: AliasEvent): Node {
       },
     );
   }
-  return standIn(builder, start, end);
+  return placeholderNode(builder, start, end);
 }
 
 /** Reports excessive nesting, once per document. */
 export function reportTooDeep(builder: Builder, start: number, end: number): void {
-  if (builder.tooDeepTold) return;
-  builder.tooDeepTold = true;
+  if (builder.hasReportedDepth) return;
+  builder.hasReportedDepth = true;
   report(
     builder,
     'syntax/too-deep',
     { start, end },
     {
-      message: `values are nested more than ${deepest} levels deep here`,
+      message: `values are nested more than ${maxDepth} levels deep here`,
       help: 'flatten the value',
     },
   );
@@ -127,6 +127,6 @@ function reportUnknown(
     help:
       near === undefined
         ? anyOf('quote the value if it is text', quoteValue(`*${name}`))
-        : meantName(`*${name}`, `*${near.name}`, { style: asWord, isCertain: near.isCertain }),
+        : suggestName(`*${name}`, `*${near.name}`, { style: asWord, isCertain: near.isCertain }),
   });
 }

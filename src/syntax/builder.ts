@@ -40,7 +40,7 @@ export interface Builder {
   readonly budget: number;
   handles: TagHandles;
   /** Index of the next event. */
-  at: number;
+  eventIndex: number;
   /** Offset after the token that was read last. */
   end: number;
   depth: number;
@@ -65,7 +65,7 @@ export interface Builder {
   /** The nesting depth of the most recently built node. */
   height: number;
   usesMarkers: boolean;
-  tooDeepTold: boolean;
+  hasReportedDepth: boolean;
 }
 
 /** Starts a build at the first event. */
@@ -88,7 +88,7 @@ export function newBuilder(
     merges: [],
     budget: Math.max(100_000, 50 * events.length),
     handles: new Map(),
-    at: 0,
+    eventIndex: 0,
     end: 0,
     depth: 0,
     inFlow: false,
@@ -103,7 +103,7 @@ export function newBuilder(
     overBudget: false,
     height: 0,
     usesMarkers: false,
-    tooDeepTold: false,
+    hasReportedDepth: false,
   };
 }
 
@@ -139,14 +139,14 @@ export function tagSpan(
 }
 
 /** Creates a null placeholder for a value whose error has already been reported. */
-export function standIn(builder: Builder, start: number, end: number): Node {
+export function placeholderNode(builder: Builder, start: number, end: number): Node {
   const node: Node = { source: builder.source, start, end, kind: 'null' };
   builder.reported.add(node);
   return node;
 }
 
 /** Shortens text for a message: collapses whitespace and truncates it if it is long. */
-export function shown(text: string): string {
+export function abbreviate(text: string): string {
   const line = text.replace(/\s+/g, ' ');
   return line.length > 60 ? `${line.slice(0, 40)}…` : line;
 }

@@ -3,8 +3,15 @@
  * bounded by the format's depth limit. A duplicate key keeps its first value.
  */
 import { quoteValue } from './advice.js';
-import { buildAlias, deepest, openAnchor, reportTooDeep } from './anchors.js';
-import { report, shown, skipBlanks, standIn, tagSpan, type Builder } from './builder.js';
+import { buildAlias, maxDepth, openAnchor, reportTooDeep } from './anchors.js';
+import {
+  report,
+  abbreviate,
+  skipBlanks,
+  placeholderNode,
+  tagSpan,
+  type Builder,
+} from './builder.js';
 import {
   COLLECTION_STYLE,
   EVENT_ID,
@@ -26,7 +33,7 @@ const maxScannedKeys = 12;
 
 /** Builds the next node, including its children. */
 export function buildNode(builder: Builder): Node {
-  const event = builder.events[builder.at++];
+  const event = builder.events[builder.eventIndex++];
   switch (event?.type) {
     case EVENT_ID.SCALAR:
       return buildScalar(builder, event);
@@ -43,7 +50,7 @@ export function buildNode(builder: Builder): Node {
 }
 
 function buildCollection(builder: Builder, event: MappingEvent | SequenceEvent): Node {
-  if (builder.depth >= deepest) return skipCollection(builder, event);
+  if (builder.depth >= maxDepth) return skipCollection(builder, event);
   const before = builder.nodes++;
   builder.depth++;
   const wasInFlow = builder.inFlow;
@@ -73,7 +80,7 @@ function buildList(builder: Builder, event: SequenceEvent): Node {
     items.push(buildNode(builder));
     if (builder.height > height) height = builder.height;
   }
-  builder.at++;
+  builder.eventIndex++;
   builder.height = height;
   if (flow) builder.end = closingBracket(builder);
   return {
@@ -102,12 +109,12 @@ function buildMap(builder: Builder, event: MappingEvent): Node {
     if (start < 0) start = keyStart;
     builder.indicator = ':';
     checkKeyLayout(builder, event.style === COLLECTION_STYLE.BLOCK);
-    const isAlias = builder.events[builder.at]?.type === EVENT_ID.ALIAS;
+    const isAlias = builder.events[builder.eventIndex]?.type === EVENT_ID.ALIAS;
     const value = keyIsMerge ? buildMerged(builder) : buildNode(builder);
     if (builder.height > height) height = builder.height;
     if (keyIsMerge) {
       const valueText = lastValueText(builder, isAlias, value);
-      merges.push({ source, start: keyStart, end: keyEnd, value, written: valueText });
+      merges.push({ source, start: keyStart, end: keyEnd, value, valueText });
       continue;
     }
     if (key === undefined) continue;
@@ -122,7 +129,7 @@ function buildMap(builder: Builder, event: MappingEvent): Node {
     else if (entries.length === maxScannedKeys)
       table = new Map(entries.map((entry) => [entry.key, entry]));
   }
-  builder.at++;
+  builder.eventIndex++;
   builder.height = height;
   if (braces) builder.end = closingBracket(builder);
   if (template) return templateText(builder, event.start, builder.end);
@@ -163,7 +170,7 @@ function entryOf(entries: readonly Entry[], key: string): Entry | undefined {
 }
 
 function atPop(builder: Builder): boolean {
-  const type = builder.events[builder.at]?.type;
+  const type = builder.events[builder.eventIndex]?.type;
   return type === EVENT_ID.POP || type === undefined;
 }
 
@@ -171,7 +178,7 @@ function atPop(builder: Builder): boolean {
 function hasBraces(builder: Builder, event: MappingEvent): boolean {
   if (event.style !== COLLECTION_STYLE.FLOW || builder.text.charAt(event.start) !== '{')
     return false;
-  const first = builder.events[builder.at];
+  const first = builder.events[builder.eventIndex];
   return first?.type !== EVENT_ID.MAPPING || first.start !== event.start;
 }
 
@@ -196,7 +203,7 @@ function templateText(builder: Builder, start: number, end: number): Node {
     'syntax/key-not-string',
     { start, end },
     {
-      message: `YAML reads \`${shown(value)}\` as a nested map, not as a template`,
+      message: `YAML reads \`${abbreviate(value)}\` as a nested map, not as a template`,
       help: quoteValue(value, { isCertain: true }),
     },
   );
@@ -206,7 +213,7 @@ function templateText(builder: Builder, start: number, end: number): Node {
 }
 
 function reportDuplicate(builder: Builder, first: Entry, start: number, end: number): void {
-  const key = shown(first.key);
+  const key = abbreviate(first.key);
   report(
     builder,
     'syntax/duplicate-key',
@@ -250,12 +257,12 @@ function tagged(builder: Builder, event: MappingEvent | SequenceEvent, node: Nod
  */
 function skipCollection(builder: Builder, event: MappingEvent | SequenceEvent): Node {
   reportTooDeep(builder, event.start, event.start + 1);
-  const node = standIn(builder, event.start, event.start + 1);
+  const node = placeholderNode(builder, event.start, event.start + 1);
   builder.end = event.start + 1;
   builder.height = 0;
   let open = 1;
   for (let nextEvent: Event | undefined; open > 0;) {
-    nextEvent = builder.events[builder.at++];
+    nextEvent = builder.events[builder.eventIndex++];
     if (nextEvent === undefined) break;
     if (nextEvent.type === EVENT_ID.POP) open--;
     else if (nextEvent.type === EVENT_ID.MAPPING || nextEvent.type === EVENT_ID.SEQUENCE) open++;

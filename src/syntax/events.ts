@@ -34,7 +34,7 @@ export interface Refusal {
  * The parsers' recursion limit. It exceeds the format's own limit, so that the tree builder can
  * report the exact location, but is far too low to overflow the stack.
  */
-export const parserDepth = 250;
+export const maxParserDepth = 250;
 
 /** The `reason` when `maxParserDepth` is exceeded. */
 export const tooDeep = 'nesting exceeds the limit';
@@ -42,7 +42,7 @@ export const tooDeep = 'nesting exceeds the limit';
 /** Parses YAML into events, or returns the parse error. */
 export function readEvents(text: string): readonly Event[] | Refusal {
   try {
-    return parseEvents(text, { maxDepth: parserDepth });
+    return parseEvents(text, { maxDepth: maxParserDepth });
   } catch (error) {
     if (!(error instanceof YAMLException)) return { reason: String(error), offset: 0 };
     const reason = error.reason.startsWith('nesting exceeded') ? tooDeep : error.reason;

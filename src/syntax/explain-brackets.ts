@@ -1,8 +1,8 @@
 /** Explains parse errors caused by unclosed, mismatched or stray brackets. */
-import type { Explanation, Refused } from './refused.js';
+import type { Explanation, ErrorContext } from './error-context.js';
 
 /** Explains an unmatched bracket. */
-export function explainBracket({ text, refusal, layout }: Refused): Explanation | undefined {
+export function explainBracket({ text, refusal, layout }: ErrorContext): Explanation | undefined {
   const { mismatch, openBracket, strayBracket } = layout;
   if (
     !/flow collection|deficient indentation|mapping entry|document separator|multiline key|node content/.test(

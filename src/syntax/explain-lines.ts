@@ -5,13 +5,13 @@ import { importHelp } from '../text/own-command.js';
 import type { Source } from '../text/source.js';
 import { quoteValue } from './advice.js';
 import { withoutComment } from './explain-values.js';
-import type { Explanation, Refused } from './refused.js';
+import type { Explanation, ErrorContext } from './error-context.js';
 import { readLine } from './scan/lines.js';
 
 const structureError = /mapping entry|sequence entry|document separator|multiline key|mapping key/;
 
 /** Explains a Git conflict marker. No valid inventory line starts like one. */
-export function explainConflictMarker({ text }: Refused): Explanation | undefined {
+export function explainConflictMarker({ text }: ErrorContext): Explanation | undefined {
   const marker = /^(?:<{7}(?= )|\|{7}(?= )|={7}(?=\r?$)|>{7}(?= ))/m.exec(text);
   if (marker === null) return undefined;
   const [sign] = marker;
@@ -24,7 +24,7 @@ export function explainConflictMarker({ text }: Refused): Explanation | undefine
 }
 
 /** Explains a leading `[web]`, which indicates an Ansible INI inventory. */
-export function explainIni({ text }: Refused, source: Source): Explanation | undefined {
+export function explainIni({ text }: ErrorContext, source: Source): Explanation | undefined {
   const section = /^(?:\s*(?:[#;].*)?\r?\n)*(\[[\w.:-]+\])[ \t]*\r?\n[ \t]*[^\s,\]}]/.exec(text);
   if (section?.[1] === undefined) return undefined;
   const start = section[0].indexOf(section[1]);
@@ -43,7 +43,7 @@ export function explainListItem({
   lineStart,
   lineEnd,
   contentStart,
-}: Refused): Explanation | undefined {
+}: ErrorContext): Explanation | undefined {
   if (
     !structureError.test(refusal.reason) ||
     !/^-(?:\s|$)/.test(text.slice(refusal.offset, refusal.offset + 2))
@@ -68,8 +68,8 @@ export function explainListItem({
 }
 
 /** Explains `a: b: c`, or a key indented under a key that already has a value. */
-export function explainColon(refused: Refused): Explanation | undefined {
-  const { text, refusal, lineStart, lineEnd, contentStart } = refused;
+export function explainColon(context: ErrorContext): Explanation | undefined {
+  const { text, refusal, lineStart, lineEnd, contentStart } = context;
   if (!structureError.test(refusal.reason) || text.charAt(refusal.offset) !== ':') return undefined;
   const line = text.slice(lineStart, lineEnd);
   const { key, value: valueColumn } = readLine(text, lineStart);
@@ -106,8 +106,8 @@ export function explainColon(refused: Refused): Explanation | undefined {
 }
 
 /** Explains a missing colon, or an alias used as a key whose name swallows the colon. */
-export function explainKeyLine(refused: Refused): Explanation | undefined {
-  const { text, refusal, lineStart, lineEnd } = refused;
+export function explainKeyLine(context: ErrorContext): Explanation | undefined {
+  const { text, refusal, lineStart, lineEnd } = context;
   if (!structureError.test(refusal.reason)) return undefined;
   const alias = /^\s*(?:- +)*(\*[^\s:]+:)(?:\s|$)/.exec(text.slice(lineStart, lineEnd));
   if (alias?.[1] !== undefined) {
@@ -119,7 +119,7 @@ export function explainKeyLine(refused: Refused): Explanation | undefined {
       help: `put a space before the colon: \`${alias[1].slice(0, -1)} :\``,
     };
   }
-  const start = lineWithoutColon(refused);
+  const start = lineWithoutColon(context);
   if (start === undefined) return undefined;
   const line = withoutComment(text.slice(start).split(/[\r\n]/, 1)[0] ?? '');
   const help = /^[\w.-]+:\S/.test(line)
@@ -135,27 +135,27 @@ export function explainKeyLine(refused: Refused): Explanation | undefined {
 function lineWithoutColon({
   text,
   refusal,
-  second,
+  yamlRefusal,
   lineStart,
   lineEnd,
   contentStart,
-}: Refused): number | undefined {
+}: ErrorContext): number | undefined {
   const isMultilineKey =
-    second?.code === 'MULTILINE_IMPLICIT_KEY' ||
-    second?.reason.startsWith('Implicit map keys') === true;
-  if (isMultilineKey && second.offset <= refusal.offset) return second.offset;
+    yamlRefusal?.code === 'MULTILINE_IMPLICIT_KEY' ||
+    yamlRefusal?.reason.startsWith('Implicit map keys') === true;
+  if (isMultilineKey && yamlRefusal.offset <= refusal.offset) return yamlRefusal.offset;
   if (!/multiline key|':' after a mapping key/.test(refusal.reason)) return undefined;
   const atColon = text.charAt(refusal.offset) === ':';
   return !atColon && contentStart < lineEnd ? contentStart : previousLine(text, lineStart);
 }
 
 /** The fallback for any other misaligned line or trailing text. */
-export function explainPlace({
+export function explainMisalignment({
   text,
   refusal,
   lineEnd,
   contentStart,
-}: Refused): Explanation | undefined {
+}: ErrorContext): Explanation | undefined {
   if (!structureError.test(refusal.reason)) return undefined;
   const start = Math.max(contentStart, refusal.offset);
   const rest = withoutComment(text.slice(start, lineEnd));

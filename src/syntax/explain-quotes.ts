@@ -7,11 +7,11 @@ import { quoteAround } from './flow-layout.js';
 import { endOfLine, isDocumentMarker } from './scan/characters.js';
 import { readLine } from './scan/lines.js';
 import { quotedEnd } from './scan/scalars.js';
-import type { Explanation, Refused } from './refused.js';
+import type { Explanation, ErrorContext } from './error-context.js';
 
 /** Explains a quoted string that is never closed, or whose next line is not indented. */
-export function explainQuote(refused: Refused): Explanation | undefined {
-  const { text, refusal, layout, lineStart, lineEnd, contentStart } = refused;
+export function explainQuote(context: ErrorContext): Explanation | undefined {
+  const { text, refusal, layout, lineStart, lineEnd, contentStart } = context;
   if (!/deficient indentation|quoted scalar|escape/.test(refusal.reason)) return undefined;
   const start = quoteAround(text, refusal.offset);
   if (start < 0) return undefined;
@@ -38,7 +38,7 @@ export function explainQuote(refused: Refused): Explanation | undefined {
 }
 
 /** Explains an invalid escape in double quotes. */
-export function explainEscape({ text, refusal }: Refused): Explanation | undefined {
+export function explainEscape({ text, refusal }: ErrorContext): Explanation | undefined {
   if (
     refusal.reason !== 'unknown escape sequence' &&
     refusal.reason !== 'expected hexadecimal character'
@@ -55,12 +55,12 @@ export function explainEscape({ text, refusal }: Refused): Explanation | undefin
 }
 
 /** Text after a closing quote, as in `"{{ x }}"/y` or `'it's'`. */
-export function explainTextBehindQuote({
+export function explainTextAfterQuote({
   text,
   refusal,
   lineStart,
   lineEnd,
-}: Refused): Explanation | undefined {
+}: ErrorContext): Explanation | undefined {
   const before = text.slice(lineStart, refusal.offset).trimEnd();
   const quote = before.slice(-1);
   if ((quote !== '"' && quote !== "'") || quoteAround(text, lineStart + before.length - 1) < 0)

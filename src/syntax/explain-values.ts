@@ -3,7 +3,7 @@
  * directives.
  */
 import { quoteValue } from './advice.js';
-import type { Explanation, Refused } from './refused.js';
+import type { Explanation, ErrorContext } from './error-context.js';
 
 /** Rules examine at most this much of a line, so that huge lines stay cheap. */
 const maxScanLength = 400;
@@ -12,15 +12,15 @@ const maxScanLength = 400;
 export function explainTab({
   text,
   refusal,
-  second,
+  yamlRefusal,
   lineStart,
   contentStart,
-}: Refused): Explanation | undefined {
-  if (!refusal.reason.startsWith('tab characters') && second?.code !== 'TAB_AS_INDENT')
+}: ErrorContext): Explanation | undefined {
+  if (!refusal.reason.startsWith('tab characters') && yamlRefusal?.code !== 'TAB_AS_INDENT')
     return undefined;
   const from = refusal.reason.startsWith('tab characters')
     ? refusal.offset
-    : (second?.offset ?? lineStart);
+    : (yamlRefusal?.offset ?? lineStart);
   const tab = text.indexOf('\t', Math.min(lineStart, from));
   if (tab < 0 || tab >= Math.max(contentStart, from + 1)) return undefined;
   const length = /^\t+/.exec(text.slice(tab))?.[0].length ?? 1;
@@ -33,11 +33,11 @@ export function explainTab({
 }
 
 /** `{{ … }}` or `{% … %}` without quotes, as the value of a key, an item of a list, or inside brackets. */
-export function explainTemplate(refused: Refused): Explanation | undefined {
-  const { text, refusal, lineStart } = refused;
+export function explainTemplate(context: ErrorContext): Explanation | undefined {
+  const { text, refusal, lineStart } = context;
   const previousStart = text.lastIndexOf('\n', lineStart - 2) + 1;
   return (
-    templateIn(text, lineStart, refused.lineEnd, refusal.offset) ??
+    templateIn(text, lineStart, context.lineEnd, refusal.offset) ??
     templateIn(text, previousStart, lineStart, refusal.offset)
   );
 }
@@ -82,12 +82,12 @@ function isWholeTemplate(value: string): boolean {
 export function explainForbiddenStart({
   text,
   refusal,
-  second,
+  yamlRefusal,
   lineEnd,
-}: Refused): Explanation | undefined {
+}: ErrorContext): Explanation | undefined {
   const offset =
-    second?.code === 'BAD_SCALAR_START' && second.offset > refusal.offset
-      ? second.offset
+    yamlRefusal?.code === 'BAD_SCALAR_START' && yamlRefusal.offset > refusal.offset
+      ? yamlRefusal.offset
       : refusal.offset;
   const first = text.charAt(offset);
   if (refusal.reason.startsWith('name of an a')) {
@@ -117,11 +117,15 @@ export function explainForbiddenStart({
 }
 
 /** Explains an invalid `%` directive or an unknown YAML version. */
-export function explainDirective({ text, refusal, second }: Refused): Explanation | undefined {
+export function explainDirective({
+  text,
+  refusal,
+  yamlRefusal,
+}: ErrorContext): Explanation | undefined {
   if (!/directive|YAML version/.test(refusal.reason)) return undefined;
   const start =
-    second?.code === 'BAD_DIRECTIVE'
-      ? text.lastIndexOf('%', second.offset)
+    yamlRefusal?.code === 'BAD_DIRECTIVE'
+      ? text.lastIndexOf('%', yamlRefusal.offset)
       : text.lastIndexOf('\n%', refusal.offset) + 1;
   const line = withoutComment(text.slice(Math.max(start, 0)).split(/[\r\n]/, 1)[0] ?? '');
   const span = { start: Math.max(start, 0), end: Math.max(start, 0) + line.length };
@@ -169,7 +173,7 @@ const rewordings: readonly (readonly [RegExp, string, string])[] = [
  * Explains a missing comma in brackets. If the parser stopped at a colon, points at the key before
  * it.
  */
-export function explainComma({ text, refusal }: Refused): Explanation | undefined {
+export function explainComma({ text, refusal }: ErrorContext): Explanation | undefined {
   if (!refusal.reason.startsWith('missed comma')) return undefined;
   const key =
     text.charAt(refusal.offset) === ':'
@@ -186,7 +190,7 @@ export function explainComma({ text, refusal }: Refused): Explanation | undefine
 }
 
 /** Cases that js-yaml identifies precisely enough for a message of our own. */
-export function explainWords({ refusal }: Refused): Explanation | undefined {
+export function rewordParserError({ refusal }: ErrorContext): Explanation | undefined {
   for (const [pattern, message, help] of rewordings) {
     if (pattern.test(refusal.reason))
       return { start: refusal.offset, end: refusal.offset + 1, message, help };

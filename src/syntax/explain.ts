@@ -13,21 +13,21 @@ import {
   explainIni,
   explainKeyLine,
   explainListItem,
-  explainPlace,
+  explainMisalignment,
 } from './explain-lines.js';
-import { explainEscape, explainQuote, explainTextBehindQuote } from './explain-quotes.js';
+import { explainEscape, explainQuote, explainTextAfterQuote } from './explain-quotes.js';
 import {
   explainComma,
   explainDirective,
   explainForbiddenStart,
   explainTab,
   explainTemplate,
-  explainWords,
+  rewordParserError,
 } from './explain-values.js';
 import { explainOddBlank } from './odd-blanks.js';
-import type { Explanation, Refused } from './refused.js';
+import type { Explanation, ErrorContext } from './error-context.js';
 
-type Rule = (refused: Refused, source: Source) => Explanation | undefined;
+type Rule = (context: ErrorContext, source: Source) => Explanation | undefined;
 
 const rules: readonly Rule[] = [
   explainConflictMarker,
@@ -42,16 +42,16 @@ const rules: readonly Rule[] = [
   explainBracket,
   explainComma,
   explainListItem,
-  explainTextBehindQuote,
+  explainTextAfterQuote,
   explainColon,
   explainKeyLine,
-  explainWords,
-  explainPlace,
+  rewordParserError,
+  explainMisalignment,
 ];
 
 /** Returns the diagnostic for a document that failed to parse. */
-export function explainRefusal(source: Source, refused: Refused): Diagnostic {
-  const { refusal, text } = refused;
+export function explainRefusal(source: Source, context: ErrorContext): Diagnostic {
+  const { refusal, text } = context;
   if (refusal.reason === tooDeep) {
     return diagnostic(
       'syntax/too-deep',
@@ -63,7 +63,7 @@ export function explainRefusal(source: Source, refused: Refused): Diagnostic {
     );
   }
   for (const rule of rules) {
-    const explanation = rule(refused, source);
+    const explanation = rule(context, source);
     if (explanation !== undefined) return toDiagnostic(source, text, explanation);
   }
   const reason =

@@ -10,10 +10,10 @@ import { isRefusal, readEvents, tooDeep, type Event, type Refusal } from './even
 import { explainRefusal } from './explain.js';
 import { unfoldFlow } from './flow-layout.js';
 import { loadYaml } from './lazy-yaml.js';
-import { nothing, type Document } from './node.js';
+import { failedDocument, type Document } from './node.js';
 import { buildDocument } from './tree.js';
 import { isYamlRefusal, readYamlEvents } from './yaml-events.js';
-import { refusedAt } from './refused.js';
+import { errorContextOf } from './error-context.js';
 
 /** Longer input is not passed to `yaml`, which would take seconds and a lot of memory. */
 const maxYamlLength = 512 * 1024;
@@ -24,13 +24,18 @@ export function readText(source: Source, text: string): Outcome<Document> {
   if (!isRefusal(events)) return buildDocument(source, text, events);
   // Unfolding does not reduce the nesting depth.
   if (events.reason === tooDeep)
-    return nothing(source, [explainRefusal(source, refusedAt(text, events, unfoldFlow('')))]);
+    return failedDocument(source, [
+      explainRefusal(source, errorContextOf(text, events, unfoldFlow(''))),
+    ]);
   const layout = unfoldFlow(text);
   const unfolded = layout.text === text ? events : readEvents(layout.text);
   if (!isRefusal(unfolded)) return buildDocument(source, text, unfolded, true);
-  const second = shouldTryYaml(text, unfolded) ? readYamlEvents(text, loadYaml()) : undefined;
-  if (second !== undefined && !isYamlRefusal(second)) return buildDocument(source, text, second);
-  return nothing(source, [explainRefusal(source, refusedAt(text, unfolded, layout, second))]);
+  const yamlRefusal = shouldTryYaml(text, unfolded) ? readYamlEvents(text, loadYaml()) : undefined;
+  if (yamlRefusal !== undefined && !isYamlRefusal(yamlRefusal))
+    return buildDocument(source, text, yamlRefusal);
+  return failedDocument(source, [
+    explainRefusal(source, errorContextOf(text, unfolded, layout, yamlRefusal)),
+  ]);
 }
 
 /** Parses YAML into events, even if a flow collection closes in the same column as its key. */

@@ -65,14 +65,14 @@ interface JsonReader {
   readonly source: Source;
   readonly dialect: Dialect;
   /** If set, every node gets this span, and identical strings and numbers share one node. */
-  readonly place: Span | undefined;
+  readonly sharedSpan: Span | undefined;
   readonly leaves: Map<string, Node>;
-  at: number;
+  offset: number;
 }
 
 /** Parses strict JSON. */
 export function readJson(source: Source): JsonRead {
-  return read({ source, dialect: strict, place: undefined, leaves: new Map(), at: 0 });
+  return read({ source, dialect: strict, sharedSpan: undefined, leaves: new Map(), offset: 0 });
 }
 
 /**
@@ -83,9 +83,9 @@ export function readPythonJson(source: Source, span: Span): JsonRead {
   return read({
     source,
     dialect: python,
-    place: span,
+    sharedSpan: span,
     leaves: new Map(),
-    at: source.text.startsWith('\uFEFF') ? 1 : 0,
+    offset: source.text.startsWith('\uFEFF') ? 1 : 0,
   });
 }
 
@@ -94,8 +94,8 @@ function read(reader: JsonReader): JsonRead {
   try {
     const root = readValue(reader, 0);
     skipBlanks(reader);
-    if (reader.at < source.text.length)
-      throw new Fault('unexpected text after the value', reader.at);
+    if (reader.offset < source.text.length)
+      throw new Fault('unexpected text after the value', reader.offset);
     return { root };
   } catch (error) {
     if (!(error instanceof Fault)) throw error;
@@ -115,8 +115,8 @@ function readValue(reader: JsonReader, depth: number): Node {
   skipBlanks(reader);
   const { maxDepth } = reader.dialect;
   if (depth > maxDepth)
-    throw new Fault(`values are nested more than ${maxDepth} levels deep`, reader.at);
-  switch (reader.source.text[reader.at]) {
+    throw new Fault(`values are nested more than ${maxDepth} levels deep`, reader.offset);
+  switch (reader.source.text[reader.offset]) {
     case '{':
       return readMap(reader, depth);
     case '[':
@@ -129,7 +129,7 @@ function readValue(reader: JsonReader, depth: number): Node {
 }
 
 function readString(reader: JsonReader): Node {
-  const start = reader.at;
+  const start = reader.offset;
   const text = quotedAt(reader);
   return leaf(reader, text, () => ({
     kind: 'string',
@@ -139,10 +139,10 @@ function readString(reader: JsonReader): Node {
 }
 
 function readWord(reader: JsonReader): Node | undefined {
-  const start = reader.at;
+  const start = reader.offset;
   for (const [word, value] of reader.dialect.words) {
     if (!reader.source.text.startsWith(word, start)) continue;
-    reader.at += word.length;
+    reader.offset += word.length;
     const span = spanFrom(reader, start);
     if (typeof value === 'number') return { kind: 'float', value, ...span };
     return value === null ? { kind: 'null', ...span } : { kind: 'bool', value, ...span };
@@ -151,7 +151,7 @@ function readWord(reader: JsonReader): Node | undefined {
 }
 
 function readNumber(reader: JsonReader): Node {
-  const start = reader.at;
+  const start = reader.offset;
   numeral.lastIndex = start;
   const match = numeral.exec(reader.source.text);
   if (match === null)
@@ -160,7 +160,7 @@ function readNumber(reader: JsonReader): Node {
       start,
     );
   const [text, fraction, exponent] = match;
-  reader.at += text.length;
+  reader.offset += text.length;
   return leaf(reader, text, () => {
     const span = spanFrom(reader, start);
     if (fraction === undefined && exponent === undefined) {
@@ -177,20 +177,20 @@ function readNumber(reader: JsonReader): Node {
 
 /** Creates a string or number node, or reuses an identical one if spans are not tracked. */
 function leaf(reader: JsonReader, text: string, make: () => Node): Node {
-  if (reader.place === undefined) return make();
+  if (reader.sharedSpan === undefined) return make();
   return memo(reader.leaves, text, make);
 }
 
 function quotedAt(reader: JsonReader): string {
   const { quoted } = reader.dialect;
-  quoted.lastIndex = reader.at;
+  quoted.lastIndex = reader.offset;
   const quotedText = quoted.exec(reader.source.text)?.[0];
   if (quotedText === undefined)
     throw new Fault(
       'the string is not closed, or contains a character that JSON does not allow',
-      reader.at,
+      reader.offset,
     );
-  reader.at += quotedText.length;
+  reader.offset += quotedText.length;
   return quotedText;
 }
 
@@ -202,26 +202,26 @@ function unquoted(reader: JsonReader, quoted: string, start: number): string {
 }
 
 function readList(reader: JsonReader, depth: number): Node {
-  const start = reader.at++;
+  const start = reader.offset++;
   const items: Node[] = [];
   while (!closes(reader, ']', items.length)) items.push(readValue(reader, depth + 1));
   return { kind: 'list', items, ...spanFrom(reader, start) };
 }
 
 function readMap(reader: JsonReader, depth: number): Node {
-  const start = reader.at++;
+  const start = reader.offset++;
   const entries = new Map<string, Entry>();
   for (let count = 0; !closes(reader, '}', count); count++) {
     skipBlanks(reader);
-    const from = reader.at;
+    const from = reader.offset;
     if (reader.source.text[from] !== '"') throw new Fault('expected a key in double quotes', from);
     const key = unquoted(reader, quotedAt(reader), from);
     const span = spanFrom(reader, from);
     if (entries.has(key) && !reader.dialect.lenient)
       throw new Fault(`the key \`${key}\` is set twice in one map`, from);
     skipBlanks(reader);
-    if (reader.source.text[reader.at] !== ':') throw new Fault('expected `:`', reader.at);
-    reader.at++;
+    if (reader.source.text[reader.offset] !== ':') throw new Fault('expected `:`', reader.offset);
+    reader.offset++;
     entries.set(key, { key, value: readValue(reader, depth + 1), ...span });
   }
   const map: MapNode = { kind: 'map', entries: [...entries.values()], ...spanFrom(reader, start) };
@@ -234,21 +234,21 @@ function readMap(reader: JsonReader, depth: number): Node {
  */
 function closes(reader: JsonReader, close: string, count: number): boolean {
   skipBlanks(reader);
-  const character = reader.source.text[reader.at];
+  const character = reader.source.text[reader.offset];
   if (character === close) {
-    reader.at++;
+    reader.offset++;
     return true;
   }
   if (count === 0) return false;
   if (character !== ',')
     throw new Fault(
       character === undefined ? 'unexpected end of file' : `expected \`,\` or \`${close}\``,
-      reader.at,
+      reader.offset,
     );
-  reader.at++;
+  reader.offset++;
   skipBlanks(reader);
-  if (reader.source.text[reader.at] === close)
-    throw new Fault('expected a value after `,`', reader.at);
+  if (reader.source.text[reader.offset] === close)
+    throw new Fault('expected a value after `,`', reader.offset);
   return false;
 }
 
@@ -267,12 +267,12 @@ function markedValue({ entries, source, start, end }: MapNode): Node | undefined
 
 function skipBlanks(reader: JsonReader): void {
   for (;;) {
-    const code = reader.source.text.charCodeAt(reader.at);
+    const code = reader.source.text.charCodeAt(reader.offset);
     if (code !== 32 && code !== 10 && code !== 13 && code !== 9) return;
-    reader.at++;
+    reader.offset++;
   }
 }
 
-function spanFrom({ source, place, at }: JsonReader, start: number): Span {
-  return place ?? { source, start, end: at };
+function spanFrom({ source, sharedSpan, offset }: JsonReader, start: number): Span {
+  return sharedSpan ?? { source, start, end: offset };
 }

@@ -6,7 +6,7 @@
 import type { Help } from '../diagnostics/suggestion.js';
 import { quoteValue } from './advice.js';
 import { buildAlias } from './anchors.js';
-import { report, shown, skipBlanks, type Builder } from './builder.js';
+import { report, abbreviate, skipBlanks, type Builder } from './builder.js';
 import { COLLECTION_STYLE, EVENT_ID, SCALAR_STYLE, type ScalarEvent } from './events.js';
 import type { Node } from './node.js';
 import { plainType } from './plain-scalars.js';
@@ -25,16 +25,16 @@ export function readKey(
   brace: number,
   buildNode: (builder: Builder) => Node,
 ): boolean {
-  const event = builder.events[builder.at];
+  const event = builder.events[builder.eventIndex];
   builder.keyIsMerge = false;
   builder.keyIsFolded = false;
   switch (event?.type) {
     case EVENT_ID.SCALAR:
-      builder.at++;
+      builder.eventIndex++;
       readScalarKey(builder, event);
       return false;
     case EVENT_ID.ALIAS:
-      builder.at++;
+      builder.eventIndex++;
       noteKey(builder, event.anchorStart - 1, event.anchorEnd, buildAlias(builder, event));
       return false;
     case EVENT_ID.MAPPING:
@@ -126,7 +126,7 @@ function checkKeyStart(builder: Builder): void {
  */
 export function checkKeyLayout(builder: Builder, isBlock: boolean): void {
   const { text, end } = builder;
-  const value = builder.events[builder.at];
+  const value = builder.events[builder.eventIndex];
   if (isBlock) checkKeyStart(builder);
   if (
     builder.keyIsFolded &&
@@ -191,7 +191,7 @@ function noteKey(builder: Builder, start: number, end: number, node: Node): void
     'syntax/key-not-string',
     { start, end },
     {
-      message: describe(node, shown(builder.text.slice(start, end))),
+      message: describe(node, abbreviate(builder.text.slice(start, end))),
       help: text === '' ? 'write a key before the colon' : adviceFor(node, text),
     },
   );
@@ -246,7 +246,7 @@ function readCollectionKey(
   brace: number,
   buildNode: (builder: Builder) => Node,
 ): boolean {
-  const event = builder.events[builder.at];
+  const event = builder.events[builder.eventIndex];
   const diagnosticCount = builder.diagnostics.length;
   const node = buildNode(builder);
   builder.diagnostics.length = diagnosticCount;

@@ -11,7 +11,7 @@ import type { Entry, Node } from './node.js';
 /** A `<<` entry: the key's span, the value and the value's source text. */
 export interface Merge extends Span {
   readonly value: Node;
-  readonly written: string;
+  readonly valueText: string;
 }
 
 /** The entries of a map with `merges` expanded into them. Reports what cannot be merged. */
@@ -42,7 +42,7 @@ export function mergedEntries(
 
 /** Reports each repeated `<<`, and suggests a single list that gives the same values in Ansible. */
 function reportRepeatedMerge(builder: Builder, first: Merge, otherMerges: readonly Merge[]): void {
-  const maps = [first, ...otherMerges].toReversed().map(({ written }) => mapsIn(written));
+  const maps = [first, ...otherMerges].toReversed().map(({ valueText }) => mapsIn(valueText));
   const list = maps.every((texts) => texts !== undefined) ? new Set(maps.flat()) : undefined;
   const help =
     list === undefined
@@ -63,12 +63,12 @@ function reportRepeatedMerge(builder: Builder, first: Merge, otherMerges: readon
 const maxQuotedLength = 60;
 
 /** Returns the source text of the merged maps, if they are aliases or fit on one short line. */
-function mapsIn(written: string): readonly string[] | undefined {
+function mapsIn(valueText: string): readonly string[] | undefined {
   const alias = /\*[^\s,[\]{}]+/g;
-  if (/^[\s,[\]-]*$/.test(written.replace(alias, ''))) return written.match(alias) ?? [];
-  if (written.length > maxQuotedLength || /[\r\n]/.test(written)) return undefined;
-  const inner = /^\[\s*(.+?)[\s,]*\]$/.exec(written)?.[1];
-  return inner === undefined && !written.startsWith('{') ? undefined : [inner ?? written];
+  if (/^[\s,[\]-]*$/.test(valueText.replace(alias, ''))) return valueText.match(alias) ?? [];
+  if (valueText.length > maxQuotedLength || /[\r\n]/.test(valueText)) return undefined;
+  const inner = /^\[\s*(.+?)[\s,]*\]$/.exec(valueText)?.[1];
+  return inner === undefined && !valueText.startsWith('{') ? undefined : [inner ?? valueText];
 }
 
 /** The maps that a merge key names, in source order. */

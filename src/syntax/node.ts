@@ -207,6 +207,9 @@ export function markerOf(node: Node): `!${Marker}` | '!unset' | undefined {
 }
 
 /** Returns the outcome of a failed parse. */
-export function nothing(source: Source, diagnostics: readonly Diagnostic[]): Outcome<Document> {
+export function failedDocument(
+  source: Source,
+  diagnostics: readonly Diagnostic[],
+): Outcome<Document> {
   return { value: { source, root: undefined, usesMarkers: false }, diagnostics };
 }

@@ -9,7 +9,7 @@ import type { Span } from '../text/source.js';
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { writeText } from './advice.js';
 import type { Document, Entry, Node } from './node.js';
-import type { Explanation, Refused } from './refused.js';
+import type { Explanation, ErrorContext } from './error-context.js';
 import { isPlain } from './source-text.js';
 
 const names: ReadonlyMap<number, string> = new Map([
@@ -195,7 +195,11 @@ function nameOf(blanks: string): string {
  * Explains a parse error caused by a space-like character on the failing line or the lines directly
  * above it.
  */
-export function explainOddBlank({ text, refusal, lineStart }: Refused): Explanation | undefined {
+export function explainOddBlank({
+  text,
+  refusal,
+  lineStart,
+}: ErrorContext): Explanation | undefined {
   const blankMatch = new RegExp(`^${odd}+`).exec(text.slice(refusal.offset, refusal.offset + 20));
   let earliest: Explanation | undefined;
   for (let start = lineStart; ; start = startOfPreviousLine(text, start)) {

@@ -7,7 +7,7 @@ import type { Outcome } from '../diagnostics/diagnostic.js';
 import type { Source } from '../text/source.js';
 import { runSteps, type Steps } from '../text/steps.js';
 import { readText } from './full-parse.js';
-import { nothing, type Document, type MapNode } from './node.js';
+import { failedDocument, type Document, type MapNode } from './node.js';
 import { parseParts } from './parse-parts.js';
 import { blankComment, readBraces, readSections, type ParsedSection } from './quick-read.js';
 import {
@@ -50,11 +50,11 @@ function isLarge({ text }: Source): boolean {
 /** Rejects a source that is encrypted or contains control characters. */
 function refuseCharacters(source: Source): Outcome<Document> | undefined {
   const vault = findWholeFileVault(source);
-  if (vault !== undefined) return nothing(source, [vault]);
+  if (vault !== undefined) return failedDocument(source, [vault]);
   const control = findControlCharacters(source);
   if (control === undefined) return undefined;
   const { diagnostics } = readText(source, withoutControlCharacters(source.text));
-  return nothing(source, [
+  return failedDocument(source, [
     control,
     ...diagnostics.filter((diagnostic) => diagnostic.code !== 'syntax/invalid'),
   ]);

@@ -5,11 +5,11 @@
  */
 import type { Entry, Node } from './node.js';
 import {
-  deepest,
+  maxDepth,
   noResult,
   isRepeated,
   keysOf,
-  knownString,
+  internString,
   readKey,
   readPlain,
   readQuoted,
@@ -34,7 +34,7 @@ const plain =
  */
 export function readInline(reader: Reader, indent: number): Node | undefined {
   reader.indent = indent;
-  switch (reader.text.charCodeAt(reader.at)) {
+  switch (reader.text.charCodeAt(reader.offset)) {
     case 91:
       return readList(reader);
     case 123:
@@ -48,45 +48,52 @@ export function readInline(reader: Reader, indent: number): Node | undefined {
 }
 
 function readList(reader: Reader): Node | undefined {
-  if (++reader.depth > deepest) return noResult;
-  const { source, text, at: start } = reader;
+  if (++reader.depth > maxDepth) return noResult;
+  const { source, text, offset: start } = reader;
   const words = readWords(reader);
   if (words !== undefined) {
     reader.depth--;
-    return wordList(source, start, reader.at, words);
+    return wordList(source, start, reader.offset, words);
   }
   const items: Node[] = [];
-  reader.at = start + 1;
+  reader.offset = start + 1;
   if (!passBlanks(reader)) return noResult;
-  while (text.charCodeAt(reader.at) !== 93) {
+  while (text.charCodeAt(reader.offset) !== 93) {
     const item = readValue(reader);
     if (item === undefined || !passSeparator(reader, 93)) return noResult;
     items.push(item);
   }
   reader.depth--;
-  return { source, start, end: ++reader.at, kind: 'list', items: items.slice(), marker: undefined };
+  return {
+    source,
+    start,
+    end: ++reader.offset,
+    kind: 'list',
+    items: items.slice(),
+    marker: undefined,
+  };
 }
 
 /** Reads a one-line list of plain words. Does not advance if the list contains anything else. */
 function readWords(reader: Reader): readonly string[] | undefined {
-  const { text, at: start, lastWords } = reader;
-  if (lastWords !== undefined && text.startsWith(lastWords.written, start)) {
-    reader.at = start + lastWords.written.length;
+  const { text, offset: start, lastWords } = reader;
+  if (lastWords !== undefined && text.startsWith(lastWords.rawText, start)) {
+    reader.offset = start + lastWords.rawText.length;
     return lastWords.words;
   }
   const words: string[] = [];
   for (let offset = skipSpaces(text, start + 1); ; offset = skipSpaces(text, offset + 1)) {
     word.lastIndex = offset;
     if (!word.test(text)) return undefined;
-    const item = knownString(reader, text.slice(offset, word.lastIndex));
+    const item = internString(reader, text.slice(offset, word.lastIndex));
     if (item === undefined) return undefined;
     words.push(item);
     offset = word.lastIndex;
     const stop = text.charCodeAt(offset);
     if (stop === 93) {
-      reader.at = offset + 1;
+      reader.offset = offset + 1;
       const compactWords = words.slice();
-      reader.lastWords = { written: text.slice(start, reader.at), words: compactWords };
+      reader.lastWords = { rawText: text.slice(start, reader.offset), words: compactWords };
       return compactWords;
     }
     if (stop !== 44) return undefined;
@@ -95,15 +102,15 @@ function readWords(reader: Reader): readonly string[] | undefined {
 
 /** Reads the flow map at the current offset. */
 export function readFlowMap(reader: Reader): Node | undefined {
-  if (++reader.depth > deepest) return noResult;
-  const { source, text, at: start } = reader;
+  if (++reader.depth > maxDepth) return noResult;
+  const { source, text, offset: start } = reader;
   const entries: Entry[] = [];
   let previousEntries = reader.lastFlow;
   let names: Set<string> | undefined;
-  reader.at = start + 1;
+  reader.offset = start + 1;
   if (!passBlanks(reader)) return noResult;
-  while (text.charCodeAt(reader.at) !== 125) {
-    const keyStart = reader.at;
+  while (text.charCodeAt(reader.offset) !== 125) {
+    const keyStart = reader.offset;
     let name = readSameKey(reader, previousEntries?.[entries.length]);
     if (name === undefined) {
       previousEntries = undefined;
@@ -111,8 +118,8 @@ export function readFlowMap(reader: Reader): Node | undefined {
       if (name === undefined || isRepeated(entries, (names = keysOf(entries, names)), name))
         return noResult;
     }
-    const keyEnd = reader.at;
-    reader.at = keyEnd + 1;
+    const keyEnd = reader.offset;
+    reader.offset = keyEnd + 1;
     if (!passBlanks(reader)) return noResult;
     const value = readValue(reader);
     if (value === undefined || !passSeparator(reader, 125)) return noResult;
@@ -126,7 +133,7 @@ export function readFlowMap(reader: Reader): Node | undefined {
   return {
     source,
     start,
-    end: ++reader.at,
+    end: ++reader.offset,
     kind: 'map',
     entries: compactEntries,
     marker: undefined,
@@ -134,35 +141,35 @@ export function readFlowMap(reader: Reader): Node | undefined {
 }
 
 function readValue(reader: Reader): Node | undefined {
-  const { source, text, at: start } = reader;
+  const { source, text, offset: start } = reader;
   const first = text.charCodeAt(start);
   if (first === 91) return readList(reader);
   if (first === 123) return readFlowMap(reader);
   if (first === 34 || first === 39) return readQuoted(reader);
   word.lastIndex = start;
-  if (word.test(text)) reader.at = word.lastIndex;
+  if (word.test(text)) reader.offset = word.lastIndex;
   else {
     plain.lastIndex = start;
     if (!plain.test(text)) return noResult;
-    reader.at = plain.lastIndex;
+    reader.offset = plain.lastIndex;
   }
-  return resolvePlain(source, start, text.slice(start, reader.at));
+  return resolvePlain(source, start, text.slice(start, reader.offset));
 }
 
 /** Advances past a comma or up to the closing bracket. Returns false if neither follows. */
 function passSeparator(reader: Reader, close: number): boolean {
   if (!passBlanks(reader)) return false;
-  const stop = reader.text.charCodeAt(reader.at);
+  const stop = reader.text.charCodeAt(reader.offset);
   if (stop === close) return true;
   if (stop !== 44) return false;
-  reader.at++;
+  reader.offset++;
   return passBlanks(reader);
 }
 
 /** Skips whitespace and comments. Returns false if the next line is not indented enough. */
 function passBlanks(reader: Reader): boolean {
   const { text } = reader;
-  let offset = skipSpaces(text, reader.at);
+  let offset = skipSpaces(text, reader.offset);
   let lineStart = -1;
   for (;;) {
     const code = text.charCodeAt(offset);
@@ -171,7 +178,7 @@ function passBlanks(reader: Reader): boolean {
     lineStart = offset + 1;
     offset = skipSpaces(text, lineStart);
   }
-  reader.at = offset;
+  reader.offset = offset;
   if (lineStart < 0) return true;
   const column = offset - lineStart;
   return column > reader.indent || (column === reader.indent && isClose(text.charCodeAt(offset)));

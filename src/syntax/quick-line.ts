@@ -8,7 +8,7 @@ import { parseFloatingPoint, parseInteger } from './numbers.js';
 import { boolValue, plainType } from './plain-scalars.js';
 
 /** Deeper nesting is left to the full parser, which counts levels. */
-export const deepest = 40;
+export const maxDepth = 40;
 
 /** A plain key of a block map, up to its colon. */
 export const key = /[A-Za-z0-9_][A-Za-z0-9_./-]*(?=: |:\n)/y;
@@ -27,7 +27,7 @@ const stopsPlain = /: |:$| #|\t/;
 export interface Reader {
   readonly source: Source;
   readonly text: string;
-  at: number;
+  offset: number;
   depth: number;
   /** The column of `offset`, valid after skipping blank lines. */
   column: number;
@@ -45,7 +45,7 @@ export interface Reader {
   readonly last: (readonly Entry[] | undefined)[];
   lastFlow: readonly Entry[] | undefined;
   /** The last flow list of words. Consecutive hosts often have the same tags. */
-  lastWords: { readonly written: string; readonly words: readonly string[] } | undefined;
+  lastWords: { readonly rawText: string; readonly words: readonly string[] } | undefined;
 }
 
 /** The maximum number of interned strings. */
@@ -60,17 +60,17 @@ export function readKey(
   pattern = key,
   quotedPattern = quotedKey,
 ): string | undefined {
-  const { text, at } = reader;
-  pattern.lastIndex = at;
+  const { text, offset } = reader;
+  pattern.lastIndex = offset;
   if (pattern.test(text)) {
-    const name = knownString(reader, text.slice(at, pattern.lastIndex));
-    if (name !== undefined) reader.at = pattern.lastIndex;
+    const name = internString(reader, text.slice(offset, pattern.lastIndex));
+    if (name !== undefined) reader.offset = pattern.lastIndex;
     return name;
   }
-  quotedPattern.lastIndex = at;
+  quotedPattern.lastIndex = offset;
   if (!quotedPattern.test(text)) return noResult;
-  reader.at = quotedPattern.lastIndex;
-  return text.slice(at + 1, reader.at - 1);
+  reader.offset = quotedPattern.lastIndex;
+  return text.slice(offset + 1, reader.offset - 1);
 }
 
 /**
@@ -80,18 +80,18 @@ export function readKey(
 export function readSameKey(reader: Reader, expected: Entry | undefined): string | undefined {
   if (expected === undefined) return noResult;
   const { key: name, start, end, source } = expected;
-  const { text, at } = reader;
-  const after = at + end - start;
+  const { text, offset } = reader;
+  const after = offset + end - start;
   const keyText = end - start === name.length ? name : source.text.slice(start, end);
-  if (!text.startsWith(keyText, at) || text.charCodeAt(after) !== 58) return noResult;
+  if (!text.startsWith(keyText, offset) || text.charCodeAt(after) !== 58) return noResult;
   const followingCode = text.charCodeAt(after + 1);
   if (followingCode !== 32 && followingCode !== 10) return noResult;
-  reader.at = after;
+  reader.offset = after;
   return name;
 }
 
 /** Interns a plain scalar; undefined if it does not resolve to a string. */
-export function knownString({ strings }: Reader, text: string): string | undefined {
+export function internString({ strings }: Reader, text: string): string | undefined {
   const cached = strings.get(text);
   if (cached !== undefined) return cached;
   if (plainType(text) !== 'string') return noResult;
@@ -105,7 +105,7 @@ export function knownString({ strings }: Reader, text: string): string | undefin
  * line break.
  */
 export function readBlockText(reader: Reader, indent: number): Node | undefined {
-  const { source, text, at: start } = reader;
+  const { source, text, offset: start } = reader;
   blockHeader.lastIndex = start;
   if (!blockHeader.test(text)) return noResult;
   const strips = text.charCodeAt(start + 1) === 45;
@@ -131,7 +131,7 @@ export function readBlockText(reader: Reader, indent: number): Node | undefined 
     offset = lineEnd + 1;
   }
   if (end === start || end >= source.text.length) return noResult;
-  reader.at = offset;
+  reader.offset = offset;
   while (lines.at(-1) === '') lines.pop();
   const value = `${lines.join('\n')}${strips ? '' : '\n'}`;
   return {
@@ -145,13 +145,13 @@ export function readBlockText(reader: Reader, indent: number): Node | undefined 
 
 /** Reads a one-line quoted scalar that uses only common escapes. */
 export function readQuoted(reader: Reader): Node | undefined {
-  const { source, text, at: start } = reader;
+  const { source, text, offset: start } = reader;
   const isDouble = text.charCodeAt(start) === 34;
   const pattern = isDouble ? doubleQuoted : singleQuoted;
   pattern.lastIndex = start;
   const end = quotedEnd(text, start, pattern);
   if (end < 0) return noResult;
-  reader.at = end;
+  reader.offset = end;
   const inner = text.slice(start + 1, end - 1);
   return {
     source,
@@ -188,11 +188,11 @@ function unescaped(rawText: string): string {
 
 /** Reads a plain scalar up to a comment or the end of the line. */
 export function readPlain(reader: Reader): Node | undefined {
-  const { text, at: start } = reader;
+  const { text, offset: start } = reader;
   word.lastIndex = start;
   if (word.test(text)) {
-    reader.at = word.lastIndex;
-    return resolvePlain(reader.source, start, text.slice(start, reader.at));
+    reader.offset = word.lastIndex;
+    return resolvePlain(reader.source, start, text.slice(start, reader.offset));
   }
   plainStart.lastIndex = start;
   if (!plainStart.test(text)) return noResult;
@@ -204,7 +204,7 @@ export function readPlain(reader: Reader): Node | undefined {
     rawText = rawText.slice(0, stop.index);
   }
   rawText = rawText.replace(trailingBlanks, '');
-  reader.at = start + rawText.length;
+  reader.offset = start + rawText.length;
   return resolvePlain(reader.source, start, rawText);
 }
 

@@ -11,7 +11,7 @@ import type { Source } from '../text/source.js';
 import type { Entry, Node } from './node.js';
 import { readFlowMap, readInline } from './quick-flow.js';
 import {
-  deepest,
+  maxDepth,
   noResult,
   isRepeated,
   key,
@@ -62,7 +62,7 @@ function readerAt(
   return {
     source,
     text,
-    at: start,
+    offset: start,
     depth: 0,
     column: 0,
     indent: 0,
@@ -79,10 +79,11 @@ export function readBraces(source: Source): Node | undefined {
   if (document === undefined) return undefined;
   const { text } = document;
   const reader = readerAt(source, text, contentAt(text, document.start));
-  if (text.charCodeAt(reader.at) !== 123 || text.charCodeAt(reader.at - 1) === 32) return undefined;
+  if (text.charCodeAt(reader.offset) !== 123 || text.charCodeAt(reader.offset - 1) === 32)
+    return undefined;
   reader.indent = -1;
   const map = readFlowMap(reader);
-  return map !== undefined && endsAt(text, reader.at) ? map : undefined;
+  return map !== undefined && endsAt(text, reader.offset) ? map : undefined;
 }
 
 /**
@@ -99,14 +100,14 @@ export function readSections(source: Source): ParsedSection[] | undefined {
   const reader = readerAt(source, text, 0);
   for (const [index, start] of starts.entries()) {
     const end = starts[index + 1] ?? text.length;
-    reader.at = start;
+    reader.offset = start;
     reader.depth = 0;
     const name = readKey(reader);
     if (name === undefined || names.has(name)) return undefined;
     names.add(name);
-    const keyEnd = reader.at;
+    const keyEnd = reader.offset;
     const value = readMapValue(reader, 0);
-    const isWhole = value !== undefined && contentAt(text, reader.at) >= end;
+    const isWhole = value !== undefined && contentAt(text, reader.offset) >= end;
     sections.push({
       start,
       end,
@@ -134,7 +135,7 @@ export function rangeReader(source: Source): (start: number, end: number) => Nod
     const reader = readerAt(source, text, start, strings);
     const content = skipSpaces(text, start);
     const node = readBlock(reader, content, content - start);
-    return reader.at >= end ? node : undefined;
+    return reader.offset >= end ? node : undefined;
   };
 }
 
@@ -163,11 +164,11 @@ function sectionStarts(text: string, from: number): number[] | undefined {
 
 /** Reads the value of a block map key at column `indent`, starting at the colon. */
 function readMapValue(reader: Reader, indent: number): Node | undefined {
-  const { source, text, at: colon } = reader;
-  reader.at = skipSpaces(text, colon + 1);
-  if (!isBlankAt(text, reader.at)) return readLineValue(reader, indent);
+  const { source, text, offset: colon } = reader;
+  reader.offset = skipSpaces(text, colon + 1);
+  if (!isBlankAt(text, reader.offset)) return readLineValue(reader, indent);
   passBlanks(reader);
-  const { at: content, column } = reader;
+  const { offset: content, column } = reader;
   if (column > indent && content < text.length) return readBlock(reader, content, column);
   if (column === indent && isDash(text, content)) return readList(reader, content, column);
   return { source, start: colon + 1, end: colon + 1, kind: 'null' };
@@ -188,16 +189,16 @@ function readBlock(reader: Reader, content: number, column: number): Node | unde
 
 /** Reads the block map whose first key is at `content`, and advances to the next token. */
 function readMap(reader: Reader, content: number, column: number): Node | undefined {
-  if (++reader.depth > deepest) return noResult;
+  if (++reader.depth > maxDepth) return noResult;
   const { source, text } = reader;
   const entries: Entry[] = [];
   let previousEntries = reader.last[column];
   let names: Set<string> | undefined;
   let end = content;
-  reader.at = content;
+  reader.offset = content;
   reader.column = column;
-  while (reader.at < text.length && reader.column === column && !isDash(text, reader.at)) {
-    const { at } = reader;
+  while (reader.offset < text.length && reader.column === column && !isDash(text, reader.offset)) {
+    const { offset } = reader;
     let name = readSameKey(reader, previousEntries?.[entries.length]);
     if (name === undefined) {
       previousEntries = undefined;
@@ -205,15 +206,15 @@ function readMap(reader: Reader, content: number, column: number): Node | undefi
       if (name === undefined || isRepeated(entries, (names = keysOf(entries, names)), name))
         return noResult;
     }
-    const keyEnd = reader.at;
+    const keyEnd = reader.offset;
     const value = readMapValue(reader, column);
     if (value === undefined) return noResult;
-    entries.push({ source, start: at, end: keyEnd, key: name, value });
+    entries.push({ source, start: offset, end: keyEnd, key: name, value });
     names?.add(name);
     end = value.end;
     passBlanks(reader);
   }
-  if (reader.at < text.length && reader.column > column) return noResult;
+  if (reader.offset < text.length && reader.column > column) return noResult;
   reader.depth--;
   reader.last[column] = entries;
   // Copying drops the array's spare capacity, which would dominate the memory of small maps.
@@ -222,31 +223,31 @@ function readMap(reader: Reader, content: number, column: number): Node | undefi
 
 /** Reads the block list whose first dash is at `content`, and advances to the next token. */
 function readList(reader: Reader, content: number, column: number): Node | undefined {
-  if (++reader.depth > deepest) return noResult;
+  if (++reader.depth > maxDepth) return noResult;
   const { source, text } = reader;
   const items: Node[] = [];
   let end = content;
-  reader.at = content;
+  reader.offset = content;
   reader.column = column;
-  while (reader.at < text.length && reader.column === column && isDash(text, reader.at)) {
-    reader.at = skipSpaces(text, reader.at + 1);
+  while (reader.offset < text.length && reader.column === column && isDash(text, reader.offset)) {
+    reader.offset = skipSpaces(text, reader.offset + 1);
     const item = readItem(reader, column);
     if (item === undefined) return noResult;
     items.push(item);
     end = item.end;
     passBlanks(reader);
   }
-  if (reader.at < text.length && reader.column > column) return noResult;
+  if (reader.offset < text.length && reader.column > column) return noResult;
   reader.depth--;
   return { source, start: content, end, kind: 'list', items: items.slice(), marker: undefined };
 }
 
 /** Reads the map or value that starts on the same line as a dash. */
 function readItem(reader: Reader, column: number): Node | undefined {
-  const { text, at } = reader;
-  key.lastIndex = at;
-  if (key.test(text)) return readMap(reader, at, columnOf(text, at));
-  quotedKey.lastIndex = at;
+  const { text, offset } = reader;
+  key.lastIndex = offset;
+  if (key.test(text)) return readMap(reader, offset, columnOf(text, offset));
+  quotedKey.lastIndex = offset;
   if (quotedKey.test(text)) return noResult;
   return readLineValue(reader, column);
 }
@@ -256,27 +257,27 @@ function readItem(reader: Reader, column: number): Node | undefined {
  * since that may continue the value.
  */
 function readLineValue(reader: Reader, indent: number): Node | undefined {
-  if (reader.text.charCodeAt(reader.at) === 124) return readBlockText(reader, indent);
+  if (reader.text.charCodeAt(reader.offset) === 124) return readBlockText(reader, indent);
   const value = readInline(reader, indent);
   if (value === undefined) return noResult;
   const { text } = reader;
-  if (text.charCodeAt(reader.at) !== 10) {
-    commentAfter.lastIndex = reader.at;
+  if (text.charCodeAt(reader.offset) !== 10) {
+    commentAfter.lastIndex = reader.offset;
     if (!commentAfter.test(text)) return noResult;
   }
   passBlanks(reader);
-  return reader.at < text.length && reader.column > indent ? noResult : value;
+  return reader.offset < text.length && reader.column > indent ? noResult : value;
 }
 
 /** Skips whitespace and comments, and updates `column`. */
 function passBlanks(reader: Reader): void {
-  const { text, at: start } = reader;
+  const { text, offset: start } = reader;
   const offset = contentAt(text, start);
   if (offset === start) {
     if (text.charCodeAt(offset - 1) === 10) reader.column = 0;
     return;
   }
-  reader.at = offset;
+  reader.offset = offset;
   reader.column = columnOf(text, offset);
 }
 

@@ -15,7 +15,7 @@ import { isoText } from './timestamps.js';
 interface ScalarReading {
   readonly type: 'string' | 'null' | 'bool' | 'number' | 'date';
   /** The value as it appears in a message. */
-  readonly shown: string;
+  readonly display: string;
 }
 
 interface Spelling {
@@ -118,14 +118,14 @@ function newSpelling(text: string): Spelling | undefined {
   if (/^(?:0|[1-9]\d{0,14})$/.test(text)) return undefined;
   const ansible = readingOfAnsible(text);
   const core = readingOfCore(text);
-  if (ansible.type === core.type && ansible.shown === core.shown) return undefined;
+  if (ansible.type === core.type && ansible.display === core.display) return undefined;
   return { ansible, core, count: 0, first: undefined };
 }
 
 function warning(text: string, { ansible, core, count }: Spelling, first: Span): Diagnostic {
   const countText =
     count === 1 ? '' : `, here and in ${count - 1} more ${count === 2 ? 'place' : 'places'}`;
-  const message = `\`${text}\` is ${ansible.shown} to Ansible and ${core.shown} in YAML 1.2${countText}`;
+  const message = `\`${text}\` is ${ansible.display} to Ansible and ${core.display} in YAML 1.2${countText}`;
   return diagnostic('syntax/reads-differently', first, message, { help: helpFor(text, ansible) });
 }
 
@@ -136,21 +136,21 @@ function helpFor(text: string, ansible: ScalarReading): Help {
     isCertain: ansible.type === 'string',
   });
   if (ansible.type === 'string' || ansible.type === 'date') return asText;
-  return anyOf(`${asText.text}, \`${ansible.shown}\` if not`, asText, writeText(ansible.shown));
+  return anyOf(`${asText.text}, \`${ansible.display}\` if not`, asText, writeText(ansible.display));
 }
 
 function readingOfAnsible(text: string): ScalarReading {
   switch (plainType(text)) {
     case 'null':
-      return { type: 'null', shown: 'null' };
+      return { type: 'null', display: 'null' };
     case 'bool':
-      return { type: 'bool', shown: String(boolValue(text)) };
+      return { type: 'bool', display: String(boolValue(text)) };
     case 'int':
-      return { type: 'number', shown: numberText(parseInteger(text)) };
+      return { type: 'number', display: numberText(parseInteger(text)) };
     case 'float':
-      return { type: 'number', shown: numberText(parseFloatingPoint(text)) };
+      return { type: 'number', display: numberText(parseFloatingPoint(text)) };
     case 'timestamp':
-      return { type: 'date', shown: `the date \`${isoText(text) ?? text}\`` };
+      return { type: 'date', display: `the date \`${isoText(text) ?? text}\`` };
     case 'string':
     case 'merge':
     case 'value':
@@ -158,7 +158,7 @@ function readingOfAnsible(text: string): ScalarReading {
   }
 }
 
-const textReading: ScalarReading = { type: 'string', shown: 'text' };
+const textReading: ScalarReading = { type: 'string', display: 'text' };
 const coreNull = /^(?:~|null|Null|NULL)$/;
 const coreBool = /^(?:true|True|TRUE|false|False|FALSE)$/;
 const coreInteger = /^[-+]?[0-9]+$|^0o[0-7]+$|^0x[0-9a-fA-F]+$/;
@@ -166,10 +166,12 @@ const coreFloat = /^[-+]?(?:\.[0-9]+|[0-9]+(?:\.[0-9]*)?)(?:[eE][-+]?[0-9]+)?$/;
 
 /** Resolves a plain scalar with the YAML 1.2 core schema. */
 function readingOfCore(text: string): ScalarReading {
-  if (coreNull.test(text)) return { type: 'null', shown: 'null' };
-  if (coreBool.test(text)) return { type: 'bool', shown: text.toLowerCase() };
-  if (coreInteger.test(text)) return { type: 'number', shown: numberText(coreIntegerValue(text)) };
-  if (coreFloat.test(text)) return { type: 'number', shown: numberText(parseFloatingPoint(text)) };
+  if (coreNull.test(text)) return { type: 'null', display: 'null' };
+  if (coreBool.test(text)) return { type: 'bool', display: text.toLowerCase() };
+  if (coreInteger.test(text))
+    return { type: 'number', display: numberText(coreIntegerValue(text)) };
+  if (coreFloat.test(text))
+    return { type: 'number', display: numberText(parseFloatingPoint(text)) };
   return textReading;
 }
 

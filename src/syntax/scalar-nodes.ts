@@ -17,7 +17,7 @@ import {
   reportQuestionMark,
   resolvedNode,
   stringNode,
-  type WrittenText,
+  type ScalarText,
 } from './typed-scalars.js';
 
 const questionMark = 63;
@@ -83,19 +83,19 @@ function tagged(builder: Builder, event: ScalarEvent): Node {
   return stringNode(builder, scalar.start, scalar.end, scalar.text);
 }
 
-function emptyText(builder: Builder, event: ScalarEvent): WrittenText {
+function emptyText(builder: Builder, event: ScalarEvent): ScalarText {
   const start = emptyValueOffset(builder, event);
   return { start, end: start, text: '' };
 }
 
-function readScalar(builder: Builder, event: ScalarEvent): WrittenText {
+function readScalar(builder: Builder, event: ScalarEvent): ScalarText {
   const text = scalarText(builder, event);
   const start = scalarStart(builder, event);
   return { start, end: scalarEnd(builder, event, start), text };
 }
 
 /** Converts a scalar to its tag's type; undefined if it is not valid for that tag. */
-function asTagged(builder: Builder, meaning: TagMeaning, scalar: WrittenText): Node | undefined {
+function asTagged(builder: Builder, meaning: TagMeaning, scalar: ScalarText): Node | undefined {
   const { source } = builder;
   const { start, end, text } = scalar;
   switch (meaning) {

@@ -8,7 +8,7 @@ import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagno
 import { newBuilder, report, skipBlanks, type Builder } from './builder.js';
 import { buildNode } from './collection-nodes.js';
 import { EVENT_ID, type DocumentEvent, type Event } from './events.js';
-import { nothing, type Document, type Node } from './node.js';
+import { failedDocument, type Document, type Node } from './node.js';
 import { findOldLineBreak } from './quoted-text.js';
 import { tagHandles } from './tags.js';
 
@@ -23,15 +23,15 @@ export function buildDocument(
   unfolded = false,
 ): Outcome<Document> {
   const first = events[0];
-  if (first?.type !== EVENT_ID.DOCUMENT) return nothing(source, [emptyFile(source)]);
+  if (first?.type !== EVENT_ID.DOCUMENT) return failedDocument(source, [emptyFile(source)]);
   const builder = newBuilder(source, text, events, unfolded);
   const oldLineBreak = builder.oldLineBreaks ? findOldLineBreak(source, text, events) : undefined;
-  if (oldLineBreak !== undefined) return nothing(source, [oldLineBreak]);
+  if (oldLineBreak !== undefined) return failedDocument(source, [oldLineBreak]);
   const root = buildRoot(builder, first);
-  const hasMoreDocuments = events.length > builder.at;
+  const hasMoreDocuments = events.length > builder.eventIndex;
   if (hasMoreDocuments) reportSecondDocument(builder);
   else if (isAbsent(root, events))
-    return nothing(source, [...builder.diagnostics, emptyFile(source)]);
+    return failedDocument(source, [...builder.diagnostics, emptyFile(source)]);
   const usable = !hasMoreDocuments && !builder.overBudget;
   return {
     value: {
@@ -46,9 +46,9 @@ export function buildDocument(
 
 function buildRoot(builder: Builder, document: DocumentEvent): Node {
   builder.handles = tagHandles(document);
-  builder.at = 1;
+  builder.eventIndex = 1;
   const root = buildNode(builder);
-  builder.at++;
+  builder.eventIndex++;
   return root;
 }
 
@@ -75,7 +75,7 @@ function reportSecondDocument(builder: Builder): void {
   marker.lastIndex = builder.end;
   let match = marker.exec(text);
   let start = match?.index ?? builder.end;
-  while (match !== null && match[0] === '...') {
+  while (match?.[0] === '...') {
     start = skipBlanks(text, match.index + 3);
     match = text.startsWith('---', start) ? null : marker.exec(text);
     if (match !== null && match.index !== start) match = null;

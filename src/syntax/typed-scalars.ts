@@ -24,12 +24,12 @@ export function reportQuestionMark(builder: Builder, start: number, end: number)
 }
 
 /** A scalar's unquoted and folded text, with its range in the source. */
-export interface WrittenText extends Range {
+export interface ScalarText extends Range {
   readonly text: string;
 }
 
 /** Builds a scalar node of the given type. */
-export function resolvedNode(builder: Builder, scalar: WrittenText, type: PlainType): Node {
+export function resolvedNode(builder: Builder, scalar: ScalarText, type: PlainType): Node {
   const { source } = builder;
   const { start, end, text } = scalar;
   switch (type) {
@@ -66,7 +66,7 @@ export function stringNode(builder: Builder, start: number, end: number, value: 
 }
 
 /** Builds an integer or float node. Reports a number that is malformed, not finite or too large. */
-export function numberNode(builder: Builder, scalar: WrittenText, kind: 'int' | 'float'): Node {
+export function numberNode(builder: Builder, scalar: ScalarText, kind: 'int' | 'float'): Node {
   const { source } = builder;
   const { start, end, text } = scalar;
   if (kind === 'int') {
@@ -81,7 +81,7 @@ export function numberNode(builder: Builder, scalar: WrittenText, kind: 'int' | 
 
 function badNumber(
   builder: Builder,
-  { start, end, text }: WrittenText,
+  { start, end, text }: ScalarText,
   kind: 'int' | 'float',
   failure: NumberFailure,
 ): Node {

@@ -43,18 +43,18 @@ function escapeOf(character: string): string {
 }
 
 /** A float's original digits, with the decimal point that Ansible needs to recognize it. */
-class WrittenFloat {
+class FloatLiteral {
   constructor(readonly text: string) {}
 }
 
 const floatTag = {
   tag: 'tag:yaml.org,2002:float',
   default: true,
-  identify: (value: unknown): boolean => value instanceof WrittenFloat,
+  identify: (value: unknown): boolean => value instanceof FloatLiteral,
   test: /^-?[0-9]+(?:\.[0-9]+)?(?:e[-+][0-9]+)?$/,
-  resolve: (text: string): WrittenFloat =>
-    new WrittenFloat(text.includes('.') ? text : text.replace('e', '.0e')),
-  stringify: ({ value }: Scalar): string => (value as WrittenFloat).text,
+  resolve: (text: string): FloatLiteral =>
+    new FloatLiteral(text.includes('.') ? text : text.replace('e', '.0e')),
+  stringify: ({ value }: Scalar): string => (value as FloatLiteral).text,
 };
 
 function styleOf(text: string): Scalar.Type {

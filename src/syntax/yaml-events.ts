@@ -8,7 +8,7 @@ import {
   COLLECTION_STYLE,
   EVENT_ID,
   isRefusal,
-  parserDepth,
+  maxParserDepth,
   tooDeep,
   type Event,
   type Refusal,
@@ -116,7 +116,7 @@ function addNode(
   token: CST.Token | null | undefined,
   properties: Properties,
 ): void {
-  if (walk.depth > parserDepth) throw depthExceeded;
+  if (walk.depth > maxParserDepth) throw depthExceeded;
   walk.depth++;
   switch (token?.type) {
     case 'alias':

@@ -14,7 +14,7 @@ function truncate(text: string, width: number): string {
   const firstCells = (count: number): string =>
     cells
       .slice(0, count)
-      .map((cell) => cell.shown)
+      .map((cell) => cell.printable)
       .join('');
   if (cells.reduce((sum, cell) => sum + cell.width, 0) <= width) return firstCells(cells.length);
   let used = 1;

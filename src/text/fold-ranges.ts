@@ -7,7 +7,7 @@
 /** A host to fold. Only hosts with the same `signature` can share a range. */
 export interface Foldable {
   readonly name: string;
-  readonly what: string;
+  readonly signature: string;
 }
 
 /** A single host, or a range with the hosts that it covers. */
@@ -49,14 +49,18 @@ function longestRun(hosts: readonly Foldable[], index: number): NameRun {
     step: 1,
     length: 1,
   };
-  if (first === undefined || second?.what !== first.what) return alone;
+  if (first === undefined || second?.signature !== first.signature) return alone;
   const frame = commonFrame(first.name, second.name);
   if (frame === undefined) return alone;
   const { before, after, from, to: secondNumber } = frame;
   const step = Number(secondNumber) - Number(from);
   let last = secondNumber;
   let length = 2;
-  for (let host = hosts[index + length]; host?.what === first.what; host = hosts[index + length]) {
+  for (
+    let host = hosts[index + length];
+    host?.signature === first.signature;
+    host = hosts[index + length]
+  ) {
     const expected = numberLike(from, Number(last) + step);
     if (host.name !== before + expected + after || !fits(from, expected)) break;
     last = expected;
@@ -117,7 +121,7 @@ function rangeName({ before, after, from, to, step }: NameRun): string {
 
 /** Host names with ranges folded: at most `maxNames` of them, and a count of the rest. */
 export function namesText(names: readonly string[], maxNames = 6): string {
-  const folded = foldRanges(names.map((name) => ({ name, what: '' })));
+  const folded = foldRanges(names.map((name) => ({ name, signature: '' })));
   const visibleRanges = folded.slice(0, folded.length === maxNames + 1 ? maxNames + 1 : maxNames);
   const rest = names.length - visibleRanges.reduce((sum, { members }) => sum + members.length, 0);
   return visibleRanges.map(({ name }) => name).join(', ') + (rest === 0 ? '' : ` and ${rest} more`);

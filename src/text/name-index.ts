@@ -79,7 +79,7 @@ function partOf(names: Iterable<string>): NameBucket {
   return { sorted, byFolded };
 }
 
-interface Wanted {
+interface NameQuery {
   readonly name: string;
   readonly except: string | undefined;
   readonly folded: string;
@@ -87,11 +87,11 @@ interface Wanted {
 }
 
 /** Returns the first name within `edits` edits. With zero edits, it may differ only in case. */
-function firstAt({ sorted, byFolded }: NameBucket, query: Wanted): string | undefined {
+function firstAt({ sorted, byFolded }: NameBucket, query: NameQuery): string | undefined {
   const { name, except, folded, edits } = query;
   if (edits === 0)
     return byFolded.get(folded)?.find((candidate) => candidate !== name && candidate !== except);
-  const search: NameSearch = { ...query, sorted, beginnings: 0 };
+  const search: NameSearch = { ...query, sorted, prefixCount: 0 };
   const nearby = firstWithin(search, 0, sorted.length, firstRow(edits));
   return edits === 1 ? firstOf(nearby, firstSwapped(query, byFolded)) : nearby;
 }
@@ -108,7 +108,7 @@ function firstOf(left: string | undefined, right: string | undefined): string | 
 
 /** Returns the first name that differs from the query only by a swap of adjacent characters. */
 function firstSwapped(
-  { folded, except }: Wanted,
+  { folded, except }: NameQuery,
   byFolded: ReadonlyMap<string, readonly string[]>,
 ): string | undefined {
   let first: string | undefined;
@@ -124,9 +124,9 @@ function firstSwapped(
   return first;
 }
 
-interface NameSearch extends Wanted {
+interface NameSearch extends NameQuery {
   readonly sorted: readonly string[];
-  beginnings: number;
+  prefixCount: number;
 }
 
 /**
@@ -162,10 +162,10 @@ function firstWithin(search: NameSearch, start: number, end: number, row: Row): 
       return completeName;
     from++;
   }
-  while (from < end && search.beginnings < maxPrefixes) {
+  while (from < end && search.prefixCount < maxPrefixes) {
     const character = sorted[from]?.charAt(depth) ?? '';
     const to = endOfCharacter(sorted, from, end, { depth, character });
-    search.beginnings++;
+    search.prefixCount++;
     const childRow = nextRow(row, search, foldCase(character));
     const nearby = childRow === undefined ? undefined : firstWithin(search, from, to, childRow);
     if (nearby !== undefined) return nearby;

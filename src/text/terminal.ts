@@ -72,7 +72,7 @@ function escapeOf(character: string): string {
 export interface Cell {
   readonly start: number;
   readonly end: number;
-  readonly shown: string;
+  readonly printable: string;
   readonly width: number;
 }
 
@@ -83,10 +83,10 @@ let graphemes: Intl.Segmenter | undefined;
 export function cellsOf(line: string, column = 0): Cell[] {
   const cells: Cell[] = [];
   for (const { segment, index } of segmentsOf(line)) {
-    const shown =
+    const printable =
       segment === '\t' ? ' '.repeat(tabStop - (column % tabStop)) : escapeControls(segment);
-    const width = shown === segment ? widthOf(segment) : shown.length;
-    cells.push({ start: index, end: index + segment.length, shown, width });
+    const width = printable === segment ? widthOf(segment) : printable.length;
+    cells.push({ start: index, end: index + segment.length, printable, width });
     column += width;
   }
   return cells;

@@ -3,7 +3,7 @@
  * cannot be read is reported with its place in the text, and becomes the unknown type.
  */
 import type { Help } from '../diagnostics/suggestion.js';
-import { anyOf, asWord, meantName, unknownNameHelp, writeText } from '../syntax/advice.js';
+import { anyOf, asWord, suggestName, unknownNameHelp, writeText } from '../syntax/advice.js';
 import type { Code } from '../diagnostics/codes.js';
 import { memo } from '../text/memo.js';
 import { builtIn, builtIns, isBuiltIn, unionOf, unknownType, type Type } from './type.js';
@@ -115,7 +115,7 @@ function parseGeneric(parser: Parser, name: TypeToken, opening: TypeToken): Type
     message: `only \`list\` and \`map\` take a type in \`<>\`, not \`${name.text}\``,
     help:
       near !== undefined && genericNames.includes(near)
-        ? meantName(name.text, near, { style: asWord, isCertain: true })
+        ? suggestName(name.text, near, { style: asWord, isCertain: true })
         : unknownNameHelp(name.text, genericNames, asWord),
   });
 }
@@ -165,7 +165,7 @@ function named(parser: Parser, token: TypeToken): Type {
   const help =
     alias === undefined
       ? unknownNameHelp(token.text, knownTypes(scope), asWord)
-      : meantName(token.text, alias, { style: asWord, isCertain: true });
+      : suggestName(token.text, alias, { style: asWord, isCertain: true });
   return fault(parser, token, {
     code: 'types/unknown-type',
     message: `unknown type \`${token.text}\``,

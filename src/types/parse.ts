@@ -8,7 +8,7 @@ import type { Help } from '../diagnostics/suggestion.js';
 import { writeText } from '../syntax/advice.js';
 import { describeNode } from '../syntax/describe-node.js';
 import { findEntry, type Entry, type MapNode, type Node } from '../syntax/node.js';
-import { placeWithin } from '../text/place-within.js';
+import { spanWithin } from '../text/span-within.js';
 import { parseRefinement } from './parse-refinement.js';
 import { parseTypeText, type TypeScope } from './parse-text.js';
 import { builtIn, unknownType, type Field, type Type } from './type.js';
@@ -21,7 +21,7 @@ export function parseType(node: Node, scope: TypeScope): Outcome<Type> {
       const diagnostics = faults.map(({ code, message, help, ...span }) =>
         diagnostic(
           code,
-          span.start === span.end ? node : placeWithin({ value: node.value, span: node }, span),
+          span.start === span.end ? node : spanWithin({ value: node.value, span: node }, span),
           message,
           { help },
         ),

@@ -7,7 +7,7 @@ import { basename, dirname, join } from 'node:path';
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
 import type { Help } from '../diagnostics/suggestion.js';
 import type { FileDefinitions, Upstream } from '../model/inventory.js';
-import { anyOf, meantName, writeName } from '../syntax/advice.js';
+import { anyOf, suggestName, writeName } from '../syntax/advice.js';
 import type { System } from '../system.js';
 import { inventoryNames } from '../text/inventory-names.js';
 import { linkHelp, pathFrom } from '../text/path-from.js';
@@ -188,7 +188,7 @@ function missingHelp(
       (name) => system.kindOf(join(dirname(folder), name)) === 'folder',
     ),
   );
-  if (near !== undefined) return meantName(written, join(dirname(written), near));
+  if (near !== undefined) return suggestName(written, join(dirname(written), near));
   const link = linkHelp(span.source, written, {
     realPath: (path) => system.realPath(path),
     nameOf,

@@ -1,6 +1,6 @@
 /** Finds the position of a part of a string value in its source text; exact wherever the source text allows it. */
 import type { StringNode } from '../syntax/node.js';
-import { placeWithin } from '../text/place-within.js';
+import { spanWithin } from '../text/span-within.js';
 import { spanOf, textAt, type Span } from '../text/source.js';
 
 /**
@@ -10,7 +10,7 @@ import { spanOf, textAt, type Span } from '../text/source.js';
  */
 export function placeInScalar(node: StringNode, from: number, start: number, end: number): Span {
   const scalarSpan: Span = spanOf(node);
-  const simple = placeWithin({ value: node.value, span: scalarSpan }, { start, end });
+  const simple = spanWithin({ value: node.value, span: scalarSpan }, { start, end });
   if (simple.start !== scalarSpan.start || simple.end !== scalarSpan.end) return simple;
   const written = textAt(node);
   const marks = offsetsOf(written);

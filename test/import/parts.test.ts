@@ -171,7 +171,7 @@ describe('folded ranges', () => {
   for (const [names, expected] of tables) {
     it(names.join(' '), () =>
       expect(
-        foldRanges(names.map((name) => ({ name, what: '' }))).map(({ name }) => name),
+        foldRanges(names.map((name) => ({ name, signature: '' }))).map(({ name }) => name),
       ).to.deep.equal(expected),
     );
   }
@@ -190,7 +190,7 @@ describe('folded ranges', () => {
         fc.array(fc.constantFrom('', 'x'), { minLength: 12, maxLength: 12 }),
         (names, whats) => {
           const folded = foldRanges(
-            names.map((name, index) => ({ name, what: whats[index] ?? '' })),
+            names.map((name, index) => ({ name, signature: whats[index] ?? '' })),
           );
           const expanded = folded.flatMap((range) => {
             const expansion = expandRange(range.name);

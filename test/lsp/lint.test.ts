@@ -8,7 +8,7 @@ import { lintOptionsFor } from '../../src/lint/known.js';
 import { findingsWithAdopted } from '../../src/lint/lint.js';
 import { complete } from '../../src/lsp/complete.js';
 import type { QuickFix } from '../../src/lsp/edits.js';
-import { removalsFor, silencesFor } from '../../src/lsp/lint-fixes.js';
+import { removalsFor, ignoreFixesFor } from '../../src/lsp/lint-fixes.js';
 import { createSession, type Session } from '../../src/lsp/session.js';
 import { validatePath } from '../../src/pipeline.js';
 import { edited } from '../../src/text/edits.js';
@@ -204,7 +204,7 @@ describe('lint in the editor', () => {
       if (found === undefined || analysis === undefined) throw new Error('nothing found');
       const offered = [
         ...removalsFor(found, analysis, session.findings(analysis)),
-        ...silencesFor(found),
+        ...ignoreFixesFor(found),
       ];
       expect(offered.map((each) => [each.title, applied(before, each)])).to.deep.equal(fixes);
       const silenced = offered.find(({ title }) => title.startsWith('Ignore'));
@@ -222,7 +222,7 @@ describe('completion below `ansible.lint`', () => {
   const offered = (text: string): string[] => {
     const session = opened(text.replace('|>', ''));
     session.update();
-    const [located] = session.recall(path);
+    const [located] = session.locateCached(path);
     if (located === undefined) throw new Error('no inventory');
     return complete(
       { system: memorySystem({}), located, analyses: session.analyses() },

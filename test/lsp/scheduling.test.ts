@@ -127,11 +127,11 @@ describe('an analysis in steps', () => {
       session.put(path, textWith('second'));
       const steps = session.analyse();
       for (let step = 0; step < stepCount; step++) isDone = steps.next().done === true;
-      expect(session.recall(path)).to.have.length(1);
+      expect(session.locateCached(path)).to.have.length(1);
       session.put(path, textWith('third'));
       expect(session.update().get(path)?.[0]?.message).to.include('`third`');
       runSteps(steps);
-      expect(session.recall(path)[0]?.draft.source.text).to.equal(textWith('third'));
+      expect(session.locateCached(path)[0]?.draft.source.text).to.equal(textWith('third'));
     }
   });
 });

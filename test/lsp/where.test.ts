@@ -1,6 +1,6 @@
 /** Where a cursor is in a text, read from its lines: the cursor is a `|`. */
 import { expect } from 'chai';
-import { completionTargetAt } from '../../src/lsp/where.js';
+import { completionTargetAt } from '../../src/lsp/completion-target.js';
 
 /** [text with the cursor, the path, what is there, the part of the word before the cursor] */
 const rows: readonly (readonly [string, string, 'key' | 'value', string])[] = [

@@ -44,7 +44,7 @@ function references(session: Session, path: string, word: string): string[] {
   const mention = located && mentionAt(located, located.draft.source.text.indexOf(word) + 1);
   return mention === undefined
     ? []
-    : places(mentionsOf(mention, session.everywhere()).map((mention) => mention.span));
+    : places(mentionsOf(mention, session.searchWorkspace()).map((mention) => mention.span));
 }
 
 describe('the folders of the client', () => {
@@ -122,7 +122,7 @@ describe('the folders of the client', () => {
       'upstreams: {core: {source: ../core}}\n\nvars: {c: "${core.region}"}\nhosts: []\n';
     const [located] = session.locate('/fleet/core/inventory.yaml');
     const mention = located && mentionAt(located, located.draft.source.text.indexOf('region'));
-    const edits = mention && rename(mention, 'area', session.everywhere());
+    const edits = mention && rename(mention, 'area', session.searchWorkspace());
     expect(
       edits && 'refusal' in edits ? edits.refusal : places(edits?.map((edit) => edit.span) ?? []),
     ).to.deep.equal([

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { stringify } from 'yaml';
 import type { StringNode } from '../../src/syntax/node.js';
 import { parseDocument } from '../../src/syntax/parse.js';
-import { placeWord } from '../../src/text/place-word.js';
+import { wordSpan } from '../../src/text/word-span.js';
 
 function valueIn(text: string): StringNode {
   const { root } = parseDocument({ path: '/a.yaml', name: 'a.yaml', text }).value;
@@ -12,7 +12,7 @@ function valueIn(text: string): StringNode {
   return node?.kind === 'string' ? node : expect.fail(`no string in ${text}`);
 }
 
-describe('placeWord', () => {
+describe('wordSpan', () => {
   it('replacing the place replaces exactly that word of the value', () => {
     const noise = fc
       .array(fc.constantFrom('word ', '\nn', "'", '"', '\\', '😀', 'a\tb', '#', '\u0007'), {
@@ -33,7 +33,7 @@ describe('placeWord', () => {
           { defaultStringType, lineWidth: 0 },
         );
         const span = valueIn(text);
-        const { start, end } = placeWord(
+        const { start, end } = wordSpan(
           { value: span.value, span },
           { start: before.length + 1, end: before.length + 5 },
         );
@@ -47,6 +47,6 @@ describe('placeWord', () => {
 
   it('returns the whole scalar for a word that is written with escapes', () => {
     const span = valueIn('a: "w\\x6frd"');
-    expect(placeWord({ value: span.value, span }, { start: 0, end: 4 })).to.equal(span);
+    expect(wordSpan({ value: span.value, span }, { start: 0, end: 4 })).to.equal(span);
   });
 });

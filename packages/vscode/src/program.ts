@@ -9,7 +9,7 @@ export interface Program {
   readonly path: string;
 }
 
-export interface Surroundings {
+export interface Environment {
   readonly extensionPath: string;
   /** Absolute paths of the workspace folders, in the editor's order. */
   readonly folders: readonly string[];
@@ -24,7 +24,7 @@ export function chooseProgram({
   folders,
   setting,
   isTrusted,
-}: Surroundings): Program {
+}: Environment): Program {
   const bundled: Program = {
     origin: 'bundled',
     path: join(extensionPath, 'server/bin/inventory-script'),

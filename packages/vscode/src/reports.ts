@@ -34,11 +34,11 @@ const adapter = `{
 
 export class Reports implements Disposable {
   readonly #panels = new Map<string, WebviewPanel>();
-  #renewals = Promise.resolve();
+  #refreshes = Promise.resolve();
   readonly #listener = workspace.onDidSaveTextDocument((document) => {
     if (this.#panels.size === 0 || languages.match(documentSelector, document) === 0) return;
-    this.#renewals = this.#renewals
-      .then(() => this.#renew(document.uri))
+    this.#refreshes = this.#refreshes
+      .then(() => this.#refresh(document.uri))
       .catch(() => {
         window.setStatusBarMessage('$(warning) The inventory report could not be updated', 10_000);
       });
@@ -59,7 +59,7 @@ export class Reports implements Disposable {
     for (const panel of this.#panels.values()) panel.dispose();
   }
 
-  async #renew(file: Uri): Promise<void> {
+  async #refresh(file: Uri): Promise<void> {
     for (const inventory of await this.server.inventories(file)) {
       if (!this.#panels.has(inventory.fsPath)) continue;
       const page = await this.#render(inventory);

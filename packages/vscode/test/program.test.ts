@@ -6,7 +6,7 @@ import { expect } from 'chai';
 import { temporaryFolder } from '../../../test/support/ansible.js';
 import { chooseProgram } from '../src/program.js';
 
-const surroundings = {
+const environment = {
   extensionPath: '/extension',
   folders: ['/fleet'],
   setting: '',
@@ -22,11 +22,11 @@ describe('the program that the extension runs', () => {
     '~/bin/program': join(homedir(), 'bin/program'),
   })) {
     it(`can be set to ${setting}, except in an untrusted workspace`, () => {
-      expect(chooseProgram({ ...surroundings, setting })).to.deep.equal({
+      expect(chooseProgram({ ...environment, setting })).to.deep.equal({
         origin: 'setting',
         path,
       });
-      expect(chooseProgram({ ...surroundings, setting, isTrusted: false }).origin).to.equal(
+      expect(chooseProgram({ ...environment, setting, isTrusted: false }).origin).to.equal(
         'bundled',
       );
     });
@@ -34,7 +34,7 @@ describe('the program that the extension runs', () => {
 
   it('is found in any workspace folder, unless the setting names another', () => {
     const folder = temporaryFolder('project');
-    const project = { ...surroundings, folders: ['/fleet', folder] };
+    const project = { ...environment, folders: ['/fleet', folder] };
     expect(chooseProgram(project).origin).to.equal('bundled');
     const path = join(folder, 'node_modules/inventory-script/bin/inventory-script');
     mkdirSync(dirname(path), { recursive: true });

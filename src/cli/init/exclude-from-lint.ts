@@ -41,8 +41,8 @@ export async function excludeFromLint(
     added,
     (items) => items.some((item) => isExcluded(added, item)),
   );
-  if (change === 'there') return undefined;
-  if (change === 'unfit') return { settings, added, failure: '`exclude_paths` is not a list' };
+  if (change === 'present') return undefined;
+  if (change === 'invalid') return { settings, added, failure: '`exclude_paths` is not a list' };
   const path = system.realPath(settings);
   const scratch = join(dirname(path), `.${basename(path)}.${system.machine().randomId()}.new`);
   const failure = await replaceFile(system, { path, text: change.text, scratch });

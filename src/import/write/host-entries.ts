@@ -28,7 +28,12 @@ export function hostEntries(hosts: readonly PlannedHost[], outline: Outline): Ho
       ({ key = '' }) => outline.variableOf(owner, key) === undefined,
     );
     const hostOutline = { mentions, variables: [...variables, ...inherited] };
-    return { name: host.name, what: fingerprintOf(host, hostOutline), host, outline: hostOutline };
+    return {
+      name: host.name,
+      signature: fingerprintOf(host, hostOutline),
+      host,
+      outline: hostOutline,
+    };
   });
   return foldNumbers(keepOwnRanges(runs)).map((run) => ({
     name: run.name,
@@ -127,7 +132,8 @@ function keepOwnRanges(runs: readonly HostRun[]): HostRun[] {
     tried.add(item);
     const names = hostsOf(item);
     const isIntact = names.every(
-      (name, step) => runs[index + step]?.name === name && runs[index + step]?.what === run.what,
+      (name, step) =>
+        runs[index + step]?.name === name && runs[index + step]?.signature === run.signature,
     );
     if (names.length < 2 || !isIntact) return [run];
     end = index + names.length;
@@ -140,7 +146,7 @@ function foldNumbers(runs: readonly HostRun[]): readonly HostRun[] {
   const prefixes = runs.map((run) => {
     const start = run.name.search(/\[|$/);
     const suffix = run.name.slice(start);
-    return { name: run.name.slice(0, start), what: suffix + run.what, suffix, run };
+    return { name: run.name.slice(0, start), signature: suffix + run.signature, suffix, run };
   });
   const folded = foldRanges(prefixes).flatMap(({ name, members: [first] }) =>
     first === undefined ? [] : [{ ...first.run, name: name + first.suffix }],

@@ -3,16 +3,16 @@
  * replacement.
  */
 import type { Help } from '../diagnostics/suggestion.js';
-import { anyOf, meantName, writeText } from '../syntax/advice.js';
+import { anyOf, suggestName, writeText } from '../syntax/advice.js';
 import { findEntry, type Node } from '../syntax/node.js';
 import { textAt } from '../text/source.js';
 import { nearest, didYouMean } from '../text/suggest.js';
 import { fieldsOf, type DataLocation } from './locate.js';
-import { fitsPointer, writtenText } from './written-text.js';
+import { fitsPointer, inlineText } from './inline-text.js';
 
-interface OtherField {
+interface FieldAlias {
   /** The JSON pointer of the map that has the field; a `*` is any one key or index. */
-  readonly at: string;
+  readonly parentPattern: string;
   readonly names: RegExp;
   /** The correct field name. */
   readonly field: string;
@@ -23,58 +23,71 @@ interface OtherField {
   readonly value?: string;
 }
 
-const fieldAliases: readonly OtherField[] = [
-  { at: '/hosts/*', names: /^(?:hostname|host|fqdn)$/, field: 'name' },
+const fieldAliases: readonly FieldAlias[] = [
+  { parentPattern: '/hosts/*', names: /^(?:hostname|host|fqdn)$/, field: 'name' },
   {
-    at: '/hosts/*',
+    parentPattern: '/hosts/*',
     names: /^(?:hostname|host|address|ip|ansible_host)$/,
     field: 'transport',
     value: '{type: ssh, host: $}',
   },
-  { at: '/hosts/*', names: /^(?:groups?|roles?)$/, field: 'tags' },
-  { at: '/hosts/*/transport', names: /^(?:address|hostname|ip|ansible_host)$/, field: 'host' },
-  { at: '/hosts/*/transport', names: /^(?:ansible_port|ssh_port)$/, field: 'port' },
+  { parentPattern: '/hosts/*', names: /^(?:groups?|roles?)$/, field: 'tags' },
   {
-    at: '/hosts/*/transport',
+    parentPattern: '/hosts/*/transport',
+    names: /^(?:address|hostname|ip|ansible_host)$/,
+    field: 'host',
+  },
+  { parentPattern: '/hosts/*/transport', names: /^(?:ansible_port|ssh_port)$/, field: 'port' },
+  {
+    parentPattern: '/hosts/*/transport',
     names: /^(?:username|login|remote_user|ansible_user)$/,
     field: 'user',
   },
   {
-    at: '/hosts/*/transport',
+    parentPattern: '/hosts/*/transport',
     names: /^(?:key|key_file|private_key|private_key_file|ssh_key|ansible_ssh_private_key_file)$/,
     field: 'identity_file',
   },
-  { at: '/hosts/*/transport', names: /^(?:bastion|jump|jump_host)$/, field: 'proxy_jump' },
-  { at: '/tags/*', names: /^(?:priority|precedence|weight)$/, field: 'order' },
-  { at: '/tags/*', names: /^(?:parents?|inherits|extends)$/, field: 'includes' },
-  { at: '/tags/*', names: /^variables$/, field: 'vars' },
-  { at: '/services/*', names: /^priority$/, field: 'order' },
-  { at: '/services/*', names: /^(?:path|src)$/, field: 'file' },
-  { at: '/secret_sources/*', names: /^(?:path|src)$/, field: 'file' },
-  { at: '/upstreams/*', names: /^(?:dir|directory|folder|path)$/, field: 'source' },
-  { at: '/binaries/*', names: /^(?:name|pkg)$/, field: 'package' },
-  { at: '/configs/*', names: /^(?:dest|destination)$/, field: 'path' },
-  { at: '/configs/*', names: /^(?:file|src)$/, field: 'template', value: '{file: $}' },
-  { at: '/configs/*', names: /^(?:content|inline)$/, field: 'template', value: '{inline: $}' },
-  { at: '/configs/*/template', names: /^src$/, field: 'file' },
-  { at: '/configs/*/template', names: /^content$/, field: 'inline' },
+  {
+    parentPattern: '/hosts/*/transport',
+    names: /^(?:bastion|jump|jump_host)$/,
+    field: 'proxy_jump',
+  },
+  { parentPattern: '/tags/*', names: /^(?:priority|precedence|weight)$/, field: 'order' },
+  { parentPattern: '/tags/*', names: /^(?:parents?|inherits|extends)$/, field: 'includes' },
+  { parentPattern: '/tags/*', names: /^variables$/, field: 'vars' },
+  { parentPattern: '/services/*', names: /^priority$/, field: 'order' },
+  { parentPattern: '/services/*', names: /^(?:path|src)$/, field: 'file' },
+  { parentPattern: '/secret_sources/*', names: /^(?:path|src)$/, field: 'file' },
+  { parentPattern: '/upstreams/*', names: /^(?:dir|directory|folder|path)$/, field: 'source' },
+  { parentPattern: '/binaries/*', names: /^(?:name|pkg)$/, field: 'package' },
+  { parentPattern: '/configs/*', names: /^(?:dest|destination)$/, field: 'path' },
+  { parentPattern: '/configs/*', names: /^(?:file|src)$/, field: 'template', value: '{file: $}' },
+  {
+    parentPattern: '/configs/*',
+    names: /^(?:content|inline)$/,
+    field: 'template',
+    value: '{inline: $}',
+  },
+  { parentPattern: '/configs/*/template', names: /^src$/, field: 'file' },
+  { parentPattern: '/configs/*/template', names: /^content$/, field: 'inline' },
 ];
 
 /** Finds the field that `name` is an alias for, unless the map already has that field. */
-function findAlias(location: DataLocation, name: string, pointer: string): OtherField | undefined {
+function findAlias(location: DataLocation, name: string, pointer: string): FieldAlias | undefined {
   const { node, schema } = location;
   const fields = fieldsOf(schema, node);
   return fieldAliases.find(
-    ({ at, names, field }) =>
+    ({ parentPattern, names, field }) =>
       names.test(name) &&
-      fitsPointer(at, pointer) &&
+      fitsPointer(parentPattern, pointer) &&
       (fields.length === 0 || fields.includes(field)) &&
       !hasField(node, field),
   );
 }
 
 /** Suggests a replacement for an unknown field that is a common alias of a known one. */
-export function otherFieldHelp(
+export function fieldAliasHelp(
   location: DataLocation,
   name: string,
   pointer: string,
@@ -82,9 +95,9 @@ export function otherFieldHelp(
   const alias = findAlias(location, name, pointer);
   const entry = location.node.kind === 'map' ? findEntry(location.node, name) : undefined;
   if (alias === undefined || entry === undefined) return undefined;
-  const valueText = writtenText(entry.value);
+  const valueText = inlineText(entry.value);
   if (valueText === undefined)
-    return alias.value === undefined ? meantName(name, alias.field) : didYouMean(alias.field);
+    return alias.value === undefined ? suggestName(name, alias.field) : didYouMean(alias.field);
   const span = { source: entry.source, start: entry.start, end: entry.value.end };
   const advice = writeText(
     `${alias.field}: ${(alias.value ?? '$').replace('$', () => valueText)}`,
@@ -92,7 +105,7 @@ export function otherFieldHelp(
       span,
     },
   );
-  if (alias.value === undefined) return anyOf(advice.text, meantName(name, alias.field));
+  if (alias.value === undefined) return anyOf(advice.text, suggestName(name, alias.field));
   // An anchor, alias or tag between the key and its value would be lost.
   return textAt(span) === `${name}: ${valueText}` ? advice : advice.text;
 }

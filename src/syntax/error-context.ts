@@ -7,12 +7,12 @@ import { endOfLine, skipBlanks, startOfLine } from './scan/characters.js';
 import type { YamlRefusal } from './yaml-events.js';
 
 /** A parse error with its context. */
-export interface Refused {
+export interface ErrorContext {
   readonly text: string;
   readonly refusal: Refusal;
   readonly layout: FlowLayout;
   /** The error from the `yaml` package, if it was tried too. */
-  readonly second: YamlRefusal | undefined;
+  readonly yamlRefusal: YamlRefusal | undefined;
   /** The failing line's start, end and first non-blank character. */
   readonly lineStart: number;
   readonly lineEnd: number;
@@ -31,14 +31,14 @@ export interface Explanation {
 }
 
 /** Gathers the context of a parse error. */
-export function refusedAt(
+export function errorContextOf(
   text: string,
   refusal: Refusal,
   layout: FlowLayout,
-  second?: YamlRefusal,
-): Refused {
+  yamlRefusal?: YamlRefusal,
+): ErrorContext {
   const lineStart = startOfLine(text, refusal.offset);
   const lineEnd = endOfLine(text, lineStart);
   const contentStart = skipBlanks(text, lineStart);
-  return { text, refusal, layout, second, lineStart, lineEnd, contentStart };
+  return { text, refusal, layout, yamlRefusal, lineStart, lineEnd, contentStart };
 }

@@ -7,6 +7,8 @@ import type { Plain } from './plain.js';
 import { sections as validate } from './sections-validator.generated.js';
 
 /** Returns the schema errors in these sections, with JSON pointers relative to the file's root. */
-export function judgeSections(sections: Readonly<Record<string, Plain>>): readonly ErrorObject[] {
+export function validateSections(
+  sections: Readonly<Record<string, Plain>>,
+): readonly ErrorObject[] {
   return validate(sections) ? [] : (validate.errors ?? []);
 }

@@ -3,7 +3,7 @@
  * not on the order in which they were opened.
  */
 import { basename, dirname } from 'node:path';
-import type { Names } from './analysis.js';
+import type { InventoryIndex } from './analysis.js';
 import { foldersAround, inventoriesAbove, workTreeOf } from './find-inventories.js';
 import {
   hasOwnSection,
@@ -12,7 +12,13 @@ import {
   looksLikePart,
   mayBeEntry,
 } from './recognize.js';
-import { draftIn, isHeld, openRoot, readClosed, type SessionState } from './session-state.js';
+import {
+  draftIn,
+  belongsToInventory,
+  openRoot,
+  readClosed,
+  type SessionState,
+} from './session-state.js';
 
 /**
  * Returns the folders to search for inventories: the client's folders, each widened to its Git work
@@ -28,16 +34,16 @@ export function searchRoots({ system, folders, buffers }: SessionState): readonl
 }
 
 /** Whether the loaded files really are an inventory rather than another tool's YAML. */
-export function isInventory(sessionState: SessionState, { path, drafts }: Names): boolean {
+export function isInventory(sessionState: SessionState, { path, drafts }: InventoryIndex): boolean {
   const text = drafts[0]?.source.text ?? '';
   return (
-    isSurelyEntry(sessionState, path, text) ||
+    isExplicitEntry(sessionState, path, text) ||
     (mayBeEntry(text) && drafts.some(({ source }) => hasOwnSection(source.text)))
   );
 }
 
 /** Omits files that look like inventories but are included by another one. */
-export function withoutParts(inventories: readonly Names[]): readonly Names[] {
+export function withoutParts(inventories: readonly InventoryIndex[]): readonly InventoryIndex[] {
   const parts = new Set(
     inventories.flatMap(({ drafts }) => drafts.slice(1).map(({ source }) => source.path)),
   );
@@ -50,10 +56,10 @@ export function withoutParts(inventories: readonly Names[]): readonly Names[] {
  * Opens the inventories that a file belongs to. Searches its folder and its parents, and also the
  * client's folders if the file looks includable.
  */
-export function place(sessionState: SessionState, path: string): void {
+export function assignInventories(sessionState: SessionState, path: string): void {
   const { system, roots, buffers, inventory } = sessionState;
   const text = buffers.get(path)?.text ?? '';
-  if (isSurelyEntry(sessionState, path, text)) {
+  if (isExplicitEntry(sessionState, path, text)) {
     openRoot(sessionState, path);
     return;
   }
@@ -83,7 +89,7 @@ export function place(sessionState: SessionState, path: string): void {
   );
   for (const owner of topLevelOwners.length > 0 ? topLevelOwners : owners.slice(0, 1))
     openRoot(sessionState, owner.path);
-  if (!mayBeEntry(text) || isHeld(sessionState, path)) return;
+  if (!mayBeEntry(text) || belongsToInventory(sessionState, path)) return;
   const names = readClosed(sessionState, path);
   if (names !== undefined && isInventory(sessionState, names)) openRoot(sessionState, path);
 }
@@ -121,8 +127,8 @@ function isNeeded(sessionState: SessionState, key: string): boolean {
   );
   const entryBuffer = open.find((buffer) => buffer.path === analysis.path || buffer.real === key);
   if (entryBuffer === undefined)
-    return open.some((buffer) => !isSurelyEntry(sessionState, buffer.path, buffer.text));
-  if (isSurelyEntry(sessionState, entryBuffer.path, entryBuffer.text)) return true;
+    return open.some((buffer) => !isExplicitEntry(sessionState, buffer.path, buffer.text));
+  if (isExplicitEntry(sessionState, entryBuffer.path, entryBuffer.text)) return true;
   const isPart = [...roots].some(
     ([parentKey, { analysis: parent }]) =>
       parentKey !== key && draftIn(sessionState, parent, entryBuffer.path) !== undefined,
@@ -131,6 +137,6 @@ function isNeeded(sessionState: SessionState, key: string): boolean {
 }
 
 /** Whether the name or the text of a file marks it as an inventory, even if others include it. */
-function isSurelyEntry({ inventory }: SessionState, path: string, text: string): boolean {
+function isExplicitEntry({ inventory }: SessionState, path: string, text: string): boolean {
   return path === inventory || isMarkedEntry(path, text);
 }

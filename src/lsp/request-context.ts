@@ -4,7 +4,7 @@ import type { Paths } from './paths.js';
 import type { OpenDocument } from './positions.js';
 import type { LocatedDocument, Session } from './session.js';
 
-export interface Answering {
+export interface RequestContext {
   /** The file in every inventory that it belongs to. */
   readonly locateAll: (uri: string) => readonly LocatedDocument[];
   /** The file in the first of them. */

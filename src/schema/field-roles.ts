@@ -8,14 +8,14 @@
  * The content of a field: variables, plugin options, a setting that may be secret, a value or type
  * that is checked elsewhere (`free`), or nested fields.
  */
-export type FieldRole = 'variables' | 'options' | 'setting' | 'free' | Places;
+export type FieldRole = 'variables' | 'options' | 'setting' | 'free' | FieldRoles;
 
 /** Roles by key. `*` matches any other key, or any list item. */
-export interface Places {
+export interface FieldRoles {
   get(key: string): FieldRole | undefined;
 }
 
-const transport: Places = new Map<string, FieldRole>([
+const transport: FieldRoles = new Map<string, FieldRole>([
   ['options', 'options'],
   ...['host', 'port', 'user', 'identity_file', 'extra_args'].map((field): [string, FieldRole] => [
     field,
@@ -24,7 +24,7 @@ const transport: Places = new Map<string, FieldRole>([
 ]);
 
 /** The list of hosts. */
-export const hostList: Places = new Map([
+export const hostList: FieldRoles = new Map([
   [
     '*',
     new Map<string, FieldRole>([
@@ -35,7 +35,7 @@ export const hostList: Places = new Map([
 ]);
 
 /** The roles of a file's top-level sections. Does not apply to service files. */
-export const placesOfFile: Places = new Map<string, FieldRole>([
+export const rootRoles: FieldRoles = new Map<string, FieldRole>([
   ['vars', 'variables'],
   ['tags', new Map([['*', new Map<string, FieldRole>([['vars', 'variables']])]])],
   ['hosts', hostList],
@@ -57,6 +57,6 @@ export const placesOfFile: Places = new Map<string, FieldRole>([
 ]);
 
 /** Returns the role of a map key, or of a list item if `key` is `*`. */
-export function placeAt(region: FieldRole | undefined, key: string): FieldRole | undefined {
-  return typeof region === 'object' ? (region.get(key) ?? region.get('*')) : undefined;
+export function roleAt(role: FieldRole | undefined, key: string): FieldRole | undefined {
+  return typeof role === 'object' ? (role.get(key) ?? role.get('*')) : undefined;
 }

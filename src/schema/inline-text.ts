@@ -18,7 +18,7 @@ export function fitsPointer(pattern: string, pointer: string): boolean {
 }
 
 /** Returns the source text of a one-line scalar or flow collection; otherwise undefined. */
-export function writtenText(node: Node | undefined): string | undefined {
+export function inlineText(node: Node | undefined): string | undefined {
   if (node === undefined) return undefined;
   const text = textAt(node);
   const isBlock = (node.kind === 'map' || node.kind === 'list') && !/^[[{]/.test(text);

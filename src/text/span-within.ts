@@ -5,7 +5,7 @@ import type { Span, Spanned } from './source.js';
  * Returns the span of a substring. It is exact for one-line scalars without escapes; otherwise it
  * covers the whole scalar.
  */
-export function placeWithin(
+export function spanWithin(
   { value, span }: Spanned<string>,
   { start, end }: { readonly start: number; readonly end: number },
 ): Span {

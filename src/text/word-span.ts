@@ -21,7 +21,7 @@ const offsetsBySpan = new WeakMap<Span, Uint32Array>();
  * Returns the span of a substring, or of the whole scalar if the substring is not written
  * literally.
  */
-export function placeWord(
+export function wordSpan(
   scalar: Spanned<string>,
   { start, end }: { readonly start: number; readonly end: number },
 ): Span {

@@ -4,7 +4,7 @@ import { writeText } from '../syntax/advice.js';
 import { findEntry, type MapNode, type Node } from '../syntax/node.js';
 import { textAt } from '../text/source.js';
 import type { DataLocation, Schema } from './locate.js';
-import { writtenText } from './written-text.js';
+import { inlineText } from './inline-text.js';
 
 /** Common spellings of booleans, mapped to `true` or `false`. */
 const booleans: ReadonlyMap<string, string> = new Map([
@@ -13,7 +13,7 @@ const booleans: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Suggests a corrected value for the field `name`; undefined if the intent is unclear. */
-export function plainerHelp({ node, schema }: DataLocation, name: string): Help | undefined {
+export function conversionHelp({ node, schema }: DataLocation, name: string): Help | undefined {
   if (takes(schema, 'array')) return listHelp(node, schema, name);
   const text = scalarText(node);
   if (text === undefined || takes(schema, 'string')) return undefined;
@@ -31,7 +31,7 @@ function takes({ type }: Schema, name: string): boolean {
 
 function scalarText(node: Node): string | undefined {
   if (node.kind === 'string') return node.value;
-  return node.kind === 'int' || node.kind === 'float' ? writtenText(node) : undefined;
+  return node.kind === 'int' || node.kind === 'float' ? inlineText(node) : undefined;
 }
 
 function correction(node: Node, name: string, corrected: string): Help {
@@ -49,7 +49,7 @@ function listHelp(node: Node, schema: Schema, name: string): Help | undefined {
     const items = itemsOf(node, schema, name);
     return items && writeText(`[${items.join(', ')}]`, { lead: `${name}: ` });
   }
-  const valueText = node.kind === 'string' ? writtenText(node) : undefined;
+  const valueText = node.kind === 'string' ? inlineText(node) : undefined;
   const item = name === 'hosts' ? `{name: ${valueText ?? ''}}` : valueText;
   return (
     valueText &&
@@ -66,7 +66,7 @@ function itemsOf(node: MapNode, schema: Schema, name: string): readonly string[]
     return isSet
       ? node.entries.map(({ source, start, end }) => source.text.slice(start, end))
       : undefined;
-  const valueText = writtenText(node);
+  const valueText = inlineText(node);
   return valueText === undefined ? undefined : [valueText];
 }
 
@@ -81,7 +81,7 @@ function allDefined(items: readonly (string | undefined)[]): readonly string[] |
  */
 function hostItem(name: string, value: Node): string | undefined {
   if (isEmpty(value)) return `{name: ${name}}`;
-  const valueText = writtenText(value);
+  const valueText = inlineText(value);
   if (valueText === undefined || value.kind !== 'map') return undefined;
   const isHost = ['tags', 'transport', 'vars'].some((field) => findEntry(value, field));
   return isHost ? `{name: ${name}, ${valueText.slice(1)}` : `{name: ${name}, vars: ${valueText}}`;
