@@ -20,6 +20,8 @@ const stryker = join(folder, 'node_modules', '.bin', 'stryker');
 if (!existsSync(stryker)) await buildFolder(folder, install, () => existsSync(stryker));
 const { status } = spawnSync(stryker, ['run', 'test/stryker.json', ...process.argv.slice(2)], {
   cwd: dirname(cacheRoot),
+  // A fixed seed gives every mutant the same inputs in property tests.
+  env: { SEED: '1', ...process.env },
   stdio: 'inherit',
 });
 process.exitCode = status ?? 1;
