@@ -42,7 +42,8 @@ async function replay(sharedFiles: string, transcript: string): Promise<string> 
     const { exitCode, stdout, stderr } = await runCommandLine(system, args);
     actual += `$ ${command}\n${stdout}${stderr}${exitCode === 0 ? '' : `(exit code ${exitCode})\n`}`;
   }
-  return actual;
+  // Most upstreams here are deliberately not applied.
+  return actual.replace(/^.*\[upstream\/no-state\]\n/gm, '');
 }
 
 /** The first line of a section without its marker. */

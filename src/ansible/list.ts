@@ -48,6 +48,7 @@ export function* emitListChunks(
   let lead = open;
   let metaDone = false;
   for (const group of keys) {
+    // `all` sorts after `_meta`, so this is always reached.
     if (!metaDone && byCodePoint('_meta', group.name) < 0) {
       yield* emitMeta(resolved, writeHost, style, lead);
       lead = between;
@@ -56,7 +57,6 @@ export function* emitListChunks(
     yield { text: `${lead}${JSON.stringify(group.name)}: ${groupJson(group, style)}` };
     lead = between;
   }
-  if (!metaDone) yield* emitMeta(resolved, writeHost, style, lead);
   yield { text: style.unit === '' ? '}\n' : '\n}\n' };
 }
 

@@ -10,7 +10,7 @@ import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { componentData, isSpecial, type Data } from '../model/component-data.js';
 import type { Host, HostDefinition, Transport, Inventory } from '../model/inventory.js';
 import { settingOf } from '../model/read.js';
-import { variableName } from '../model/safe-name.js';
+import { valuesByAnsibleName } from '../resolve/received-values.js';
 import type { ComposedVariable } from '../resolve/resolved-host.js';
 import type { ResolvedHost, ResolvedInventory } from '../resolve/resolve.js';
 import { transportVariables } from '../resolve/transport.js';
@@ -213,12 +213,8 @@ function allGaps(
   gapsOf: GapsOf,
   { ansible }: Pick<Inventory, 'ansible'>,
 ): readonly Gap[] {
-  const byName = new Map<string, Node>();
-  for (const { name, value } of host.variables()) byName.set(variableName(name, ansible), value);
-  for (const { name, value } of transportVariables(host.host)) byName.set(name, value);
-  for (const { name, value } of host.composed) byName.set(name, value);
   const variableGaps: Gap[] = [];
-  for (const [name, value] of byName) {
+  for (const [name, value] of valuesByAnsibleName(host, ansible)) {
     const { waiting, gaps } = knownPartOf(value);
     if (waiting.length > 0) variableGaps.push({ keys: [name], nodes: waiting });
     for (const gap of gaps) variableGaps.push(prependKey(name, gap));

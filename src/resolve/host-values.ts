@@ -6,7 +6,7 @@ import { unknownText } from '../syntax/node.js';
 import { startOf } from '../text/source.js';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { composedOf, scopeMaker } from './host-scope.js';
-import { receivedValues } from './received-values.js';
+import { valuesByAnsibleName } from './received-values.js';
 import type { ResolvedHost, ResolvedInventory } from './resolve.js';
 
 /** A value as a string, or absent, or withheld with a reason and a placeholder. */
@@ -61,7 +61,7 @@ export function valueReader({
   // Callers usually read several values of the same host in a row.
   let last: { readonly host: ResolvedHost; readonly values: ReadonlyMap<string, Node> } | undefined;
   return (host, name) => {
-    if (last?.host !== host) last = { host, values: receivedValues(host) };
+    if (last?.host !== host) last = { host, values: valuesByAnsibleName(host, inventory.ansible) };
     const node = last.values.get(name);
     if (node === undefined || node.kind === 'null' || node.kind === 'unset') return absent;
     if (node.kind === 'unknown') return withheld(unknownText(node), unknownText(node));

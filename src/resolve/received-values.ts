@@ -2,8 +2,10 @@
  * The values that a host receives, before templates are evaluated. Composed variables override
  * transport variables, which override merged ones (format reference, sections 2 and 10).
  */
+import type { Inventory } from '../model/inventory.js';
+import { variableName } from '../model/safe-name.js';
 import type { Node } from '../syntax/node.js';
-import type { ResolvedHost } from './resolve.js';
+import type { ResolvedHost } from './resolved-host.js';
 import { transportVariables } from './transport.js';
 
 /** Only the transport variables and composed variables of a host. */
@@ -14,6 +16,17 @@ export function ownValues(host: ResolvedHost): ReadonlyMap<string, Node> {
 export function receivedValues(host: ResolvedHost): ReadonlyMap<string, Node> {
   return new Map([
     ...host.variables().map(({ name, value }) => [name, value] as const),
+    ...ownPairs(host),
+  ]);
+}
+
+/** The received values under the names that Ansible and expressions use: `api-token` becomes `api_token`. */
+export function valuesByAnsibleName(
+  host: ResolvedHost,
+  ansible: Inventory['ansible'],
+): ReadonlyMap<string, Node> {
+  return new Map([
+    ...host.variables().map(({ name, value }) => [variableName(name, ansible), value] as const),
     ...ownPairs(host),
   ]);
 }

@@ -113,7 +113,7 @@ function withJumps(inventory: Inventory, merger: VariableMerger): Inventory {
   };
   const hosts = addJumpArguments(
     inventory,
-    (host, name) => variablesOf(host).find((variable) => variable.name === name)?.value,
+    (host, name) => variablesOf(host).find(({ rank }) => merger.names[rank] === name)?.value,
   );
   return { ...inventory, hosts };
 }

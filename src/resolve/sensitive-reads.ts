@@ -17,15 +17,14 @@ import { spanOf, type Spanned } from '../text/source.js';
 import { pathsBelow, sensitivePaths } from '../types/sensitive-fields.js';
 import { typeOfUnknown } from '../upstream/found.js';
 import type { ExpressionFault } from './expression-faults.js';
+import { valuesByAnsibleName } from './received-values.js';
 import type { ResolvedHost } from './resolved-host.js';
-import { transportVariables } from './transport.js';
 
 /** A function that returns the faults on a host: at most one for each expression. */
-export function sensitiveReadFinder({
-  compose,
-  groups,
-  keyedGroups,
-}: Inventory['ansible']): (host: ResolvedHost) => readonly ExpressionFault[] {
+export function sensitiveReadFinder(
+  ansible: Inventory['ansible'],
+): (host: ResolvedHost) => readonly ExpressionFault[] {
+  const { compose, groups, keyedGroups } = ansible;
   const parse = (text: Spanned<string>, parser: typeof expressionAt): ReadingExpression => {
     const parsed = parser(text);
     return { text, reads: 'error' in parsed ? [] : readsOfExpression(parsed.value.node) };
@@ -40,8 +39,7 @@ export function sensitiveReadFinder({
   ];
   const contents = new WeakMap<Node, Content>();
   return (host) => {
-    const variables = [...host.variables(), ...transportVariables(host.host)];
-    const values = new Map(variables.map(({ name, value }) => [name, value]));
+    const values = valuesByAnsibleName(host, ansible);
     return readers.flatMap(({ text, reads }) => {
       for (const read of reads) {
         const secret = findSecret(read, values, contents);

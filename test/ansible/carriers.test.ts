@@ -16,6 +16,7 @@ import { resolutionOf } from '../support/diff-sides.js';
 import type { ExactJson } from '../support/exact-json.js';
 import { fixtureFolder, readRequest, systemIn } from '../support/golden.js';
 import { parseInventory, type GroupJson, type InventoryJson } from '../support/inventory-json.js';
+import { propertyRuns } from '../support/property-runs.js';
 
 type Variables = Readonly<Record<string, ExactJson>>;
 
@@ -125,7 +126,7 @@ describe('values on carrier groups', () => {
         const { resolved, valid } = resolutionOf(draftText(sample));
         if (valid) expectSame(resolved);
       }),
-      { numRuns: 100 },
+      propertyRuns(100),
     );
   });
 
@@ -202,10 +203,13 @@ hosts: [{name: web1, tags: [web]}, {name: web2, tags: [web]}]
 });
 
 describe('names of carrier groups', () => {
-  const hosts = new HostEntries();
-  for (const name of ['x', 'y']) hosts.add(name, ['"a": 1', '"b": 2'].map(hosts.numberOf));
-  const nameOf = (names: ReadonlySet<string>): string =>
-    shareValues(hosts, { hosts: new Set(), variables: new Set(), names }).carriers[0]?.name ?? '';
+  const nameOf = (names: ReadonlySet<string>): string => {
+    const hosts = new HostEntries();
+    for (const name of ['x', 'y']) hosts.add(name, ['"a": 1', '"b": 2'].map(hosts.numberOf));
+    return (
+      shareValues(hosts, { hosts: new Set(), variables: new Set(), names }).carriers[0]?.name ?? ''
+    );
+  };
 
   it('are derived from the values, and longer if another group has the same name', () => {
     const name = nameOf(new Set());

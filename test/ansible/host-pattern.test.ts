@@ -190,15 +190,12 @@ describe('host patterns', () => {
   const cases: readonly Case[] = [...patterns.map((pattern) => ({ pattern })), ...limits];
 
   for (const ansible of versions) {
-    let ansibleRun: ReturnType<typeof ansible.run> | undefined;
     it(`select the same hosts as in ${ansible.label}`, async () => {
       const script = readFileSync(join(projectRoot, 'test', 'support', 'host-patterns.py'), 'utf8');
-      // Mutation testing runs this test again for every mutant.
-      ansibleRun ??= ansible.run('python', ['-c', script], {
+      const { code, stdout, stderr } = await ansible.run('python', ['-c', script], {
         cwd,
         input: JSON.stringify({ inventory, cases }),
       });
-      const { code, stdout, stderr } = await ansibleRun;
       expect(code, stderr).to.equal(0);
       const expected = (
         JSON.parse(stdout) as { hosts: string[]; warnings: string[]; refused: boolean }[]

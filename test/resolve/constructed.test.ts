@@ -190,8 +190,7 @@ for (const ansible of versions) {
   describe(`${ansible.label}: constructed stacked on our output`, () => {
     let theirs: readonly Answer[] = [];
     before(async () => {
-      // Mutation testing runs this hook again for every mutant.
-      if (theirs.length === 0) theirs = await stacked(ansible);
+      theirs = await stacked(ansible);
     });
     for (const [index, [name, options]] of Object.entries(configurations).entries()) {
       if ((isAtLeast(ansible, 2, 19) ? untilTypes : sinceTypes).has(name)) continue;

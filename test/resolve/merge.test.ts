@@ -17,11 +17,12 @@ import {
   textOf,
   unset,
 } from '../support/arbitrary-nodes.js';
+import { propertyRuns } from '../support/property-runs.js';
 
 const path = { key: 'x', parent: undefined };
 const deaf: OverlayListener = { marked: () => undefined, badAppend: () => undefined };
 const over = (lower: Node, higher: Node): Node => overlay(lower, higher, path, deaf);
-const runs = { numRuns: 1000 };
+const runs = propertyRuns(1000);
 
 describe('unify', () => {
   it('is commutative if and only if the values do not clash', () => {
@@ -140,7 +141,7 @@ describe('overlay', () => {
           textOf(over(low, over(middle, high)), true),
         );
       }),
-      { numRuns: 5000 },
+      propertyRuns(5000),
     );
   });
   it('returns a value without markers unchanged if there is no lower layer', () => {

@@ -11,13 +11,14 @@ import { unify } from '../../src/resolve/unify.js';
 import { findEntry, type MapNode, type Node } from '../../src/syntax/node.js';
 import { nowhere } from '../../src/text/source.js';
 import { compatibleNodes, markedNode, textOf } from '../support/arbitrary-nodes.js';
+import { propertyRuns } from '../support/property-runs.js';
 
 /** The values of one variable in each order: alone, agreeing or conflicting. */
 type Orders = readonly (readonly Node[])[];
 
 function forAllOrders(law: (orders: Orders) => void): void {
   const peers = fc.oneof(fc.tuple(markedNode), fc.tuple(markedNode, markedNode), compatibleNodes);
-  fc.assert(fc.property(fc.array(peers, { minLength: 1, maxLength: 5 }), law), { numRuns: 500 });
+  fc.assert(fc.property(fc.array(peers, { minLength: 1, maxLength: 5 }), law), propertyRuns(500));
 }
 
 function merged(orders: Orders): Node | undefined {

@@ -1,0 +1,128 @@
+/** Which values are worth a carrier group. `carriers.test.ts` checks that any choice leaves the variables of hosts unchanged. */
+import { expect } from 'chai';
+import { HostEntries, shareValues, variableOf } from '../../src/ansible/carriers.js';
+import { NumberLists } from '../../src/ansible/number-lists.js';
+
+/** A variable, its JSON, and the range of hosts that have it, without the end. */
+type Value = readonly [name: string, json: string, start: number, end: number];
+
+/** Describes each carrier as `variables: number of hosts`. */
+function carriersOf(hostCount: number, values: readonly Value[]): string[] {
+  const hosts = new HostEntries();
+  for (let index = 0; index < hostCount; index++) {
+    const hostValues = values.filter(([, , start, end]) => start <= index && index < end);
+    hosts.add(
+      `h${index}`,
+      hostValues.map(([name, json]) => hosts.numberOf(`"${name}": ${json}`)),
+    );
+  }
+  return shareValues(hosts, { hosts: new Set(), variables: new Set(), names: new Set() })
+    .carriers.map((carrier) => `${carrier.entries.map(variableOf).join()}: ${carrier.hosts.length}`)
+    .sort();
+}
+
+/** A number that makes the entry of a one-letter variable this long. */
+const sized = (length: number): string => '1'.repeat(length - '"a": '.length);
+
+describe('a carrier group', () => {
+  for (const [json, isCarried] of [
+    [sized(60), false],
+    [sized(61), true],
+    ['[]', false],
+    ['{}', false],
+    ['"[1]"', false],
+    ['[1]', true],
+    ['{"b": 1}', true],
+  ] as const)
+    it(`is ${isCarried ? '' : 'not '}created for the single value ${json}`, () => {
+      expect(carriersOf(2, [['a', json, 0, 2]])).to.deep.equal(isCarried ? ['a: 2'] : []);
+    });
+
+  it('needs one host in a thousand', () => {
+    expect(
+      carriersOf(2001, [
+        ['a', '[1]', 0, 2],
+        ['b', '[1]', 2, 5],
+      ]),
+    ).to.deep.equal(['b: 3']);
+  });
+
+  it('does not mix sets of hosts that only have the same size', () => {
+    expect(
+      carriersOf(4, [
+        ['a', '[1]', 0, 2],
+        ['b', '[1]', 2, 4],
+      ]),
+    ).to.deep.equal(['a: 2', 'b: 2']);
+  });
+
+  // Listing a host in another group costs 24 characters; a host that leaves a group repeats its values.
+  const rows: readonly (readonly [string, readonly Value[], readonly string[]])[] = [
+    [
+      'takes in a subset if that is shorter',
+      [
+        ['b', sized(99), 0, 90],
+        ['a', sized(215), 0, 100],
+      ],
+      ['a,b: 90'],
+    ],
+    [
+      'leaves a subset alone at equal cost',
+      [
+        ['b', sized(99), 0, 90],
+        ['a', sized(216), 0, 100],
+      ],
+      ['a: 100', 'b: 90'],
+    ],
+    [
+      'does not lose hosts for a short value',
+      [
+        ['a', sized(99), 0, 100],
+        ['b', sized(6), 0, 90],
+      ],
+      ['a: 100'],
+    ],
+    [
+      'counts the hosts that have only the smaller set',
+      [
+        ['a', sized(99), 0, 98],
+        ['b', sized(2000), 3, 100],
+      ],
+      ['a: 98', 'b: 97'],
+    ],
+    [
+      'counts the hosts that it has already lost',
+      [
+        ['a', sized(99), 0, 100],
+        ['b', sized(99), 0, 98],
+        ['c', sized(999), 0, 97],
+      ],
+      ['a,b: 98', 'c: 97'],
+    ],
+    [
+      'counts the values that it has already taken in',
+      [
+        ['a', sized(99), 0, 100],
+        ['b', sized(999), 0, 98],
+        ['c', sized(99), 0, 97],
+      ],
+      ['a,b: 98', 'c: 97'],
+    ],
+  ];
+  for (const [title, values, expected] of rows)
+    it(title, () => {
+      expect(carriersOf(100, values)).to.deep.equal(expected);
+    });
+});
+
+describe('lists of numbers', () => {
+  it('keep their items when the storage grows', () => {
+    const lists = [3, 0, 20_000, 2].map((length) =>
+      Array.from({ length }, (_, index) => index + 1),
+    );
+    const stored = new NumberLists();
+    for (const list of lists) stored.push(list);
+    for (const [index, list] of lists.entries())
+      expect(stored.at(index).join()).to.equal(list.join());
+  });
+});

@@ -1,0 +1,39 @@
+/** A missing required variable is reported only for the hosts whose layers have no errors. */
+import { expect } from 'chai';
+import { resolutionOf } from '../support/diff-sides.js';
+
+/** The hosts that are reported to lack a variable if this file is included. Host `a` has no tags. */
+function reportedHosts(included: string): string {
+  const { diagnostics } = resolutionOf({
+    'inventory.yaml':
+      'include: [more.yaml]\nvariables: {v: {type: any, required: true}}\nhosts: [{name: a}]',
+    'more.yaml': included,
+  });
+  const missing = diagnostics.filter(({ code }) => code === 'resolve/required-variable');
+  expect(diagnostics.length, 'the included file has a problem').to.be.above(missing.length);
+  return missing.flatMap(({ message }) => message.match(/(?<=`)[abc](?=`)/g)).join(' ');
+}
+
+describe('a required variable', () => {
+  const tagged = 'hosts: [{name: b, tags: [t]}]\n';
+  for (const [included, hosts] of [
+    ['include: [missing.yaml]', ''],
+    ['[1]', ''],
+    ['vars: 1', ''],
+    ['vras: {}', ''],
+    ['vars: {a-b: 1}', 'a'],
+    ['services: {s: 1}', 'a'],
+    ['services: {s: 1}\nvars: 1', ''],
+    ['tags: 1', ''],
+    ['hosts: [1, {tags: []}]', 'a'],
+    ['hosts: [{vars: 1, name: b}, {name: c}]', 'a c'],
+    ['hosts:\n- vras: 1\n  name: b', 'a'],
+    [`${tagged}tags: {t: 1}`, 'a'],
+    [`${tagged}tags: {t: {order: x}}`, 'a b'],
+    [`${tagged}tags: {t: {order: x, vars: 1}}`, 'a'],
+    [`${tagged}tags: {t: {}, u: 1}`, 'a b'],
+  ] as const)
+    it(`is missing on "${hosts}" with ${JSON.stringify(included)}`, () => {
+      expect(reportedHosts(included)).to.equal(hosts);
+    });
+});
