@@ -6,6 +6,7 @@ import { markSecrets } from '../types/sensitive-fields.js';
 import { typeText } from '../types/type.js';
 import type { Node } from '../syntax/node.js';
 import type { OwnExport } from '../upstream/own-exports.js';
+import { mirrorSecrets } from './mirror-secrets.js';
 import type { Aspect, Change, ConsumerReference, Shown, Side } from './model.js';
 import { shownJson, shownNode, shownSecret, shownText } from './shown.js';
 
@@ -94,15 +95,15 @@ function compareOne(
       : isSame(oldExport.value, newExport.value);
   if (!isUnchanged) {
     // Anything that is secret on either side is redacted on both.
-    const show = (value: Node): Shown =>
+    const show = (value: Node, counterpart: Node | undefined): Shown =>
       displayValue(
-        markSecrets(markSecrets(value, oldExport), newExport),
+        markSecrets(markSecrets(mirrorSecrets(value, counterpart), oldExport), newExport),
         oldExport.sensitive || newExport.sensitive,
       );
     changes.push({
       keys: ['value'],
-      old: oldExport.value && { value: show(oldExport.value), place: oldExport.value },
-      new: newExport.value && { value: show(newExport.value), place: newExport.value },
+      old: oldExport.value && { value: show(oldExport.value, newExport.value), place: oldExport.value },
+      new: newExport.value && { value: show(newExport.value, oldExport.value), place: newExport.value },
     });
   }
   return changes;

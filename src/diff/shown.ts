@@ -13,6 +13,7 @@ import {
   secrecyOf,
 } from '../secrecy/secrecy.js';
 import type { Node } from '../syntax/node.js';
+import { mirrorSecrets } from './mirror-secrets.js';
 import type { Parts, Shown } from './model.js';
 
 const json: JsonStyle = { unit: '', redact: true, markTemplates: false };
@@ -36,17 +37,14 @@ export function shownNode(node: Node): Shown {
   };
 }
 
-/**
- * Formats one side of a change. It is redacted if the other side is sensitive, because it may be
- * the same secret, unmarked.
- */
+/** Formats one side of a change. A value that is encrypted or sensitive on the other side is redacted here too. */
 export function shownSide(node: Node, counterpart: Node | undefined): Shown {
   const mayBeSecret =
     counterpart !== undefined &&
     holdsSensitive(counterpart) &&
     node.kind !== 'unknown' &&
     !holdsRedacted(node);
-  return mayBeSecret ? shownSecret : shownNode(node);
+  return mayBeSecret ? shownSecret : shownNode(mirrorSecrets(node, counterpart));
 }
 
 function wordsOf(node: Node): string {

@@ -3,6 +3,7 @@ import { nodeToJson } from '../model/json.js';
 import { redacted } from '../secrecy/secrecy.js';
 import type { Node } from '../syntax/node.js';
 import { byCodePoint } from '../text/order.js';
+import { shorten } from '../text/shorten.js';
 import { escapeControls } from '../text/terminal.js';
 import { typeKey } from '../types/data.js';
 import type { ExportContent } from './envelope.js';
@@ -48,7 +49,7 @@ export function shownValue({
   const text = escapeControls(
     nodeToJson(withoutUnsafe(value), { unit: '', redact: true, markTemplates: false }, ''),
   );
-  return text.length > maxShown ? `${text.slice(0, maxShown)}…` : text;
+  return shorten(text, maxShown);
 }
 
 /** The same to those who read the state: `1` and `1.0` differ, and so do maps of another order. */
@@ -56,6 +57,7 @@ export function isSameValue(left: Node, right: Node): boolean {
   return exactJson(left) === exactJson(right);
 }
 
-function exactJson(value: Node): string {
+/** Formats a value for comparison, without redacting its secrets. */
+export function exactJson(value: Node): string {
   return nodeToJson(value, { unit: '', redact: false, markTemplates: false }, '');
 }

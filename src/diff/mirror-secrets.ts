@@ -1,0 +1,62 @@
+/**
+ * A change that encrypts or decrypts a value has the plain text on its other side. This module finds that text. Values
+ * are matched by their keys alone, because the same change may also move the items of a list.
+ */
+import { asSensitive, holdsRedacted, isRedacted } from '../secrecy/secrecy.js';
+import { exactJson } from '../state/changes.js';
+import type { Node } from '../syntax/node.js';
+
+/** A scalar, or a collection that is redacted as a whole. */
+interface Leaf {
+  readonly node: Node;
+  /** The keys that lead to it, each in quotes, without list indices. */
+  readonly path: string;
+}
+
+/** Returns `node` with every part marked as sensitive that may be the plain text of a secret in `counterpart`. */
+export function mirrorSecrets(node: Node, counterpart: Node | undefined): Node {
+  if (counterpart === undefined || !holdsRedacted(counterpart)) return node;
+  const ownIds = new Set(leavesOf(node, '').map(idOf));
+  const counterpartLeaves = leavesOf(counterpart, '');
+  const counterpartIds = new Set(counterpartLeaves.map(idOf));
+  const changedSecrets = counterpartLeaves.filter(
+    (leaf) => isRedacted(leaf.node) && !ownIds.has(idOf(leaf)),
+  );
+  const secretPaths = [...new Set(changedSecrets.map(({ path }) => path))];
+  const mirror = (value: Node, path: string): Node => {
+    if (isRedacted(value) || value.kind === 'unknown') return value;
+    if (!secretPaths.some((secretPath) => secretPath.startsWith(path))) return value;
+    if (value.kind === 'list')
+      return {
+        ...value,
+        kind: 'list',
+        words: undefined,
+        items: value.items.map((item) => mirror(item, path)),
+      };
+    if (value.kind === 'map' && !secretPaths.includes(path))
+      return {
+        ...value,
+        kind: 'map',
+        entries: value.entries.map((entry) => ({
+          ...entry,
+          value: mirror(entry.value, path + JSON.stringify(entry.key)),
+        })),
+      };
+    const isUnchanged = leavesOf(value, path).every((leaf) => counterpartIds.has(idOf(leaf)));
+    return isUnchanged ? value : asSensitive(value);
+  };
+  return mirror(node, '');
+}
+
+function leavesOf(node: Node, path: string): readonly Leaf[] {
+  if (isRedacted(node)) return [{ node, path }];
+  if (node.kind === 'list') return node.items.flatMap((item) => leavesOf(item, path));
+  return node.kind === 'map'
+    ? node.entries.flatMap(({ key, value }) => leavesOf(value, path + JSON.stringify(key)))
+    : [{ node, path }];
+}
+
+/** Identifies a leaf across both sides. The result contains secrets and must not be printed. */
+function idOf({ node, path }: Leaf): string {
+  return `${path} ${String(isRedacted(node))} ${exactJson(node)}`;
+}
