@@ -1,6 +1,7 @@
 /** Applies the secrets of an inventory to its diagnostics: to their sentences at once, to their excerpts when printed. */
 import { textRedactor } from '../secrecy/redact-text.js';
 import { spanConcealer } from '../secrecy/secret-sources.js';
+import { overlapTest } from '../text/ranges.js';
 import type { Span } from '../text/source.js';
 import type { Diagnostic } from './diagnostic.js';
 
@@ -16,10 +17,11 @@ export function withoutSecrets(
   diagnostics: readonly Diagnostic[],
   { spans, texts }: Secrets,
 ): readonly Diagnostic[] {
-  if (spans.length + texts.size === 0) return diagnostics;
+  if (diagnostics.length === 0 || spans.length + texts.size === 0) return diagnostics;
+  const isSecret = overlapTest(spans);
   const redact = textRedactor(texts);
   return diagnostics
-    .map((diagnostic) => withoutReadings(diagnostic, spans))
+    .map((diagnostic) => withoutReadings(diagnostic, isSecret))
     .map((diagnostic) => ({
       ...diagnostic,
       message: redact(diagnostic.message),
@@ -28,8 +30,7 @@ export function withoutSecrets(
       ...(diagnostic.suggestions && {
         suggestions: diagnostic.suggestions.filter(
           ({ span, replacement }) =>
-            redact(`\`${replacement}\``) === `\`${replacement}\`` &&
-            !spans.some((secret) => overlaps(secret, span)),
+            redact(`\`${replacement}\``) === `\`${replacement}\`` && !isSecret(span),
         ),
       }),
       secrets: [...(diagnostic.secrets ?? []), spans],
@@ -37,10 +38,9 @@ export function withoutSecrets(
 }
 
 /** This warning comes from the text alone, and spells a value in several ways. */
-function withoutReadings(diagnostic: Diagnostic, spans: readonly Span[]): Diagnostic {
+function withoutReadings(diagnostic: Diagnostic, isSecret: (span: Span) => boolean): Diagnostic {
   const { code, span } = diagnostic;
-  if (code !== 'syntax/reads-differently' || !spans.some((secret) => overlaps(secret, span)))
-    return diagnostic;
+  if (code !== 'syntax/reads-differently' || !isSecret(span)) return diagnostic;
   return {
     ...diagnostic,
     message: 'Ansible and YAML 1.2 read a sensitive value differently',
@@ -63,8 +63,4 @@ export function forExcerpts(diagnostics: readonly Diagnostic[]): readonly Diagno
 /** The parts of files that are secret for any of the diagnostics. */
 export function secretsOf(diagnostics: readonly Diagnostic[]): readonly Span[] {
   return [...new Set(diagnostics.flatMap(({ secrets }) => secrets ?? []))].flat();
-}
-
-function overlaps(left: Span, right: Span): boolean {
-  return left.start < right.end && right.start < left.end && left.source.path === right.source.path;
 }

@@ -12,6 +12,7 @@ import {
 } from '../syntax/scan/lines.js';
 import { isQuote, quotedEnd, skipProperties } from '../syntax/scan/scalars.js';
 import { memo } from '../text/memo.js';
+import { mergeRanges, overlappingRanges } from '../text/ranges.js';
 import type { Source } from '../text/source.js';
 
 export interface RedactedRange {
@@ -37,19 +38,12 @@ const scansBySource = new WeakMap<Source, VaultScan>();
 
 /** The secret ranges of the line from `start` to `end` (without its line break), in order and without overlaps. */
 export function secretRanges(source: Source, start: number, end: number): readonly RedactedRange[] {
-  const secrets = (source.secrets ?? []).filter(
-    (secret) => secret.start < end && secret.end > start,
-  );
+  const secrets =
+    source.secrets === undefined ? [] : overlappingRanges(source.secrets, { start, end });
   if (secrets.length === 0) return vaultRanges(source, start, end);
-  const ranges: RedactedRange[] = [];
-  const sorted = [...vaultRanges(source, start, end), ...secrets].sort((a, b) => a.start - b.start);
-  for (const range of sorted) {
-    const overlapped = range.start < (ranges.at(-1)?.end ?? 0) ? ranges.pop() : undefined;
-    const from = overlapped?.start ?? Math.max(range.start, start);
-    const to = Math.max(overlapped?.end ?? 0, Math.min(range.end, end));
-    if (from < to) ranges.push({ start: from, end: to });
-  }
-  return ranges;
+  return mergeRanges([...vaultRanges(source, start, end), ...secrets])
+    .map((range) => ({ start: Math.max(range.start, start), end: Math.min(range.end, end) }))
+    .filter((range) => range.start < range.end);
 }
 
 function vaultRanges(source: Source, start: number, end: number): readonly RedactedRange[] {

@@ -1,4 +1,5 @@
 /** Sources with parts that no excerpt may show. */
+import { groupedBy } from '../text/grouped-by.js';
 import { memo } from '../text/memo.js';
 import type { Source, Span } from '../text/source.js';
 
@@ -24,11 +25,12 @@ export function whollySecret(source: Source): Source {
 
 /** A function that moves a span to a copy of its source that carries those of `secrets` that are in the same file. */
 export function spanConcealer(secrets: readonly Span[]): <T extends Span>(span: T) => T {
+  const byPath = groupedBy(secrets, ({ source }) => source.path);
   const copies = new Map<Source, Source>();
   return (span) => {
     const { source, start, end } = span;
     const copy = memo(copies, source, () => {
-      const ranges = secrets.filter((secret) => secret.source.path === source.path);
+      const ranges = byPath.get(source.path) ?? [];
       return ranges.length === 0
         ? source
         : { ...source, secrets: [...(source.secrets ?? []), ...ranges] };
