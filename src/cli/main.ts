@@ -60,6 +60,8 @@ function reportBug(error: unknown): number {
 }
 
 async function main(): Promise<void> {
+  // Node.js would print the whole message of an exception in a timer or listener, as in `--watch`.
+  process.on('uncaughtException', (error) => process.exit(reportBug(error)));
   try {
     const exitCode = deliver(await run(ownArguments(), scriptPathOf(process.argv, process.env)));
     process.exitCode = exitCode;

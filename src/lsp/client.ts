@@ -2,6 +2,7 @@
 import {
   CodeLensRefreshRequest,
   DidChangeConfigurationNotification,
+  ResponseError,
   WorkDoneProgress,
   WorkDoneProgressCreateRequest,
   type ClientCapabilities,
@@ -9,6 +10,8 @@ import {
   type InitializeParams,
   type ProgressToken,
 } from 'vscode-languageserver/node';
+import { crashText } from '../secrecy/crash-text.js';
+import type { System } from '../system.js';
 import {
   defaultSettings,
   logLevels,
@@ -28,7 +31,10 @@ export class Client {
   private commands: readonly unknown[] = [];
   private progressCount = 0;
 
-  constructor(private readonly connection: Connection) {}
+  constructor(
+    private readonly connection: Connection,
+    private readonly env: System['env'],
+  ) {}
 
   initialize(params: InitializeParams): void {
     const options: unknown = params.initializationOptions;
@@ -85,10 +91,17 @@ export class Client {
       this.connection.console[level === 'debug' ? 'log' : level](message);
   }
 
+  /** Logs an unexpected exception without its message, which may quote a secret. */
+  logCrash(error: unknown): void {
+    this.log('error', `internal error: ${crashText(error, this.env)}`);
+  }
+
   /** Logs the failure of a request to the editor without waiting for it. */
   inBackground(request: Promise<unknown>): void {
     request.catch((error: unknown) => {
-      this.log('error', `a request to the editor failed: ${String(error)}`);
+      if (error instanceof ResponseError)
+        this.log('error', `a request to the editor failed: ${String(error)}`);
+      else this.logCrash(error);
     });
   }
 

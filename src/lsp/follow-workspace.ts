@@ -88,7 +88,11 @@ function followFiles({
     /\.ya?ml$/.test(path) &&
     session.folders().some((folder) => isBelow(path, folder));
   const timer = setInterval(() => {
-    touch(disk.changedAmong(session.dependencies().filter((path) => !isWatched(path))));
+    try {
+      touch(disk.changedAmong(session.dependencies().filter((path) => !isWatched(path))));
+    } catch (error) {
+      client.logCrash(error);
+    }
   }, pollMilliseconds).unref();
   connection.onShutdown(() => {
     clearInterval(timer);

@@ -16,6 +16,7 @@ import { connect, type Channel } from './channel.js';
 import { Client } from './client.js';
 import { toDiagnostic } from './convert.js';
 import { followWorkspace } from './follow-workspace.js';
+import { guardHandlers } from './guard-handlers.js';
 import { observeDisk } from './observe-disk.js';
 import { createPaths, type Paths } from './paths.js';
 import { hasOwnSection } from './recognize.js';
@@ -45,9 +46,12 @@ export function serveConnection(
     workAfterEdit(() => ({ connection, documents, client, paths, session, requests })),
   );
   const requests = new RequestQueue(scheduler);
-  const connection = requests.connect(open);
-  const documents = new TextDocuments(TextDocument);
-  const client = new Client(connection);
+  const onCrash = (error: unknown): void => {
+    client.logCrash(error);
+  };
+  const connection = guardHandlers(requests.connect(open), onCrash);
+  const documents = guardHandlers(new TextDocuments(TextDocument), onCrash);
+  const client = new Client(connection, system.env);
   const disk = observeDisk(system);
   const paths = createPaths(
     () => session.folders()[0] ?? system.cwd,
@@ -165,9 +169,7 @@ function workAfterEdit(server: () => Server): ScheduledWork {
       while (isLarge && warmUpsLeft-- > 0) yield* server().session.warmUp();
     },
     onError(error) {
-      // The message of an exception may quote a file, so only the call stack is logged.
-      const calls = error instanceof Error ? error.stack?.match(/^ +at .*/gm) : undefined;
-      server().client.log('error', ['internal error in the analysis', ...(calls ?? [])].join('\n'));
+      server().client.logCrash(error);
     },
   };
 }
