@@ -13,6 +13,7 @@ import { displayName } from '../text/display-name.js';
 import { groupedBy } from '../text/grouped-by.js';
 import { byCodePoint } from '../text/order.js';
 import { textAt, type Span } from '../text/source.js';
+import { editableFiles } from './editable-files.js';
 import { editedFiles, type EditedFiles, type FixedFile } from './edited-files.js';
 import { safeSubset } from './safe-subset.js';
 
@@ -33,7 +34,7 @@ interface NewError {
 }
 
 /** Why a fix is not tried. */
-type Obstacle = 'ambiguous' | 'uncertain' | 'foreign-file' | 'limit';
+type Obstacle = 'ambiguous' | 'uncertain' | 'foreign-file' | 'outside-repository' | 'limit';
 
 /** A remaining diagnostic whose suggestions were not applied. */
 export type SkippedFix = { readonly diagnostic: Diagnostic } & (
@@ -223,7 +224,7 @@ function candidatesIn(
   diagnostics: readonly Diagnostic[],
 ): FixCandidate[] {
   const { files, applied } = version;
-  const ownPaths = ownPathsOf(version);
+  const ownPaths = ownPathsOf(version, onlyFile);
   const fixed = new Set(applied.map(({ key }) => key));
   return diagnostics.flatMap((diagnostic) => {
     const [suggestion] = diagnostic.suggestions ?? [];
@@ -238,16 +239,18 @@ function candidatesIn(
 
 function obstacleTo(
   { suggestions = [] }: Diagnostic,
-  ownPaths: ReadonlySet<string>,
+  ownPaths: ReadonlyMap<string, boolean>,
 ): Obstacle | undefined {
   const [suggestion] = suggestions;
   if (suggestions.length > 1) return 'ambiguous';
   if (suggestion?.isCertain !== true) return 'uncertain';
-  return ownPaths.has(suggestion.span.source.path) ? undefined : 'foreign-file';
+  const isEditable = ownPaths.get(suggestion.span.source.path);
+  if (isEditable === undefined) return 'foreign-file';
+  return isEditable ? undefined : 'outside-repository';
 }
 
-function skippedIn({ rejected }: FixSearch, version: EditedVersion): SkippedFix[] {
-  const ownPaths = ownPathsOf(version);
+function skippedIn({ rejected, onlyFile }: FixSearch, version: EditedVersion): SkippedFix[] {
+  const ownPaths = ownPathsOf(version, onlyFile);
   const fixable = diagnosticsOf(version).filter(({ suggestions = [] }) => suggestions.length > 0);
   const byKey = new Map(fixable.map((diagnostic) => [keyOf(version, diagnostic), diagnostic]));
   return [...byKey].map(([key, diagnostic]) => {
@@ -263,12 +266,19 @@ function keyOf({ files }: EditedVersion, { code, span }: Diagnostic): string {
   return `${code} ${files.originalPlace(span).start} ${files.system.realPath(span.source.path)}`;
 }
 
-function ownPathsOf({ resolutions }: EditedVersion): ReadonlySet<string> {
-  return new Set(
-    resolutions.flatMap(({ loaded }) =>
-      loaded.workspace.documents.map(({ source }) => source.path),
-    ),
-  );
+/** Maps the files of the inventories to whether they may be edited. `onlyFile` is the user's own choice, wherever it is. */
+function ownPathsOf(
+  { resolutions, files }: EditedVersion,
+  onlyFile: string | undefined,
+): ReadonlyMap<string, boolean> {
+  const ownPaths = new Map<string, boolean>();
+  for (const { loaded } of resolutions) {
+    const isEditable = editableFiles(files.system, loaded.workspace.path);
+    for (const { source } of loaded.workspace.documents)
+      if (ownPaths.get(source.path) !== true)
+        ownPaths.set(source.path, onlyFile !== undefined || isEditable(source.path));
+  }
+  return ownPaths;
 }
 
 function diagnosticsOf({ resolutions }: EditedVersion): Diagnostic[] {

@@ -5,8 +5,8 @@
 import { secretsOf } from '../diagnostics/conceal.js';
 import { secretRanges } from '../diagnostics/redact.js';
 import type { Resolution } from '../pipeline.js';
+import { redactRanges } from '../secrecy/redact-text.js';
 import { redacted } from '../secrecy/secrecy.js';
-import { edited } from '../text/edits.js';
 import { lineRange, positionAt } from '../text/position.js';
 import type { Source } from '../text/source.js';
 import type { FixOutcome } from './apply-suggestions.js';
@@ -18,7 +18,7 @@ export interface FileChange {
   readonly after: Source;
 }
 
-/** A line of a diff, with its sign and without a line break. */
+/** A line of a diff, with its sign and without the final line feed. */
 export type DiffLine = readonly [style: 'title' | '@' | ' ' | '-' | '+', text: string];
 
 const contextLines = 3;
@@ -46,28 +46,39 @@ export function hasSecret({ before, after }: FileChange, line: number): boolean 
   return secretsIn(before, line).length + secretsIn(after, line).length > 0;
 }
 
-/** Yields a unified diff for display, with secrets redacted and carriage returns removed. */
-export function* unifiedDiff(change: FileChange): Generator<DiffLine> {
+/**
+ * Yields the unified diff of a file, which is an exact patch unless a secret is redacted in it. `byteOrderMark` is the
+ * mark at the start of the file, or an empty string.
+ */
+export function* unifiedDiff(change: FileChange, byteOrderMark: string): Generator<DiffLine> {
   const { before, after } = change;
   const lastLine = positionAt(before, before.text.length - 1).line;
   const isChanged = (line: number): boolean => lineText(before, line) !== lineText(after, line);
-  yield ['title', `--- a/${before.name}`];
-  yield ['title', `+++ b/${after.name}`];
+  yield ['title', `--- ${headerName(`a/${before.name}`)}`];
+  yield ['title', `+++ ${headerName(`b/${after.name}`)}`];
   for (const { first, last } of hunksOf(lastLine, isChanged)) {
     const range = `${first},${last - first + 1}`;
     yield ['@', `@@ -${range} +${range} @@`];
     for (let line = first; line <= last; line++) {
+      const prefix = line === 1 ? byteOrderMark : '';
+      const suffix = before.text[lineRange(before, line).end] === '\r' ? '\r' : '';
       for (const sign of isChanged(line) ? (['-', '+'] as const) : ([' '] as const)) {
-        yield [
-          sign,
-          sign +
-            (sign === '-' ? redactedLine(before, after, line) : redactedLine(after, before, line)),
-        ];
+        const text = sign === '-' ? redactedLine(before, after, line) : redactedLine(after, before, line);
+        yield [sign, sign + prefix + text + suffix];
         if (line === lastLine && !before.text.endsWith('\n'))
           yield [' ', '\\ No newline at end of file'];
       }
     }
   }
+}
+
+/** Writes a file name as Git does: quoted if it has special characters, and followed by a tab if it has spaces. */
+function headerName(name: string): string {
+  const escaped = name.replace(/[\p{Cc}"\\]/gu, (character) =>
+    Array.from(Buffer.from(character), (byte) => `\\${byte.toString(8).padStart(3, '0')}`).join(''),
+  );
+  if (escaped !== name) return `"${escaped}"`;
+  return name.includes(' ') ? `${name}\t` : name;
 }
 
 interface Hunk {
@@ -96,14 +107,9 @@ function redactedLine(source: Source, counterpart: Source, line: number): string
   const secrets = secretsIn(source, line);
   if (secrets.length < secretsIn(counterpart, line).length) return redacted;
   const offset = lineRange(source, line).start;
-  return edited(
+  return redactRanges(
     lineText(source, line),
-    secrets.map(({ start, end }) => ({
-      source,
-      start: start - offset,
-      end: end - offset,
-      text: redacted,
-    })),
+    secrets.map(({ start, end }) => ({ start: start - offset, end: end - offset })),
   );
 }
 

@@ -6,6 +6,7 @@
  * no hosts. Removals that change anything else are rejected individually. Does not write files.
  */
 import { emitList } from '../ansible/list.js';
+import { editableFiles } from '../fix/editable-files.js';
 import { editedFiles, type FixedFile, type EditedFiles } from '../fix/edited-files.js';
 import { safeSubset } from '../fix/safe-subset.js';
 import { validatePath, type Resolution } from '../pipeline.js';
@@ -53,6 +54,7 @@ export function fixInventory(
   const done: Fixed['done'][number][] = [];
   const refused = new Set<string>();
   let before: readonly Resolution[] | undefined;
+  const isEditable = editableFiles(system, path);
   for (let round = 0; ; round++) {
     const resolution = validatePath(files.system, path);
     const options = lintOptionsFor(
@@ -69,7 +71,9 @@ export function fixInventory(
             (leftover): leftover is FixableFinding =>
               leftover.fix !== undefined &&
               !refused.has(keyOf(leftover, placeOf(leftover))) &&
-              editsFor(leftover.fix.removals, resolution.loaded.workspace.documents) !== undefined,
+              editsFor(leftover.fix.removals, resolution.loaded.workspace.documents)?.every(
+                ({ source }) => isEditable(source.path),
+              ) === true,
           );
     before ??= [resolution, ...options.neighbours.resolutions];
     const trial = { files, before, resolution };

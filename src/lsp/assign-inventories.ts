@@ -3,8 +3,9 @@
  * not on the order in which they were opened.
  */
 import { basename, dirname } from 'node:path';
+import { workTreeOf } from '../git/work-tree.js';
 import type { InventoryIndex } from './analysis.js';
-import { foldersAround, inventoriesAbove, workTreeOf } from './find-inventories.js';
+import { foldersAround, inventoriesAbove } from './find-inventories.js';
 import {
   hasOwnSection,
   isInventoryName,

@@ -3,10 +3,11 @@
  * `include`.
  */
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
+import { workTreeOf } from '../git/work-tree.js';
 import { isPlainText, quoted } from '../syntax/scalar-style.js';
 import type { System } from '../system.js';
 import { candidate, type Candidate, type CompletionContext } from './candidate.js';
-import { isBelow, isSearched, isYaml, readText, workTreeOf } from './find-inventories.js';
+import { isBelow, isSearched, isYaml, readText } from './find-inventories.js';
 import { isIncludable, isInventoryName, isMarkedEntry } from './recognize.js';
 import type { CompletionTarget } from './completion-target.js';
 

@@ -91,13 +91,6 @@ export function isBelow(path: string, folder: string): boolean {
   return path.startsWith(folder.endsWith(sep) ? folder : folder + sep);
 }
 
-/** The root of the Git work tree that contains a folder. A home directory under version control does not count. */
-export function workTreeOf(system: System, folder: string): string | undefined {
-  for (let root = folder; root !== system.env.HOME && root !== dirname(root); root = dirname(root))
-    if (system.kindOf(join(root, '.git')) !== undefined) return root;
-  return undefined;
-}
-
 function isCandidate(system: System, path: string): boolean {
   const text = readText(system, path);
   return text === undefined

@@ -129,6 +129,21 @@ describe('validate --fix', () => {
     expect(read()).to.equal(text.replace('tgas', 'tags').replaceAll('wbe', 'web'));
   });
 
+  for (const [feature, text, name] of [
+    ['tabs', '#\ta\nhosts: []\ntgas: {} # a\tb\n', 'a.yaml'],
+    ['CRLF', 'hosts: []\r\ntgas: {}\r\n# a\n# b', 'a.yaml'],
+    ['a byte-order mark', '\ufefftgas: {}\nhosts: []\n', 'a.yaml'],
+    ['invisible characters', '# a\u200bb\ntgas: {}\nhosts: []\n', 'a.yaml'],
+    ['a space in its name', 'tgas: {}\nhosts: []\n', 'a b.yaml'],
+    ['a tab in its name', 'tgas: {}\nhosts: []\n', 'a\tb.yaml'],
+  ] as const)
+    it(`prints an exact patch for a file with ${feature}`, async () => {
+      write(text, name);
+      const { stdout } = await run('--dry-run', '--no-color', name);
+      execFileSync('git', ['apply', '--whitespace=nowarn'], { cwd: folder, input: stdout });
+      expect(read(name)).to.equal(text.replace('tgas', 'tags'));
+    });
+
   it('shows no secret, even if only a fix marks it as one', async () => {
     write(
       'hosts: []\nexports:\n  a: {sensitiv: true, value: hunter22}\n  b:\n    sensitive: true\n    vlaue: hunter33\nvars:\n  c: !vault |\n    $ANSIBLE_VAULT;1.1;AES256\n    6162636465\nansibel: {}\n',

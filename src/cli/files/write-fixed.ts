@@ -6,7 +6,7 @@
 import { basename, dirname, join } from 'node:path';
 import { diagnostic, type Diagnostic } from '../../diagnostics/diagnostic.js';
 import type { FixedFile } from '../../fix/edited-files.js';
-import type { System } from '../../system.js';
+import type { FileRead, System } from '../../system.js';
 import { startOf } from '../../text/source.js';
 import { prepareReplacement, replaceFile, type Prepared } from '../../replace-file.js';
 
@@ -53,8 +53,7 @@ async function prepare(system: System, file: FixedFile): Promise<PreparedFile | 
   const { path, before, after } = file;
   const read = system.readFile(path);
   if ('failure' in read) return notWritten(file, read.detail);
-  const byteOrderMark =
-    read.bytes[0] === 0xef && read.bytes[1] === 0xbb && read.bytes[2] === 0xbf ? '\ufeff' : '';
+  const byteOrderMark = byteOrderMarkOf(read);
   if (new TextDecoder().decode(read.bytes) !== before)
     return notWritten(file, 'it was changed in the meantime');
   const target = system.realPath(path);
@@ -91,4 +90,11 @@ function notWritten({ path, name }: FixedFile, detail: string): Diagnostic {
     `\`${name}\` cannot be written: ${detail}`,
     { help: 'fix this and run again; no file was changed' },
   );
+}
+
+/** Returns the byte-order mark at the start of a file, or an empty string. */
+export function byteOrderMarkOf(read: FileRead): string {
+  const hasMark =
+    'bytes' in read && [0xef, 0xbb, 0xbf].every((byte, index) => read.bytes[index] === byte);
+  return hasMark ? '\ufeff' : '';
 }

@@ -5,6 +5,7 @@
  */
 import { withoutSecrets, type Secrets } from '../../diagnostics/conceal.js';
 import { diagnostic, type Diagnostic } from '../../diagnostics/diagnostic.js';
+import { editableFiles } from '../../fix/editable-files.js';
 import { createFileStore, type FileStore } from '../../load/file-store.js';
 import { loadWorkspace } from '../../load/load.js';
 import { formatDocument } from '../../syntax/format/format-document.js';
@@ -33,6 +34,8 @@ interface FormatPlan {
   /** The edits of each file that is not formatted. */
   readonly changes: Map<Source, readonly [TextEdit, ...TextEdit[]]>;
   readonly formattedCount: number;
+  /** The names of files outside the repository. */
+  readonly skipped: readonly string[];
   /** Why files cannot be read or formatted. */
   readonly errors: readonly Diagnostic[];
   readonly secrets: Secrets;
@@ -95,19 +98,23 @@ async function planAll(
 }
 
 function reportOf(
-  { file, changes, formattedCount, errors, secrets }: FormatPlan,
+  { file, changes, formattedCount, skipped, errors, secrets }: FormatPlan,
   isCheck: boolean,
 ): InventoryReport {
   const diagnostics = [...errors, ...(isCheck ? [...changes.values()].map(unformatted) : [])];
   const summary = [
     changes.size > 0 && `${counted(changes.size, 'file')} ${isCheck ? 'to format' : 'formatted'}`,
     formattedCount > 0 && `${counted(formattedCount, 'file')} already formatted`,
+    skipped.length > 0 && `${counted(skipped.length, 'file')} skipped`,
     errors.length > 0 && counted(errors.length, 'error'),
   ].filter((part) => part !== false);
   return {
     file,
     diagnostics: withoutSecrets(diagnostics, secrets),
-    lines: [`${file}: ${summary.join(', ')}`],
+    lines: [
+      ...skipped.map((name) => `skipped ${name}: the file is outside the repository`),
+      `${file}: ${summary.join(', ')}`,
+    ],
   };
 }
 
@@ -125,7 +132,13 @@ function planFormat(store: FileStore, path: string): FormatPlan {
   );
   const changes: FormatPlan['changes'] = new Map();
   let formattedCount = 0;
+  const isEditable = editableFiles(system, path);
+  const skipped: string[] = [];
   for (const source of sources.values()) {
+    if (!isEditable(source.path)) {
+      skipped.push(source.name);
+      continue;
+    }
     // Use the store's syntax errors, because the formatter's may quote secrets.
     const syntaxErrors = store
       .open(source.path)
@@ -141,6 +154,7 @@ function planFormat(store: FileStore, path: string): FormatPlan {
     file: displayName(system.cwd, path),
     changes,
     formattedCount,
+    skipped,
     errors,
     secrets: workspace.secrets,
   };

@@ -11,14 +11,15 @@ import type { System } from '../../system.js';
 import { counted } from '../../text/counted.js';
 import { placeOf, positionAt } from '../../text/position.js';
 import { textAt } from '../../text/source.js';
-import { escapeControls } from '../../text/terminal.js';
+import { escapeControls, escapeLines } from '../../text/terminal.js';
 import type { CommandRequest } from '../arguments/context.js';
-import { writeFixed } from '../files/write-fixed.js';
+import { byteOrderMarkOf, writeFixed } from '../files/write-fixed.js';
 import { locateInventory } from '../inventory/locate.js';
 import { chooseInventories } from '../several/choose-inventories.js';
 import type { Scope } from '../several/scope.js';
 import { checkResult, type CheckFormat, type CheckReport } from '../terminal/check-result.js';
-import type { CommandResult } from '../terminal/output.js';
+import { decideColour } from '../terminal/colour.js';
+import { isTerminal, type CommandResult } from '../terminal/output.js';
 import { painter } from '../terminal/painter.js';
 
 export interface FixRequest extends CommandRequest, CheckFormat {
@@ -66,11 +67,28 @@ export async function runFix(
     fields: { ...report.fields, fixed: outcome.applied.length },
   });
   if (!showsDiff || typeof result.stdout !== 'string') return result;
-  const paint = painter(system, request.colour);
-  const diff = outcome.files
-    .flatMap((file) => [...unifiedDiff(changeOf(file, outcome))])
-    .map(([style, text]) => `${paint(style, escapeControls(text))}\n`);
-  return { ...result, stdout: diff.join('') + result.stdout };
+  return { ...result, stdout: withDiff(system, request.colour, outcome, result.stdout) };
+}
+
+/** Puts the diff before `report`. It is escaped for people to read, and left exact for a pipe or file. */
+function withDiff(
+  system: System,
+  colour: boolean | undefined,
+  outcome: FixOutcome,
+  report: string,
+): CommandResult['stdout'] {
+  const lines = outcome.files.flatMap((file) => [
+    ...unifiedDiff(changeOf(file, outcome), byteOrderMarkOf(system.readFile(file.path))),
+  ]);
+  const isForPeople =
+    isTerminal('stdout') || decideColour({ flag: colour, env: system.env, isTerminal: false });
+  // `safeResult` escapes a single string, but not a list of pieces.
+  if (!isForPeople) return [...lines.map(([, text]) => `${text}\n`), escapeLines(report)];
+  const paint = painter(system, colour);
+  const diff = lines.map(
+    ([style, text]) => `${paint(style, escapeControls(text.replace(/[\r\t]$/, '')))}\n`,
+  );
+  return diff.join('') + report;
 }
 
 /** The inventories to fix, and the others that may read the same files. */
@@ -119,6 +137,8 @@ function reasonOf(fix: SkippedFix): string {
       return `${replacements} is only a guess`;
     case 'foreign-file':
       return 'the file belongs to another inventory';
+    case 'outside-repository':
+      return 'the file is outside the repository';
     case 'new-error':
       return `with ${replacements}, ${fix.inventory} would have a new error at ${placeOf(fix.error.span)}: ${fix.error.message}`;
     case 'limit':

@@ -1,0 +1,21 @@
+/** Limits the files that `format` and `--fix` may edit, because an inventory can include or link to any file. */
+import { dirname } from 'node:path';
+import { workTreeOf } from '../git/work-tree.js';
+import type { System } from '../system.js';
+import { memo } from '../text/memo.js';
+import { isPathWithin } from '../text/path-within.js';
+
+/**
+ * Returns a function that tests whether a file, with links resolved, is in the repository of `inventory`. Without a
+ * repository, the file must be below the inventory's folder or the working directory. All paths are absolute.
+ */
+export function editableFiles(system: System, inventory: string): (path: string) => boolean {
+  const folder = dirname(inventory);
+  const workTree = workTreeOf(system, folder) ?? workTreeOf(system, system.realPath(folder));
+  const roots = (workTree === undefined ? [folder, system.cwd] : [workTree]).map((root) =>
+    system.realPath(root),
+  );
+  const results = new Map<string, boolean>();
+  return (path) =>
+    memo(results, path, () => roots.some((root) => isPathWithin(root, system.realPath(path))));
+}
