@@ -16,6 +16,7 @@ import { displayName } from '../../text/display-name.js';
 import { startOf } from '../../text/source.js';
 import { escapeControls } from '../../text/terminal.js';
 import type { CommandRequest, Context } from '../arguments/context.js';
+import { findStalePages, removePages } from '../files/stale-pages.js';
 import { locateInventory } from '../inventory/locate.js';
 import { Misuse } from '../arguments/misuse.js';
 import type { CommandResult } from '../terminal/output.js';
@@ -144,7 +145,8 @@ async function writeIndex(
     text,
     origin: origins[position] ?? indexOrigin,
   }));
-  const faults = await writePages(system, pages, force);
+  const stalePages = findStalePages(system, folder, new Set(pages.map(({ output }) => output)));
+  const faults = await writePages(system, pages, stalePages, force);
   if (faults.length > 0) return failure(system, faults, colour);
   const { diagnostics, lines } = combineReports(
     inventories,
@@ -156,7 +158,11 @@ async function writeIndex(
   );
   return {
     exitCode: hasErrors(diagnostics) ? 1 : 0,
-    stdout: [...lines, `wrote ${join(folder, 'index.html')}`]
+    stdout: [
+      ...lines,
+      ...stalePages.map((page) => `removed ${page}`),
+      `wrote ${join(folder, 'index.html')}`,
+    ]
       .map((line) => `${escapeControls(line)}\n`)
       .join(''),
     stderr: problemsText(system, diagnostics, colour),
@@ -166,12 +172,16 @@ async function writeIndex(
 async function writePages(
   system: System,
   pages: readonly { readonly output: string; readonly text: string; readonly origin: FileOrigin }[],
+  stalePages: readonly string[],
   force: boolean,
 ): Promise<readonly Diagnostic[]> {
   const obstacles = pages
     .map(({ output }) => checkOutputPath(system, output, force))
     .filter((availability) => typeof availability !== 'string');
   if (obstacles.length > 0) return obstacles;
+  // Removal comes first: if the file system ignores case, a stale page and a new one can be the same file.
+  const removalErrors = removePages(system, stalePages);
+  if (removalErrors.length > 0) return removalErrors;
   for (const { output, text, origin } of pages) {
     const folderError = system.makeFolder(dirname(resolve(system.cwd, output)));
     const fault =

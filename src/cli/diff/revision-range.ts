@@ -33,7 +33,8 @@ export async function resolveRange(
   revisions: readonly string[],
 ): Promise<RevisionRange | GitFailure> {
   const lookup = await findRepository(system, resolve(system.cwd, paths[0] ?? '.'));
-  if ('problem' in lookup) return lookup;
+  if ('problem' in lookup)
+    return { ...lookup, help: pathHelp(system, revisions[0]) ?? lookup.help };
   const { repository } = lookup;
   const outside = paths.find(
     (path) => !isPathWithin(repository.root, system.realPath(resolve(system.cwd, path))),
@@ -48,12 +49,10 @@ export async function resolveRange(
     return { problem: 'REVISION:PATH only works for a single inventory' };
   const commits = await commitsOf(repository, operands, comparison.fromMergeBase);
   if ('problem' in commits) {
-    const { unknown } = commits;
-    const isPath =
-      unknown !== undefined && system.kindOf(resolve(system.cwd, unknown)) !== undefined;
-    return isPath
-      ? { ...commits, help: `for the file or folder, use -i ${fileWord(unknown)}` }
-      : commits;
+    const { unknown, help = 'to choose a file or folder, use -i PATH' } = commits;
+    return unknown === undefined
+      ? commits
+      : { ...commits, help: pathHelp(system, unknown) ?? help };
   }
   const [old, newCommit] = commits;
   if (old === undefined) throw new Error('the old side of a range is not a revision');
@@ -83,4 +82,10 @@ export async function commitsOf(
   if (!fromMergeBase || oldCommit === undefined || newCommit === undefined) return commits;
   const base = await mergeBase(repository, oldCommit, newCommit);
   return 'problem' in base ? base : [base, newCommit];
+}
+
+/** Suggests `-i` if an argument that should be a revision is an existing path. */
+function pathHelp(system: System, argument = ''): string | undefined {
+  const isPath = argument !== '' && system.kindOf(resolve(system.cwd, argument)) !== undefined;
+  return isPath ? `for the file or folder, use -i ${fileWord(argument)}` : undefined;
 }

@@ -81,6 +81,20 @@ export function isReport(start: string): boolean {
   return start.startsWith('<!doctype html>') && start.slice(0, 500).includes(mark);
 }
 
+/** Returns the paths of the pages that an index links to, as `renderSite` returned them; none for any other file. */
+export function pagesOfIndex(html: string): readonly string[] {
+  const json = /<script type="application\/json" id="data">([^<]*)/.exec(html)?.[1];
+  if (json === undefined || !isReport(html)) return [];
+  try {
+    const { reports } = JSON.parse(json) as {
+      readonly reports: readonly { readonly path: unknown }[];
+    };
+    return reports.map(({ path }) => path).filter((path) => typeof path === 'string');
+  } catch {
+    return [];
+  }
+}
+
 /** JSON that cannot close the block that contains it or start a comment. */
 function inScript(data: object): string {
   return JSON.stringify(data).replaceAll('<', '\\u003c');

@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import { markdownLimit } from '../../../src/diff/render-markdown.js';
 import { overlay, type System } from '../../../src/system.js';
 import { runCommandLine } from '../../support/command-line.js';
-import { memorySystem } from '../../support/memory-system.js';
+import { memorySystem, type MemoryEntry } from '../../support/memory-system.js';
 import { testRepository } from '../../support/repository.js';
 import { isSarif } from '../../support/sarif.js';
 
@@ -292,5 +292,66 @@ describe('report --index', () => {
     expect(system.listFolder('/out')).to.deep.equal(['index.html']);
     expect((await run(system, 'report a --index out --force')).exitCode).to.equal(0);
     expect((await run(system, 'report a --index out')).exitCode).to.equal(0);
+  });
+
+  describe('after an inventory is removed', () => {
+    const page = '/out/inventories/c/inventory.yaml.html';
+    async function reportTwice(change?: (disk: Map<string, MemoryEntry>) => void) {
+      const system = memorySystem({ ...files, '/c/inventory.yaml': inventory('c1') });
+      const disk = system.files as Map<string, MemoryEntry>;
+      await run(system, 'report --index out');
+      disk.delete('/c/inventory.yaml');
+      change?.(disk);
+      return { system, ...(await run(system, 'report --index out')) };
+    }
+
+    it('removes its page and the empty folder', async () => {
+      const { system, stdout } = await reportTwice();
+      expect(stdout).to.include(`removed ${page.slice(1)}\n`);
+      expect(system.listFolder('/out/inventories')).to.deep.equal(['a', 'b']);
+    });
+
+    it('keeps a copy of the page', async () => {
+      const { system } = await reportTwice((disk) =>
+        disk.set('/out/inventories/c/copy.html', disk.get(page) ?? ''),
+      );
+      expect(system.listFolder('/out/inventories/c')).to.deep.equal(['copy.html']);
+    });
+
+    it('keeps a file that has replaced the page', async () => {
+      const { system } = await reportTwice((disk) => disk.set(page, 'mine'));
+      expect(system.files.get(page)).to.equal('mine');
+    });
+
+    it('does not follow links', async () => {
+      const { system } = await reportTwice((disk) => {
+        disk.set('/archive/inventory.yaml.html', disk.get(page) ?? '');
+        disk.set('/out/inventories/c', { linkTo: '/archive' });
+      });
+      expect(system.listFolder('/archive')).to.deep.equal(['inventory.yaml.html']);
+    });
+
+    it('ignores paths in the index that leave the folder', async () => {
+      const { system } = await reportTwice((disk) => {
+        const index = disk.get('/out/index.html') as string;
+        disk.set('/c/inventory.yaml.html', disk.get(page) ?? '');
+        disk.set('/out/index.html', index.replaceAll('inventories/c/', 'inventories/../../c/'));
+      });
+      expect(system.listFolder('/c')).to.deep.equal(['inventory.yaml.html']);
+    });
+  });
+});
+
+describe('affected with a folder in place of a revision', () => {
+  it('suggests -i, whether or not the folder is in the working directory', async () => {
+    const { system } = testRepository({ 'sites/web/inventory.yaml': 'hosts: []\n' });
+    expect((await run(system('sites'), 'affected web')).stderr).to.include('use -i web');
+    expect((await run(system(), 'affected web')).stderr).to.include('use -i');
+  });
+
+  it('suggests -i if the folder is itself the repository', async () => {
+    const { root, system } = testRepository({ 'inventory.yaml': 'hosts: []\n' });
+    const { stderr } = await run(overlay(system(), { cwd: '/' }), `affected ${root}`);
+    expect(stderr).to.include(`use -i ${root}`);
   });
 });

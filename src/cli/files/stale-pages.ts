@@ -1,0 +1,43 @@
+/** Finds and removes the pages that an earlier `report --index` wrote and the new index no longer lists. */
+import { dirname, join, resolve } from 'node:path';
+import type { Diagnostic } from '../../diagnostics/diagnostic.js';
+import { isReport, pagesOfIndex } from '../../report/page/page.js';
+import type { System } from '../../system.js';
+import { isPathWithin, pathAndParents } from '../../text/path-within.js';
+import { notWritten } from './write-output.js';
+
+/**
+ * Returns the pages that the existing index in `folder` lists, except for `currentPages`. A page only counts if it is
+ * still a report, is inside the folder, and is not reached through a link. The paths of pages start with `folder`.
+ */
+export function findStalePages(
+  system: System,
+  folder: string,
+  currentPages: ReadonlySet<string>,
+): readonly string[] {
+  const root = system.realPath(resolve(system.cwd, folder));
+  const read = (path: string): string => {
+    const file = system.readFile(path);
+    return 'bytes' in file ? new TextDecoder().decode(file.bytes) : '';
+  };
+  const isOwnPage = (path: string): boolean =>
+    isPathWithin(root, path) && system.realPath(path) === path && isReport(read(path));
+  return pagesOfIndex(read(join(root, 'index.html')))
+    .filter((page) => !currentPages.has(join(folder, page)) && isOwnPage(join(root, page)))
+    .map((page) => join(folder, page));
+}
+
+/** Removes pages and the folders that become empty. Returns an error for each page that remains. */
+export function removePages(system: System, pages: readonly string[]): readonly Diagnostic[] {
+  return pages.flatMap((page) => {
+    const path = resolve(system.cwd, page);
+    const failure = system.machine().remove(path);
+    if (failure !== undefined)
+      return [notWritten(system, page, failure.detail, 'the page is out of date; remove it')];
+    for (const folder of pathAndParents(dirname(path))) {
+      if (system.listFolder(folder)?.length !== 0) break;
+      system.removeFolder(folder);
+    }
+    return [];
+  });
+}
