@@ -7,6 +7,7 @@
  */
 import { styleText } from 'node:util';
 import { placeOf } from '../text/position.js';
+import { shorten } from '../text/shorten.js';
 import { isNowhere, type Span } from '../text/source.js';
 import { escapeControls } from '../text/terminal.js';
 import type { Severity } from './codes.js';
@@ -160,7 +161,7 @@ function place(span: Span): string {
 
 /** User text, escaped for the terminal and truncated. */
 function safe(text: string): string {
-  const cut = text.length > maxText ? `${text.slice(0, maxText)}…` : text;
+  const cut = shorten(text, maxText);
   return escapeControls(cut);
 }
 

@@ -102,8 +102,14 @@ function compareOne(
       );
     changes.push({
       keys: ['value'],
-      old: oldExport.value && { value: show(oldExport.value, newExport.value), place: oldExport.value },
-      new: newExport.value && { value: show(newExport.value, oldExport.value), place: newExport.value },
+      old: oldExport.value && {
+        value: show(oldExport.value, newExport.value),
+        place: oldExport.value,
+      },
+      new: newExport.value && {
+        value: show(newExport.value, oldExport.value),
+        place: newExport.value,
+      },
     });
   }
   return changes;

@@ -63,7 +63,8 @@ export function* unifiedDiff(change: FileChange, byteOrderMark: string): Generat
       const prefix = line === 1 ? byteOrderMark : '';
       const suffix = before.text[lineRange(before, line).end] === '\r' ? '\r' : '';
       for (const sign of isChanged(line) ? (['-', '+'] as const) : ([' '] as const)) {
-        const text = sign === '-' ? redactedLine(before, after, line) : redactedLine(after, before, line);
+        const text =
+          sign === '-' ? redactedLine(before, after, line) : redactedLine(after, before, line);
         yield [sign, sign + prefix + text + suffix];
         if (line === lastLine && !before.text.endsWith('\n'))
           yield [' ', '\\ No newline at end of file'];

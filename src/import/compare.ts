@@ -7,6 +7,7 @@ import { nodeToJson } from '../model/json.js';
 import { identical } from '../resolve/unify.js';
 import type { Node } from '../syntax/node.js';
 import { holdsRedacted } from '../secrecy/secrecy.js';
+import { shorten } from '../text/shorten.js';
 import {
   noVariables,
   type AnsibleDocument,
@@ -136,5 +137,5 @@ function partsOf(node: Node): ReadonlyMap<string, Node> {
 /** A value in a message: on one line, without secrets, and not too long. */
 function shown(value: Node): string {
   const text = nodeToJson(value, { unit: '', redact: true, markTemplates: false }, '');
-  return text.length > 80 ? `\`${text.slice(0, 79)}…\`` : `\`${text}\``;
+  return `\`${shorten(text, 80)}\``;
 }

@@ -1,7 +1,10 @@
 /** Describes values for error messages. */
 import { isSensitive } from '../secrecy/secrecy.js';
+import { shorten } from '../text/shorten.js';
 import { textAt } from '../text/source.js';
 import type { Node } from './node.js';
+
+const maxQuotedLength = 60;
 
 /** Returns a phrase such as "the integer `420` (written `0644`)", "a list" or "no value". */
 export function describeNode(node: Node): string {
@@ -21,7 +24,9 @@ export function describeNode(node: Node): string {
       return 'a `!vault` value';
     case 'string':
     case 'unsafe':
-      return node.value === '' ? 'an empty string' : `the string \`${shorten(node.value)}\``;
+      return node.value === ''
+        ? 'an empty string'
+        : `the string \`${shorten(node.value, maxQuotedLength)}\``;
     case 'bool':
       return withSpelling(`the boolean \`${String(node.value)}\``, node, String(node.value));
     case 'int':
@@ -33,9 +38,7 @@ export function describeNode(node: Node): string {
 
 function withSpelling(phrase: string, node: Node, canonical: string): string {
   const spelling = textAt(node);
-  return spelling === canonical ? phrase : `${phrase} (written \`${shorten(spelling)}\`)`;
-}
-
-function shorten(text: string): string {
-  return text.length <= 60 ? text : `${text.slice(0, 57)}…`;
+  return spelling === canonical
+    ? phrase
+    : `${phrase} (written \`${shorten(spelling, maxQuotedLength)}\`)`;
 }

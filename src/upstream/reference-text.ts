@@ -4,6 +4,7 @@
  * text, and does not check whether the names exist. `writePieces` is the inverse; `test/upstream/references.test.ts`
  * checks that both agree.
  */
+import { shorten } from '../text/shorten.js';
 
 /** One step into an export. The offsets are those of the step in the text. */
 export type ReferenceStep =
@@ -177,7 +178,7 @@ function fault(text: string, start: number, offset: number): ReferenceFault {
   const problem = rest === null ? 'is not closed by `}`' : 'is not a valid reference';
   const help = 'write `${name.export}`, then `.field`, `["key"]` or `[0]`; `$${` is a literal `${`';
   return {
-    message: `\`${written.length > 60 ? `${written.slice(0, 57)}…` : written}\` ${problem}`,
+    message: `\`${shorten(written, 60)}\` ${problem}`,
     help,
     start,
     end,

@@ -2,6 +2,7 @@
 import { nodeToJson } from '../../model/json.js';
 import type { Node } from '../../syntax/node.js';
 import { positionAt, placeOf } from '../../text/position.js';
+import { shorten } from '../../text/shorten.js';
 import type { Span } from '../../text/source.js';
 import type { ExportOrigin, StateOrigin } from '../../upstream/export-origins.js';
 import { pathText } from '../../text/path-text.js';
@@ -119,7 +120,7 @@ function linesWithLosers(leaf: Leaf, originsAt: OriginsAt): string[] {
   return [
     headText(leaf),
     ...rows.flatMap(([label, writer]) => [
-      `  ${label.padEnd(9)}  ${shorten(shownText(writer.node))}  ${originText([writer])}`,
+      `  ${label.padEnd(9)}  ${shorten(shownText(writer.node), 120)}  ${originText([writer])}`,
       ...originsAt(writer.span).map((origin) => `${' '.repeat(13)}${exportOriginText(origin)}`),
     ]),
   ];
@@ -182,10 +183,6 @@ function withShownMarkers(node: Node): Node {
         entries: node.entries.map((entry) => ({ ...entry, value: withShownMarkers(entry.value) })),
       }
     : node;
-}
-
-function shorten(text: string): string {
-  return text.length <= 120 ? text : `${text.slice(0, 117)}…`;
 }
 
 /** The overridden value; `!unset` has none. */
