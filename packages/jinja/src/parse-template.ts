@@ -234,24 +234,15 @@ function parseFor(source: Source, cursor: Cursor, word: Token): Statement {
   finished(cursor);
   const body = parseBody(source, ['else', 'endfor'], word);
   finished(body.cursor);
-  if (body.end === 'endfor')
-    return {
-      type: 'for',
-      targets,
-      iterable,
-      condition,
-      body: body.statements,
-      otherwise: undefined,
-    };
-  const otherwise = parseBody(source, ['endfor'], word);
-  finished(otherwise.cursor);
+  const otherwise = body.end === 'endfor' ? undefined : parseBody(source, ['endfor'], word);
+  if (otherwise !== undefined) finished(otherwise.cursor);
   return {
     type: 'for',
     targets,
     iterable,
     condition,
     body: body.statements,
-    otherwise: otherwise.statements,
+    otherwise: otherwise?.statements,
   };
 }
 

@@ -70,8 +70,21 @@ export function Filter<T>({
 }
 
 /** Stores a query in the address without adding a history entry. */
-export function replaceQuery(route: Route, query: string): void {
+function replaceQuery(route: Route, query: string): void {
   const [path = ''] = window.location.hash.split('?');
   window.history.replaceState(null, '', withQuery(path === '' ? `#/${route.view}` : path, query));
   window.dispatchEvent(new HashChangeEvent('hashchange'));
+}
+
+/** Returns the props that keep the query of a filter in the address. */
+export function queryProps(route: Route): {
+  readonly query: string;
+  readonly setQuery: (query: string) => void;
+} {
+  return {
+    query: route.query,
+    setQuery: (query) => {
+      replaceQuery(route, query);
+    },
+  };
 }

@@ -1,7 +1,7 @@
 /** One host: its tags, its services, the groups that expressions add it to, and its variables. */
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { replaceQuery } from './filter.js';
+import { queryProps } from './filter.js';
 import { HostVariables } from './host-variables.js';
 import { groupAt, isGroup, type Model } from './model.js';
 import { counted, Empty, Missing, SourceLocation, Section, TagChip, Value } from './parts.js';
@@ -29,16 +29,7 @@ export function HostView({ model, route }: ViewProps): JSX.Element {
         <HostServices model={model} services={kind.services} />
       )}
       <HostGroups model={model} host={host} />
-      <HostVariables
-        model={model}
-        host={host}
-        name={name}
-        path={path}
-        query={route.query}
-        setQuery={(query) => {
-          replaceQuery(route, query);
-        }}
-      />
+      <HostVariables model={model} host={host} name={name} path={path} {...queryProps(route)} />
     </>
   );
 }

@@ -1,7 +1,7 @@
 /** All hosts, and those that list the same tags. */
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { replaceQuery } from './filter.js';
+import { queryProps } from './filter.js';
 import { HostList } from './host-list.js';
 import { TagChip } from './parts.js';
 import type { ViewProps } from './view.js';
@@ -11,14 +11,7 @@ export function Hosts({ model, route }: ViewProps): JSX.Element {
   return (
     <>
       <h1 tabIndex={-1}>Hosts</h1>
-      <HostList
-        model={model}
-        hosts={all}
-        query={route.query}
-        setQuery={(query) => {
-          replaceQuery(route, query);
-        }}
-      />
+      <HostList model={model} hosts={all} {...queryProps(route)} />
     </>
   );
 }
@@ -56,14 +49,7 @@ export function KindView({ model, route }: ViewProps): JSX.Element {
           ))}
         </div>
       )}
-      <HostList
-        model={model}
-        hosts={hosts}
-        query={route.query}
-        setQuery={(query) => {
-          replaceQuery(route, query);
-        }}
-      />
+      <HostList model={model} hosts={hosts} {...queryProps(route)} />
     </>
   );
 }

@@ -4,7 +4,7 @@
  */
 import type { JSX, RefObject } from 'preact';
 import { useContext, useMemo, useRef } from 'preact/hooks';
-import { Filter, replaceQuery } from './filter.js';
+import { Filter, queryProps } from './filter.js';
 import { Printing } from './list.js';
 import type { Model } from './model.js';
 import { counted, Empty } from './parts.js';
@@ -45,10 +45,7 @@ export function Matrix({ model, route }: ViewProps): JSX.Element {
               ...[...has.keys()].map((each) => services[each]?.name ?? ''),
             ].join(' ')
           }
-          query={route.query}
-          setQuery={(query) => {
-            replaceQuery(route, query);
-          }}
+          {...queryProps(route)}
           label="Filter by host or service"
           noun="row"
         >

@@ -134,10 +134,7 @@ function Tags({ model }: Pick<ViewProps, 'model'>): JSX.Element {
               <a href={linkTo('tag', tag.name)}>{tag.name}</a>
               {tag.description !== undefined && <span class="about">{tag.description}</span>}
             </th>
-            <td class="count">{hosts.toLocaleString('en')}</td>
-            <td class="share">
-              <Bar share={hosts / Math.max(1, data.hosts.length)} />
-            </td>
+            <ShareCells count={hosts} total={data.hosts.length} />
           </tr>
         ))}
       </Shares>
@@ -281,10 +278,7 @@ function Services({ model }: Pick<ViewProps, 'model'>): JSX.Element | null {
               {absent > 0 && <span class="about">absent on {counted(absent, 'host')}</span>}
               {hosts + absent === 0 && <span class="about">on no host</span>}
             </th>
-            <td class="count">{hosts.toLocaleString('en')}</td>
-            <td class="share">
-              <Bar share={hosts / Math.max(1, data.hosts.length)} />
-            </td>
+            <ShareCells count={hosts} total={data.hosts.length} />
           </tr>
         ))}
       </Shares>
@@ -294,5 +288,17 @@ function Services({ model }: Pick<ViewProps, 'model'>): JSX.Element | null {
         </p>
       )}
     </Section>
+  );
+}
+
+/** Shows a number of hosts, and a bar for their share of all hosts. */
+function ShareCells({ count, total }: Readonly<Record<'count' | 'total', number>>): JSX.Element {
+  return (
+    <>
+      <td class="count">{count.toLocaleString('en')}</td>
+      <td class="share">
+        <Bar share={count / Math.max(1, total)} />
+      </td>
+    </>
   );
 }

@@ -1,7 +1,7 @@
 /** The services that own each package, file and unit. */
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import { Filter, replaceQuery } from './filter.js';
+import { Filter, queryProps } from './filter.js';
 import { List } from './list.js';
 import { compareTexts, type Model } from './model.js';
 import { counted } from './parts.js';
@@ -43,10 +43,7 @@ export function Owners({ model, route }: ViewProps): JSX.Element {
       <Filter
         items={chosen}
         labelOf={({ what, service, component }) => `${what} ${service} ${component}`}
-        query={route.query}
-        setQuery={(query) => {
-          replaceQuery(route, query);
-        }}
+        {...queryProps(route)}
         label="Filter by package, file, unit or service"
         noun="resource"
         extra={<KindChoice chosen={kind} choose={setKind} />}

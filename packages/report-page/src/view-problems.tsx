@@ -1,7 +1,7 @@
 /** All diagnostics, each with its location and source lines. */
 import type { JSX } from 'preact';
 import type { PageDiagnostic } from './shape.js';
-import { Filter, replaceQuery } from './filter.js';
+import { Filter, queryProps } from './filter.js';
 import { List } from './list.js';
 import type { Model } from './model.js';
 import { Prose } from './parts.js';
@@ -18,10 +18,7 @@ export function Problems({ model, route }: ViewProps): JSX.Element {
         labelOf={(problem) =>
           `${problem.severity} ${problem.code} ${problem.message} ${model.place(problem.place)}`
         }
-        query={route.query}
-        setQuery={(query) => {
-          replaceQuery(route, query);
-        }}
+        {...queryProps(route)}
         label="Filter by text, code or file"
         noun="problem"
       >

@@ -1,7 +1,7 @@
 /** All services, and one service: its components, the resources that they own, the tags that assign it, and its hosts. */
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { Filter, replaceQuery } from './filter.js';
+import { Filter, queryProps } from './filter.js';
 import { HostList } from './host-list.js';
 import { List } from './list.js';
 import type { Model } from './model.js';
@@ -29,10 +29,7 @@ export function Services({ model, route }: ViewProps): JSX.Element {
       <Filter
         items={rows}
         labelOf={({ service }) => service.name}
-        query={route.query}
-        setQuery={(query) => {
-          replaceQuery(route, query);
-        }}
+        {...queryProps(route)}
         label="Filter by name"
         noun="service"
       >
@@ -92,14 +89,7 @@ export function ServiceView({ model, route }: ViewProps): JSX.Element {
         {hosts.length === 0 ? (
           <Empty>This service is not present on any host.</Empty>
         ) : (
-          <HostList
-            model={model}
-            hosts={hosts}
-            query={route.query}
-            setQuery={(query) => {
-              replaceQuery(route, query);
-            }}
-          />
+          <HostList model={model} hosts={hosts} {...queryProps(route)} />
         )}
       </Section>
       {absent.length > 0 && <AbsentHosts model={model} hosts={absent} />}

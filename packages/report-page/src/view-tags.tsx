@@ -1,7 +1,7 @@
 /** All tags, and one tag: its includes, services and variables, on how many hosts these take effect, and its hosts. */
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { Filter, replaceQuery } from './filter.js';
+import { Filter, queryProps } from './filter.js';
 import { HostList } from './host-list.js';
 import { List } from './list.js';
 import type { Model, Setting } from './model.js';
@@ -23,10 +23,7 @@ export function Tags({ model, route }: ViewProps): JSX.Element {
       <Filter
         items={rows}
         labelOf={({ tag }) => `${tag.name} ${tag.description ?? ''}`}
-        query={route.query}
-        setQuery={(query) => {
-          replaceQuery(route, query);
-        }}
+        {...queryProps(route)}
         label="Filter by name"
         noun="tag"
       >
@@ -97,14 +94,7 @@ export function TagView({ model, route }: ViewProps): JSX.Element {
         {hosts.length === 0 ? (
           <Empty>No host has this tag.</Empty>
         ) : (
-          <HostList
-            model={model}
-            hosts={hosts}
-            query={route.query}
-            setQuery={(query) => {
-              replaceQuery(route, query);
-            }}
-          />
+          <HostList model={model} hosts={hosts} {...queryProps(route)} />
         )}
       </Section>
     </>

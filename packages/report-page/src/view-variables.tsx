@@ -1,7 +1,7 @@
 /** All variables, and one variable: its values, the hosts that get them, and the reasons. */
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { Filter, replaceQuery } from './filter.js';
+import { Filter, queryProps } from './filter.js';
 import { List } from './list.js';
 import { groupAt, type Leaf, type Model } from './model.js';
 import { useOpenRows } from './open-rows.js';
@@ -18,10 +18,7 @@ export function Variables({ model, route }: ViewProps): JSX.Element {
       <Filter
         items={paths}
         labelOf={(path) => path}
-        query={route.query}
-        setQuery={(query) => {
-          replaceQuery(route, query);
-        }}
+        {...queryProps(route)}
         label="Filter by name"
         noun="variable"
       >
@@ -117,15 +114,7 @@ export function VariableView({ model, route }: ViewProps): JSX.Element {
           title={isGroup ? 'Expressions' : valuesTitle}
           note={`on ${counted(hosts, 'host')}, most common first`}
         >
-          <Outcomes
-            model={model}
-            path={path}
-            outcomes={outcomes}
-            query={route.query}
-            setQuery={(query) => {
-              replaceQuery(route, query);
-            }}
-          />
+          <Outcomes model={model} path={path} outcomes={outcomes} {...queryProps(route)} />
         </Section>
       )}
       {nestedPaths.length > 0 && (
