@@ -1,21 +1,21 @@
 /**
- * Rules about names of users and groups. They are free on many systems (`DOMAIN\\domain users`, `user@domain`), so only
- * what no system can have is refused.
+ * Checks user and group names. Many systems allow almost anything (`DOMAIN\\domain users`,
+ * `user@domain`), so only names that are invalid everywhere are rejected.
  */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import type { Config } from '../model/inventory.js';
 import type { Spanned } from '../text/source.js';
 
-/** `chown` takes `user:group`, and these are two fields. */
+/** The `user:group` form of `chown`, which must be split into two fields here. */
 const userAndGroup = /^([\w.@$-]+):([\w.@$-]*)$/;
 
-/** What keeps a text from being the name of an account; undefined for one that some system may have. */
+/** Returns why a string cannot be an account name, or undefined if some system may accept it. */
 export function faultOfAccount(name: string): string | undefined {
   if (name.startsWith('-')) return 'starts with `-`';
   return /^ | $/.test(name) ? 'starts or ends with a space' : undefined;
 }
 
-/** Faults of the owner and group of a file. */
+/** Checks the owner and group of a file. */
 export function checkOwners({ owner, group }: Config): Diagnostic[] {
   return [...checkOwner(owner, 'owner'), ...checkOwner(group, 'group')];
 }

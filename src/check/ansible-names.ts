@@ -1,4 +1,4 @@
-/** Variable names that Ansible keeps for itself, as measured on ansible-core 2.14 to 2.22. */
+/** Variable names that Ansible reserves, as observed with ansible-core 2.14 to 2.22. */
 
 /** Names for which Ansible prints "Found variable using reserved name". */
 export const reservedByAnsible: ReadonlySet<string> = new Set(
@@ -12,7 +12,7 @@ export const reservedByAnsible: ReadonlySet<string> = new Set(
   ).split(' '),
 );
 
-/** Names whose value from an inventory no play ever sees. */
+/** Names that Ansible overrides, so that plays never see the inventory's value. */
 export const shadowedByAnsible: ReadonlySet<string> = new Set(
   (
     'environment vars groups hostvars inventory_hostname inventory_hostname_short group_names ansible_facts play_hosts ' +

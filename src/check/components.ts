@@ -16,7 +16,7 @@ const unitName = /^[A-Za-z0-9:_.\\][A-Za-z0-9:_.\\@-]{0,246}\.service$/;
 const overrideName = /^[^/.\s][^/\s]*\.conf$/;
 const controls = /\p{Cc}/u;
 
-/** All faults of the components of one service. */
+/** Checks the components of one service. */
 export function checkComponents(components: Components): Diagnostic[] {
   const referable = referableIn(components);
   return [
@@ -27,7 +27,7 @@ export function checkComponents(components: Components): Diagnostic[] {
       ...checkTemplate(config),
     ]),
     ...components.processes.flatMap((process) => checkProcess(process, referable)),
-    ...checkAfterCircles(components),
+    ...checkAfterCycles(components),
   ];
 }
 
@@ -87,8 +87,8 @@ function checkProcess(
     ...checkTimeout(process),
     ...checkUnitFiles(process),
     ...[
-      ...process.restartOn.map((each) => [each, 'restart_on'] as const),
-      ...process.reloadOn.map((each) => [each, 'reload_on'] as const),
+      ...process.restartOn.map((trigger) => [trigger, 'restart_on'] as const),
+      ...process.reloadOn.map((trigger) => [trigger, 'reload_on'] as const),
     ].flatMap(([reference, field]) =>
       checkReference(reference, `\`${field}\` of process \`${process.name}\``, triggers, complete),
     ),
@@ -105,9 +105,9 @@ function checkProcess(
   ];
 }
 
-/** What processes of a service may refer to. */
+/** The names that the processes of a service may refer to. */
 interface Referable {
-  /** False if some components could not be read: then a name that is not there may be one of them. */
+  /** False if some components could not be read, so an unknown name may still be valid. */
   readonly complete: boolean;
   readonly triggers: ReadonlySet<string>;
   readonly processes: ReadonlySet<string>;
@@ -218,8 +218,8 @@ function checkDerivedPath({ path }: Config, derived: string | undefined): Diagno
   ];
 }
 
-function checkAfterCircles({ processes }: Components): Diagnostic[] {
-  const byName = new Map(processes.map((each) => [each.name, each]));
+function checkAfterCycles({ processes }: Components): Diagnostic[] {
+  const byName = new Map(processes.map((process) => [process.name, process]));
   return findCycles(byName.keys(), (name) => byName.get(name)?.after ?? []).map((cycle) =>
     diagnostic('check/process-cycle', cycle.span, `processes wait for each other: ${cycle.text}`),
   );

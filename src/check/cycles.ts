@@ -1,11 +1,13 @@
-/** Cycles among names that refer to each other. All walks have stacks of their own: a long chain is no deep recursion. */
+/**
+ * Finds cycles among names that refer to each other. The searches are iterative, so a long chain
+ * cannot overflow the call stack.
+ */
 import type { Name } from '../model/inventory.js';
 import { chainOf } from '../text/name-chain.js';
 import type { Span } from '../text/source.js';
 
-/** One cycle. */
 export interface Cycle {
-  /** Its names in order of reference, from the one that is reached first back to it. */
+  /** The chain of names, starting and ending with the one that was reached first. */
   readonly text: string;
   /** The reference that closes it. */
   readonly span: Span;
@@ -20,7 +22,9 @@ interface SearchFrame {
   next: number;
 }
 
-/** Every cycle that a walk in definition order closes; each is found once. References to unknown names lead nowhere. */
+/**
+ * Returns each cycle that a depth-first search in definition order finds. Ignores unknown names.
+ */
 export function findCycles(names: Iterable<string>, edges: Edges): Cycle[] {
   const cycles: Cycle[] = [];
   const done = new Set<string>();
@@ -53,17 +57,17 @@ function walk(start: string, edges: Edges, done: Set<string>, cycles: Cycle[]): 
   }
 }
 
-/** The names in cycles, each with a number that it shares with all names that lead to it and that it leads to. */
+/** Maps each name that is in a cycle to the number of its strongly connected component. */
 export function groupsOfCycles(names: Iterable<string>, edges: Edges): ReadonlyMap<string, number> {
   const groups = new Map<string, number>();
-  const places = new Map<string, number>();
-  // Tarjan's algorithm: `lowest` has the first place that a name on the path leads back to.
+  const positions = new Map<string, number>();
+  // Tarjan's algorithm: `lowest` has the earliest position that each open name can reach.
   const lowest = new Map<string, number>();
   const open: string[] = [];
   const path: SearchFrame[] = [];
   const enter = (name: string): void => {
-    lowest.set(name, places.size);
-    places.set(name, places.size);
+    lowest.set(name, positions.size);
+    positions.set(name, positions.size);
     open.push(name);
     path.push({ name, edges: edges(name), next: 0 });
   };
@@ -71,19 +75,19 @@ export function groupsOfCycles(names: Iterable<string>, edges: Edges): ReadonlyM
     lowest.set(name, Math.min(lowest.get(name) ?? position, position));
   };
   for (const name of names) {
-    if (!places.has(name)) enter(name);
+    if (!positions.has(name)) enter(name);
     for (let step = path.at(-1); step !== undefined; step = path.at(-1)) {
       const edge = step.edges[step.next++];
-      const edgePosition = edge && places.get(edge.name);
+      const edgePosition = edge && positions.get(edge.name);
       if (edge !== undefined && edgePosition === undefined) enter(edge.name);
       else if (edge !== undefined && lowest.has(edge.name)) lower(step.name, edgePosition ?? 0);
       else if (edge === undefined) {
         path.pop();
         const low = lowest.get(step.name) ?? 0;
         const previousStep = path.at(-1);
-        if (previousStep !== undefined && low !== places.get(step.name))
+        if (previousStep !== undefined && low !== positions.get(step.name))
           lower(previousStep.name, low);
-        if (low === places.get(step.name)) close(step.name, { open, lowest, groups });
+        if (low === positions.get(step.name)) close(step.name, { open, lowest, groups });
       }
     }
   }

@@ -1,4 +1,4 @@
-/** Rules about the expressions of the `ansible` section: each can be read, and makes names that can be used. */
+/** Checks that the expressions in the `ansible` section parse and define valid names. */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import {
   conditionAt,
@@ -13,7 +13,7 @@ import { writeName } from '../syntax/advice.js';
 import { spanWithin } from '../text/span-within.js';
 import type { Spanned } from '../text/source.js';
 
-/** All faults of expressions that need no host. */
+/** Reports the errors in expressions that can be found without evaluating them on a host. */
 export function checkExpressions({ compose, groups, keyedGroups }: AnsibleOptions): Diagnostic[] {
   return [
     ...compose.flatMap((variable) => [

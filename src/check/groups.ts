@@ -1,4 +1,6 @@
-/** The groups that Ansible gets have names of their own: no two fall together, none is a host's or Ansible's own. */
+/**
+ * Checks that group names do not collide with each other, with hosts, or with Ansible's own groups.
+ */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import type { Inventory, Name } from '../model/inventory.js';
 import { constructedGroup, serviceGroup, tagGroup } from '../model/safe-name.js';
@@ -7,94 +9,97 @@ import { isReservedKey } from '../text/reserved-keys.js';
 interface GroupClaim {
   readonly group: string;
   readonly from: Name;
-  /** How messages call what makes the group. */
-  readonly maker: string;
+  /** The description of the group's definition in messages. */
+  readonly label: string;
 }
 
-const ofAnsible = new Set(['all', 'ungrouped', '_meta']);
+const builtInGroups = new Set(['all', 'ungrouped', '_meta']);
 
 /** All collisions of group names. Invalid names are reported elsewhere. */
 export function checkGroupNames(inventory: Inventory): Diagnostic[] {
   const groups = groupsOf(inventory);
-  const hosts = hostsCalledLike(inventory, groups);
+  const hosts = hostsNamedLikeGroups(inventory, groups);
   const first = new Map<string, GroupClaim>();
-  const ofGroups = groups.flatMap((group) => {
-    if (ofAnsible.has(group.group)) return [reserved(group.from, group.maker, group.group)];
+  const groupDiagnostics = groups.flatMap((group) => {
+    if (builtInGroups.has(group.group)) return [reserved(group.from, group.label, group.group)];
     const before = first.get(group.group);
-    if (before !== undefined) return [collision(group, before.from, before.maker)];
+    if (before !== undefined) return [collision(group, before.from, before.label)];
     first.set(group.group, group);
     const host = hosts.get(group.group);
     if (host === undefined) return [];
     return inventory.ansible.groupNames === 'verbatim' && hasOneMember(group, inventory)
-      ? [calledLikeHost(group, host)]
+      ? [sameNameAsHost(group, host)]
       : [collision(group, host, `host \`${group.group}\``)];
   });
-  const ofConditions = inventory.ansible.groups.flatMap((from) => {
+  const conditionDiagnostics = inventory.ansible.groups.flatMap((from) => {
     const newGroup: GroupClaim = {
       group: constructedGroup(from.name),
       from,
-      maker: `the condition \`${from.name}\``,
+      label: `the condition \`${from.name}\``,
     };
-    if (ofAnsible.has(newGroup.group) || isReservedKey(newGroup.group))
-      return [reserved(from, newGroup.maker, newGroup.group)];
+    if (builtInGroups.has(newGroup.group) || isReservedKey(newGroup.group))
+      return [reserved(from, newGroup.label, newGroup.group)];
     const before = first.get(newGroup.group);
-    if (before !== undefined) return [collision(newGroup, before.from, before.maker)];
+    if (before !== undefined) return [collision(newGroup, before.from, before.label)];
     const host = hosts.get(newGroup.group);
     return host === undefined ? [] : [collision(newGroup, host, `host \`${newGroup.group}\``)];
   });
-  const ofHosts = [...ofAnsible].flatMap((name) => {
+  const hostDiagnostics = [...builtInGroups].flatMap((name) => {
     const host = hosts.get(name);
     return host === undefined ? [] : [reserved(host, `host \`${name}\``, name)];
   });
-  return [...ofGroups, ...ofConditions, ...ofHosts];
+  return [...groupDiagnostics, ...conditionDiagnostics, ...hostDiagnostics];
 }
 
-/** The hosts with the name of a group: of many hosts hardly one. */
-function hostsCalledLike(
+/** Finds the few hosts that have the same name as a group. */
+function hostsNamedLikeGroups(
   { hosts, ansible }: Inventory,
   groups: readonly GroupClaim[],
 ): ReadonlyMap<string, Name> {
   const names = new Set([
-    ...ofAnsible,
+    ...builtInGroups,
     ...groups.map(({ group }) => group),
     ...ansible.groups.map(({ name }) => constructedGroup(name)),
   ]);
-  const called = new Map<string, Name>();
-  for (const { name, definition } of hosts) if (names.has(name)) called.set(name, definition.name);
-  return called;
+  const namesakes = new Map<string, Name>();
+  for (const { name, definition } of hosts)
+    if (names.has(name)) namesakes.set(name, definition.name);
+  return namesakes;
 }
 
-/** True for the group of a tag that only the host called like it has, listed or through other tags. */
+/**
+ * Whether this is a tag's group whose only host, direct or through `includes`, has the same name.
+ */
 function hasOneMember({ group, from }: GroupClaim, { hosts, tags }: Inventory): boolean {
   if (tags.get(from.name) !== from) return false;
-  const leading = new Set([from.name]);
-  for (let size = 0; size < leading.size;) {
-    size = leading.size;
+  const includingTags = new Set([from.name]);
+  for (let size = 0; size < includingTags.size;) {
+    size = includingTags.size;
     for (const tag of tags.values())
-      if (tag.includes.some(({ name }) => leading.has(name))) leading.add(tag.name);
+      if (tag.includes.some(({ name }) => includingTags.has(name))) includingTags.add(tag.name);
   }
   const members = hosts.filter(({ definition }) =>
-    definition.tags.names.some((name) => leading.has(name)),
+    definition.tags.names.some((name) => includingTags.has(name)),
   );
   return members.length === 1 && members[0]?.name === group;
 }
 
-function calledLikeHost({ from, group, maker }: GroupClaim, host: Name): Diagnostic {
+function sameNameAsHost({ from, group, label }: GroupClaim, host: Name): Diagnostic {
   return diagnostic(
     'check/group-like-host',
     from,
-    `${maker} has the same name as its only host \`${group}\`: Ansible warns about this`,
+    `${label} has the same name as its only host \`${group}\`: Ansible warns about this`,
     { related: [{ span: host, message: `host \`${group}\` is defined here` }] },
   );
 }
 
-function reserved(definition: Name, maker: string, group: string): Diagnostic {
+function reserved(definition: Name, label: string, group: string): Diagnostic {
   return diagnostic(
     'check/reserved-group',
     definition,
     isReservedKey(group)
-      ? `${maker} would become the group \`${group}\`, a name that Ansible reserves for its own values`
-      : `${maker} would become the group \`${group}\`, which Ansible creates itself`,
+      ? `${label} would become the group \`${group}\`, a name that Ansible reserves for its own values`
+      : `${label} would become the group \`${group}\`, which Ansible creates itself`,
     { help: 'choose another name' },
   );
 }
@@ -102,7 +107,7 @@ function reserved(definition: Name, maker: string, group: string): Diagnostic {
 function groupsOf({ tags, services, ansible }: Inventory): GroupClaim[] {
   const groups: GroupClaim[] = [...tags.values()]
     .filter(hasValidName)
-    .map((from) => ({ group: tagGroup(from.name, ansible), from, maker: `tag \`${from.name}\`` }));
+    .map((from) => ({ group: tagGroup(from.name, ansible), from, label: `tag \`${from.name}\`` }));
   if (!ansible.serviceGroups) return groups;
   const absent = new Set(
     [...tags.values()].flatMap((tag) =>
@@ -110,12 +115,12 @@ function groupsOf({ tags, services, ansible }: Inventory): GroupClaim[] {
     ),
   );
   for (const from of [...services.values()].filter(hasValidName)) {
-    groups.push({ group: serviceGroup(from.name), from, maker: `service \`${from.name}\`` });
+    groups.push({ group: serviceGroup(from.name), from, label: `service \`${from.name}\`` });
     if (absent.has(from.name))
       groups.push({
         group: serviceGroup(from.name, 'absent'),
         from,
-        maker: `service \`${from.name}\` (where it is absent)`,
+        label: `service \`${from.name}\` (where it is absent)`,
       });
   }
   return groups;
@@ -125,13 +130,13 @@ function hasValidName({ name }: Name): boolean {
   return /^[A-Za-z0-9][A-Za-z0-9_-]*(?:\.[A-Za-z0-9_-]+)*$/.test(name);
 }
 
-function collision(group: GroupClaim, otherDefinition: Name, maker: string): Diagnostic {
+function collision(group: GroupClaim, otherDefinition: Name, label: string): Diagnostic {
   return diagnostic(
     'check/group-collision',
     group.from,
-    `${group.maker} and ${maker} both become \`${group.group}\` in Ansible`,
+    `${group.label} and ${label} both become \`${group.group}\` in Ansible`,
     {
-      related: [{ span: otherDefinition, message: `${maker} is defined here` }],
+      related: [{ span: otherDefinition, message: `${label} is defined here` }],
       help: 'rename one of them',
     },
   );

@@ -1,4 +1,4 @@
-/** The tags of hosts and of other things that list some: each known, and listed once. */
+/** Checks lists of tags: each tag must be defined, and listed only once. */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { describeHost } from '../model/host-owner.js';
 import type {
@@ -10,7 +10,7 @@ import type {
 } from '../model/inventory.js';
 import { unknownNameHelp } from '../syntax/advice.js';
 
-/** Every tag that a host lists is defined and listed once. */
+/** Checks the tags that hosts list themselves. */
 export function checkHostTags(
   definitions: readonly HostDefinition[],
   tags: Inventory['tags'],
@@ -25,7 +25,7 @@ export function checkHostTags(
   return diagnostics;
 }
 
-/** The same for the tags of `host_defaults`. */
+/** Checks the tags of `host_defaults`. */
 export function checkDefaultTags(
   defaults: readonly HostDefaults[],
   tags: Inventory['tags'],
@@ -58,7 +58,7 @@ function areKnown(names: readonly string[], tags: Inventory['tags']): boolean {
   return true;
 }
 
-/** The complaints about references to tags that are not defined, one for each name. */
+/** Reports references to undefined tags, once per name. */
 export function unknownTags(
   owner: string,
   names: readonly Name[],
@@ -75,7 +75,7 @@ export function unknownTags(
   );
 }
 
-/** One diagnostic for each name that is in `names` again. */
+/** Reports every repetition of a name in `names`. */
 export function repeated(
   code: 'check/repeated-tag' | 'check/repeated-reference',
   names: readonly Name[],

@@ -1,4 +1,4 @@
-/** `proxy_jump: {host: NAME}`: the host is one of the inventory, is reached by ssh, and not through itself. */
+/** Checks that `proxy_jump: {host: NAME}` names an ssh host of the inventory and forms no cycle. */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { jumpHostOf, jumpsThroughHost, ownJump } from '../model/default-jumps.js';
 import { isWrittenBy } from '../model/host-owner.js';
@@ -6,7 +6,7 @@ import type { Host, Inventory, Name } from '../model/inventory.js';
 import { unknownNameHelp } from '../syntax/advice.js';
 import { findCycles } from './cycles.js';
 
-/** All faults of jump hosts, each place once; `complete` is false where a file is missing that may define more hosts. */
+/** Reports each invalid jump once. `complete` is false if a missing file may define more hosts. */
 export function checkJumpHosts(
   { hosts }: Pick<Inventory, 'hosts'>,
   complete: boolean,
@@ -14,13 +14,13 @@ export function checkJumpHosts(
   const jumping = hosts.filter(({ definition }) => jumpsThroughHost(definition));
   if (jumping.length === 0) return [];
   const byName = new Map(hosts.map((host) => [host.name, host]));
-  const places = new Set<string>();
+  const checkedJumps = new Set<string>();
   const diagnostics: Diagnostic[] = [];
   for (const { definition } of jumping) {
     const jump = jumpOf(definition);
     const jumpKey = jump && `${jump.start} ${jump.source.path}`;
-    if (jump === undefined || jumpKey === undefined || places.has(jumpKey)) continue;
-    places.add(jumpKey);
+    if (jump === undefined || jumpKey === undefined || checkedJumps.has(jumpKey)) continue;
+    checkedJumps.add(jumpKey);
     const host = byName.get(jump.name);
     if (host !== undefined) diagnostics.push(...checkConnection(jump, host));
     else if (complete)

@@ -1,6 +1,6 @@
 /**
- * Rules about packages: a name that the package manager takes as one package and as nothing else (no option, pattern,
- * file, group or version), and a version that it can have.
+ * Checks package names and versions. The package manager must read a name as exactly one package,
+ * not as an option, pattern, file, group or version.
  */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import type { Help } from '../diagnostics/suggestion.js';
@@ -10,7 +10,10 @@ import { writeText } from '../syntax/advice.js';
 const rpmVersion = /^[0-9]+:[A-Za-z0-9._+~^]+-[A-Za-z0-9._+~^]+\.[A-Za-z0-9_]+$/;
 const debVersion = /^[A-Za-z0-9][A-Za-z0-9.+~:*-]*$/;
 
-/** What a name may hold: RPM's own rule, and Debian's with the letters that dpkg also takes and an architecture. */
+/**
+ * Valid names: RPM's rule, and Debian's rule plus an architecture and the extra characters that
+ * dpkg accepts.
+ */
 const names = {
   rpm: {
     pattern: /^[A-Za-z0-9_][A-Za-z0-9._+-]*$/,
@@ -22,7 +25,7 @@ const names = {
   },
 };
 
-/** All faults of one package. */
+/** Checks the name and version of a package. */
 export function checkPackage(binary: Binary): Diagnostic[] {
   return [...checkName(binary), ...checkVersion(binary)];
 }
@@ -52,7 +55,7 @@ function faultOfName(name: string, type: 'rpm' | 'deb'): string {
   return isNot;
 }
 
-/** A version or several names have a place of their own. */
+/** Suggests a fix for a name that contains a version, extra spaces or several names. */
 function helpForName(name: string, type: 'rpm' | 'deb'): Help | undefined {
   const [packageName = '', version] = name.split('=');
   if (version !== undefined && type === 'deb' && names.deb.pattern.test(packageName))

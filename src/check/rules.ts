@@ -1,4 +1,7 @@
-/** Every rule that needs no host, in one list. Combining the files comes first: all rules judge the whole inventory. */
+/**
+ * Runs every rule that needs no resolved host. Files are combined first, so rules see the whole
+ * inventory.
+ */
 import type { Diagnostic, Outcome } from '../diagnostics/diagnostic.js';
 import { addHostDefaults } from '../model/host-defaults.js';
 import type { FileDefinitions, Inclusion, Inventory } from '../model/inventory.js';
@@ -17,7 +20,7 @@ import { checkTransports } from './transport.js';
 import { checkTypes, type Declarations } from './types.js';
 import { checkVariableNames } from './variables.js';
 
-/** What the rules judge; `complete` is false where a file is missing that may define more names. */
+/** The input of the rules. `complete` is false if a missing file may define more names. */
 export interface Checked {
   readonly path: string;
   readonly files: readonly FileDefinitions[];
@@ -28,10 +31,10 @@ export interface Checked {
   readonly upstreamTypes?: TypeScope | undefined;
 }
 
-/** What an inventory defines, and what it declares about the values in it. */
+/** The definitions of an inventory, and its declared types and variables. */
 export interface CheckedInventory {
   readonly inventory: Inventory;
-  /** Undefined where it has neither `types` nor `variables`. */
+  /** Undefined if it has neither `types` nor `variables`. */
   readonly declarations: Declarations | undefined;
 }
 

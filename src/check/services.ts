@@ -1,4 +1,7 @@
-/** Rules about services as a whole: components inline or in a file, at least one, each thing owned once. */
+/**
+ * Checks that a service has components, either inline or in a file, and that no two of them own the
+ * same resource.
+ */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { claimsOf, type Claim } from '../model/claims.js';
 import { checkLocal } from '../model/local-path.js';
@@ -6,25 +9,25 @@ import type { Components, Inventory, SecretSource, Service } from '../model/inve
 import { oncePerObject } from '../text/memo.js';
 import { checkComponents } from './components.js';
 
-/** All faults of the definitions of services. A file that two services name is checked once. */
+/** Checks the definitions of services. A file that several services use is checked once. */
 export function checkServices(services: Inventory['services']): Diagnostic[] {
-  const judged = new Set<string>();
+  const checkedFiles = new Set<string>();
   return [...services.values()].flatMap((service) => {
     const diagnostics = [...checkFileOrInline(service), ...checkNotEmpty(service)];
     const shared = service.file === undefined ? undefined : service.components.path;
-    if (shared !== undefined && judged.has(shared)) return diagnostics;
-    if (shared !== undefined) judged.add(shared);
+    if (shared !== undefined && checkedFiles.has(shared)) return diagnostics;
+    if (shared !== undefined) checkedFiles.add(shared);
     return [...diagnostics, ...faultsOf(service.components)];
   });
 }
 
-/** Inventories that share a file share its components. */
+/** Cached, because inventories that share a file also share its components. */
 const faultsOf = oncePerObject((components: Service['components']) => [
   ...checkComponents(components),
   ...checkRepeatedResources(components),
 ]);
 
-/** A secret source's file is local; whether it exists does not matter. */
+/** Checks that the file of each secret source is a local path. It does not have to exist. */
 export function checkSecretSources(sources: ReadonlyMap<string, SecretSource>): Diagnostic[] {
   return [...sources.values()].flatMap((source) =>
     source.file === undefined ? [] : checkLocal(source.file),
@@ -63,7 +66,9 @@ function checkNotEmpty({ components, file, name, ...service }: Service): Diagnos
   ];
 }
 
-/** Within one service a config may lie in the folder of a unit that a process of the service runs. */
+/**
+ * Reports resources owned twice. A config may be in the drop-in folder of the service's own unit.
+ */
 function checkRepeatedResources(components: Components): Diagnostic[] {
   const first = new Map<string, Claim>();
   return claimsOf(components).flatMap((claim) => {

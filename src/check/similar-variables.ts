@@ -1,8 +1,9 @@
 /**
- * Names of variables that differ by a typo: one tag sets `cloud_name`, another `cluod_name`. Says
- * little rather than too much: only swapped, lost or doubled letters inside a word, and differences of separators and
- * case, between keys that are in the same map, hold the same kind of value and are never set together in one layer.
- * `web1` and `web2`, `port` and `ports` are not typos.
+ * Finds variable names that differ by a typo: one tag sets `cloud_name`, another `cluod_name`. The
+ * check is conservative. It considers only swapped, missing or doubled letters inside a word, and
+ * differences in separators or case. Both keys must be at the same path, hold the same kind of
+ * value, and never be set in the same layer. `web1` and `web2`, or `port` and `ports`, are not
+ * typos.
  */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import type { FileDefinitions } from '../model/inventory.js';
@@ -15,31 +16,31 @@ import { memo, oncePerObject } from '../text/memo.js';
 import { pathText } from '../text/path-text.js';
 import type { DeclaredVariables } from '../types/declared-variables.js';
 
-/** What is known of one key of one map, over all layers. */
+/** How one key is used across all layers. */
 interface NameUse {
   readonly name: string;
-  /** Its place among the keys of its map, in the order in which they are first met. */
-  readonly place: number;
+  /** Its index among its sibling keys, in order of first appearance. */
+  readonly position: number;
   /** Where it is first set; undefined for a key that is only declared. */
   entry: Entry | undefined;
   declared: boolean;
   readonly layers: Set<MapNode>;
   readonly shapes: Set<string>;
-  /** Its values that are maps, and the layers that they are of. */
+  /** Its map values, each with its layer. */
   readonly maps: { readonly map: MapNode; readonly layer: MapNode }[];
-  /** Keys below it that are declared, and those of its maps once they are collected. */
+  /** Its declared child keys; `childrenOf` adds the keys of its maps. */
   readonly children: Map<string, NameUse>;
 }
 
-/** More keys than this at one place are data, not names. */
+/** A nested map with more keys than this is treated as data and is not checked. */
 const maxNames = 300;
 const maxDepth = 4;
 
-/** A kind of typo: the pairs of names that differ by one, its code, and how often the intended name must be set. */
-interface Slip {
+/** A kind of typo: its code, how to find pairs, and how many layers must set the intended name. */
+interface TypoKind {
   readonly code: 'check/similar-variable' | 'lint/similar-key';
   readonly pairs: (uses: ReadonlyMap<string, NameUse>) => [NameUse, NameUse][];
-  readonly least: number;
+  readonly minLayers: number;
 }
 
 /** A warning for each name that is probably a typo of another one. */
@@ -47,34 +48,45 @@ export function findSimilarVariables(
   files: readonly FileDefinitions[],
   declared: DeclaredVariables | undefined,
 ): Diagnostic[] {
-  return findSlips(files, declared, { code: 'check/similar-variable', pairs: likePairs, least: 1 });
+  return findTypos(files, declared, {
+    code: 'check/similar-variable',
+    pairs: similarPairs,
+    minLayers: 1,
+  });
 }
 
-/** A hint for each name with one letter in the place of another: words often do so, hence only long ones, and others set often. */
+/**
+ * Reports a hint for names that differ by one substituted letter. Real words often do, so the word
+ * must be long and the intended name must be declared or set in several layers.
+ */
 export function findMistypedVariables(
   files: readonly FileDefinitions[],
   declared: DeclaredVariables | undefined,
 ): Diagnostic[] {
-  return findSlips(files, declared, { code: 'lint/similar-key', pairs: mistypedPairs, least: 2 });
+  return findTypos(files, declared, {
+    code: 'lint/similar-key',
+    pairs: mistypedPairs,
+    minLayers: 2,
+  });
 }
 
-function findSlips(
+function findTypos(
   files: readonly FileDefinitions[],
   declared: DeclaredVariables | undefined,
-  slip: Slip,
+  typo: TypoKind,
 ): Diagnostic[] {
   const uses = new Map<string, NameUse>();
   for (const { keys } of declared?.variables ?? []) declare(uses, keys);
   for (const layer of variableLayers(files)) collect(uses, layer, layer);
   const diagnostics: Diagnostic[] = [];
-  compare(uses, [], { slip, isClosed: declared?.closedBy !== undefined }, diagnostics);
+  compare(uses, [], { typo, isClosed: declared?.closedBy !== undefined }, diagnostics);
   return diagnostics;
 }
 
 function useOf(uses: Map<string, NameUse>, name: string): NameUse {
   return memo(uses, name, () => ({
     name,
-    place: uses.size,
+    position: uses.size,
     entry: undefined,
     declared: false,
     layers: new Set(),
@@ -104,7 +116,10 @@ function collect(uses: Map<string, NameUse>, map: MapNode, layer: MapNode): void
   }
 }
 
-/** The keys below a name. Those that one layer alone sets are all meant, unless some are declared. */
+/**
+ * Collects the child keys of a name. A map that only one layer sets is skipped unless it has
+ * declared keys.
+ */
 function childrenOf({ maps, children }: NameUse): ReadonlyMap<string, NameUse> {
   if (maps.length > 1 || children.size > 0)
     for (const { map, layer } of maps) collect(children, map, layer);
@@ -115,35 +130,35 @@ function shapeOf({ kind }: Node): string {
   return kind === 'map' || kind === 'list' ? kind : 'scalar';
 }
 
-/** What is looked for; `isClosed` where only declared variables may be set. */
+/** The options of a search. `isClosed` is true if only declared variables may be set. */
 interface TypoSearch {
-  readonly slip: Slip;
+  readonly typo: TypoKind;
   readonly isClosed: boolean;
 }
 
-/** Adds to `found` the names in `uses`, the map at `path`, that are typos. */
+/** Reports typos among `uses`, the keys of the map at `path`, and recurses into nested maps. */
 function compare(
   uses: ReadonlyMap<string, NameUse>,
   path: readonly string[],
   search: TypoSearch,
   diagnostics: Diagnostic[],
 ): void {
-  const { slip, isClosed } = search;
+  const { typo, isClosed } = search;
   if (path.length === 0 || uses.size <= maxNames) {
     const reported = new Set<NameUse>();
-    for (const [left, right] of slip.pairs(uses)) {
+    for (const [left, right] of typo.pairs(uses)) {
       const suspect = lessCertain(left, right);
-      const meant = suspect === left ? right : left;
+      const intended = suspect === left ? right : left;
       if (
         reported.has(suspect) ||
-        !isSlip(suspect, meant) ||
-        (!meant.declared && meant.layers.size < slip.least)
+        !isTypo(suspect, intended) ||
+        (!intended.declared && intended.layers.size < typo.minLayers)
       )
         continue;
       if (path.length === 0 && (isClosed || safeName(left.name) === safeName(right.name))) continue;
       reported.add(suspect);
       if (suspect.entry !== undefined)
-        diagnostics.push(slipDiagnostic(slip.code, suspect.entry, meant, path));
+        diagnostics.push(typoDiagnostic(typo.code, suspect.entry, intended, path));
     }
   }
   if (path.length + 1 === maxDepth) return;
@@ -153,56 +168,65 @@ function compare(
   }
 }
 
-/** The one that is not declared, or that fewer layers set; of equals the one that comes later. */
+/**
+ * Picks the likelier typo: the undeclared name, else the one in fewer layers, else the later one.
+ */
 function lessCertain(left: NameUse, right: NameUse): NameUse {
   if (left.declared !== right.declared) return left.declared ? right : left;
   if (left.layers.size !== right.layers.size)
     return left.layers.size < right.layers.size ? left : right;
-  return left.place > right.place ? left : right;
+  return left.position > right.position ? left : right;
 }
 
-/** True if the names are not both meant: both declared, used together, often used, or used for other things. */
-function isSlip(suspect: NameUse, meant: NameUse): boolean {
+/**
+ * False if the suspect looks deliberate: it is declared, set in several layers, set next to the
+ * other name, or holds a different kind of value.
+ */
+function isTypo(suspect: NameUse, intended: NameUse): boolean {
   if (suspect.entry === undefined || suspect.declared) return false;
-  if (!meant.declared && suspect.layers.size > 1) return false;
-  for (const layer of suspect.layers) if (meant.layers.has(layer)) return false;
-  return meant.shapes.size === 0 || [...suspect.shapes].every((shape) => meant.shapes.has(shape));
+  if (!intended.declared && suspect.layers.size > 1) return false;
+  for (const layer of suspect.layers) if (intended.layers.has(layer)) return false;
+  return (
+    intended.shapes.size === 0 || [...suspect.shapes].every((shape) => intended.shapes.has(shape))
+  );
 }
 
-function slipDiagnostic(
-  code: Slip['code'],
+function typoDiagnostic(
+  code: TypoKind['code'],
   suspect: Entry,
-  meant: NameUse,
+  intended: NameUse,
   path: readonly string[],
 ): Diagnostic {
-  const origin = meant.entry === undefined ? 'declared' : 'set elsewhere';
+  const origin = intended.entry === undefined ? 'declared' : 'set elsewhere';
   return diagnostic(
     code,
     suspect,
-    `\`${pathText([...path, suspect.key])}\` may be a misspelling of \`${pathText([...path, meant.name])}\`, which is ${origin}`,
+    `\`${pathText([...path, suspect.key])}\` may be a misspelling of \`${pathText([...path, intended.name])}\`, which is ${origin}`,
     {
       related:
-        meant.entry === undefined
+        intended.entry === undefined
           ? []
-          : [{ span: meant.entry, message: `\`${meant.name}\` is set here` }],
-      help: suggestName(suspect.key, meant.name, {
+          : [{ span: intended.entry, message: `\`${intended.name}\` is set here` }],
+      help: suggestName(suspect.key, intended.name, {
         suffix: ' If both are intended, declare both below `variables`',
       }),
     },
   );
 }
 
-/** The pairs of names that differ by one typo, in the order of the names; each name is looked up, so the work grows linearly. */
-function likePairs(uses: ReadonlyMap<string, NameUse>): [NameUse, NameUse][] {
+/**
+ * Finds pairs of names that differ by one typo. Variants are looked up, so this takes linear time.
+ */
+function similarPairs(uses: ReadonlyMap<string, NameUse>): [NameUse, NameUse][] {
   const pairs: [NameUse, NameUse][] = [];
   const folded = new Map<string, NameUse>();
   for (const use of uses.values()) {
-    const { plain, slips } =
+    const { plain, typos } =
       use.entry === undefined ? spellingsOf({ key: use.name }) : spellingsOnce(use.entry);
     const lookalike = plain.length >= 5 ? folded.get(plain) : undefined;
     if (lookalike === undefined) folded.set(plain, use);
     else pairs.push([lookalike, use]);
-    for (const variant of slips) {
+    for (const variant of typos) {
       const variantUse = uses.get(variant);
       if (variantUse !== undefined) pairs.push([variantUse, use]);
     }
@@ -210,15 +234,15 @@ function likePairs(uses: ReadonlyMap<string, NameUse>): [NameUse, NameUse][] {
   return pairs;
 }
 
-/** A name without separators and case, and with each possible slip. */
+/** A name in lower case without separators, and its possible typos. */
 function spellingsOf({ key }: Pick<Entry, 'key'>): {
   readonly plain: string;
-  readonly slips: readonly string[];
+  readonly typos: readonly string[];
 } {
-  return { plain: key.replace(/[_-]/g, '').toLowerCase(), slips: slipsOf(key) };
+  return { plain: key.replace(/[_-]/g, '').toLowerCase(), typos: typosOf(key) };
 }
 
-/** Inventories that share a file share its entries. */
+/** Cached, because inventories that share a file also share its entries. */
 const spellingsOnce = /* @__PURE__ */ oncePerObject(spellingsOf);
 
 /** The pairs of names that differ by one letter inside a long word. */
@@ -238,19 +262,22 @@ function mistypedPairs(uses: ReadonlyMap<string, NameUse>): [NameUse, NameUse][]
   return pairs;
 }
 
-/** What is left of `name` with two letters swapped (so that each pair is found from one side), or one letter lost, inside a word. */
-function slipsOf(name: string): string[] {
-  const slips: string[] = [];
+/**
+ * The variants of `name` with two letters swapped or one letter dropped inside a word. Swaps go in
+ * one direction only, so that each pair is found once.
+ */
+function typosOf(name: string): string[] {
+  const typos: string[] = [];
   for (const { 0: word, index } of name.matchAll(/[A-Za-z]{5,}/g)) {
     for (let letterIndex = 0; letterIndex + 1 < word.length; letterIndex++) {
       const [first = '', second = ''] = [word[letterIndex], word[letterIndex + 1]];
       if (first > second)
-        slips.push(
+        typos.push(
           name.slice(0, index + letterIndex) + second + first + name.slice(index + letterIndex + 2),
         );
       if (letterIndex > 0 && word.length >= 6 && first !== word[letterIndex - 1])
-        slips.push(name.slice(0, index + letterIndex) + name.slice(index + letterIndex + 1));
+        typos.push(name.slice(0, index + letterIndex) + name.slice(index + letterIndex + 1));
     }
   }
-  return slips;
+  return typos;
 }

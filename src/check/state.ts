@@ -1,4 +1,4 @@
-/** The `state` section names a place where a state can be. */
+/** Checks that the `state` section names a valid location. */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import type { FileDefinitions } from '../model/inventory.js';
 import { checkLocal } from '../model/local-path.js';
@@ -6,7 +6,7 @@ import { stateDeclarationOf } from '../state/declaration.js';
 import { writeName } from '../syntax/advice.js';
 import { isHttpUrl } from '../text/http-url.js';
 
-/** Of the entry file: no other has the section. */
+/** `file` is the entry file, the only one that may have this section. */
 export function checkState(file: FileDefinitions | undefined): Diagnostic[] {
   const { state } = file ?? {};
   if (file === undefined || state === undefined) return [];

@@ -7,25 +7,24 @@ import { repeated, unknownTags } from './hosts.js';
 
 const noGroups: ReadonlyMap<string, number> = new Map();
 
-/** All faults of the definitions of tags. `complete` is false where a file is missing that may define more. */
+/** Checks the definitions of tags. `complete` is false if a missing file may define more. */
 export function checkTags(inventory: Inventory, complete: boolean): Diagnostic[] {
   const tags = [...inventory.tags.values()];
   const includesOf = (name: string): readonly Name[] => inventory.tags.get(name)?.includes ?? [];
-  const circles = findCycles(inventory.tags.keys(), includesOf);
-  const groups =
-    circles.length === 0 ? noGroups : groupsOfCycles(inventory.tags.keys(), includesOf);
+  const cycles = findCycles(inventory.tags.keys(), includesOf);
+  const groups = cycles.length === 0 ? noGroups : groupsOfCycles(inventory.tags.keys(), includesOf);
   return [
     ...(inventory.ansible.groupNames === 'verbatim' ? [] : tags.flatMap(checkDots)),
     ...tags.flatMap((tag) => checkIncludes(tag, inventory.tags, complete)),
     ...tags.flatMap((tag) => checkIncludeOrders(tag, inventory.tags, groups)),
     ...tags.flatMap((tag) => (complete ? checkServices(tag, inventory.services) : [])),
-    ...circles.map((cycle) =>
+    ...cycles.map((cycle) =>
       diagnostic('check/include-cycle', cycle.span, `tags include each other: ${cycle.text}`),
     ),
   ];
 }
 
-/** Ansible could not use the group under its safe name as plays write it. */
+/** Rejects dots in a tag name: the group's safe name would not match the name that plays use. */
 function checkDots(tag: Tag): Diagnostic[] {
   if (!/^[A-Za-z0-9][\w-]*(?:\.[\w-]+)+$/.test(tag.name)) return [];
   return [

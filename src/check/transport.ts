@@ -18,7 +18,10 @@ import { isReservedKey } from '../text/reserved-keys.js';
 import { faultOfAccount } from './accounts.js';
 import { describeHost, isWrittenBy } from '../model/host-owner.js';
 
-/** All faults of the transports of `definitions`, which have what `defaults` give them, and of the defaults themselves. */
+/**
+ * Checks the transports of hosts and of `host_defaults`. `definitions` already include the
+ * defaults.
+ */
 export function checkTransports(
   definitions: readonly HostDefinition[],
   defaults: readonly HostDefaults[],
@@ -40,7 +43,7 @@ export function checkTransports(
   return diagnostics;
 }
 
-/** Null keeps a default away; where there is none, the value was forgotten. */
+/** Null disables a default. Without defaults, the user has probably forgotten the value. */
 function missingValue(name: string, span: Span): Diagnostic {
   return diagnostic('schema/wrong-type', span, `\`${name}\` has no value`, {
     help: `write a value or remove \`${name}\`: null only disables a value from \`host_defaults\``,
@@ -50,24 +53,24 @@ function missingValue(name: string, span: Span): Diagnostic {
 function checkFields(
   fields: readonly TransportField[],
   defaults: readonly HostDefaults[],
-  into: Diagnostic[],
+  diagnostics: Diagnostic[],
 ): void {
   for (const field of fields) {
     const { key, value } = field;
     if (value.kind === 'null') {
-      if (defaults.length === 0 && key !== 'host') into.push(missingValue(key, field));
+      if (defaults.length === 0 && key !== 'host') diagnostics.push(missingValue(key, field));
       continue;
     }
-    if (key === 'user') into.push(...checkUser(value));
+    if (key === 'user') diagnostics.push(...checkUser(value));
     const address = key === 'host' || key === 'proxy_jump' ? textOf(value) : undefined;
     if (address === undefined) continue;
-    // Text of an upstream is never a template, whatever it looks like.
+    // A string from an upstream is never a template, whatever it looks like.
     const isTemplate = value.kind !== 'unsafe' && holdsTemplate(address);
     const fault = isTemplate
       ? optionFault(withoutTemplates(address), address)
       : (faultOf(address) ?? (key === 'host' ? partsFault(address) : undefined));
     if (fault !== undefined)
-      into.push(
+      diagnostics.push(
         diagnostic('check/transport-host', value, `\`${key}\` ${fault.message}`, {
           help: fault.help,
         }),
@@ -75,7 +78,7 @@ function checkFields(
   }
 }
 
-/** Names of users are free on many systems (`user@domain`, `DOMAIN\\user`); these are not valid on any. */
+/** Rejects only user names that no system accepts; many allow `user@domain` or `DOMAIN\\user`. */
 function checkUser(value: TransportField['value']): Diagnostic[] {
   const user = textOf(value) ?? '';
   const fault = faultOfAccount(user);
@@ -84,22 +87,22 @@ function checkUser(value: TransportField['value']): Diagnostic[] {
     : [diagnostic('check/transport-user', value, `\`user\` \`${user}\` ${fault}`)];
 }
 
-/** What is wrong with an address, and how it is written instead. */
+/** An error in an address, and how to fix it. */
 interface AddressFault {
   readonly message: string;
   readonly help?: string;
 }
 
-/** What is written around the templates of a text; each of them stands for a word. */
+/** Replaces each template in a string with a placeholder word. */
 function withoutTemplates(text: string): string {
   return text.replace(/\{\{[^]*?\}\}|\{%[^]*?%\}|\{#[^]*?#\}/g, 'x').trim();
 }
 
 /** An address that ssh would read as an option, or as several words. */
-function optionFault(address: string, written = address): AddressFault | undefined {
+function optionFault(address: string, original = address): AddressFault | undefined {
   if (address.startsWith('-'))
-    return { message: `\`${written}\` starts with \`-\`: ssh would read it as an option` };
-  return /\s/.test(address) ? { message: `\`${written}\` contains spaces` } : undefined;
+    return { message: `\`${original}\` starts with \`-\`: ssh would read it as an option` };
+  return /\s/.test(address) ? { message: `\`${original}\` contains spaces` } : undefined;
 }
 
 const addressVariables: ReadonlySet<string> = new Set(['ansible_host', 'ansible_ssh_host']);
@@ -109,7 +112,7 @@ export function isAddressVariable(name: string): boolean {
   return addressVariables.has(name);
 }
 
-/** The fault of an address that is set as a variable; `ssh` gets it as it is. */
+/** Checks an address that is set as a variable, which `ssh` receives unchanged. */
 export function addressVariableFault({ key, value }: Entry): Diagnostic | undefined {
   const address = textOf(value)?.trim();
   return address?.startsWith('-') === true
@@ -122,13 +125,15 @@ function faultOf(address: string): AddressFault | undefined {
     return { message: 'is empty: Ansible would not have an address to connect to' };
   const fault = optionFault(address);
   if (fault !== undefined) return fault;
-  // OpenSSH refuses these in names of hosts; older ones give them to a shell.
+  // OpenSSH rejects these in host names; older versions pass them to a shell.
   return /['"`$;&<>|(){}]/.test(address)
     ? { message: `\`${address}\` contains characters that a shell would interpret` }
     : undefined;
 }
 
-/** An address that holds what other fields say. */
+/**
+ * Detects an address that contains a scheme, user, port or brackets, and suggests separate fields.
+ */
 function partsFault(address: string): AddressFault | undefined {
   if (!/[@:/]/.test(address)) return undefined;
   const [, scheme, user, bracketed, plain = '', port] =
@@ -148,7 +153,7 @@ function partsFault(address: string): AddressFault | undefined {
     scheme && 'is a URL, not an address',
     user !== undefined && 'contains a user',
     port && 'contains a port',
-  ].filter((each) => typeof each === 'string');
+  ].filter((reason) => typeof reason === 'string');
   return { message: `\`${address}\` ${problem}`, help: `write \`${fields.join(', ')}\`` };
 }
 

@@ -1,6 +1,6 @@
 /**
- * The types and variables that all files declare together: types first, since variables name them. A second definition
- * of a name is an error wherever it is.
+ * Collects the types and variables declared in all files. Types come first, since variables refer
+ * to them. Defining a name twice is an error, even in different files.
  * Loads late: only inventories with declared types or variables need it.
  */
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
@@ -12,13 +12,15 @@ import { declareTypes, type DeclaredTypes } from '../types/declare.js';
 import { parseVariables, type DeclaredVariables } from '../types/declared-variables.js';
 import type { TypeScope } from '../types/parse-text.js';
 
-/** What an inventory declares. */
 export interface Declarations {
   readonly types: DeclaredTypes;
   readonly variables: DeclaredVariables;
 }
 
-/** Reads and checks `types` and `variables`; `outer` knows the types of upstreams. What a missing file may declare is not missed. */
+/**
+ * Parses and checks `types` and `variables`; `outer` has the types of upstreams. If a file is
+ * missing, unknown types and undeclared variables are not reported.
+ */
 export function checkTypes(
   files: readonly FileDefinitions[],
   complete: boolean,

@@ -1,6 +1,7 @@
 /**
- * Rules about the names of variables: ours and Ansible's own are not set by users, names that Ansible cannot use
- * are emitted in a safe form, and two names never fall together. Checked over all layers, used or not.
+ * Checks variable names in all layers, used or not. Users must not set names that this tool or
+ * Ansible reserves. Names that Ansible cannot use are emitted in a safe form, which must not
+ * collide with another name.
  */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import type { FileDefinitions } from '../model/inventory.js';
@@ -14,7 +15,7 @@ import type { Source, Span } from '../text/source.js';
 import { reservedByAnsible, shadowedByAnsible } from './ansible-names.js';
 import { addressVariableFault, isAddressVariable } from './transport.js';
 
-/** All faults of variable names. Names are checked in the form in which Ansible gets them. */
+/** Checks variable names in the form in which Ansible receives them. */
 export function checkVariableNames(files: readonly FileDefinitions[]): Diagnostic[] {
   // Tags without findings of their own can only matter as the other side of a collision.
   const [entry, ...included] = files;
@@ -34,7 +35,7 @@ function hasPlainTags(file: FileDefinitions): boolean {
 function checkNames(files: readonly FileDefinitions[]): Diagnostic[] {
   const first = new Map<string, Entry>();
   const diagnostics: Diagnostic[] = [];
-  const seen = new Set<Node>();
+  const visited = new Set<Node>();
   const faulty = new Map<string, (entry: Entry) => Diagnostic | undefined>();
   for (const entries of [
     ...variableLayers(files).map((layer) => layer.entries),
@@ -43,17 +44,17 @@ function checkNames(files: readonly FileDefinitions[]): Diagnostic[] {
     for (const entry of entries) {
       if (!first.has(entry.key)) {
         first.set(entry.key, entry);
-        if (isOurs(entry.key)) faulty.set(entry.key, ours);
+        if (isGeneratedName(entry.key)) faulty.set(entry.key, generatedNameError);
         else if (isReservedKey(safeName(entry.key))) faulty.set(entry.key, reservedKey);
         else if (isAddressVariable(entry.key)) faulty.set(entry.key, addressVariableFault);
       }
-      if (mayHoldReserved(entry)) checkNestedKeys(entry.value, seen, diagnostics);
+      if (mayHoldReserved(entry)) checkNestedKeys(entry.value, visited, diagnostics);
       const fault = faulty.get(entry.key)?.(entry);
       if (fault !== undefined) diagnostics.push(fault);
     }
   }
-  for (const options of pluginOptions(files)) checkNestedKeys(options, seen, diagnostics);
-  for (const value of exportedValues(files)) checkNestedKeys(value, seen, diagnostics);
+  for (const options of pluginOptions(files)) checkNestedKeys(options, visited, diagnostics);
+  for (const value of exportedValues(files)) checkNestedKeys(value, visited, diagnostics);
   const named = [...first].filter(([name]) => !faulty.has(name) || isAddressVariable(name));
   const isVerbatim = files[0]?.ansible.variableNames === 'verbatim';
   return [
@@ -65,7 +66,7 @@ function checkNames(files: readonly FileDefinitions[]): Diagnostic[] {
 
 const reservedTexts = new WeakMap<Source, boolean>();
 
-/** False for values of files whose text cannot hold a reserved key, plain or escaped: nearly all. */
+/** A fast filter: false if the value's file cannot contain a reserved key, even an escaped one. */
 function mayHoldReserved({ value }: Entry): boolean {
   if (value.kind !== 'map' && value.kind !== 'list') return false;
   return memo(reservedTexts, value.source, () => /__ansible_|\\/.test(value.source.text));
@@ -99,13 +100,13 @@ function exportedValues(files: readonly FileDefinitions[]): Node[] {
   return files.flatMap((file) => file.exports.flatMap(({ value }) => value ?? []));
 }
 
-function isOurs(name: string): boolean {
+function isGeneratedName(name: string): boolean {
   return /^inventory_(?:tags|services|secret_sources|secret_[^_]*_.+|unknown|service_.*)$/s.test(
     safeName(name),
   );
 }
 
-function ours(entry: Entry): Diagnostic {
+function generatedNameError(entry: Entry): Diagnostic {
   const safe = safeName(entry.key);
   const message =
     safe === entry.key
@@ -114,14 +115,15 @@ function ours(entry: Entry): Diagnostic {
   return diagnostic('check/reserved-variable', entry, message, { help: 'choose another name' });
 }
 
-function checkNestedKeys(node: Node, seen: Set<Node>, diagnostics: Diagnostic[]): void {
-  if ((node.kind !== 'map' && node.kind !== 'list') || seen.has(node)) return;
-  seen.add(node);
-  if (node.kind === 'list') for (const item of node.items) checkNestedKeys(item, seen, diagnostics);
+function checkNestedKeys(node: Node, visited: Set<Node>, diagnostics: Diagnostic[]): void {
+  if ((node.kind !== 'map' && node.kind !== 'list') || visited.has(node)) return;
+  visited.add(node);
+  if (node.kind === 'list')
+    for (const item of node.items) checkNestedKeys(item, visited, diagnostics);
   if (node.kind === 'map') {
     for (const entry of node.entries) {
       if (isReservedKey(entry.key)) diagnostics.push(reservedKey(entry));
-      checkNestedKeys(entry.value, seen, diagnostics);
+      checkNestedKeys(entry.value, visited, diagnostics);
     }
   }
 }

@@ -1,5 +1,5 @@
 /**
- * The catalogue of codes: the cause, an example and the fix for each code, and a link to the reference. The texts are in
+ * The catalogue of codes: the cause, an example and the fix for each code, and a link to the reference. The entries are in
  * `catalogue/*.yaml`; `scripts/catalogue.mjs` converts them to a module at build time.
  * Loads late: only editors, SARIF and `explain CODE` show what a code means.
  */
@@ -15,13 +15,13 @@ export function describeCode(code: Code): CodeDescription {
   return descriptions[code];
 }
 
-/** What is wrong, in one sentence. */
+/** Returns the first sentence of the code's cause. */
 export function summarizeCode(code: Code): string {
   const { cause } = descriptions[code];
   return /^.*?\.(?=\s|$)/s.exec(cause)?.[0] ?? cause;
 }
 
-/** The entry in the published reference. */
+/** The URL of the code's entry in the published reference. */
 export function urlOfCode(code: Code): string {
   return `${packageJson.homepage}/blob/main/docs/codes.md#${anchorOfCode(code)}`;
 }

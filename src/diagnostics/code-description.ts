@@ -2,9 +2,9 @@
 
 /** Files and the command that reports the code on them. */
 export interface Example {
-  /** Texts by path; the inventory is `inventory.yaml`. */
+  /** File contents by path; the inventory is `inventory.yaml`. */
   readonly files: Readonly<Record<string, string>>;
-  /** What follows `inventory-script` on the command line. */
+  /** The arguments of `inventory-script`. */
   readonly command: string;
 }
 

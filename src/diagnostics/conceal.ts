@@ -1,4 +1,7 @@
-/** Applies the secrets of an inventory to its diagnostics: to their sentences at once, to their excerpts when printed. */
+/**
+ * Hides an inventory's secrets in its diagnostics. Messages are redacted immediately, excerpts when
+ * they are printed.
+ */
 import { textRedactor } from '../secrecy/redact-text.js';
 import { spanConcealer } from '../secrecy/secret-sources.js';
 import { overlapTest } from '../text/ranges.js';
@@ -12,7 +15,7 @@ export interface Secrets {
   readonly texts: ReadonlySet<string>;
 }
 
-/** One diagnostic for each, in the same order; the same list if there are no secrets. */
+/** Returns the redacted diagnostics in the same order, or the same list if there are no secrets. */
 export function withoutSecrets(
   diagnostics: readonly Diagnostic[],
   { spans, texts }: Secrets,
@@ -25,7 +28,10 @@ export function withoutSecrets(
     .map((diagnostic) => ({
       ...diagnostic,
       message: redact(diagnostic.message),
-      related: diagnostic.related.map((other) => ({ ...other, message: redact(other.message) })),
+      related: diagnostic.related.map((related) => ({
+        ...related,
+        message: redact(related.message),
+      })),
       ...(diagnostic.help === undefined ? {} : { help: redact(diagnostic.help) }),
       ...(diagnostic.suggestions && {
         suggestions: diagnostic.suggestions.filter(
@@ -37,7 +43,10 @@ export function withoutSecrets(
     }));
 }
 
-/** This warning comes from the text alone, and spells a value in several ways. */
+/**
+ * Replaces the message of `syntax/reads-differently` on a secret, because it prints the value in
+ * forms that the redactor would not recognize.
+ */
 function withoutReadings(diagnostic: Diagnostic, isSecret: (span: Span) => boolean): Diagnostic {
   const { code, span } = diagnostic;
   if (code !== 'syntax/reads-differently' || !isSecret(span)) return diagnostic;
@@ -48,7 +57,10 @@ function withoutReadings(diagnostic: Diagnostic, isSecret: (span: Span) => boole
   };
 }
 
-/** Diagnostics whose spans are safe for `excerptOf`. What is secret for one of them is hidden in all. */
+/**
+ * Makes the spans of diagnostics safe for `excerptOf`. A secret of any one of them is hidden in
+ * all.
+ */
 export function forExcerpts(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
   const spans = secretsOf(diagnostics);
   if (spans.length === 0) return diagnostics;
@@ -56,7 +68,7 @@ export function forExcerpts(diagnostics: readonly Diagnostic[]): readonly Diagno
   return diagnostics.map((diagnostic) => ({
     ...diagnostic,
     span: conceal(diagnostic.span),
-    related: diagnostic.related.map((other) => ({ ...other, span: conceal(other.span) })),
+    related: diagnostic.related.map((related) => ({ ...related, span: conceal(related.span) })),
   }));
 }
 

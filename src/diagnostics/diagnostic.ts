@@ -58,7 +58,7 @@ export function hasErrors(diagnostics: readonly Diagnostic[]): boolean {
   return diagnostics.some((diagnostic) => diagnostic.severity === 'error');
 }
 
-const gravity: Readonly<Record<Severity, number>> = { error: 0, warning: 1, hint: 2 };
+const severityRanks: Readonly<Record<Severity, number>> = { error: 0, warning: 1, hint: 2 };
 
 /** Sorts by path, offset and code; at the same location errors come before warnings, and hints last. Stable. */
 export function inFileOrder(
@@ -73,7 +73,7 @@ export function inFileOrder(
       fileRank(a) - fileRank(b) ||
       byCodeUnit(a.span.source.path, b.span.source.path) ||
       a.span.start - b.span.start ||
-      gravity[a.severity] - gravity[b.severity] ||
+      severityRanks[a.severity] - severityRanks[b.severity] ||
       byCodeUnit(a.code, b.code),
   );
 }

@@ -12,12 +12,12 @@ export interface ExcerptLine {
   /** Line number, from 1. */
   readonly number: number;
   readonly text: string;
-  /** Columns before the mark, and of the mark: at least one. */
+  /** The number of columns before the mark. The mark itself is at least one column wide. */
   readonly markStart: number;
   readonly markWidth: number;
 }
 
-/** A span over more lines than this is shown by its first line alone. */
+/** If a span has more lines than this, only its first line is shown. */
 const maxLines = 3;
 const ellipsis: Cell = { start: 0, end: 0, printable: '…', width: 1 };
 
@@ -34,19 +34,24 @@ export function excerptOf(span: Span, width: number): ExcerptLine[] {
     const from = index === 0 ? start : lineRange.start + indentOf(text, lineRange);
     return {
       number: line + index,
-      ...cut(span.source, lineRange, { start: from, end: Math.min(end, lineRange.end) }, width),
+      ...truncateLine(
+        span.source,
+        lineRange,
+        { start: from, end: Math.min(end, lineRange.end) },
+        width,
+      ),
     };
   });
 }
 
-/** The end of the span without blanks and line breaks at its end. */
+/** The end of the span, excluding trailing whitespace. */
 function trimmedEnd(text: string, start: number, end: number): number {
   let offset = Math.min(end, text.length);
   while (offset > start && /\s/.test(text.charAt(offset - 1))) offset--;
   return offset;
 }
 
-/** The lines from `first` to the one that holds `end`; stops one past the number that is shown. */
+/** The lines from `first` to the one that contains `end`, but at most `maxLines + 1`. */
 function linesOf(source: Source, first: number, end: number): RedactedRange[] {
   const lines = [lineRange(source, first)];
   for (let line = first + 1; lines.length <= maxLines; line++) {
@@ -63,7 +68,7 @@ function indentOf(text: string, line: RedactedRange): number {
   return offset - line.start;
 }
 
-function cut(
+function truncateLine(
   source: Source,
   line: RedactedRange,
   mark: RedactedRange,
@@ -89,7 +94,7 @@ function cut(
   };
 }
 
-/** A part of the line that surely holds all that can be shown, and cuts no surrogate pair. */
+/** A range around `offset` that is wide enough to fill the excerpt and splits no surrogate pair. */
 function nearby(text: string, line: RedactedRange, offset: number, width: number): RedactedRange {
   let start = Math.max(line.start, offset - 4 * width);
   let end = Math.min(line.end, offset + 4 * width);
@@ -122,13 +127,15 @@ function cellsIn(source: Source, line: RedactedRange, part: RedactedRange): Cell
   return cells;
 }
 
-/** The first cell that ends behind `offset`. */
+/** The index of the first cell that ends after `offset`. */
 function firstAt(cells: readonly Cell[], offset: number): number {
   const index = cells.findIndex((cell) => cell.end > offset);
   return index < 0 ? cells.length : index;
 }
 
-/** The cells from–to around `first` that fit, with some context before it and the rest behind. */
+/**
+ * The range of cells around `first` that fits the width, with about a third of it before `first`.
+ */
 function window(cells: readonly Cell[], first: number, width: number): readonly [number, number] {
   const room = width - 2;
   let used = 0;

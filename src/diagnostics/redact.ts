@@ -27,9 +27,12 @@ const vaultTag = /!(?:<!)?vault\b[^\s,[\]{}]*/g;
 const envelope = '$ANSIBLE_VAULT';
 const payload = /^[\s"']*[0-9a-f]{2,}(?:\\n|[\s"'\\])*$/i;
 
-/** Whether a text contains vault markers, and the ranges of its long lines. Cached, because both are expensive. */
+/**
+ * Whether a file contains vault markers, and the ranges in its long lines. Both are costly to
+ * compute.
+ */
 interface VaultScan {
-  readonly any: boolean;
+  readonly hasVault: boolean;
   readonly longLines: Map<number, readonly RedactedRange[]>;
 }
 
@@ -48,10 +51,10 @@ export function secretRanges(source: Source, start: number, end: number): readon
 
 function vaultRanges(source: Source, start: number, end: number): readonly RedactedRange[] {
   const scan = memo(scansBySource, source, () => ({
-    any: source.text.includes('!vault') || source.text.includes(envelope),
+    hasVault: source.text.includes('!vault') || source.text.includes(envelope),
     longLines: new Map(),
   }));
-  if (!scan.any) return [];
+  if (!scan.hasVault) return [];
   const ranges = scan.longLines.get(start) ?? findRanges(source.text, start, end);
   if (end - start > longLine) scan.longLines.set(start, ranges);
   return ranges;
@@ -91,7 +94,7 @@ function valueStarts(line: string): number[] {
   return starts.sort((a, b) => a - b);
 }
 
-/** The end of the value at `from`: behind its closing quote, or the end of the line. */
+/** The end of the value at `from`: after its closing quote, or at the end of the line. */
 function endOfValue(line: string, from: number): number {
   if (!isQuote(line[from])) {
     const closing = line.startsWith(envelope, from) ? line.slice(from).search(/["']/) : -1;
@@ -133,11 +136,11 @@ function vaultTagsIn(line: string): number[] {
 /** Whether the line and those above it consist of hexadecimal digits, up to a vault envelope or `!vault`. */
 function isPayload(text: string, start: number, line: string): boolean {
   if (!payload.test(line)) return false;
-  let seen = 0;
+  let lineCount = 0;
   for (const { text: lineAbove } of linesBefore(text, start, maxLinesAbove)) {
     if (lineAbove.includes(envelope) || lineAbove.search(vaultTag) >= 0) return true;
     if (!payload.test(lineAbove)) return false;
-    seen++;
+    lineCount++;
   }
-  return seen === maxLinesAbove;
+  return lineCount === maxLinesAbove;
 }

@@ -35,7 +35,7 @@ export function splitForGithub(
   return { annotated, logged };
 }
 
-/** Lines for the log of a step, in which no file name or message can act as a workflow command. */
+/** Escapes text for a step's log, so that no file name or message can act as a workflow command. */
 export function githubLog(text: string): string {
   return text.replace(/^(?=[^\S\n]*::)/gm, './').replaceAll('##[', '## [');
 }
@@ -51,7 +51,7 @@ function describe(
   ];
   const lines = [
     message,
-    ...related.map((each) => `${placeOf(each.span)}: ${each.message}`),
+    ...related.map((note) => `${placeOf(note.span)}: ${note.message}`),
     ...(help === undefined ? [] : [`help: ${help}`]),
     ...suggestions.map(
       (suggestion) => `${suggestion.isCertain ? 'fix' : 'possible fix'}: ${titleOf(suggestion)}`,

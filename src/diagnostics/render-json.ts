@@ -3,9 +3,9 @@
  *   {"diagnostics": [{"code", "severity": "error" | "warning" | "hint", "message", "help"?, "file", "line", "column",
  *     "endLine", "endColumn", "related": [{"message", "file", "line", "column", "endLine", "endColumn"}],
  *     "suggestions"?: [{"replacement", "certain", "file", "line", "column", "endLine", "endColumn"}]}],
- *    "errors": N, "warnings": N} (with "hints": N where there may be some)
- * Lines and columns count from 1, columns in characters; the end is the first place behind. `file` is called as in
- * messages: relative to the working directory where it lies below it, else absolute. What is about the command line has no
+ *    "errors": N, "warnings": N} (with "hints": N for commands that report hints)
+ * Lines and columns count from 1, columns in characters; the end is exclusive. `file` is the same as in
+ * messages: relative to the working directory if it is inside it, otherwise absolute. Command-line errors have no
  * `file` and no position.
  */
 import { positionAt } from '../text/position.js';
@@ -16,7 +16,7 @@ import type { Diagnostic } from './diagnostic.js';
 import type { Suggestion } from './suggestion.js';
 
 /**
- * Formats all diagnostics in the given order, indented by 2 spaces, with a final line break. `more` are additional top-level
+ * Formats all diagnostics in the given order, indented by 2 spaces, with a final line break. `fields` adds top-level
  * fields.
  */
 export function renderJson(diagnostics: readonly Diagnostic[], fields: object = {}): string {
@@ -45,17 +45,17 @@ function describe({
     severity,
     message,
     ...(help === undefined ? {} : { help }),
-    ...(isNowhere(span) ? {} : place(span)),
-    related: related.map((each) => ({ message: each.message, ...place(each.span) })),
+    ...(isNowhere(span) ? {} : describeSpan(span)),
+    related: related.map((note) => ({ message: note.message, ...describeSpan(note.span) })),
     ...(suggestions.length > 0 && { suggestions: suggestions.map(describeSuggestion) }),
   };
 }
 
 function describeSuggestion({ span, replacement, isCertain }: Suggestion): object {
-  return { replacement, certain: isCertain, ...place(span) };
+  return { replacement, certain: isCertain, ...describeSpan(span) };
 }
 
-function place({ source, start, end }: Span): object {
+function describeSpan({ source, start, end }: Span): object {
   const from = positionAt(source, start);
   const to = positionAt(source, Math.max(start, end));
   return {

@@ -16,9 +16,9 @@ import { limitForSarif, maxLocations } from './sarif-limits.js';
 import { titleOf, type Suggestion } from './suggestion.js';
 
 export interface SarifOptions {
-  /** Of the tool that found the diagnostics. */
+  /** The version of this tool. */
   readonly version: string;
-  /** What a file is called; by default as in messages. */
+  /** Returns the name of a file; defaults to its name in messages. */
   readonly nameOf?: (source: Source) => string;
 }
 
@@ -31,17 +31,17 @@ export function renderSarif(
 ): string {
   const { kept, note } = limitForSarif(diagnostics);
   const rules = [...new Set(kept.map(({ code }) => code))];
-  const places = new Map(rules.map((code, index) => [code, index]));
+  const ruleIndices = new Map(rules.map((code, index) => [code, index]));
   const run = {
     tool: { driver: { name: 'inventory-script', version, rules: rules.map(describeRule) } },
     columnKind: 'unicodeCodePoints',
-    ...(note === undefined ? {} : { invocations: [describeCut(note)] }),
-    results: kept.map((each) => describe(each, places.get(each.code) ?? 0, nameOf)),
+    ...(note === undefined ? {} : { invocations: [describeTruncation(note)] }),
+    results: kept.map((result) => describe(result, ruleIndices.get(result.code) ?? 0, nameOf)),
   };
   return `${jsonForTerminals({ $schema: schema, version: '2.1.0', runs: [run] })}\n`;
 }
 
-function describeCut(note: string): object {
+function describeTruncation(note: string): object {
   return {
     executionSuccessful: true,
     toolExecutionNotifications: [{ level: 'warning', message: { text: note } }],
@@ -56,15 +56,15 @@ function describeRule(code: Code): object {
   const { cause, fix } = describeCode(code);
   return {
     id: code,
-    shortDescription: { text: plain(summarizeCode(code)) },
-    fullDescription: { text: plain(cause) },
-    help: { text: plain(fix), markdown: markdownOfCode(code) },
+    shortDescription: { text: escapeLinks(summarizeCode(code)) },
+    fullDescription: { text: escapeLinks(cause) },
+    help: { text: escapeLinks(fix), markdown: markdownOfCode(code) },
     helpUri: urlOfCode(code),
     defaultConfiguration: { level: levelOf(codes[code].severity) },
   };
 }
 
-/** What SARIF calls a severity. */
+/** Converts a severity to a SARIF level. */
 function levelOf(severity: Severity): string {
   return severity === 'hint' ? 'note' : severity;
 }
@@ -74,8 +74,8 @@ function describe(
   ruleIndex: number,
   nameOf: (source: Source) => string,
 ): object {
-  const shown = related.slice(0, maxLocations - 1);
-  const omittedCount = related.length - shown.length;
+  const notes = related.slice(0, maxLocations - 1);
+  const omittedCount = related.length - notes.length;
   const lines = [
     message,
     ...(help === undefined ? [] : [`help: ${help}`]),
@@ -85,11 +85,11 @@ function describe(
     ruleId: code,
     ruleIndex,
     level: levelOf(severity),
-    message: { text: plain(lines.join('\n')) },
-    locations: isNowhere(span) ? [] : [{ physicalLocation: placeIn(span, nameOf) }],
-    ...(shown.length === 0
+    message: { text: escapeLinks(lines.join('\n')) },
+    locations: isNowhere(span) ? [] : [{ physicalLocation: physicalLocationOf(span, nameOf) }],
+    ...(notes.length === 0
       ? {}
-      : { relatedLocations: shown.map((each, index) => describeRelated(each, index, nameOf)) }),
+      : { relatedLocations: notes.map((note, index) => describeRelated(note, index, nameOf)) }),
     ...(suggestions.length > 0 && {
       fixes: suggestions.map((suggestion) => describeFix(suggestion, nameOf)),
     }),
@@ -97,10 +97,10 @@ function describe(
 }
 
 function describeFix(suggestion: Suggestion, nameOf: (source: Source) => string): object {
-  const { artifactLocation, region } = placeIn(suggestion.span, nameOf);
+  const { artifactLocation, region } = physicalLocationOf(suggestion.span, nameOf);
   const replacement = { deletedRegion: region, insertedContent: { text: suggestion.replacement } };
   return {
-    description: { text: plain(titleOf(suggestion)) },
+    description: { text: escapeLinks(titleOf(suggestion)) },
     artifactChanges: [{ artifactLocation, replacements: [replacement] }],
   };
 }
@@ -112,12 +112,12 @@ function describeRelated(
 ): object {
   return {
     id: index + 1,
-    physicalLocation: placeIn(span, nameOf),
-    message: { text: plain(message) },
+    physicalLocation: physicalLocationOf(span, nameOf),
+    message: { text: escapeLinks(message) },
   };
 }
 
-function placeIn(
+function physicalLocationOf(
   { source, start, end }: Span,
   nameOf: (source: Source) => string,
 ): { readonly artifactLocation: object; readonly region: object } {
@@ -142,7 +142,7 @@ function uriOf(path: string): string {
   return uri.split('/')[0]?.includes('%3A') === true ? `./${uri}` : uri;
 }
 
-/** Text in which no reader sees a link: `[text](target)` is one in SARIF's plain text too. */
-function plain(text: string): string {
+/** Escapes `[text](target)`, which SARIF treats as a link even in plain text. */
+function escapeLinks(text: string): string {
   return text.replace(/\[(?=[^[\]]*\]\()/g, '\\[');
 }

@@ -30,9 +30,9 @@ type Style = 'severity' | 'message' | 'mark' | 'related' | 'frame' | 'help' | 'c
 /** Colours a piece of text, or returns it unchanged. */
 type Paint = (style: Style, text: string) => string;
 
-/** Limits for related places and for the length of one text. The rest is counted or cut off. */
+/** Limits on related locations and on the length of a message. The rest is counted or cut off. */
 const maxRelated = 5;
-const maxText = 2000;
+const maxMessageLength = 2000;
 
 /** The minimum width of a terminal, and the columns reserved for line numbers of up to 6 digits and the bar. */
 const minWidth = 40;
@@ -41,28 +41,30 @@ const frameWidth = 10;
 /** Formats all diagnostics in the given order, with a final line break; '' if there are none. */
 export function renderText(diagnostics: readonly Diagnostic[], options: TextOptions): string {
   const concealed = forExcerpts(diagnostics);
-  const shown = choose(concealed, options.limit);
-  const texts = shown.map((diagnostic) =>
+  const visible = choose(concealed, options.limit);
+  const texts = visible.map((diagnostic) =>
     options.excerpts ? renderExcerpts(diagnostic, options) : renderLine(diagnostic, options),
   );
-  const rest = countOfRest(concealed, shown);
+  const rest = countOfRest(concealed, visible);
   if (rest !== '') texts.push(`… and ${rest}`);
   return texts.map((text) => `${text}\n`).join(options.excerpts ? '\n' : '');
 }
 
 /** The first `limit` diagnostics, in order. If some are dropped, hints are dropped first and errors last. */
 function choose(diagnostics: readonly Diagnostic[], limit: number): readonly Diagnostic[] {
-  const places = [...diagnostics.keys()];
-  const of = (severity: Severity): number[] =>
-    places.filter((index) => diagnostics[index]?.severity === severity);
-  const chosen = new Set([...of('error'), ...of('warning'), ...of('hint')].slice(0, limit));
+  const indices = [...diagnostics.keys()];
+  const indicesOf = (severity: Severity): number[] =>
+    indices.filter((index) => diagnostics[index]?.severity === severity);
+  const chosen = new Set(
+    [...indicesOf('error'), ...indicesOf('warning'), ...indicesOf('hint')].slice(0, limit),
+  );
   return diagnostics.filter((_, index) => chosen.has(index));
 }
 
-function countOfRest(diagnostics: readonly Diagnostic[], shown: readonly Diagnostic[]): string {
+function countOfRest(diagnostics: readonly Diagnostic[], visible: readonly Diagnostic[]): string {
   const count = (severity: Severity): string[] => {
-    const [total = 0, shownCount = 0] = [diagnostics, shown].map(
-      (each) => each.filter((diagnostic) => diagnostic.severity === severity).length,
+    const [total = 0, shownCount = 0] = [diagnostics, visible].map(
+      (list) => list.filter((diagnostic) => diagnostic.severity === severity).length,
     );
     const rest = total - shownCount;
     return rest === 0 ? [] : [counted(rest, `more ${severity}`)];
@@ -75,10 +77,10 @@ function renderLine(diagnostic: Diagnostic, options: TextOptions): string {
   const paint = painter(severity, options.colour);
   const relatedTexts = related
     .slice(0, maxRelated)
-    .map((each) => `${place(each.span)}: ${safe(each.message)}`);
+    .map((note) => `${locationText(note.span)}: ${safe(note.message)}`);
   if (related.length > maxRelated) relatedTexts.push(morePlaces(related));
   return [
-    ...(isNowhere(span) ? [] : [paint('place', `${place(span)}:`)]),
+    ...(isNowhere(span) ? [] : [paint('place', `${locationText(span)}:`)]),
     `${paint('severity', `${severity}:`)} ${safe(message)}`,
     ...relatedTexts.map((text) => `(${text})`),
     ...(help === undefined ? [] : [`(${safe(help)})`]),
@@ -93,14 +95,14 @@ function renderExcerpts(diagnostic: Diagnostic, options: TextOptions): string {
   const main = excerptOf(span, width);
   const related = diagnostic.related
     .slice(0, maxRelated)
-    .map((each) => ({ ...each, excerpt: excerptOf(each.span, width) }));
-  const gutter = gutterOf([main, ...related.map((each) => each.excerpt)].flat());
+    .map((note) => ({ ...note, excerpt: excerptOf(note.span, width) }));
+  const gutter = gutterOf([main, ...related.map((note) => note.excerpt)].flat());
   const edge = paint('frame', `${' '.repeat(gutter)} |`);
   const frame = (sign: string, text: string): string =>
     `${' '.repeat(gutter)}${paint('frame', sign)} ${text}`;
   const lines = [
     `${paint('severity', `${severity}:`)} ${paint('message', safe(message))} ${paint('code', `[${code}]`)}`,
-    ...(isNowhere(span) ? [] : [frame('-->', place(span))]),
+    ...(isNowhere(span) ? [] : [frame('-->', locationText(span))]),
     ...source(main, { gutter, edge, paint, sign: '^', style: 'mark', label: '' }),
   ];
   for (const entry of related) {
@@ -108,7 +110,9 @@ function renderExcerpts(diagnostic: Diagnostic, options: TextOptions): string {
     lines.push(
       frame(
         ':::',
-        entry.excerpt.length === 0 ? `${place(entry.span)}: ${label}` : place(entry.span),
+        entry.excerpt.length === 0
+          ? `${locationText(entry.span)}: ${label}`
+          : locationText(entry.span),
       ),
     );
     lines.push(
@@ -155,13 +159,13 @@ function morePlaces(related: readonly Related[]): string {
   return `and ${counted(count, 'more place')}`;
 }
 
-function place(span: Span): string {
+function locationText(span: Span): string {
   return escapeControls(placeOf(span));
 }
 
 /** User text, escaped for the terminal and truncated. */
 function safe(text: string): string {
-  const cut = shorten(text, maxText);
+  const cut = shorten(text, maxMessageLength);
   return escapeControls(cut);
 }
 

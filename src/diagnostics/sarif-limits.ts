@@ -5,7 +5,7 @@
 import type { Severity } from './codes.js';
 import type { Diagnostic } from './diagnostic.js';
 
-/** Results of a run. Of these, GitHub shows the 5,000 most severe. */
+/** The maximum number of results in a run. GitHub shows the 5,000 most severe. */
 export const maxResults = 25_000;
 
 /** The maximum number of locations of a result. GitHub rejects ten times as many. */
@@ -28,17 +28,17 @@ export function limitForSarif(diagnostics: readonly Diagnostic[]): Limited {
     return { kept: diagnostics, note: undefined };
   const bySeverity = [...diagnostics.keys()].sort((a, b) => rankAt(a) - rankAt(b) || a - b);
   const chosen = new Set<number>();
-  let left = maxText;
+  let remainingLength = maxText;
   for (const index of bySeverity) {
     const diagnostic = diagnostics[index];
-    left -= diagnostic === undefined ? 0 : lengthOf(diagnostic);
-    if (chosen.size === maxResults || left < 0) break;
+    remainingLength -= diagnostic === undefined ? 0 : lengthOf(diagnostic);
+    if (chosen.size === maxResults || remainingLength < 0) break;
     chosen.add(index);
   }
-  const lost = diagnostics.length - chosen.size;
+  const omittedCount = diagnostics.length - chosen.size;
   return {
     kept: diagnostics.filter((_, index) => chosen.has(index)),
-    note: `${lost} of ${diagnostics.length} results are omitted, the least severe first: GitHub rejects SARIF files with more than ${maxResults} results or 10 MB`,
+    note: `${omittedCount} of ${diagnostics.length} results are omitted, the least severe first: GitHub rejects SARIF files with more than ${maxResults} results or 10 MB`,
   };
 
   function rankAt(index: number): number {
@@ -48,11 +48,11 @@ export function limitForSarif(diagnostics: readonly Diagnostic[]): Limited {
 
 function lengthOf({ message, help = '', span, related, suggestions = [] }: Diagnostic): number {
   // A replacement is in the description of its fix too.
-  const ofFixes = suggestions.reduce((sum, { replacement }) => sum + 2 * replacement.length, 0);
+  const fixLength = suggestions.reduce((sum, { replacement }) => sum + 2 * replacement.length, 0);
   return related
     .slice(0, maxLocations)
     .reduce(
-      (sum, each) => sum + each.message.length + each.span.source.name.length,
-      message.length + help.length + ofFixes + span.source.name.length,
+      (sum, note) => sum + note.message.length + note.span.source.name.length,
+      message.length + help.length + fixLength + span.source.name.length,
     );
 }

@@ -23,12 +23,12 @@ export interface Advice {
 /** How to fix a diagnostic: in words alone, or with edits. */
 export type Help = string | Advice;
 
-/** The words of a help. */
+/** Returns the help text without its edits. */
 export function helpText(help: Help | undefined): string | undefined {
   return typeof help === 'object' ? help.text : help;
 }
 
-/** What a suggestion is called in menus and reports, such as "Replace with `home`". */
+/** The title of a suggestion in menus and reports, such as "Replace with `home`". */
 export function titleOf({ replacement }: Suggestion): string {
   return replacement.trim() === ''
     ? 'Replace with ordinary spaces'

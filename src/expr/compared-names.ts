@@ -36,7 +36,7 @@ const directories: ReadonlyMap<unknown, ComparedSubject['kind']> = new Map([
   ['groups', 'group'],
 ] as const);
 
-/** The compared strings of a text; none for code that does not parse. */
+/** Returns the compared strings in an expression or template, skipping code that does not parse. */
 export function comparedNames(
   text: Spanned<string>,
   form: JinjaForm = 'expression',

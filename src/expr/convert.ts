@@ -9,7 +9,7 @@ import { mayBecomeTemplate } from '@inventory-script/jinja/template-markers';
 import { textOfResult, trusted, type Final, type Raw, type Unknown } from './expressions.js';
 import { dictOf, list } from '@inventory-script/jinja';
 
-/** Converts a merged value. Text of the inventory may be a template, text marked `!unsafe` is not. */
+/** Converts a merged value. A string may be a template unless it is marked `!unsafe`. */
 export function rawOfNode(node: Node): Raw {
   switch (node.kind) {
     case 'int':
@@ -34,7 +34,7 @@ export function rawOfNode(node: Node): Raw {
   }
 }
 
-/** Converts plain data of the program, whose text is never a template. */
+/** Converts data that this tool generates, whose strings are never templates. */
 export function rawOfData(data: Data): Raw {
   if (typeof data === 'number') return BigInt(data);
   if (typeof data !== 'object') return data;
@@ -55,7 +55,7 @@ export function rawOfData(data: Data): Raw {
 }
 
 /**
- * Converts a result to a value at the position `at`; undefined if it contains an infinite number or NaN. Ansible does
+ * Converts a result to a value located at `span`; undefined if it contains an infinite number or NaN. Ansible does
  * not template the text that an expression returns, so such text is marked as unsafe.
  */
 export function nodeOfResult(result: Final, span: Span): Node | undefined {

@@ -47,8 +47,8 @@ export {
 export type ParseResult<T> = { readonly value: T } | { readonly error: ExpressionError };
 
 /**
- * Parses the expression `text` of `compose` or a key. `'\1'` in it is a back reference, as up to ansible-core 2.18 and
- * in all public examples; so is `'\\1'`, as from 2.19 on.
+ * Parses an expression of `compose` or a `key`. Both `'\1'` (as in ansible-core up to 2.18 and all
+ * public examples) and `'\\1'` (as in 2.19 and later) are back references.
  */
 export const expressionAt = remember((text): ParseResult<Expression> => {
   const parsed = parseExpression(text, { backslashes: 'references' });

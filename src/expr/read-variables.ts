@@ -15,13 +15,16 @@ type JinjaNode = Expression['node'];
 /** As attributes, these give access to the whole map. */
 const mapMethods: ReadonlySet<string> = new Set(['copy', 'get', 'items', 'keys', 'values']);
 
-/** In written order. */
+/** Returns the variables that an expression reads, in source order. */
 export function readsOfExpression(node: JinjaNode): readonly VariableRead[] {
   const read = asRead(node);
   return read === undefined ? partsOf(node).flatMap(readsOfExpression) : [read];
 }
 
-/** In written order, including names that the template sets itself; none if it does not parse. */
+/**
+ * Returns the variables that a template reads, in source order, including those that it sets
+ * itself. Empty if it does not parse.
+ */
 export function readsOfTemplate(text: string): readonly VariableRead[] {
   const parsed = parseTemplate(text);
   return 'error' in parsed

@@ -29,7 +29,7 @@ export interface JinjaToken extends TextRange {
   readonly keys: ValueKeys | undefined;
 }
 
-/** An expression stands alone; a template has code between `{{ }}` and `{% %}`. */
+/** An expression is bare code; a template has its code inside `{{ }}` and `{% %}`. */
 export type JinjaForm = 'expression' | 'template';
 
 export interface CodeRange extends TextRange {
@@ -49,7 +49,9 @@ export function isJinjaKeyword(word: string): boolean {
   return keywords.has(word);
 }
 
-/** The code in a text, in order, without comments and raw blocks. Code that is not closed reaches to the end. */
+/**
+ * Finds the code in a string, skipping comments and raw blocks. Unclosed code extends to the end.
+ */
 export function codeRanges(text: string, form: JinjaForm): readonly CodeRange[] {
   if (form === 'expression') return [{ start: 0, end: text.length, statement: undefined }];
   const opening =
@@ -78,10 +80,10 @@ function endOfCode(text: string, start: number): number {
   return text.length;
 }
 
-/** The names that a block binds, each with the keys that it stands for, if they are known. */
+/** The names that a block binds, each with the path that it refers to, if known. */
 type Locals = Map<string, ValueKeys | undefined>;
 
-/** The tokens of all code in a text, in order. */
+/** Returns the tokens of all code in a string, in order. */
 export function scanJinja(text: string, form: JinjaForm): readonly JinjaToken[] {
   const blocks: Locals[] = [new Map<string, undefined>()];
   return codeRanges(text, form).flatMap((range) => {
@@ -169,7 +171,7 @@ function keyFollower(
   tokens: readonly JinjaToken[],
   blocks: readonly Locals[],
 ): (kind: JinjaToken['kind'], word: string, nextWord: string | undefined) => ValueKeys | undefined {
-  /** What each open square bracket reads from. */
+  /** The value that each open square bracket indexes. */
   const owners: (ValueKeys | undefined)[] = [];
   return (kind, word, nextWord) => {
     const previous = tokens.at(-1);
@@ -177,11 +179,11 @@ function keyFollower(
     if (kind === 'local') return blocks.findLast((locals) => locals.has(word))?.get(word);
     if (kind === 'string') return keysOfString(word.slice(1, -1), tokens, nextWord);
     if (previous?.text === '.' && kind !== 'function')
-      return below(tokens.at(-2)?.keys, kind === 'property' ? word : null);
+      return appendKey(tokens.at(-2)?.keys, kind === 'property' ? word : null);
     if (word === '[') owners.push(previous?.keys);
     if (word !== ']') return undefined;
     const owner = owners.pop();
-    return (previous?.kind === 'string' ? previous.keys : undefined) ?? below(owner, null);
+    return (previous?.kind === 'string' ? previous.keys : undefined) ?? appendKey(owner, null);
   };
 }
 
@@ -198,14 +200,14 @@ function keysOfString(
     .slice(-5)
     .map(({ text }) => text)
     .join(' ');
-  if (lead.endsWith('[') && nextWord === ']') return below(tokens.at(-2)?.keys, key);
-  if (lead.endsWith('. get (')) return below(tokens.at(-4)?.keys, key);
+  if (lead.endsWith('[') && nextWord === ']') return appendKey(tokens.at(-2)?.keys, key);
+  if (lead.endsWith('. get (')) return appendKey(tokens.at(-4)?.keys, key);
   const call = attributeCall.exec(lead)?.[0].split(' ');
-  return call && below(below(tokens.at(-1 - call.length)?.keys, null), key);
+  return call && appendKey(appendKey(tokens.at(-1 - call.length)?.keys, null), key);
 }
 
-/** `hostvars[host]` is the variables of a host again. */
-function below(keys: ValueKeys | undefined, key: string | null): ValueKeys | undefined {
+/** Extends a path. `hostvars[host]` resets it, since that refers to the variables of a host. */
+function appendKey(keys: ValueKeys | undefined, key: string | null): ValueKeys | undefined {
   if (keys === undefined || keys.length > maxDepth) return undefined;
   return keys[0] === 'hostvars' ? [] : [...keys, key];
 }

@@ -1,9 +1,9 @@
-/** The `ansible` section of an inventory: what fits is read, and every default is filled in. Never fails. */
+/** Builds the options of the `ansible` section. Missing or invalid fields get their defaults. */
 import { findEntry, type Entry, type MapNode, type Node } from '../syntax/node.js';
 import type { AnsibleOptions, CacheOptions, KeyedGroup, NamedExpression } from './inventory.js';
 import { boolOf, entriesOf, itemsOf, textAt, textOf } from './read.js';
 
-/** The options that `map` gives; all defaults where there is none. */
+/** Returns the defaults if `map` is undefined. */
 export function buildAnsible(map: MapNode | undefined): AnsibleOptions {
   const flag = (key: string): boolean | undefined => map && boolOf(findEntry(map, key)?.value);
   return {

@@ -1,4 +1,7 @@
-/** From the tree of a service, or of the file that it names, to its components. Reads what fits, like `build.ts`. */
+/**
+ * Builds a service's components from its definition or its file. Skips invalid fields, like
+ * `build.ts`.
+ */
 import { findEntry, type Entry, type MapNode, type Node } from '../syntax/node.js';
 import type {
   Binary,
@@ -13,10 +16,13 @@ import { boolOf, childMap, entriesOf, filledAt, namesOf, textAt, textOf } from '
 
 const kinds = ['binaries', 'configs', 'processes'];
 
-/** What may be beside the components where a service is declared. */
-const besides = ['order', 'file'];
+/** The fields of a service other than its components. */
+const serviceFields = ['order', 'file'];
 
-/** The components in `map`; `complete` is false where a key of it is unknown or does not hold a map. */
+/**
+ * Builds the components in `map`. They are incomplete if a key is unknown or a section is not a
+ * map.
+ */
 export function buildComponents(
   path: string,
   map: MapNode | undefined,
@@ -30,7 +36,7 @@ export function buildComponents(
     complete:
       complete &&
       (map?.entries.every(({ key, value }) =>
-        kinds.includes(key) ? holdsMap(value) : besides.includes(key),
+        kinds.includes(key) ? holdsMap(value) : serviceFields.includes(key),
       ) ??
         false),
     kinds: map ? map.entries.filter((entry) => kinds.includes(entry.key)).map(keyOf) : [],
@@ -104,7 +110,7 @@ function mapOf(entry: Entry): MapNode | undefined {
   return entry.value.kind === 'map' ? entry.value : undefined;
 }
 
-/** Few components have any. */
+/** Collects the fields whose values are not known yet. Usually there are none. */
 function specialIn(map: MapNode | undefined): SpecialFields | undefined {
   let special: Map<string, Node> | undefined;
   for (const { key, value } of map?.entries ?? []) {

@@ -1,6 +1,6 @@
 /**
- * The hosts of an inventory: ranges expanded, in file order, each name valid and unique. A transport's address goes with its
- * host where both are ranges.
+ * Builds the list of hosts in file order: expands ranges, and checks that names are valid and
+ * unique. If both the name and the address are ranges, they are paired by position.
  */
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
 import { writeName } from '../syntax/advice.js';
@@ -12,12 +12,12 @@ import { unicodePattern } from '../text/unicode-pattern.js';
 
 const dnsName = /^[A-Za-z0-9][A-Za-z0-9_-]*(?:\.[A-Za-z0-9][A-Za-z0-9_-]*)*$/;
 
-/** The same with letters, marks and digits of any script. */
+/** Like `dnsName`, but with letters, marks and digits of any script. */
 const nameOfAnyScript = unicodePattern(
   String.raw`^[\p{L}\p{Nd}][\p{L}\p{M}\p{Nd}_-]*(?:\.[\p{L}\p{Nd}][\p{L}\p{M}\p{Nd}_-]*)*$`,
 );
 
-/** Expands definitions to hosts; one without a name, or whose name is taken, is reported and skipped. */
+/** Expands definitions to hosts. Skips hosts without a name, and reports and skips duplicates. */
 export function expandHosts(definitions: readonly HostDefinition[]): Outcome<Host[]> {
   const diagnostics: Diagnostic[] = [];
   const first = new Map<string, Name>();
@@ -39,14 +39,17 @@ export function expandHosts(definitions: readonly HostDefinition[]): Outcome<Hos
   return { value: hosts, diagnostics };
 }
 
-/** One host with a valid name, and an address without a range: nearly all are. */
+/** The common case: a single host with a valid name and no range in its address. */
 function isPlainHost({ name: { name }, transport }: HostDefinition): boolean {
   if (!dnsName.test(name)) return false;
   const address = addressOf(transport);
   return address === undefined || (address.kind !== 'vault' && !isAddressRange(address.value));
 }
 
-/** The hosts that one definition stands for; what is wrong with it is reported, and hides no fault of what they get. */
+/**
+ * Expands one definition. Invalid hosts are reported but kept, so that their other errors are
+ * found.
+ */
 function hostsOf(definition: HostDefinition, diagnostics: Diagnostic[]): Host[] {
   const { name } = definition;
   const expansion = expandRange(name.name);
@@ -100,12 +103,14 @@ function duplicateHost(name: string, span: Name, before: Name): Diagnostic {
   });
 }
 
-/** True for an address with a range; an IPv6 address in brackets is not one, and is reported as what it is. */
+/**
+ * Whether an address contains a range. An IPv6 address in brackets does not; it gets its own error.
+ */
 function isAddressRange(address: string): boolean {
   return hasRange(address) && !isIPv6(/^\[(.*)\](?::\d+)?$/.exec(address)?.[1] ?? '');
 }
 
-/** The addresses of the hosts of one definition where its transport has a range; else none. */
+/** Expands the address range of a definition. Returns undefined if it has none or it is invalid. */
 function addressesFor(
   definition: HostDefinition,
   count: number,
@@ -132,7 +137,7 @@ function addressesFor(
   return undefined;
 }
 
-/** The `host` field of an ssh transport, if it is text or a secret. */
+/** The `host` field of an ssh transport, if it is a string or a vault value. */
 function addressOf(transport: Transport | undefined): TextNode | undefined {
   if (transport?.type !== 'ssh') return undefined;
   const value = transport.fields.find((field) => field.key === 'host')?.value;

@@ -1,4 +1,4 @@
-/** What inventories share: the `upstreams` and `exports` of a file. Reads what fits, like `build.ts`. */
+/** Builds the `upstreams` and `exports` of a file. Skips invalid fields, like `build.ts`. */
 import { findEntry, type Entry, type MapNode } from '../syntax/node.js';
 import type { Export, Upstream } from './inventory.js';
 import { boolOf, entriesOf, filledAt } from './read.js';
@@ -19,7 +19,7 @@ export function buildExports(root: MapNode): Export[] {
 
 const exportFields = ['type', 'value', 'sensitive', 'description'];
 
-/** None where something else than a map is written, which is reported elsewhere. */
+/** Skips an export that is not a map, which is reported elsewhere. */
 function buildExport({ key: name, value: map, source, start, end }: Entry): Export[] {
   if (map.kind !== 'map') return [];
   const sensitive = findEntry(map, 'sensitive');

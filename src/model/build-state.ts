@@ -1,9 +1,12 @@
-/** The `state` section of a file. Reads what fits, like `build.ts`. */
+/** Builds the `state` section of a file. Skips invalid fields, like `build.ts`. */
 import { findEntry, type MapNode } from '../syntax/node.js';
 import type { StateDefinition } from './inventory.js';
 import { boolOf, filledAt, textOf } from './read.js';
 
-/** Undefined where there is none, or where it lacks what it needs, which `schema/` has reported. */
+/**
+ * Returns undefined if there is no section, or if it lacks a required field (`schema/` reports
+ * that).
+ */
 export function buildState(map: MapNode | undefined): StateDefinition | undefined {
   if (map === undefined) return undefined;
   const { source, start, end } = map;

@@ -1,6 +1,6 @@
 /**
- * From a file's syntax tree to its definitions. Reads what fits and leaves out what does not: `schema/validate.ts`
- * checks the same tree and reports. Never fails.
+ * Builds a file's definitions from its syntax tree. Never fails: invalid fields are skipped,
+ * because `schema/validate.ts` checks the same tree and reports them.
  */
 import { findEntry, type Entry, type MapNode, type Node } from '../syntax/node.js';
 import type { Span, Spanned } from '../text/source.js';
@@ -73,7 +73,7 @@ function buildHost(node: Node): HostDefinition | undefined {
   let optOut: OptOut | undefined;
   for (const entry of node.entries) {
     const { key, value } = entry;
-    if (key === 'name') name = nameOf(value) ?? standInName(value);
+    if (key === 'name') name = nameOf(value) ?? fallbackName(value);
     else if (key === 'tags') tags = value.kind === 'list' ? nameListOf(value) : noNames;
     else if (key === 'vars') vars = value.kind === 'map' ? value : undefined;
     else if (key === 'transport') {
@@ -99,10 +99,13 @@ function buildHostDefaults(node: Node | undefined): HostDefaults | undefined {
   };
 }
 
-/** For a name that is not a string, which is reported elsewhere: what was written, so that the host's other faults are reported too. */
-function standInName({ kind, source, start, end }: Node): Name {
-  const isWritten = kind === 'int' || kind === 'float' || kind === 'bool';
-  return { name: isWritten ? source.text.slice(start, end) : '', source, start, end };
+/**
+ * Uses the source text for a name that is not a string (reported elsewhere), so that the host's
+ * other errors are still found.
+ */
+function fallbackName({ kind, source, start, end }: Node): Name {
+  const isPrintable = kind === 'int' || kind === 'float' || kind === 'bool';
+  return { name: isPrintable ? source.text.slice(start, end) : '', source, start, end };
 }
 
 function buildTransport(map: MapNode): Transport | undefined {
@@ -136,15 +139,15 @@ function buildTransport(map: MapNode): Transport | undefined {
 function buildTag(entry: Entry): Tag {
   const { key: name, value, source, start, end } = entry;
   const map = value.kind === 'map' ? value : undefined;
-  const written = map && findEntry(map, 'order')?.value;
-  const order = orderOf(written);
+  const orderNode = map && findEntry(map, 'order')?.value;
+  const order = orderOf(orderNode);
   return {
     name,
     source,
     start,
     end,
     order: order ?? 0,
-    orderKnown: written === undefined || order !== undefined,
+    orderKnown: orderNode === undefined || order !== undefined,
     includes: map ? namesOf(map, 'includes') : [],
     services: map ? entriesOf(map, 'services').map(buildTagService) : [],
     vars: map && childMap(map, 'vars'),
@@ -184,7 +187,7 @@ function buildSecretSource(entry: Entry): SecretSource {
   return { name, source, start, end, file: file && pathOf(file) };
 }
 
-/** The path that is written; an empty one, which is reported elsewhere, counts as absent. */
+/** Reads a path. An empty one is reported elsewhere and counts as absent. */
 function pathOf(node: Node): Spanned<string> | undefined {
   const value = textOf(node);
   return value === undefined || value === '' ? undefined : { value, span: node satisfies Span };

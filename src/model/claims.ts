@@ -1,17 +1,17 @@
 /**
- * What the components of a service own on a host: packages, absolute paths and systemd units
- * (format reference, section 5, "Ownership").
+ * The resources that a service's components own on a host: packages, absolute paths and systemd
+ * units (format reference, section 5, "Ownership").
  */
 import { posix } from 'node:path';
 import type { Span } from '../text/source.js';
 import type { Components, Config, Process } from './inventory.js';
 
-/** One thing that one component owns. */
+/** A component's ownership of one resource. */
 export interface Claim {
   readonly kind: 'package' | 'path' | 'unit';
-  /** Equal keys of one kind are the same thing. */
+  /** Identifies the resource within its kind. */
   readonly key: string;
-  /** How messages call the thing. */
+  /** The description of the resource in messages. */
   readonly thing: string;
   /** `binary.<name>`, `config.<name>` or `process.<name>`. */
   readonly component: string;
@@ -19,10 +19,10 @@ export interface Claim {
 }
 
 const systemDirectories = ['/etc', '/run', '/usr/lib', '/usr/local/lib', '/lib'].map(
-  (each) => `${each}/systemd/system/`,
+  (prefix) => `${prefix}/systemd/system/`,
 );
 
-/** Every claim of a service, components in written order. */
+/** Returns every claim of a service, with components in source order. */
 export function claimsOf(components: Components): Claim[] {
   return [
     ...components.binaries.flatMap(({ name, type, package: owned }) =>
@@ -47,12 +47,12 @@ export function claimsOf(components: Components): Claim[] {
   ];
 }
 
-/** Where the file of a unit is. */
+/** The path of a unit file. */
 export function unitFilePath(unit: string): string {
   return `/etc/systemd/system/${unit}`;
 }
 
-/** Where a drop-in of a unit is. */
+/** The path of a unit's drop-in file. */
 export function overridePath(unit: string, name: string): string {
   return `/etc/systemd/system/${unit}.d/${name}`;
 }

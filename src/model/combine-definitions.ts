@@ -1,10 +1,13 @@
-/** The definitions of all files as one inventory: the first of every name counts, a second one is an error. */
+/**
+ * Combines all files into one inventory. The first definition of a name is used; a second is an
+ * error.
+ */
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
 import { buildAnsible } from './build-ansible.js';
 import type { FileDefinitions, Inventory, Name } from './inventory.js';
 import { expandHosts } from './build-hosts.js';
 
-/** Combines files in reading order; the entry file's `ansible` is the inventory's. */
+/** Combines files in reading order. The `ansible` options come from the entry file. */
 export function combineDefinitions(
   path: string,
   files: readonly FileDefinitions[],

@@ -37,7 +37,7 @@ export function isSpecial(data: Data): data is SpecialData {
   return typeof data === 'object' && 'special' in data && !(data instanceof Map);
 }
 
-/** `{binaries, configs, processes}`, all three always there. */
+/** Returns `{binaries, configs, processes}`; all three keys are always present. */
 export function componentData(components: Components): Readonly<Record<string, Data>> {
   return {
     binaries: byName(components.binaries, binaryData),
@@ -46,13 +46,15 @@ export function componentData(components: Components): Readonly<Record<string, D
   };
 }
 
-/** A map from name to data, by code point; a real map, since `__proto__` and digits are names too. */
+/**
+ * Maps names to data in code point order. An object would mishandle `__proto__` and numeric names.
+ */
 export function byName<T extends Name>(
   named: readonly T[],
   data: (item: T) => Data,
 ): ReadonlyMap<string, Data> {
   return new Map(
-    [...named].sort((a, b) => byCodePoint(a.name, b.name)).map((each) => [each.name, data(each)]),
+    [...named].sort((a, b) => byCodePoint(a.name, b.name)).map((item) => [item.name, data(item)]),
   );
 }
 
@@ -68,7 +70,7 @@ function binaryData({ manager, package: owned, type, version, special }: Binary)
   );
 }
 
-/** A `path` that is not text comes from a special value. */
+/** `path` is not a string if it depends on a value that is not known yet. */
 function configData(
   { group, mode, owner, selinux, sensitive, template, special }: Config,
   path: string | SpecialData,

@@ -1,6 +1,6 @@
 /**
- * Jump hosts that are a default: a host that others are reached through cannot be reached through itself, so a default jump
- * does not hold for the host that it names, nor for those that this one is reached through.
+ * Decides which hosts a default `proxy_jump` applies to. A host cannot be reached through itself,
+ * so the default applies neither to the jump host nor to the hosts on the route to it.
  */
 import { findEntry } from '../syntax/node.js';
 import { memo } from '../text/memo.js';
@@ -16,17 +16,19 @@ import { nameOf, textOf } from './read.js';
 
 /** Checks default jumps of one inventory. */
 export interface JumpIndex {
-  /** True where the `proxy_jump` of a default holds for a host. */
+  /** Whether a default `proxy_jump` applies to a host. */
   applies(jump: TransportField, host: HostDefinition): boolean;
 }
 
-/** The host of the inventory that `proxy_jump: {host: NAME}` names; undefined for text, which is passed on to ssh. */
+/**
+ * The host that `proxy_jump: {host: NAME}` names; undefined for a string, which is passed to ssh.
+ */
 export function jumpHostOf({ value }: Pick<TransportField, 'value'>): Name | undefined {
   const host = value.kind === 'map' ? findEntry(value, 'host')?.value : undefined;
   return host && nameOf(host);
 }
 
-/** The `proxy_jump` that a transport says itself, also where it is null. */
+/** The `proxy_jump` field of a transport, even if its value is null. */
 export function ownJump({
   transport,
 }: Pick<HostDefinition, 'transport'>): TransportField | undefined {
@@ -35,14 +37,17 @@ export function ownJump({
     : undefined;
 }
 
-/** True for a host that names another one to jump through; cheap, since it is asked of every host. */
+/** Whether a host names a jump host of the inventory. Must be fast: it is called for every host. */
 export function jumpsThroughHost({ transport }: Pick<HostDefinition, 'transport'>): boolean {
   if (transport?.type !== 'ssh') return false;
   for (const { value } of transport.fields) if (value.kind === 'map') return true;
   return false;
 }
 
-/** An index over hosts as they are written; it costs nothing until there is a default jump. */
+/**
+ * Indexes the hosts before defaults are applied. The index is built only if there is a default
+ * jump.
+ */
 export function createJumpIndex(
   files: readonly FileDefinitions[],
   defaultsOf: (file: FileDefinitions) => readonly HostDefaults[],
@@ -64,13 +69,13 @@ export function createJumpIndex(
   };
 }
 
-/** A host where it is written, with the default jumps of its file. */
+/** A host's own definition, and the defaults of its file. */
 interface HostWithDefaults {
   readonly host: HostDefinition;
   readonly defaults: readonly HostDefaults[];
 }
 
-/** Hosts by their names, and by the addresses that they write. */
+/** Indexes hosts by name and by their own address. */
 function indexHosts(
   files: readonly FileDefinitions[],
   defaultsOf: (file: FileDefinitions) => readonly HostDefaults[],
@@ -78,32 +83,32 @@ function indexHosts(
   const index = new Map<string, HostWithDefaults>();
   const addresses = new Map<string, HostWithDefaults>();
   const add = (
-    to: Map<string, HostWithDefaults>,
+    target: Map<string, HostWithDefaults>,
     pattern: string,
-    placed: HostWithDefaults,
+    entry: HostWithDefaults,
   ): void => {
     const expansion = expandRange(pattern);
     for (const name of 'names' in expansion ? expansion.names : [])
-      if (!to.has(name)) to.set(name, placed);
+      if (!target.has(name)) target.set(name, entry);
   };
   for (const file of files) {
     const defaults = defaultsOf(file);
     for (const host of file.hosts) {
-      const placed = { host, defaults };
-      add(index, host.name.name, placed);
+      const entry = { host, defaults };
+      add(index, host.name.name, entry);
       const address =
         host.transport?.type === 'ssh'
           ? host.transport.fields.find(({ key }) => key === 'host')
           : undefined;
       const text = textOf(address?.value);
-      if (text !== undefined && text !== '') add(addresses, text, placed);
+      if (text !== undefined && text !== '') add(addresses, text, entry);
     }
   }
-  for (const [address, placed] of addresses) if (!index.has(address)) index.set(address, placed);
+  for (const [address, entry] of addresses) if (!index.has(address)) index.set(address, entry);
   return index;
 }
 
-/** The hosts that a text for `ssh -J` names: `user@host:port`, several joined by commas. */
+/** Finds the hosts in a value for `ssh -J`, which is a comma-separated list of `user@host:port`. */
 function hopsOf(
   text: string,
   index: ReadonlyMap<string, HostWithDefaults>,
@@ -116,7 +121,7 @@ function hopsOf(
   return new Set(hosts);
 }
 
-/** The host that a jump names, and the hosts that this one is reached through. */
+/** Returns the jump host and the hosts on the route to it. */
 function chainFrom(
   name: string,
   jump: TransportField,
@@ -127,17 +132,17 @@ function chainFrom(
     const { host, defaults } = next;
     chain.add(host);
     const jumps = ownJump(host) === undefined ? defaultJumps(defaults) : [ownJump(host)];
-    const through = jumps
+    const jumpHost = jumps
       .flatMap((candidate) =>
         candidate === undefined || candidate === jump ? [] : (jumpHostOf(candidate)?.name ?? []),
       )
-      .map((each) => index.get(each))
-      .find((each) => each !== undefined && !chain.has(each.host));
-    next = through;
+      .map((hostName) => index.get(hostName))
+      .find((entry) => entry !== undefined && !chain.has(entry.host));
+    next = jumpHost;
   }
   return chain;
 }
 
 function defaultJumps(defaults: readonly HostDefaults[]): TransportField[] {
-  return defaults.flatMap((each) => ownJump(each) ?? []);
+  return defaults.flatMap((section) => ownJump(section) ?? []);
 }

@@ -1,7 +1,8 @@
 /**
- * The name of the variable that carries a service's definition: `inventory_service_<name>_<digest of the definition>`
- * (format reference, section 11). Hosts of several inventories meet in one group `service_<name>`, and so do its variables:
- * one name for each definition keeps them apart, and one definition has one name everywhere.
+ * Names the variable that holds a service's definition:
+ * `inventory_service_<name>_<digest of the definition>` (format reference, section 11). Ansible
+ * merges the `service_<name>` groups of several inventories, including their variables. The digest
+ * keeps different definitions apart, and gives equal definitions the same name everywhere.
  */
 import { memo } from '../text/memo.js';
 import { shortHash } from '../text/short-hash.js';
@@ -10,7 +11,7 @@ import type { Service } from './inventory.js';
 import { dataToJson } from './json.js';
 import { safeName } from './safe-name.js';
 
-/** What names of definitions begin with. */
+/** The prefix of every definition variable. */
 export const definitionPrefix = 'inventory_service_';
 
 const names = new WeakMap<Service, string>();

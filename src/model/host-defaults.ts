@@ -1,6 +1,6 @@
 /**
- * `host_defaults`: hosts as they are once the defaults of their file, and of the files that include it, are added. Nodes keep
- * the place where they are written, so what comes from a default names the place of the default.
+ * Applies to each host the `host_defaults` of its file and of the files that include it. Nodes keep
+ * their spans, so messages about an inherited value point to the default.
  * Loads late: only inventories with defaults need it.
  */
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
@@ -18,13 +18,16 @@ import type {
   TransportField,
 } from './inventory.js';
 
-/** The defaults that hold in a file, the nearest first, and the place that included the file. */
+/** The defaults that apply in a file, nearest first, and the `include` item that named the file. */
 interface DefaultsScope {
   readonly defaults: readonly HostDefaults[];
   readonly from: Span | undefined;
 }
 
-/** The files with the defaults added to their hosts. A file with hosts that gets different defaults on two ways is an error. */
+/**
+ * Adds defaults to the hosts of all files. Reports a file with hosts that is included twice with
+ * different defaults.
+ */
 export function addHostDefaults(
   files: readonly FileDefinitions[],
   inclusions: readonly Inclusion[],
@@ -42,7 +45,7 @@ export function addHostDefaults(
   return { value, diagnostics };
 }
 
-/** Follows every `include` once, and a second time where it brings other defaults. */
+/** Finds the defaults of each file. A file is visited again only if it gets different defaults. */
 function findScopes(
   files: readonly FileDefinitions[],
   inclusions: readonly Inclusion[],
@@ -89,18 +92,21 @@ function contestedFile(file: FileDefinitions, from: Span, first: Span | undefine
   );
 }
 
-/** True for defaults that are the same objects, or written in the same words for files of one folder. */
-function areSame(left: readonly HostDefaults[], other: readonly HostDefaults[]): boolean {
+/** Whether two lists of defaults have the same objects, or the same source and relative paths. */
+function areSame(left: readonly HostDefaults[], right: readonly HostDefaults[]): boolean {
   return (
-    left.length === other.length &&
+    left.length === right.length &&
     left.every((defaults, index) => {
-      const second = other[index];
+      const second = right[index];
       return second !== undefined && (defaults === second || textOf(defaults) === textOf(second));
     })
   );
 }
 
-/** The words that are written, and the folder of the file where one of them may be a relative path. */
+/**
+ * A key for comparing defaults: their source, plus their folder if they may contain a relative
+ * path.
+ */
 function textOf({ source, start, end, transport }: HostDefaults): string {
   const text = source.text.slice(start, end);
   const hasPath = transport?.type === 'ssh' && transport.fields.some(isKeyFile);
@@ -126,25 +132,28 @@ function completeHost(
     : { ...host, tags, transport, written: host };
 }
 
-/** The tags of a host and those of all defaults, each once. */
-function addTags(own: NameList, defaults: readonly HostDefaults[]): NameList {
-  const names = new Set(own.names);
+/** Adds the default tags that a host does not list itself. */
+function addTags(hostTags: NameList, defaults: readonly HostDefaults[]): NameList {
+  const names = new Set(hostTags.names);
   const added = defaults.filter(({ tags }) => tags.names.some((name) => !names.has(name)));
-  if (added.length === 0) return own;
-  const isNew = new Set<string>();
+  if (added.length === 0) return hostTags;
+  const newNames = new Set<string>();
   for (const { tags } of added)
-    for (const name of tags.names) if (!names.has(name)) isNew.add(name);
+    for (const name of tags.names) if (!names.has(name)) newNames.add(name);
   return {
-    names: [...own.names, ...isNew],
+    names: [...hostTags.names, ...newNames],
     places: () => {
-      const missing = new Set(isNew);
-      const places = added.flatMap(({ tags }) => tags.places());
-      return [...own.places(), ...places.filter(({ name }) => missing.delete(name))];
+      const missing = new Set(newNames);
+      const defaultTags = added.flatMap(({ tags }) => tags.places());
+      return [...hostTags.places(), ...defaultTags.filter(({ name }) => missing.delete(name))];
     },
   };
 }
 
-/** The host's own transport with the fields that defaults of its type add; without one, that of the nearest default. */
+/**
+ * Fills in a host's transport from defaults of the same type. A host without a transport starts
+ * from the nearest default.
+ */
 function completeTransport(
   host: HostDefinition,
   defaults: readonly HostDefaults[],
@@ -154,15 +163,15 @@ function completeTransport(
   const base = host.transport ?? transports[0];
   switch (base?.type) {
     case 'ssh': {
-      const others = transports.flatMap((transport) =>
+      const defaultFields = transports.flatMap((transport) =>
         transport.type === 'ssh' && transport !== base ? transport.fields : [],
       );
-      const own = base === host.transport ? base.fields : [];
-      const rest = base === host.transport ? others : [...base.fields, ...others];
+      const hostFields = base === host.transport ? base.fields : [];
+      const rest = base === host.transport ? defaultFields : [...base.fields, ...defaultFields];
       const added = rest.filter(
         (field) => field.key !== 'proxy_jump' || jumps.applies(field, host),
       );
-      const fields = firstOfEach([...own, ...added]);
+      const fields = firstOfEach([...hostFields, ...added]);
       return fields.length === base.fields.length &&
         fields.every((field, index) => field === base.fields[index])
         ? base
@@ -183,26 +192,29 @@ function completeTransport(
 
 type Plugin = Extract<Transport, { type: 'plugin' }>;
 
-/** Options belong to a plugin: those of another one say nothing. */
-function isSameConnection({ connection: left }: Plugin, { connection: other }: Plugin): boolean {
-  return left?.kind === 'string' && other?.kind === 'string' && left.value === other.value;
+/** Default options apply only to the same connection plugin. */
+function isSameConnection({ connection: left }: Plugin, { connection: right }: Plugin): boolean {
+  return left?.kind === 'string' && right?.kind === 'string' && left.value === right.value;
 }
 
-function joinOptions(own: MapNode | undefined, defaults: readonly MapNode[]): MapNode | undefined {
+function joinOptions(
+  hostOptions: MapNode | undefined,
+  defaults: readonly MapNode[],
+): MapNode | undefined {
   const [first] = defaults;
-  const base = own ?? first;
+  const base = hostOptions ?? first;
   return (
     base && {
       ...base,
       entries: firstOfEach([
-        ...(own?.entries ?? []),
+        ...(hostOptions?.entries ?? []),
         ...defaults.flatMap(({ entries }) => entries),
       ]),
     }
   );
 }
 
-/** The first field of each name, without those that are null: they only keep a default away. */
+/** Keeps the first field of each name, then drops nulls, which only disable a default. */
 function firstOfEach<T extends { readonly key: string; readonly value: { readonly kind: string } }>(
   fields: readonly T[],
 ): T[] {

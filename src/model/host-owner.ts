@@ -1,4 +1,4 @@
-/** What messages say of an entry of `hosts`, and what of it the entry itself writes. */
+/** Helpers for messages about an entry of `hosts`. */
 import type { Span } from '../text/source.js';
 import type { HostDefinition } from './inventory.js';
 
@@ -7,7 +7,7 @@ export function describeHost({ name: { name } }: HostDefinition): string {
   return name === '' ? 'a host without a name' : `host \`${name}\``;
 }
 
-/** True for a place in the transport that the host itself writes; false in one of `host_defaults`. */
+/** Whether a span is in the host's own transport rather than in `host_defaults`. */
 export function isWrittenBy(definition: HostDefinition, { source, start }: Span): boolean {
   const { transport } = definition.written ?? definition;
   return source === transport?.source && start >= transport.start && start <= transport.end;

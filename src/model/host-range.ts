@@ -3,20 +3,20 @@
  * Zero padding is kept; both ends are included. See "adding ranges of hosts" in Ansible's inventory guide.
  */
 
-/** What a name with ranges stands for, or why it cannot be expanded. */
+/** The expanded names, or the reason why a pattern cannot be expanded. */
 export type Expansion = { readonly names: readonly string[] } | { readonly fault: string };
 
-/** A name may stand for this many hosts at most. */
+/** The maximum number of hosts that one name may expand to. */
 const maxHostsOfRange = 1_000_000;
 
 const letters = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ';
 
-/** True if a name holds a bracket, and so may stand for several hosts. */
+/** Whether a name contains a bracket, and so may expand to several hosts. */
 export function hasRange(pattern: string): boolean {
   return pattern.includes('[') || pattern.includes(']');
 }
 
-/** Expands every range in `pattern`; a pattern without one stands for itself. */
+/** Expands every range in `pattern`. A pattern without ranges expands to itself. */
 export function expandRange(pattern: string): Expansion {
   if (!hasRange(pattern)) return { names: [pattern] };
   const parts = pattern.split(/(\[[^[\]]*\])/);
@@ -34,7 +34,7 @@ export function expandRange(pattern: string): Expansion {
   return { names };
 }
 
-/** The values of `begin:end[:step]`, or the fault. */
+/** Returns the values of `begin:end[:step]`, or an error message. */
 function rangeValues(range: string): string[] | string {
   const [begin = '', end = '', step = '1', ...extra] = range.split(':');
   if (!range.includes(':') || extra.length > 0)

@@ -1,37 +1,37 @@
 /**
- * What was written: the definitions of an inventory and of the files it includes, with the place of every name.
- * Built without judgement (`build.ts`): a field whose value has the wrong type is absent here, since `schema/` has
- * reported it. Nothing here knows which host gets what.
+ * The definitions of an inventory and the files that it includes, with the span of every name.
+ * `build.ts` creates them without validation: a field of the wrong type is absent, since `schema/`
+ * has reported it. Nothing here is resolved per host.
  */
 import type { Entry, MapNode, Node, ScalarNode, UnknownNode } from '../syntax/node.js';
 import type { Span, Spanned } from '../text/source.js';
 
-/** A name where it is defined or referred to. */
+/** A name with the span of its definition or reference. */
 export interface Name extends Span {
   readonly name: string;
 }
 
-/** Names that a list refers to, and where each is, which is found out when it is asked for. */
+/** A list of names whose spans are computed on demand. */
 export interface NameList {
   readonly names: readonly string[];
-  /** As many as `names`, in the same order. */
+  /** Returns `names` with their spans, in the same order. */
   readonly places: () => readonly Name[];
 }
 
-/** One entry of `hosts`; a range in its name stands for many hosts. */
+/** One entry of `hosts`. It defines several hosts if its name contains a range. */
 export interface HostDefinition {
-  /** Empty where it is missing, which `schema/` has reported. */
+  /** Empty if it is missing, which `schema/` has reported. */
   readonly name: Name;
   readonly tags: NameList;
   readonly transport: Transport | undefined;
   readonly vars: MapNode | undefined;
-  /** What it wants none of `host_defaults` for; undefined where it takes all of them. */
+  /** The parts of `host_defaults` that it disables; undefined if it accepts all of them. */
   readonly optOut: OptOut | undefined;
-  /** The host as it is written, where defaults have added something to it. */
+  /** The definition before defaults were applied; undefined if they changed nothing. */
   readonly written: HostDefinition | undefined;
 }
 
-/** The defaults that a host refuses. */
+/** The defaults that a host disables. */
 export interface OptOut {
   /** `default_tags: false`. */
   readonly tags: boolean;
@@ -39,7 +39,7 @@ export interface OptOut {
   readonly transport: Span | undefined;
 }
 
-/** `host_defaults`: what the hosts of a file, and of the files that it includes, have unless they say otherwise. */
+/** `host_defaults`: default settings for the hosts of a file and of the files that it includes. */
 export interface HostDefaults extends Span {
   readonly tags: NameList;
   readonly transport: Transport | undefined;
@@ -49,16 +49,16 @@ export interface HostDefaults extends Span {
 export interface Host {
   readonly name: string;
   readonly definition: HostDefinition;
-  /** `ansible_host` of this host where the definition's address is a range. */
+  /** This host's `ansible_host`, if the definition's address is a range. */
   readonly address: string | undefined;
-  /** What `proxy_jump: {host: NAME}` becomes for ssh, once that is known. */
+  /** The ssh arguments for `proxy_jump: {host: NAME}`, set during resolving. */
   readonly jump?: Node | undefined;
 }
 
-/** A string field of a transport as it is emitted: text, or an opaque vault value. */
+/** A string field of a transport: a string or an opaque vault value. */
 export type TextNode = Extract<ScalarNode, { value: string }>;
 
-/** Such a field that may also not be known yet. */
+/** A string field whose value may not be known yet. */
 export type SettingNode = TextNode | UnknownNode;
 
 export type Transport =
@@ -78,7 +78,7 @@ export interface TransportField extends Span {
 
 export interface Tag extends Name {
   readonly order: number;
-  /** False where an invalid order was written: what depends on it must not be checked. */
+  /** False if `order` is invalid. Checks that depend on it are then skipped. */
   readonly orderKnown: boolean;
   readonly includes: readonly Name[];
   readonly services: readonly TagService[];
@@ -93,10 +93,10 @@ export interface TagService extends Name {
 }
 
 export interface Service extends Name {
-  /** Undefined where it is missing or no integer, which `schema/` has reported. */
+  /** Undefined if it is missing or not an integer, which `schema/` has reported. */
   readonly order: number | undefined;
   readonly orderSpan: Span | undefined;
-  /** `file`: where the components are instead. */
+  /** The file that defines the components, if they are not inline. */
   readonly file: Spanned<string> | undefined;
   readonly components: Components;
 }
@@ -108,15 +108,15 @@ export interface Components {
   readonly binaries: readonly Binary[];
   readonly configs: readonly Config[];
   readonly processes: readonly Process[];
-  /** False where something could not be read (which was reported), so that absence means nothing. */
+  /** False if some part could not be read (which was reported), so components may be missing. */
   readonly complete: boolean;
-  /** The keys `binaries`, `configs`, `processes` as far as they were written. */
+  /** Those of the keys `binaries`, `configs` and `processes` that are present. */
   readonly kinds: readonly Name[];
 }
 
 /**
- * The fields of a component whose values are not known yet. Field → value;
- * `template.inline` for the text of a template. A field that is not known yet is absent otherwise.
+ * The fields of a component whose values are not known yet, by name; an inline template has the
+ * name `template.inline`. Such fields are absent from the component's other properties.
  */
 export type SpecialFields = ReadonlyMap<string, Node>;
 
@@ -163,20 +163,20 @@ export interface SecretSource extends Name {
 
 /** Another inventory whose exports are used. */
 export interface Upstream extends Name {
-  /** `source`: its directory, as it is written. */
+  /** The value of `source`: the upstream's directory, not yet resolved. */
   readonly directory: Spanned<string> | undefined;
 }
 
 /** A value that other inventories may use. */
 export interface Export extends Name {
-  /** What follows `type:`, undefined where the type is to be inferred. */
+  /** The value of `type`; undefined if the type is inferred. */
   readonly type: Node | undefined;
-  /** The value; undefined where it is known only once the inventory is applied. */
+  /** Undefined if the value is supplied when the inventory is applied. */
   readonly value: Node | undefined;
   readonly sensitive: boolean;
-  /** False where a field is unknown, which may be a misspelt `type` or `value`. */
+  /** False if there is an unknown field, which may be a misspelt `type` or `value`. */
   readonly complete: boolean;
-  /** The value, and those of unknown fields. */
+  /** The values of `value` and of any unknown fields. */
   readonly possibleValues: readonly Node[];
 }
 /** The `state` section: where applied values are kept. */
@@ -208,9 +208,11 @@ export type StateDefinition = Span &
 /** The `ansible` section. */
 export interface AnsibleOptions {
   readonly serviceGroups: boolean;
-  /** Undefined where the output is not to be kept. */
+  /** Undefined if the output is not cached. */
   readonly cache: CacheOptions | undefined;
-  /** True to make an expression that errs on a host an error; else it is skipped there. */
+  /**
+   * True if an expression that fails on a host is an error; otherwise it is skipped for that host.
+   */
   readonly strict: boolean;
   /** Variable → expression, in written order. */
   readonly compose: readonly NamedExpression[];
@@ -218,22 +220,22 @@ export interface AnsibleOptions {
   readonly groups: readonly NamedExpression[];
   readonly keyedGroups: readonly KeyedGroup[];
   readonly leadingSeparator: boolean;
-  /** Whether the groups of tags are called as the tags, or by safe names. */
+  /** Whether tag groups keep the names of their tags or get safe names. */
   readonly groupNames: 'safe' | 'verbatim';
-  /** Who carries the values that several hosts share. */
+  /** Whether shared values are set on hosts or on groups. */
   readonly variables: 'hosts' | 'groups';
-  /** Whether variables that Ansible cannot use by name are called as they are written, or by safe names. */
+  /** Whether variable names that are invalid in Ansible are kept or converted to safe names. */
   readonly variableNames: 'safe' | 'verbatim';
-  /** What Ansible gets for a value that is not known yet. */
+  /** How a value that is not known yet is passed to Ansible. */
   readonly unknown: 'undef' | 'error';
 }
 
-/** A variable or group as it is named, and the expression that makes it. */
+/** The name of a variable or group, and the expression that defines it. */
 export interface NamedExpression extends Name {
   readonly expression: Spanned<string>;
 }
 
-/** An item of `keyed_groups`; the item is the span of the whole. */
+/** An item of `keyed_groups`, with the span of the whole item. */
 export interface KeyedGroup extends Span {
   /** The expression that names the groups. */
   readonly key: Spanned<string>;
@@ -243,11 +245,11 @@ export interface KeyedGroup extends Span {
   readonly parentGroup: Spanned<string> | undefined;
   readonly defaultValue: Spanned<string> | undefined;
   readonly trailingSeparator: boolean;
-  /** Where `trailing_separator` is written, if it is. */
+  /** The span of `trailing_separator`, if it is set. */
   readonly trailingSeparatorSpan: Span | undefined;
 }
 
-/** `cache`: for how many seconds the output may be kept; undefined for as long as no file changes. */
+/** `timeout` is in seconds. Without it, cached output is valid until a file changes. */
 export interface CacheOptions {
   readonly timeout: number | undefined;
 }
@@ -264,18 +266,20 @@ export interface FileDefinitions {
   readonly tags: readonly Tag[];
   readonly services: readonly Service[];
   readonly secretSources: readonly SecretSource[];
-  /** The definitions below `types` and `variables`, as they are written: `types/` reads them. */
+  /** The unparsed entries of `types` and `variables`, which `types/` reads. */
   readonly types: readonly Entry[];
   readonly variables: readonly Entry[];
   readonly upstreams: readonly Upstream[];
   readonly exports: readonly Export[];
-  /** The key `state` if it is written, and what it holds if that is whole. */
+  /**
+   * The span of the key `state`. It is set even if the section is invalid and `state` is undefined.
+   */
   readonly stateKey: Span | undefined;
   readonly state: StateDefinition | undefined;
   readonly ansible: AnsibleOptions;
 }
 
-/** One file that another one names below `include`, and where it does. Paths are those of `FileDefinitions`. */
+/** The file `by` includes `file` at `span`. Both paths match `FileDefinitions.path`. */
 export interface Inclusion {
   readonly by: string;
   readonly file: string;
@@ -286,7 +290,10 @@ export interface Inclusion {
 export interface Inventory {
   /** Absolute path of the entry file. */
   readonly path: string;
-  /** The `vars` of its files: together the weakest layer of every host, in which none of them wins. */
+  /**
+   * The `vars` of its files. They have equal precedence, and together form every host's lowest
+   * layer.
+   */
   readonly vars: readonly MapNode[];
   readonly hosts: readonly Host[];
   readonly tags: ReadonlyMap<string, Tag>;

@@ -1,7 +1,7 @@
 /**
- * Values as JSON text, exact and the same on every machine: integers with all digits, floats as Python prints them,
- * raw UTF-8, keys in the order in which the value has them. Vault and unsafe strings become the objects that Ansible
- * knows. Lines are indented by `unit`; an empty `unit` gives everything on one line.
+ * Serializes values as JSON, exactly and identically on every machine: integers with all digits,
+ * floats as Python prints them, raw UTF-8, and keys in their original order. Vault and unsafe
+ * strings become Ansible's wrapper objects.
  */
 import { mayBecomeTemplate } from '@inventory-script/jinja/template-markers';
 import { isRedacted, redacted, secrecyOf } from '../secrecy/secrecy.js';
@@ -11,11 +11,14 @@ import { isSpecial, type Data } from './component-data.js';
 
 /** How values that are not plain JSON are written. */
 export interface JsonStyle {
-  /** Blanks of one level; '' for one line. */
+  /** One level of indentation, or '' to print everything on one line. */
   readonly unit: string;
-  /** True for people: `<redacted>` in place of vault text and of sensitive values, unknown values as what they wait for. */
+  /**
+   * True for display: secrets become `<redacted>`, and unknown values show the references they wait
+   * for.
+   */
   readonly redact: boolean;
-  /** True to say what an unknown value waits for in words, without quotes: no longer JSON. */
+  /** True to describe unknown values in unquoted prose. The result is then not valid JSON. */
   readonly inWords?: boolean;
   /** True to mark plain data strings that Ansible could read as templates as unsafe. */
   readonly markTemplates: boolean;
@@ -57,7 +60,7 @@ export function nodeToJson(node: Node, style: JsonStyle, indent: string): string
   }
 }
 
-/** What people see of an unknown value; nothing else may come to write one. */
+/** Describes an unknown value for display. For any other output, callers must remove it first. */
 function unknownToJson(node: UnknownNode, style: JsonStyle, indent: string): string {
   if (!style.redact) throw new Error(`cannot write an unknown value ${unknownText(node)}`);
   if (style.inWords === true) return unknownText(node);
@@ -85,7 +88,7 @@ function unknownToJson(node: UnknownNode, style: JsonStyle, indent: string): str
   );
 }
 
-/** Built as one text without intermediate lists: this is where most of a large output is made. */
+/** Concatenates without intermediate arrays, because most of a large output is built here. */
 function mapToJson({ entries }: MapNode, style: JsonStyle, indent: string): string {
   if (entries.length === 0) return '{}';
   const inner = indent + style.unit;
@@ -121,7 +124,7 @@ export function dataToJson(data: Data, style: JsonStyle, indent: string): string
       : Object.entries(data as Readonly<Record<string, Data | undefined>>);
   return jsonObject(
     pairs.flatMap(([key, value]): [string, string][] =>
-      value === undefined || isLeftOut(value, style)
+      value === undefined || isOmitted(value, style)
         ? []
         : [[key, dataToJson(value, style, inner)]],
     ),
@@ -130,8 +133,8 @@ export function dataToJson(data: Data, style: JsonStyle, indent: string): string
   );
 }
 
-/** What is not known yet is only for people. */
-function isLeftOut(data: Data, { redact }: JsonStyle): boolean {
+/** Unknown values are omitted except for display. */
+function isOmitted(data: Data, { redact }: JsonStyle): boolean {
   return !redact && isSpecial(data) && data.special.kind === 'unknown';
 }
 
@@ -141,7 +144,7 @@ function specialToJson(node: Node, style: JsonStyle, indent: string): string {
   return dataToJson(node.value, style, indent);
 }
 
-/** An object of keys and JSON texts, in the given order. */
+/** Builds an object from keys and serialized values, in the given order. */
 export function jsonObject(
   pairs: readonly (readonly [string, string])[],
   { unit }: JsonStyle,
@@ -154,7 +157,7 @@ export function jsonObject(
   return `{\n${pairs.map(([key, text]) => `${inner}${JSON.stringify(key)}: ${text}`).join(',\n')}\n${indent}}`;
 }
 
-/** A list of JSON texts. */
+/** Builds an array from serialized items. */
 export function jsonList(items: readonly string[], { unit }: JsonStyle, indent: string): string {
   if (items.length === 0) return '[]';
   if (unit === '') return `[${items.join(', ')}]`;
@@ -162,7 +165,7 @@ export function jsonList(items: readonly string[], { unit }: JsonStyle, indent: 
   return `[\n${inner}${items.join(`,\n${inner}`)}\n${indent}]`;
 }
 
-/** A list of names of hosts, groups or tags: they hold nothing that JSON escapes. */
+/** Serializes host, group or tag names, which never need escaping. */
 export function namesJson(names: readonly string[], { unit }: JsonStyle, indent: string): string {
   if (names.length === 0) return '[]';
   const [open, between, close] =
@@ -185,7 +188,7 @@ export function pythonFloat(value: number): string {
   return `${digits}e${exponent < 0 ? '-' : '+'}${width}`;
 }
 
-/** A string; for people without what a terminal would obey. */
+/** Quotes a string. For display, terminal control characters are escaped too. */
 function quoted(text: string, { redact }: JsonStyle): string {
   const json = JSON.stringify(text);
   return redact ? escapeJson(json) : json;

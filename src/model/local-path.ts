@@ -2,7 +2,7 @@
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import type { Spanned } from '../text/source.js';
 
-/** The complaint about a path that is a URL, or that no file can have. */
+/** Reports a path that is a URL or contains a NUL character. */
 export function checkLocal(path: Spanned<string>): Diagnostic[] {
   if (path.value.includes('\0'))
     return [

@@ -1,4 +1,4 @@
-/** Reading fields of a syntax tree: what has the expected type, or nothing. */
+/** Reads fields from a syntax tree. A value of the wrong type is treated as absent. */
 import { findEntry, type Entry, type ListNode, type MapNode, type Node } from '../syntax/node.js';
 import type { Spanned } from '../text/source.js';
 import type { Name, NameList, SettingNode } from './inventory.js';
@@ -11,7 +11,7 @@ export function boolOf(node: Node | undefined): boolean | undefined {
   return node?.kind === 'bool' ? node.value : undefined;
 }
 
-/** A field that is text, whatever Ansible has to make of it; undefined for any other value, which is reported. */
+/** Returns a plain, unsafe, encrypted or unknown string. Other values are reported elsewhere. */
 export function settingOf(node: Node | undefined): SettingNode | undefined {
   switch (node?.kind) {
     case 'string':
@@ -24,7 +24,7 @@ export function settingOf(node: Node | undefined): SettingNode | undefined {
   }
 }
 
-/** A string node as a name with its place. */
+/** Converts a string node to a name with its span. */
 export function nameOf(node: Node): Name | undefined {
   const name = textOf(node);
   return name === undefined
@@ -43,7 +43,6 @@ export function nameListOf(list: ListNode): NameList {
   return { names: list.words ?? list.items.flatMap((item) => textOf(item) ?? []), places };
 }
 
-/** A list of no names. */
 export const noNames: NameList = { names: [], places: () => [] };
 
 export function itemsOf(map: MapNode, key: string): readonly Node[] {
@@ -60,7 +59,7 @@ export function childMap(map: MapNode, key: string): MapNode | undefined {
   return value?.kind === 'map' ? value : undefined;
 }
 
-/** The string at `key` with its place. */
+/** The string at `key` with its span. */
 export function textAt(map: MapNode | undefined, key: string): Spanned<string> | undefined {
   const value = map && findEntry(map, key)?.value;
   const text = textOf(value);

@@ -1,4 +1,4 @@
-/** Names as Ansible can use them. */
+/** Converts names to the forms that Ansible accepts. */
 
 /**
  * The safe form of a group or variable name (format reference, section 11): every character but ASCII letters,
@@ -11,8 +11,8 @@ export function safeName(name: string): string {
 }
 
 /**
- * The name of a group that an expression makes, as Ansible itself makes it safe: letters and digits of any script
- * stay, anything else becomes `_`, and so does a leading digit.
+ * Sanitizes the name of a constructed group as Ansible does. Letters and digits of any script are
+ * kept; any other character, and a leading digit, becomes `_`.
  */
 export function constructedGroup(name: string): string {
   return /^[A-Za-z_][A-Za-z0-9_]*$/.test(name)
@@ -20,7 +20,7 @@ export function constructedGroup(name: string): string {
     : name.replace(/^\p{Nd}|[^\p{L}\p{N}_]/gu, '_');
 }
 
-/** A variable as Ansible gets it. */
+/** The name under which Ansible receives a variable. */
 export function variableName(
   name: string,
   { variableNames }: { readonly variableNames: 'safe' | 'verbatim' },
@@ -36,7 +36,7 @@ export function tagGroup(
   return groupNames === 'verbatim' ? tag : safeName(tag);
 }
 
-/** The group of the hosts where a service is present, and the one where it is absent. */
+/** The name of the group of hosts on which a service has the given state. */
 export function serviceGroup(service: string, state: 'present' | 'absent' = 'present'): string {
   return safeName(`service_${service}`) + (state === 'absent' ? '_absent' : '');
 }

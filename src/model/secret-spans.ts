@@ -25,7 +25,7 @@ export function secretSpansOf(files: readonly Declarations[]): readonly Span[] {
   });
 }
 
-/** The marker, and the names of all types that lead to it. */
+/** The word `sensitive`, and the names of all types that use it directly or indirectly. */
 function wordsOfSecretTypes(files: readonly Declarations[]): ReadonlySet<string> {
   const typesByWord = new Map<string, string[]>();
   for (const { key, value } of files.flatMap((file) => file.types))

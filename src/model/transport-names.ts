@@ -12,7 +12,7 @@ export const sshVariables: ReadonlyMap<string, string> = new Map([
   ['extra_args', 'ansible_ssh_extra_args'],
 ]);
 
-/** The variables that `transport` sets, each with the place that sets it. */
+/** The variables that `transport` sets, each with the span of its field. */
 export function transportNames(transport: Transport): ReadonlyMap<string, Span> {
   const names = new Map<string, Span>([['ansible_connection', transport]]);
   if (transport.type === 'ssh') {

@@ -1,4 +1,4 @@
-/** Every place where variables are written. */
+/** Lists every `vars` map of an inventory. */
 import type { MapNode } from '../syntax/node.js';
 import type { FileDefinitions } from './inventory.js';
 

@@ -1,7 +1,8 @@
 /**
- * Values → YAML that a person would write: block style, one key or item a line, several lines of text as a literal
- * block scalar, quotes only where some reader of YAML would take the text for something else. Vault, unsafe and
- * merge markers are written as their tags. Reading the text back gives the same values.
+ * Serializes values as readable YAML: block style with one key or item per line, literal block
+ * scalars for multi-line strings, and quotes only if some YAML parser would read the string as
+ * another type. Vault values, unsafe values and merge markers keep their tags. Parsing the output
+ * gives the same values.
  */
 import type { Node } from '../syntax/node.js';
 import { isBlockText, isPlainText, quoted } from '../syntax/scalar-style.js';
@@ -9,7 +10,7 @@ import { pythonFloat } from './json.js';
 
 const step = '  ';
 
-/** The lines of a map's entries below each other, each indented by `indent`, with line breaks. */
+/** Serializes the entries of a map as complete lines, indented by `indent`. */
 export function entriesToYaml(
   entries: readonly { readonly key: string; readonly value: Node }[],
   indent: string,
@@ -28,7 +29,7 @@ function keyToYaml(key: string): string {
   return textToYaml(key);
 }
 
-/** What follows `key:` or `-` on its line, and the lines below it. */
+/** Serializes the value after `key:` or `-`, including any following lines. */
 function valueToYaml(node: Node, indent: string): string {
   switch (node.kind) {
     case 'map': {
@@ -88,7 +89,7 @@ function blockText(text: string, indent: string): string {
   return ` |${ends ? '' : '-'}\n${lines.map((line) => (line === '' ? '\n' : `${indent}${step}${line}\n`)).join('')}`;
 }
 
-/** With the dot, and the sign of the exponent, that Ansible's loader needs to see a float. */
+/** Includes the dot and the exponent's sign, which Ansible's loader needs to recognize a float. */
 function floatText(value: number): string {
   const text = pythonFloat(value);
   return text.includes('.') ? text : text.replace('e', '.0e');

@@ -1,7 +1,7 @@
 /** Describes an unexpected exception for a bug report. Its message may quote any value that the program was working on. */
 import { redacted } from './secrecy.js';
 
-/** The starts of messages of the JavaScript engine, up to where they could quote data. */
+/** Prefixes of JavaScript engine messages that are known not to quote data. */
 const harmless =
   /^(?:Maximum call stack size exceeded|Invalid (?:string|array) length|Cannot (?:read|set) properties of (?:undefined|null)|Cannot find (?:module|package) .*)/;
 

@@ -1,4 +1,4 @@
-/** Removes secrets from sentences that may quote them. */
+/** Removes secrets from messages that may quote them. */
 import { memo } from '../text/memo.js';
 import { mergeRanges, type OffsetRange } from '../text/ranges.js';
 import { redacted, type InspectedValue } from './secrecy.js';

@@ -3,10 +3,13 @@
  * redact, add a row to `policies` and a line to `secrecyOf`.
  */
 
-/** What people see in place of a secret. */
+/** The placeholder that is displayed instead of a secret. */
 export const redacted = '<redacted>';
 
-/** What this module needs of a syntax node. It is declared here because messages, which are below nodes, redact too. */
+/**
+ * The subset of a syntax node that this module needs. It is declared here because `diagnostics/`
+ * redacts too, and may not import syntax nodes.
+ */
 export interface InspectedValue {
   readonly kind: string;
   readonly value?: unknown;
@@ -18,39 +21,39 @@ export interface InspectedValue {
 }
 
 interface Policy {
-  /** People see `redacted` in its place. */
+  /** The value is displayed as `redacted`. */
   readonly isRedacted: boolean;
   /** Its kind, keys and length are secret too, and so is whatever it is merged into. */
   readonly isSensitive: boolean;
 }
 
 const policies = {
-  /** `!vault` text: people may see that it is encrypted, and nothing else. */
+  /** A `!vault` value: only the fact that it is encrypted may be shown. */
   'vault-text': { isRedacted: true, isSensitive: false },
-  /** A scalar of a sensitive export or field, encrypted or not, or a text that refers to one. */
+  /** A scalar of a sensitive export or field, encrypted or not, or a string that embeds one. */
   'sensitive-scalar': { isRedacted: true, isSensitive: true },
   /** A map or list of a sensitive export or field, including its keys. */
   'sensitive-collection': { isRedacted: true, isSensitive: true },
-  /** A sensitive value that is not applied yet: people may see which reference it waits for. */
+  /** A sensitive value that is not applied yet: the reference that it waits for may be shown. */
   'sensitive-unknown': { isRedacted: false, isSensitive: true },
   public: { isRedacted: false, isSensitive: false },
 } as const satisfies Record<string, Policy>;
 
 export type Secrecy = keyof typeof policies;
 
-/** The kind of secret that a value is, regardless of its parts. */
+/** Classifies the value itself, ignoring its children. */
 export function secrecyOf({ kind, sensitive }: InspectedValue): Secrecy {
   if (sensitive !== true) return kind === 'vault' ? 'vault-text' : 'public';
   if (kind === 'unknown') return 'sensitive-unknown';
   return kind === 'map' || kind === 'list' ? 'sensitive-collection' : 'sensitive-scalar';
 }
 
-/** Whether people see `redacted` in place of the value. */
+/** Whether the value is displayed as `redacted`. */
 export function isRedacted(value: InspectedValue): boolean {
   return policies[secrecyOf(value)].isRedacted;
 }
 
-/** Whether nothing may be derived from the value for people to see, not even its keys or its length. */
+/** Whether everything derived from the value must be hidden, even its keys and length. */
 export function isSensitive(value: InspectedValue): boolean {
   return policies[secrecyOf(value)].isSensitive;
 }
@@ -65,7 +68,7 @@ export function holdsSensitive(value: InspectedValue): boolean {
   return isSensitive(value) || partsOf(value).some(holdsSensitive);
 }
 
-/** The flag of a value that is merged from two: a part of a secret makes the whole one. */
+/** The `sensitive` flag of a merged value: it is set if either side is sensitive. */
 export function sensitiveOf(left: InspectedValue, right: InspectedValue): true | undefined {
   return isSensitive(left) || isSensitive(right) ? true : undefined;
 }
@@ -90,7 +93,7 @@ export function sensitiveParts<T extends InspectedValue>(value: T): readonly T[]
   return isSensitive(value) ? [value] : (partsOf(value) as readonly T[]).flatMap(sensitiveParts);
 }
 
-/** Whether anyone who can read the value where it is stored learns a sensitive scalar. Null is the absence of one. */
+/** Whether the value contains an unencrypted sensitive scalar. Null does not count. */
 export function holdsUnencrypted(value: InspectedValue): boolean {
   return secrecyOf(value) === 'sensitive-scalar'
     ? value.kind !== 'vault' && value.kind !== 'null'

@@ -4,8 +4,9 @@ import { memo } from '../text/memo.js';
 import type { Source, Span } from '../text/source.js';
 
 /**
- * Reads a document of data, such as a state, from a copy of `source` that carries its secrets, so that every span in the
- * result is safe to print. `secretsOf` returns undefined if the document was not understood: all of it is secret then.
+ * Parses a data file, such as a state, from a copy of `source` that records its secret ranges, so
+ * every span in the result is safe to print. If the file is invalid, `secretsOf` returns undefined
+ * and the whole file stays secret.
  */
 export function readConcealed<T>(
   source: Source,
@@ -18,12 +19,12 @@ export function readConcealed<T>(
   return result;
 }
 
-/** A copy of a source of which nothing may be shown. */
+/** Returns a copy of a source that is entirely secret. */
 export function whollySecret(source: Source): Source {
   return { ...source, secrets: [{ start: 0, end: source.text.length }] };
 }
 
-/** A function that moves a span to a copy of its source that carries those of `secrets` that are in the same file. */
+/** Returns a function that attaches the `secrets` of a span's file to a copy of its source. */
 export function spanConcealer(secrets: readonly Span[]): <T extends Span>(span: T) => T {
   const byPath = groupedBy(secrets, ({ source }) => source.path);
   const copies = new Map<Source, Source>();

@@ -41,21 +41,21 @@ interface Profile {
 
 export function awsSettings(system: System, declaration: S3State): AwsSettings | StateFault {
   const { env } = system;
-  let read: Profile | undefined;
+  let cachedProfile: Profile | undefined;
   const profile = (): Profile =>
-    (read ??= readProfile(
+    (cachedProfile ??= readProfile(
       system,
       declaration.profile ??
-        filled(env.AWS_PROFILE) ??
-        filled(env.AWS_DEFAULT_PROFILE) ??
+        nonEmpty(env.AWS_PROFILE) ??
+        nonEmpty(env.AWS_DEFAULT_PROFILE) ??
         'default',
     ));
   const credentials = credentialsOf(system, declaration, profile);
   if ('code' in credentials) return credentials;
   const endpoint =
     declaration.endpoint ??
-    filled(env.AWS_ENDPOINT_URL_S3) ??
-    filled(env.AWS_ENDPOINT_URL) ??
+    nonEmpty(env.AWS_ENDPOINT_URL_S3) ??
+    nonEmpty(env.AWS_ENDPOINT_URL) ??
     profile().settings.get('endpoint_url');
   if (endpoint !== undefined && !isHttpUrl(endpoint))
     return {
@@ -65,8 +65,8 @@ export function awsSettings(system: System, declaration: S3State): AwsSettings |
     };
   const region =
     declaration.region ??
-    filled(env.AWS_REGION) ??
-    filled(env.AWS_DEFAULT_REGION) ??
+    nonEmpty(env.AWS_REGION) ??
+    nonEmpty(env.AWS_DEFAULT_REGION) ??
     profile().settings.get('region') ??
     (endpoint === undefined ? undefined : 'us-east-1');
   if (region === undefined)
@@ -85,15 +85,15 @@ function credentialsOf(
   declaration: S3State,
   profile: () => Profile,
 ): Credentials | StateFault {
-  const id = filled(env.AWS_ACCESS_KEY_ID);
-  const secret = filled(env.AWS_SECRET_ACCESS_KEY);
+  const id = nonEmpty(env.AWS_ACCESS_KEY_ID);
+  const secret = nonEmpty(env.AWS_SECRET_ACCESS_KEY);
   // A profile that the inventory names takes precedence over the keys in the environment.
   if (declaration.profile === undefined) {
     if (id !== undefined && secret !== undefined)
       return {
         accessKeyId: id,
         secretAccessKey: secret,
-        sessionToken: filled(env.AWS_SESSION_TOKEN),
+        sessionToken: nonEmpty(env.AWS_SESSION_TOKEN),
       };
     if (id !== undefined || secret !== undefined) {
       const [presentName, missing] =
@@ -108,7 +108,7 @@ function credentialsOf(
   }
   return credentialsIn(
     profile(),
-    declaration.profile !== undefined || filled(env.AWS_PROFILE) !== undefined,
+    declaration.profile !== undefined || nonEmpty(env.AWS_PROFILE) !== undefined,
   );
 }
 
@@ -131,11 +131,11 @@ function credentialsIn(
       help: 'set `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY`, or add `profile` to `state`',
     };
   }
-  const way = unsupported.find((each) => settings.has(each));
-  if (way !== undefined) {
+  const method = unsupported.find((setting) => settings.has(setting));
+  if (method !== undefined) {
     return {
       code: 'state/settings',
-      message: `the AWS profile \`${name}\` uses \`${way}\`, which is not supported`,
+      message: `the AWS profile \`${name}\` uses \`${method}\`, which is not supported`,
       help: `run \`eval "$(aws configure export-credentials --profile ${name} --format env)"\` first`,
     };
   }
@@ -147,10 +147,10 @@ function credentialsIn(
 
 function readProfile(system: System, name: string): Profile {
   const { env } = system;
-  const home = filled(env.HOME) ?? '';
+  const home = nonEmpty(env.HOME) ?? '';
   const files = [
-    filled(env.AWS_SHARED_CREDENTIALS_FILE) ?? join(home, '.aws', 'credentials'),
-    filled(env.AWS_CONFIG_FILE) ?? join(home, '.aws', 'config'),
+    nonEmpty(env.AWS_SHARED_CREDENTIALS_FILE) ?? join(home, '.aws', 'credentials'),
+    nonEmpty(env.AWS_CONFIG_FILE) ?? join(home, '.aws', 'config'),
   ];
   const [credentials, config] = files.map((path) => sectionsOf(system, path));
   const inCredentials = credentials?.get(name);
@@ -190,6 +190,6 @@ function parseSections(text: string): Sections {
 }
 
 /** Empty variables count as unset, as in the AWS tools. */
-function filled(value: string | undefined): string | undefined {
+function nonEmpty(value: string | undefined): string | undefined {
   return value === '' ? undefined : value;
 }

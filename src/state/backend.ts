@@ -6,7 +6,7 @@ import { fileBackend, lockPath } from './file-state.js';
 import { s3Backend } from './s3.js';
 import type { Backend, StateFault } from './slot.js';
 
-/** For a read-only state, the fault says who owns it. */
+/** For a read-only state, returns an error that names its owner. */
 export function backendOf(
   system: System,
   declaration: StateDeclaration,

@@ -55,11 +55,11 @@ interface ReplacedState {
 }
 
 interface StateDraft<T> extends Changed<T> {
-  /** Undefined where there is nothing yet. */
+  /** Undefined if there is no state yet. */
   readonly replaced: ReplacedState | undefined;
 }
 
-/** With errors, nothing was written and the value is undefined. */
+/** Applies the change. If there are errors, nothing is written and the value is undefined. */
 export async function changeState<T>(
   system: System,
   request: ChangeRequest<T>,
@@ -109,7 +109,9 @@ async function draft<T>(
     plan.exports,
   );
   const isChanged =
-    isDamaged || changes.length > 0 || (present !== undefined && isOther(request, plan, present));
+    isDamaged ||
+    changes.length > 0 ||
+    (present !== undefined && changesMetadata(request, plan, present));
   const content = isChanged
     ? (plan.content ?? nextContent(system, request, previous, plan.exports))
     : undefined;
@@ -129,8 +131,8 @@ async function draft<T>(
   };
 }
 
-/** Whether the intended content differs from a state with equal exports. */
-function isOther(
+/** Whether the plan changes the metadata of a state, even if the exports are equal. */
+function changesMetadata(
   { sourceDigest }: ChangeRequest<unknown>,
   { content }: StatePlan,
   present: State,
@@ -173,11 +175,11 @@ async function write(
   const isPrivate = exposesSecrets(content.exports.values());
   const slot = backend.state(isPrivate);
   const maxKept = declaration.type === 'terraform' ? 0 : declaration.history;
-  const unkept =
+  const historyFault =
     replaced?.serial === undefined || maxKept === 0
       ? undefined
       : await backend.history.keep(replaced.serial, replaced.text);
-  if (unkept !== undefined) return unkept;
+  if (historyFault !== undefined) return historyFault;
   if (!(await isStillHeld(system, lock))) {
     return {
       code: 'state/locked',
@@ -186,13 +188,13 @@ async function write(
     };
   }
   const text = envelopeText(content);
-  const written =
+  const result =
     replaced === undefined ? await slot.create(text) : await slot.replace(replaced.version, text);
-  if (written === 'done') {
+  if (result === 'done') {
     await removeOldest(backend, content.serial, maxKept);
     return undefined;
   }
-  if (written !== 'overtaken') return written.fault;
+  if (result !== 'overtaken') return result.fault;
   return {
     code: 'state/locked',
     message: `another process changed \`${backend.place}\` in the meantime; this run changed nothing`,

@@ -1,4 +1,4 @@
-/** Compares the exports of two states, and formats their values for people. */
+/** Compares the exports of two states, and formats their values for display. */
 import { nodeToJson } from '../model/json.js';
 import { redacted } from '../secrecy/secrecy.js';
 import type { Node } from '../syntax/node.js';
@@ -18,7 +18,7 @@ export interface ExportChange {
 type Exports = ReadonlyMap<string, ExportContent>;
 
 /** The maximum length of a value in a line. */
-const maxShown = 120;
+const maxValueLength = 120;
 
 /** The exports that differ, in code point order; `1` and `1.0` differ. */
 export function changesBetween(before: Exports, after: Exports): readonly ExportChange[] {
@@ -31,7 +31,7 @@ export function changesBetween(before: Exports, after: Exports): readonly Export
   return changes.filter((change) => identity(change.before) !== identity(change.after));
 }
 
-/** Two contents are equal if these texts are. The order of keys in maps counts, since plays see it. */
+/** A key for comparing exports. The order of map keys matters, since plays can observe it. */
 function identity(content: ExportContent | undefined): string {
   return content === undefined
     ? ''
@@ -49,10 +49,10 @@ export function shownValue({
   const text = escapeControls(
     nodeToJson(withoutUnsafe(value), { unit: '', redact: true, markTemplates: false }, ''),
   );
-  return shorten(text, maxShown);
+  return shorten(text, maxValueLength);
 }
 
-/** The same to those who read the state: `1` and `1.0` differ, and so do maps of another order. */
+/** Compares values exactly: `1` and `1.0` differ, and so do maps with different key orders. */
 export function isSameValue(left: Node, right: Node): boolean {
   return exactJson(left) === exactJson(right);
 }

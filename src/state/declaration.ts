@@ -20,7 +20,7 @@ export interface S3State extends Span {
   readonly bucket: string;
   readonly key: string;
   readonly region: string | undefined;
-  /** Without a slash at its end; undefined for that of AWS. */
+  /** A URL without a trailing slash; undefined for AWS. */
   readonly endpoint: string | undefined;
   readonly pathStyle: boolean | undefined;
   readonly profile: string | undefined;
@@ -33,7 +33,10 @@ export interface TerraformState extends Span {
   readonly path: string;
 }
 
-/** The place of a state. The span is the `state` section, or the start of an inventory without one. */
+/**
+ * The location of a state. The span is the `state` section, or the start of an inventory without
+ * one.
+ */
 export type StateDeclaration = FileState | S3State | TerraformState;
 
 /** The default number of earlier versions to keep. */
@@ -45,8 +48,8 @@ export function defaultStatePath(inventory: string): string {
 }
 
 /**
- * The declaration of the inventory in `file`; `at` is the span to use without a `state` section. Undefined if the
- * section does not define a place, which `schema/` has reported.
+ * Returns the state declaration of the inventory in `file`. `span` is used if there is no `state`
+ * section. Returns undefined if the section is invalid, which `schema/` has reported.
  */
 export function stateDeclarationOf(
   file: FileDefinitions,
@@ -101,7 +104,10 @@ function pathOf({ value, span }: Spanned<string>): string {
   return pathFrom(span.source, value);
 }
 
-/** The name of the place in messages: an absolute path, or `s3://bucket/key` (with its endpoint if it is not AWS). */
+/**
+ * Formats the location for messages: an absolute path, or `s3://bucket/key` with any custom
+ * endpoint.
+ */
 export function locationOfState(declaration: StateDeclaration): string {
   if (declaration.type !== 's3') return declaration.path;
   const { bucket, key, endpoint } = declaration;

@@ -27,17 +27,17 @@ export interface Encryption {
   readonly keyring: Keyring;
   readonly declared: readonly PublishableExport[];
   readonly declaration: StateDeclaration;
-  /** The exports of the state so far. */
+  /** The exports of the current state. */
   readonly stored: ReadonlyMap<string, ExportContent> | undefined;
   /** The names of the exports that this run sets. */
   readonly supplied: ReadonlySet<string>;
-  /** True to store what cannot be encrypted as it is; ignored unless the state is a file. */
+  /** True to store secrets unencrypted if they cannot be encrypted. Applies only to file states. */
   readonly allowSensitive: boolean;
-  /** True to encrypt again whatever has another label or password. */
+  /** True to re-encrypt values that have a different label or password. */
   readonly rekey: boolean;
 }
 
-/** The work on one export. */
+/** The context for encrypting one export. */
 interface Task extends Encryption {
   readonly target: PublishableExport;
   /** Where its value comes from in this run. */
@@ -50,7 +50,7 @@ interface ExportPart {
   /** Starts with the name of the export. */
   readonly keys: readonly (string | number)[];
   readonly secretPaths: readonly PartPath[];
-  /** What the state has at the same keys. */
+  /** The value at the same path in the current state. */
   readonly previous: Node | undefined;
 }
 
@@ -66,8 +66,8 @@ export async function encryptExports(
     const { name } = target;
     const content = exports.get(name);
     if (content === undefined) continue;
-    const outside = encryption.supplied.has(name) ? 'supplied' : 'kept';
-    const origin = content.origin === 'declared' ? 'declared' : outside;
+    const externalOrigin = encryption.supplied.has(name) ? 'supplied' : 'kept';
+    const origin = content.origin === 'declared' ? 'declared' : externalOrigin;
     const task: Task = { ...encryption, target, origin, diagnostics: [] };
     const value = await encryptPart(task, content.value, {
       keys: [name],
@@ -82,7 +82,7 @@ export async function encryptExports(
 
 async function encryptPart(task: Task, node: Node, part: ExportPart): Promise<Node> {
   if (task.diagnostics.at(-1)?.severity === 'error') return node;
-  if (node.kind === 'vault') return await passOn(task, node, part);
+  if (node.kind === 'vault') return await checkVaultText(task, node, part);
   if (node.kind === 'map') {
     const entries: Entry[] = [];
     for (const entry of node.entries)
@@ -117,7 +117,7 @@ function partAt({ keys, secretPaths, previous }: ExportPart, key: string | numbe
   };
 }
 
-/** Whether the state already holds this very secret unencrypted. */
+/** Whether the state already holds the same secret unencrypted. */
 function wasAllowed(node: Node, { previous }: ExportPart): boolean {
   return previous !== undefined && isSensitive(previous) && isSameValue(node, previous);
 }
@@ -133,7 +133,7 @@ async function encryptString(
     const old = await keyring.decrypt(previous.value);
     if ('plaintext' in old && old.plaintext === node.value && (old.isCurrent || !rekey))
       return vaultNode(node, previous.value);
-    // Going on with a wrong password would lock out every play that uses the secret.
+    // Continuing with a wrong password would lock out every play that uses the secret.
     if ('message' in old && !rekey) {
       const help =
         task.origin === 'kept'
@@ -151,8 +151,11 @@ async function encryptString(
   return fail(task, node, `cannot encrypt ${nameOf(part)}`, encrypted);
 }
 
-/** Vault text in the inventory, or from an upstream, is for its author to change. */
-async function passOn(task: Task, node: VaultNode, part: ExportPart): Promise<Node> {
+/**
+ * Validates existing vault text, and rekeys it on request. Vault text from the inventory or an
+ * upstream is left to its author.
+ */
+async function checkVaultText(task: Task, node: VaultNode, part: ExportPart): Promise<Node> {
   const { origin, target } = task;
   if (origin === 'declared') return node;
   const parsed = parseVaultText(node.value);

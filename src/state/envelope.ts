@@ -1,7 +1,9 @@
 /**
- * The JSON document of a state, both ways, exact: what is read back equals what was written. A document of a newer
- * format is refused; one of this format that lacks something is a fault with its place, never a state without it.
- *   {"format": 2, "lineage", "serial", "time", "user", "tool", "source", "exports": {NAME: {"type", "value", "sensitive"?, "origin"}}}
+ * Reads and writes the JSON document of a state, without loss. A newer format is rejected, and a
+ * missing required field is reported with its location.
+ *
+ * {"format": 2, "lineage", "serial", "time", "user", "tool", "source",
+ * "exports": {NAME: {"type", "value", "sensitive"?, "origin"}}}
  */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { jsonObject, nodeToJson, type JsonStyle } from '../model/json.js';
@@ -34,7 +36,7 @@ export type StateContent = Omit<State, 'source' | 'exports'> & {
 };
 export type ExportContent = Pick<AppliedExport, 'value' | 'type' | 'sensitive' | 'origin'>;
 
-/** The text of a state: exports in code point order, with a line break at the end. */
+/** Serializes a state, with exports in code point order and a final line break. */
 export function envelopeText({
   lineage,
   serial,
@@ -99,7 +101,7 @@ function readDocument(source: Source): ReturnType<typeof readEnvelope> {
     return { state: buildState(source, root) };
   } catch (error) {
     if (!(error instanceof Misshapen)) throw error;
-    if (isTerraform(read.root)) return { fault: foreign(source) };
+    if (isTerraform(read.root)) return { fault: foreignStateError(source) };
     return {
       fault: invalid(
         source,
@@ -123,7 +125,7 @@ function isTerraform(root: Node): boolean {
   );
 }
 
-function foreign(source: Source): Diagnostic {
+function foreignStateError(source: Source): Diagnostic {
   return diagnostic(
     'state/invalid',
     startOf(source),
@@ -137,13 +139,13 @@ function foreign(source: Source): Diagnostic {
 function newerFormat(root: Node): Diagnostic | undefined {
   const map = mapOf(root, 'the document');
   const format = fieldOf(map, 'format');
-  const written = countField(map, 'format');
-  if (written >= 1 && written <= stateFormat) return undefined;
-  if (written < 1) throw new Misshapen(`unknown format ${written}`, format);
+  const version = countField(map, 'format');
+  if (version >= 1 && version <= stateFormat) return undefined;
+  if (version < 1) throw new Misshapen(`unknown format ${version}`, format);
   return diagnostic(
     'state/newer-format',
     format,
-    `\`${format.source.name}\` has format ${written}; this version reads formats up to ${stateFormat}`,
+    `\`${format.source.name}\` has format ${version}; this version reads formats up to ${stateFormat}`,
     {
       help: 'use the version of inventory-script that wrote the state, or a newer one',
     },
@@ -162,7 +164,7 @@ function buildState(source: Source, root: Node): State {
     user: textFieldIfAny(map, 'user'),
     tool: textField(map, 'tool'),
     sourceDigest: textField(map, 'source'),
-    exports: new Map(applied.map((each) => [each.name, each])),
+    exports: new Map(applied.map((entry) => [entry.name, entry])),
   };
 }
 
@@ -191,7 +193,7 @@ function buildExport({ key: name, value: node, source, start, end }: Entry): App
   };
 }
 
-/** A part of a JSON text as data; it was read before, so it is JSON. */
+/** Converts a node to plain data. Its source was already parsed, so it is valid JSON. */
 function plain({ source, start, end }: Node): unknown {
   return JSON.parse(source.text.slice(start, end)) as unknown;
 }

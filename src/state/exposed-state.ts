@@ -9,7 +9,7 @@ import { fileBackend } from './file-state.js';
 import { exposesSecrets } from './protection.js';
 
 export interface Exposure {
-  /** False if the state is in a work tree, but git cannot say whether it would commit it. */
+  /** False if the state is in a work tree, but it is unknown whether Git ignores it. */
   readonly isCertain: boolean;
   readonly message: string;
   readonly help: string;
@@ -42,7 +42,7 @@ export async function exposuresOf(
   return exposures;
 }
 
-/** A file with secrets; `isFolder` includes all files beside it. */
+/** A file with secrets. With `isFolder`, the warning covers its whole folder. */
 interface Exposed {
   readonly file: string;
   /** The subject and verb of the message. */
@@ -50,7 +50,7 @@ interface Exposed {
   readonly isFolder: boolean;
 }
 
-/** Only the newest earlier version with secrets is reported, on behalf of all. */
+/** Finds the newest earlier version with secrets. One warning covers the whole history. */
 async function exposedVersion(system: System, { path }: FileState): Promise<readonly Exposed[]> {
   const { history } = fileBackend(system, path);
   const listed = await history.list();
@@ -75,28 +75,28 @@ function describe(
   tracking: Tracking,
 ): Exposure | undefined {
   const fault = `${what} unencrypted sensitive values`;
-  const them = isFolder ? 'them' : 'it';
-  const end = isFolder ? 'remove them with `state purge`' : encrypt;
+  const pronoun = isFolder ? 'them' : 'it';
+  const alternative = isFolder ? 'remove them with `state purge`' : encrypt;
   switch (tracking.state) {
     case 'ignored':
       return undefined;
     case 'unknown':
       return {
         isCertain: false,
-        message: `${fault} in a Git work tree, and it is unknown whether Git ignores ${them}: ${tracking.reason}`,
-        help: `${tracking.help === undefined ? '' : `${tracking.help}; `}make sure that Git ignores ${them}, or ${end}`,
+        message: `${fault} in a Git work tree, and it is unknown whether Git ignores ${pronoun}: ${tracking.reason}`,
+        help: `${tracking.help === undefined ? '' : `${tracking.help}; `}make sure that Git ignores ${pronoun}, or ${alternative}`,
       };
     case 'untracked':
       return {
         isCertain: true,
-        message: `${fault}, but Git does not ignore ${them}`,
-        help: `run \`${ignoreCommand(system, tracking, isFolder)}\`, or ${end}`,
+        message: `${fault}, but Git does not ignore ${pronoun}`,
+        help: `run \`${ignoreCommand(system, tracking, isFolder)}\`, or ${alternative}`,
       };
     case 'tracked':
       return {
         isCertain: true,
-        message: `${fault}, but Git tracks ${them}`,
-        help: `run \`${untrackCommand(tracking, isFolder)}\` and \`${ignoreCommand(system, tracking, isFolder)}\`, and replace the secrets that were committed; or ${end}`,
+        message: `${fault}, but Git tracks ${pronoun}`,
+        help: `run \`${untrackCommand(tracking, isFolder)}\` and \`${ignoreCommand(system, tracking, isFolder)}\`, and replace the secrets that were committed; or ${alternative}`,
       };
   }
 }
@@ -113,8 +113,8 @@ function untrackCommand({ root, path }: InRepository, isFolder: boolean): string
 function ignoreCommand(system: System, { root, path }: InRepository, isFolder: boolean): string {
   const file = join(root, '.gitignore');
   const read = system.readFile(file);
-  const isOpen = 'bytes' in read && read.bytes.length > 0 && read.bytes.at(-1) !== lineFeed;
-  return `printf '${isOpen ? '\\n' : ''}%s\\n' ${shellWord(patternFor(isFolder ? `${dirname(path)}/` : path))} >> ${fileWord(file)}`;
+  const lacksLineBreak = 'bytes' in read && read.bytes.length > 0 && read.bytes.at(-1) !== lineFeed;
+  return `printf '${lacksLineBreak ? '\\n' : ''}%s\\n' ${shellWord(patternFor(isFolder ? `${dirname(path)}/` : path))} >> ${fileWord(file)}`;
 }
 
 const lineFeed = 10;

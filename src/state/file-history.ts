@@ -54,8 +54,8 @@ function read(system: System, path: string): SlotRead {
 }
 
 function keep(system: System, state: string, path: string, text: string): StateFault | undefined {
-  const kept = read(system, path);
-  if (kept.kind === 'present' && kept.text === text) return undefined;
+  const existing = read(system, path);
+  if (existing.kind === 'present' && existing.text === text) return undefined;
   const machine = system.machine();
   const folder = dirname(path);
   const facts = machine.factsOf(state);
@@ -63,8 +63,8 @@ function keep(system: System, state: string, path: string, text: string): StateF
   const isNew = system.kindOf(folder) === undefined;
   let failure = system.makeFolder(folder);
   // The owner of the state may write its history, regardless of which user applied first.
-  const above = isNew && failure === undefined ? machine.factsOf(dirname(folder)) : undefined;
-  if (above !== undefined) machine.giveTo(folder, above);
+  const parentFacts = isNew && failure === undefined ? machine.factsOf(dirname(folder)) : undefined;
+  if (parentFacts !== undefined) machine.giveTo(folder, parentFacts);
   removeLeftovers(system, folder);
   const scratch = `${path}.${machine.randomId()}.new`;
   failure ??= machine.createDurably(scratch, text, mode & 0o700);

@@ -12,7 +12,7 @@ import type { StateFault, Slot, SlotRead, SlotWrite } from './slot.js';
 
 /** How long a claim is valid: enough time to write two files. */
 const claimMilliseconds = 30_000;
-/** More dead claims in a chain than this need to be cleaned up by hand. */
+/** A longer chain of stale claims must be cleaned up by hand. */
 const maxClaims = 20;
 
 export function fileLock(system: System, path: string): Slot {
@@ -48,7 +48,7 @@ function read(system: System, path: string): SlotRead {
   };
 }
 
-/** The meaning of a failure, which may be about another file on the path to the lock. */
+/** Describes a write failure, which may concern a claim or temporary file rather than the lock. */
 type Describe = (failed: WriteFailure) => StateFault;
 
 function create(

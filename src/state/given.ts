@@ -24,7 +24,7 @@ export interface GivenValue extends Span {
   readonly optional: boolean;
 }
 
-/** A value that is still text. */
+/** A value that has not been parsed yet. */
 export interface TextValue extends GivenValue {
   readonly value: { readonly text: string };
 }
@@ -121,8 +121,9 @@ function isOutput(node: Node): node is MapNode {
 }
 
 /**
- * Parses a text as a value of `type`: strings stay as they are, other types are JSON. If the type allows both, matching
- * JSON takes precedence. The diagnostics say why the value does not match the type.
+ * Parses a `--set` argument as a value of `type`: strings are taken literally, other types are
+ * JSON. If the type allows both, matching JSON takes precedence. Reports a value that does not
+ * match the type.
  */
 export function valueFromText(
   { name, source: flag }: GivenValue,

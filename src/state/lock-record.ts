@@ -19,7 +19,7 @@ const clockTolerance = 15_000;
 /** How long a lock without a readable record counts as being written; after that, it is stale. */
 const writingTime = 10_000;
 
-/** A new record of this process. */
+/** Creates a lock record for this process. */
 export function newRecord(system: System, operation: string, milliseconds: number): LockRecord {
   const machine = system.machine();
   const currentTime = system.now();

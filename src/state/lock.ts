@@ -54,7 +54,7 @@ export async function takeLock(
     if (outcome === 'taken') return { lock };
     if (typeof outcome === 'object' && 'fault' in outcome) return { ...outcome, record };
     if (system.now() - started >= request.patience)
-      return { fault: held(request, outcome), record };
+      return { fault: lockedFault(request, outcome), record };
     await system.machine().sleep(pause * (0.5 + system.machine().random()));
     pause = Math.min(pause * 2, maxPause);
   }
@@ -81,7 +81,7 @@ async function tryOnce(
   return replaced === 'overtaken' ? { holder: current.text } : replaced;
 }
 
-function held(
+function lockedFault(
   { place, unlock }: LockRequest,
   outcome: 'taken' | { readonly holder: string },
 ): StateFault {

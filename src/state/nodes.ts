@@ -21,7 +21,10 @@ export function withoutUnsafe(node: Node): Node {
   );
 }
 
-/** The value in which strings that hold vault text, also as `ansible-vault encrypt_string` prints it, are vault values. */
+/**
+ * Converts strings that contain vault text to vault values. Also accepts the output of
+ * `ansible-vault encrypt_string`.
+ */
 export function withVaultText(node: Node): Node {
   return mapScalars(node, (scalar) => {
     if (scalar.kind !== 'string') return scalar;

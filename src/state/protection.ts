@@ -7,7 +7,7 @@ import { parseVaultText } from '../vault/vault-text.js';
 import type { State } from './state.js';
 
 export interface Protection {
-  /** The labels of its intact vault texts, in code point order. */
+  /** The labels of its intact vault values, in code point order. */
   readonly vaultIds: readonly string[];
   readonly isDamaged: boolean;
   readonly isUnencrypted: boolean;

@@ -53,8 +53,8 @@ export interface Published {
 export function publish(publication: Publication): Outcome<Published> {
   const { declared, givenValues, withdrawn, previous, command } = publication;
   const diagnostics = [
-    ...judgeGiven(declared, givenValues),
-    ...withdrawn.flatMap((declaredExport) => judgeWithdrawn(publication, declaredExport)),
+    ...checkSetNames(declared, givenValues),
+    ...withdrawn.flatMap((declaredExport) => checkUnsetName(publication, declaredExport)),
   ];
   const exports = new Map<string, ExportContent>();
   const unknown: string[] = [];
@@ -71,7 +71,7 @@ export function publish(publication: Publication): Outcome<Published> {
     if (content === undefined) unknown.push(declaration.name);
     else exports.set(declaration.name, { ...content, value: markSecrets(content.value, content) });
   }
-  const names = new Set(declared.map((each) => each.name));
+  const names = new Set(declared.map((declaration) => declaration.name));
   const leftOut = givenValues
     .filter((value) => value.optional && !names.has(value.name))
     .map((value) => value.name);
@@ -79,11 +79,11 @@ export function publish(publication: Publication): Outcome<Published> {
 }
 
 /** Checks the names of the values that are set. */
-function judgeGiven(
+function checkSetNames(
   declared: readonly PublishableExport[],
   givenValues: readonly GivenValue[],
 ): Diagnostic[] {
-  const exportNames = declared.map((each) => each.name);
+  const exportNames = declared.map((declaration) => declaration.name);
   const first = new Map<string, GivenValue>();
   const diagnostics: Diagnostic[] = [];
   for (const givenValue of givenValues) {
@@ -134,17 +134,17 @@ function judgeGiven(
 }
 
 /** Checks the name of an export to unset. It is fine if the export has no value now. */
-function judgeWithdrawn(
+function checkUnsetName(
   { declared, givenValues, previous }: Publication,
   withdrawn: WithdrawnValue,
 ): Diagnostic[] {
   const { name } = withdrawn;
   const target = declared.find((candidate) => candidate.name === name);
-  const other = givenValues.find((value) => value.name === name);
-  if (other !== undefined)
+  const setValue = givenValues.find((value) => value.name === name);
+  if (setValue !== undefined)
     return [
       diagnostic('state/set-twice', withdrawn, `\`${name}\` is both set and unset`, {
-        related: [{ span: other, message: 'set here' }],
+        related: [{ span: setValue, message: 'set here' }],
       }),
     ];
   if (target === undefined) {
@@ -182,7 +182,7 @@ function contentOf(
   const { type, sensitive } = declared;
   if (declared.value !== undefined) return ownContent(declared, declared.value);
   if (givenValue !== undefined) {
-    const { value, diagnostics } = givenNode(declared, givenValue);
+    const { value, diagnostics } = parseSuppliedValue(declared, givenValue);
     return { value: { value, type, sensitive, origin: 'given' }, diagnostics };
   }
   // A value that the inventory declared before, but no longer does, is unknown.
@@ -190,7 +190,7 @@ function contentOf(
   return {
     value: { value: previous.value, type, sensitive, origin: 'given' },
     diagnostics: [
-      ...misfits(declared, previous, command),
+      ...typeMismatches(declared, previous, command),
       ...reservedKeys(declared, previous.value),
     ],
   };
@@ -214,7 +214,7 @@ function ownContent(declared: PublishableExport, value: Node): Outcome<ExportCon
   return { value: content, diagnostics: [problem] };
 }
 
-function givenNode(declared: PublishableExport, givenValue: GivenValue): Outcome<Node> {
+function parseSuppliedValue(declared: PublishableExport, givenValue: GivenValue): Outcome<Node> {
   const isSecret = hasSecrets(declared);
   const recognise = (node: Node): Node => (isSecret ? withVaultText(node) : node);
   const check = (node: Node): Diagnostic[] =>
@@ -227,7 +227,7 @@ function givenNode(declared: PublishableExport, givenValue: GivenValue): Outcome
     'node' in givenValue.value || read.diagnostics.length === 0
       ? reservedKeys(declared, read.value)
       : [];
-  // A file of values conceals them by itself; the text of a `--set` does not.
+  // The source of a `--set-file` already hides its values; that of a `--set` does not.
   if (reserved.length > 0 && 'node' in givenValue.value) return { ...read, diagnostics: reserved };
   const faults = [...read.diagnostics, ...reserved];
   return { value: recognise(read.value), diagnostics: isSecret ? faults.map(withoutText) : faults };
@@ -253,7 +253,7 @@ function reservedKeys(declared: PublishableExport, node: Node): Diagnostic[] {
 }
 
 /** Reports an applied value that does not match the currently declared type, naming both types. */
-function misfits(
+function typeMismatches(
   declared: Pick<PublishableExport, 'name' | 'type' | 'typeSpan' | 'sensitive'> & Span,
   applied: AppliedExport,
   command: CommandFor,

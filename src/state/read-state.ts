@@ -63,7 +63,7 @@ function readTerraform(system: System, declaration: TerraformState): StateRead {
   );
 }
 
-/** Converts the result of reading the place. */
+/** Parses the result of a backend read into a state, or converts its failure to a diagnostic. */
 export function interpret(
   system: System,
   declaration: StateDeclaration,

@@ -29,12 +29,12 @@ export async function askS3(
   for (let attempts = 1; ; attempts++) {
     const headers = signRequest(settings, request, system.now());
     const response = await machine.fetch({ ...request, headers, timeoutMilliseconds });
-    if (attempts === maxAttempts || !mayHelp(response)) return { response, attempts };
+    if (attempts === maxAttempts || !isRetryable(response)) return { response, attempts };
     await machine.sleep(firstPause * 2 ** (attempts - 1) * (0.5 + machine.random()));
   }
 }
 
-function mayHelp(response: HttpResponse | HttpFailure): boolean {
+function isRetryable(response: HttpResponse | HttpFailure): boolean {
   if ('failure' in response) return response.failure !== 'too-large';
   // 409: another write, perhaps an earlier attempt of ours, has not finished yet.
   return (

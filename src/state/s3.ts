@@ -43,7 +43,7 @@ export function s3Backend(
     backend: {
       place: name,
       state: () => state,
-      lock: { ...lock, create: (text) => createProven(lock, text, name) },
+      lock: { ...lock, create: (text) => createVerifiedLock(lock, text, name) },
       history: {
         place: `${name} (below \`${declaration.key}.history/\`)`,
         list: () => listVersions(objectFor('')),
@@ -75,17 +75,17 @@ function slot(s3Object: S3Object): Slot {
 
 /** Writes a version, replacing one with the same serial. */
 async function keep(version: Slot, text: string): Promise<StateFault | undefined> {
-  let written = await version.create(text);
-  if (written === 'overtaken') {
+  let result = await version.create(text);
+  if (result === 'overtaken') {
     const versionRead = await version.read();
     if (versionRead.kind === 'failed') return versionRead.fault;
     if (versionRead.kind === 'present' && versionRead.text === text) return undefined;
-    written =
+    result =
       versionRead.kind === 'present'
         ? await version.replace(versionRead.version, text)
         : await version.create(text);
   }
-  return typeof written === 'object' ? written.fault : undefined;
+  return typeof result === 'object' ? result.fault : undefined;
 }
 
 /** The serials of the earlier versions. `bucket` is the bucket without a key. */
@@ -100,7 +100,7 @@ async function listVersions(bucket: S3Object): Promise<Awaited<ReturnType<Histor
       url,
       headers: {},
     });
-    if ('failure' in response) return { fault: silence(bucket, response) };
+    if ('failure' in response) return { fault: unreachableFault(bucket, response) };
     if (response.status !== 200) return { fault: refusal(bucket, response, 'list') };
     for (const [, serial] of response.body.matchAll(/\/(\d{1,15})\.json<\/Key>/g))
       serials.push(Number(serial));
@@ -110,14 +110,15 @@ async function listVersions(bucket: S3Object): Promise<Awaited<ReturnType<Histor
 }
 
 /** Creates the lock, then tries to create it again, which must fail. This detects services that ignore conditions. */
-async function createProven(lock: Slot, text: string, name: string): Promise<SlotWrite> {
+async function createVerifiedLock(lock: Slot, text: string, name: string): Promise<SlotWrite> {
   const creation = await lock.create(text);
   if (creation !== 'done') return creation;
-  // With a different text: if a response is lost, the same text would look as if this attempt had succeeded.
-  const again = await lock.create(`${text}\n`);
-  if (again === 'overtaken') return 'done';
-  const left = await takeBack(lock);
-  if (again !== 'done') return { ...again, left };
+  // Use different content: after a lost response, equal content would make this attempt look
+  // successful.
+  const secondAttempt = await lock.create(`${text}\n`);
+  if (secondAttempt === 'overtaken') return 'done';
+  const left = await removeNewLock(lock);
+  if (secondAttempt !== 'done') return { ...secondAttempt, left };
   return {
     fault: {
       code: 'state/settings',
@@ -129,7 +130,7 @@ async function createProven(lock: Slot, text: string, name: string): Promise<Slo
 }
 
 /** Removes the lock that was just created, or returns why it could not be removed. */
-async function takeBack(lock: Slot): Promise<StateFault | undefined> {
+async function removeNewLock(lock: Slot): Promise<StateFault | undefined> {
   const read = await lock.read();
   if (read.kind === 'failed') return read.fault;
   const removed = read.kind === 'present' ? await lock.remove(read.version) : 'done';
@@ -142,7 +143,7 @@ async function read(s3Object: S3Object): Promise<SlotRead> {
     url: s3Object.url,
     headers: {},
   });
-  if ('failure' in response) return { kind: 'failed', fault: silence(s3Object, response) };
+  if ('failure' in response) return { kind: 'failed', fault: unreachableFault(s3Object, response) };
   if (response.status === 200) {
     const version = response.header('etag');
     if (version !== undefined) return { kind: 'present', text: response.body, version };
@@ -171,9 +172,9 @@ async function put(
   });
   const { response } = answer;
   if ('failure' in response)
-    return (await isThere(s3Object, answer, text))
+    return (await wasWritten(s3Object, answer, text))
       ? 'done'
-      : { fault: unanswered(s3Object, response) };
+      : { fault: unansweredWriteFault(s3Object, response) };
   if (response.status === 200 || response.status === 204) return 'done';
   // With If-Match, the response for a missing object is 404.
   if (
@@ -181,21 +182,25 @@ async function put(
     response.status === 409 ||
     (response.status === 404 && errorCode(response) === 'NoSuchKey')
   ) {
-    return (await isThere(s3Object, answer, text)) ? 'done' : 'overtaken';
+    return (await wasWritten(s3Object, answer, text)) ? 'done' : 'overtaken';
   }
   return { fault: refusal(s3Object, response, 'write') };
 }
 
 /** After a timeout, the service may still complete the write. */
-function unanswered(object: S3Object, failure: HttpFailure): StateFault {
-  const fault = silence(object, failure);
+function unansweredWriteFault(object: S3Object, failure: HttpFailure): StateFault {
+  const fault = unreachableFault(object, failure);
   return failure.failure === 'timeout'
     ? { ...fault, help: 'run the same command again; it detects whether this write succeeded' }
     : fault;
 }
 
 /** Whether an earlier attempt succeeded, and only its response was lost. */
-async function isThere(s3Object: S3Object, { attempts }: S3Answer, text: string): Promise<boolean> {
+async function wasWritten(
+  s3Object: S3Object,
+  { attempts }: S3Answer,
+  text: string,
+): Promise<boolean> {
   if (attempts === 1) return false;
   const current = await read(s3Object);
   return current.kind === 'present' && current.text === text;
@@ -220,7 +225,7 @@ async function remove(s3Object: S3Object, version: string): Promise<SlotWrite> {
       url: s3Object.url,
       headers: {},
     }));
-  if ('failure' in response) return { fault: silence(s3Object, response) };
+  if ('failure' in response) return { fault: unreachableFault(s3Object, response) };
   if (response.status < 300) return 'done';
   if (response.status === 412 || response.status === 409) return 'overtaken';
   return response.status === 404 && errorCode(response) === 'NoSuchKey'
@@ -254,7 +259,10 @@ function encoded(text: string): string {
   );
 }
 
-function silence({ name, settings }: S3Object, { failure, detail }: HttpFailure): StateFault {
+function unreachableFault(
+  { name, settings }: S3Object,
+  { failure, detail }: HttpFailure,
+): StateFault {
   const help =
     failure === 'network'
       ? `check the network connection and the ${settings.endpoint === undefined ? 'region' : 'endpoint'} \`${settings.endpoint ?? settings.region}\``
@@ -275,14 +283,14 @@ const participles: Readonly<Record<Act, string>> = {
   remove: 'removed',
 };
 
-const things: Readonly<Record<Act, string>> = {
+const subjects: Readonly<Record<Act, string>> = {
   read: 'state',
   list: 'earlier versions of',
   write: 'state',
   remove: 'lock of',
 };
 
-const rights: Readonly<Record<Act, string>> = {
+const permissions: Readonly<Record<Act, string>> = {
   read: '`s3:GetObject`, and `s3:ListBucket` to detect a missing state',
   list: '`s3:ListBucket`',
   write: '`s3:PutObject` and `s3:DeleteObject`, for the state and its lock',
@@ -290,13 +298,13 @@ const rights: Readonly<Record<Act, string>> = {
 };
 
 /** Converts an error response other than a missing object. */
-function refusal(s3Object: S3Object, response: HttpResponse, act: Act): StateFault {
+function refusal(s3Object: S3Object, response: HttpResponse, operation: Act): StateFault {
   const { name, declaration, settings } = s3Object;
   const code = errorCode(response);
   const statusText = `${response.status}${code === undefined ? '' : ` ${code}`}`;
   const region =
     response.header('x-amz-bucket-region') ?? /<Region>([^<]+)<\/Region>/.exec(response.body)?.[1];
-  const cannot = `the ${things[act]} ${name} cannot be ${participles[act]}`;
+  const summary = `the ${subjects[operation]} ${name} cannot be ${participles[operation]}`;
   if (code === 'NoSuchBucket')
     return {
       code: 'state/settings',
@@ -316,36 +324,36 @@ function refusal(s3Object: S3Object, response: HttpResponse, act: Act): StateFau
   }
   if (response.status === 403 && (code === undefined || code === 'AccessDenied')) {
     const reason =
-      act === 'read'
+      operation === 'read'
         ? 'access denied, or the state is missing and the credentials cannot list the bucket'
         : 'access denied';
     return {
       code: 'state/forbidden',
-      message: `${cannot}: ${reason} (${statusText})`,
-      help: `grant the credentials ${rights[act]}`,
+      message: `${summary}: ${reason} (${statusText})`,
+      help: `grant the credentials ${permissions[operation]}`,
     };
   }
   if (response.status === 401 || response.status === 403)
     return {
       code: 'state/forbidden',
-      message: `${cannot}: the service rejected the credentials (${statusText})`,
+      message: `${summary}: the service rejected the credentials (${statusText})`,
       help: credentialHelp[code ?? ''],
     };
-  if (response.status === 501 && act !== 'remove')
+  if (response.status === 501 && operation !== 'remove')
     return {
       code: 'state/settings',
-      message: `${cannot}: the service does not support conditional writes (${statusText})`,
+      message: `${summary}: the service does not support conditional writes (${statusText})`,
       help: 'use a service that supports conditional writes, or keep the state in a file',
     };
   if (response.status === 404)
     return {
       code: 'state/settings',
-      message: `${cannot}: unexpected response ${statusText}`,
+      message: `${summary}: unexpected response ${statusText}`,
       help: `check that \`${settings.endpoint ?? ''}\` is the endpoint of an S3-compatible service`,
     };
   return {
     code: 'state/unreachable',
-    message: `${cannot}: the service responded with ${statusText}`,
+    message: `${summary}: the service responded with ${statusText}`,
   };
 }
 

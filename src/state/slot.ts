@@ -1,11 +1,12 @@
 /**
- * A place that contains one text, which is replaced as a whole: the state, or its lock. Versions make writes safe: a
- * write fails if another process has changed the text in the meantime. Each backend implements this (`file-state.ts`,
- * `file-lock.ts`, `s3.ts`). Problems outside of the program are returned, never thrown.
+ * A slot stores one document, the state or its lock, which is always replaced as a whole. Writes
+ * name the expected version, and fail if another process has changed the document in the meantime.
+ * Each backend implements this (`file-state.ts`, `file-lock.ts`, `s3.ts`). I/O errors are returned,
+ * never thrown.
  */
 import type { Code } from '../diagnostics/codes.js';
 
-/** Why a place could not be read or written, for users who know which state is meant. */
+/** Why a slot could not be read or written. The caller adds the span of the state's declaration. */
 export interface StateFault {
   readonly code: Code;
   readonly message: string;
@@ -17,7 +18,7 @@ export type SlotRead =
   | { readonly kind: 'present'; readonly text: string; readonly version: string }
   | { readonly kind: 'failed'; readonly fault: StateFault };
 
-/** A failed write. `left`: something was created on the way, and this is why it could not be removed. */
+/** A failed write. `cleanupFault` is set if it created something that could not be removed. */
 export interface WriteFault {
   readonly fault: StateFault;
   readonly left?: StateFault | undefined;
@@ -38,12 +39,12 @@ export interface Slot {
 
 /** Earlier versions of a state, each with its full text. Only the holder of the lock changes them. */
 export interface History {
-  /** The name of the place in messages. */
+  /** The location of the history, for messages. */
   readonly place: string;
   /** The available serials, highest first. */
   list(): Promise<{ readonly serials: readonly number[] } | { readonly fault: StateFault }>;
   read(serial: number): Promise<SlotRead>;
-  /** Saves a text as this version, completely or not at all, with the permissions of the state. */
+  /** Atomically saves `text` as this version, with the permissions of the state. */
   keep(serial: number, text: string): Promise<StateFault | undefined>;
   /** Removes a version, if it exists. */
   remove(serial: number): Promise<StateFault | undefined>;

@@ -23,20 +23,20 @@ export function sourceDigest(
         // The digest of a secret would let every reader of the state test guesses.
         value === undefined || (hasSecrets({ type, sensitive }) && !isOwnVaultText(value))
           ? null
-          : writtenText(value),
+          : declaredText(value),
       ]),
     );
   return `sha256:${system.machine().sha256(lines.join('\n'))}`;
 }
 
-/** The value as JSON, with references as they are written, since their values are not declared here. */
-function writtenText(node: Node): string {
-  const written = textAt(node);
-  if (node.kind === 'unknown' || written.includes('${')) return written;
+/** Returns the source of a value that contains references, and the JSON of any other value. */
+function declaredText(node: Node): string {
+  const sourceText = textAt(node);
+  if (node.kind === 'unknown' || sourceText.includes('${')) return sourceText;
   return nodeToJson(node, { unit: '', redact: false, markTemplates: false }, '');
 }
 
 /** Whether a value is vault text in the inventory itself, which reveals nothing. */
 function isOwnVaultText(node: Node): boolean {
-  return node.kind === 'vault' && !writtenText(node).includes('${');
+  return node.kind === 'vault' && !declaredText(node).includes('${');
 }

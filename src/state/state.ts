@@ -35,8 +35,9 @@ export interface State {
 }
 
 /**
- * The result of reading a state. `absent`: certainly nothing has been applied yet. `broken`: it could not be read or is
- * not valid; never treat this as absent. `place` is the name of the place in messages.
+ * The result of reading a state. `absent` means that nothing has been applied yet. `broken` means
+ * that the state is unreadable or invalid; never treat this as absent. `place` names the state
+ * in messages.
  */
 export type StateRead =
   | { readonly kind: 'absent'; readonly place: string }

@@ -1,7 +1,8 @@
 /**
- * Converts type expressions of Terraform and OpenTofu from JSON, e.g. `["object", {"host": "string"}]`, to types of
- * inventory-script. The value decides what they leave open: a `number` with a whole value is an integer, a tuple is a
- * list of the types of its items, and `dynamic` is the type of the value.
+ * Converts the JSON type expressions of Terraform and OpenTofu, e.g.
+ * `["object", {"host": "string"}]`, to types of inventory-script. The value is used to refine the
+ * type: a `number` with a whole value is an integer, a tuple is a list of its item types, and
+ * `dynamic` is the type of the value.
  */
 import { findEntry, type Node } from '../syntax/node.js';
 import { builtIn, unionOf, type Field, type Type } from '../types/type.js';
@@ -39,13 +40,13 @@ function constructed(expression: Node, value: Node | undefined): Type | undefine
   switch (word.value) {
     case 'list':
     case 'set':
-      return wrap(ofAll(inner, items), (item) => ({ kind: 'list', item }));
+      return wrap(commonType(inner, items), (item) => ({ kind: 'list', item }));
     case 'map':
-      return wrap(ofAll(inner, values), (each) => ({ kind: 'map', value: each }));
+      return wrap(commonType(inner, values), (valueType) => ({ kind: 'map', value: valueType }));
     case 'tuple': {
       if (inner.kind !== 'list') return undefined;
       const types = inner.items.map((item, index) => typeOfTerraform(item, items[index]));
-      return whole(types)
+      return allDefined(types)
         ? { kind: 'list', item: types.length === 0 ? builtIn('any') : unionOf(types) }
         : undefined;
     }
@@ -62,7 +63,7 @@ function objectType(
   optional: readonly Node[],
 ): Type | undefined {
   if (inner.kind !== 'map') return undefined;
-  const names = new Set(optional.flatMap((each) => (each.kind === 'string' ? [each.value] : [])));
+  const names = new Set(optional.flatMap((item) => (item.kind === 'string' ? [item.value] : [])));
   const fields: Field[] = [];
   for (const { key: name, value: expression } of inner.entries) {
     const fieldValue = value?.kind === 'map' ? findEntry(value, name)?.value : undefined;
@@ -73,12 +74,12 @@ function objectType(
   return { kind: 'object', fields };
 }
 
-/** The item type of a collection: one for all of its values. */
-function ofAll(expression: Node, values: readonly Node[]): Type | undefined {
+/** The item type of a collection: the union of the types of its values. */
+function commonType(expression: Node, values: readonly Node[]): Type | undefined {
   const types = (values.length === 0 ? [undefined] : values).map((member) =>
     typeOfTerraform(expression, member),
   );
-  if (!whole(types)) return undefined;
+  if (!allDefined(types)) return undefined;
   const isMixed = types.some((type) => type.kind === 'built-in' && type.name === 'number');
   return isMixed
     ? unionOf(types.filter((type) => type.kind !== 'built-in' || type.name !== 'integer'))
@@ -119,6 +120,6 @@ function wrap(type: Type | undefined, make: (type: Type) => Type): Type | undefi
   return type === undefined ? undefined : make(type);
 }
 
-function whole(types: readonly (Type | undefined)[]): types is Type[] {
+function allDefined(types: readonly (Type | undefined)[]): types is Type[] {
   return types.every((type) => type !== undefined);
 }

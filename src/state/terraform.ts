@@ -78,10 +78,10 @@ function build(source: Source, map: MapNode, inventory: string | undefined): Sta
       `it only refers to a remote backend; ${pipeHelp('terraform', inventory)}`,
       backend,
     );
-  const written = countField(map, 'version');
-  if (written !== version)
+  const fileVersion = countField(map, 'version');
+  if (fileVersion !== version)
     throw new Misshapen(
-      `it has version ${written}, but only version ${version} is supported`,
+      `it has version ${fileVersion}, but only version ${version} is supported`,
       fieldOf(map, 'version'),
     );
   const outputs = findEntry(map, 'outputs')?.value;
@@ -96,7 +96,7 @@ function build(source: Source, map: MapNode, inventory: string | undefined): Sta
     user: undefined,
     tool: `terraform ${textFieldIfAny(map, 'terraform_version') ?? ''}`.trimEnd(),
     sourceDigest: undefined,
-    exports: new Map(exports.map((each) => [each.name, each])),
+    exports: new Map(exports.map((output) => [output.name, output])),
   };
 }
 

@@ -26,42 +26,42 @@ export async function underLock<T>(
   act: (lock: Lock) => Promise<Outcome<T | undefined>>,
 ): Promise<Outcome<T | undefined>> {
   const { declaration, operation, patience, command } = work;
-  const taken = await takeLock(system, backend.lock, {
+  const attempt = await takeLock(system, backend.lock, {
     operation,
     place: backend.place,
     patience,
     unlock: command('state unlock --force'),
     changedAt: lockTime(system, declaration),
   });
-  if ('fault' in taken) {
-    const { left, record } = taken;
-    return withLockLeft(failed(work, taken.fault), work, record, left);
+  if ('fault' in attempt) {
+    const { left, record } = attempt;
+    return warnIfStillLocked(failed(work, attempt.fault), work, record, left);
   }
   let outcome: Outcome<T | undefined>;
   try {
-    outcome = await act(taken.lock);
+    outcome = await act(attempt.lock);
   } catch (error) {
-    await releaseLock(system, taken.lock);
+    await releaseLock(system, attempt.lock);
     throw error;
   }
-  const left = await releaseLock(system, taken.lock);
-  return withLockLeft(outcome, work, taken.lock.record, left);
+  const cleanupFault = await releaseLock(system, attempt.lock);
+  return warnIfStillLocked(outcome, work, attempt.lock.record, cleanupFault);
 }
 
 /** Adds the warning regardless of the outcome, since other runs wait for the remaining lock. */
-function withLockLeft<T>(
+function warnIfStillLocked<T>(
   outcome: Outcome<T>,
   { declaration, command }: LockedWork,
   { expires }: LockRecord,
-  left: StateFault | undefined,
+  cleanupFault: StateFault | undefined,
 ): Outcome<T> {
-  if (left === undefined) return outcome;
+  if (cleanupFault === undefined) return outcome;
   const warning = diagnostic(
     'state/lock-not-removed',
     declaration,
-    `${left.message}; other runs will wait for the lock until ${expires}`,
+    `${cleanupFault.message}; other runs will wait for the lock until ${expires}`,
     {
-      help: `${left.help === undefined ? '' : `${left.help}; `}remove the lock with \`${command('state unlock --force')}\``,
+      help: `${cleanupFault.help === undefined ? '' : `${cleanupFault.help}; `}remove the lock with \`${command('state unlock --force')}\``,
     },
   );
   return { ...outcome, diagnostics: [...outcome.diagnostics, warning] };

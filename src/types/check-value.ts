@@ -1,6 +1,6 @@
 /**
- * What is wrong with a value of a declared type, as diagnostics: each at the innermost value, with the place where the
- * type is declared. Values are never changed.
+ * Checks a value against a declared type, without changing it. Each diagnostic points to the
+ * innermost wrong value and to the declaration of its type.
  * Loads late: only inventories with declared types or exports need it.
  */
 import { diagnostic, type Diagnostic, type Related } from '../diagnostics/diagnostic.js';
@@ -25,35 +25,35 @@ import {
   type UnionType,
 } from './type.js';
 
-/** How messages speak of the value. */
+/** How messages refer to the value. */
 export interface ValueContext {
-  /** How the value is called, e.g. `vmango.listen`; without one it is "the value". */
+  /** Its name, e.g. `vmango.listen`. The default is "the value". */
   readonly name?: string | undefined;
   /** The key of the value, empty for an item of a list; by default the last part of `name`. */
   readonly field?: string | undefined;
-  /** Where to point if nothing is written for the value itself. */
+  /** The span to report if the value is empty in the source. */
   readonly key?: Span | undefined;
-  /** Where its type is declared; a user's type and a field have places of their own, which go before. */
+  /** Where its type is declared. The declaration of a named type or field takes precedence. */
   readonly declared?: Declared | undefined;
-  /** True to print no value, and no key that its type does not name. */
+  /** True to hide the value, and any key that its type does not declare. */
   readonly redact?: boolean | undefined;
-  /** True where `name` is that of a secret, of which the value is a part. */
+  /** True if `name` refers to a secret that contains the value. */
   readonly isPart?: boolean | undefined;
 }
 
-/** One fault of a value. */
+/** One type error in a value. */
 export interface Judgement {
   readonly diagnostic: Diagnostic;
-  /** True if it is about what a map or list holds together, which may come from several places. */
+  /** True if it concerns a map or list as a whole, which may be merged from several layers. */
   readonly isAboutWhole: boolean;
 }
 
-/** Everything that keeps `node` from being a value of `type`; nothing for a value that fits. */
+/** Reports every way in which `node` does not match `type`. */
 export function checkValue(node: Node, type: Type, context: ValueContext = {}): Diagnostic[] {
-  return judgeValue(node, type, context).map((each) => each.diagnostic);
+  return judgeValue(node, type, context).map((violation) => violation.diagnostic);
 }
 
-/** The same, with what the faults are about. */
+/** Like `checkValue`, but also classifies each error. */
 export function judgeValue(node: Node, type: Type, context: ValueContext = {}): Judgement[] {
   return findFaults(node, type, fits).flatMap((fault) => {
     const isSecret = context.redact === true;
@@ -66,10 +66,9 @@ export function judgeValue(node: Node, type: Type, context: ValueContext = {}): 
   });
 }
 
-/** How messages call a value without a name. */
 const unnamed = 'the value';
 
-const wholes: ReadonlySet<string> = new Set([
+const collectionKeywords: ReadonlySet<string> = new Set([
   'required',
   'minItems',
   'maxItems',
@@ -88,7 +87,7 @@ function describeFault(fault: SchemaFault, context: ValueContext): Judgement[] {
       const field = String(params.missingProperty);
       return [
         judgementOf(fault, context, {
-          span: placeOf(fault, context),
+          span: errorSpan(fault, context),
           message: `missing field \`${field}\` in ${name}`,
           help: undefined,
         }),
@@ -129,15 +128,15 @@ function describeFault(fault: SchemaFault, context: ValueContext): Judgement[] {
   }
 }
 
-/** The value is not what is expected, and what it is instead. */
+/** Builds an "expected …, got …" error. */
 function mismatch(fault: SchemaFault, context: ValueContext, expected: string): Judgement {
   const { node } = fault;
   const actual =
     context.redact === true
       ? ''
-      : `, got ${wholes.has(fault.keyword) && !isSensitive(node) ? countOf(node) : describeNode(node)}`;
+      : `, got ${collectionKeywords.has(fault.keyword) && !isSensitive(node) ? countOf(node) : describeNode(node)}`;
   return judgementOf(fault, context, {
-    span: placeOf(fault, context),
+    span: errorSpan(fault, context),
     message: `${leadOf(nameOf(fault, context))}expected ${expected}${actual}`,
     help: context.redact === true ? undefined : helpFor(fault, context),
   });
@@ -159,23 +158,23 @@ function describeUnknown(node: Node): string {
 }
 
 /**
- * Where only one member has values of this shape, or one is nearer than all others, what is wrong with the value as one
- * of that member; else that it is none of them.
+ * Explains why a value does not match a union. If only one member has the value's shape, or one is
+ * the closest match, reports the errors for that member. Otherwise reports a single mismatch.
  */
 function describeUnion(fault: SchemaFault, type: UnionType, context: ValueContext): Judgement[] {
   const { node } = fault;
   const shape = shapeOfNode(node);
-  const alike = type.members.filter((member) => shapesOf(member).includes(shape));
+  const candidates = type.members.filter((member) => shapesOf(member).includes(shape));
   const inner: ValueContext = {
     ...context,
     name: nameText(fault, context),
     key: fault.key ?? context.key,
     declared: fault.declared ?? context.declared,
   };
-  if (shape !== 'scalar' || alike.length === 1) {
-    const tries = alike
+  if (shape !== 'scalar' || candidates.length === 1) {
+    const tries = candidates
       .map((member) => judgeValue(node, member, inner))
-      .sort((left, other) => left.length - other.length);
+      .sort((left, right) => left.length - right.length);
     const [best, second] = tries;
     if (best !== undefined && (second === undefined || best.length < second.length)) return best;
   }
@@ -188,7 +187,7 @@ function shapeOfNode(node: Node): ValueShape {
   return node.kind === 'map' || node.kind === 'list' ? node.kind : 'scalar';
 }
 
-/** The shapes of a type's values; null is omitted, since a user who writes something else does not mean it. */
+/** The shapes of a type's values. Null is omitted, since a wrong value was not meant to be null. */
 function shapesOf(type: Type): readonly ValueShape[] {
   const plain = plainType(type);
   switch (plain.kind) {
@@ -209,21 +208,21 @@ function shapesOf(type: Type): readonly ValueShape[] {
   }
 }
 
-/** What plain text other than a string becomes. */
+/** The non-string kinds that an unquoted scalar can have. */
 const unquotedKinds: ReadonlySet<Node['kind']> = new Set(['int', 'float', 'bool', 'null']);
 
-/** Quotes that are missing or too many, else the value that was probably meant. */
+/** Suggests adding or removing quotes, or the nearest enum value. */
 function helpFor(
   { node, type, steps }: SchemaFault,
   { name = '', field }: ValueContext,
 ): Help | undefined {
-  const written = textAt(node);
-  if (written.includes('${') || isSensitive(node)) return undefined;
+  const sourceText = textAt(node);
+  if (sourceText.includes('${') || isSensitive(node)) return undefined;
   const last = steps.length === 0 ? (field ?? parsePath(name)?.at(-1)) : steps.at(-1);
   const lead = typeof last === 'string' && last !== '' ? `${last}: ` : '';
-  if (unquotedKinds.has(node.kind) && written !== '') {
-    return passes({ kind: 'string', value: written }, type)
-      ? quoteValue(written, { lead, isCertain: node.kind !== 'null' })
+  if (unquotedKinds.has(node.kind) && sourceText !== '') {
+    return passes({ kind: 'string', value: sourceText }, type)
+      ? quoteValue(sourceText, { lead, isCertain: node.kind !== 'null' })
       : undefined;
   }
   if (node.kind === 'vault')
@@ -236,7 +235,7 @@ function helpFor(
   return values.kind === 'enum' ? nearestName(node.value, enumTexts(values)) : undefined;
 }
 
-/** The number or boolean that a text would be without quotes. */
+/** The number or boolean that a string would be without its quotes. */
 function literalOf(text: string): Literal | undefined {
   if (/^(?:true|false)$/.test(text)) return { kind: 'bool', value: text === 'true' };
   if (/^-?(?:0|[1-9][0-9]{0,15})$/.test(text)) return { kind: 'int', value: Number(text) };
@@ -245,7 +244,7 @@ function literalOf(text: string): Literal | undefined {
     : undefined;
 }
 
-/** What a message about a value says, and where. */
+/** The location and text of a message about a value. */
 interface Wording {
   readonly span: Span;
   readonly message: string;
@@ -262,23 +261,23 @@ function judgementOf(
     declared === undefined
       ? []
       : [{ span: declared.span, message: `${declared.what} is declared here` }];
-  const isAboutWhole = wholes.has(fault.keyword);
+  const isAboutWhole = collectionKeywords.has(fault.keyword);
   return { diagnostic: diagnostic('types/value', span, message, { related, help }), isAboutWhole };
 }
 
-/** The value; its key where nothing is written after it. */
-function placeOf({ node, key, steps }: SchemaFault, context: ValueContext): Span {
+/** The span of the value, or of its key if the value is empty. */
+function errorSpan({ node, key, steps }: SchemaFault, context: ValueContext): Span {
   const isEmpty = node.start === node.end;
   return isEmpty ? (key ?? (steps.length === 0 ? context.key : undefined) ?? node) : node;
 }
 
 function nameOf(fault: SchemaFault, context: ValueContext): string {
   const name = nameText(fault, context);
-  const shown = name === '' ? unnamed : `\`${name}\``;
-  return context.isPart === true ? `a part of ${shown}` : shown;
+  const label = name === '' ? unnamed : `\`${name}\``;
+  return context.isPart === true ? `a part of ${label}` : label;
 }
 
-/** What a message about a mismatch starts with: the name of the value, or nothing if it does not have one. */
+/** The prefix of a mismatch message: the name of the value, if it has one. */
 function leadOf(name: string): string {
   return name === unnamed ? '' : `${name}: `;
 }

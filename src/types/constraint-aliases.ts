@@ -1,25 +1,25 @@
-/** Constraints under the names that other tools have for them: what each is called here, by the values that it is about. */
+/** Maps the constraint names of other tools to ours, depending on the kind of value. */
 import type { Help } from '../diagnostics/suggestion.js';
 import { writeName } from '../syntax/advice.js';
 import type { ConstraintName, Family } from './constraints.js';
 
 type ByFamily = Readonly<Partial<Record<Family, ConstraintName>>>;
 
-const shortest: ByFamily = { text: 'minLength', list: 'minItems', map: 'minProperties' };
-const longest: ByFamily = { text: 'maxLength', list: 'maxItems', map: 'maxProperties' };
-const minimum: ByFamily = { number: 'minimum', ...shortest };
-const greatest: ByFamily = { number: 'maximum', ...longest };
+const minSize: ByFamily = { text: 'minLength', list: 'minItems', map: 'minProperties' };
+const maxSize: ByFamily = { text: 'maxLength', list: 'maxItems', map: 'maxProperties' };
+const minimum: ByFamily = { number: 'minimum', ...minSize };
+const maximum: ByFamily = { number: 'maximum', ...maxSize };
 const pattern: ByFamily = { text: 'pattern' };
 const unique: ByFamily = { list: 'uniqueItems' };
 const step: ByFamily = { number: 'multipleOf' };
 const exclusiveMinimum: ByFamily = { number: 'exclusiveMinimum' };
 const exclusiveMaximum: ByFamily = { number: 'exclusiveMaximum' };
 
-const table: readonly (readonly [words: string, meant: ByFamily])[] = [
+const table: readonly (readonly [words: string, names: ByFamily])[] = [
   ['min minimum minvalue ge gte atleast greaterorequal', minimum],
-  ['max maximum maxvalue le lte atmost lessorequal', greatest],
-  ['minlen minlength minsize mincount minitems', shortest],
-  ['maxlen maxlength maxsize maxcount maxitems', longest],
+  ['max maximum maxvalue le lte atmost lessorequal', maximum],
+  ['minlen minlength minsize mincount minitems', minSize],
+  ['maxlen maxlength maxsize maxcount maxitems', maxSize],
   ['gt above greaterthan exclusivemin exclusiveminimum minexclusive', exclusiveMinimum],
   ['lt below lessthan exclusivemax exclusivemaximum maxexclusive', exclusiveMaximum],
   ['regex regexp re match matches patterns', pattern],
@@ -28,23 +28,26 @@ const table: readonly (readonly [words: string, meant: ByFamily])[] = [
 ];
 
 const byAlias: ReadonlyMap<string, ByFamily> = new Map(
-  table.flatMap(([words, meant]) => words.split(' ').map((word) => [word, meant] as const)),
+  table.flatMap(([words, names]) => words.split(' ').map((word) => [word, names] as const)),
 );
 const enums = /^(?:enums|values|options|choices|choice|oneof|anyof|allowed|allowedvalues|in)$/;
 const counts = /^(?:length|len|size|count|range|between)$/;
 
-/** Help for an unknown key, beside a type with values of `families`; undefined where nothing is known. */
+/**
+ * Suggests a constraint for an unknown key on a type of these `families`, if the key is a known
+ * alias.
+ */
 export function aliasHelp(key: string, families: readonly Family[]): Help | undefined {
   const alias = key.toLowerCase().replace(/[_-]/g, '');
   if (enums.test(alias)) return writeName(key, 'enum');
-  const about = families.length === 0 ? (['number'] as const) : families;
+  const candidates = families.length === 0 ? (['number'] as const) : families;
   if (counts.test(alias)) {
-    const [low, high] = [minimum, greatest].map((names) => nameFor(names, about));
+    const [low, high] = [minimum, maximum].map((names) => nameFor(names, candidates));
     return low === undefined || high === undefined ? undefined : `write \`${low}\` and \`${high}\``;
   }
   const names = byAlias.get(alias);
-  const meant = names && nameFor(names, families.length === 0 ? allFamilies : families);
-  return meant && writeName(key, meant, { isCertain: families.length === 1 });
+  const constraint = names && nameFor(names, families.length === 0 ? allFamilies : families);
+  return constraint && writeName(key, constraint, { isCertain: families.length === 1 });
 }
 
 const allFamilies: readonly Family[] = ['number', 'text', 'list', 'map'];

@@ -1,12 +1,12 @@
 /**
- * Constraints on values by their names in JSON Schema: which kind of value each is about, what follows it, and
- * when one follows from others. Numbers are compared exactly, whatever their size.
+ * The constraints on values, named as in JSON Schema: which values each applies to, which argument
+ * it takes, and when other constraints imply it. Numbers of any size are compared exactly.
  */
 import { builtIns, plainType, type BuiltInName, type Constraints, type Type } from './type.js';
 
 export type ConstraintName = keyof Constraints;
 
-/** The kinds of values that constraints are about. */
+/** The kinds of values that constraints apply to. */
 export type Family = 'text' | 'number' | 'list' | 'map';
 
 interface ConstraintEntry {
@@ -34,12 +34,12 @@ const constraintTable: Readonly<Record<ConstraintName, ConstraintEntry>> = {
 /** The names of all constraints. */
 export const constraintNames = Object.keys(constraintTable) as readonly ConstraintName[];
 
-/** What a constraint is about, and what is written after it; undefined for a name that is not one. */
+/** Returns the family and argument of a constraint, or undefined for an unknown name. */
 export function constraintEntry(name: string): ConstraintEntry | undefined {
   return Object.hasOwn(constraintTable, name) ? constraintTable[name as ConstraintName] : undefined;
 }
 
-/** How messages call the values of a family. */
+/** The name of each family in messages. */
 export const familyPhrase: Readonly<Record<Family, string>> = {
   text: 'strings',
   number: 'numbers',
@@ -84,7 +84,7 @@ function familyOfBuiltIn(name: BuiltInName): readonly Family[] {
   return root === 'number' ? ['number'] : [];
 }
 
-/** What holds for all values of a type by itself. */
+/** The constraints that a type implies without declaring them. */
 export function intrinsic(type: Type): Constraints {
   if (type.kind === 'built-in' && type.name === 'integer') return { multipleOf: 1 };
   if (type.kind === 'built-in' && type.name === 'port')
@@ -97,56 +97,56 @@ export function intrinsic(type: Type): Constraints {
   return {};
 }
 
-/** True if every value that fulfils `given` fulfils the constraint `name` of `wanted`. `enum` is not checked here. */
+/** Whether `constraints` imply the constraint `name` of `target`. `enum` is not checked here. */
 export function implies(
   constraints: Constraints,
   name: ConstraintName,
-  wanted: Constraints,
+  target: Constraints,
 ): boolean {
   switch (constraintTable[name].takes) {
     case 'values':
       return false;
     case 'pattern':
-      return constraints.pattern === wanted.pattern;
+      return constraints.pattern === target.pattern;
     case 'flag':
-      return wanted.uniqueItems === false || constraints.uniqueItems === true;
+      return target.uniqueItems === false || constraints.uniqueItems === true;
     case 'count':
       return impliesCount(
         constraints[name] as number | undefined,
-        wanted[name] as number | undefined,
+        target[name] as number | undefined,
         name.startsWith('min'),
       );
     case 'number':
-      return impliesNumber(constraints, name, wanted[name] as Limit | undefined);
+      return impliesNumber(constraints, name, target[name] as Limit | undefined);
   }
 }
 
 function impliesCount(
   limit: number | undefined,
-  wanted: number | undefined,
-  isLeast: boolean,
+  target: number | undefined,
+  isMinimum: boolean,
 ): boolean {
-  return isLeast ? (wanted ?? 0) <= (limit ?? 0) : (wanted ?? Infinity) >= (limit ?? Infinity);
+  return isMinimum ? (target ?? 0) <= (limit ?? 0) : (target ?? Infinity) >= (limit ?? Infinity);
 }
 
 function impliesNumber(
   constraints: Constraints,
   name: ConstraintName,
-  wanted: Limit | undefined,
+  target: Limit | undefined,
 ): boolean {
-  if (wanted === undefined) return true;
+  if (target === undefined) return true;
   if (name === 'multipleOf')
-    return constraints.multipleOf !== undefined && isMultiple(constraints.multipleOf, wanted);
+    return constraints.multipleOf !== undefined && isMultiple(constraints.multipleOf, target);
   if (name === 'minimum' || name === 'exclusiveMinimum')
     return impliesBound(
       { closed: constraints.minimum, open: constraints.exclusiveMinimum },
-      wanted,
+      target,
       name !== 'minimum',
       (a, b) => a > b,
     );
   return impliesBound(
     { closed: constraints.maximum, open: constraints.exclusiveMaximum },
-    wanted,
+    target,
     name !== 'maximum',
     (a, b) => a < b,
   );
@@ -154,24 +154,28 @@ function impliesNumber(
 
 type Limit = number | bigint;
 
-/** Bounds on one side: values may be equal to the closed one. */
+/** The inclusive (`closed`) and exclusive (`open`) bounds on one side. */
 interface Bounds {
   readonly closed: Limit | undefined;
   readonly open: Limit | undefined;
 }
 
-/** Whether `bounds` keep values within `wanted`, which is open if `isOpen`; `beyond` says that a value is stricter. */
+/** Whether the bounds are at least as strict as `target`, which is exclusive if `isOpen`. */
 function impliesBound(
   { closed, open }: Bounds,
-  wanted: Limit,
+  target: Limit,
   isOpen: boolean,
-  beyond: (a: Limit, b: Limit) => boolean,
+  isStricter: (a: Limit, b: Limit) => boolean,
 ): boolean {
-  if (open !== undefined && !beyond(wanted, open)) return true;
-  return closed !== undefined && (beyond(closed, wanted) || (!isOpen && !beyond(wanted, closed)));
+  if (open !== undefined && !isStricter(target, open)) return true;
+  return (
+    closed !== undefined && (isStricter(closed, target) || (!isOpen && !isStricter(target, closed)))
+  );
 }
 
-/** True if `value` is a whole multiple of `step`; decimals are taken as they are written. */
+/**
+ * Whether `value` is a multiple of `step`. Uses decimal arithmetic, so 0.3 is a multiple of 0.1.
+ */
 export function isMultiple(value: Limit, step: Limit): boolean {
   const [dividend, divisor] = [decimal(value), decimal(step)];
   const scale = Math.max(dividend.scale, divisor.scale);
@@ -182,7 +186,7 @@ export function isMultiple(value: Limit, step: Limit): boolean {
   );
 }
 
-/** A number as an integer and how many of its digits are decimals. */
+/** Splits a number into its digits and the count of decimal places. */
 function decimal(value: Limit): { readonly digits: bigint; readonly scale: number } {
   if (typeof value === 'bigint') return { digits: value, scale: 0 };
   const [mantissa = '0', exponent = '0'] = value.toExponential().split('e');
@@ -192,7 +196,7 @@ function decimal(value: Limit): { readonly digits: bigint; readonly scale: numbe
   return scale >= 0 ? { digits, scale } : { digits: digits * 10n ** BigInt(-scale), scale: 0 };
 }
 
-/** The first two bounds of `constraints` that no value lies between, e.g. `minimum` and `maximum`. */
+/** Finds the first pair of bounds that no value can satisfy, e.g. `minimum` above `maximum`. */
 export function contradiction(
   constraints: Constraints,
 ): readonly [ConstraintName, ConstraintName] | undefined {

@@ -1,6 +1,6 @@
 /**
- * Types as JSON data, exact both ways: how they are kept beside values. Places are not part of it. Reading accepts
- * whatever JSON it is given, and answers nothing for data that are not a type.
+ * Converts types to and from JSON, for storing them next to values. Only spans are lost. Reading
+ * accepts any JSON, and returns undefined if it does not describe a type.
  */
 import { memo } from '../text/memo.js';
 import { constraintEntry, type ConstraintName } from './constraints.js';
@@ -16,7 +16,9 @@ import {
   type Type,
 } from './type.js';
 
-/** The JSON form of a type: a built-in type is its name, anything else an object with one telling key. */
+/**
+ * The JSON form of a type: the name of a built-in type, or an object whose key identifies its kind.
+ */
 export type TypeData =
   | string
   | { readonly list: TypeData }
@@ -53,10 +55,10 @@ export function typeToData(type: Type): TypeData {
       return { map: typeToData(type.value) };
     case 'object':
       return {
-        fields: type.fields.map(({ name, required, type: of, sensitive }) => ({
+        fields: type.fields.map(({ name, required, type: fieldType, sensitive }) => ({
           name,
           required,
-          type: typeToData(of),
+          type: typeToData(fieldType),
           ...(sensitive && { sensitive }),
         })),
       };
@@ -85,42 +87,50 @@ export function typeToData(type: Type): TypeData {
   }
 }
 
-/** The type that was kept; undefined for data that are not a type. */
+/** Parses a stored type; returns undefined if the data is not a type. */
 export function typeFromData(data: unknown, depth = 0): Type | undefined {
   if (depth > maxDepth) return undefined;
   if (data === 'unknown') return unknownType;
   if (typeof data === 'string') return isBuiltIn(data) ? builtIn(data) : undefined;
   if (!isRecord(data)) return undefined;
   const read = (inner: unknown): Type | undefined => typeFromData(inner, depth + 1);
-  if ('list' in data) return whole(read(data.list), (item) => ({ kind: 'list', item }));
-  if ('map' in data) return whole(read(data.map), (value) => ({ kind: 'map', value }));
+  if ('list' in data) return mapDefined(read(data.list), (item) => ({ kind: 'list', item }));
+  if ('map' in data) return mapDefined(read(data.map), (value) => ({ kind: 'map', value }));
   if ('fields' in data)
-    return whole(
-      each(data.fields, (field) => fieldFromData(field, read)),
+    return mapDefined(
+      readArray(data.fields, (field) => fieldFromData(field, read)),
       (fields) => ({ kind: 'object', fields }),
     );
   if ('union' in data)
-    return whole(each(data.union, read), (members) =>
+    return mapDefined(readArray(data.union, read), (members) =>
       members.length < 2 ? undefined : unionOf(members),
     );
   if ('enum' in data)
-    return whole(each(data.enum, literalFromData), (values) => ({ kind: 'enum', values }));
+    return mapDefined(readArray(data.enum, literalFromData), (values) => ({
+      kind: 'enum',
+      values,
+    }));
   if ('refines' in data)
-    return whole(read(data.refines), (base) =>
-      whole(constraintsFromData(data.constraints), (constraints) => ({
+    return mapDefined(read(data.refines), (base) =>
+      mapDefined(constraintsFromData(data.constraints), (constraints) => ({
         kind: 'refined',
         base,
         constraints,
       })),
     );
-  const { named: name, shown = name, type } = data;
-  if (typeof name !== 'string' || typeof shown !== 'string') return undefined;
-  return whole(read(type), (of) => ({ kind: 'named', name, shown, type: of }));
+  const { named: name, shown: displayName = name, type } = data;
+  if (typeof name !== 'string' || typeof displayName !== 'string') return undefined;
+  return mapDefined(read(type), (definition) => ({
+    kind: 'named',
+    name,
+    shown: displayName,
+    type: definition,
+  }));
 }
 
 const keys = new WeakMap<Type, string>();
 
-/** A text that two types share if and only if they are one: order, places and how names are shown do not count. */
+/** A key that is equal exactly for equal types. Ignores order, spans and display names. */
 export function typeKey(type: Type): string {
   return memo(keys, type, () => makeKey(type));
 }
@@ -135,8 +145,8 @@ function makeKey(type: Type): string {
     case 'object':
       return `{${type.fields
         .map(
-          ({ name, required, type: of, sensitive }) =>
-            `${JSON.stringify(name)}${required ? '' : '?'}${sensitive ? '!' : ''}:${typeKey(of)}`,
+          ({ name, required, type: fieldType, sensitive }) =>
+            `${JSON.stringify(name)}${required ? '' : '?'}${sensitive ? '!' : ''}:${typeKey(fieldType)}`,
         )
         .sort()
         .join()}}`;
@@ -178,7 +188,7 @@ function literalFromData(data: unknown): Literal | undefined {
     case 'string':
       return { kind, value: text };
     case 'int':
-      return whole(integerFrom(text), (value) => ({ kind, value }));
+      return mapDefined(integerFrom(text), (value) => ({ kind, value }));
     case 'float':
       return Number.isFinite(Number(text)) ? { kind, value: Number(text) } : undefined;
     case 'bool':
@@ -215,7 +225,7 @@ function constraintsFromData(data: unknown): Constraints | undefined {
 function constraintFromData(name: string, value: unknown): Constraints[ConstraintName] {
   switch (constraintEntry(name)?.takes) {
     case 'pattern':
-      return typeof value === 'string' && isKept(value) ? value : undefined;
+      return typeof value === 'string' && isWellFormed(value) ? value : undefined;
     case 'count':
       return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0
         ? value
@@ -226,14 +236,14 @@ function constraintFromData(name: string, value: unknown): Constraints[Constrain
     case 'flag':
       return typeof value === 'boolean' ? value : undefined;
     case 'values':
-      return each(value, literalFromData);
+      return readArray(value, literalFromData);
     case undefined:
       return undefined;
   }
 }
 
-/** True for a well-formed pattern: earlier versions kept some that are not supported any more. */
-function isKept(pattern: string): boolean {
+/** Accepts any well-formed pattern: earlier versions stored some that are no longer supported. */
+function isWellFormed(pattern: string): boolean {
   const fault = patternFault(pattern);
   return fault === undefined || fault.isRefusal;
 }
@@ -246,16 +256,20 @@ function fieldFromData(
   const { name, required, type, sensitive = false } = data;
   if (typeof name !== 'string' || typeof required !== 'boolean' || typeof sensitive !== 'boolean')
     return undefined;
-  return whole(read(type), (of) => ({ name, required, type: of, ...(sensitive && { sensitive }) }));
+  return mapDefined(read(type), (fieldType) => ({
+    name,
+    required,
+    type: fieldType,
+    ...(sensitive && { sensitive }),
+  }));
 }
 
-/** `make` of what is there. */
-function whole<T, R>(value: T | undefined, make: (value: T) => R): R | undefined {
+function mapDefined<T, R>(value: T | undefined, make: (value: T) => R): R | undefined {
   return value === undefined ? undefined : make(value);
 }
 
-/** Every item read; undefined if one cannot be. */
-function each<T>(data: unknown, read: (item: unknown) => T | undefined): T[] | undefined {
+/** Reads every item of an array; returns undefined if any is invalid. */
+function readArray<T>(data: unknown, read: (item: unknown) => T | undefined): T[] | undefined {
   if (!Array.isArray(data)) return undefined;
   const items = (data as readonly unknown[]).map(read);
   return items.every((item) => item !== undefined) ? items : undefined;

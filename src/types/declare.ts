@@ -1,6 +1,6 @@
 /**
- * The definitions below `types`: each name to its type, in whatever order they name each other. A cycle is reported once,
- * spelled out; the types in it, and those that could not be read, hold the unknown type where they failed.
+ * Resolves the definitions under `types`, which may refer to each other in any order. A cycle is
+ * reported once, with all its names. Cyclic and invalid parts of a type become the unknown type.
  */
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
 import type { Entry } from '../syntax/node.js';
@@ -26,7 +26,9 @@ interface Declaring {
 const maxDepth = 100;
 const maxSize = 10_000;
 
-/** The types that `entries` define; where a name is there twice, the first counts. `outer` knows those of upstreams. */
+/**
+ * Declares the types in `entries`; the first of duplicate names counts. `outer` has upstream types.
+ */
 export function declareTypes(
   entries: readonly Entry[],
   outer: TypeScope = noTypes,
@@ -58,7 +60,7 @@ function find(declaring: Declaring, name: string): Type | undefined {
   if (entry === undefined) return outer.find(name);
   const cached = types.get(name);
   if (cached !== undefined) return cached;
-  if (open.includes(name)) return cycle(declaring, name);
+  if (open.includes(name)) return reportCycle(declaring, name);
   if (isBuiltIn(name) || name === 'list' || name === 'map') {
     declaring.diagnostics.push(
       diagnostic('types/reserved-name', entry, `\`${name}\` is a built-in type`, {
@@ -78,7 +80,7 @@ function find(declaring: Declaring, name: string): Type | undefined {
 
 function read(declaring: Declaring, name: string, entry: Entry): Type {
   const scope: TypeScope = {
-    find: (other) => find(declaring, other),
+    find: (typeName) => find(declaring, typeName),
     names: declaring.names,
   };
   const { value, diagnostics } = parseType(entry.value, scope);
@@ -105,12 +107,12 @@ function tooLarge({ diagnostics }: Declaring, entry: Entry, problem: string): Ty
   return unknownType;
 }
 
-/** Reported where the cycle closes: at the innermost type's own name. */
-function cycle({ open, entries, diagnostics }: Declaring, name: string): Type {
+/** Reports a cycle at the definition of its first type. */
+function reportCycle({ open, entries, diagnostics }: Declaring, name: string): Type {
   const names = open.slice(open.indexOf(name));
   const [firstEntry] = names.flatMap((name) => entries.get(name) ?? []);
   if (firstEntry !== undefined) {
-    const path = [...names, name].map((each) => `\`${each}\``).join(' → ');
+    const path = [...names, name].map((typeName) => `\`${typeName}\``).join(' → ');
     const [, ...otherEntries] = names.flatMap((name) => entries.get(name) ?? []);
     diagnostics.push(
       diagnostic(
@@ -134,7 +136,9 @@ function cycle({ open, entries, diagnostics }: Declaring, name: string): Type {
 
 const measured = new WeakMap<Type, { readonly size: number; readonly depth: number }>();
 
-/** Of how many types a type is made, each counted as often as it is used, and how deep they are nested. */
+/**
+ * Returns the nesting depth of a type and the number of its parts, counting each use separately.
+ */
 function measure(type: Type): { readonly size: number; readonly depth: number } {
   let cached = measured.get(type);
   if (cached === undefined) {
@@ -170,7 +174,7 @@ function partsOf(type: Type): readonly Type[] {
   }
 }
 
-/** The type as an inventory sees it that reaches it through `upstream`: `VpcId` is shown as `network.VpcId`. */
+/** Qualifies the display names in a type with `upstream`: `VpcId` becomes `network.VpcId`. */
 export function throughUpstream(type: Type, upstream: string): Type {
   const inner = (part: Type): Type => throughUpstream(part, upstream);
   switch (type.kind) {

@@ -1,6 +1,7 @@
 /**
- * The definitions below `variables`: paths of merged variables, each with its type. Never fails: a path that cannot be
- * read, or that says what another one excludes, is reported and omitted.
+ * Parses the `variables` section, which declares types for paths of merged variables. Never fails:
+ * an invalid path is reported and omitted, and a path that contradicts another declaration is
+ * reported.
  */
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
 import { anyOf, nearestName, writeName } from '../syntax/advice.js';
@@ -18,7 +19,7 @@ import { builtIn, typeText, type Type } from './type.js';
 export interface DeclaredVariable {
   /** The keys of the path, the variable itself first. */
   readonly keys: readonly [string, ...string[]];
-  /** The path as messages write it. */
+  /** The path, formatted for messages. */
   readonly name: string;
   readonly type: Type;
   /** True if every host must have it. */
@@ -27,17 +28,17 @@ export interface DeclaredVariable {
   readonly span: Span;
 }
 
-/** Everything that `variables` says. */
+/** The parsed `variables` section. */
 export interface DeclaredVariables {
   readonly variables: readonly DeclaredVariable[];
-  /** The key `*` where it says that no other variables may be set. */
+  /** The span of `"*": false`, which forbids undeclared variables. */
   readonly closedBy: Span | undefined;
 }
 
 /** The keys of a declaration that are not part of its type. */
 const extraKeys = ['required'];
 
-/** What `entries` declare, in written order. A path that is there twice counts once, the first time. */
+/** Parses the declarations in source order. If a path is declared twice, the first counts. */
 export function parseVariables(
   entries: readonly Entry[],
   scope: TypeScope,
@@ -78,7 +79,7 @@ export function parseVariables(
   return { value: { variables: [...variables.values()], closedBy }, diagnostics };
 }
 
-/** How to write `key`, which is not a path. */
+/** Suggests how to write an invalid path. */
 function pathHelp(key: string): string {
   return /\s/.test(key)
     ? `write \`${pathText([key])}\`, with the outer quotes, for a name with spaces`
@@ -120,7 +121,10 @@ function parseVariable(
   };
 }
 
-/** A map declares a refinement; one that only says more of a variable leaves its type open; any other is an object type. */
+/**
+ * Parses a map declaration. It is a refinement if it has `type` or `enum`, allows any value if it
+ * has only `required` or `description`, and is otherwise an object type.
+ */
 function typeOf(map: MapNode, entry: Entry, scope: TypeScope): Outcome<Type> {
   if (isRefinement(map) || lacksType(map, scope)) return parseDeclaredType(map, scope, extraKeys);
   if (!map.entries.some(isAboutType)) return parseType(map, scope);
@@ -141,7 +145,10 @@ function typeOf(map: MapNode, entry: Entry, scope: TypeScope): Outcome<Type> {
   };
 }
 
-/** True for what only a refinement can mean: `required: true`, `minimum: 1`. A field would have a type there. */
+/**
+ * Whether an entry cannot be a field because its value is not a type: `required: true`,
+ * `minimum: 1`.
+ */
 function isAboutType({ key, value }: Entry): boolean {
   return (
     (extraKeys.includes(key) || constraintEntry(key) !== undefined) &&
@@ -173,7 +180,7 @@ function isRequired(map: MapNode, diagnostics: Diagnostic[]): boolean {
   return false;
 }
 
-/** A path below another one must lead to something that the other one's type has. */
+/** Reports a path that does not exist in the type of its nearest declared ancestor. */
 function excludedBy(
   { keys, span, name }: DeclaredVariable,
   variables: ReadonlyMap<string, DeclaredVariable>,

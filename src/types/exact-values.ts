@@ -1,15 +1,15 @@
-/** Values as they are compared exactly: `1`, `1.0` and `"1"` all differ, and integers have all their digits. */
+/** Compares values exactly: `1`, `1.0` and `"1"` all differ, and integers keep all their digits. */
 import type { ListNode, Node } from '../syntax/node.js';
 import { memo } from '../text/memo.js';
 import type { Literal } from './type.js';
 
-/** The index of the first item that is in the list before, if there is one. */
+/** The index of the first item that repeats an earlier one, if any. */
 export function repeatedItem({ items }: ListNode): number | undefined {
-  const seen = new Set<string>();
+  const keys = new Set<string>();
   for (const [index, item] of items.entries()) {
     const key = valueKey(item);
-    if (seen.has(key)) return index;
-    seen.add(key);
+    if (keys.has(key)) return index;
+    keys.add(key);
   }
   return undefined;
 }
@@ -39,7 +39,7 @@ function valueKey(node: Node): string {
 
 const indexed = new WeakMap<readonly Literal[], ReadonlySet<string>>();
 
-/** True if the node is one of these very scalars; literal text below `!unsafe` is a string. */
+/** Whether the node equals one of the literals. An `!unsafe` value counts as a string. */
 export function isAmong(node: Node, literals: readonly Literal[]): boolean {
   const keys = memo(indexed, literals, () => new Set(literals.map(scalarKey)));
   return keys.has(valueKey(node));
@@ -51,7 +51,7 @@ function scalarKey(literal: Literal): string {
     : `${literal.kind} ${JSON.stringify(String(literal.value))}`;
 }
 
-/** The number that a node is; NaN for anything else. */
+/** The numeric value of a node, or NaN if it is not a number. */
 export function numberOf(node: Node): number | bigint {
   return node.kind === 'int' || node.kind === 'float' ? node.value : NaN;
 }

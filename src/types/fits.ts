@@ -1,7 +1,8 @@
 /**
- * Assignability: A fits B if every value of A is one of B (format reference, section 8). Reflexive and transitive, and
- * sound: a literal that passes A passes B where A fits B. User types are nominal, so a value of a plain type fits a
- * named or refined one only where all its values are known (an enum) and pass. The unknown type fits both ways.
+ * Assignability: A fits B if every value of A is a value of B (format reference, section 8). The
+ * relation is reflexive, transitive and sound: if A fits B, a literal that passes A also passes B.
+ * User types are nominal, so a plain type fits a named one only if its values can be listed (as in
+ * an enum) and all of them pass. The unknown type fits in both directions.
  */
 import {
   ancestry,
@@ -22,7 +23,7 @@ import {
   type Type,
 } from './type.js';
 
-/** True if every value of `from` may be where `to` is expected. */
+/** Whether every value of `from` can be used where `to` is expected. */
 export function fits(from: Type, to: Type): boolean {
   if (from === to || from.kind === 'unknown-type' || to.kind === 'unknown-type' || isAny(to))
     return true;
@@ -35,12 +36,12 @@ export function fits(from: Type, to: Type): boolean {
   );
 }
 
-/** True if both are one type: the same names, fields and constraints, in whatever order. */
+/** Whether two types have the same names, fields and constraints, in any order. */
 export function sameType(left: Type, right: Type): boolean {
   return left === right || typeKey(left) === typeKey(right);
 }
 
-/** Checks `from`, which is not a union, by what `to` is. */
+/** Applies the rule for the kind of `to`. `from` is not a union. */
 function fitsTarget(from: Type, to: Type): boolean {
   switch (to.kind) {
     case 'union':
@@ -70,7 +71,7 @@ function fitsTarget(from: Type, to: Type): boolean {
   }
 }
 
-/** What is known of all values of a named or refined type is known of its base. */
+/** A named or refined type fits wherever its base type does. */
 function fitsByBase(from: Type, to: Type): boolean {
   return (
     (from.kind === 'named' && fits(from.type, to)) ||
@@ -78,22 +79,22 @@ function fitsByBase(from: Type, to: Type): boolean {
   );
 }
 
-/** Objects have no other fields than their own: what `from` may have, `to` must know. */
+/** Object types are closed, so `to` must declare every field of `from`. */
 function fitsObject(from: ObjectType, to: ObjectType): boolean {
   const sourceFields = new Map(from.fields.map((field) => [field.name, field]));
-  const taken = new Map(to.fields.map((field) => [field.name, field]));
+  const targetFields = new Map(to.fields.map((field) => [field.name, field]));
   return (
     to.fields.every(
       (field) => !field.required || sourceFields.get(field.name)?.required === true,
     ) &&
     from.fields.every((field) => {
-      const target = taken.get(field.name);
+      const target = targetFields.get(field.name);
       return target !== undefined && fits(field.type, target.type);
     })
   );
 }
 
-/** All values of a type, where they are few and known. */
+/** All values of a type, if they can be listed. */
 function valuesOf(type: Type): readonly Literal[] | undefined {
   if (type.kind === 'enum') return type.values;
   if (type.kind === 'refined') return type.constraints.enum;
@@ -107,23 +108,25 @@ function valuesOf(type: Type): readonly Literal[] | undefined {
     : undefined;
 }
 
-/** True if all values of `from` fulfil the constraint `name` of `wanted`, also those that it is not about. */
-function fulfils(from: Type, name: ConstraintName, wanted: Constraints): boolean {
+/**
+ * Whether all values of `from` satisfy the constraint `name` of `target`, or are exempt from it.
+ */
+function fulfils(from: Type, name: ConstraintName, target: Constraints): boolean {
   if (from.kind === 'unknown-type') return true;
-  if (from.kind === 'union') return from.members.every((member) => fulfils(member, name, wanted));
+  if (from.kind === 'union') return from.members.every((member) => fulfils(member, name, target));
   const values = valuesOf(from);
   if (values !== undefined)
     return values.every((value) =>
       passes(value, {
         kind: 'refined',
         base: builtIn('any'),
-        constraints: { [name]: wanted[name] },
+        constraints: { [name]: target[name] },
       }),
     );
-  if (from.kind === 'named') return fulfils(from.type, name, wanted);
+  if (from.kind === 'named') return fulfils(from.type, name, target);
   if (from.kind === 'refined')
-    return implies(from.constraints, name, wanted) || fulfils(from.base, name, wanted);
+    return implies(from.constraints, name, target) || fulfils(from.base, name, target);
   const family = constraintEntry(name)?.family;
   if (family !== undefined && !isAny(from) && !familiesOf(from).includes(family)) return true;
-  return implies(intrinsic(from), name, wanted);
+  return implies(intrinsic(from), name, target);
 }

@@ -1,6 +1,6 @@
 /**
- * What text a refined string type accepts, and how messages call it. One table; each judgement is about the whole
- * text, looks nothing up, and takes time in proportion to the text.
+ * The built-in string formats and their descriptions in messages. Each check matches the whole
+ * string, does no I/O, and takes linear time.
  */
 import { nanosecondsOf } from '../text/duration.js';
 import type { BuiltInName } from './type.js';
@@ -113,7 +113,9 @@ function isHostname(text: string): boolean {
   return text.length <= 253 && dnsName.test(text) && !/\.[0-9]+$/.test(text);
 }
 
-/** Any scheme that has `//`; no blanks, no control characters; a host unless it is a file. */
+/**
+ * Requires `scheme://`, and a host except for `file:`. Rejects whitespace and control characters.
+ */
 function isUrl(text: string): boolean {
   if (!/^[A-Za-z][A-Za-z0-9+.-]*:\/\/[^\s\p{Cc}]+$/u.test(text) || !URL.canParse(text))
     return false;
@@ -121,7 +123,7 @@ function isUrl(text: string): boolean {
   return host !== '' || protocol === 'file:';
 }
 
-/** Absolute, relative or from `~`, of a file or a folder; no URL. */
+/** Accepts a file or folder path that is absolute, relative or starts with `~`, but not a URL. */
 function isPath(text: string): boolean {
   return (
     text !== '' &&

@@ -1,15 +1,19 @@
 /**
- * The type of a value that is written without one. Scalars have the type of their kind, never a refined one. Items of a
- * list and values of a map must have one type (an integer is a number, too); an empty collection says nothing.
+ * Infers the type of a value that has no declared type. Scalars get their basic type, never a
+ * refined one. The items of a list or values of a map must share a type (integers also count as
+ * numbers). Nothing can be inferred from an empty collection.
  */
 import type { Node } from '../syntax/node.js';
 import { fits } from './fits.js';
 import { builtIn, typeText, type Type } from './type.js';
 
-/** The type, or why it must be written: a phrase such as "an empty list says nothing of its items". */
+/** The type, or a phrase that explains why it cannot be inferred. */
 export type Inferred = { readonly type: Type } | { readonly failure: string };
 
-/** The type of `node`. `typeOfReference` is asked first for every value; it answers for those that are references. */
+/**
+ * Infers the type of `node`. `typeOfReference` supplies the types of values that came from
+ * references.
+ */
 export function inferType(node: Node, typeOfReference: (node: Node) => Type | undefined): Inferred {
   const referenceType = typeOfReference(node);
   if (referenceType !== undefined) return { type: referenceType };
@@ -45,7 +49,7 @@ export function inferType(node: Node, typeOfReference: (node: Node) => Type | un
   }
 }
 
-/** The one type of some values: that which all others fit. */
+/** Finds the type among those of `nodes` that all the others fit. */
 function inferCommon(
   nodes: readonly Node[],
   collection: string,

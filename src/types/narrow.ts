@@ -1,4 +1,4 @@
-/** From the type of a value to the type of a part of it: `.field`, `["key"]`, `[0]`. */
+/** Finds the type of a part of a value: `.field`, `["key"]` or `[0]`. */
 import type { Help } from '../diagnostics/suggestion.js';
 import { asStep, unknownNameHelp } from '../syntax/advice.js';
 import {
@@ -16,7 +16,7 @@ export type TypeStep =
   | { readonly kind: 'field' | 'key'; readonly name: string }
   | { readonly kind: 'index'; readonly index: number };
 
-/** The type of the part; or why there is none, as a sentence about the type, with what to do. */
+/** The type of the part, or an error message with help if the type has no such part. */
 export type Narrowed =
   { readonly type: Type } | { readonly fault: string; readonly help?: Help | undefined };
 

@@ -1,4 +1,6 @@
-/** The constraints beside `type` and `enum`: each known, about values of the type, and leaving some. */
+/**
+ * Parses the constraints next to `type` and `enum`. They must be known, applicable and satisfiable.
+ */
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
 import type { Help } from '../diagnostics/suggestion.js';
 import { unknownNameHelp } from '../syntax/advice.js';
@@ -24,7 +26,7 @@ import {
   type Type,
 } from './type.js';
 
-/** `base` with the constraints that `map` holds; an enum does not have a base. */
+/** Refines `base` with the constraints in `map`. `base` is undefined if there is no `type`. */
 export function parseRefinement(
   map: MapNode,
   base: Type | undefined,
@@ -33,8 +35,8 @@ export function parseRefinement(
   const diagnostics: Diagnostic[] = [];
   const values = parseEnum(findEntry(map, 'enum'), base, diagnostics);
   const withoutValues = findEntry(map, 'enum') === undefined ? builtIn('any') : unknownType;
-  const of: Type = base ?? (values === undefined ? withoutValues : { kind: 'enum', values });
-  const constraints = parseConstraints(map, of, extraKeys, diagnostics);
+  const baseType: Type = base ?? (values === undefined ? withoutValues : { kind: 'enum', values });
+  const constraints = parseConstraints(map, baseType, extraKeys, diagnostics);
   const allConstraints: Constraints =
     base === undefined || values === undefined ? constraints : { enum: values, ...constraints };
   const clash = contradiction(constraints);
@@ -50,21 +52,21 @@ export function parseRefinement(
         ),
       );
   }
-  const isBare = Object.keys(allConstraints).length === 0 || of.kind === 'unknown-type';
+  const isBare = Object.keys(allConstraints).length === 0 || baseType.kind === 'unknown-type';
   return {
-    value: isBare ? of : { kind: 'refined', base: of, constraints: allConstraints },
+    value: isBare ? baseType : { kind: 'refined', base: baseType, constraints: allConstraints },
     diagnostics,
   };
 }
 
 function parseConstraints(
   map: MapNode,
-  of: Type,
+  baseType: Type,
   extraKeys: readonly string[],
   diagnostics: Diagnostic[],
 ): Constraints {
   const constraints: Record<string, unknown> = {};
-  const families = familiesOf(of);
+  const families = familiesOf(baseType);
   for (const entry of map.entries) {
     const { key, value } = entry;
     if (key === 'type' || key === 'enum' || extraKeys.includes(key)) continue;
@@ -74,7 +76,7 @@ function parseConstraints(
           diagnostic(
             'types/constraint',
             value,
-            `\`description\` : expected a string, got ${describeNode(value)}`,
+            `\`description\`: expected a string, got ${describeNode(value)}`,
           ),
         );
       continue;
@@ -88,14 +90,14 @@ function parseConstraints(
       );
     } else if (
       constraint.family !== undefined &&
-      of.kind !== 'unknown-type' &&
+      baseType.kind !== 'unknown-type' &&
       !families.includes(constraint.family)
     ) {
       diagnostics.push(
         diagnostic(
           'types/constraint',
           entry,
-          `\`${key}\` applies only to ${familyPhrase[constraint.family]}, not to \`${typeText(of)}\``,
+          `\`${key}\` applies only to ${familyPhrase[constraint.family]}, not to \`${typeText(baseType)}\``,
           { help: 'remove it, or use another type' },
         ),
       );
@@ -171,7 +173,9 @@ function wrongPattern(node: Node, { fault, isRefusal }: PatternFault): Diagnosti
       });
 }
 
-/** The values of `enum`, which are scalars, all different, and of the base. Undefined where that could not be read. */
+/**
+ * Parses `enum`: distinct scalars of the base type. Returns undefined if it is missing or invalid.
+ */
 function parseEnum(
   entry: Entry | undefined,
   base: Type | undefined,
@@ -180,12 +184,12 @@ function parseEnum(
   if (entry === undefined) return undefined;
   const { value: list } = entry;
   if (list.kind !== 'list' || list.items.length === 0) {
-    const is = list.kind === 'list' ? 'an empty list' : describeNode(list);
+    const actual = list.kind === 'list' ? 'an empty list' : describeNode(list);
     diagnostics.push(
       diagnostic(
         'types/constraint',
         list.start === list.end ? entry : list,
-        `\`enum\`: expected a list of values, got ${is}`,
+        `\`enum\`: expected a list of values, got ${actual}`,
         { help: 'write `enum: [dev, prod]`' },
       ),
     );

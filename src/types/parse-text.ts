@@ -1,6 +1,6 @@
 /**
- * Types written as text: `list<ip>`, `string | null`, `network.VpcId`, `list<(ip | hostname)>`. Never fails: what
- * cannot be read is reported with its place in the text, and becomes the unknown type.
+ * Parses type expressions: `list<ip>`, `string | null`, `network.VpcId`, `list<(ip | hostname)>`.
+ * Never fails: an invalid part is reported with its offsets and becomes the unknown type.
  */
 import type { Help } from '../diagnostics/suggestion.js';
 import { anyOf, asWord, suggestName, unknownNameHelp, writeText } from '../syntax/advice.js';
@@ -8,9 +8,9 @@ import type { Code } from '../diagnostics/codes.js';
 import { memo } from '../text/memo.js';
 import { builtIn, builtIns, isBuiltIn, unionOf, unknownType, type Type } from './type.js';
 
-/** The user types that a text may name. */
+/** The user types that an expression may refer to. */
 export interface TypeScope {
-  /** The type called `VpcId` or `network.VpcId`: the unknown type if it failed, undefined if there is none. */
+  /** Looks up `VpcId` or `network.VpcId`. An invalid definition gives the unknown type. */
   find(name: string): Type | undefined;
   /** Every name that `find` knows, for suggestions; the same list each time. */
   names(): readonly string[];
@@ -21,7 +21,7 @@ const noNames: readonly string[] = [];
 /** A scope without user types. */
 export const noTypes: TypeScope = { find: () => undefined, names: () => noNames };
 
-/** What is wrong, and where in the text. */
+/** An error, with its offsets in the expression. */
 export interface TextFault {
   readonly code: Extract<Code, 'types/syntax' | 'types/unknown-type'>;
   readonly start: number;
@@ -52,7 +52,7 @@ interface Parser {
 const maxDepth = 50;
 const tokenPattern = /[\p{L}\p{N}_](?:[\p{L}\p{N}_-]|\.(?=[\p{L}\p{N}_]))*|"[^"]*"|'[^']*'|\S/gu;
 
-/** Names that people know from elsewhere. */
+/** Type names from other languages, for suggestions. */
 const aliases: ReadonlyMap<string, string> = new Map([
   ['int', 'integer'],
   ['str', 'string'],
@@ -67,7 +67,7 @@ const aliases: ReadonlyMap<string, string> = new Map([
   ['uri', 'url'],
 ]);
 
-/** The type that `text` means. */
+/** Parses a type expression. */
 export function parseTypeText(text: string, scope: TypeScope): ParsedType {
   const tokens = Array.from(text.matchAll(tokenPattern), (match) => ({
     text: match[0],
@@ -120,7 +120,7 @@ function parseGeneric(parser: Parser, name: TypeToken, opening: TypeToken): Type
   });
 }
 
-/** What is between an opening bracket, which is next, and `closing`. */
+/** Parses the type between the opening bracket at the current position and `closing`. */
 function parseInside(parser: Parser, opening: TypeToken, closing: string): Type {
   parser.at++;
   if (++parser.depth > maxDepth)
@@ -151,12 +151,12 @@ function named(parser: Parser, token: TypeToken): Type {
   const declaredType = scope.find(token.text);
   if (declaredType !== undefined) return declaredType;
   if (token.text === 'list' || token.text === 'map') {
-    const holds = token.text === 'list' ? 'items' : 'values';
+    const partName = token.text === 'list' ? 'items' : 'values';
     return fault(parser, token, {
       code: 'types/syntax',
-      message: `missing type of the ${holds} of \`${token.text}\``,
+      message: `missing type of the ${partName} of \`${token.text}\``,
       help: anyOf(
-        `write \`${token.text}<string>\`, or \`${token.text}<any>\` for ${holds} of any type`,
+        `write \`${token.text}<string>\`, or \`${token.text}<any>\` for ${partName} of any type`,
         ...['string', 'any'].map((item) => writeText(`${token.text}<${item}>`)),
       ),
     });
@@ -189,7 +189,7 @@ function unexpected(parser: Parser, token: TypeToken): Type {
   });
 }
 
-/** What could have come instead of the next token. */
+/** Describes what the parser expects at the current position. */
 function expectation(parser: Parser): string {
   const before = parser.tokens[parser.at - 1]?.text;
   return before === undefined || /^[|<(]$/.test(before) ? 'a type' : '`|` or the end of the type';
@@ -233,7 +233,7 @@ function fault(
   return unknownType;
 }
 
-/** True after a fault of syntax: what follows says nothing. Unknown names do not stop reading. */
+/** True after a syntax error, which ends parsing. Unknown names do not. */
 function isBroken({ faults }: Parser): boolean {
   return faults.some((fault) => fault.code === 'types/syntax');
 }

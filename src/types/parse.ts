@@ -1,7 +1,7 @@
 /**
- * Types as YAML (format reference, section 8): a text, a plain null, a map with `type` or `enum` (a refinement), a map
- * with `fields` alone, or any other map (an object type). Never fails: what cannot be read is reported at its place, and
- * becomes the unknown type.
+ * Parses types from YAML (format reference, section 8): a string, a plain null, a map with `type`
+ * or `enum` (a refinement), a map with only `fields`, or any other map (an object type). Never
+ * fails: an invalid part is reported and becomes the unknown type.
  */
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
 import type { Help } from '../diagnostics/suggestion.js';
@@ -13,7 +13,7 @@ import { parseRefinement } from './parse-refinement.js';
 import { parseTypeText, type TypeScope } from './parse-text.js';
 import { builtIn, unknownType, type Field, type Type } from './type.js';
 
-/** The type that `node` means: what follows `type:`, or a definition below `types`. */
+/** Parses the value of `type:`, or a definition under `types`. */
 export function parseType(node: Node, scope: TypeScope): Outcome<Type> {
   switch (node.kind) {
     case 'string': {
@@ -49,8 +49,8 @@ export function isRefinement(map: MapNode): boolean {
 }
 
 /**
- * The type of a definition that says more about its subject: `type`, `enum`, constraints and `description`. `own` are
- * the keys that belong to the definition, which are not looked at. Without `type` and `enum`, any value will do.
+ * Parses a declaration with `type`, `enum`, constraints and `description`. `extraKeys` are left to
+ * the caller. Without `type` or `enum`, any value is allowed.
  */
 export function parseDeclaredType(
   map: MapNode,
@@ -58,8 +58,8 @@ export function parseDeclaredType(
   extraKeys: readonly string[],
 ): Outcome<Type> {
   const diagnostics: Diagnostic[] = [];
-  const written = findEntry(map, 'type')?.value;
-  const base = written === undefined ? undefined : parseType(written, scope);
+  const typeNode = findEntry(map, 'type')?.value;
+  const base = typeNode === undefined ? undefined : parseType(typeNode, scope);
   if (base !== undefined) for (const diagnostic of base.diagnostics) diagnostics.push(diagnostic);
   const refined = parseRefinement(map, base?.value, extraKeys);
   return { value: refined.value, diagnostics: [...diagnostics, ...refined.diagnostics] };

@@ -1,4 +1,4 @@
-/** What a value must be, as messages say it. */
+/** Describes expected values in messages. */
 import { formats } from './formats.js';
 import {
   literalText,
@@ -10,7 +10,7 @@ import {
 } from './type.js';
 import { counted } from '../text/counted.js';
 
-/** What completes "expected …" for a value of `type` that fails the keyword of JSON Schema. */
+/** Completes "expected …" for a value of `type` that fails the given JSON Schema keyword. */
 export function expectation(type: Type, keyword: string): string {
   switch (type.kind) {
     case 'built-in':
@@ -32,7 +32,7 @@ export function expectation(type: Type, keyword: string): string {
   }
 }
 
-/** What completes "expected …" for a value of which only the type is known. */
+/** Completes "expected …" for an unknown value, which has only a type. */
 export function typeExpectation(type: Type): string {
   return type.kind === 'built-in' ? builtInPhrase(type.name) : `type \`${typeText(type)}\``;
 }
@@ -63,24 +63,25 @@ function choices(values: readonly Literal[]): string {
   const texts = (isShort ? values : values.slice(0, 10)).map(
     (value) => `\`${literalText(value)}\``,
   );
-  const shown = isShort ? texts : [...texts, `${values.length - 10} more`];
-  return shown.length === 1
-    ? (shown[0] ?? '')
-    : `${shown.slice(0, -1).join(', ')} or ${shown.at(-1) ?? ''}`;
+  const labels = isShort ? texts : [...texts, `${values.length - 10} more`];
+  return labels.length === 1
+    ? (labels[0] ?? '')
+    : `${labels.slice(0, -1).join(', ')} or ${labels.at(-1) ?? ''}`;
 }
 
-/** How many characters, items or entries a value has at least or at most. */
-const sizePhrases: Readonly<Record<string, readonly [limit: string, one: string, many?: string]>> =
-  {
-    minLength: ['at least', 'character'],
-    maxLength: ['at most', 'character'],
-    minItems: ['at least', 'item'],
-    maxItems: ['at most', 'item'],
-    minProperties: ['at least', 'entry', 'entries'],
-    maxProperties: ['at most', 'entry', 'entries'],
-  };
+/** The wording of limits on the number of characters, items or entries. */
+const sizePhrases: Readonly<
+  Record<string, readonly [limit: string, singular: string, plural?: string]>
+> = {
+  minLength: ['at least', 'character'],
+  maxLength: ['at most', 'character'],
+  minItems: ['at least', 'item'],
+  maxItems: ['at most', 'item'],
+  minProperties: ['at least', 'entry', 'entries'],
+  maxProperties: ['at most', 'entry', 'entries'],
+};
 
-/** What a number is compared with. */
+/** The wording of numeric constraints. */
 const numberPhrases: Readonly<Record<string, string>> = {
   minimum: 'at least',
   maximum: 'at most',

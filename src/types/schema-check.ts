@@ -1,7 +1,8 @@
 /**
- * Values against types by ajv: a type becomes a JSON Schema once, and every fault comes back with the node and the type
- * that it is about. ajv checks structure, text and counts; what depends on exact numbers (`1.0` is not an integer, integers
- * of any size) is checked on the nodes by keywords of the same names. What is not known yet fits: see `isOpen`.
+ * Validates values with ajv. Each type is compiled to a JSON Schema once, and each error is mapped
+ * back to its node and type. ajv checks structure, strings and counts. Keywords that need exact
+ * numbers (`1.0` is not an integer, and integers can have any size) are replaced by versions that
+ * inspect the nodes. Values that are not known yet pass; see `isOpen`.
  * Loads late: only inventories with declared types or exports need ajv.
  */
 import { Ajv, type ErrorObject, type ValidateFunction } from 'ajv';
@@ -17,17 +18,17 @@ import { schemaWith, type JsonSchema } from './schema.js';
 import { takesText } from './takes-text.js';
 import type { Literal, Type } from './type.js';
 
-/** Where a type is declared, and what is declared there. */
+/** The location of a type declaration, and its description in messages. */
 export interface Declared {
   readonly what: string;
   readonly span: Span;
 }
 
-/** One thing that is wrong with a value. */
+/** One validation error. */
 export interface SchemaFault {
-  /** The innermost value that it is about. */
+  /** The innermost value that the error concerns. */
   readonly node: Node;
-  /** The key of that value, where it is one of a map. */
+  /** The key of that value, if it is in a map. */
   readonly key: Span | undefined;
   /** Keys and indexes from the checked value down to it. */
   readonly steps: readonly (string | number)[];
@@ -35,7 +36,7 @@ export interface SchemaFault {
   readonly type: Type;
   /** The nearest declaration around that type. */
   readonly declared: Declared | undefined;
-  /** The keyword of JSON Schema that failed, and what ajv says of it. */
+  /** The JSON Schema keyword that failed; `params` has ajv's details. */
   readonly keyword: string;
   readonly params: Readonly<Record<string, unknown>>;
 }
@@ -44,10 +45,10 @@ type CheckedData =
   string | number | boolean | symbol | null | CheckedData[] | { [key: string]: CheckedData };
 type DataCollection = Extract<CheckedData, object>;
 
-/** Whether every value of one type is a value of another: `fits.ts`, which itself needs this module for values. */
+/** The signature of `fits`. It is passed in because `fits.ts` imports this module. */
 export type Fits = (from: Type, to: Type) => boolean;
 
-/** What the keywords need to find nodes: the root, and the children of each collection of the plain data. */
+/** Lets custom keywords map the plain data back to nodes. */
 interface CheckContext {
   readonly root: Node;
   readonly children: ReadonlyMap<DataCollection, Children>;
@@ -68,12 +69,12 @@ interface Compiled {
   >;
 }
 
-/** What stands for an unknown value in the plain data. */
+/** The placeholder for an unknown value in the plain data. */
 const notKnown = Symbol('not known');
 
 const compiled = new WeakMap<Type, Compiled>();
 
-/** True if the value is one of `type`. */
+/** Whether a literal is a value of `type`. */
 export function passes(literal: Literal, type: Type): boolean {
   const node = { ...literal, source: nowhere, start: 0, end: 0 };
   return findFaults(node, type, () => false).length === 0;
@@ -82,8 +83,8 @@ export function passes(literal: Literal, type: Type): boolean {
 const nowhere = { path: '', name: '', text: '' };
 
 /**
- * Everything that keeps `node` from being a value of `type`. A union that fails is one fault. `fits` checks the types of
- * values that are not known yet.
+ * Returns every way in which `node` does not match `type`. A failed union counts as one error.
+ * `fits` checks the types of values that are not known yet.
  */
 export function findFaults(node: Node, type: Type, fits: Fits): SchemaFault[] {
   const { validate, typeOf } = compile(type);
@@ -94,11 +95,11 @@ export function findFaults(node: Node, type: Type, fits: Fits): SchemaFault[] {
   const faults: SchemaFault[] = [];
   for (const error of validate.errors ?? []) {
     if (error.keyword === 'if' || /\/anyOf\/\d+\//.test(error.schemaPath)) continue;
-    const about = typeOf.get(error.parentSchema);
-    if (about !== undefined)
+    const expected = typeOf.get(error.parentSchema);
+    if (expected !== undefined)
       faults.push({
-        ...placeOf(context, data, error),
-        ...about,
+        ...locateError(context, data, error),
+        ...expected,
         keyword: error.keyword,
         params: error.params,
       });
@@ -107,8 +108,9 @@ export function findFaults(node: Node, type: Type, fits: Fits): SchemaFault[] {
 }
 
 /**
- * True for what fits a type for now: text with a template, which Ansible evaluates later, and what is unset. Of an
- * unknown value only the type is checked. What a vault value holds is text, so it fits where some text does.
+ * Whether a value is accepted without checking its content: a template, which Ansible evaluates
+ * later; an unset value; or an unknown value, whose type is checked separately. A vault value
+ * decrypts to a string, so it is accepted if the type allows strings.
  */
 function isOpen(node: Node, type: Type): boolean {
   switch (node.kind) {
@@ -127,12 +129,12 @@ function isOpen(node: Node, type: Type): boolean {
 function compile(type: Type): Compiled {
   return memo(compiled, type, () => {
     const typeOf = new Map<unknown, { type: Type; declared: Declared | undefined }>();
-    return { validate: validator().compile(judge(type, undefined, typeOf)), typeOf };
+    return { validate: validator().compile(buildSchema(type, undefined, typeOf)), typeOf };
   });
 }
 
-/** The schema that ajv checks by: what is open passes before anything else is looked at. */
-function judge(
+/** Builds the schema for ajv. At each level, values for which `isOpen` holds skip the checks. */
+function buildSchema(
   type: Type,
   declared: Declared | undefined,
   typeOf: Map<unknown, { type: Type; declared: Declared | undefined }>,
@@ -144,7 +146,7 @@ function judge(
   const schema = schemaWith(
     type,
     (inner, field) =>
-      judge(
+      buildSchema(
         inner,
         field?.span === undefined
           ? declaration
@@ -154,18 +156,21 @@ function judge(
     { number: (value) => value, literal: (value) => value },
   );
   if (Object.keys(schema).length === 0) return schema;
-  const judged = { mayHold: type, if: { isKnown: type }, then: schema };
-  for (const jsonSchema of [schema, judged])
+  const guardedSchema = { mayHold: type, if: { isKnown: type }, then: schema };
+  for (const jsonSchema of [schema, guardedSchema])
     typeOf.set(jsonSchema, { type, declared: declaration });
-  return judged;
+  return guardedSchema;
 }
 
-/** One validator remembers everything that it compiled, so it is left after so many types: an editor compiles on and on. */
+/**
+ * An ajv instance retains everything it compiles, so it is replaced after this many types to bound
+ * memory in the language server.
+ */
 const maxCompiled = 500;
 let ajv: Ajv | undefined;
 let count = 0;
 
-/** How ajv gets at `pattern`; the code is for validators that are written to a file, which these are not. */
+/** The engine for `pattern`. ajv requires `code`, but uses it only for standalone validators. */
 const patternEngine = Object.assign((text: string) => compilePattern(text), {
   code: 'compilePattern',
 });
@@ -203,12 +208,12 @@ interface DataPlace {
   readonly parentDataProperty: unknown;
 }
 
-/** The keywords that are checked on nodes. */
+/** Registers the keywords that inspect nodes instead of plain data. */
 function addExactKeywords(instance: Ajv): void {
   const exact = (
     keyword: string,
     type: 'number' | 'array' | undefined,
-    judged: (wanted: never, node: Node, fits: Fits) => boolean,
+    accepts: (argument: never, node: Node, fits: Fits) => boolean,
   ): void => {
     instance.removeKeyword(keyword);
     instance.addKeyword({
@@ -216,14 +221,14 @@ function addExactKeywords(instance: Ajv): void {
       ...(type === undefined ? {} : { type }),
       validate(
         this: CheckContext,
-        wanted: unknown,
+        argument: unknown,
         ...[, , dataLocation]: [unknown, unknown, DataPlace?]
       ) {
         const node =
           dataLocation === undefined
             ? this.root
             : nodeAt(this, dataLocation.parentData, dataLocation.parentDataProperty);
-        return judged(wanted as never, node, this.fits);
+        return accepts(argument as never, node, this.fits);
       },
     });
   };
@@ -245,8 +250,8 @@ function addExactKeywords(instance: Ajv): void {
   exact(
     'uniqueItems',
     'array',
-    (isWanted: boolean, node) =>
-      !isWanted || node.kind !== 'list' || repeatedItem(node) === undefined,
+    (isRequired: boolean, node) =>
+      !isRequired || node.kind !== 'list' || repeatedItem(node) === undefined,
   );
 }
 
@@ -259,8 +264,8 @@ function nodeAt({ root, children }: CheckContext, parent: unknown, key: unknown)
   );
 }
 
-/** The node that an error is about; a field that is not known is a place of its own. */
-function placeOf(
+/** Finds the node that an ajv error refers to, with its key and path. */
+function locateError(
   { root, children }: CheckContext,
   data: CheckedData,
   { instancePath }: ErrorObject,
@@ -284,7 +289,10 @@ function placeOf(
   return { node, key, steps };
 }
 
-/** Plain data of the shape of `node`: numbers only say whether they are integers, since nodes are checked for the rest. */
+/**
+ * Converts a node to plain data. Numbers become 1 or 0.5, since their values are checked on the
+ * nodes.
+ */
 function toPlain(node: Node, children: Map<DataCollection, Children>): CheckedData {
   switch (node.kind) {
     case 'string':

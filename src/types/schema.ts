@@ -1,22 +1,26 @@
-/** A type as JSON Schema (draft 7). Refined strings have `format`s called as the types, which a validator may ignore. */
+/**
+ * Converts a type to JSON Schema (draft 7). String formats use the type's name as `format`, which
+ * validators may ignore.
+ */
 import { formats } from './formats.js';
 import type { BuiltInName, Constraints, Field, Literal, Type } from './type.js';
 
-/** A JSON Schema. */
 export type JsonSchema = Readonly<Record<string, unknown>>;
 
-/** The JSON Schema whose instances are the values of `type`. Integers beyond the safe ones are rounded in it. */
+/** Returns the JSON Schema of `type`. Integers outside the safe range are rounded. */
 export function typeToSchema(type: Type): JsonSchema {
   return schemaWith(type, typeToSchema, { number: Number, literal: plainLiteral });
 }
 
-/** How the parts of a schema are made that are exact or rounded. */
+/** Converts numbers and literals for a schema, either exactly or with rounding. */
 export interface SchemaParts {
   readonly number: (value: number | bigint) => unknown;
   readonly literal: (value: Literal) => unknown;
 }
 
-/** One level of the schema of `type`; `inner` makes the schemas of the types in it, given also their field. */
+/**
+ * Builds one level of a schema. `inner` builds those of nested types, and gets their field, if any.
+ */
 export function schemaWith(
   type: Type,
   inner: (type: Type, field?: Field) => JsonSchema,

@@ -1,10 +1,13 @@
-/** Which parts of a value the fields marked `sensitive` in its type make secret, and how re-exports inherit that. */
+/**
+ * Finds the secret parts of a value from the `sensitive` fields of its type, and propagates them to
+ * re-exports.
+ */
 import { asSensitive, isSensitive } from '../secrecy/secrecy.js';
 import type { Node } from '../syntax/node.js';
 import { memo } from '../text/memo.js';
 import { plainType, type Type } from './type.js';
 
-/** The keys that lead to a part of a value. Undefined stands for every key of a map, or every item of a list. */
+/** The path to a part of a value. Undefined matches every key of a map or item of a list. */
 export type PartPath = readonly (string | undefined)[];
 
 /** What an export declares about its secrets. */
@@ -29,7 +32,7 @@ export function isCovered(path: PartPath, paths: readonly PartPath[]): boolean {
   return path.reduce(pathsBelow, paths).some(({ length }) => length === 0);
 }
 
-/** What is left of `paths` after one step into a value. */
+/** Returns the remainder of each path that matches `key`. */
 export function pathsBelow(
   paths: readonly PartPath[],
   key: string | undefined,
@@ -104,18 +107,21 @@ function pathsInValue(
 ): readonly PartPath[] {
   if (isSensitive(value)) return [[]];
   const type = typeOfReference(value);
-  const below = (key: string | undefined, part: Node): readonly PartPath[] =>
+  const pathsInChild = (key: string | undefined, part: Node): readonly PartPath[] =>
     prefixed(key, pathsInValue(part, typeOfReference));
   return [
     ...(type === undefined ? [] : fieldPaths(type)),
     ...(value.kind === 'map'
-      ? value.entries.flatMap((entry) => below(entry.key, entry.value))
+      ? value.entries.flatMap((entry) => pathsInChild(entry.key, entry.value))
       : []),
-    ...(value.kind === 'list' ? value.items.flatMap((item) => below(undefined, item)) : []),
+    ...(value.kind === 'list' ? value.items.flatMap((item) => pathsInChild(undefined, item)) : []),
   ];
 }
 
-/** Marks the deepest field on `path`; undefined if there is none. A named type is left alone, or it would be another type. */
+/**
+ * Marks the deepest field on `path`; returns undefined if there is none. Named types are not
+ * entered, because marking a field would change their identity.
+ */
 function markField(type: Type, path: PartPath): Type | undefined {
   const [key, ...rest] = path;
   if (type.kind === 'list') {

@@ -1,6 +1,6 @@
 /**
- * How far a path into a value may be shown: keys of a sensitive map are a part of the secret, except those that its type
- * names.
+ * Decides how much of a path may be shown. The keys of a sensitive map are secret, unless its type
+ * declares them.
  */
 import { isSensitive } from '../secrecy/secrecy.js';
 import { findEntry, type Node } from '../syntax/node.js';
@@ -8,7 +8,7 @@ import { plainType, type Type } from './type.js';
 
 export type ValuePath = readonly (string | number)[];
 
-/** The steps down to the first key that must stay hidden; all of them where there is none. */
+/** Truncates `steps` before the first key that must stay hidden. */
 export function shownSteps(root: Node, type: Type, steps: ValuePath, isSecret: boolean): ValuePath {
   let node: Node | undefined = root;
   let declared: Type | undefined = type;

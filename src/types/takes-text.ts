@@ -2,7 +2,9 @@
 import { ancestry } from './constraints.js';
 import { isAny, type Literal, type Type } from './type.js';
 
-/** True if some text is a value of `type`: which one may only be known later. */
+/**
+ * Whether `type` accepts at least some strings. Used for strings whose content is not known yet.
+ */
 export function takesText(type: Type): boolean {
   switch (type.kind) {
     case 'named':

@@ -1,4 +1,4 @@
-/** Looks up what the declarations say about a part of a variable. */
+/** Looks up the declared type of a part of a variable. */
 import type { DeclaredVariable } from './declared-variables.js';
 import { narrow } from './narrow.js';
 import { plainType, unionOf, type Literal, type Type } from './type.js';

@@ -1,7 +1,7 @@
 /**
- * Types of values (format reference, section 8) as plain objects without behaviour, and how a person writes them.
- * Built-in types form a tree (`ipv4` is an `ip` is a `string`); user types are nominal. Types hold no cycles:
- * `declare.ts` refuses them.
+ * Value types (format reference, section 8) as plain objects, and their notation. Built-in types
+ * form a tree (`ipv4` refines `ip`, which refines `string`); user types are nominal. Types are
+ * never cyclic: `declare.ts` rejects cycles.
  */
 import { memo } from '../text/memo.js';
 import type { Span } from '../text/source.js';
@@ -17,7 +17,7 @@ export type Type =
   | NamedType
   | UnknownType;
 
-/** Each built-in type and the one that it refines; `any` is above all, also above those without a parent. */
+/** Each built-in type and its parent. `any` is implicitly the supertype of all of them. */
 export const builtIns = {
   any: undefined,
   string: undefined,
@@ -77,7 +77,7 @@ export interface Field {
   readonly span?: Span | undefined;
 }
 
-/** `A | B`: two members at least, none of them a union itself. */
+/** `A | B`: at least two members, none of which is a union. */
 export interface UnionType {
   readonly kind: 'union';
   readonly members: readonly Type[];
@@ -89,7 +89,7 @@ export interface EnumType {
   readonly values: readonly Literal[];
 }
 
-/** A scalar as it is compared: `1`, `1.0` and `"1"` all differ. Scalar nodes are literals. */
+/** An exact scalar: `1`, `1.0` and `"1"` all differ. Scalar nodes can be used as literals. */
 export type Literal =
   | { readonly kind: 'string'; readonly value: string }
   | { readonly kind: 'int'; readonly value: number | bigint }
@@ -97,16 +97,16 @@ export type Literal =
   | { readonly kind: 'bool'; readonly value: boolean }
   | { readonly kind: 'null' };
 
-/** A type and what its values must fulfil besides; the base has values of the kind that the constraints are about. */
+/** A base type with additional constraints, which must be applicable to it. */
 export interface RefinedType {
   readonly kind: 'refined';
   readonly base: Type;
   readonly constraints: Constraints;
 }
 
-/** Constraints by their names in JSON Schema. Numbers are exact: an integer beyond the safe ones is a `bigint`. */
+/** Constraints, named as in JSON Schema. An integer outside the safe range is a `bigint`. */
 export interface Constraints {
-  /** The only values; each of them is one of the base. */
+  /** The allowed values, each of which matches the base type. */
   readonly enum?: readonly Literal[];
   readonly pattern?: string;
   readonly minLength?: number;
@@ -123,20 +123,20 @@ export interface Constraints {
   readonly maxProperties?: number;
 }
 
-/** A user's type. Two of them are one type if their own names and what they stand for are the same. */
+/** A user-defined type. Two of them are the same type if their names and definitions are equal. */
 export interface NamedType {
   readonly kind: 'named';
   /** Its own name, e.g. `VpcId`. */
   readonly name: string;
-  /** As it is written where it is used: `VpcId`, or `network.VpcId`. */
+  /** The name at the point of use: `VpcId` or `network.VpcId`. */
   readonly shown: string;
-  /** What it stands for. */
+  /** Its definition. */
   readonly type: Type;
   /** Where it is declared; undefined for types read from data. */
   readonly span?: Span | undefined;
 }
 
-/** Represents a type that could not be had, which was reported elsewhere: fits everything, and everything fits it. */
+/** Replaces a type with an error that was reported elsewhere. It is compatible with every type. */
 export interface UnknownType {
   readonly kind: 'unknown-type';
 }
@@ -147,12 +147,11 @@ const builtInTypes: ReadonlyMap<BuiltInName, BuiltInType> = new Map(
   (Object.keys(builtIns) as BuiltInName[]).map((name) => [name, { kind: 'built-in', name }]),
 );
 
-/** True for the type that every value is of. */
 export function isAny(type: Type): boolean {
   return type.kind === 'built-in' && type.name === 'any';
 }
 
-/** The built-in type called `name`: one object for each, so that caches by type have one entry for each. */
+/** Returns the single instance of a built-in type, so that caches keyed by type work. */
 export function builtIn(name: BuiltInName): BuiltInType {
   return builtInTypes.get(name) ?? { kind: 'built-in', name };
 }
@@ -162,7 +161,10 @@ export function isBuiltIn(name: string): name is BuiltInName {
   return Object.hasOwn(builtIns, name);
 }
 
-/** The union of `types`, flat and without repetitions; `any` takes the others up. A type itself where only one is left. */
+/**
+ * Builds a flat union without duplicates. `any` absorbs other members; a single member is returned
+ * as is.
+ */
 export function unionOf(types: readonly Type[]): Type {
   const byText = new Map<string, Type>();
   for (const type of types)
@@ -186,7 +188,7 @@ export function plainType(type: Type): Exclude<Type, NamedType | RefinedType> {
   return plain;
 }
 
-/** A type as a person writes it: `list<ip>`, `VpcId`, `{host: hostname, port?: port}`. */
+/** Formats a type: `list<ip>`, `VpcId`, `{host: hostname, port?: port}`. */
 export function typeText(type: Type): string {
   switch (type.kind) {
     case 'built-in':
@@ -216,7 +218,7 @@ export function typeText(type: Type): string {
   }
 }
 
-/** A scalar as a person writes it in a list: plain words stay plain. */
+/** Formats a scalar for a YAML flow list. Plain words are not quoted. */
 export function literalText(literal: Literal): string {
   switch (literal.kind) {
     case 'string':

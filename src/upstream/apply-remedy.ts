@@ -1,4 +1,4 @@
-/** The step that makes the values of an upstream known, for messages: our own `apply`, or Terraform's. */
+/** Help text on how to apply an upstream, with this tool or with Terraform. */
 import { commandFor } from '../text/own-command.js';
 import type { Peer } from './graph.js';
 

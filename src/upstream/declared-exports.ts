@@ -62,9 +62,9 @@ export function declarations(substituteIn: SubstituteIn): PeerDeclarations {
     if (declaredExports === undefined) {
       const declared = new Map<string, DeclaredExport>();
       exports.set(peer, (declaredExports = declared));
-      const written = peer.files.flatMap((file) => file.exports);
-      for (const exported of written) declared.set(exported.name, untyped(exported));
-      for (const exported of written)
+      const definitions = peer.files.flatMap((file) => file.exports);
+      for (const exported of definitions) declared.set(exported.name, untyped(exported));
+      for (const exported of definitions)
         declared.set(exported.name, declare(peer, exported, typesOf(peer), substituteIn));
     }
     return declaredExports;
@@ -84,21 +84,23 @@ function untyped({ name, sensitive, source, start, end }: Export): DeclaredExpor
 
 function declare(
   peer: Peer,
-  written: Export,
+  definition: Export,
   scope: TypeScope,
   substituteIn: SubstituteIn,
 ): DeclaredExport {
-  const substituted = written.value && substituteIn(peer, written.value);
+  const substituted = definition.value && substituteIn(peer, definition.value);
   const type =
-    written.type === undefined ? inferredType(substituted) : parseType(written.type, scope).value;
-  if (substituted === undefined || written.value === undefined)
-    return { ...untyped(written), type };
+    definition.type === undefined
+      ? inferredType(substituted)
+      : parseType(definition.type, scope).value;
+  if (substituted === undefined || definition.value === undefined)
+    return { ...untyped(definition), type };
   const { value, typeOf } = substituted;
-  const sensitivity = inheritSensitivity({ type, sensitive: written.sensitive }, value, typeOf);
+  const sensitivity = inheritSensitivity({ type, sensitive: definition.sensitive }, value, typeOf);
   return {
-    ...untyped(written),
+    ...untyped(definition),
     ...sensitivity,
-    value: refers(written.value, peer) ? undefined : markSecrets(value, sensitivity),
+    value: refers(definition.value, peer) ? undefined : markSecrets(value, sensitivity),
   };
 }
 

@@ -1,6 +1,6 @@
 /**
- * Where the value of a reference comes from: the export that it names, then the exports of further inventories that
- * this one passes on. Each origin says whether its inventory declares the value or which state contains it.
+ * Traces the value of a reference to the export that it names, and on through any re-exports. Each
+ * origin records whether the inventory declares the value or which state contains it.
  */
 import { holdsUnencrypted } from '../secrecy/secrecy.js';
 import { isSameValue } from '../state/changes.js';
@@ -23,15 +23,15 @@ import type { UpstreamStates } from './resolve-reference.js';
 export interface ExportOrigin {
   /** The name in the inventory that refers to it, e.g. `network.vpc_id`. */
   readonly name: string;
-  /** 0 for an export of a direct upstream, 1 for one that it passes on. */
+  /** 0 for an export of a direct upstream, plus 1 for each re-export. */
   readonly depth: number;
-  /** The name of the export where it is declared. */
+  /** The span of the export's name in its declaration. */
   readonly exported: Span;
-  /** Undefined where the inventory itself declares the value. */
+  /** Undefined if the inventory itself declares the value. */
   readonly state: StateOrigin | undefined;
 }
 
-/** A state that contains a value. Only `place` is known for a state that was not read. */
+/** A state that contains a value. If it was not read, only `place` is known. */
 export interface StateOrigin {
   /** An absolute path, or the address of an object. */
   readonly place: string;
@@ -39,11 +39,11 @@ export interface StateOrigin {
   readonly time: string | undefined;
   /** Who applied it: `user@host`. */
   readonly user: string | undefined;
-  /** `missing`: the export is not applied yet. `newer`: it was applied after the export above passed it on. */
+  /** `missing`: the export is not applied yet. `newer`: it has changed since it was re-exported. */
   readonly status: 'applied' | 'missing' | 'newer' | 'unread';
 }
 
-/** The facts about a state that are known without a network request. */
+/** Reads a state if that is possible without a network request. */
 export type ReadState = (declaration: StateDeclaration) => StateRead | undefined;
 
 /** Uses the states that were already read, and looks for others on this machine. */
@@ -55,37 +55,40 @@ export function stateReader(system: System, states: UpstreamStates | undefined):
     memo(reads, locationOfState(declaration), () => readLocalState(system, declaration));
 }
 
-/** The export that a reference of `peer` names, and those that this one passes on, outermost first. */
+/** Returns the export that a reference names, followed by the exports that it re-exports. */
 export function originsOf(
   peer: Peer,
   readState: ReadState,
   reference: Reference,
 ): readonly ExportOrigin[] {
   const origins: ExportOrigin[] = [];
-  const seen = new Set<string>();
+  const visited = new Set<string>();
   const visit = (from: Peer, link: Reference, depth: number, copy?: Copy): void => {
     const { name } = link.export;
-    const other = from.upstreams.get(link.upstream.name);
-    const written = other?.files.flatMap((file) => file.exports).find((each) => each.name === name);
-    if (other === undefined || written === undefined) return;
-    const key = `${other.path} ${name}`;
-    if (seen.has(key)) return;
-    seen.add(key);
-    const { value } = written;
-    const references = value === undefined ? [] : referencesIn(value, other);
-    const declaration = value !== undefined && references.length === 0 ? undefined : stateOf(other);
+    const upstream = from.upstreams.get(link.upstream.name);
+    const definition = upstream?.files
+      .flatMap((file) => file.exports)
+      .find((entry) => entry.name === name);
+    if (upstream === undefined || definition === undefined) return;
+    const key = `${upstream.path} ${name}`;
+    if (visited.has(key)) return;
+    visited.add(key);
+    const { value } = definition;
+    const references = value === undefined ? [] : referencesIn(value, upstream);
+    const declaration =
+      value !== undefined && references.length === 0 ? undefined : stateOf(upstream);
     const read = declaration && readState(declaration);
     const state = read?.kind === 'present' ? read.state : undefined;
     const applied = state?.exports.get(name)?.value;
     origins.push({
       name: `${link.upstream.name}.${name}`,
       depth,
-      exported: spanOf(written),
+      exported: spanOf(definition),
       state: declaration && stateOrigin(locationOfState(declaration), read, name, copy),
     });
     for (const next of references)
       visit(
-        other,
+        upstream,
         next,
         depth + 1,
         state &&
@@ -96,7 +99,7 @@ export function originsOf(
   return origins;
 }
 
-/** When a re-export was applied, and its value if that is just the original's. */
+/** When a re-export was applied, and its value if it is an exact copy of the original. */
 interface Copy {
   readonly time: string | undefined;
   readonly value: Node | undefined;
@@ -141,7 +144,7 @@ function referencesIn(value: Node, peer: Peer): readonly Reference[] {
   return partsOf(value).flatMap((part) => referencesIn(part, peer));
 }
 
-/** A reference as far as its place and its origins matter. */
+/** The location and origins of a reference. */
 interface PlacedReference {
   readonly upstream: string;
   readonly exported: string;
@@ -153,16 +156,18 @@ interface PlacedReference {
 export function originsByPlace(
   uses: readonly PlacedReference[],
 ): (value: Span | Node) => readonly ExportOrigin[] {
-  const byPlace = new Map<string, PlacedReference[]>();
+  const usesBySpan = new Map<string, PlacedReference[]>();
   const keyOf = ({ source, start, end }: Span): string => `${start} ${end} ${source.path}`;
   const usesIn = (node: Node): readonly PlacedReference[] =>
-    byPlace.get(keyOf(node)) ?? partsOf(node).flatMap(usesIn);
+    usesBySpan.get(keyOf(node)) ?? partsOf(node).flatMap(usesIn);
   return (value) => {
-    if (byPlace.size === 0)
-      for (const use of uses) memo(byPlace, keyOf(use.scalar), () => []).push(use);
-    const inside =
-      'kind' in value && value.kind === 'list' ? usesIn(value) : (byPlace.get(keyOf(value)) ?? []);
-    const names = new Map(inside.map((use) => [`${use.upstream}.${use.exported}`, use]));
+    if (usesBySpan.size === 0)
+      for (const use of uses) memo(usesBySpan, keyOf(use.scalar), () => []).push(use);
+    const matchingUses =
+      'kind' in value && value.kind === 'list'
+        ? usesIn(value)
+        : (usesBySpan.get(keyOf(value)) ?? []);
+    const names = new Map(matchingUses.map((use) => [`${use.upstream}.${use.exported}`, use]));
     return [...names.values()].flatMap((use) => use.origins());
   };
 }

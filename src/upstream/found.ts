@@ -10,7 +10,7 @@ export type ReferenceResult =
   | (ExportedValue & {
       readonly kind: 'known';
       readonly value: Node;
-      /** True where the export declares the value. */ readonly isDeclared: boolean;
+      /** True if the export declares the value. */ readonly isDeclared: boolean;
     })
   | (ExportedValue & { readonly kind: 'unknown'; readonly reason: string })
   | { readonly kind: 'failed' };
@@ -18,13 +18,16 @@ export type ReferenceResult =
 interface ExportedValue {
   readonly type: Type;
   readonly sensitive: boolean;
-  /** The name of the export where it is declared; undefined for a text that references are a part of. */
+  /**
+   * The span of the export's name in its declaration; undefined for a string that embeds
+   * references.
+   */
   readonly exported: Span | undefined;
 }
 
 /**
- * A value of an upstream at the position `at`. Text that Ansible could evaluate as a template becomes unsafe, so that
- * an upstream cannot run templates in the plays of other inventories.
+ * Copies an upstream's value to `span`. Strings that Ansible could evaluate as templates become
+ * unsafe, so that an upstream cannot run templates in the plays of other inventories.
  */
 export function placed(value: Node, span: Span, sensitive: boolean): Node {
   const { source, start, end } = span;
@@ -78,7 +81,7 @@ export function placed(value: Node, span: Span, sensitive: boolean): Node {
   }
 }
 
-/** The unknown value at `at` in place of the references `waiting`, written as `text`. */
+/** Creates an unknown value at `span` for `text`, which depends on the references in `waiting`. */
 export function unknownAt(
   span: Span,
   text: string,
@@ -89,7 +92,7 @@ export function unknownAt(
   const shapes = shapesOf(type);
   return {
     kind: 'unknown',
-    references: [...new Map(waiting.map((each) => [each.name, each])).values()],
+    references: [...new Map(waiting.map((reference) => [reference.name, reference])).values()],
     text,
     type,
     typeName: typeText(type),
@@ -104,7 +107,7 @@ export function unknownAt(
   };
 }
 
-/** The value in place of an invalid reference. */
+/** Creates the placeholder for an invalid reference. */
 export function failedAt(span: Span, text: string): UnknownNode {
   return {
     ...unknownAt(span, text, [{ name: text, reason: 'the reference has an error' }], {

@@ -17,7 +17,7 @@ import { nearest } from '../text/suggest.js';
 
 /** An inventory as seen by the inventories that use its values. */
 export interface Peer {
-  /** Its entry file, by the path that led to it. */
+  /** The path through which its entry file was reached. */
   readonly path: string;
   /** The entry file, then the files with its other types. */
   readonly files: readonly FileDefinitions[];
@@ -29,7 +29,8 @@ export interface Peer {
 export interface PeerReader {
   readonly system: System;
   /**
-   * The sections of the inventory at `path` that other inventories can use; none if the file does not contain a map.
+   * Reads the sections of the inventory at `path` that others can use; empty if the file is not a
+   * map.
    */
   readonly read: (path: string) => Outcome<readonly FileDefinitions[]>;
   /** The name of a path in messages. */
@@ -57,7 +58,7 @@ interface GraphWalk {
   readonly diagnostics: Diagnostic[];
 }
 
-/** The graph from the inventory whose files are `files`, the entry file first. */
+/** Builds the graph of upstreams. `files` are those of the root inventory, entry file first. */
 export function openGraph(
   reader: PeerReader,
   files: readonly [FileDefinitions, ...FileDefinitions[]],
@@ -86,13 +87,13 @@ export function upstreamsOf(files: readonly FileDefinitions[]): readonly Upstrea
 }
 
 /**
- * The inventory that `upstream` refers to, where `way` leads to the inventory that declares it and `first` is the
- * declaration at the start of `way`.
+ * Loads the inventory that `upstream` refers to. `chain` leads to the inventory that declares it,
+ * and `first` is the declaration at the start of the chain.
  */
 function follow(
   walk: GraphWalk,
   upstream: Upstream,
-  way: readonly ChainLink[],
+  chain: readonly ChainLink[],
   first: Upstream,
 ): Peer | Diagnostic | undefined {
   const { directory } = upstream;
@@ -100,8 +101,8 @@ function follow(
   const path = locate(walk.reader, directory);
   if (typeof path !== 'string') return path;
   const real = walk.reader.system.realPath(path);
-  const index = way.findIndex((each) => each.real === real);
-  if (index >= 0) reportCycle(walk, way.slice(index), upstream, first);
+  const index = chain.findIndex((link) => link.real === real);
+  if (index >= 0) reportCycle(walk, chain.slice(index), upstream, first);
   const cached = walk.reachedByPath.get(real);
   if (cached !== undefined)
     return cached.fault === undefined
@@ -110,7 +111,7 @@ function follow(
   const reached = reach(walk, path, real);
   if (reached.fault !== undefined) return blame(reached.fault, upstream, walk.reader.nameOf(path));
   for (const nextUpstream of upstreamsOf(reached.peer.files)) {
-    const result = follow(walk, nextUpstream, [...way, { real, path }], first);
+    const result = follow(walk, nextUpstream, [...chain, { real, path }], first);
     reached.upstreams.set(
       nextUpstream.name,
       result === undefined || 'severity' in result ? undefined : result,
@@ -135,28 +136,28 @@ function reach(walk: GraphWalk, path: string, real: string): Reached {
 /** The path of the inventory in the directory of an upstream, or why there is none. */
 function locate(
   reader: PeerReader,
-  { value: written, span }: Spanned<string>,
+  { value: directory, span }: Spanned<string>,
 ): string | Diagnostic {
   const diagnose = (message: string, help: Help): Diagnostic =>
     diagnostic('upstream/source', span, message, { help });
-  if (/^[A-Za-z][A-Za-z0-9+.-]+:\/\//.test(written))
+  if (/^[A-Za-z][A-Za-z0-9+.-]+:\/\//.test(directory))
     return diagnose(
-      `expected a directory, got the URL \`${written}\``,
+      `expected a directory, got the URL \`${directory}\``,
       'write the path of the directory of the other inventory',
     );
-  const folder = pathFrom(span.source, written);
+  const folder = pathFrom(span.source, directory);
   const kind = reader.system.kindOf(folder);
   if (kind === undefined)
     return diagnose(
       `directory \`${reader.nameOf(folder)}\` does not exist`,
-      missingHelp(reader, folder, { value: written, span }),
+      missingHelp(reader, folder, { value: directory, span }),
     );
   if (kind !== 'folder')
     return diagnose(
-      `expected a directory, got the file \`${written}\``,
+      `expected a directory, got the file \`${directory}\``,
       anyOf(
-        `write the path of its directory: \`${dirname(written)}\``,
-        writeName(written, dirname(written)),
+        `write the path of its directory: \`${dirname(directory)}\``,
+        writeName(directory, dirname(directory)),
       ),
     );
   const [first, second] = inventoryNames
@@ -176,11 +177,14 @@ function locate(
       );
 }
 
-/** A directory with a similar name, where a link leads, or what the path is relative to. */
+/**
+ * Help for a missing directory: a similar name, the effect of a link, or the base of relative
+ * paths.
+ */
 function missingHelp(
   { system, nameOf }: PeerReader,
   folder: string,
-  { value: written, span }: Spanned<string>,
+  { value: directory, span }: Spanned<string>,
 ): Help {
   const near = nearest(
     basename(folder),
@@ -188,15 +192,15 @@ function missingHelp(
       (name) => system.kindOf(join(dirname(folder), name)) === 'folder',
     ),
   );
-  if (near !== undefined) return suggestName(written, join(dirname(written), near));
-  const link = linkHelp(span.source, written, {
+  if (near !== undefined) return suggestName(directory, join(dirname(directory), near));
+  const link = linkHelp(span.source, directory, {
     realPath: (path) => system.realPath(path),
     nameOf,
   });
   return link ?? 'write the path relative to this file';
 }
 
-/** Reports an error inside an upstream at the place that refers to the upstream. */
+/** Reports an error inside an upstream at the upstream's declaration. */
 function blame(fault: Diagnostic, upstream: Upstream, path: string): Diagnostic {
   const message = `cannot use the upstream \`${upstream.name}\`: \`${path}\` has an error`;
   const error = diagnostic('upstream/broken', upstream.directory?.span ?? upstream, message, {
@@ -214,12 +218,12 @@ function reportCycle(
   first: Upstream,
 ): void {
   const key = cycle
-    .map((each) => each.real)
+    .map((link) => link.real)
     .sort()
     .join('\n');
   if (walk.circles.has(key)) return;
   walk.circles.add(key);
-  const names = [...cycle, ...cycle.slice(0, 1)].map((each) => walk.reader.nameOf(each.path));
+  const names = [...cycle, ...cycle.slice(0, 1)].map((link) => walk.reader.nameOf(link.path));
   const closingSpan = closing.directory?.span ?? closing;
   walk.diagnostics.push(
     diagnostic(

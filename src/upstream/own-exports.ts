@@ -29,11 +29,11 @@ export interface OwnExport extends Span {
   readonly sensitive: boolean;
 }
 
-/** What is known of the world around the exports. */
+/** The types that exports can depend on. */
 export interface ExportContext {
   /** The types of the inventory and of its upstreams. */
   readonly types?: TypeScope | undefined;
-  /** The types of values that references gave. */
+  /** The types of values that came from references. */
   readonly referenceTypeOf?: ReferenceTypeOf | undefined;
 }
 
@@ -46,32 +46,35 @@ export function ownExports(
   const value = exports.map((exported): OwnExport => {
     const { name, sensitive, type: typeSpan, value: declared } = exported;
     const type = typeOf(exported, types, referenceTypeOf, diagnostics);
-    const written = { ...spanOf(exported), name, type, typeSpan, sensitive, value: declared };
-    if (declared === undefined) return written;
-    const own = {
-      ...written,
-      ...inheritSensitivity(written, declared, (node) => referenceTypeOf(node)?.type),
+    const original = { ...spanOf(exported), name, type, typeSpan, sensitive, value: declared };
+    if (declared === undefined) return original;
+    const ownExport = {
+      ...original,
+      ...inheritSensitivity(original, declared, (node) => referenceTypeOf(node)?.type),
     };
     const withReferences = asReferences(declared, referenceTypeOf);
-    const faults = typeFaults(own, withReferences);
+    const faults = typeFaults(ownExport, withReferences);
     for (const fault of faults) diagnostics.push(fault);
-    if (holdsUnencrypted(markSecrets(literalPart(declared, referenceTypeOf), written)))
-      diagnostics.push(plainSecret(own));
+    if (holdsUnencrypted(markSecrets(literalPart(declared, referenceTypeOf), original)))
+      diagnostics.push(plainSecret(ownExport));
     // In a value that does not match its type, any part may be the secret.
-    const isUnclear = faults.length > 0 && hasSecrets(own);
-    return { ...own, value: isUnclear ? asSensitive(declared) : markSecrets(declared, own) };
+    const isUnclear = faults.length > 0 && hasSecrets(ownExport);
+    return {
+      ...ownExport,
+      value: isUnclear ? asSensitive(declared) : markSecrets(declared, ownExport),
+    };
   });
   return { value, diagnostics };
 }
 
-function typeFaults(own: OwnExport, value: Node): readonly Diagnostic[] {
-  const { name, type, typeSpan } = own;
+function typeFaults(ownExport: OwnExport, value: Node): readonly Diagnostic[] {
+  const { name, type, typeSpan } = ownExport;
   if (typeSpan === undefined) return [];
   return checkValue(value, type, {
     field: 'value',
     name,
     declared: { what: `the type of \`${name}\``, span: spanOf(typeSpan) },
-    redact: hasSecrets(own),
+    redact: hasSecrets(ownExport),
   });
 }
 
@@ -89,13 +92,13 @@ function literalPart(node: Node, referenceTypeOf: ReferenceTypeOf): Node {
   };
 }
 
-function plainSecret(own: OwnExport): Diagnostic {
+function plainSecret(ownExport: OwnExport): Diagnostic {
   return diagnostic(
     'upstream/plain-secret',
-    own,
-    `the export \`${own.name}\` has a sensitive value that is not encrypted`,
+    ownExport,
+    `the export \`${ownExport.name}\` has a sensitive value that is not encrypted`,
     {
-      help: `write a \`!vault\` value (\`ansible-vault encrypt_string\`), or remove \`value\` and use \`apply --set ${own.name}=-\``,
+      help: `write a \`!vault\` value (\`ansible-vault encrypt_string\`), or remove \`value\` and use \`apply --set ${ownExport.name}=-\``,
     },
   );
 }

@@ -70,7 +70,7 @@ export function checkReceiver(
   );
 }
 
-/** The types that are inferred for literals. A named type stays what it is, whatever its value. */
+/** Whether a type is structural. A named type must match by name, whatever its value is. */
 export function isPlain(type: Type): boolean {
   switch (type.kind) {
     case 'named':

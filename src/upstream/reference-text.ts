@@ -1,5 +1,5 @@
 /**
- * Parses references in a text: `${name.export}`, followed by any number of `.field`, `["key"]` and `[0]`; `$${` is a
+ * Parses references in a string: `${name.export}`, followed by any number of `.field`, `["key"]` and `[0]`; `$${` is a
  * literal `${` (format reference, section 9). `${name}` without a dot is text. Returns pieces with offsets into the
  * text, and does not check whether the names exist. `writePieces` is the inverse; `test/upstream/references.test.ts`
  * checks that both agree.
@@ -51,7 +51,7 @@ export interface ReferenceFault {
 }
 
 export interface ParsedText {
-  /** In order, without adjacent or empty texts, and without invalid references. */
+  /** In order. Text pieces are never empty or adjacent, and invalid references are omitted. */
   readonly pieces: readonly Piece[];
   readonly faults: readonly ReferenceFault[];
 }
@@ -63,12 +63,12 @@ const key = /\[[ \t]*("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')[ \t]*\]/sy;
 const index = /\[[ \t]*(0|[1-9][0-9]{0,8})[ \t]*\]/y;
 const close = /[ \t]*\}/y;
 
-/** Whether a text contains references or escapes; otherwise it is its own value. */
+/** A quick test for references and escapes. A string without them needs no parsing. */
 export function mayHoldReferences(text: string): boolean {
   return text.includes('${');
 }
 
-/** The pieces of a text. */
+/** Splits a string into literal text and references. */
 export function parseReferences(text: string): ParsedText {
   const pieces: Piece[] = [];
   const faults: ReferenceFault[] = [];
@@ -164,21 +164,21 @@ function unquote(quoted: string): string | undefined {
   }
 }
 
-/** Quotes inside single quotes, as they are written in double quotes. */
+/** Translates the quotes in a single-quoted key for a double-quoted one. */
 const requoted: Readonly<Record<string, string>> = { '"': '\\"', "\\'": "'" };
 
 /**
- * The text at `offset` is not part of a valid reference. The error extends to the closing brace, if there is one on the
- * same line.
+ * Builds the error for invalid syntax at `offset`. It extends to the closing brace, if there is one
+ * on the same line.
  */
 function fault(text: string, start: number, offset: number): ReferenceFault {
   const rest = /^[^\n}]*\}/.exec(text.slice(offset));
   const end = rest === null ? Math.max(offset, start + 2) : offset + rest[0].length;
-  const written = text.slice(start, end).replace(/\s+/g, ' ');
+  const excerpt = text.slice(start, end).replace(/\s+/g, ' ');
   const problem = rest === null ? 'is not closed by `}`' : 'is not a valid reference';
   const help = 'write `${name.export}`, then `.field`, `["key"]` or `[0]`; `$${` is a literal `${`';
   return {
-    message: `\`${shorten(written, 60)}\` ${problem}`,
+    message: `\`${shorten(excerpt, 60)}\` ${problem}`,
     help,
     start,
     end,

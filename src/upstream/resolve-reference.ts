@@ -55,8 +55,8 @@ export function resolveReference(
     placeInScalar(node, reference.start, part.start, part.end);
   const { upstreams } = consumer.peer;
   if (!upstreams.has(named.name)) {
-    const meant = nearest(named.name, upstreams);
-    if (meant !== undefined) consumer.used.add(meant);
+    const nearestUpstream = nearest(named.name, upstreams);
+    if (nearestUpstream !== undefined) consumer.used.add(nearestUpstream);
     const help =
       unknownNameHelp(named.name, upstreams, asWord) ??
       'declare it under `upstreams`, or write `$${` for a literal `${`';
@@ -161,7 +161,7 @@ function valueOf(
   if (value !== undefined)
     result =
       (consumer.judgesValues
-        ? judgeDeclared(consumer, reference, declaredExport, spanOfPart)
+        ? checkDeclaredValue(consumer, reference, declaredExport, spanOfPart)
         : undefined) ??
       ({
         kind: 'known',
@@ -179,7 +179,7 @@ function valueOf(
 }
 
 /** Reports a declared value that does not match the type of its export. */
-function judgeDeclared(
+function checkDeclaredValue(
   consumer: Consumer,
   { upstream, export: exported }: Reference,
   { name, type, value, sensitive, ...declared }: DeclaredExport,
@@ -251,9 +251,9 @@ function readApplied(
           exported,
           isDeclared: false,
         };
-      const is = isSecret ? 'a different value' : describeNode(applied.value);
+      const actual = isSecret ? 'a different value' : describeNode(applied.value);
       const { upstream, export: name } = reference;
-      const message = `the export \`${declaredExport.name}\` of \`${upstream.name}\` is declared as \`${typeText(type)}\`, but its state contains ${is} (${typeText(applied.type)})`;
+      const message = `the export \`${declaredExport.name}\` of \`${upstream.name}\` is declared as \`${typeText(type)}\`, but its state contains ${actual} (${typeText(applied.type)})`;
       return fail(
         consumer,
         diagnostic(
@@ -273,7 +273,9 @@ function readApplied(
   }
 }
 
-/** Terraform stores sensitive outputs unencrypted, and `--list` would print them so. */
+/**
+ * Rejects sensitive Terraform outputs: they are stored unencrypted, and `--list` would print them.
+ */
 function refuseTerraform(
   consumer: Consumer,
   { upstream, export: exported }: Reference,

@@ -1,14 +1,14 @@
 /**
- * Texts with secrets in them. Only the play can decrypt a secret, so the text becomes a template, and each secret a
- * variable that the template reads. Ansible evaluates neither vault text nor unsafe text, so no value of an upstream
- * becomes a part of the template's syntax.
+ * Embeds secrets in strings. Only a play can decrypt a secret, so the string becomes a template
+ * that reads each secret from a variable. Ansible evaluates neither vault values nor unsafe values,
+ * so an upstream's value never becomes part of the template's syntax.
  */
 import { holdsTemplate, startsWithHeader } from '@inventory-script/jinja/template-markers';
 import { spanOf } from '../text/source.js';
 import type { Node, StringNode } from '../syntax/node.js';
 import { referenceName, type Piece, type Reference } from './reference-text.js';
 
-/** The value of a reference inside a text. */
+/** The value of a reference inside a string. */
 export interface Insertion {
   /** `vault` if `text` is vault text. */
   readonly kind: 'public' | 'unencrypted' | 'vault';
@@ -38,7 +38,9 @@ export function variableNamer(): VariableNamer {
   };
 }
 
-/** Why the literal parts of a text would not survive as a template, whatever the values are; undefined if they would. */
+/**
+ * Returns why the literal parts of a string cannot be used in a template, or undefined if they can.
+ */
 export function literalFault(pieces: readonly Piece[]): string | undefined {
   for (const [index, piece] of pieces.entries()) {
     if (piece.kind !== 'text') continue;
@@ -52,7 +54,7 @@ export function literalFault(pieces: readonly Piece[]): string | undefined {
   return undefined;
 }
 
-/** Characters that mean nothing in the literal part of a template. */
+/** Characters that have no special meaning in the literal part of a template. */
 const inert = /^[\w .:/@+,=-]+$/;
 
 /** The template that replaces `node`. A public value gets a variable too if it could be read as template syntax. */

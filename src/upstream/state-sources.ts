@@ -5,41 +5,43 @@ import type { StateRead } from '../state/state.js';
 import type { System } from '../system.js';
 import type { UpstreamStates } from './resolve-reference.js';
 
-/** Where to read states, if not from their declared places. */
+/** Overrides for where states are read from. */
 export interface StateSources {
-  /** The files to use, if not those of the inventory. */
+  /** A file system to use instead of the inventory's. */
   readonly files?: System | undefined;
-  /** Texts of states that are not written yet, by place. They are used as if they were. */
+  /** Planned states by location. They are read as if they had already been written. */
   readonly drafts?: ReadonlyMap<string, string> | undefined;
 }
 
 type ReadSource = (declaration: StateDeclaration) => StateRead | Promise<StateRead>;
 
-/** Reads files from `own` unless `sources` has others, and remote states through `outside`. */
+/**
+ * Reads state files through `local` (unless `files` overrides it), and S3 states through `remote`.
+ */
 export function stateSource(
-  own: System,
-  outside: System,
-  { files = own, drafts }: StateSources = {},
+  local: System,
+  remote: System,
+  { files = local, drafts }: StateSources = {},
 ): ReadSource {
   return (declaration) => {
     const draft = drafts?.get(locationOfState(declaration));
     return draft === undefined
-      ? readState(declaration.type === 's3' ? outside : files, declaration)
+      ? readState(declaration.type === 's3' ? remote : files, declaration)
       : interpret(files, declaration, { kind: 'present', text: draft, version: '' });
   };
 }
 
-/** Several upstreams with the same state read it once. */
+/** Reads the state of each upstream. A state that several of them share is read once. */
 export async function readStates(
   waiting: ReadonlyMap<string, StateDeclaration>,
   read: ReadSource,
 ): Promise<UpstreamStates> {
-  const places = new Map<string, StateRead>();
+  const statesByLocation = new Map<string, StateRead>();
   const states = new Map<string, StateRead>();
   for (const [name, declaration] of waiting) {
     const location = locationOfState(declaration);
-    const state = places.get(location) ?? (await read(declaration));
-    places.set(location, state);
+    const state = statesByLocation.get(location) ?? (await read(declaration));
+    statesByLocation.set(location, state);
     states.set(name, state);
   }
   return states;

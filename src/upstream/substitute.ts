@@ -32,7 +32,9 @@ export interface Substitution {
   readonly report: (diagnostic: Diagnostic) => void;
   /** Called for each string that consisted of one reference, with the value that replaces it. */
   readonly replaced: (by: Node, reference: string, result: ReferenceResult) => void;
-  /** Names the variables of secrets inside texts; undefined where no play would join such a text. */
+  /**
+   * Names the variables for secrets embedded in strings; undefined if no play evaluates the result.
+   */
   readonly secretName?: VariableNamer | undefined;
 }
 
@@ -60,7 +62,7 @@ export function substituteDeep(
   );
 }
 
-/** A map with other values; the same map if nothing changed. */
+/** Maps the values of a map. Returns the same node if nothing changed. */
 export function withEntries(
   node: Extract<Node, { kind: 'map' }>,
   valueOf: (entry: Entry) => Node,
@@ -77,7 +79,7 @@ export function withEntries(
     : { kind: 'map', entries, marker, source, start, end, sensitive };
 }
 
-/** The same list if nothing in it changed. */
+/** Like `Array.map`, but returns the same array if no item changed. */
 export function mapped<T>(
   items: readonly T[],
   change: (item: T, index: number) => T,
@@ -91,7 +93,7 @@ export function mapped<T>(
   return changed ?? items;
 }
 
-/** The value of a string. */
+/** Replaces the references in a string. */
 export function substituteText(substitution: Substitution, node: StringNode): Node {
   const { pieces, faults } = parseReferences(node.value);
   for (const { message, help, start, end } of faults) {
@@ -101,14 +103,20 @@ export function substituteText(substitution: Substitution, node: StringNode): No
   }
   if (faults.length > 0) return failedAt(node, node.value);
   const [only, second] = pieces;
-  if (only?.kind === 'reference' && second === undefined) return whole(substitution, node, only);
-  if (pieces.some((piece) => piece.kind === 'reference')) return text(substitution, node, pieces);
+  if (only?.kind === 'reference' && second === undefined)
+    return substituteReference(substitution, node, only);
+  if (pieces.some((piece) => piece.kind === 'reference'))
+    return interpolate(substitution, node, pieces);
   const value = only?.kind === 'text' ? only.text : '';
   return value === node.value ? node : { ...node, value };
 }
 
 /** A scalar that consists of one reference keeps the type of the value. */
-function whole(substitution: Substitution, node: StringNode, reference: Reference): Node {
+function substituteReference(
+  substitution: Substitution,
+  node: StringNode,
+  reference: Reference,
+): Node {
   const result = substitution.resolve(reference, node);
   const value = valueAt(substitution, node, result, referenceName(reference));
   substitution.replaced(value, referenceName(reference), result);
@@ -139,8 +147,8 @@ function valueAt(
 }
 
 /**
- * Reports keys that a map of another inventory must not have here: those that Ansible reserves, and those that could be
- * a template. A key cannot be marked as unsafe, and a loop over keys evaluates them up to ansible-core 2.18.
+ * Rejects keys in an upstream's map that Ansible reserves or could evaluate as a template. A key
+ * cannot be marked as unsafe, and up to ansible-core 2.18 a loop over keys evaluates them.
  */
 function keyFault(
   { value, sensitive, exported }: Extract<ReferenceResult, { kind: 'known' }>,
@@ -166,7 +174,7 @@ function keyFault(
   });
 }
 
-/** The results of the references in a text. */
+/** The results of the references in a string. */
 interface TextParts {
   /** The values that are known. */
   readonly insertions: ReadonlyMap<Reference, Insertion>;
@@ -177,8 +185,8 @@ interface TextParts {
   readonly isFailed: boolean;
 }
 
-/** References inside text become text. */
-function text(substitution: Substitution, node: StringNode, pieces: readonly Piece[]): Node {
+/** Interpolates references into the surrounding string. */
+function interpolate(substitution: Substitution, node: StringNode, pieces: readonly Piece[]): Node {
   const { insertions, waiting, secret, isFailed } = textParts(substitution, node, pieces);
   const texts = new Map(Array.from(insertions, ([reference, value]) => [reference, value.text]));
   const isTemplate = isOwnTemplate(pieces);
@@ -240,7 +248,7 @@ function insertionOf(value: Node, sensitive: boolean): Insertion {
   return { kind: sensitive ? 'unencrypted' : 'public', text: textOf(value) ?? '' };
 }
 
-/** Reports a text that a play cannot join around `secret`. */
+/** Reports a string that embeds `secret` but cannot be turned into a template. */
 function secretFault(
   { secretName }: Substitution,
   node: StringNode,
@@ -259,11 +267,11 @@ function secretFault(
         ];
   if (fault === undefined) return undefined;
   const message = `\`${referenceName(secret)}\` is secret and cannot be used inside text that ${fault}`;
-  return diagnostic('upstream/sensitive', placeOf(secret, node), message, { help });
+  return diagnostic('upstream/sensitive', referenceSpan(secret, node), message, { help });
 }
 
 /** The position of a reference in the text of `node`. */
-function placeOf({ start, end }: Reference, node: StringNode): Span {
+function referenceSpan({ start, end }: Reference, node: StringNode): Span {
   return placeInScalar(node, start, start, end);
 }
 
@@ -281,7 +289,7 @@ function faultInText(
     return undefined;
   return diagnostic(
     'upstream/in-text',
-    placeOf(reference, node),
+    referenceSpan(reference, node),
     `\`${name}\` is a \`${typeText(result.type)}\` and cannot be used inside other text`,
     { help: 'refer to one scalar in it, or use it as the whole value' },
   );
@@ -316,7 +324,7 @@ function textOf(value: Node): string | undefined {
 function templateFault({ reference, fault }: Danger, node: StringNode): Diagnostic {
   return diagnostic(
     'upstream/template',
-    placeOf(reference, node),
+    referenceSpan(reference, node),
     `\`${referenceName(reference)}\` cannot be used inside a template: ${fault}`,
     {
       help: 'assign it to a separate variable, and use that variable in the template',

@@ -1,6 +1,6 @@
 /**
- * Checks whether values of upstreams can be inserted into a template of the user: only if no character of theirs could
- * become part of the template syntax.
+ * Checks whether upstream values can be inserted into a user's template. None of their characters
+ * may become part of the template syntax.
  */
 import { openTemplates } from '@inventory-script/jinja/open-templates';
 import {
@@ -16,7 +16,7 @@ export interface Danger {
   readonly fault: string;
 }
 
-/** Replaces a value to find out what the text is without it. */
+/** A harmless placeholder for a value, used to analyse the surrounding string. */
 const neutral = 'x';
 
 /** Whether the text is a template regardless of the values of its references. */
@@ -74,12 +74,12 @@ function faultsIn(
   };
 }
 
-/** Whether a text is a literal in an expression, and not the name of a variable, for example. */
+/** Whether a value would be read as a literal in an expression, rather than as a name or code. */
 function isLiteral(text: string): boolean {
   return /^(?:-?\d[\d.]*(?:e[+-]?\d+)?|true|false)?$/.test(text);
 }
 
-/** Whether a text can neither end a string nor call anything inside an expression. */
+/** Whether a value can neither end a string literal nor call anything inside an expression. */
 function isHarmless(text: string): boolean {
   return /^[\w .:/@+,=-]*$/.test(text);
 }

@@ -1,4 +1,4 @@
-/** What is secret in the files and states of upstreams. */
+/** Tracks the secrets in the files and states of upstreams. */
 import type { FileDefinitions } from '../model/inventory.js';
 import { withDeclaredSecrets } from '../state/protection.js';
 import type { Peer, PeerReader } from './graph.js';
@@ -16,7 +16,7 @@ export function recording(reader: PeerReader, files: FileDefinitions[]): PeerRea
   };
 }
 
-/** The states in which exports that became sensitive after they were applied are marked too. */
+/** Marks secrets in the states, for exports that became sensitive after they were applied. */
 export function markedStates(
   peer: Peer,
   exportsOf: Consumer['exportsOf'],

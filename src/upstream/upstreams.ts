@@ -36,11 +36,11 @@ import { walkMap, type Walk } from './walk-places.js';
 
 /** The upstreams of an inventory before their states are read. */
 export interface PendingUpstreams {
-  /** How to make the values of one of its upstreams known: our own `apply`, or Terraform's. */
+  /** Returns help on how to apply an upstream, with this tool or with Terraform. */
   applyRemedy(name: string): string;
-  /** Reads the states of the direct upstreams that have values which only their state contains. */
+  /** Reads the states of direct upstreams whose files do not determine all their exports. */
   readStates(outside: System, sources?: StateSources): Promise<UpstreamStates>;
-  /** Continues with these states; without any, what only a state knows is unknown. */
+  /** Continues with these states. Without them, values that come from a state are unknown. */
   withStates(states: UpstreamStates | undefined): Upstreams;
 }
 
@@ -54,7 +54,7 @@ export interface Upstreams {
   readonly referenceTypeOf: ReferenceTypeOf;
   /** Whether any value of a sensitive export was used. */
   holdsSecrets(): boolean;
-  /** Adds to diagnostics where the values that they are about are exported. */
+  /** Adds the location of the export to each diagnostic about a referenced value. */
   withOrigins(diagnostics: readonly Diagnostic[]): readonly Diagnostic[];
   /** The secrets in the files of this inventory and its upstreams, and in the references resolved so far. */
   secrets(): Secrets;
@@ -66,7 +66,7 @@ export interface Upstreams {
   readonly states: UpstreamStates;
   /** Every reference that was resolved, in order. */
   readonly uses: readonly ReferenceUse[];
-  /** The origins of the values that the references in a scalar or a list node have. */
+  /** Returns the origins of the references in a scalar or list. */
   readonly originsAt: (value: Span | Node) => readonly ExportOrigin[];
   /** All diagnostics. `complete` is false if a file that may contain references is missing. */
   diagnostics(complete: boolean): readonly Diagnostic[];
@@ -129,7 +129,12 @@ function withStates(
   const { value: peer } = graph;
   const declaredHere = upstreamsOf(peer.files);
   const problems = [...graph.diagnostics];
-  const consumer = consumerOf(peer, declared.exportsOf, states, (each) => void problems.push(each));
+  const consumer = consumerOf(
+    peer,
+    declared.exportsOf,
+    states,
+    (fault) => void problems.push(fault),
+  );
   const referenceTypes = new Map<Node, ReferenceType>();
   const { uses, secrets, resolve, holdsSecrets } = followReferences(consumer, reader.system);
   const walk: Walk = {
@@ -144,8 +149,8 @@ function withStates(
   };
   return {
     substitute: (root, kind) => {
-      const places = kind === 'service_file' ? scannedInService : scannedInInventory;
-      const changed = walkMap(walk, root, places, { root, kind, pointer: '' });
+      const fields = kind === 'service_file' ? scannedInService : scannedInInventory;
+      const changed = walkMap(walk, root, fields, { root, kind, pointer: '' });
       return changed.kind === 'map' ? changed : root;
     },
     types: scopeOfUpstreams(peer, declared.typesOf, consumer.used),
@@ -159,7 +164,7 @@ function withStates(
       texts: secrets,
     }),
     isRemote: [...waitingPeers(peer, declared.exportsOf).values()].some(
-      (each) => each.type === 's3',
+      (state) => state.type === 's3',
     ),
     uses,
     originsAt: originsByPlace(uses),
@@ -191,7 +196,7 @@ function consumerOf(
 /** The references of an inventory that were resolved so far. */
 interface FollowedReferences {
   readonly uses: readonly ReferenceUse[];
-  /** The texts in sensitive values. */
+  /** The strings and numbers in sensitive values. */
   readonly secrets: ReadonlySet<string>;
   readonly resolve: Substitution['resolve'];
   readonly holdsSecrets: () => boolean;
@@ -281,7 +286,7 @@ function findUnused(
     );
 }
 
-/** The states of the upstreams that have values which only their state contains. */
+/** The state declarations of upstreams whose files do not determine all their exports. */
 function waitingPeers(
   peer: Peer,
   exportsOf: Consumer['exportsOf'],
@@ -292,7 +297,7 @@ function waitingPeers(
     if (
       upstream === undefined ||
       entry === undefined ||
-      [...exportsOf(upstream).values()].every((each) => each.value !== undefined)
+      [...exportsOf(upstream).values()].every((exported) => exported.value !== undefined)
     )
       continue;
     const declaration = stateDeclarationOf(entry, startOf(sourceOf(entry)));

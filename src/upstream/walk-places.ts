@@ -1,4 +1,7 @@
-/** Replaces the references in a file at the places that allow them, and checks each against the type of its place. */
+/**
+ * Replaces references in the fields of a file that allow them, and checks them against each field's
+ * type.
+ */
 import { diagnostic } from '../diagnostics/diagnostic.js';
 import { locate, type FileKind } from '../schema/locate.js';
 import type { MapNode, Node, StringNode } from '../syntax/node.js';
@@ -21,46 +24,49 @@ import {
 
 export interface Walk extends Substitution {
   readonly done: Map<Node, Node>;
-  /** Separate, because a text that an alias shares may contain a secret in a variable, but not in an export. */
+  /**
+   * A separate cache, because an aliased string may embed a secret in a variable but not in an
+   * export.
+   */
   readonly doneInExports: Map<Node, Node>;
   readonly referenceTypes: Map<Node, ReferenceType>;
   readonly consumer: Consumer;
 }
 
-/** The current position: a JSON pointer into a file of a kind. */
+/** The current position, as a JSON pointer into a file. */
 interface NodeLocation {
   readonly root: MapNode;
   readonly kind: FileKind;
   readonly pointer: string;
 }
 
-export function walkMap(walk: Walk, node: Node, places: ScannedMap, location: NodeLocation): Node {
+export function walkMap(walk: Walk, node: Node, fields: ScannedMap, location: NodeLocation): Node {
   if (node.kind === 'list') {
-    const of = places.get('*');
-    if (of === undefined) return node;
+    const itemRule = fields.get('*');
+    if (itemRule === undefined) return node;
     const items = mapped(node.items, (item, index) =>
-      walkPlace(walk, item, of, below(location, String(index))),
+      walkNode(walk, item, itemRule, childLocation(location, String(index))),
     );
     const { source, start, end, marker } = node;
     return items === node.items ? node : { kind: 'list', items, marker, source, start, end };
   }
   if (node.kind !== 'map') return node;
   return withEntries(node, (entry) => {
-    const of = places.get(entry.key) ?? places.get('*');
-    return of === undefined
+    const fieldRule = fields.get(entry.key) ?? fields.get('*');
+    return fieldRule === undefined
       ? entry.value
-      : walkPlace(walk, entry.value, of, below(location, entry.key));
+      : walkNode(walk, entry.value, fieldRule, childLocation(location, entry.key));
   });
 }
 
-function below(location: NodeLocation, key: string): NodeLocation {
+function childLocation(location: NodeLocation, key: string): NodeLocation {
   return {
     ...location,
     pointer: `${location.pointer}/${key.replaceAll('~', '~0').replaceAll('/', '~1')}`,
   };
 }
 
-function walkPlace(walk: Walk, node: Node, scanned: Scanned, location: NodeLocation): Node {
+function walkNode(walk: Walk, node: Node, scanned: Scanned, location: NodeLocation): Node {
   if (scanned === 'deep') {
     const replaced = (by: Node, name: string, result: ReferenceResult): void => {
       if (result.kind !== 'failed')
@@ -77,12 +83,16 @@ function walkPlace(walk: Walk, node: Node, scanned: Scanned, location: NodeLocat
   }
   if (scanned !== 'field') return walkMap(walk, node, scanned, location);
   return node.kind === 'string' && mayHoldReferences(node.value)
-    ? field(walk, node, location)
+    ? substituteField(walk, node, location)
     : node;
 }
 
 /** The reference must match the type of the field. Mismatches are reported only here. */
-function field(walk: Walk, node: StringNode, { root, kind, pointer }: NodeLocation): Node {
+function substituteField(
+  walk: Walk,
+  node: StringNode,
+  { root, kind, pointer }: NodeLocation,
+): Node {
   let last: { readonly reference: Reference; readonly result: ReferenceResult } | undefined;
   const resolve: Substitution['resolve'] = (reference, span) =>
     (last = { reference, result: resolvePublic(walk, reference, span, pointer) }).result;
@@ -92,12 +102,12 @@ function field(walk: Walk, node: StringNode, { root, kind, pointer }: NodeLocati
   const receiver = receiverOf(schema, name);
   const { reference, result } = last;
   if (receiver === undefined) return value;
-  const ofText = value.kind === 'unknown' && !takesText(receiver) ? unknownText : undefined;
-  const judged = isOnlyReference(node, reference) ? result : ofText;
-  if (judged === undefined || judged.kind === 'failed') return value;
+  const textResult = value.kind === 'unknown' && !takesText(receiver) ? unknownText : undefined;
+  const checkedResult = isOnlyReference(node, reference) ? result : textResult;
+  if (checkedResult === undefined || checkedResult.kind === 'failed') return value;
   const fault = checkReceiver(
-    judged === unknownText ? 'text with references' : `\`${referenceName(reference)}\``,
-    judged,
+    checkedResult === unknownText ? 'text with references' : `\`${referenceName(reference)}\``,
+    checkedResult,
     { field: name, type: receiver },
     node,
   );
@@ -106,7 +116,10 @@ function field(walk: Walk, node: StringNode, { root, kind, pointer }: NodeLocati
   return failedAt(node, node.value);
 }
 
-/** Fields are checked and compared before the play, which is impossible for a secret, encrypted or not. */
+/**
+ * Rejects sensitive references: fields are checked and compared before the play runs, which is not
+ * possible for a secret.
+ */
 function resolvePublic(
   walk: Walk,
   reference: Reference,

@@ -1,7 +1,7 @@
 /**
- * Whether a pattern matches somewhere in a text, in time proportional to the text: all ways to match are followed at
- * once. What follows at a character is remembered, so that a usual text takes one look-up a character; the memory that
- * this takes is bounded, and what would go beyond is computed again.
+ * Tests in linear time whether a pattern matches anywhere in a string, by following all paths
+ * through the automaton at once. Transitions are cached, so typical input costs one look-up per
+ * character. The cache is bounded; transitions that do not fit are recomputed.
  */
 import { characterClasses, endOfText, type CharacterClass } from './character-classes.js';
 import { buildStates, type States } from './states.js';
@@ -14,59 +14,59 @@ export interface Automaton {
   readonly matches: (text: string) => boolean;
 }
 
-/** The states that are reached at a place in a text, and what is before that place. */
+/** The active states at a position in the input, and the kind of the preceding character. */
 interface Configuration {
   readonly members: Int32Array;
   readonly before: 'nothing' | 'word' | 'other';
-  /** What follows, by the number of the next character's class; undefined for a configuration that is not remembered. */
+  /** Transitions by character class number; undefined if this configuration is not cached. */
   readonly next: (Configuration | undefined)[] | undefined;
 }
 
-/** Follows every place where the end of the pattern is reached. */
+/** The target of every transition that reaches the end of the pattern. */
 const matched: Configuration = { members: new Int32Array(), before: 'nothing', next: undefined };
 
-/** States in all configurations that are remembered, and how often one test forgets them to remember others. */
-const maxRemembered = 200_000;
-const maxForgotten = 20;
+/** Limits on the states in all cached configurations, and on cache resets during one test. */
+const maxCachedStates = 200_000;
+const maxResets = 20;
 
 /** The automaton of a pattern. */
 export function makeAutomaton(tree: PatternNode): Automaton {
   const states = buildStates(tree);
   const classes = characterClasses(states.tests, hasWordBoundaries(states));
   const configurationsByKey = new Map<string, Configuration>();
-  let remembered = 0;
-  let forgotten = 0;
-  const forget = (): void => {
+  let cachedStates = 0;
+  let resetCount = 0;
+  const resetCache = (): void => {
     configurationsByKey.clear();
-    remembered = 0;
-    forgotten++;
+    cachedStates = 0;
+    resetCount++;
   };
   const follow = followerOf(states);
   const remember = ({ members, before }: Configuration): Configuration => {
-    if (remembered > maxRemembered && forgotten < maxForgotten) forget();
-    if (remembered > maxRemembered) return { members, before, next: undefined };
+    if (cachedStates > maxCachedStates && resetCount < maxResets) resetCache();
+    if (cachedStates > maxCachedStates) return { members, before, next: undefined };
     const key = `${before} ${members.toSorted().join(' ')}`;
     const cached = configurationsByKey.get(key);
     if (cached !== undefined) return cached;
     const configuration = { members, before, next: [] };
     configurationsByKey.set(key, configuration);
-    remembered += members.length + 10;
+    cachedStates += members.length + 10;
     return configuration;
   };
   const step = (from: Configuration, character: CharacterClass): Configuration => {
     const reached = follow(from, character);
     const to = reached === matched ? matched : remember(reached);
-    const isKept = to === matched || to.next !== undefined;
-    if (isKept && from.next !== undefined && character.number !== undefined)
+    const isCached = to === matched || to.next !== undefined;
+    if (isCached && from.next !== undefined && character.number !== undefined)
       from.next[character.number] = to;
     return to;
   };
   const matches = (text: string): boolean => {
     if (classes.isFull()) {
-      forget();
+      resetCache();
       classes.forget();
     }
-    forgotten = 0;
+    resetCount = 0;
     let current = remember({
       members: Int32Array.of(states.start),
       before: 'nothing',
@@ -90,7 +90,7 @@ function hasWordBoundaries({ list }: States): boolean {
   );
 }
 
-/** States, each at most once, in the order of their arrival; a new mark empties it. */
+/** A set of states in insertion order. Incrementing `mark` clears it in constant time. */
 interface StateSet {
   readonly members: Int32Array;
   readonly marks: Float64Array;
@@ -115,7 +115,10 @@ function insert(set: StateSet, state: number): void {
 
 type Follower = (from: Configuration, character: CharacterClass) => Configuration;
 
-/** What is reached after a character; a match may start at every place. */
+/**
+ * Returns the transition function. It always adds the start state, since a match may begin
+ * anywhere.
+ */
 function followerOf({ list, start }: States): Follower {
   const open = stateSet(list.length);
   const reached = stateSet(list.length);
@@ -123,13 +126,13 @@ function followerOf({ list, start }: States): Follower {
     empty(open);
     empty(reached);
     for (const member of from.members) insert(open, member);
-    // `open` grows by what is reached without a character.
+    // `open` grows as empty transitions are followed.
     for (let index = 0; index < open.size; index++) {
       const state = list[open.members[index] ?? 0];
       if (state === undefined || state.kind === 'end') return matched;
       if (state.kind === 'either') {
         insert(open, state.next);
-        insert(open, state.other);
+        insert(open, state.alternative);
       } else if (state.kind === 'edge') {
         if (isAt(state.edge, from, character)) insert(open, state.next);
       } else if (character.accepted[state.test] === 1) insert(reached, state.next);

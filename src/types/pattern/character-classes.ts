@@ -1,43 +1,49 @@
 /**
- * Characters that a pattern does not tell apart, as classes. Which characters an escape or a class of the pattern
- * matches is decided by `RegExp` itself, one character at a time, and remembered.
+ * Groups the characters that a pattern cannot distinguish into classes. `RegExp` itself decides
+ * which characters an escape or bracket expression matches, one character at a time, and the
+ * results are cached.
  */
 
 /** Characters that the same tests accept. */
 export interface CharacterClass {
-  /** From 1 on, 0 for the end of the text; undefined for a class that is not remembered. */
+  /** Starts at 1; 0 is the end of the input. Undefined if the class is not cached. */
   readonly number: number | undefined;
-  /** 1 at the numbers of the tests that accept them. */
+  /** For each test, 1 if it accepts these characters. */
   readonly accepted: Uint8Array;
-  /** True if they belong to words, as `\b` sees it; always false where no edge of a word matters. */
+  /**
+   * True for word characters as defined by `\b`; always false if the pattern has no word
+   * boundaries.
+   */
   readonly isWord: boolean;
 }
 
-/** What stands for the end of the text. */
+/** The pseudo-class for the end of the input. */
 export const endOfText: CharacterClass = { number: 0, accepted: new Uint8Array(), isWord: false };
 
 export interface CharacterClasses {
   /** The class of a code point. */
   of(code: number): CharacterClass;
-  /** Forgets all classes: later ones have other numbers. */
+  /** Clears the cache, which invalidates all class numbers. */
   forget(): void;
-  /** True where no more classes are remembered. */
+  /** Whether the cache has reached its limit. */
   isFull(): boolean;
 }
 
-/** Answers of tests that are remembered. */
-const maxAnswers = 500_000;
+const maxCachedResults = 500_000;
 
-/** The classes for `tests`, expressions that match one character. */
-export function characterClasses(tests: readonly string[], tellsWords: boolean): CharacterClasses {
+/** Creates the classes for `tests`, which are expressions that each match one character. */
+export function characterClasses(
+  tests: readonly string[],
+  hasWordBoundaries: boolean,
+): CharacterClasses {
   const expressions = tests.map((source) => new RegExp(`^${source}$`, 'u'));
   const byCode = new Map<number, CharacterClass>();
   const bySignature = new Map<string, CharacterClass>();
-  const isFull = (): boolean => byCode.size + bySignature.size * tests.length > maxAnswers;
+  const isFull = (): boolean => byCode.size + bySignature.size * tests.length > maxCachedResults;
   const classOf = (code: number): CharacterClass => {
     const character = String.fromCodePoint(code);
     const accepted = Uint8Array.from(expressions, (test) => (test.test(character) ? 1 : 0));
-    const isWord = tellsWords && /\w/.test(character);
+    const isWord = hasWordBoundaries && /\w/.test(character);
     if (isFull()) return { number: undefined, accepted, isWord };
     const signature = `${isWord ? 'w' : ''}${accepted.join('')}`;
     const cached = bySignature.get(signature);

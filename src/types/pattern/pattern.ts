@@ -1,33 +1,33 @@
 /**
- * The regular expressions that users write as `pattern`: ECMAScript's with the flag `u`, found anywhere in a text. Each
- * test takes time in proportion to the text, whatever the pattern is; patterns that allow no such test, or that are too
- * large, are refused with a reason.
+ * The regular expressions of the `pattern` constraint: ECMAScript syntax with the `u` flag, not
+ * anchored. Matching always takes linear time. Patterns that cannot be matched that way, or are too
+ * large, are rejected with a reason.
  */
 import { makeAutomaton, type Automaton } from './automaton.js';
 import { countStates, parsePattern, type PatternFault, type PatternNode } from './syntax.js';
 
-/** A compiled pattern, of the shape that ajv takes for a `RegExp`. */
+/** A compiled pattern, with the part of `RegExp`'s interface that ajv needs. */
 export interface Pattern {
   /** True if the pattern matches somewhere in `text`. */
   test(text: string): boolean;
-  /** The pattern as a literal: different patterns differ in it. */
+  /** The pattern as a literal, which identifies it uniquely. */
   toString(): string;
 }
 
-/** Characters of a pattern. */
+/** The maximum number of characters in a pattern. */
 const maxLength = 10_000;
-/** States of its automaton: `[a-z]{1,63}` has 125. */
+/** The maximum number of states in its automaton; `[a-z]{1,63}` has 125. */
 const maxStates = 30_000;
-/** States of all automata that are kept. */
-const maxKeptStates = 500_000;
+/** The maximum number of states in all cached automata. */
+const maxCachedStates = 500_000;
 
-/** What is wrong with a pattern; undefined for one that can be used. */
+/** Returns the error in a pattern, or undefined if it is usable. */
 export function patternFault(text: string): PatternFault | undefined {
   const tree = readPattern(text);
   return 'fault' in tree ? tree : undefined;
 }
 
-/** The pattern; its automaton is made at the first test. One that cannot be used matches nothing. */
+/** Compiles a pattern lazily, on its first test. An unusable pattern matches nothing. */
 export function compilePattern(text: string): Pattern {
   return { test: (value) => automatonOf(text).matches(value), toString: () => `/${text}/u` };
 }
@@ -60,17 +60,17 @@ function refusal(fault: string): PatternFault {
 }
 
 const automata = new Map<string, Automaton>();
-let keptStates = 0;
+let cachedStates = 0;
 
 function automatonOf(text: string): Automaton {
   let automaton = automata.get(text);
   if (automaton !== undefined) return automaton;
   const tree = readPattern(text);
   automaton = 'fault' in tree ? { size: 1, matches: () => false } : makeAutomaton(tree);
-  keptStates += automaton.size;
-  if (keptStates > maxKeptStates) {
+  cachedStates += automaton.size;
+  if (cachedStates > maxCachedStates) {
     automata.clear();
-    keptStates = automaton.size;
+    cachedStates = automaton.size;
   }
   automata.set(text, automaton);
   return automaton;

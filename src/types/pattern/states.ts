@@ -1,19 +1,20 @@
 /**
- * The tree of a pattern → the states of a nondeterministic automaton, by Thompson's construction. They are made from the
- * end of the pattern to its start: each state leads to states that are there already, but for the ends of loops.
+ * Converts a pattern's syntax tree to a nondeterministic automaton by Thompson's construction.
+ * States are built backwards from the end of the pattern, so except in loops, each refers only to
+ * existing states.
  */
 import { memo } from '../../text/memo.js';
 import type { Edge, PatternNode } from './syntax.js';
 
 /** A state, and the states that it leads to. */
 export type AutomatonState =
-  /** Goes on at a character that the test of this number accepts. */
+  /** Consumes a character that the test with this index accepts. */
   | { readonly kind: 'character'; readonly test: number; readonly next: number }
   | { readonly kind: 'edge'; readonly edge: Edge; readonly next: number }
-  | { readonly kind: 'either'; readonly next: number; other: number }
+  | { readonly kind: 'either'; readonly next: number; alternative: number }
   | { readonly kind: 'end' };
 
-/** All states of a pattern, and what their characters are tested with: expressions that match one character. */
+/** The states of a pattern, and their tests: expressions that each match one character. */
 export interface States {
   readonly list: readonly AutomatonState[];
   readonly start: number;
@@ -48,7 +49,9 @@ function addNode(construction: AutomatonBuilder, node: PatternNode, next: number
     case 'choice':
       return node.options
         .map((option) => addNode(construction, option, next))
-        .reduceRight((other, first) => add(construction, { kind: 'either', next: first, other }));
+        .reduceRight((alternative, first) =>
+          add(construction, { kind: 'either', next: first, alternative }),
+        );
     case 'repeat':
       return addRepeat(construction, node, next);
   }
@@ -61,13 +64,13 @@ function addRepeat(
 ): number {
   let next = end;
   if (max === Infinity) {
-    const loop: AutomatonState = { kind: 'either', next: end, other: end };
+    const loop: AutomatonState = { kind: 'either', next: end, alternative: end };
     next = add(construction, loop);
-    loop.other = addNode(construction, body, next);
+    loop.alternative = addNode(construction, body, next);
   } else
     for (let copy = min; copy < max; copy++) {
-      const other = addNode(construction, body, next);
-      next = add(construction, { kind: 'either', next: end, other });
+      const alternative = addNode(construction, body, next);
+      next = add(construction, { kind: 'either', next: end, alternative });
     }
   for (let copy = 0; copy < min; copy++) next = addNode(construction, body, next);
   return next;

@@ -1,10 +1,11 @@
 /**
- * A regular expression as ECMAScript has them with the flag `u` → its tree. Only what a finite automaton can decide is
- * taken: no lookaheads, lookbehinds and back references. The text must be one that `RegExp` takes, so nothing is checked
- * twice here; what a single character matches stays in the words of ECMAScript.
+ * Parses an ECMAScript regular expression with the `u` flag. Only features that a finite automaton
+ * can match are supported, so lookaheads, lookbehinds and back references are rejected. `RegExp`
+ * must already have accepted the source; its syntax is not checked again. Single-character
+ * expressions are kept as source.
  */
 
-/** What a pattern is made of. */
+/** A node in the syntax tree of a pattern. */
 export type PatternNode =
   /** One character that the expression `source` matches by itself. */
   | { readonly kind: 'character'; readonly source: string }
@@ -19,17 +20,17 @@ export type PatternNode =
       readonly max: number;
     };
 
-/** A place between two characters. */
+/** An assertion about the position between two characters. */
 export type Edge = 'start' | 'end' | 'word' | 'not word';
 
-/** Why a pattern is not taken. */
+/** Why a pattern is rejected. */
 export interface PatternFault {
   readonly fault: string;
-  /** True for a regular expression that is well-formed. */
+  /** True if the regular expression is well-formed but unsupported. */
   readonly isRefusal: boolean;
 }
 
-/** Groups in groups, at most. */
+/** The maximum nesting depth of groups. */
 const maxDepth = 100;
 
 interface PatternReader {
@@ -39,7 +40,7 @@ interface PatternReader {
   fault: string | undefined;
 }
 
-/** The tree of `text`, or the first thing in it that is not taken. */
+/** Returns the syntax tree of `text`, or its first unsupported construct. */
 export function parsePattern(text: string): PatternNode | PatternFault {
   const reader: PatternReader = { text, index: 0, depth: 0, fault: undefined };
   const tree = parseChoice(reader);
@@ -77,9 +78,9 @@ const edges: readonly (readonly [string, Edge])[] = [
 function parseAtom(reader: PatternReader): PatternNode {
   const { text, index } = reader;
   if (text[index] === '(') return parseGroup(reader);
-  for (const [written, edge] of edges) {
-    if (!text.startsWith(written, index)) continue;
-    reader.index += written.length;
+  for (const [token, edge] of edges) {
+    if (!text.startsWith(token, index)) continue;
+    reader.index += token.length;
     return { kind: 'edge', edge };
   }
   const source = characterSource(text, index);
@@ -93,7 +94,7 @@ const escape =
 const characterClass = /\[(?:\\.|[^\]\\])*\]/suy;
 const oneCharacter = /./suy;
 
-/** How characters are written that start with one of these. */
+/** The syntax of escapes and classes, by their first character. */
 const characterForms: Readonly<Record<string, RegExp>> = { '\\': escape, '[': characterClass };
 
 /** The text of the character, the escape or the class that starts at `index`. */
@@ -150,7 +151,7 @@ function refuse(reader: PatternReader, problem: string): void {
   reader.fault ??= `it contains ${problem}`;
 }
 
-/** How many states an automaton for the pattern has, about. */
+/** Estimates the number of states in the pattern's automaton. */
 export function countStates(node: PatternNode): number {
   switch (node.kind) {
     case 'character':
