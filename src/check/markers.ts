@@ -4,7 +4,7 @@ import { roleAt, rootRoles, type FieldRole } from '../schema/field-roles.js';
 import { markerOf, type Document, type Node } from '../syntax/node.js';
 
 /** All misplaced markers of one file. */
-export function checkMarkerPlaces({ root, usesMarkers }: Document): Diagnostic[] {
+export function checkMarkerPlacement({ root, usesMarkers }: Document): Diagnostic[] {
   if (!usesMarkers || root === undefined) return [];
   const diagnostics: Diagnostic[] = [];
   checkOutsideVariables(root, rootRoles, diagnostics);

@@ -12,7 +12,7 @@ import { checkExpressions } from './expressions.js';
 import { checkGroupNames } from './groups.js';
 import { checkDefaultTags, checkHostTags } from './hosts.js';
 import { checkJumpHosts } from './jump-hosts.js';
-import { checkMarkerPlaces } from './markers.js';
+import { checkMarkerPlacement } from './markers.js';
 import { checkSecretSources, checkServices } from './services.js';
 import { checkState } from './state.js';
 import { checkTags } from './tags.js';
@@ -21,7 +21,7 @@ import { checkTypes, type Declarations } from './types.js';
 import { checkVariableNames } from './variables.js';
 
 /** The input of the rules. `complete` is false if a missing file may define more names. */
-export interface Checked {
+export interface WorkspaceInput {
   readonly path: string;
   readonly files: readonly FileDefinitions[];
   readonly inclusions: readonly Inclusion[];
@@ -46,7 +46,7 @@ export function checkWorkspace({
   documents,
   complete,
   upstreamTypes,
-}: Checked): Outcome<CheckedInventory> {
+}: WorkspaceInput): Outcome<CheckedInventory> {
   const defaults = files.flatMap((file) => file.hostDefaults ?? []);
   const completed =
     defaults.length === 0 ? { value: files, diagnostics: [] } : addHostDefaults(files, inclusions);
@@ -66,7 +66,7 @@ export function checkWorkspace({
     ...checkServices(inventory.services),
     ...checkSecretSources(inventory.secretSources),
     ...checkVariableNames(files),
-    ...documents.flatMap(checkMarkerPlaces),
+    ...documents.flatMap(checkMarkerPlacement),
     ...checkGroupNames(inventory),
     ...checkExpressions(inventory.ansible),
     ...(declared?.diagnostics ?? []),

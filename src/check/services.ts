@@ -81,7 +81,7 @@ function checkRepeatedResources(components: Components): Diagnostic[] {
       diagnostic(
         'check/repeated-resource',
         claim.span,
-        `\`${claim.component}\` and \`${before.component}\` both own ${claim.thing}`,
+        `\`${claim.component}\` and \`${before.component}\` both own ${claim.resource}`,
         {
           related: [{ span: before.span, message: `\`${before.component}\` owns it here` }],
         },

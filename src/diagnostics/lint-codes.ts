@@ -13,11 +13,11 @@ const adopted: ReadonlySet<Code> = new Set<Code>([
   'load/include-no-match',
 ]);
 
-export function isOfLint(code: Code): boolean {
+export function isLintCode(code: Code): boolean {
   return (code.startsWith('lint/') && codes[code].severity !== 'error') || adopted.has(code);
 }
 
 /** All of these codes, in the order of the table. */
 export function lintCodes(): readonly Code[] {
-  return (Object.keys(codes) as Code[]).filter(isOfLint);
+  return (Object.keys(codes) as Code[]).filter(isLintCode);
 }

@@ -29,14 +29,14 @@ export function renderSarif(
   diagnostics: readonly Diagnostic[],
   { version, nameOf = nameInMessages }: SarifOptions,
 ): string {
-  const { kept, note } = limitForSarif(diagnostics);
-  const rules = [...new Set(kept.map(({ code }) => code))];
+  const { results, note } = limitForSarif(diagnostics);
+  const rules = [...new Set(results.map(({ code }) => code))];
   const ruleIndices = new Map(rules.map((code, index) => [code, index]));
   const run = {
     tool: { driver: { name: 'inventory-script', version, rules: rules.map(describeRule) } },
     columnKind: 'unicodeCodePoints',
     ...(note === undefined ? {} : { invocations: [describeTruncation(note)] }),
-    results: kept.map((result) => describe(result, ruleIndices.get(result.code) ?? 0, nameOf)),
+    results: results.map((result) => describe(result, ruleIndices.get(result.code) ?? 0, nameOf)),
   };
   return `${jsonForTerminals({ $schema: schema, version: '2.1.0', runs: [run] })}\n`;
 }

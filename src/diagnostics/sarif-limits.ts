@@ -15,17 +15,17 @@ export const maxLocations = 100;
 export const maxText = 6_000_000;
 
 /** The diagnostics that fit, in the given order, and the note about omitted ones. */
-export interface Limited {
-  readonly kept: readonly Diagnostic[];
+export interface LimitedResults {
+  readonly results: readonly Diagnostic[];
   readonly note: string | undefined;
 }
 
 const ranks: Readonly<Record<Severity, number>> = { error: 0, warning: 1, hint: 2 };
 
-export function limitForSarif(diagnostics: readonly Diagnostic[]): Limited {
+export function limitForSarif(diagnostics: readonly Diagnostic[]): LimitedResults {
   const length = diagnostics.reduce((sum, diagnostic) => sum + lengthOf(diagnostic), 0);
   if (diagnostics.length <= maxResults && length <= maxText)
-    return { kept: diagnostics, note: undefined };
+    return { results: diagnostics, note: undefined };
   const bySeverity = [...diagnostics.keys()].sort((a, b) => rankAt(a) - rankAt(b) || a - b);
   const chosen = new Set<number>();
   let remainingLength = maxText;
@@ -37,7 +37,7 @@ export function limitForSarif(diagnostics: readonly Diagnostic[]): Limited {
   }
   const omittedCount = diagnostics.length - chosen.size;
   return {
-    kept: diagnostics.filter((_, index) => chosen.has(index)),
+    results: diagnostics.filter((_, index) => chosen.has(index)),
     note: `${omittedCount} of ${diagnostics.length} results are omitted, the least severe first: GitHub rejects SARIF files with more than ${maxResults} results or 10 MB`,
   };
 

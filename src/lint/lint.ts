@@ -5,7 +5,7 @@
  * Works in steps, so that an editor can do other work in between.
  */
 import { inFileOrder, type Diagnostic } from '../diagnostics/diagnostic.js';
-import { isOfLint } from '../diagnostics/lint-codes.js';
+import { isLintCode } from '../diagnostics/lint-codes.js';
 import { inReadingOrder, type Resolution } from '../pipeline.js';
 import { withoutSilenced } from '../syntax/ignore-comments.js';
 import type { Span } from '../text/source.js';
@@ -83,7 +83,7 @@ export function findingsWithAdopted(resolution: Resolution, options: LintedOptio
 export function adoptedFrom(resolution: Resolution): Diagnostic[] {
   const settings = readSettings(resolution.loaded.workspace);
   return resolution.diagnostics.flatMap((diagnostic) =>
-    diagnostic.severity === 'error' || isOfLint(diagnostic.code)
+    diagnostic.severity === 'error' || isLintCode(diagnostic.code)
       ? (graded(diagnostic, settings) ?? [])
       : [],
   );

@@ -4,7 +4,7 @@
  */
 import { codes, type Code, type Severity } from '../diagnostics/codes.js';
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
-import { isOfLint } from '../diagnostics/lint-codes.js';
+import { isLintCode } from '../diagnostics/lint-codes.js';
 import type { Help } from '../diagnostics/suggestion.js';
 import type { Workspace } from '../load/load.js';
 import { suggestName, unknownNameHelp } from '../syntax/advice.js';
@@ -52,7 +52,7 @@ function levelFrom(node: Node): LintLevel | undefined {
 }
 
 function isCode(name: string): name is Code {
-  return Object.hasOwn(codes, name) && isOfLint(name as Code);
+  return Object.hasOwn(codes, name) && isLintCode(name as Code);
 }
 
 function unknownCode(entry: Entry): Diagnostic {
@@ -71,7 +71,7 @@ function unknownCode(entry: Entry): Diagnostic {
     );
   }
   return diagnostic('lint/unknown-code', entry, `unknown code \`${key}\``, {
-    help: suggestedCode(key, isOfLint),
+    help: suggestedCode(key, isLintCode),
   });
 }
 

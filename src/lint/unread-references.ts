@@ -5,7 +5,7 @@
  */
 import { diagnostic } from '../diagnostics/diagnostic.js';
 import type { Node, StringNode } from '../syntax/node.js';
-import { placeInScalar } from '../upstream/place-in-scalar.js';
+import { spanInScalar } from '../upstream/span-in-scalar.js';
 import {
   mayHoldReferences,
   parseReferences,
@@ -82,7 +82,7 @@ function report({ node, reference, count }: Unread): Finding {
   return plain(
     diagnostic(
       'lint/literal-reference',
-      placeInScalar(node, start, start, end),
+      spanInScalar(node, start, start, end),
       `\`\${${referenceName(reference)}}\` is treated as plain text${suffix}: the inventory does not declare \`upstreams\``,
       {
         help: `to use a value of another inventory, declare \`${upstream.name}\` in \`upstreams\``,

@@ -3,7 +3,7 @@
  * has errors, earlier findings move with the text, and those in the edited range are dropped.
  */
 import type { Diagnostic } from '../diagnostics/diagnostic.js';
-import { isOfLint } from '../diagnostics/lint-codes.js';
+import { isLintCode } from '../diagnostics/lint-codes.js';
 import type { Finding } from '../lint/finding.js';
 import { lintOptionSteps } from '../lint/known.js';
 import { lintSteps } from '../lint/lint.js';
@@ -41,7 +41,7 @@ export function createLinting(): Linting {
     diagnostics(analysis) {
       const settings = readSettings(analysis.resolution.loaded.workspace);
       const reported = analysis.resolution.diagnostics.flatMap((diagnostic) =>
-        isOfLint(diagnostic.code) ? (graded(diagnostic, settings) ?? []) : [diagnostic],
+        isLintCode(diagnostic.code) ? (graded(diagnostic, settings) ?? []) : [diagnostic],
       );
       const findings =
         current.get(analysis) ?? shiftFindings(last.get(analysis.path) ?? [], analysis);

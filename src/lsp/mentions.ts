@@ -10,7 +10,7 @@ import { spanWithin } from '../text/span-within.js';
 import { spanOf, type Source, type Span } from '../text/source.js';
 import { isRefinement } from '../types/parse.js';
 import { isBuiltIn } from '../types/type.js';
-import { placeInScalar } from '../upstream/place-in-scalar.js';
+import { spanInScalar } from '../upstream/span-in-scalar.js';
 import { parseReferences } from '../upstream/reference-text.js';
 import { embeddedCode, type JinjaText } from './embedded-code.js';
 import { entriesOf, itemsOf, nodeAt } from './tree.js';
@@ -345,7 +345,7 @@ function visitReferences(collector: Collector, node: StringNode): void {
       const { name, start, end } = piece[kind];
       const scope =
         kind === 'upstream' ? collector.inventory : scopeOfUpstream(collector, piece.upstream.name);
-      addMention(collector, { kind, name, scope }, placeInScalar(node, piece.start, start, end));
+      addMention(collector, { kind, name, scope }, spanInScalar(node, piece.start, start, end));
     }
   }
 }

@@ -3,7 +3,7 @@ import { pathAt } from '../syntax/path-at.js';
 import type { Span } from '../text/source.js';
 import type { TypeStep } from '../types/narrow.js';
 import type { OwnExport } from '../upstream/own-exports.js';
-import { placeInScalar } from '../upstream/place-in-scalar.js';
+import { spanInScalar } from '../upstream/span-in-scalar.js';
 import { mayHoldReferences, parseReferences } from '../upstream/reference-text.js';
 import type { Analysis } from './analysis.js';
 import { fieldDescription } from './descriptions.js';
@@ -35,7 +35,7 @@ export function referencePartAt(
       (declared) => declared.name === piece.export.name,
     );
     for (const [index, step] of piece.steps.entries()) {
-      const span = placeInScalar(node, piece.start, step.start, step.end);
+      const span = spanInScalar(node, piece.start, step.start, step.end);
       if (exported === undefined || offset < span.start || offset > span.end) continue;
       const part = partAt(exported, piece.steps.slice(0, index), step, analyses);
       return part && { ...part, name: node.value.slice(piece.upstream.start, step.end), span };

@@ -12,7 +12,7 @@ import type {
   SpecialFields,
   Template,
 } from './inventory.js';
-import { boolOf, childMap, entriesOf, filledAt, namesOf, textAt, textOf } from './read.js';
+import { boolOf, childMap, entriesOf, nonEmptyTextAt, namesOf, textAt, textOf } from './read.js';
 
 const kinds = ['binaries', 'configs', 'processes'];
 
@@ -59,8 +59,8 @@ function buildBinary(entry: Entry): Binary {
     special: specialIn(map),
     type: type === 'rpm' || type === 'deb' ? type : undefined,
     manager: textOf(map && findEntry(map, 'manager')?.value) === 'yum' ? 'yum' : 'dnf',
-    package: filledAt(map, 'package'),
-    version: filledAt(map, 'version'),
+    package: nonEmptyTextAt(map, 'package'),
+    version: nonEmptyTextAt(map, 'version'),
   };
 }
 
@@ -69,9 +69,9 @@ function buildConfig(entry: Entry): Config {
   return {
     ...keyOf(entry),
     special: specialIn(map),
-    path: filledAt(map, 'path'),
-    owner: filledAt(map, 'owner'),
-    group: filledAt(map, 'group'),
+    path: nonEmptyTextAt(map, 'path'),
+    owner: nonEmptyTextAt(map, 'owner'),
+    group: nonEmptyTextAt(map, 'group'),
     mode: textAt(map, 'mode')?.value,
     selinux: textAt(map, 'selinux')?.value,
     sensitive: boolOf(map && findEntry(map, 'sensitive')?.value) ?? false,
@@ -94,7 +94,7 @@ function buildProcess(entry: Entry): Process {
   return {
     ...keyOf(entry),
     special: specialIn(map),
-    unit: filledAt(map, 'unit'),
+    unit: nonEmptyTextAt(map, 'unit'),
     state: textAt(map, 'state')?.value === 'stopped' ? 'stopped' : 'running',
     enabled: boolOf(map && findEntry(map, 'enabled')?.value),
     timeout: textAt(map, 'timeout'),

@@ -1,12 +1,12 @@
 /** Builds the `upstreams` and `exports` of a file. Skips invalid fields, like `build.ts`. */
 import { findEntry, type Entry, type MapNode } from '../syntax/node.js';
 import type { Export, Upstream } from './inventory.js';
-import { boolOf, entriesOf, filledAt } from './read.js';
+import { boolOf, entriesOf, nonEmptyTextAt } from './read.js';
 
 export function buildUpstreams(root: MapNode): Upstream[] {
   return entriesOf(root, 'upstreams').map(({ key: name, value, source, start, end }) => ({
     name,
-    directory: value.kind === 'map' ? filledAt(value, 'source') : undefined,
+    directory: value.kind === 'map' ? nonEmptyTextAt(value, 'source') : undefined,
     source,
     start,
     end,

@@ -1,7 +1,7 @@
 /** Builds the `state` section of a file. Skips invalid fields, like `build.ts`. */
 import { findEntry, type MapNode } from '../syntax/node.js';
 import type { StateDefinition } from './inventory.js';
-import { boolOf, filledAt, textOf } from './read.js';
+import { boolOf, nonEmptyTextAt, textOf } from './read.js';
 
 /**
  * Returns undefined if there is no section, or if it lacks a required field (`schema/` reports
@@ -10,7 +10,7 @@ import { boolOf, filledAt, textOf } from './read.js';
 export function buildState(map: MapNode | undefined): StateDefinition | undefined {
   if (map === undefined) return undefined;
   const { source, start, end } = map;
-  const file = filledAt(map, 'file');
+  const file = nonEmptyTextAt(map, 'file');
   switch (textOf(findEntry(map, 'type')?.value)) {
     case 'file':
       return { type: 'file', file, history: historyOf(map), source, start, end };
@@ -26,17 +26,17 @@ export function buildState(map: MapNode | undefined): StateDefinition | undefine
         }
       );
     case 's3': {
-      const bucket = filledAt(map, 'bucket');
-      const key = filledAt(map, 'key');
+      const bucket = nonEmptyTextAt(map, 'bucket');
+      const key = nonEmptyTextAt(map, 'key');
       if (bucket === undefined || key === undefined) return undefined;
       return {
         type: 's3',
         bucket,
         key,
-        region: filledAt(map, 'region')?.value,
-        endpoint: filledAt(map, 'endpoint'),
+        region: nonEmptyTextAt(map, 'region')?.value,
+        endpoint: nonEmptyTextAt(map, 'endpoint'),
         pathStyle: boolOf(findEntry(map, 'path_style')?.value),
-        profile: filledAt(map, 'profile')?.value,
+        profile: nonEmptyTextAt(map, 'profile')?.value,
         history: historyOf(map),
         source,
         start,

@@ -12,7 +12,7 @@ export interface Claim {
   /** Identifies the resource within its kind. */
   readonly key: string;
   /** The description of the resource in messages. */
-  readonly thing: string;
+  readonly resource: string;
   /** `binary.<name>`, `config.<name>` or `process.<name>`. */
   readonly component: string;
   readonly span: Span;
@@ -32,7 +32,7 @@ export function claimsOf(components: Components): Claim[] {
             {
               kind: 'package' as const,
               key: `${type}:${owned.value}`,
-              thing: `the ${type} package \`${owned.value}\``,
+              resource: `the ${type} package \`${owned.value}\``,
               component: `binary.${name}`,
               span: owned.span,
             },
@@ -75,12 +75,12 @@ function processClaims(process: Process): Claim[] {
 function pathClaims(path: string, component: string, span: Span, withUnit: boolean): Claim[] {
   const key = posix.normalize(path);
   const unit = withUnit ? unitAt(key) : undefined;
-  const claim: Claim = { kind: 'path', key, thing: `the path \`${key}\``, component, span };
+  const claim: Claim = { kind: 'path', key, resource: `the path \`${key}\``, component, span };
   return unit === undefined ? [claim] : [claim, unitClaim(unit, component, span)];
 }
 
 function unitClaim(unit: string, component: string, span: Span): Claim {
-  return { kind: 'unit', key: unit, thing: `the unit \`${unit}\``, component, span };
+  return { kind: 'unit', key: unit, resource: `the unit \`${unit}\``, component, span };
 }
 
 /** The unit that a file under a systemd system directory belongs to. */

@@ -67,7 +67,7 @@ export function textAt(map: MapNode | undefined, key: string): Spanned<string> |
 }
 
 /** The string at `key`; an empty one, which is reported elsewhere, counts as absent. */
-export function filledAt(map: MapNode | undefined, key: string): Spanned<string> | undefined {
+export function nonEmptyTextAt(map: MapNode | undefined, key: string): Spanned<string> | undefined {
   const text = textAt(map, key);
   return text?.value === '' ? undefined : text;
 }

@@ -8,12 +8,12 @@ import { memo } from '../text/memo.js';
 import { spanOf, type Span } from '../text/source.js';
 import type { FileDefinitions } from './inventory.js';
 
-type Declarations = Pick<FileDefinitions, 'exports' | 'types'>;
+type FileExports = Pick<FileDefinitions, 'exports' | 'types'>;
 
 const marker = 'sensitive';
 
 /** The declared values of exports that are sensitive, have sensitive fields, or have a field that may be a misspelt `sensitive`. */
-export function secretSpansOf(files: readonly Declarations[]): readonly Span[] {
+export function secretSpansOf(files: readonly FileExports[]): readonly Span[] {
   const exports = files.flatMap((file) => file.exports);
   if (exports.length === 0) return [];
   const secretWords = wordsOfSecretTypes(files);
@@ -26,7 +26,7 @@ export function secretSpansOf(files: readonly Declarations[]): readonly Span[] {
 }
 
 /** The word `sensitive`, and the names of all types that use it directly or indirectly. */
-function wordsOfSecretTypes(files: readonly Declarations[]): ReadonlySet<string> {
+function wordsOfSecretTypes(files: readonly FileExports[]): ReadonlySet<string> {
   const typesByWord = new Map<string, string[]>();
   for (const { key, value } of files.flatMap((file) => file.types))
     for (const word of wordsIn(value)) memo(typesByWord, word, () => []).push(key);

@@ -10,7 +10,7 @@ import { transportNames } from '../model/transport-names.js';
 import { findEntry, type Node } from '../syntax/node.js';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { memo } from '../text/memo.js';
-import { judgeValue, type Judgement } from '../types/check-value.js';
+import { findViolations, type TypeViolation } from '../types/check-value.js';
 import type { DeclaredVariable } from '../types/declared-variables.js';
 import { asReferences, type ReferenceTypeOf } from '../upstream/as-references.js';
 import type { LacksLayer } from './broken-layers.js';
@@ -21,7 +21,7 @@ import type { Variable } from './variables.js';
 /** The result of checking one list of variables, which several hosts may share. */
 interface Findings {
   readonly missing: readonly DeclaredVariable[];
-  readonly judgements: readonly Judgement[];
+  readonly violations: readonly TypeViolation[];
 }
 
 interface CheckOptions {
@@ -41,14 +41,14 @@ export function checkDeclaredVariables(
 ): Diagnostic[] {
   const lookUp = variableChecker(declared, referenceTypeOf);
   const shared = new WeakMap<readonly Variable[], Findings>();
-  const faults = new Map<string, { readonly judgement: Judgement; readonly names: string[] }>();
+  const faults = new Map<string, { readonly violation: TypeViolation; readonly names: string[] }>();
   const missing = new Map<DeclaredVariable, Host[]>();
-  const add = (judgement: Judgement, { name }: Host, isPartial: boolean): void => {
-    if (isPartial && judgement.isAboutWhole) return;
-    const { span, message } = judgement.diagnostic;
+  const add = (violation: TypeViolation, { name }: Host, isPartial: boolean): void => {
+    if (isPartial && violation.isAboutWhole) return;
+    const { span, message } = violation.diagnostic;
     const key = `${span.start} ${span.source.path} ${message}`;
     const recorded = faults.get(key);
-    if (recorded === undefined) faults.set(key, { judgement, names: [name] });
+    if (recorded === undefined) faults.set(key, { violation, names: [name] });
     else recorded.names.push(name);
   };
   for (const resolved of hosts) {
@@ -58,8 +58,8 @@ export function checkDeclaredVariables(
     const composedFindings = composed.length === 0 ? undefined : lookUp(composed);
     const stillMissing = composedFindings && new Set(composedFindings.missing);
     const isPartial = lacksLayer(host, resolved.tags);
-    for (const judgement of findings.judgements) add(judgement, host, isPartial);
-    for (const judgement of composedFindings?.judgements ?? []) add(judgement, host, isPartial);
+    for (const violation of findings.violations) add(violation, host, isPartial);
+    for (const violation of composedFindings?.violations ?? []) add(violation, host, isPartial);
     if (isPartial) continue;
     for (const variable of findings.missing) {
       if (stillMissing?.has(variable) === false || setByTransport(host, variable)) continue;
@@ -85,34 +85,34 @@ function variableChecker(
   for (const declaration of declared)
     byName.set(declaration.keys[0], [...(byName.get(declaration.keys[0]) ?? []), declaration]);
   const required = declared.filter((variable) => variable.required);
-  const judgementsByVariable = new Map(
-    declared.map((variable) => [variable, new WeakMap<Node, readonly Judgement[]>()]),
+  const violationsByVariable = new Map(
+    declared.map((variable) => [variable, new WeakMap<Node, readonly TypeViolation[]>()]),
   );
-  const judge = (variable: DeclaredVariable, node: Node): readonly Judgement[] => {
-    const values = judgementsByVariable.get(variable);
-    let judgements = values?.get(node);
-    if (judgements === undefined) {
-      judgements = judgeValue(
+  const judge = (variable: DeclaredVariable, node: Node): readonly TypeViolation[] => {
+    const values = violationsByVariable.get(variable);
+    let violations = values?.get(node);
+    if (violations === undefined) {
+      violations = findViolations(
         referenceTypeOf === undefined ? node : asReferences(node, referenceTypeOf),
         variable.type,
-        { name: variable.name, declared: { what: `\`${variable.name}\``, span: variable.span } },
+        { name: variable.name, declared: { label: `\`${variable.name}\``, span: variable.span } },
       );
-      values?.set(node, judgements);
+      values?.set(node, violations);
     }
-    return judgements;
+    return violations;
   };
   return (variables) => {
     const set = new Set<DeclaredVariable>();
-    const judgements: Judgement[] = [];
+    const violations: TypeViolation[] = [];
     for (const { name, value } of variables) {
       for (const variable of byName.get(name) ?? []) {
         const nestedValue = valueAt(value, variable.keys);
         if (nestedValue !== undefined) set.add(variable);
         if (nestedValue !== undefined && nestedValue !== 'open')
-          for (const judgement of judge(variable, nestedValue)) judgements.push(judgement);
+          for (const violation of judge(variable, nestedValue)) violations.push(violation);
       }
     }
-    return { missing: required.filter((variable) => !set.has(variable)), judgements };
+    return { missing: required.filter((variable) => !set.has(variable)), violations };
   };
 }
 
@@ -159,10 +159,10 @@ function reportMissing(
 
 /** A missing part of a merged value affects only some hosts. A wrong single value affects all of them. */
 function reportFault(
-  { judgement, names }: { readonly judgement: Judgement; readonly names: readonly string[] },
+  { violation, names }: { readonly violation: TypeViolation; readonly names: readonly string[] },
   describeHosts: DescribeHosts,
 ): Diagnostic {
-  const { diagnostic, isAboutWhole } = judgement;
+  const { diagnostic, isAboutWhole } = violation;
   return isAboutWhole
     ? { ...diagnostic, message: `${diagnostic.message}, on ${describeHosts(names)}` }
     : diagnostic;

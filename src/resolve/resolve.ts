@@ -188,7 +188,7 @@ function resolveHosts(
         isAlone,
         variables: variablesOf(host),
         composed: noVariables,
-        constructedGroups: noGroups,
+        madeGroups: noGroups,
       };
     }
   }
@@ -234,7 +234,7 @@ function withConstructed(
     return {
       ...resolvedHost,
       composed: composed.get(name) ?? [],
-      constructedGroups: () => membershipsOf(groups, name),
+      madeGroups: () => membershipsOf(groups, name),
     };
   });
 }

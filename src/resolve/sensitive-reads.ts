@@ -15,7 +15,7 @@ import { memo } from '../text/memo.js';
 import { spanWithin } from '../text/span-within.js';
 import { spanOf, type Spanned } from '../text/source.js';
 import { pathsBelow, sensitivePaths } from '../types/sensitive-fields.js';
-import { typeOfUnknown } from '../upstream/found.js';
+import { typeOfUnknown } from '../upstream/reference-result.js';
 import type { ExpressionFault } from './expression-faults.js';
 import { valuesByAnsibleName } from './received-values.js';
 import type { ResolvedHost } from './resolved-host.js';

@@ -225,7 +225,7 @@ function ownedTwice(
       diagnostic(
         'resolve/ownership-conflict',
         second.claim.span,
-        `\`${firstOwner ?? ''}\` and \`${secondOwner ?? ''}\` both own ${second.claim.thing}, on ${hosts}`,
+        `\`${firstOwner ?? ''}\` and \`${secondOwner ?? ''}\` both own ${second.claim.resource}, on ${hosts}`,
         {
           related: [{ span: first.claim.span, message: `\`${firstOwner ?? ''}\` owns it here` }],
           help: 'let only one service own it, or do not assign both services to the same host',

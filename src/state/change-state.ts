@@ -37,7 +37,7 @@ export interface ChangeRequest<T> extends LockedWork {
   ) => Outcome<StatePlan & T> | Promise<Outcome<StatePlan & T>>;
 }
 
-export interface Changed<T> {
+export interface StateChange<T> {
   readonly plan: T;
   readonly place: string;
   readonly changes: readonly ExportChange[];
@@ -54,7 +54,7 @@ interface ReplacedState {
   readonly serial: number | undefined;
 }
 
-interface StateDraft<T> extends Changed<T> {
+interface StateDraft<T> extends StateChange<T> {
   /** Undefined if there is no state yet. */
   readonly replaced: ReplacedState | undefined;
 }
@@ -63,7 +63,7 @@ interface StateDraft<T> extends Changed<T> {
 export async function changeState<T>(
   system: System,
   request: ChangeRequest<T>,
-): Promise<Outcome<Changed<T> | undefined>> {
+): Promise<Outcome<StateChange<T> | undefined>> {
   const opened = backendOf(system, request.declaration);
   if ('fault' in opened) return failed(request, opened.fault);
   const { backend } = opened;
@@ -82,7 +82,7 @@ export async function changeState<T>(
 export async function planChange<T>(
   system: System,
   request: ChangeRequest<T>,
-): Promise<Outcome<Changed<T> | undefined>> {
+): Promise<Outcome<StateChange<T> | undefined>> {
   const opened = backendOf(system, request.declaration);
   return 'fault' in opened
     ? failed(request, opened.fault)

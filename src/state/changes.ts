@@ -41,7 +41,7 @@ function identity(content: ExportContent | undefined): string {
 }
 
 /** A value on one line, shortened if it is long. */
-export function shownValue({
+export function displayValue({
   value,
   sensitive,
 }: Pick<ExportContent, 'value' | 'sensitive'>): string {

@@ -19,9 +19,9 @@ import {
   fieldOf,
   flagField,
   mapOf,
-  Misshapen,
+  MalformedDocumentError,
   textField,
-  textFieldIfAny,
+  optionalTextField,
 } from './fields.js';
 import { valuesOf, type AppliedExport, type State } from './state.js';
 
@@ -100,7 +100,7 @@ function readDocument(source: Source): ReturnType<typeof readEnvelope> {
     if (newer !== undefined) return { fault: newer };
     return { state: buildState(source, root) };
   } catch (error) {
-    if (!(error instanceof Misshapen)) throw error;
+    if (!(error instanceof MalformedDocumentError)) throw error;
     if (isTerraform(read.root)) return { fault: foreignStateError(source) };
     return {
       fault: invalid(
@@ -141,7 +141,7 @@ function newerFormat(root: Node): Diagnostic | undefined {
   const format = fieldOf(map, 'format');
   const version = countField(map, 'format');
   if (version >= 1 && version <= stateFormat) return undefined;
-  if (version < 1) throw new Misshapen(`unknown format ${version}`, format);
+  if (version < 1) throw new MalformedDocumentError(`unknown format ${version}`, format);
   return diagnostic(
     'state/newer-format',
     format,
@@ -161,7 +161,7 @@ function buildState(source: Source, root: Node): State {
     lineage: textField(map, 'lineage'),
     serial: countField(map, 'serial'),
     time: textField(map, 'time'),
-    user: textFieldIfAny(map, 'user'),
+    user: optionalTextField(map, 'user'),
     tool: textField(map, 'tool'),
     sourceDigest: textField(map, 'source'),
     exports: new Map(applied.map((entry) => [entry.name, entry])),
@@ -173,10 +173,10 @@ function buildExport({ key: name, value: node, source, start, end }: Entry): App
   const typeNode = fieldOf(map, 'type');
   const type = typeFromData(plain(typeNode));
   if (type === undefined)
-    throw new Misshapen(`the type of export \`${name}\` is not valid`, typeNode);
+    throw new MalformedDocumentError(`the type of export \`${name}\` is not valid`, typeNode);
   const origin = textField(map, 'origin');
   if (origin !== 'declared' && origin !== 'given')
-    throw new Misshapen(
+    throw new MalformedDocumentError(
       `expected \`origin\` of export \`${name}\` to be \`declared\` or \`given\``,
       fieldOf(map, 'origin'),
     );

@@ -28,7 +28,11 @@ export async function exposuresOf(
 ): Promise<readonly Exposure[]> {
   if (declaration.type !== 'file') return [];
   const { path } = declaration;
-  const state: Exposed = { file: path, what: `the state \`${path}\` contains`, isFolder: false };
+  const state: ExposedFile = {
+    file: path,
+    subject: `the state \`${path}\` contains`,
+    isFolder: false,
+  };
   const exposed = [
     ...(exposesSecrets(exports) ? [state] : []),
     ...(await exposedVersion(system, declaration)),
@@ -43,15 +47,18 @@ export async function exposuresOf(
 }
 
 /** A file with secrets. With `isFolder`, the warning covers its whole folder. */
-interface Exposed {
+interface ExposedFile {
   readonly file: string;
   /** The subject and verb of the message. */
-  readonly what: string;
+  readonly subject: string;
   readonly isFolder: boolean;
 }
 
 /** Finds the newest earlier version with secrets. One warning covers the whole history. */
-async function exposedVersion(system: System, { path }: FileState): Promise<readonly Exposed[]> {
+async function exposedVersion(
+  system: System,
+  { path }: FileState,
+): Promise<readonly ExposedFile[]> {
   const { history } = fileBackend(system, path);
   const listed = await history.list();
   for (const serial of 'serials' in listed ? listed.serials : []) {
@@ -61,7 +68,7 @@ async function exposedVersion(system: System, { path }: FileState): Promise<read
     const read = readEnvelope({ path: file, name: file, text: versionRead.text });
     if ('state' in read && exposesSecrets(read.state.exports.values()))
       return [
-        { file, what: `the earlier versions in \`${history.place}\` contain`, isFolder: true },
+        { file, subject: `the earlier versions in \`${history.place}\` contain`, isFolder: true },
       ];
   }
   return [];
@@ -71,10 +78,10 @@ const encrypt = 'encrypt the values (`apply --rekey --vault-id LABEL@FILE`)';
 
 function describe(
   system: System,
-  { what, isFolder }: Exposed,
+  { subject, isFolder }: ExposedFile,
   tracking: Tracking,
 ): Exposure | undefined {
-  const fault = `${what} unencrypted sensitive values`;
+  const fault = `${subject} unencrypted sensitive values`;
   const pronoun = isFolder ? 'them' : 'it';
   const alternative = isFolder ? 'remove them with `state purge`' : encrypt;
   switch (tracking.state) {

@@ -14,7 +14,7 @@ import { checkValue } from '../types/check-value.js';
 import { hasSecrets, markSecrets } from '../types/sensitive-fields.js';
 import { typeText, type Type } from '../types/type.js';
 import type { ExportContent } from './envelope.js';
-import { valueFromText, type GivenValue, type WithdrawnValue } from './given.js';
+import { valueFromText, type SuppliedValue, type WithdrawnValue } from './supplied-values.js';
 import { isKnown, withVaultText } from './nodes.js';
 import type { AppliedExport, State } from './state.js';
 
@@ -33,7 +33,7 @@ export interface PublishableExport extends Span {
 
 export interface Publication {
   readonly declared: readonly PublishableExport[];
-  readonly givenValues: readonly GivenValue[];
+  readonly suppliedValues: readonly SuppliedValue[];
   /** The exports whose values are removed with `--unset`. */
   readonly withdrawn: readonly WithdrawnValue[];
   readonly previous: State | undefined;
@@ -51,9 +51,9 @@ export interface Published {
 }
 
 export function publish(publication: Publication): Outcome<Published> {
-  const { declared, givenValues, withdrawn, previous, command } = publication;
+  const { declared, suppliedValues, withdrawn, previous, command } = publication;
   const diagnostics = [
-    ...checkSetNames(declared, givenValues),
+    ...checkSetNames(declared, suppliedValues),
     ...withdrawn.flatMap((declaredExport) => checkUnsetName(publication, declaredExport)),
   ];
   const exports = new Map<string, ExportContent>();
@@ -61,7 +61,7 @@ export function publish(publication: Publication): Outcome<Published> {
   for (const declaration of [...declared].sort((a, b) => byCodePoint(a.name, b.name))) {
     const { value: content, diagnostics: contentDiagnostics } = contentOf(
       declaration,
-      givenValues.find(({ name }) => name === declaration.name),
+      suppliedValues.find(({ name }) => name === declaration.name),
       withdrawn.some(({ name }) => name === declaration.name)
         ? undefined
         : previous?.exports.get(declaration.name),
@@ -72,7 +72,7 @@ export function publish(publication: Publication): Outcome<Published> {
     else exports.set(declaration.name, { ...content, value: markSecrets(content.value, content) });
   }
   const names = new Set(declared.map((declaration) => declaration.name));
-  const leftOut = givenValues
+  const leftOut = suppliedValues
     .filter((value) => value.optional && !names.has(value.name))
     .map((value) => value.name);
   return { value: { exports, unknown, leftOut }, diagnostics };
@@ -81,25 +81,25 @@ export function publish(publication: Publication): Outcome<Published> {
 /** Checks the names of the values that are set. */
 function checkSetNames(
   declared: readonly PublishableExport[],
-  givenValues: readonly GivenValue[],
+  suppliedValues: readonly SuppliedValue[],
 ): Diagnostic[] {
   const exportNames = declared.map((declaration) => declaration.name);
-  const first = new Map<string, GivenValue>();
+  const first = new Map<string, SuppliedValue>();
   const diagnostics: Diagnostic[] = [];
-  for (const givenValue of givenValues) {
-    const { name } = givenValue;
+  for (const suppliedValue of suppliedValues) {
+    const { name } = suppliedValue;
     const firstValue = first.get(name);
     const target = declared.find((candidate) => candidate.name === name);
     if (firstValue !== undefined) {
       diagnostics.push(
-        diagnostic('state/set-twice', givenValue, `duplicate value for \`${name}\``, {
+        diagnostic('state/set-twice', suppliedValue, `duplicate value for \`${name}\``, {
           related: [{ span: firstValue, message: 'first value' }],
         }),
       );
     } else if (target === undefined) {
-      if (!givenValue.optional)
+      if (!suppliedValue.optional)
         diagnostics.push(
-          diagnostic('state/unknown-export', givenValue, `unknown export \`${name}\``, {
+          diagnostic('state/unknown-export', suppliedValue, `unknown export \`${name}\``, {
             help: suggestion(name, exportNames) ?? 'declare it under `exports`',
           }),
         );
@@ -107,7 +107,7 @@ function checkSetNames(
       diagnostics.push(
         diagnostic(
           'state/set-literal',
-          givenValue,
+          suppliedValue,
           `the inventory already declares the value of \`${name}\``,
           {
             related: [{ span: target.value, message: 'declared here' }],
@@ -115,11 +115,11 @@ function checkSetNames(
           },
         ),
       );
-    } else if (givenValue.sensitive && !hasSecrets(target)) {
+    } else if (suppliedValue.sensitive && !hasSecrets(target)) {
       diagnostics.push(
         diagnostic(
           'state/sensitive',
-          givenValue,
+          suppliedValue,
           `the value of \`${name}\` is sensitive, but the export \`${name}\` is not`,
           {
             related: [{ span: target, message: 'declared here' }],
@@ -128,19 +128,19 @@ function checkSetNames(
         ),
       );
     }
-    first.set(name, firstValue ?? givenValue);
+    first.set(name, firstValue ?? suppliedValue);
   }
   return diagnostics;
 }
 
 /** Checks the name of an export to unset. It is fine if the export has no value now. */
 function checkUnsetName(
-  { declared, givenValues, previous }: Publication,
+  { declared, suppliedValues, previous }: Publication,
   withdrawn: WithdrawnValue,
 ): Diagnostic[] {
   const { name } = withdrawn;
   const target = declared.find((candidate) => candidate.name === name);
-  const setValue = givenValues.find((value) => value.name === name);
+  const setValue = suppliedValues.find((value) => value.name === name);
   if (setValue !== undefined)
     return [
       diagnostic('state/set-twice', withdrawn, `\`${name}\` is both set and unset`, {
@@ -175,14 +175,14 @@ function checkUnsetName(
 /** The new content of an export; undefined while its value is unknown. */
 function contentOf(
   declared: PublishableExport,
-  givenValue: GivenValue | undefined,
+  suppliedValue: SuppliedValue | undefined,
   previous: AppliedExport | undefined,
   command: CommandFor,
 ): Outcome<ExportContent | undefined> {
   const { type, sensitive } = declared;
   if (declared.value !== undefined) return ownContent(declared, declared.value);
-  if (givenValue !== undefined) {
-    const { value, diagnostics } = parseSuppliedValue(declared, givenValue);
+  if (suppliedValue !== undefined) {
+    const { value, diagnostics } = parseSuppliedValue(declared, suppliedValue);
     return { value: { value, type, sensitive, origin: 'given' }, diagnostics };
   }
   // A value that the inventory declared before, but no longer does, is unknown.
@@ -214,21 +214,25 @@ function ownContent(declared: PublishableExport, value: Node): Outcome<ExportCon
   return { value: content, diagnostics: [problem] };
 }
 
-function parseSuppliedValue(declared: PublishableExport, givenValue: GivenValue): Outcome<Node> {
+function parseSuppliedValue(
+  declared: PublishableExport,
+  suppliedValue: SuppliedValue,
+): Outcome<Node> {
   const isSecret = hasSecrets(declared);
   const recognise = (node: Node): Node => (isSecret ? withVaultText(node) : node);
   const check = (node: Node): Diagnostic[] =>
     checkValue(recognise(node), declared.type, context(declared, isSecret));
   const read =
-    'node' in givenValue.value
-      ? { value: givenValue.value.node, diagnostics: check(givenValue.value.node) }
-      : valueFromText(givenValue, givenValue.value.text, declared.type, check);
+    'node' in suppliedValue.value
+      ? { value: suppliedValue.value.node, diagnostics: check(suppliedValue.value.node) }
+      : valueFromText(suppliedValue, suppliedValue.value.text, declared.type, check);
   const reserved =
-    'node' in givenValue.value || read.diagnostics.length === 0
+    'node' in suppliedValue.value || read.diagnostics.length === 0
       ? reservedKeys(declared, read.value)
       : [];
   // The source of a `--set-file` already hides its values; that of a `--set` does not.
-  if (reserved.length > 0 && 'node' in givenValue.value) return { ...read, diagnostics: reserved };
+  if (reserved.length > 0 && 'node' in suppliedValue.value)
+    return { ...read, diagnostics: reserved };
   const faults = [...read.diagnostics, ...reserved];
   return { value: recognise(read.value), diagnostics: isSecret ? faults.map(withoutText) : faults };
 }
@@ -282,7 +286,7 @@ function context(
     redact,
     ...(typeSpan === undefined
       ? {}
-      : { declared: { span: typeSpan, what: `the type of \`${name}\`` } }),
+      : { declared: { span: typeSpan, label: `the type of \`${name}\`` } }),
   };
 }
 

@@ -20,7 +20,7 @@ const maxAttempts = 4;
 const timeoutMilliseconds = 10_000;
 const firstPause = 300;
 
-export async function askS3(
+export async function sendS3Request(
   system: System,
   settings: AwsSettings,
   request: S3Request,

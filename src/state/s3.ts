@@ -8,7 +8,7 @@ import type { HttpFailure, HttpResponse } from '../machine.js';
 import type { System } from '../system.js';
 import { awsSettings, type AwsSettings } from './aws-settings.js';
 import { locationOfState, type S3State } from './declaration.js';
-import { askS3, type S3Answer } from './s3-request.js';
+import { sendS3Request, type S3Answer } from './s3-request.js';
 import type { Backend, StateFault, History, Slot, SlotRead, SlotWrite } from './slot.js';
 
 interface S3Object {
@@ -95,7 +95,7 @@ async function listVersions(bucket: S3Object): Promise<Awaited<ReturnType<Histor
   for (let next: string | undefined = ''; next !== undefined;) {
     const token = next === '' ? '' : `continuation-token=${encoded(next)}&`;
     const url = `${bucket.url}?${token}list-type=2&prefix=${encoded(prefix)}`;
-    const { response } = await askS3(bucket.system, bucket.settings, {
+    const { response } = await sendS3Request(bucket.system, bucket.settings, {
       method: 'GET',
       url,
       headers: {},
@@ -117,15 +117,15 @@ async function createVerifiedLock(lock: Slot, text: string, name: string): Promi
   // successful.
   const secondAttempt = await lock.create(`${text}\n`);
   if (secondAttempt === 'overtaken') return 'done';
-  const left = await removeNewLock(lock);
-  if (secondAttempt !== 'done') return { ...secondAttempt, left };
+  const cleanupFault = await removeNewLock(lock);
+  if (secondAttempt !== 'done') return { ...secondAttempt, cleanupFault };
   return {
     fault: {
       code: 'state/settings',
       message: `the service of ${name} ignores \`If-None-Match\`, so concurrent runs could overwrite each other`,
       help: 'use a service that supports conditional writes, or keep the state in a file',
     },
-    left,
+    cleanupFault,
   };
 }
 
@@ -138,7 +138,7 @@ async function removeNewLock(lock: Slot): Promise<StateFault | undefined> {
 }
 
 async function read(s3Object: S3Object): Promise<SlotRead> {
-  const { response } = await askS3(s3Object.system, s3Object.settings, {
+  const { response } = await sendS3Request(s3Object.system, s3Object.settings, {
     method: 'GET',
     url: s3Object.url,
     headers: {},
@@ -164,7 +164,7 @@ async function put(
   condition: Readonly<Record<string, string>>,
   text: string,
 ): Promise<SlotWrite> {
-  const answer = await askS3(s3Object.system, s3Object.settings, {
+  const answer = await sendS3Request(s3Object.system, s3Object.settings, {
     method: 'PUT',
     url: s3Object.url,
     headers: { ...condition, 'content-type': 'application/json' },
@@ -214,13 +214,13 @@ async function remove(s3Object: S3Object, version: string): Promise<SlotWrite> {
   const current = await read(s3Object);
   if (current.kind === 'failed') return { fault: current.fault };
   if (current.kind === 'absent' || current.version !== version) return 'overtaken';
-  let { response } = await askS3(s3Object.system, s3Object.settings, {
+  let { response } = await sendS3Request(s3Object.system, s3Object.settings, {
     method: 'DELETE',
     url: s3Object.url,
     headers: { 'if-match': version },
   });
   if ('status' in response && response.status === 501)
-    ({ response } = await askS3(s3Object.system, s3Object.settings, {
+    ({ response } = await sendS3Request(s3Object.system, s3Object.settings, {
       method: 'DELETE',
       url: s3Object.url,
       headers: {},
@@ -274,23 +274,23 @@ function unreachableFault(
   };
 }
 
-type Act = 'read' | 'list' | 'write' | 'remove';
+type S3Operation = 'read' | 'list' | 'write' | 'remove';
 
-const participles: Readonly<Record<Act, string>> = {
+const participles: Readonly<Record<S3Operation, string>> = {
   read: 'read',
   list: 'listed',
   write: 'written',
   remove: 'removed',
 };
 
-const subjects: Readonly<Record<Act, string>> = {
+const subjects: Readonly<Record<S3Operation, string>> = {
   read: 'state',
   list: 'earlier versions of',
   write: 'state',
   remove: 'lock of',
 };
 
-const permissions: Readonly<Record<Act, string>> = {
+const permissions: Readonly<Record<S3Operation, string>> = {
   read: '`s3:GetObject`, and `s3:ListBucket` to detect a missing state',
   list: '`s3:ListBucket`',
   write: '`s3:PutObject` and `s3:DeleteObject`, for the state and its lock',
@@ -298,7 +298,7 @@ const permissions: Readonly<Record<Act, string>> = {
 };
 
 /** Converts an error response other than a missing object. */
-function refusal(s3Object: S3Object, response: HttpResponse, operation: Act): StateFault {
+function refusal(s3Object: S3Object, response: HttpResponse, operation: S3Operation): StateFault {
   const { name, declaration, settings } = s3Object;
   const code = errorCode(response);
   const statusText = `${response.status}${code === undefined ? '' : ` ${code}`}`;

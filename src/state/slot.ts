@@ -21,7 +21,7 @@ export type SlotRead =
 /** A failed write. `cleanupFault` is set if it created something that could not be removed. */
 export interface WriteFault {
   readonly fault: StateFault;
-  readonly left?: StateFault | undefined;
+  readonly cleanupFault?: StateFault | undefined;
 }
 
 /** `overtaken`: another process has changed the text, and nothing was written. */

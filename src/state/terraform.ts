@@ -15,9 +15,9 @@ import {
   fieldOf,
   flagField,
   mapOf,
-  Misshapen,
+  MalformedDocumentError,
   textField,
-  textFieldIfAny,
+  optionalTextField,
 } from './fields.js';
 import { valuesOf, type AppliedExport, type State } from './state.js';
 import { typeOfTerraform } from './terraform-types.js';
@@ -51,7 +51,7 @@ function readDocument(
   try {
     return { state: build(source, mapOf(read.root, 'the document'), inventory) };
   } catch (error) {
-    if (!(error instanceof Misshapen)) throw error;
+    if (!(error instanceof MalformedDocumentError)) throw error;
     return {
       fault: diagnostic(
         'state/invalid',
@@ -71,16 +71,19 @@ function pipeHelp(program: string, inventory: string | undefined): string {
 function build(source: Source, map: MapNode, inventory: string | undefined): State {
   const encrypted = findEntry(map, 'encrypted_data');
   if (encrypted !== undefined)
-    throw new Misshapen(`it is encrypted by OpenTofu; ${pipeHelp('tofu', inventory)}`, encrypted);
+    throw new MalformedDocumentError(
+      `it is encrypted by OpenTofu; ${pipeHelp('tofu', inventory)}`,
+      encrypted,
+    );
   const backend = findEntry(map, 'backend');
   if (backend !== undefined)
-    throw new Misshapen(
+    throw new MalformedDocumentError(
       `it only refers to a remote backend; ${pipeHelp('terraform', inventory)}`,
       backend,
     );
   const fileVersion = countField(map, 'version');
   if (fileVersion !== version)
-    throw new Misshapen(
+    throw new MalformedDocumentError(
       `it has version ${fileVersion}, but only version ${version} is supported`,
       fieldOf(map, 'version'),
     );
@@ -94,7 +97,7 @@ function build(source: Source, map: MapNode, inventory: string | undefined): Sta
     serial: countField(map, 'serial'),
     time: undefined,
     user: undefined,
-    tool: `terraform ${textFieldIfAny(map, 'terraform_version') ?? ''}`.trimEnd(),
+    tool: `terraform ${optionalTextField(map, 'terraform_version') ?? ''}`.trimEnd(),
     sourceDigest: undefined,
     exports: new Map(exports.map((output) => [output.name, output])),
   };
@@ -110,7 +113,8 @@ function outputOf(map: MapNode, name: string): Pick<AppliedExport, 'value' | 'ty
   const value: Node = fieldOf(map, 'value');
   const typeNode = fieldOf(map, 'type');
   const type = typeOfTerraform(typeNode, value);
-  if (type === undefined) throw new Misshapen(`unknown type of output \`${name}\``, typeNode);
+  if (type === undefined)
+    throw new MalformedDocumentError(`unknown type of output \`${name}\``, typeNode);
   const sensitivity = { type, sensitive: flagField(map, 'sensitive') };
   return { value: markSecrets(value, sensitivity), ...sensitivity };
 }

@@ -34,8 +34,8 @@ export async function underLock<T>(
     changedAt: lockTime(system, declaration),
   });
   if ('fault' in attempt) {
-    const { left, record } = attempt;
-    return warnIfStillLocked(failed(work, attempt.fault), work, record, left);
+    const { cleanupFault, record } = attempt;
+    return warnIfStillLocked(failed(work, attempt.fault), work, record, cleanupFault);
   }
   let outcome: Outcome<T | undefined>;
   try {

@@ -14,8 +14,8 @@ import { textAt, type Span } from '../text/source.js';
 import { repeatedItem } from './exact-values.js';
 import { fits } from './fits.js';
 import { expectation, typeExpectation } from './phrases.js';
-import { findFaults, passes, type Declared, type SchemaFault } from './schema-check.js';
-import { shownSteps } from './shown-steps.js';
+import { findFaults, passes, type DeclarationSite, type SchemaFault } from './schema-check.js';
+import { visibleSteps } from './visible-steps.js';
 import {
   enumTexts,
   fieldNames,
@@ -34,7 +34,7 @@ export interface ValueContext {
   /** The span to report if the value is empty in the source. */
   readonly key?: Span | undefined;
   /** Where its type is declared. The declaration of a named type or field takes precedence. */
-  readonly declared?: Declared | undefined;
+  readonly declared?: DeclarationSite | undefined;
   /** True to hide the value, and any key that its type does not declare. */
   readonly redact?: boolean | undefined;
   /** True if `name` refers to a secret that contains the value. */
@@ -42,7 +42,7 @@ export interface ValueContext {
 }
 
 /** One type error in a value. */
-export interface Judgement {
+export interface TypeViolation {
   readonly diagnostic: Diagnostic;
   /** True if it concerns a map or list as a whole, which may be merged from several layers. */
   readonly isAboutWhole: boolean;
@@ -50,16 +50,20 @@ export interface Judgement {
 
 /** Reports every way in which `node` does not match `type`. */
 export function checkValue(node: Node, type: Type, context: ValueContext = {}): Diagnostic[] {
-  return judgeValue(node, type, context).map((violation) => violation.diagnostic);
+  return findViolations(node, type, context).map((violation) => violation.diagnostic);
 }
 
 /** Like `checkValue`, but also classifies each error. */
-export function judgeValue(node: Node, type: Type, context: ValueContext = {}): Judgement[] {
+export function findViolations(
+  node: Node,
+  type: Type,
+  context: ValueContext = {},
+): TypeViolation[] {
   return findFaults(node, type, fits).flatMap((fault) => {
     const isSecret = context.redact === true;
     const steps =
       isSecret || isSensitive(fault.node)
-        ? shownSteps(node, type, fault.steps, isSecret)
+        ? visibleSteps(node, type, fault.steps, isSecret)
         : fault.steps;
     const isPart = context.isPart === true || steps.length < fault.steps.length;
     return describeFault({ ...fault, steps }, { ...context, isPart });
@@ -77,7 +81,7 @@ const collectionKeywords: ReadonlySet<string> = new Set([
   'uniqueItems',
 ]);
 
-function describeFault(fault: SchemaFault, context: ValueContext): Judgement[] {
+function describeFault(fault: SchemaFault, context: ValueContext): TypeViolation[] {
   const { node, type, keyword, params } = fault;
   const name = nameOf(fault, context);
   switch (keyword) {
@@ -86,7 +90,7 @@ function describeFault(fault: SchemaFault, context: ValueContext): Judgement[] {
     case 'required': {
       const field = String(params.missingProperty);
       return [
-        judgementOf(fault, context, {
+        violationOf(fault, context, {
           span: errorSpan(fault, context),
           message: `missing field \`${field}\` in ${name}`,
           help: undefined,
@@ -98,7 +102,7 @@ function describeFault(fault: SchemaFault, context: ValueContext): Judgement[] {
       const isHidden = context.redact === true || isSensitive(node);
       const allowedFields = type.kind === 'object' ? fieldNames(type) : [];
       return [
-        judgementOf(fault, context, {
+        violationOf(fault, context, {
           span: (node.kind === 'map' ? findEntry(node, field) : undefined) ?? node,
           message: isHidden ? `unknown field in ${name}` : `unknown field \`${field}\` in ${name}`,
           help: isHidden ? undefined : unknownNameHelp(field, allowedFields),
@@ -108,7 +112,7 @@ function describeFault(fault: SchemaFault, context: ValueContext): Judgement[] {
     case 'uniqueItems': {
       const repeatedNode = node.kind === 'list' ? node.items[repeatedItem(node) ?? 0] : undefined;
       return [
-        judgementOf(fault, context, {
+        violationOf(fault, context, {
           span: repeatedNode ?? node,
           message: `${name} contains an item twice`,
           help: 'remove the repeated item',
@@ -117,7 +121,7 @@ function describeFault(fault: SchemaFault, context: ValueContext): Judgement[] {
     }
     case 'mayHold':
       return [
-        judgementOf(fault, context, {
+        violationOf(fault, context, {
           span: node,
           message: `${leadOf(name)}expected ${typeExpectation(type)}, ${describeUnknown(node)}`,
           help: undefined,
@@ -129,13 +133,13 @@ function describeFault(fault: SchemaFault, context: ValueContext): Judgement[] {
 }
 
 /** Builds an "expected …, got …" error. */
-function mismatch(fault: SchemaFault, context: ValueContext, expected: string): Judgement {
+function mismatch(fault: SchemaFault, context: ValueContext, expected: string): TypeViolation {
   const { node } = fault;
   const actual =
     context.redact === true
       ? ''
       : `, got ${collectionKeywords.has(fault.keyword) && !isSensitive(node) ? countOf(node) : describeNode(node)}`;
-  return judgementOf(fault, context, {
+  return violationOf(fault, context, {
     span: errorSpan(fault, context),
     message: `${leadOf(nameOf(fault, context))}expected ${expected}${actual}`,
     help: context.redact === true ? undefined : helpFor(fault, context),
@@ -161,7 +165,11 @@ function describeUnknown(node: Node): string {
  * Explains why a value does not match a union. If only one member has the value's shape, or one is
  * the closest match, reports the errors for that member. Otherwise reports a single mismatch.
  */
-function describeUnion(fault: SchemaFault, type: UnionType, context: ValueContext): Judgement[] {
+function describeUnion(
+  fault: SchemaFault,
+  type: UnionType,
+  context: ValueContext,
+): TypeViolation[] {
   const { node } = fault;
   const shape = shapeOfNode(node);
   const candidates = type.members.filter((member) => shapesOf(member).includes(shape));
@@ -173,7 +181,7 @@ function describeUnion(fault: SchemaFault, type: UnionType, context: ValueContex
   };
   if (shape !== 'scalar' || candidates.length === 1) {
     const tries = candidates
-      .map((member) => judgeValue(node, member, inner))
+      .map((member) => findViolations(node, member, inner))
       .sort((left, right) => left.length - right.length);
     const [best, second] = tries;
     if (best !== undefined && (second === undefined || best.length < second.length)) return best;
@@ -251,16 +259,16 @@ interface Wording {
   readonly help: Help | undefined;
 }
 
-function judgementOf(
+function violationOf(
   fault: SchemaFault,
   context: ValueContext,
   { span, message, help }: Wording,
-): Judgement {
+): TypeViolation {
   const declared = fault.declared ?? context.declared;
   const related: Related[] =
     declared === undefined
       ? []
-      : [{ span: declared.span, message: `${declared.what} is declared here` }];
+      : [{ span: declared.span, message: `${declared.label} is declared here` }];
   const isAboutWhole = collectionKeywords.has(fault.keyword);
   return { diagnostic: diagnostic('types/value', span, message, { related, help }), isAboutWhole };
 }

@@ -13,7 +13,7 @@ export interface DeclaredTypes extends TypeScope {
   readonly types: ReadonlyMap<string, Type>;
 }
 
-interface Declaring {
+interface DeclarationContext {
   readonly entries: ReadonlyMap<string, Entry>;
   readonly outer: TypeScope;
   readonly names: () => readonly string[];
@@ -36,7 +36,7 @@ export function declareTypes(
   const first = new Map<string, Entry>();
   for (const entry of entries) if (!first.has(entry.key)) first.set(entry.key, entry);
   let names: readonly string[] | undefined;
-  const declaring: Declaring = {
+  const context: DeclarationContext = {
     entries: first,
     outer,
     names: () => (names ??= [...first.keys(), ...outer.names()]),
@@ -44,25 +44,25 @@ export function declareTypes(
     open: [],
     diagnostics: [],
   };
-  for (const name of first.keys()) find(declaring, name);
-  const { types, diagnostics } = declaring;
+  for (const name of first.keys()) find(context, name);
+  const { types, diagnostics } = context;
   const value: DeclaredTypes = {
     types,
     find: (name) => types.get(name) ?? outer.find(name),
-    names: declaring.names,
+    names: context.names,
   };
   return { value, diagnostics };
 }
 
-function find(declaring: Declaring, name: string): Type | undefined {
-  const { entries, outer, types, open } = declaring;
+function find(context: DeclarationContext, name: string): Type | undefined {
+  const { entries, outer, types, open } = context;
   const entry = entries.get(name);
   if (entry === undefined) return outer.find(name);
   const cached = types.get(name);
   if (cached !== undefined) return cached;
-  if (open.includes(name)) return reportCycle(declaring, name);
+  if (open.includes(name)) return reportCycle(context, name);
   if (isBuiltIn(name) || name === 'list' || name === 'map') {
-    declaring.diagnostics.push(
+    context.diagnostics.push(
       diagnostic('types/reserved-name', entry, `\`${name}\` is a built-in type`, {
         help: 'choose another name',
       }),
@@ -71,30 +71,29 @@ function find(declaring: Declaring, name: string): Type | undefined {
   open.push(name);
   const type =
     open.length > maxDepth
-      ? tooLarge(declaring, entry, `nested more than ${maxDepth} levels deep`)
-      : read(declaring, name, entry);
+      ? tooLarge(context, entry, `nested more than ${maxDepth} levels deep`)
+      : read(context, name, entry);
   open.pop();
   types.set(name, type);
   return type;
 }
 
-function read(declaring: Declaring, name: string, entry: Entry): Type {
+function read(context: DeclarationContext, name: string, entry: Entry): Type {
   const scope: TypeScope = {
-    find: (typeName) => find(declaring, typeName),
-    names: declaring.names,
+    find: (typeName) => find(context, typeName),
+    names: context.names,
   };
   const { value, diagnostics } = parseType(entry.value, scope);
   for (const diagnostic of diagnostics)
-    declaring.diagnostics.push(
+    context.diagnostics.push(
       diagnostic.span.start === diagnostic.span.end
         ? { ...diagnostic, span: keyOf(entry) }
         : diagnostic,
     );
   if (value.kind === 'unknown-type') return unknownType;
   const { size, depth } = measure(value);
-  if (depth > maxDepth)
-    return tooLarge(declaring, entry, `nested more than ${maxDepth} levels deep`);
-  if (size > maxSize) return tooLarge(declaring, entry, `made of more than ${maxSize} types`);
+  if (depth > maxDepth) return tooLarge(context, entry, `nested more than ${maxDepth} levels deep`);
+  if (size > maxSize) return tooLarge(context, entry, `made of more than ${maxSize} types`);
   return { kind: 'named', name, shown: name, type: value, span: keyOf(entry) };
 }
 
@@ -102,13 +101,13 @@ function keyOf({ source, start, end }: Entry): Pick<Entry, 'source' | 'start' | 
   return { source, start, end };
 }
 
-function tooLarge({ diagnostics }: Declaring, entry: Entry, problem: string): Type {
+function tooLarge({ diagnostics }: DeclarationContext, entry: Entry, problem: string): Type {
   diagnostics.push(diagnostic('types/syntax', entry, `the type \`${entry.key}\` is ${problem}`));
   return unknownType;
 }
 
 /** Reports a cycle at the definition of its first type. */
-function reportCycle({ open, entries, diagnostics }: Declaring, name: string): Type {
+function reportCycle({ open, entries, diagnostics }: DeclarationContext, name: string): Type {
   const names = open.slice(open.indexOf(name));
   const [firstEntry] = names.flatMap((name) => entries.get(name) ?? []);
   if (firstEntry !== undefined) {

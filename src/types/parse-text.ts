@@ -45,7 +45,7 @@ interface Parser {
   readonly scope: TypeScope;
   readonly tokens: readonly TypeToken[];
   readonly faults: TextFault[];
-  at: number;
+  position: number;
   depth: number;
 }
 
@@ -73,7 +73,7 @@ export function parseTypeText(text: string, scope: TypeScope): ParsedType {
     text: match[0],
     start: match.index,
   }));
-  const parser: Parser = { text, scope, tokens, faults: [], at: 0, depth: 0 };
+  const parser: Parser = { text, scope, tokens, faults: [], position: 0, depth: 0 };
   const type = parseUnion(parser);
   const rest = peek(parser);
   if (rest !== undefined && !isBroken(parser)) unexpected(parser, rest);
@@ -85,7 +85,7 @@ export function parseTypeText(text: string, scope: TypeScope): ParsedType {
 function parseUnion(parser: Parser): Type {
   const members = [parseMember(parser)];
   while (!isBroken(parser) && peek(parser)?.text === '|') {
-    parser.at++;
+    parser.position++;
     members.push(parseMember(parser));
   }
   return unionOf(members);
@@ -96,7 +96,7 @@ function parseMember(parser: Parser): Type {
   if (token === undefined) return missing(parser);
   if (token.text === '(') return parseInside(parser, token, ')');
   if (!/^[\p{L}\p{N}_]/u.test(token.text)) return unexpected(parser, token);
-  parser.at++;
+  parser.position++;
   const opening = peek(parser);
   if (opening?.text === '<') return parseGeneric(parser, token, opening);
   return named(parser, token);
@@ -122,7 +122,7 @@ function parseGeneric(parser: Parser, name: TypeToken, opening: TypeToken): Type
 
 /** Parses the type between the opening bracket at the current position and `closing`. */
 function parseInside(parser: Parser, opening: TypeToken, closing: string): Type {
-  parser.at++;
+  parser.position++;
   if (++parser.depth > maxDepth)
     return fault(parser, opening, {
       code: 'types/syntax',
@@ -132,7 +132,7 @@ function parseInside(parser: Parser, opening: TypeToken, closing: string): Type 
   if (isBroken(parser)) return unknownType;
   const token = peek(parser);
   if (token?.text === closing) {
-    parser.at++;
+    parser.position++;
     parser.depth--;
     return inner;
   }
@@ -191,7 +191,7 @@ function unexpected(parser: Parser, token: TypeToken): Type {
 
 /** Describes what the parser expects at the current position. */
 function expectation(parser: Parser): string {
-  const before = parser.tokens[parser.at - 1]?.text;
+  const before = parser.tokens[parser.position - 1]?.text;
   return before === undefined || /^[|<(]$/.test(before) ? 'a type' : '`|` or the end of the type';
 }
 
@@ -238,6 +238,6 @@ function isBroken({ faults }: Parser): boolean {
   return faults.some((fault) => fault.code === 'types/syntax');
 }
 
-function peek({ tokens, at }: Parser): TypeToken | undefined {
-  return tokens[at];
+function peek({ tokens, position }: Parser): TypeToken | undefined {
+  return tokens[position];
 }

@@ -19,8 +19,8 @@ import { takesText } from './takes-text.js';
 import type { Literal, Type } from './type.js';
 
 /** The location of a type declaration, and its description in messages. */
-export interface Declared {
-  readonly what: string;
+export interface DeclarationSite {
+  readonly label: string;
   readonly span: Span;
 }
 
@@ -35,7 +35,7 @@ export interface SchemaFault {
   /** The type that it should have. */
   readonly type: Type;
   /** The nearest declaration around that type. */
-  readonly declared: Declared | undefined;
+  readonly declared: DeclarationSite | undefined;
   /** The JSON Schema keyword that failed; `params` has ajv's details. */
   readonly keyword: string;
   readonly params: Readonly<Record<string, unknown>>;
@@ -65,7 +65,7 @@ interface Compiled {
   readonly validate: ValidateFunction;
   readonly typeOf: ReadonlyMap<
     unknown,
-    { readonly type: Type; readonly declared: Declared | undefined }
+    { readonly type: Type; readonly declared: DeclarationSite | undefined }
   >;
 }
 
@@ -128,7 +128,7 @@ function isOpen(node: Node, type: Type): boolean {
 
 function compile(type: Type): Compiled {
   return memo(compiled, type, () => {
-    const typeOf = new Map<unknown, { type: Type; declared: Declared | undefined }>();
+    const typeOf = new Map<unknown, { type: Type; declared: DeclarationSite | undefined }>();
     return { validate: validator().compile(buildSchema(type, undefined, typeOf)), typeOf };
   });
 }
@@ -136,12 +136,12 @@ function compile(type: Type): Compiled {
 /** Builds the schema for ajv. At each level, values for which `isOpen` holds skip the checks. */
 function buildSchema(
   type: Type,
-  declared: Declared | undefined,
-  typeOf: Map<unknown, { type: Type; declared: Declared | undefined }>,
+  declared: DeclarationSite | undefined,
+  typeOf: Map<unknown, { type: Type; declared: DeclarationSite | undefined }>,
 ): JsonSchema {
   const declaration =
     type.kind === 'named' && type.span !== undefined
-      ? { what: `\`${type.shown}\``, span: type.span }
+      ? { label: `\`${type.shown}\``, span: type.span }
       : declared;
   const schema = schemaWith(
     type,
@@ -150,7 +150,7 @@ function buildSchema(
         inner,
         field?.span === undefined
           ? declaration
-          : { what: `the field \`${field.name}\``, span: field.span },
+          : { label: `the field \`${field.name}\``, span: field.span },
         typeOf,
       ),
     { number: (value) => value, literal: (value) => value },
@@ -203,7 +203,7 @@ function makeValidator(): Ajv {
 type Exact = number | bigint;
 
 /** Where a value is in the data that ajv sees. */
-interface DataPlace {
+interface DataLocation {
   readonly parentData: unknown;
   readonly parentDataProperty: unknown;
 }
@@ -222,7 +222,7 @@ function addExactKeywords(instance: Ajv): void {
       validate(
         this: CheckContext,
         argument: unknown,
-        ...[, , dataLocation]: [unknown, unknown, DataPlace?]
+        ...[, , dataLocation]: [unknown, unknown, DataLocation?]
       ) {
         const node =
           dataLocation === undefined

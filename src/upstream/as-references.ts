@@ -8,7 +8,7 @@
 import type { Node } from '../syntax/node.js';
 import type { Span } from '../text/source.js';
 import type { Type } from '../types/type.js';
-import { unknownAt } from './found.js';
+import { unknownAt } from './reference-result.js';
 import { holdsUnknown, isPlain } from './receivers.js';
 import { mapped, withEntries } from './substitute.js';
 

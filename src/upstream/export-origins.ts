@@ -145,7 +145,7 @@ function referencesIn(value: Node, peer: Peer): readonly Reference[] {
 }
 
 /** The location and origins of a reference. */
-interface PlacedReference {
+interface LocatedReference {
   readonly upstream: string;
   readonly exported: string;
   readonly scalar: Span;
@@ -153,12 +153,12 @@ interface PlacedReference {
 }
 
 /** Finds the references in a scalar, or in all scalars of a list, which is explained as one value. */
-export function originsByPlace(
-  uses: readonly PlacedReference[],
+export function originFinder(
+  uses: readonly LocatedReference[],
 ): (value: Span | Node) => readonly ExportOrigin[] {
-  const usesBySpan = new Map<string, PlacedReference[]>();
+  const usesBySpan = new Map<string, LocatedReference[]>();
   const keyOf = ({ source, start, end }: Span): string => `${start} ${end} ${source.path}`;
-  const usesIn = (node: Node): readonly PlacedReference[] =>
+  const usesIn = (node: Node): readonly LocatedReference[] =>
     usesBySpan.get(keyOf(node)) ?? partsOf(node).flatMap(usesIn);
   return (value) => {
     if (usesBySpan.size === 0)

@@ -37,7 +37,7 @@ export interface PeerReader {
   readonly nameOf: (path: string) => string;
 }
 
-interface Reached {
+interface GraphNode {
   readonly peer: Peer;
   readonly upstreams: Map<string, Peer | undefined>;
   /** Why it cannot be used. */
@@ -53,8 +53,8 @@ interface ChainLink {
 interface GraphWalk {
   readonly reader: PeerReader;
   /** By real path. */
-  readonly reachedByPath: Map<string, Reached>;
-  readonly circles: Set<string>;
+  readonly reachedByPath: Map<string, GraphNode>;
+  readonly cycles: Set<string>;
   readonly diagnostics: Diagnostic[];
 }
 
@@ -64,7 +64,7 @@ export function openGraph(
   files: readonly [FileDefinitions, ...FileDefinitions[]],
 ): Outcome<Peer> {
   const [entry] = files;
-  const walk: GraphWalk = { reader, reachedByPath: new Map(), circles: new Set(), diagnostics: [] };
+  const walk: GraphWalk = { reader, reachedByPath: new Map(), cycles: new Set(), diagnostics: [] };
   const real = reader.system.realPath(entry.path);
   const upstreams = new Map<string, Peer | undefined>();
   const peer: Peer = { path: entry.path, files, upstreams };
@@ -121,10 +121,10 @@ function follow(
 }
 
 /** Reads an inventory that is not in the graph yet. */
-function reach(walk: GraphWalk, path: string, real: string): Reached {
+function reach(walk: GraphWalk, path: string, real: string): GraphNode {
   const { value: files, diagnostics } = walk.reader.read(path);
   const upstreams = new Map<string, Peer | undefined>();
-  const reached: Reached = {
+  const reached: GraphNode = {
     peer: { path, files, upstreams },
     upstreams,
     fault: diagnostics.find((diagnostic) => diagnostic.severity === 'error'),
@@ -221,8 +221,8 @@ function reportCycle(
     .map((link) => link.real)
     .sort()
     .join('\n');
-  if (walk.circles.has(key)) return;
-  walk.circles.add(key);
+  if (walk.cycles.has(key)) return;
+  walk.cycles.add(key);
   const names = [...cycle, ...cycle.slice(0, 1)].map((link) => walk.reader.nameOf(link.path));
   const closingSpan = closing.directory?.span ?? closing;
   walk.diagnostics.push(

@@ -15,7 +15,7 @@ import { noTypes, type TypeScope } from '../types/parse-text.js';
 import { hasSecrets, inheritSensitivity, markSecrets } from '../types/sensitive-fields.js';
 import { unknownType, type Type } from '../types/type.js';
 import { asReferences, type ReferenceTypeOf } from './as-references.js';
-import { typeOfUnknown } from './found.js';
+import { typeOfUnknown } from './reference-result.js';
 import { withEntries } from './substitute.js';
 
 /** An export of the inventory itself; the span is that of its name. */
@@ -73,7 +73,7 @@ function typeFaults(ownExport: OwnExport, value: Node): readonly Diagnostic[] {
   return checkValue(value, type, {
     field: 'value',
     name,
-    declared: { what: `the type of \`${name}\``, span: spanOf(typeSpan) },
+    declared: { label: `the type of \`${name}\``, span: spanOf(typeSpan) },
     redact: hasSecrets(ownExport),
   });
 }

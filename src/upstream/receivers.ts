@@ -6,7 +6,7 @@ import type { Span } from '../text/source.js';
 import { checkValue } from '../types/check-value.js';
 import { fits } from '../types/fits.js';
 import { builtIn, typeText, type Type } from '../types/type.js';
-import type { ReferenceResult } from './found.js';
+import type { ReferenceResult } from './reference-result.js';
 
 /** The type of a field according to its schema; undefined if it accepts any value. */
 export function receiverOf(

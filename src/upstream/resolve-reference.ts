@@ -21,9 +21,9 @@ import { hasSecrets, isCovered, markSecrets, sensitivePaths } from '../types/sen
 import { typeText, type Type } from '../types/type.js';
 import { applyRemedy } from './apply-remedy.js';
 import type { DeclaredExport } from './declared-exports.js';
-import type { ReferenceResult } from './found.js';
+import type { ReferenceResult } from './reference-result.js';
 import type { Peer } from './graph.js';
-import { placeInScalar } from './place-in-scalar.js';
+import { spanInScalar } from './span-in-scalar.js';
 import { referenceName, stepText, type Reference, type ReferenceStep } from './reference-text.js';
 import { counted } from '../text/counted.js';
 
@@ -36,7 +36,7 @@ export interface Consumer {
   readonly exportsOf: (peer: Peer) => ReadonlyMap<string, DeclaredExport>;
   readonly states: UpstreamStates | undefined;
   /** False to assume that declared values match their types; errors in them are reported elsewhere. */
-  readonly judgesValues: boolean;
+  readonly checksValues: boolean;
   readonly report: (diagnostic: Diagnostic) => void;
   /** The upstreams with at least one reference. */
   readonly used: Set<string>;
@@ -52,7 +52,7 @@ export function resolveReference(
 ): ReferenceResult {
   const { upstream: named, export: exported } = reference;
   const spanOfPart = (part: { readonly start: number; readonly end: number }): Span =>
-    placeInScalar(node, reference.start, part.start, part.end);
+    spanInScalar(node, reference.start, part.start, part.end);
   const { upstreams } = consumer.peer;
   if (!upstreams.has(named.name)) {
     const nearestUpstream = nearest(named.name, upstreams);
@@ -160,7 +160,7 @@ function valueOf(
   if (result !== undefined) return result;
   if (value !== undefined)
     result =
-      (consumer.judgesValues
+      (consumer.checksValues
         ? checkDeclaredValue(consumer, reference, declaredExport, spanOfPart)
         : undefined) ??
       ({

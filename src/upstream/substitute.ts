@@ -13,8 +13,14 @@ import { isReservedKey } from '../text/reserved-keys.js';
 import { carriesTemplate, mayBecomeTemplate } from '@inventory-script/jinja/template-markers';
 import { spanOf, type Span } from '../text/source.js';
 import { builtIn, typeText, type Type } from '../types/type.js';
-import { failedAt, placed, shapesOf, unknownAt, type ReferenceResult } from './found.js';
-import { placeInScalar } from './place-in-scalar.js';
+import {
+  failedAt,
+  copyToSpan,
+  shapesOf,
+  unknownAt,
+  type ReferenceResult,
+} from './reference-result.js';
+import { spanInScalar } from './span-in-scalar.js';
 import {
   mayHoldReferences,
   parseReferences,
@@ -98,7 +104,7 @@ export function substituteText(substitution: Substitution, node: StringNode): No
   const { pieces, faults } = parseReferences(node.value);
   for (const { message, help, start, end } of faults) {
     substitution.report(
-      diagnostic('upstream/reference', placeInScalar(node, start, start, end), message, { help }),
+      diagnostic('upstream/reference', spanInScalar(node, start, start, end), message, { help }),
     );
   }
   if (faults.length > 0) return failedAt(node, node.value);
@@ -139,7 +145,7 @@ function valueAt(
     }
     case 'known': {
       const fault = keyFault(result, name, node);
-      if (fault === undefined) return placed(result.value, node, result.sensitive);
+      if (fault === undefined) return copyToSpan(result.value, node, result.sensitive);
       substitution.report(fault);
       return failedAt(node, name);
     }
@@ -272,7 +278,7 @@ function secretFault(
 
 /** The position of a reference in the text of `node`. */
 function referenceSpan({ start, end }: Reference, node: StringNode): Span {
-  return placeInScalar(node, start, start, end);
+  return spanInScalar(node, start, start, end);
 }
 
 function faultInText(

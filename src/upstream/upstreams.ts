@@ -19,11 +19,11 @@ import type { Type } from '../types/type.js';
 import type { TypeScope } from '../types/parse-text.js';
 import type { ReferenceTypeOf, ReferenceType } from './as-references.js';
 import { declarations, scopeOfUpstreams } from './declared-exports.js';
-import { originsByPlace, originsOf, stateReader, type ExportOrigin } from './export-origins.js';
-import type { ReferenceResult } from './found.js';
+import { originFinder, originsOf, stateReader, type ExportOrigin } from './export-origins.js';
+import type { ReferenceResult } from './reference-result.js';
 import { applyRemedy } from './apply-remedy.js';
 import { openGraph, upstreamsOf, type Peer, type PeerReader } from './graph.js';
-import { placeInScalar } from './place-in-scalar.js';
+import { spanInScalar } from './span-in-scalar.js';
 import { variableNamer } from './secret-text.js';
 import { readStates, stateSource, type StateSources } from './state-sources.js';
 import { referenceName } from './reference-text.js';
@@ -32,7 +32,7 @@ import { scannedInInventory, scannedInService } from '../schema/reference-places
 import { substituteDeep, type Substitution } from './substitute.js';
 import { markedStates, recording } from './upstream-secrets.js';
 import { withOrigins, type ValueOrigin } from './value-origins.js';
-import { walkMap, type Walk } from './walk-places.js';
+import { walkMap, type Walk } from './walk-fields.js';
 
 /** The upstreams of an inventory before their states are read. */
 export interface PendingUpstreams {
@@ -105,7 +105,7 @@ export function openUpstreams(
   const silent = (otherPeer: Peer): Substitution =>
     substitutionFor({
       ...consumerOf(otherPeer, declared.exportsOf, undefined, () => undefined),
-      judgesValues: false,
+      checksValues: false,
     });
   const { value: peer } = graph;
   return {
@@ -167,7 +167,7 @@ function withStates(
       (state) => state.type === 's3',
     ),
     uses,
-    originsAt: originsByPlace(uses),
+    originsAt: originFinder(uses),
     diagnostics: (complete) => [
       ...problems,
       ...findNotApplied(declaredHere, peer, states, reader.nameOf),
@@ -186,7 +186,7 @@ function consumerOf(
     peer,
     exportsOf,
     states,
-    judgesValues: true,
+    checksValues: true,
     report,
     used: new Set(),
     values: new Map(),
@@ -218,7 +218,7 @@ function followReferences(consumer: Consumer, system: System): FollowedReference
         name: referenceName(reference),
         upstream: reference.upstream.name,
         exported: reference.export.name,
-        locate: () => placeInScalar(node, reference.start, reference.start, reference.end),
+        locate: () => spanInScalar(node, reference.start, reference.start, reference.end),
         scalar: node,
         result,
         origins: () => originsOf(consumer.peer, readState, reference),

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import type { Diagnostic } from '../../src/diagnostics/diagnostic.js';
-import { isOfLint } from '../../src/diagnostics/lint-codes.js';
+import { isLintCode } from '../../src/diagnostics/lint-codes.js';
 import { lintOptionsFor } from '../../src/lint/known.js';
 import { findingsWithAdopted } from '../../src/lint/lint.js';
 import { complete } from '../../src/lsp/complete.js';
@@ -65,7 +65,7 @@ describe('the editor reports the same as lint', () => {
       session.put(entry, readFileSync(entry, 'utf8'));
       const told = [...linted(session).values()]
         .flat()
-        .filter(({ code, severity }) => severity === 'error' || isOfLint(code));
+        .filter(({ code, severity }) => severity === 'error' || isLintCode(code));
       expect(told.map((each) => formatDiagnostics([each])).sort()).to.deep.equal(
         expected.map((each) => formatDiagnostics([each])).sort(),
       );

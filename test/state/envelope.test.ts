@@ -10,7 +10,7 @@ import {
   type ExportContent,
   type StateContent,
 } from '../../src/state/envelope.js';
-import { parseSetFile } from '../../src/state/given.js';
+import { parseSetFile } from '../../src/state/supplied-values.js';
 import { isKnown } from '../../src/state/nodes.js';
 import { commandFor } from '../../src/text/own-command.js';
 import { publish, type PublishableExport } from '../../src/state/publish.js';
@@ -190,7 +190,7 @@ describe('the document of a state', () => {
         const apply = (previous: State, values: typeof given): State => {
           const { value, diagnostics } = publish({
             declared,
-            givenValues: values,
+            suppliedValues: values,
             withdrawn: [],
             previous,
             command: commandFor(undefined),

@@ -39,7 +39,7 @@ describe('faults of values', () => {
   it('the place of the type is that of the nearest name or field', () => {
     const related = (yaml: string, value: string): string[] =>
       checkValue(valueOfA(`a: ${value}`), typeOf(yaml), {
-        declared: { what: '`a`', span: valueOfA('a: declaration') },
+        declared: { label: '`a`', span: valueOfA('a: declaration') },
       }).flatMap((each) =>
         each.related.map(
           (other) =>

@@ -9,14 +9,14 @@ import type { FileStore } from '../../load/file-store.js';
 import {
   changeState,
   planChange,
-  type Changed,
+  type StateChange,
   type ChangeRequest,
 } from '../../state/change-state.js';
 import type { StateDeclaration } from '../../state/declaration.js';
 import { encryptExports, type Encryption } from '../../state/encrypt-exports.js';
 import { envelopeText } from '../../state/envelope.js';
 import { exposuresOf } from '../../state/exposed-state.js';
-import type { GivenValue, WithdrawnValue } from '../../state/given.js';
+import type { SuppliedValue, WithdrawnValue } from '../../state/supplied-values.js';
 import { publish, type Published } from '../../state/publish.js';
 import { sourceDigest } from '../../state/source-digest.js';
 import type { System } from '../../system.js';
@@ -31,7 +31,7 @@ import { stateDifferences } from './state-differences.js';
 export interface ApplyRequest extends Pick<Encryption, 'keyring' | 'allowSensitive' | 'rekey'> {
   /** The inventory files of this run. */
   readonly store: FileStore;
-  readonly supplied: readonly GivenValue[];
+  readonly supplied: readonly SuppliedValue[];
   readonly withdrawn: readonly WithdrawnValue[];
   /** How long to wait for a lock held by another process, in milliseconds. */
   readonly patience: number;
@@ -88,7 +88,7 @@ export async function applyInventory(
 
 /** The changes of a state, for `appliedText`. */
 export function describeChange(
-  { place, serial, changes, content }: Changed<unknown>,
+  { place, serial, changes, content }: StateChange<unknown>,
   { declared }: Pick<OwnState, 'declared'>,
   uses: readonly ExportUse[] | undefined,
 ): Pick<Applied, 'result' | 'place' | 'serial' | 'changes'> {
@@ -113,15 +113,18 @@ function changeRequest(
     sourceDigest: sourceDigest(system, declared),
     command,
     plan: (previous) =>
-      encryptExports(publish({ declared, givenValues: supplied, withdrawn, previous, command }), {
-        keyring,
-        declared,
-        declaration,
-        stored: previous?.exports,
-        supplied: new Set(supplied.map(({ name }) => name)),
-        allowSensitive,
-        rekey,
-      }),
+      encryptExports(
+        publish({ declared, suppliedValues: supplied, withdrawn, previous, command }),
+        {
+          keyring,
+          declared,
+          declaration,
+          stored: previous?.exports,
+          supplied: new Set(supplied.map(({ name }) => name)),
+          allowSensitive,
+          rekey,
+        },
+      ),
   };
 }
 

@@ -2,7 +2,12 @@
 import { resolve } from 'node:path';
 import { diagnostic, type Diagnostic, type Outcome } from '../../diagnostics/diagnostic.js';
 import { whollySecret } from '../../secrecy/secret-sources.js';
-import { parseSet, parseSetFile, type GivenValue, type TextValue } from '../../state/given.js';
+import {
+  parseSet,
+  parseSetFile,
+  type SuppliedValue,
+  type TextValue,
+} from '../../state/supplied-values.js';
 import type { System } from '../../system.js';
 import { displayName } from '../../text/display-name.js';
 import { startOf, type Source } from '../../text/source.js';
@@ -20,10 +25,10 @@ export interface ValueFlags {
   readonly setFiles: readonly string[];
 }
 
-export async function givenValues(
+export async function suppliedValues(
   system: System,
   { sets, setEnvs, setFiles }: ValueFlags,
-): Promise<Outcome<readonly GivenValue[]>> {
+): Promise<Outcome<readonly SuppliedValue[]>> {
   const literals = sets.map((argument) => parseAssignment(argument, '--set', 'NAME=VALUE'));
   const variables = setEnvs.map((argument) =>
     parseAssignment(argument, '--set-env', 'NAME=VARIABLE'),
@@ -65,7 +70,7 @@ function parseAssignment(argument: string, flag: string, form: string): TextValu
  * missing secrets that way. The variable's name is never printed: if the user wrote `$NAME`, the
  * shell has replaced it with the secret.
  */
-function fromEnvironment({ env }: System, assignment: TextValue): GivenValue | Diagnostic {
+function fromEnvironment({ env }: System, assignment: TextValue): SuppliedValue | Diagnostic {
   const { name, value } = assignment;
   const text = Object.hasOwn(env, value.text) ? env[value.text] : undefined;
   if (text !== undefined && text !== '') return { ...assignment, value: { text } };
@@ -75,7 +80,10 @@ function fromEnvironment({ env }: System, assignment: TextValue): GivenValue | D
   });
 }
 
-async function fromInput(system: System, assignment: TextValue): Promise<GivenValue | Diagnostic> {
+async function fromInput(
+  system: System,
+  assignment: TextValue,
+): Promise<SuppliedValue | Diagnostic> {
   const { name } = assignment;
   const text = await readValue(system, `Value of ${escapeControls(name)}: `);
   if (typeof text === 'string' && text !== '') return { ...assignment, value: { text } };

@@ -7,7 +7,7 @@
 import { hasErrors, type Diagnostic } from '../../diagnostics/diagnostic.js';
 import type { ExportUse } from '../../diff/exports.js';
 import { createFileStore } from '../../load/file-store.js';
-import { parseUnset } from '../../state/given.js';
+import { parseUnset } from '../../state/supplied-values.js';
 import { parseDocument } from '../../syntax/parse.js';
 import type { System } from '../../system.js';
 import { displayName } from '../../text/display-name.js';
@@ -24,7 +24,7 @@ import { diagnosticsText } from '../terminal/report-failure.js';
 import { appliedJson, appliedText, summaryText } from './applied.js';
 import { applyAll, type AppliedStop } from './apply-all.js';
 import { applyInventory } from './apply-inventory.js';
-import { givenValues, type ValueFlags } from './given-values.js';
+import { suppliedValues, type ValueFlags } from './given-values.js';
 
 /** The options of `apply` in addition to the inventory. */
 export interface ApplyOptions extends ValueFlags {
@@ -50,7 +50,7 @@ export async function runApply(
 ): Promise<CommandResult> {
   const located = locateInventory(system, commandRequest);
   if ('error' in located) return failed(system, commandRequest, [located.error]);
-  const values = await givenValues(system, options);
+  const values = await suppliedValues(system, options);
   if (hasErrors(values.diagnostics)) return failed(system, commandRequest, values.diagnostics);
   const drafts = options.isDryRun ? new Map<string, string>() : undefined;
   const usesOf = await consumersBelow(system, options.consumers);

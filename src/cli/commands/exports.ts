@@ -9,7 +9,7 @@ import { diagnostic, type Diagnostic } from '../../diagnostics/diagnostic.js';
 import { jsonObject, nodeToJson, type JsonStyle } from '../../model/json.js';
 import { loadInventory } from '../../pipeline.js';
 import { holdsSensitive } from '../../secrecy/secrecy.js';
-import { shownValue } from '../../state/changes.js';
+import { displayValue } from '../../state/changes.js';
 import { locationOfState } from '../../state/declaration.js';
 import { isKnown, withoutUnsafe } from '../../state/nodes.js';
 import { withDeclaredSecrets } from '../../state/protection.js';
@@ -214,7 +214,7 @@ function lineOf(view: ExportView): string {
 function valueText(view: ExportView): string {
   const { value, sensitive } = view;
   if (value === undefined || !isKnown(value)) return `(${unknownReason(value)})`;
-  return shownValue({ value, sensitive });
+  return displayValue({ value, sensitive });
 }
 
 function unknownReason(value: Node | undefined): string {

@@ -94,7 +94,7 @@ function requestFor(
       const isForeign = previous !== undefined && previous.lineage !== version.lineage;
       const published = publish({
         declared,
-        givenValues: [],
+        suppliedValues: [],
         withdrawn: [],
         previous: version,
         command,

@@ -3,7 +3,7 @@ import type { Diagnostic } from '../../diagnostics/diagnostic.js';
 import { loadInventory } from '../../pipeline.js';
 import { holdsRedacted } from '../../secrecy/secrecy.js';
 import { backendOf, lockTime } from '../../state/backend.js';
-import { shownValue } from '../../state/changes.js';
+import { displayValue } from '../../state/changes.js';
 import { locationOfState, type StateDeclaration } from '../../state/declaration.js';
 import { describeHolder, parseRecord, staleness } from '../../state/lock-record.js';
 import { describeProtection, protectionOf, withDeclaredSecrets } from '../../state/protection.js';
@@ -98,7 +98,7 @@ function showText(
 function exportLine(applied: AppliedExport, declaration: StateDeclaration): string {
   const isSupplied = applied.origin === 'given' && declaration.type !== 'terraform';
   const notes = [...(isSupplied ? ['given'] : []), ...describeProtection(applied.value)].join(', ');
-  return `  ${applied.name}: ${typeText(applied.type)} = ${shownValue(applied)}${notes === '' ? '' : ` (${notes})`}`;
+  return `  ${applied.name}: ${typeText(applied.type)} = ${displayValue(applied)}${notes === '' ? '' : ` (${notes})`}`;
 }
 
 function exportData({ type, sensitive, origin, value }: AppliedExport): object {

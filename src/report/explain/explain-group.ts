@@ -63,7 +63,7 @@ function reasonOf(host: ResolvedHost, inventory: Inventory, group: string): Reas
     const subject = state === undefined ? `tag ${name}` : `service ${name} (${state})`;
     return { text: `${subject} from ${giverOf(through, isDefault)}`, span };
   }
-  const maker = host.constructedGroups().find((constructed) => constructed.group === group)?.by;
+  const maker = host.madeGroups().find((constructed) => constructed.group === group)?.by;
   if (maker !== undefined)
     return { text: `ansible.${maker.section}: ${maker.text}`, span: maker.span };
   const span = host.host.definition.name;

@@ -68,7 +68,7 @@ export function layersOf(resolved: ResolvedHost, inventory: Inventory): readonly
         ),
     ...groupLayers(
       span,
-      resolved.constructedGroups().filter(({ group }) => !ofTags.has(group)),
+      resolved.madeGroups().filter(({ group }) => !ofTags.has(group)),
     ),
     layer('tool', toolVariables(resolved, inventory)),
   ];

@@ -8,7 +8,7 @@ import { spanOf, textAt, type Span } from '../text/source.js';
  * If the scalar contains escapes or line breaks, the reference is found by counting `${`. If the
  * reference itself contains escapes, all of it is returned.
  */
-export function placeInScalar(node: StringNode, from: number, start: number, end: number): Span {
+export function spanInScalar(node: StringNode, from: number, start: number, end: number): Span {
   const scalarSpan: Span = spanOf(node);
   const simple = spanWithin({ value: node.value, span: scalarSpan }, { start, end });
   if (simple.start !== scalarSpan.start || simple.end !== scalarSpan.end) return simple;

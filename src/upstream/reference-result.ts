@@ -29,7 +29,7 @@ interface ExportedValue {
  * Copies an upstream's value to `span`. Strings that Ansible could evaluate as templates become
  * unsafe, so that an upstream cannot run templates in the plays of other inventories.
  */
-export function placed(value: Node, span: Span, sensitive: boolean): Node {
+export function copyToSpan(value: Node, span: Span, sensitive: boolean): Node {
   const { source, start, end } = span;
   const base = {
     source,
@@ -59,7 +59,7 @@ export function placed(value: Node, span: Span, sensitive: boolean): Node {
     case 'list':
       return {
         kind: 'list',
-        items: value.items.map((item) => placed(item, span, sensitive)),
+        items: value.items.map((item) => copyToSpan(item, span, sensitive)),
         marker: undefined,
         ...base,
       };
@@ -68,7 +68,7 @@ export function placed(value: Node, span: Span, sensitive: boolean): Node {
         kind: 'map',
         entries: value.entries.map((entry): Entry => ({
           key: entry.key,
-          value: placed(entry.value, span, sensitive),
+          value: copyToSpan(entry.value, span, sensitive),
           source,
           start,
           end,

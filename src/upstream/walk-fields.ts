@@ -8,8 +8,8 @@ import type { MapNode, Node, StringNode } from '../syntax/node.js';
 import { builtIn } from '../types/type.js';
 import { takesText } from '../types/takes-text.js';
 import type { ReferenceType } from './as-references.js';
-import { failedAt, type ReferenceResult } from './found.js';
-import { placeInScalar } from './place-in-scalar.js';
+import { failedAt, type ReferenceResult } from './reference-result.js';
+import { spanInScalar } from './span-in-scalar.js';
 import { checkReceiver, receiverOf } from './receivers.js';
 import { mayHoldReferences, referenceName, type Reference } from './reference-text.js';
 import type { Consumer } from './resolve-reference.js';
@@ -132,7 +132,7 @@ function resolvePublic(
   walk.report(
     diagnostic(
       'upstream/sensitive',
-      placeInScalar(node, start, start, end),
+      spanInScalar(node, start, start, end),
       `\`${referenceName(reference)}\` is sensitive and cannot be used in \`${pointer.slice(pointer.lastIndexOf('/') + 1)}\``,
       {
         help: pointer.startsWith('/host')

@@ -11,10 +11,10 @@ import { startOf, type Source, type Span } from '../text/source.js';
 import { checkValue } from '../types/check-value.js';
 import { fits } from '../types/fits.js';
 import { builtIn, typeText, type Type } from '../types/type.js';
-import { flagField, Misshapen } from './fields.js';
+import { flagField, MalformedDocumentError } from './fields.js';
 
 /** A value for an export. The span is that of the name, and never shows the value. */
-export interface GivenValue extends Span {
+export interface SuppliedValue extends Span {
   readonly name: string;
   /** The text of a `--set`, or a parsed value. */
   readonly value: { readonly text: string } | { readonly node: Node };
@@ -25,7 +25,7 @@ export interface GivenValue extends Span {
 }
 
 /** A value that has not been parsed yet. */
-export interface TextValue extends GivenValue {
+export interface TextValue extends SuppliedValue {
   readonly value: { readonly text: string };
 }
 
@@ -61,7 +61,7 @@ export function parseUnset(name: string): WithdrawnValue {
  * The values in a JSON file: `{name: value}`, or the output of `terraform output -json`. Diagnostics never show the
  * values, since they may be secret.
  */
-export function parseSetFile(source: Source): Outcome<GivenValue[]> {
+export function parseSetFile(source: Source): Outcome<SuppliedValue[]> {
   return readConcealed(source, readValues, ({ value: values, diagnostics }) =>
     diagnostics.length > 0
       ? undefined
@@ -69,9 +69,9 @@ export function parseSetFile(source: Source): Outcome<GivenValue[]> {
   );
 }
 
-function readValues(source: Source): Outcome<GivenValue[]> {
+function readValues(source: Source): Outcome<SuppliedValue[]> {
   const read = readJson(source);
-  const broken = (message: string, span: Span = startOf(source)): Outcome<GivenValue[]> => ({
+  const broken = (message: string, span: Span = startOf(source)): Outcome<SuppliedValue[]> => ({
     value: [],
     diagnostics: [
       diagnostic('state/set-file', span, `cannot read values from \`${source.name}\`: ${message}`, {
@@ -84,7 +84,7 @@ function readValues(source: Source): Outcome<GivenValue[]> {
   const { entries } = read.root;
   const isTerraform = entries.length > 0 && entries.every(({ value }) => isOutput(value));
   try {
-    const value = entries.flatMap(({ key: name, value: node, start, end }): GivenValue[] => {
+    const value = entries.flatMap(({ key: name, value: node, start, end }): SuppliedValue[] => {
       const base = { name, source, start, end };
       if (!isTerraform || node.kind !== 'map')
         return [{ ...base, value: { node }, sensitive: false, optional: false }];
@@ -102,7 +102,7 @@ function readValues(source: Source): Outcome<GivenValue[]> {
     });
     return { value, diagnostics: [] };
   } catch (error) {
-    if (!(error instanceof Misshapen)) throw error;
+    if (!(error instanceof MalformedDocumentError)) throw error;
     return broken(error.message, error.span);
   }
 }
@@ -126,7 +126,7 @@ function isOutput(node: Node): node is MapNode {
  * match the type.
  */
 export function valueFromText(
-  { name, source: flag }: GivenValue,
+  { name, source: flag }: SuppliedValue,
   text: string,
   type: Type,
   check: (node: Node) => Diagnostic[],

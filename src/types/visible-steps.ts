@@ -9,7 +9,12 @@ import { plainType, type Type } from './type.js';
 export type ValuePath = readonly (string | number)[];
 
 /** Truncates `steps` before the first key that must stay hidden. */
-export function shownSteps(root: Node, type: Type, steps: ValuePath, isSecret: boolean): ValuePath {
+export function visibleSteps(
+  root: Node,
+  type: Type,
+  steps: ValuePath,
+  isSecret: boolean,
+): ValuePath {
   let node: Node | undefined = root;
   let declared: Type | undefined = type;
   let isHidden = isSecret;
