@@ -38,11 +38,11 @@ export function getAttribute(run: Run, object: Value, name: string): Value {
   const attributeValue = attribute(object, name);
   if (attributeValue !== undefined) return attributeValue;
   const value = item(run, object, name);
-  return value === undefined ? { ...absent(object, name), isOpen: true } : value;
+  return value === undefined ? { ...missingAttribute(object, name), isOpen: true } : value;
 }
 
-/** `isWritten`: the key is a word of the expression, so messages may always show it. */
-export function getItem(run: Run, object: Value, key: Value, isWritten = false): Value {
+/** Evaluates `object[key]`. A literal key cannot be a secret, so error messages may show it. */
+export function getItem(run: Run, object: Value, key: Value, isLiteralKey = false): Value {
   if (isUndefined(object)) return object;
   if (isBlank(object)) return blank(object);
   if (isObject(object) && object.kind === 'vault') return failOpenly('unsupported', vaulted);
@@ -52,18 +52,18 @@ export function getItem(run: Run, object: Value, key: Value, isWritten = false):
   const attributeValue =
     typeof resolvedKey === 'string' ? attribute(object, resolvedKey) : undefined;
   return attributeValue === undefined
-    ? { ...absent(object, resolvedKey), isOpen: isWritten }
+    ? { ...missingAttribute(object, resolvedKey), isOpen: isLiteralKey }
     : attributeValue;
 }
 
 /** Python's own `object[key]`, without attributes; undefined if Python raises an exception. */
 export function subscript(run: Run, object: Value, key: Value): Value | undefined {
-  const holder = usable(object);
-  if (isObject(holder) && holder.kind === 'vault') return failOpenly('unsupported', vaulted);
-  return item(run, holder, usable(key));
+  const container = usable(object);
+  if (isObject(container) && container.kind === 'vault') return failOpenly('unsupported', vaulted);
+  return item(run, container, usable(key));
 }
 
-function absent(object: Value, key: Value): Undefined {
+function missingAttribute(object: Value, key: Value): Undefined {
   return undefinedValue(
     `object of type '${typeName(object)}' has no attribute ${describeKey(key)}`,
     typeof key === 'string' ? { name: key } : {},
@@ -75,9 +75,7 @@ function describeKey(key: Value): string {
   return typeof key === 'bigint' ? key.toString() : typeName(key);
 }
 
-/**
- * Attributes that Python itself defines for the type: methods, and the few values below; undefined if there are none.
- */
+/** Looks up an attribute that Python defines for the object's type, such as a method or `year`. */
 export function attribute(object: Value, name: string): Value | undefined {
   if (isObject(object)) {
     if (object.kind === 'tuple') {
@@ -143,7 +141,7 @@ function item(run: Run, object: Value, key: Value): Value | undefined {
   return undefined;
 }
 
-/** `value[from:to:step]`. */
+/** Evaluates `value[from:to:step]`. */
 export function getSlice(
   object: Value,
   from: Value | undefined,
@@ -155,21 +153,21 @@ export function getSlice(
   const length = lengthOf(object);
   if (length === undefined)
     return failOpenly('type', `'${typeName(object)}' object is not subscriptable`);
-  const stride = bound(step) ?? 1n;
+  const stride = sliceBound(step) ?? 1n;
   if (stride === 0n) return failOpenly('value', 'slice step cannot be zero');
   const clamp = (value: bigint, low: bigint, high: bigint): bigint => {
     if (value < low) return low;
     return value > high ? high : value;
   };
   const position = (value: Value | undefined, missing: bigint): bigint => {
-    const index = bound(value);
+    const index = sliceBound(value);
     if (index === undefined) return missing;
     const absolute = index < 0n ? index + length : index;
     return stride > 0n ? clamp(absolute, 0n, length) : clamp(absolute, -1n, length - 1n);
   };
   const start = position(from, stride > 0n ? 0n : length - 1n);
   const stop = position(to, stride > 0n ? length : -1n);
-  return taken(object, start, stop, stride);
+  return sliceItems(object, start, stop, stride);
 }
 
 function lengthOf(object: Value): bigint | undefined {
@@ -178,8 +176,8 @@ function lengthOf(object: Value): bigint | undefined {
   return isObject(object) && object.kind === 'range' ? rangeLength(object) : undefined;
 }
 
-/** The items from one index up to, but not including, another. */
-function taken(object: Value, start: bigint, stop: bigint, stride: bigint): Value {
+/** Returns every `stride`-th item from `start` up to, but not including, `stop`. */
+function sliceItems(object: Value, start: bigint, stop: bigint, stride: bigint): Value {
   if (isObject(object) && object.kind === 'range') {
     const valueAt = (index: bigint): bigint => object.start + index * object.step;
     return {
@@ -201,9 +199,9 @@ function itemsOf(object: Value): readonly Raw[] {
   return isSequence(object) ? object.items : [];
 }
 
-function bound(value: Value | undefined): bigint | undefined {
+function sliceBound(value: Value | undefined): bigint | undefined {
   if (value === undefined || value === null) return undefined;
-  // An undefined bound raises an error in Python itself, which `default` does not replace.
+  // An undefined bound raises a `TypeError` in Python, so `default` must not suppress the error.
   const resolved = isUndefined(value) && value.failure === undefined ? value : usable(value);
   return isInt(resolved)
     ? BigInt(resolved)

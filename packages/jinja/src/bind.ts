@@ -1,7 +1,7 @@
 /**
- * Calls with Python's parameters: a table entry declares the parameters of a filter, test or method, and `bind` assigns
- * the arguments of a call to them, or fails as Python would. Example: `old new count?`, where `?` marks an optional
- * parameter, `*` accepts more positional arguments, and `**` more named arguments.
+ * Binds call arguments to parameters by Python's rules. Each filter, test and method declares a
+ * signature such as `old new count?`, where `?` marks an optional parameter, `*` accepts extra
+ * positional arguments, and `**` accepts extra keyword arguments.
  */
 import { toFloat } from './floats.js';
 import { truthy } from './compare.js';
@@ -11,41 +11,41 @@ import { usable, type Arguments, type Run } from './run.js';
 import { isInt, isNumber, isUndefined, typeName, type Scalar, type Value } from './values.js';
 
 export interface Bound {
-  /** the argument, or undefined when it was omitted */
+  /** Returns the argument, or undefined if it was omitted. */
   passed(name: string): Value | undefined;
-  /** the argument, or `missing` when it was omitted; null is an argument like any other */
+  /** Returns the argument, or `missing` if it was omitted. An explicit null is returned as is. */
   or(name: string, missing: Value): Value;
   value(name: string): Value;
-  /** an argument that must be a str */
+  /** Returns the argument, and fails unless it is a str. */
   text(name: string, missing?: string): string;
-  /** any argument, through `str()` */
+  /** Returns the argument converted with `str()`. */
   asText(name: string, missing?: string): string;
   int(name: string, missing?: bigint): bigint;
   float(name: string, missing?: number): number;
-  /** the truth of an argument; false when omitted */
+  /** Returns the argument's truth value, which defaults to false. */
   flag(name: string, missing?: boolean): boolean;
   readonly rest: readonly Value[];
   readonly named: ReadonlyMap<string, Value>;
 }
 
-/** A call as it is written: its constant arguments (including null) by parameter name. */
+/** The parts of a call that are known before evaluation, keyed by parameter name. */
 export interface WrittenCall {
   readonly constants: ReadonlyMap<string, Scalar>;
-  /** the names of all arguments that are given, constant or computed */
+  /** The names of all passed arguments, whether constant or computed. */
   readonly names: ReadonlySet<string>;
-  /** what the filter or test is applied to, if that is a constant */
+  /** The value that the filter or test is applied to, if it is a constant. */
   readonly input: Scalar | undefined;
 }
 
-/** A filter, test or method: its parameters (`takes`), a short description (`does`) and its implementation. */
+/** A filter, test, method or global function. */
 export interface Definition {
   readonly takes: string;
   readonly does: string;
-  /** it may receive undefined values as arguments */
+  /** Whether the implementation accepts undefined arguments. */
   readonly undefinedArguments?: boolean;
-  /** why an inventory cannot use it at all: found before anything is evaluated */
+  /** If set, the reason why inventories cannot use this definition. Checked before evaluation. */
   readonly refused?: string;
-  /** why a call cannot be used as it is written, if so: found before anything is evaluated */
+  /** Returns the reason why a particular call is unsupported, if any. Checked before evaluation. */
   readonly refusedCall?: (call: WrittenCall) => string | undefined;
   readonly run: (run: Run, value: Value, args: Bound) => Value;
 }
@@ -59,26 +59,26 @@ interface Parameters {
   readonly open: boolean;
 }
 
-/** The arguments of a call by parameter: single values, `*` and `**`. */
+/** A call's arguments, split into declared parameters, `*` and `**`. */
 interface PlacedArguments {
   readonly values: readonly (Value | undefined)[];
   readonly rest: readonly Value[];
   readonly named: ReadonlyMap<string, Value>;
 }
 
-/** A named argument that is not in `takes`, or `missing` if it was omitted. */
+/** Returns a keyword argument collected by `**`, or `missing` if it was omitted. */
 export function namedOr({ named }: Bound, name: string, missing: Value): Value {
   const argument = named.get(name);
   return argument === undefined ? missing : argument;
 }
 
-/** A constant string argument, for checks before the evaluation. */
+/** Returns an argument if it is a string literal. */
 export function writtenText({ constants }: WrittenCall, name: string): string | undefined {
   const constant = constants.get(name);
   return typeof constant === 'string' ? constant : undefined;
 }
 
-/** The error message of `action` if it fails because a feature is not supported. */
+/** Runs `action`, and returns the error message if it hits an unsupported feature. */
 export function refusalOf(action: () => unknown): string | undefined {
   try {
     action();
@@ -112,7 +112,7 @@ function parameters(takes: string): Parameters {
   return result;
 }
 
-/** Whether any argument is undefined: Jinja in Ansible then returns that value instead of making the call. */
+/** Returns the first undefined argument. Ansible returns that value instead of making the call. */
 export function firstUndefined(args: Arguments): Value | undefined {
   const argument = args.positional.find(isUndefined);
   if (argument !== undefined || args.named.size === 0) return argument;
@@ -132,10 +132,10 @@ export function bind(run: Run, name: string, takes: string, args: Arguments): Bo
   const values: (Value | undefined)[] =
     positional.length <= names.length ? [...positional] : positional.slice(0, names.length);
   const extras =
-    args.named.size === 0 ? args.named : placeNamed(name, expected, values, args.named);
+    args.named.size === 0 ? args.named : bindKeywords(name, expected, values, args.named);
   for (let index = 0; index < required; index += 1) {
     if (values[index] === undefined)
-      missing(
+      failMissingArguments(
         name,
         names.slice(0, required).filter((_name, position) => values[position] === undefined),
       );
@@ -149,7 +149,7 @@ export function bind(run: Run, name: string, takes: string, args: Arguments): Bo
 
 const noValues: readonly Value[] = [];
 
-function placeNamed(
+function bindKeywords(
   name: string,
   expected: Parameters,
   values: (Value | undefined)[],
@@ -174,7 +174,7 @@ function placeNamed(
   return extras;
 }
 
-function missing(name: string, names: readonly string[]): never {
+function failMissingArguments(name: string, names: readonly string[]): never {
   return failOpenly(
     'type',
     `\`${name}\` requires the argument${names.length === 1 ? '' : 's'} ${names.map((name) => `\`${name}\``).join(', ')}`,
@@ -191,11 +191,11 @@ class Call implements Bound {
     private readonly run: Run,
     private readonly callee: string,
     private readonly names: readonly string[],
-    placed: PlacedArguments,
+    assignment: PlacedArguments,
   ) {
-    this.values = placed.values;
-    this.rest = placed.rest;
-    this.named = placed.named;
+    this.values = assignment.values;
+    this.rest = assignment.rest;
+    this.named = assignment.named;
   }
 
   passed(name: string): Value | undefined {
@@ -243,10 +243,10 @@ class Call implements Bound {
     return this.passed(name) === undefined ? missingValue : truthy(this.value(name));
   }
 
-  private wrong(name: string, wanted: string): never {
+  private wrong(name: string, expectedType: string): never {
     return failOpenly(
       'type',
-      `argument \`${name}\` of \`${this.callee}\` must be ${wanted}, not ${typeName(this.value(name))}`,
+      `argument \`${name}\` of \`${this.callee}\` must be ${expectedType}, not ${typeName(this.value(name))}`,
     );
   }
 }

@@ -105,7 +105,9 @@ function sameEntries(run: Run, a: Dict, b: Dict): boolean {
   return true;
 }
 
-/** Negative, zero or positive; NaN if a NaN is involved, so that every comparison with it is false. */
+/**
+ * Compares two numbers. Returns NaN if either is NaN, so that every comparison with it is false.
+ */
 export function compareNumbers(a: bigint | number, b: bigint | number): number {
   if (a < b) return -1;
   if (a > b) return 1;
@@ -113,8 +115,8 @@ export function compareNumbers(a: bigint | number, b: bigint | number): number {
 }
 
 /**
- * Negative, zero or positive, as `a` compares to `b`. Types that cannot be ordered cause an error that names
- * `operator`.
+ * Returns a negative number if `a < b`, zero if they are equal, and a positive number otherwise. If
+ * the types cannot be ordered, fails with an error that names `operator`.
  */
 export function order(run: Run, a: Raw, b: Raw, operator = '<'): number {
   const left = usable(force(run, a));
@@ -141,7 +143,7 @@ export function order(run: Run, a: Raw, b: Raw, operator = '<'): number {
   );
 }
 
-/** By code points, as Python does. */
+/** Compares strings by code point, as Python does. */
 export function compareText(a: string, b: string): number {
   if (a === b) return 0;
   const length = Math.min(a.length, b.length);
@@ -167,31 +169,31 @@ function orderItems(run: Run, a: List | Tuple, b: List | Tuple, operator: string
 
 /** `needle in container`. */
 export function contains(run: Run, container: Value, needle: Value): boolean {
-  const holder = usable(container);
-  if (typeof holder === 'string') {
-    if (typeof needle === 'string') return holder.includes(needle);
+  const haystack = usable(container);
+  if (typeof haystack === 'string') {
+    if (typeof needle === 'string') return haystack.includes(needle);
     return failOpenly(
       'type',
       `'in <string>' requires string as left operand, not ${typeName(usable(needle))}`,
     );
   }
-  if (isDict(holder)) return holder.entries.has(hashKey(run, needle));
-  if (isObject(holder) && holder.kind === 'range') {
+  if (isDict(haystack)) return haystack.entries.has(hashKey(run, needle));
+  if (isObject(haystack) && haystack.kind === 'range') {
     const number = usable(needle);
     if (!isInt(number)) return false;
-    const offset = BigInt(number) - holder.start;
+    const offset = BigInt(number) - haystack.start;
     return (
-      offset % holder.step === 0n &&
-      offset / holder.step >= 0n &&
-      offset / holder.step < rangeLength(holder)
+      offset % haystack.step === 0n &&
+      offset / haystack.step >= 0n &&
+      offset / haystack.step < rangeLength(haystack)
     );
   }
-  if (isBlank(holder)) return false;
-  if (!isSequence(holder)) {
-    if (isObject(holder) && holder.kind === 'vault') failOpenly('unsupported', vaulted);
-    return failOpenly('type', `argument of type '${typeName(holder)}' is not iterable`);
+  if (isBlank(haystack)) return false;
+  if (!isSequence(haystack)) {
+    if (isObject(haystack) && haystack.kind === 'vault') failOpenly('unsupported', vaulted);
+    return failOpenly('type', `argument of type '${typeName(haystack)}' is not iterable`);
   }
-  return items(run, holder, true).some((item) => equals(run, item, needle));
+  return items(run, haystack, true).some((item) => equals(run, item, needle));
 }
 
 /** The key of `value` in a dict or set; lists and dicts are not hashable. */
@@ -215,7 +217,8 @@ export function hashKey(run: Run, value: Value): Key {
 }
 
 /**
- * A dict with any hashable keys, in the given order. A repeated key keeps its first position and takes the last value.
+ * Builds a dict from pairs with hashable keys. A repeated key keeps its first position and takes
+ * the last value.
  */
 export function dictFrom(run: Run, pairs: Iterable<readonly [Value, Raw]>): Dict {
   const entries = new Map<Key, Entry>();
@@ -236,5 +239,5 @@ export function sorted<T>(
   const keyed = elements.map((element) => ({ element, key: key(element) }));
   keyed.sort((a, b) => (reverse ? order(run, b.key, a.key) : order(run, a.key, b.key)) || 0);
   if (keyed.length === 1) return [...elements];
-  return keyed.map((each) => each.element);
+  return keyed.map((entry) => entry.element);
 }

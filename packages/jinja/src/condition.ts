@@ -14,7 +14,7 @@ import type { Scope } from './session.js';
 
 export type ConditionResult =
   | { readonly kind: 'condition'; readonly holds: boolean }
-  /** a result that is neither true nor false: `gives` names it */
+  /** The result is not a boolean. `actualType` describes it, for example "a string". */
   | { readonly kind: 'neither'; readonly gives: string; readonly error: ExpressionError }
   | Exclude<EvalResult, { readonly kind: 'value' | 'omit' }>;
 
@@ -40,7 +40,7 @@ export function evaluateCondition(expression: Expression, scope: Scope): Conditi
   if (result.kind !== 'value' && result.kind !== 'omit') return result;
   if (result.kind === 'value' && typeof result.value === 'boolean')
     return { kind: 'condition', holds: result.value };
-  const gives = result.kind === 'omit' ? '`omit`' : described(result.value);
+  const gives = result.kind === 'omit' ? '`omit`' : describeType(result.value);
   return {
     kind: 'neither',
     gives,
@@ -55,7 +55,7 @@ export function evaluateCondition(expression: Expression, scope: Scope): Conditi
   };
 }
 
-function described(value: Extract<EvalResult, { kind: 'value' }>['value']): string {
+function describeType(value: Extract<EvalResult, { kind: 'value' }>['value']): string {
   if (value === null) return 'none';
   switch (typeof value) {
     case 'string':

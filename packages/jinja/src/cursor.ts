@@ -1,4 +1,4 @@
-/** The position in the tokens of an expression, and the basic steps of all parse functions. */
+/** A cursor over an expression's tokens, and the primitives that all parse functions use. */
 import { JinjaError } from './error.js';
 import type { Node } from './nodes.js';
 import type { Token } from './tokens.js';
@@ -8,13 +8,13 @@ export interface Cursor {
   readonly tokens: readonly Token[];
   index: number;
   depth: number;
-  /** parses the expression at the cursor, for parts that hold whole expressions */
+  /** Parses a nested expression at the cursor. */
   readonly expression: () => Node;
 }
 
 export function peek(cursor: Cursor, ahead = 0): Token {
   const token = cursor.tokens[Math.min(cursor.index + ahead, cursor.tokens.length - 1)];
-  if (token === undefined) throw new Error('tokens without an end');
+  if (token === undefined) throw new Error('the token list has no end token');
   return token;
 }
 

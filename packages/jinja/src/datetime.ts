@@ -22,8 +22,8 @@ export function durationParts(value: Duration): {
 
 export function formatDuration(value: Duration): string {
   const { days, seconds, microseconds } = durationParts(value);
-  const two = (part: bigint): string => String(part).padStart(2, '0');
-  const clock = `${seconds / 3600n}:${two((seconds / 60n) % 60n)}:${two(seconds % 60n)}`;
+  const twoDigits = (part: bigint): string => String(part).padStart(2, '0');
+  const clock = `${seconds / 3600n}:${twoDigits((seconds / 60n) % 60n)}:${twoDigits(seconds % 60n)}`;
   const fraction = microseconds === 0n ? '' : `.${String(microseconds).padStart(6, '0')}`;
   const plural = days === 1n || days === -1n ? '' : 's';
   return `${days === 0n ? '' : `${days} day${plural}, `}${clock}${fraction}`;

@@ -8,7 +8,7 @@ import type { Unknown } from './values.js';
 export type ErrorKind =
   'syntax' | 'undefined' | 'type' | 'value' | 'limit' | 'unsupported' | 'recursion';
 
-/** What is called by name after `|` and after `is`. */
+/** Filters are called after `|`, and tests after `is`. */
 export type PluginKind = 'filter' | 'test';
 
 export interface UnknownPlugin {
@@ -24,14 +24,14 @@ export interface Span {
 export class JinjaError extends Error {
   place: Span | undefined;
   help: string | undefined;
-  /** the name that stands where that of a filter or test has to */
+  /** Set if the error is about an unknown filter or test. */
   unknownPlugin: UnknownPlugin | undefined;
-  /** the message holds nothing but words of the expression and names of types: anybody may see it */
+  /** Whether the message quotes only the expression and type names, and so cannot leak a secret. */
   isOpen = false;
   readonly kind: ErrorKind;
 
   constructor(kind: ErrorKind, message: string, span?: Span, help?: string) {
-    // A stack trace says nothing about an expression, and creating it costs more than most evaluations.
+    // A JavaScript stack trace is useless here, and costs more to capture than most evaluations.
     const { stackTraceLimit } = Error;
     Error.stackTraceLimit = 0;
     super(message);
@@ -60,7 +60,7 @@ export function fail(kind: ErrorKind, message: string, help?: string): never {
   throw new JinjaError(kind, message, undefined, help);
 }
 
-/** The same for a message that contains only words of the expression and names of types. */
+/** Like `fail`, but marks the message as safe to show. The message must not quote any values. */
 export function failOpenly(kind: ErrorKind, message: string, help?: string): never {
   const error = new JinjaError(kind, message, undefined, help);
   error.isOpen = true;

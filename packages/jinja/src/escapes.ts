@@ -1,6 +1,6 @@
 /** Python's escapes in a string literal, as the `unicode-escape` codec reads them. */
 
-const single: Readonly<Record<string, string>> = {
+const simpleEscapes: Readonly<Record<string, string>> = {
   n: '\n',
   t: '\t',
   r: '\r',
@@ -16,8 +16,8 @@ const single: Readonly<Record<string, string>> = {
 const escape = /\\(?:([0-7]{1,3})|(x[0-9a-fA-F]{2}|u[0-9a-fA-F]{4}|U[0-9a-fA-F]{8})|([^]))/gu;
 
 /**
- * The text with its escapes replaced; undefined if an escape is invalid (`\x1`) or names a character (`\N{…}`). With
- * `keepDigits`, a backslash before a digit is literal.
+ * Replaces the escape sequences in a string literal. Returns undefined if one is invalid (`\x1`) or
+ * names a character (`\N{…}`). With `keepDigits`, a backslash before a digit is literal.
  */
 export function unescapePython(body: string, keepDigits = false): string | undefined {
   const malformed: string[] = [];
@@ -32,13 +32,13 @@ export function unescapePython(body: string, keepDigits = false): string | undef
     }
     if (char === undefined) return fullMatch;
     if (char === 'x' || char === 'u' || char === 'U' || char === 'N') malformed.push(fullMatch);
-    return single[char] ?? outsideAscii(char);
+    return simpleEscapes[char] ?? unrecognizedEscape(char);
   });
   return malformed.length > 0 || /(?:^|[^\\])(?:\\\\)*\\$/.test(body) ? undefined : value;
 }
 
 /** A backslash before a non-ASCII character is kept, and Jinja2 writes the character as an escape. */
-function outsideAscii(char: string): string {
+function unrecognizedEscape(char: string): string {
   const code = char.codePointAt(0) ?? 0;
   if (code < 0x80) return `\\${char}`;
   if (code < 0x100) return `\\x${code.toString(16).padStart(2, '0')}`;

@@ -1,8 +1,6 @@
 /**
- * Evaluates the tree of an expression. Undefined names and failed calls are values that fail only when they are used,
- * as in Ansible since 2.19: `nope.a
- * upper
- * default('x')` is `x`.
+ * Evaluates an expression's syntax tree. Undefined names and failed calls produce values that fail
+ * only when they are used, as in Ansible since 2.19: `nope.a | upper | default('x')` is `x`.
  */
 import { getAttribute, getItem, getSlice } from './access.js';
 import { bind, firstUndefined } from './bind.js';
@@ -28,7 +26,7 @@ import {
   type Value,
 } from './values.js';
 
-/** Where names are looked up: the loop and `set` variables of a template, then the variables. */
+/** Resolves names: first a template's loop and `set` variables, then the caller's variables. */
 export interface Names {
   readonly run: Run;
   readonly locals: ReadonlyMap<string, Value>;
@@ -63,12 +61,12 @@ function evaluateType(names: Names, node: Exclude<Node, { type: 'constant' | 'na
         ),
       );
     case 'attribute':
-      return placed(
+      return attachSpan(
         node,
         withSpan(node, () => getAttribute(run, value(node.object), node.name)),
       );
     case 'item':
-      return placed(
+      return attachSpan(
         node,
         withSpan(node, () =>
           getItem(run, value(node.object), value(node.key), node.key.type === 'constant'),
@@ -110,14 +108,14 @@ function evaluateType(names: Names, node: Exclude<Node, { type: 'constant' | 'na
 function evaluateCall(names: Names, node: Extract<Node, { type: 'call' }>): Value {
   const callee = evaluateNode(names, node.callee);
   const args = evaluateArguments(names, node.args);
-  return guarded(node, node, () => callValue(names.run, callee, args));
+  return deferFailure(node, node, () => callValue(names.run, callee, args));
 }
 
 function evaluatePlugin(names: Names, node: Extract<Node, { type: 'filter' | 'test' }>): Value {
   const { run } = names;
   const value = evaluateNode(names, node.value);
   const args = evaluateArguments(names, node.args);
-  return guarded(node, node.nameSpan, () =>
+  return deferFailure(node, node.nameSpan, () =>
     run.plugins.call(run, { kind: node.type, name: node.name, value, args }),
   );
 }
@@ -131,18 +129,18 @@ function evaluateName(names: Names, name: string, span: Span): Value {
   if (local !== undefined) return local;
   const raw = names.lookup(name);
   if (raw !== undefined)
-    return placed(
+    return attachSpan(
       span,
       withSpan(span, () => force(names.run, raw)),
     );
   return (
     globals.get(name) ??
-    placed(span, undefinedValue(`'${name}' is undefined`, { name, isOpen: true }))
+    attachSpan(span, undefinedValue(`'${name}' is undefined`, { name, isOpen: true }))
   );
 }
 
 /** Records where an undefined value was first read. */
-function placed(span: Span, value: Value): Value {
+function attachSpan(span: Span, value: Value): Value {
   if (!isUndefined(value) || value.place !== undefined) return value;
   if (value.failure instanceof JinjaError)
     value.failure.place ??= { start: span.start, end: span.end };
@@ -150,24 +148,24 @@ function placed(span: Span, value: Value): Value {
   return { ...value, place: bareSpan };
 }
 
-/** A failed call returns a value that fails when it is used. */
-function guarded(span: Span, nameSpan: Span, action: () => Value): Value {
+/** Runs a call. If it fails, returns a value that throws the error when it is used. */
+function deferFailure(span: Span, nameSpan: Span, action: () => Value): Value {
   try {
-    return placed(span, action());
+    return attachSpan(span, action());
   } catch (error) {
     if (!(error instanceof JinjaError)) throw error;
     error.place ??= { start: nameSpan.start, end: nameSpan.end };
     if (isOurs(error)) throw error;
-    const { message, place: errorPlace, isOpen } = error;
-    const failed: Undefined = { kind: 'undefined', message, place: errorPlace, isOpen };
+    const { message, place: errorSpan, isOpen } = error;
+    const failed: Undefined = { kind: 'undefined', message, place: errorSpan, isOpen };
     return error.kind === 'undefined' ? failed : { ...failed, failure: error };
   }
 }
 
 function evaluateLogic(names: Names, node: Extract<Node, { type: 'logic' }>): Value {
   const left = evaluateNode(names, node.left);
-  const holds = withSpan(node.left, () => truthy(left));
-  return holds === (node.operator === 'and') ? evaluateNode(names, node.right) : left;
+  const isTrue = withSpan(node.left, () => truthy(left));
+  return isTrue === (node.operator === 'and') ? evaluateNode(names, node.right) : left;
 }
 
 function evaluateCompare(names: Names, node: Extract<Node, { type: 'compare' }>): boolean {
@@ -196,9 +194,11 @@ function evaluateConditional(names: Names, node: Extract<Node, { type: 'conditio
 function evaluateArguments(names: Names, args: CallArguments): Arguments {
   if (args === noCallArguments) return noArguments;
   const { run } = names;
-  const positional = args.positional.map((each) => evaluateNode(names, each));
+  const positional = args.positional.map((argument) => evaluateNode(names, argument));
   if (args.star !== undefined) positional.push(...items(run, evaluateNode(names, args.star), true));
-  const named = new Map(args.named.map((each) => [each.name, evaluateNode(names, each.value)]));
+  const named = new Map(
+    args.named.map((argument) => [argument.name, evaluateNode(names, argument.value)]),
+  );
   if (args.starStar !== undefined) {
     const mapping = usable(evaluateNode(names, args.starStar));
     if (!isDict(mapping)) fail('type', 'the argument after ** must be a mapping');

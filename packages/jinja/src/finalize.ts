@@ -37,7 +37,7 @@ export function finalize(run: Run, value: Value): Final {
       return resolved;
     case 'list':
     case 'tuple':
-      return deeper(run, () => ({ kind: 'list', items: kept(run, resolved.items) }));
+      return deeper(run, () => ({ kind: 'list', items: finalizeItems(run, resolved.items) }));
     case 'dict':
       return deeper(run, () => {
         const entries = new Map<Key, { key: Scalar; value: Final }>();
@@ -76,7 +76,7 @@ export function finalize(run: Run, value: Value): Final {
   }
 }
 
-function kept(run: Run, raws: readonly Raw[]): Final[] {
+function finalizeItems(run: Run, raws: readonly Raw[]): Final[] {
   const items: Final[] = [];
   for (const raw of raws) {
     const value = usable(force(run, raw));

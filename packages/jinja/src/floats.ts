@@ -1,7 +1,7 @@
 /** Python's conversion of numbers to float. */
 import { failOpenly } from './error.js';
 
-/** An int as a float; one too large for a float is an error, as in Python. */
+/** Converts a number to a float. As in Python, an int that is too large is an error. */
 export function toFloat(value: bigint | number | boolean): number {
   const float = Number(value);
   if (typeof value === 'bigint' && !Number.isFinite(float))

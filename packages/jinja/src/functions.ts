@@ -1,6 +1,6 @@
 /**
- * The global functions and names in expressions of Ansible. Those that read files, the clock or random numbers are not
- * available.
+ * The global functions and names of Ansible expressions. Functions that depend on files, the clock
+ * or random numbers are not available.
  */
 import type { Definition, Definitions } from './bind.js';
 import { dictFrom } from './compare.js';

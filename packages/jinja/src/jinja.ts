@@ -28,9 +28,9 @@ export interface ExpressionError extends Span {
   readonly kind: ErrorKind;
   readonly message: string;
   readonly help?: string;
-  /** a name that stands where that of a filter or test has to: `pluginsOf` has those that there are */
+  /** Set if the error is about an unknown filter or test. `pluginsOf` lists the valid names. */
   readonly unknownPlugin?: UnknownPlugin;
-  /** the message holds nothing but words of the expression and names of types: anybody may see it */
+  /** Whether the message quotes only the expression and type names, and so cannot leak a secret. */
   readonly isOpen?: boolean;
 }
 
@@ -45,9 +45,9 @@ export interface TemplateText {
 
 export type EvalResult =
   | { readonly kind: 'value'; readonly value: Final }
-  /** the whole result is Ansible's `omit` */
+  /** The whole result is Ansible's `omit`. */
   | { readonly kind: 'omit' }
-  /** something undefined was used: what `strict: false` skips */
+  /** The expression used an undefined value. `strict: false` skips such expressions. */
   | { readonly kind: 'undefined'; readonly error: ExpressionError }
   | { readonly kind: 'error'; readonly error: ExpressionError }
   | { readonly kind: 'unknown'; readonly unknown: Unknown };
@@ -61,7 +61,7 @@ export function parseExpression(
   text: string,
   options: { readonly backslashes?: Backslashes } = {},
 ): { readonly expression: Expression } | { readonly error: ExpressionError } {
-  return caught(text, () => {
+  return tryParse(text, () => {
     const tokenCursor = cursor(tokenize(text, 0, options.backslashes ?? 'escape').tokens);
     const node = parseExpressionAt(tokenCursor);
     if (peek(tokenCursor).kind !== 'end')
@@ -79,7 +79,7 @@ export function parseExpression(
 export function parseTemplate(
   text: string,
 ): { readonly template: TemplateText } | { readonly error: ExpressionError } {
-  return caught(text, () => {
+  return tryParse(text, () => {
     const statements = parseTemplateText(text);
     validateStatements(statements);
     return { template: { text, statements } };
@@ -87,16 +87,16 @@ export function parseTemplate(
 }
 
 export function evaluate(expression: Expression, scope: Scope): EvalResult {
-  return result(expression.text, scope, (names) => evaluateNode(names, expression.node));
+  return tryEvaluate(expression.text, scope, (names) => evaluateNode(names, expression.node));
 }
 
 export function render(template: TemplateText, scope: Scope): EvalResult {
-  return result(template.text, scope, (names) =>
+  return tryEvaluate(template.text, scope, (names) =>
     renderStatements(names, template.statements, template.text),
   );
 }
 
-function caught<T>(text: string, action: () => T): T | { readonly error: ExpressionError } {
+function tryParse<T>(text: string, action: () => T): T | { readonly error: ExpressionError } {
   try {
     if (text.length > limits.source)
       throw new JinjaError('limit', `the text has more than ${limits.source} characters`);
@@ -107,7 +107,7 @@ function caught<T>(text: string, action: () => T): T | { readonly error: Express
   }
 }
 
-function result(text: string, scope: Scope, action: (names: Names) => Value): EvalResult {
+function tryEvaluate(text: string, scope: Scope, action: (names: Names) => Value): EvalResult {
   try {
     const names = startRun(scope);
     const value = action(names);

@@ -11,7 +11,7 @@ import { force, usable, vaulted, type Run } from './run.js';
 import { isDict, isObject, isSequence, list, typeName, type Value } from './values.js';
 
 export interface DumpOptions {
-  /** the text of one level of indentation */
+  /** The string to insert for each level of indentation. */
   readonly indent: string | undefined;
   readonly sortKeys: boolean;
   readonly ascii: boolean;
@@ -74,7 +74,7 @@ function dump(run: Run, value: Value, options: Settings, margin: string): string
     : failOpenly('type', `Object of type ${typeName(resolved)} is not JSON serializable`);
 }
 
-/** The parts of a list or dict between its brackets, on lines of their own where the text is indented. */
+/** Joins the items of a list or dict inside brackets, one per line if indentation is enabled. */
 function enclose(
   [open, close]: readonly [string, string],
   parts: readonly string[],
@@ -140,10 +140,10 @@ export function parseJson(run: Run, text: string): Value {
   const reader: Reader = { run, text, position: 0 };
   const value = readValue(reader);
   skipSpace(reader);
-  return reader.position < text.length ? wrong(reader, 'extra data') : value;
+  return reader.position < text.length ? failSyntax(reader, 'extra data') : value;
 }
 
-function wrong(reader: Reader, message: string): never {
+function failSyntax(reader: Reader, message: string): never {
   return fail('value', `invalid JSON: ${message} at character ${reader.position}`);
 }
 
@@ -175,7 +175,7 @@ function readValue(reader: Reader): Value {
   }
   numeral.lastIndex = reader.position;
   const match = numeral.exec(reader.text);
-  if (match === null) return wrong(reader, 'expecting value');
+  if (match === null) return failSyntax(reader, 'expecting value');
   reader.position += match[0].length;
   return match[1] === undefined && match[2] === undefined
     ? checkInt(BigInt(match[0]))
@@ -185,7 +185,7 @@ function readValue(reader: Reader): Value {
 function readString(reader: Reader): string {
   stringBody.lastIndex = reader.position;
   const match = stringBody.exec(reader.text);
-  if (match === null) return wrong(reader, 'a string is malformed or not closed');
+  if (match === null) return failSyntax(reader, 'a string is malformed or not closed');
   reader.position += match[0].length;
   return JSON.parse(match[0]) as string;
 }
@@ -215,10 +215,10 @@ function readObject(reader: Reader): Value {
   for (;;) {
     skipSpace(reader);
     if (reader.text[reader.position] !== '"')
-      return wrong(reader, 'expecting a property name in double quotes');
+      return failSyntax(reader, 'expecting a property name in double quotes');
     const key = readString(reader);
     skipSpace(reader);
-    if (reader.text[reader.position] !== ':') return wrong(reader, 'expecting `:`');
+    if (reader.text[reader.position] !== ':') return failSyntax(reader, 'expecting `:`');
     reader.position += 1;
     pairs.push([key, readValue(reader)]);
     if (endOfPart(reader, '}')) return dictFrom(reader.run, pairs);
@@ -228,7 +228,7 @@ function readObject(reader: Reader): Value {
 function endOfPart(reader: Reader, close: string): boolean {
   skipSpace(reader);
   const char = reader.text[reader.position];
-  if (char !== ',' && char !== close) return wrong(reader, `expecting \`,\` or \`${close}\``);
+  if (char !== ',' && char !== close) return failSyntax(reader, `expecting \`,\` or \`${close}\``);
   reader.position += 1;
   return char === close;
 }

@@ -1,33 +1,33 @@
 /**
- * The limits that prevent expressions from blocking a run or filling the memory. Exceeding one is an error of kind
- * `limit`.
+ * Limits that keep an expression from hanging or exhausting memory. Exceeding one is an error of
+ * kind `limit`.
  */
 import { fail } from './error.js';
 
 export const limits = {
-  /** nested brackets, calls and templates */
+  /** Nesting depth of brackets, calls and templates. */
   depth: 100,
-  /** nested values, and nested evaluations of any kind */
+  /** Nesting depth of values and evaluations. */
   valueDepth: 200,
-  /** nodes evaluated and items visited by one evaluation */
+  /** Nodes evaluated and items visited per evaluation. */
   steps: 500_000,
-  /** UTF-16 units of one string */
+  /** Length of a string, in UTF-16 code units. */
   text: 1_000_000,
-  /** items of one list */
+  /** Number of items in a list. */
   items: 100_000,
-  /** decimal digits of an int: Python prints no more either */
+  /** Decimal digits in an int. Python has the same limit for printing. */
   digits: 4_300,
-  /** characters of an expression or template */
+  /** Length of an expression or template. */
   source: 100_000,
-  /** steps of all regular-expression searches of one evaluation */
+  /** Total regex steps per evaluation. */
   regexSteps: 5_000_000,
-  /** steps of regular expressions that each evaluation may take, whatever others on the same `SharedWork` took */
+  /** Regex steps guaranteed to each evaluation, even if its `SharedWork` is exhausted. */
   regexStepsForEach: 50_000,
-  /** further steps of regular expressions for all evaluations on one `SharedWork` together */
+  /** Additional regex steps shared by all evaluations that use the same `SharedWork`. */
   sharedRegexSteps: 50_000_000,
 } as const;
 
-const largest = 10n ** BigInt(limits.digits);
+const intLimit = 10n ** BigInt(limits.digits);
 
 export function checkText(length: number): void {
   if (length > limits.text)
@@ -43,7 +43,7 @@ export function checkItems(count: number | bigint): void {
 }
 
 export function checkInt(value: bigint): bigint {
-  if (value >= largest || value <= -largest)
+  if (value >= intLimit || value <= -intLimit)
     fail('limit', `the number has more than ${limits.digits} digits`);
   return value;
 }
@@ -58,14 +58,14 @@ export interface RegexBudget {
   regexSteps: number;
 }
 
-/** An unused budget. */
+/** Creates a full budget. */
 export function freshBudget(): Budget {
   return { steps: limits.steps, regexSteps: limits.regexSteps };
 }
 
 /**
- * The steps of regular expressions that the evaluations for many hosts share, so that an expression which is slow on
- * each host does not take longer and longer with the number of hosts.
+ * A pool of regex steps shared by the evaluations for many hosts. It bounds the total time spent on
+ * a pattern that is slow on every host.
  */
 export interface SharedWork {
   /** Fills the budget for the next evaluation, after the previous one has ended. */
@@ -73,14 +73,17 @@ export interface SharedWork {
 }
 
 export function sharedWork(): SharedWork {
-  let left: number = limits.sharedRegexSteps;
-  let last = freshBudget();
-  let granted = last.regexSteps;
+  let remainingSteps: number = limits.sharedRegexSteps;
+  let lastBudget = freshBudget();
+  let allowance = lastBudget.regexSteps;
   return {
     refill: (budget) => {
-      left -= Math.max(0, granted - last.regexSteps - limits.regexStepsForEach);
-      granted = Math.min(limits.regexSteps, Math.max(0, left) + limits.regexStepsForEach);
-      last = Object.assign(budget, { steps: limits.steps, regexSteps: granted });
+      remainingSteps -= Math.max(0, allowance - lastBudget.regexSteps - limits.regexStepsForEach);
+      allowance = Math.min(
+        limits.regexSteps,
+        Math.max(0, remainingSteps) + limits.regexStepsForEach,
+      );
+      lastBudget = Object.assign(budget, { steps: limits.steps, regexSteps: allowance });
     },
   };
 }
@@ -90,7 +93,7 @@ export function spend(budget: Budget, steps = 1): void {
   if (budget.steps < 0) fail('limit', `the evaluation takes more than ${limits.steps} steps`);
 }
 
-/** One step of a regular expression, or several. */
+/** Deducts regex steps from the budget, and fails if it is exhausted. */
 export function spendRegex(budget: RegexBudget, steps: number): void {
   budget.regexSteps -= steps;
   if (budget.regexSteps < 0)

@@ -91,7 +91,7 @@ export type Statement =
   | { readonly type: 'set'; readonly targets: Target; readonly value: Node }
   | { readonly type: 'set block'; readonly name: string; readonly body: readonly Statement[] };
 
-/** The target of a `for` or `set`: one name, or several for the parts of a sequence. */
+/** The target of a `for` or `set`: a single name, or several names that unpack a sequence. */
 export interface Target extends Span {
   readonly names: readonly string[];
   readonly unpack: boolean;

@@ -8,7 +8,10 @@ interface Range {
   readonly end: number;
 }
 
-/** From the start of the opening delimiter to the end of the closing one; `end` is infinite if it is not closed. */
+/**
+ * An expression, statement or comment, including its delimiters. `end` is infinite if it is
+ * unclosed.
+ */
 export interface OpenTemplate extends Range {
   /** The parts that are text, not code: string literals with their quotes, and whole comments. */
   readonly texts: readonly Range[];
@@ -22,7 +25,9 @@ const special = /['"()[\]{}%]/g;
 const closingBrackets: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}' };
 
 /**
- * In order. The content of `raw` is text. An unclosed `raw` is open, as is everything after a token that Jinja rejects.
+ * Returns the expressions, statements and comments in source order, skipping closed `raw` blocks.
+ * An unclosed `raw` block, or a tag with a token that Jinja rejects, extends to the end of the
+ * input.
  */
 export function openTemplates(text: string): readonly OpenTemplate[] {
   const templates: OpenTemplate[] = [];
@@ -46,7 +51,10 @@ export function openTemplates(text: string): readonly OpenTemplate[] {
   return templates;
 }
 
-/** The offset after the delimiter that closes the one at `start`. Adds the text parts before it to `texts`. */
+/**
+ * Returns the offset just past the tag that opens at `start`. Adds its string literals, or the
+ * whole tag if it is a comment, to `texts`.
+ */
 function endOf(text: string, start: number, texts: Range[]): number {
   if (text[start + 1] === '#') {
     const closed = text.indexOf('#}', start + 2);

@@ -1,6 +1,6 @@
-/** Lookup in tables by names that users write. */
+/** Safe table lookup for user-supplied names. */
 
-/** The table's own entry with that name, and not an inherited property such as `constructor`. */
+/** Looks up a name, ignoring inherited properties such as `constructor`. */
 export function ownEntry<T>(table: Readonly<Record<string, T>>, name: string): T | undefined {
   return Object.hasOwn(table, name) ? table[name] : undefined;
 }

@@ -139,8 +139,8 @@ export function parseCallArguments(cursor: Cursor): CallArguments {
   const named: { name: string; value: Node }[] = [];
   let star: Node | undefined;
   let starStar: Node | undefined;
-  const demand = (holds: boolean): void => {
-    if (!holds)
+  const checkOrder = (isValid: boolean): void => {
+    if (!isValid)
       throw new JinjaError('syntax', 'positional arguments must come before keyword arguments', {
         start: open.start,
         end: peek(cursor).end,
@@ -148,20 +148,20 @@ export function parseCallArguments(cursor: Cursor): CallArguments {
   };
   while (!is(cursor, 'operator', ')')) {
     if (skip(cursor, 'operator', '*')) {
-      demand(star === undefined && starStar === undefined);
+      checkOrder(star === undefined && starStar === undefined);
       star = cursor.expression();
     } else if (skip(cursor, 'operator', '**')) {
-      demand(starStar === undefined);
+      checkOrder(starStar === undefined);
       starStar = cursor.expression();
     } else if (peek(cursor).kind === 'name' && is(cursor, 'operator', '=', 1)) {
-      demand(starStar === undefined);
+      checkOrder(starStar === undefined);
       const name = expectName(cursor);
       cursor.index += 1;
-      if (named.some((each) => each.name === name.text))
+      if (named.some((argument) => argument.name === name.text))
         throw new JinjaError('syntax', `keyword argument \`${name.text}\` is repeated`, name);
       named.push({ name: name.text, value: cursor.expression() });
     } else {
-      demand(star === undefined && starStar === undefined && named.length === 0);
+      checkOrder(star === undefined && starStar === undefined && named.length === 0);
       positional.push(cursor.expression());
     }
     if (!skip(cursor, 'operator', ',')) break;

@@ -13,10 +13,10 @@ type Piece =
   | { readonly kind: 'text'; readonly text: string }
   | { readonly kind: 'output' | 'block'; readonly tokens: readonly Token[] };
 
-/** What is removed from the text after a tag: all whitespace (`-`), one newline, or nothing. */
+/** The whitespace to remove after a tag: all of it (`-`), one newline, or none. */
 type Trim = '' | '-' | '\n';
 
-/** The effect of the sign before the end of a block or comment; without one, a newline is removed. */
+/** Interprets the `-` or `+` that ends a block or comment. By default, one newline is removed. */
 function trimOf(sign: string | undefined): Trim {
   if (sign === '-') return '-';
   return sign === '+' ? '' : '\n';
@@ -48,11 +48,11 @@ function pieces(text: string): Piece[] {
   let position = 0;
   let trim: Trim = '';
   const addText = (part: string, end: boolean): void => {
-    let kept = part;
-    if (trim === '-') kept = kept.trimStart();
-    if (trim === '\n') kept = kept.replace(/^\r?\n/, '');
-    if (end) kept = kept.trimEnd();
-    if (kept !== '') result.push({ kind: 'text', text: kept.replace(/\r\n?/g, '\n') });
+    let content = part;
+    if (trim === '-') content = content.trimStart();
+    if (trim === '\n') content = content.replace(/^\r?\n/, '');
+    if (end) content = content.trimEnd();
+    if (content !== '') result.push({ kind: 'text', text: content.replace(/\r\n?/g, '\n') });
   };
   for (;;) {
     opening.lastIndex = position;
@@ -164,7 +164,7 @@ function parseBody(
   }
 }
 
-const otherStatements: ReadonlySet<string> = new Set([
+const unsupportedStatements: ReadonlySet<string> = new Set([
   'block',
   'extends',
   'print',
@@ -190,7 +190,7 @@ function parseStatement(source: Source, cursor: Cursor, word: Token): Statement 
     case 'set':
       return parseSet(source, cursor, word);
     default: {
-      if (otherStatements.has(word.text))
+      if (unsupportedStatements.has(word.text))
         throw new JinjaError(
           'unsupported',
           `the statement \`${word.text}\` is not supported`,
@@ -217,7 +217,7 @@ function parseIf(source: Source, start: Cursor, word: Token): Statement {
       test = completeNode(cursor, parseTuple(cursor));
       continue;
     }
-    finished(cursor);
+    expectEnd(cursor);
     if (body.end === 'endif') return { type: 'if', branches };
     test = undefined;
   }
@@ -231,11 +231,11 @@ function parseFor(source: Source, cursor: Cursor, word: Token): Statement {
   const condition = skip(cursor, 'name', 'if') ? parseExpressionAt(cursor) : undefined;
   if (is(cursor, 'name', 'recursive'))
     throw new JinjaError('unsupported', 'recursive loops are not supported', peek(cursor));
-  finished(cursor);
+  expectEnd(cursor);
   const body = parseBody(source, ['else', 'endfor'], word);
-  finished(body.cursor);
+  expectEnd(body.cursor);
   const otherwise = body.end === 'endfor' ? undefined : parseBody(source, ['endfor'], word);
-  if (otherwise !== undefined) finished(otherwise.cursor);
+  if (otherwise !== undefined) expectEnd(otherwise.cursor);
   return {
     type: 'for',
     targets,
@@ -260,7 +260,7 @@ function parseIterable(tokenCursor: Cursor): Node {
       break;
   }
   const stop = tokenCursor.tokens[end];
-  if (stop === undefined) throw new Error('tokens without an end');
+  if (stop === undefined) throw new Error('the token list has no end token');
   const inner = cursor([
     ...tokenCursor.tokens.slice(start, end),
     { kind: 'end', text: stop.text, start: stop.start, end: stop.end },
@@ -275,9 +275,9 @@ function parseSet(source: Source, cursor: Cursor, word: Token): Statement {
   if (skip(cursor, 'operator', '='))
     return { type: 'set', targets, value: completeNode(cursor, parseTuple(cursor)) };
   const [name = ''] = targets.names;
-  finished(cursor);
+  expectEnd(cursor);
   const body = parseBody(source, ['endset'], word);
-  finished(body.cursor);
+  expectEnd(body.cursor);
   return { type: 'set block', name, body: body.statements };
 }
 
@@ -295,7 +295,7 @@ function parseTarget(cursor: Cursor): Target {
   return { names, unpack, start: first.start, end: peek(cursor, -1).end };
 }
 
-/** An expression, or several with commas between them: a tuple. */
+/** Parses one expression, or a tuple of comma-separated expressions. */
 export function parseTuple(cursor: Cursor): Node {
   const first = parseExpressionAt(cursor);
   if (!is(cursor, 'operator', ',')) return first;
@@ -309,11 +309,11 @@ export function parseTuple(cursor: Cursor): Node {
 
 /** Returns the node if nothing follows it. */
 export function completeNode(cursor: Cursor, node: Node): Node {
-  finished(cursor);
+  expectEnd(cursor);
   return node;
 }
 
-function finished(cursor: Cursor): void {
+function expectEnd(cursor: Cursor): void {
   if (peek(cursor).kind !== 'end')
     throw new JinjaError('syntax', `unexpected ${describe(peek(cursor))}`, peek(cursor));
 }

@@ -15,7 +15,7 @@ import {
 import type { Token } from './tokens.js';
 import { parseCallArguments, parsePrimary, parseSubscript } from './parse-primary.js';
 
-/** A cursor before the first of the tokens. */
+/** Creates a cursor at the first token. */
 export function cursor(tokens: readonly Token[]): Cursor {
   const tokenCursor: Cursor = {
     tokens,
@@ -161,7 +161,7 @@ function parseUnary(cursor: Cursor, withFilters: boolean): Node {
   return withFilters ? parseFilters(cursor, node) : node;
 }
 
-/** Attributes, items and calls after a value. */
+/** Parses the attribute accesses, subscripts and calls that follow a value. */
 export function parsePostfix(cursor: Cursor, start: Node): Node {
   let node = start;
   for (;;) {
@@ -203,13 +203,13 @@ function parseDottedName(cursor: Cursor): {
 }
 
 function parseFilter(cursor: Cursor, value: Node): Node {
-  const { name, nameSpan: namePlace } = parseDottedName(cursor);
+  const { name, nameSpan } = parseDottedName(cursor);
   const args = is(cursor, 'operator', '(') ? parseCallArguments(cursor) : noCallArguments;
   return {
     type: 'filter',
     value,
     name,
-    nameSpan: namePlace,
+    nameSpan,
     args,
     start: value.start,
     end: peek(cursor, -1).end,
@@ -218,13 +218,13 @@ function parseFilter(cursor: Cursor, value: Node): Node {
 
 function parseTest(cursor: Cursor, value: Node): Node {
   const negated = skip(cursor, 'name', 'not');
-  const { name, nameSpan: namePlace } = parseDottedName(cursor);
+  const { name, nameSpan } = parseDottedName(cursor);
   const args = parseTestArguments(cursor);
   const node: Node = {
     type: 'test',
     value,
     name,
-    nameSpan: namePlace,
+    nameSpan,
     args,
     start: value.start,
     end: peek(cursor, -1).end,

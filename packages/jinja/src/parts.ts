@@ -1,7 +1,7 @@
-/** The children of nodes in the tree of an expression or template, for all code that traverses it. */
+/** Helpers for traversing the syntax tree of an expression or template. */
 import type { CallArguments, Node, Statement } from './nodes.js';
 
-/** The nodes directly below a node, in the order in which they are written. */
+/** Returns a node's direct children. */
 export function partsOf(node: Node): readonly Node[] {
   switch (node.type) {
     case 'constant':
@@ -31,7 +31,7 @@ export function partsOf(node: Node): readonly Node[] {
     case 'logic':
       return [node.left, node.right];
     case 'compare':
-      return [node.first, ...node.rest.map((each) => each.operand)];
+      return [node.first, ...node.rest.map((comparison) => comparison.operand)];
     case 'conditional':
       return present([node.test, node.then, node.otherwise]);
   }
@@ -40,7 +40,7 @@ export function partsOf(node: Node): readonly Node[] {
 export function argumentsOf(args: CallArguments): Node[] {
   return present([
     ...args.positional,
-    ...args.named.map((each) => each.value),
+    ...args.named.map((argument) => argument.value),
     args.star,
     args.starStar,
   ]);

@@ -51,15 +51,15 @@ function table(...parts: readonly Definitions[]): ReadonlyMap<string, Definition
   return new Map(parts.flatMap((part) => Object.entries(part)));
 }
 
-const ofCollections = /^ansible\.(?:utils|netcommon)\.(?=ip(?:addr|v4|v6)$)/;
+const ipCollectionPrefix = /^ansible\.(?:utils|netcommon)\.(?=ip(?:addr|v4|v6)$)/;
 
 /**
- * `ansible.builtin.upper` is `upper`, and `ansible.utils.ipaddr` is `ipaddr`. No other filters of collections are
- * supported.
+ * Strips a supported collection prefix: `ansible.builtin.upper` becomes `upper`, and
+ * `ansible.utils.ipaddr` becomes `ipaddr`.
  */
 export function shortName(name: string): string {
   return name.startsWith('ansible.')
-    ? name.replace(/^ansible\.(?:builtin|legacy)\./, '').replace(ofCollections, '')
+    ? name.replace(/^ansible\.(?:builtin|legacy)\./, '').replace(ipCollectionPrefix, '')
     : name;
 }
 
@@ -68,13 +68,13 @@ export function pluginsOf(kind: PluginKind): ReadonlyMap<string, Definition> {
   return kind === 'filter' ? filters : tests;
 }
 
-/** The error for an unknown filter or test, with `help` if the name is that of a collection. */
+/** Describes an unknown filter or test. Adds `help` if the name has a collection prefix. */
 export function unknownPlugin(kind: PluginKind, name: string): { message: string; help?: string } {
   const message = `unknown ${kind} \`${name}\``;
   return name.includes('.')
     ? {
         message,
-        help: 'the only supported filters and tests of collections are `ipaddr`, `ipv4` and `ipv6`',
+        help: 'the only supported filters and tests from collections are `ipaddr`, `ipv4` and `ipv6`',
       }
     : { message };
 }

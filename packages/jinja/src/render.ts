@@ -1,6 +1,6 @@
 /**
- * Evaluates the statements of a template. A single output keeps its type. Several outputs are joined as text without
- * None, as in Ansible since 2.19.
+ * Evaluates the statements of a template. As in Ansible since 2.19, a single output keeps its type,
+ * while several outputs are concatenated into a string, skipping None.
  */
 import { truthy } from './compare.js';
 import { withSpan, fail } from './error.js';
@@ -17,24 +17,24 @@ export function renderStatements(
 ): Value {
   const frame: Frame = { ...names, locals: new Map(names.locals), output: [] };
   renderBody(frame, statements);
-  const value = joined(names.run, frame.output);
+  const value = joinOutput(names.run, frame.output);
   return typeof value === 'string' ? withNewlines(value, text) : value;
 }
 
-function joined(run: Run, output: readonly Value[]): Value {
+function joinOutput(run: Run, output: readonly Value[]): Value {
   const parts = output.filter((part) => part !== null);
   const [only] = parts;
   if (only === undefined) return null;
   return parts.length === 1 ? only : concatenate(run, parts);
 }
 
-/** The newlines at the end of the template are kept. */
+/** Restores the template's trailing newlines. */
 function withNewlines(value: string, text: string): string {
-  const missing = trailing(text) - trailing(value);
+  const missing = countTrailingNewlines(text) - countTrailingNewlines(value);
   return missing > 0 ? value + '\n'.repeat(missing) : value;
 }
 
-function trailing(text: string): number {
+function countTrailingNewlines(text: string): number {
   return /\n*$/.exec(text)?.[0].length ?? 0;
 }
 
@@ -68,7 +68,7 @@ function renderBody(frame: Frame, statements: readonly Statement[]): void {
         // Undefined output fails where the name is used, not here.
         frame.locals.set(
           statement.name,
-          inner.output.find(isUndefined) ?? joined(frame.run, inner.output),
+          inner.output.find(isUndefined) ?? joinOutput(frame.run, inner.output),
         );
       }
     }
@@ -90,24 +90,24 @@ function renderIf(frame: Frame, statement: Extract<Statement, { type: 'if' }>): 
 function renderFor(frame: Frame, statement: Extract<Statement, { type: 'for' }>): void {
   const iterable = evaluateNode(frame, statement.iterable);
   const elements = withSpan(statement.iterable, () => items(frame.run, iterable, true));
-  const rounds = elements.filter((item) => {
+  const loopItems = elements.filter((item) => {
     if (statement.condition === undefined) return true;
     const inner: Frame = { ...frame, locals: new Map(frame.locals) };
     assign(inner, statement.targets, item);
     return truthy(evaluateNode(inner, statement.condition));
   });
-  for (const [index, item] of rounds.entries()) {
+  for (const [index, item] of loopItems.entries()) {
     const inner: Frame = { ...frame, locals: new Map(frame.locals) };
     assign(inner, statement.targets, item);
-    inner.locals.set('loop', loopValue(rounds, index));
+    inner.locals.set('loop', loopValue(loopItems, index));
     renderBody(inner, statement.body);
   }
-  if (rounds.length === 0 && statement.otherwise !== undefined)
+  if (loopItems.length === 0 && statement.otherwise !== undefined)
     renderBody(frame, statement.otherwise);
 }
 
-function loopValue(rounds: readonly Value[], index: number): Value {
-  const { length } = rounds;
+function loopValue(loopItems: readonly Value[], index: number): Value {
+  const { length } = loopItems;
   return dictOf([
     ['index', BigInt(index + 1)],
     ['index0', BigInt(index)],
@@ -116,8 +116,8 @@ function loopValue(rounds: readonly Value[], index: number): Value {
     ['first', index === 0],
     ['last', index === length - 1],
     ['length', BigInt(length)],
-    ['previtem', itemAt(rounds, index - 1, 'previous')],
-    ['nextitem', itemAt(rounds, index + 1, 'next')],
+    ['previtem', itemAt(loopItems, index - 1, 'previous')],
+    ['nextitem', itemAt(loopItems, index + 1, 'next')],
     ['depth', 1n],
     ['depth0', 0n],
     // Not supported; calling it is an error with the reason.
@@ -126,8 +126,8 @@ function loopValue(rounds: readonly Value[], index: number): Value {
   ]);
 }
 
-function itemAt(rounds: readonly Value[], index: number, label: string): Value {
-  const item = rounds[index];
+function itemAt(loopItems: readonly Value[], index: number, label: string): Value {
+  const item = loopItems[index];
   return item === undefined ? undefinedValue(`there is no ${label} item`, { isOpen: true }) : item;
 }
 

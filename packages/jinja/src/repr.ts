@@ -25,14 +25,14 @@ function reprObject(run: Run, value: Value): string {
   if (!isObject(value)) return repr(run, value);
   switch (value.kind) {
     case 'list':
-      return `[${joined(run, value.items)}]`;
+      return `[${reprItems(run, value.items)}]`;
     case 'tuple':
-      return `(${joined(run, value.items)}${value.items.length === 1 ? ',' : ''})`;
+      return `(${reprItems(run, value.items)}${value.items.length === 1 ? ',' : ''})`;
     case 'dict': {
       const fields = [...value.entries.values()].map(
         (entry) => `${repr(run, entry.key)}: ${element(run, entry.value)}`,
       );
-      return `{${bounded(fields)}}`;
+      return `{${joinWithinLimit(fields)}}`;
     }
     case 'range': {
       const step = value.step === 1n ? '' : `, ${value.step}`;
@@ -56,15 +56,15 @@ function reprObject(run: Run, value: Value): string {
   }
 }
 
-function joined(run: Run, raws: readonly Raw[]): string {
-  return bounded(raws.map((raw) => element(run, raw)));
+function reprItems(run: Run, raws: readonly Raw[]): string {
+  return joinWithinLimit(raws.map((raw) => element(run, raw)));
 }
 
 function element(run: Run, raw: Raw): string {
   return repr(run, usable(force(run, raw)));
 }
 
-function bounded(parts: readonly string[]): string {
+function joinWithinLimit(parts: readonly string[]): string {
   let length = 0;
   for (const part of parts) length += part.length + 2;
   checkText(length);
@@ -83,7 +83,7 @@ export function deeper<T>(run: Run, action: () => T): T {
   }
 }
 
-/** A float as Python prints it: as few digits as possible, always with a point, an exponent or a name. */
+/** Formats a float as Python does: with as few digits as possible, but never like an int. */
 export function floatText(value: number): string {
   if (Number.isNaN(value)) return 'nan';
   if (!Number.isFinite(value)) return value > 0 ? 'inf' : '-inf';
@@ -116,7 +116,7 @@ const escapes: Readonly<Record<string, string>> = {
 };
 const unprintable = /[\\\n\r\t]|[\p{Cc}\p{Cf}\p{Cs}\p{Co}\p{Cn}\p{Zl}\p{Zp}]|(?! )\p{Zs}/gu;
 
-/** A text as Python's `repr` writes it. */
+/** Quotes a string like Python's `repr`. */
 export function quoteText(text: string): string {
   const quote = text.includes("'") && !text.includes('"') ? '"' : "'";
   const body = text.replace(
@@ -126,7 +126,7 @@ export function quoteText(text: string): string {
   return quote + (quote === "'" ? body.replaceAll("'", "\\'") : body) + quote;
 }
 
-/** The text with everything beyond ASCII escaped, as Python's `ascii` does it. */
+/** Escapes all non-ASCII characters, like Python's `ascii`. */
 export function asciiOnly(text: string): string {
   return text.replace(/[^\0-\x7f]/gu, (char) => escapeCode(char.codePointAt(0) ?? 0));
 }

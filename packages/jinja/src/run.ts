@@ -20,17 +20,17 @@ import {
 export interface Run {
   readonly budget: Budget;
   depth: number;
-  /** The value of a template in a variable; undefined if it reads something undefined. */
+  /** Evaluates a template in a variable. Yields an undefined value if the template reads one. */
   resolve(template: Template): Value;
   readonly plugins: Plugins;
   readonly access: Access;
 }
 
-/** Reads attributes and items of a value, for formats that need them. */
+/** Attribute and item lookup for the fields of `str.format`. */
 export interface Access {
-  /** Python's own attribute of a value; undefined where it has none */
+  /** Returns a value's Python attribute, or undefined if it does not exist. */
   readonly attribute: (object: Value, name: string) => Value | undefined;
-  /** Python's `object[key]`; undefined where Python raises */
+  /** Evaluates Python's `object[key]`. Returns undefined if Python would raise an exception. */
   readonly subscript: (run: Run, object: Value, key: Value) => Value | undefined;
 }
 
@@ -68,7 +68,7 @@ export function usable(value: Value): Exclude<Value, Undefined> {
   throw errorOf(value);
 }
 
-/** The error of an undefined value. */
+/** Returns the error to throw when an undefined value is used. */
 export function errorOf({ failure, message, place, isOpen = false }: Undefined): Error {
   if (failure !== undefined) return failure;
   const error = new JinjaError('undefined', message, place);
@@ -76,18 +76,20 @@ export function errorOf({ failure, message, place, isOpen = false }: Undefined):
   return error;
 }
 
-/** Fails for the result of an inline `if` without `else`, where even that cannot be used. */
+/** Throws the error for using the result of a false inline `if` that has no `else`. */
 export function blank({ place }: Blank): never {
   return withSpan(place, () =>
     failOpenly('value', 'the condition of an inline `if` without `else` is false', 'add an `else`'),
   );
 }
 
-/** The elements that Python's `iter()` returns. Undefined elements are errors unless `markers` allows them. */
-export function items(run: Run, iterable: Value, markers = false): readonly Value[] {
+/**
+ * Iterates like Python's `iter()`. Undefined elements are errors unless `allowUndefined` is set.
+ */
+export function items(run: Run, iterable: Value, allowUndefined = false): readonly Value[] {
   const raws = rawItems(usable(iterable));
   spend(run.budget, raws.length + 1);
-  return raws.map((raw) => (markers ? force(run, raw) : usable(force(run, raw))));
+  return raws.map((raw) => (allowUndefined ? force(run, raw) : usable(force(run, raw))));
 }
 
 function rawItems(value: Value): readonly Raw[] {

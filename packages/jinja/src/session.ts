@@ -1,6 +1,6 @@
 /**
- * The state that several evaluations with the same variables share: the templates that were already evaluated, and
- * those in progress, so that a variable that refers to itself is an error.
+ * State shared by evaluations with the same variables. It caches evaluated templates, and tracks
+ * those in progress to detect variables that refer to themselves.
  */
 import { attribute, subscript } from './access.js';
 import type { Names } from './evaluate.js';
@@ -16,16 +16,16 @@ import { isUndefined, type Raw, type Template, type Undefined, type Value } from
 /** The variables of an expression. Use one object for each set of values, since it caches evaluated templates. */
 export interface Scope {
   readonly lookup: (name: string) => Raw | undefined;
-  /** bounds the evaluations on several scopes together */
+  /** Limits the total work across several scopes. */
   readonly work?: SharedWork | undefined;
-  /** kept here by this module, as a weak map of ten thousand hosts would cost more than the evaluations */
+  /** Internal cache. A WeakMap with ten thousand hosts would cost more than the evaluations. */
   session?: Names;
 }
 
 const noLocals: ReadonlyMap<string, Value> = new Map();
 const parsedTemplates = new Map<string, readonly Statement[] | JinjaError>();
 
-/** A run on these variables with an unused budget, and with the templates that earlier runs have evaluated. */
+/** Starts a run with a fresh budget, reusing the templates already evaluated in this scope. */
 export function startRun(scope: Scope): Names {
   const names = scope.session ?? openSession(scope);
   if (scope.work === undefined) Object.assign(names.run.budget, freshBudget());
@@ -36,7 +36,7 @@ export function startRun(scope: Scope): Names {
 
 function openSession(scope: Scope): Names {
   const valuesByTemplate = new Map<Template, Value>();
-  const reading = new Set<Template>();
+  const activeTemplates = new Set<Template>();
   const run: Run = {
     plugins,
     access: { attribute, subscript },
@@ -48,18 +48,18 @@ function openSession(scope: Scope): Names {
   function resolve(template: Template): Value {
     const value = valuesByTemplate.get(template);
     if (value !== undefined) return value;
-    if (reading.has(template))
+    if (activeTemplates.has(template))
       throw new JinjaError(
         'recursion',
         `the template \`${excerpt(template.text)}\` refers to itself`,
       );
-    reading.add(template);
+    activeTemplates.add(template);
     try {
       const result = read(names, template.text);
       valuesByTemplate.set(template, result);
       return result;
     } finally {
-      reading.delete(template);
+      activeTemplates.delete(template);
     }
   }
   scope.session = names;
@@ -74,20 +74,23 @@ const plugins: Plugins = {
 /** An error or undefined name inside a template becomes a value that fails where the template is used. */
 function read(names: Names, text: string): Value {
   try {
-    const value = renderStatements({ ...names, locals: noLocals }, parsed(text), text);
-    return isUndefined(value) ? outside(text, value.message, value.failure) : value;
+    const value = renderStatements({ ...names, locals: noLocals }, parseCached(text), text);
+    return isUndefined(value) ? templateFailure(text, value.message, value.failure) : value;
   } catch (error) {
     if (!(error instanceof JinjaError)) throw error;
     if (error.kind === 'limit' || error.kind === 'recursion') {
       error.place = undefined;
       throw error;
     }
-    return outside(text, error.message, error.kind === 'undefined' ? undefined : error);
+    return templateFailure(text, error.message, error.kind === 'undefined' ? undefined : error);
   }
 }
 
-/** Without the position of the error, which is in the template and not in the expression that uses it. */
-function outside(text: string, message: string, failure: Error | undefined): Undefined {
+/**
+ * Wraps an error from a nested template. Its span is dropped, because the offsets refer to the
+ * template rather than to the outer expression.
+ */
+function templateFailure(text: string, message: string, failure: Error | undefined): Undefined {
   const fullMessage = `${message}, in the template \`${excerpt(text)}\``;
   if (failure === undefined) return { kind: 'undefined', message: fullMessage };
   const kind = failure instanceof JinjaError ? failure.kind : 'value';
@@ -104,7 +107,7 @@ export function excerpt(text: string): string {
   return line.length > 60 ? `${line.slice(0, 57)}…` : line;
 }
 
-function parsed(text: string): readonly Statement[] {
+function parseCached(text: string): readonly Statement[] {
   const cached = parsedTemplates.get(text);
   if (cached instanceof JinjaError)
     throw new JinjaError(cached.kind, cached.message, cached.place, cached.help);

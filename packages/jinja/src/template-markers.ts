@@ -3,39 +3,41 @@
  * "What Ansible reads as a template"). No other module decides this.
  */
 
-/** Opening delimiters can occur anywhere in a text. The header, only at the start, can replace them. */
+/** Opening delimiters can occur anywhere. A header at the start of a string can redefine them. */
 const opening = '\\{[{%#]';
 const header = '#jinja2:';
-/** A part of a delimiter or header at the end of a text, which other text could complete. */
+/** A partial delimiter or header at the end of a string, which concatenation could complete. */
 const unfinished = '(?:\\{|#(?:j(?:i(?:n(?:j(?:a(?:2)?)?)?)?)?)?)$';
 
 const template = new RegExp(`${opening}|^${header}`);
-const carrier = new RegExp(`${opening}|${header}`);
-const foreign = new RegExp(`${opening}|${header}|${unfinished}`);
+const embeddedTemplate = new RegExp(`${opening}|${header}`);
+const potentialTemplate = new RegExp(`${opening}|${header}|${unfinished}`);
 /** Braces before an opening delimiter belong to it, since Jinja uses the first two. */
 const anyMarker = new RegExp(`\\{*${opening}|[}%#]\\}|${header}`, 'g');
 
-/** Whether Ansible reads a text as a template. */
+/** Whether Ansible reads a string as a template. */
 export function holdsTemplate(text: string): boolean {
   return template.test(text);
 }
 
-/** Whether a text starts with the header that can replace the delimiters of the template after it. */
+/** Whether a string starts with `#jinja2:`, which can redefine the template delimiters. */
 export function startsWithHeader(text: string): boolean {
   return text.startsWith(header);
 }
 
-/** Whether a text is a template, or contains one that a play could extract with `split` or `trim`. */
+/**
+ * Whether a string is a template, or contains one that a play could extract with `split` or `trim`.
+ */
 export function carriesTemplate(text: string): boolean {
-  return carrier.test(text);
+  return embeddedTemplate.test(text);
 }
 
 /**
- * Whether text that users did not write as a template must be marked as unsafe: because it contains a template, or ends
- * with part of a marker that a play could complete by joining texts.
+ * Whether an untrusted string must be marked as unsafe. This is the case if it contains a template,
+ * or ends with a partial marker that a play could complete by concatenation.
  */
 export function mayBecomeTemplate(text: string): boolean {
-  return foreign.test(text);
+  return potentialTemplate.test(text);
 }
 
 /** A delimiter or header with its position. */
@@ -45,7 +47,7 @@ export interface TemplateMarker {
   readonly end: number;
 }
 
-/** All opening and closing delimiters and headers in a text, in order. */
+/** Returns all opening delimiters, closing delimiters and headers in a string, in order. */
 export function templateMarkers(text: string): readonly TemplateMarker[] {
   return [...text.matchAll(anyMarker)].map(({ 0: marker, index }) => ({
     text: marker,

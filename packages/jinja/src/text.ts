@@ -4,7 +4,7 @@ import type { Final } from './finalize.js';
 import { str } from './repr.js';
 import { startRun } from './session.js';
 
-/** The text of a result; undefined if it has none (encrypted, or too large). */
+/** Converts a result to a string. Returns undefined if it is encrypted or too large. */
 export function textOfResult(value: Final): string | undefined {
   if (typeof value === 'string') return value;
   try {

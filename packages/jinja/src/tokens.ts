@@ -21,10 +21,11 @@ export interface Token {
 export type Backslashes = 'escape' | 'literal' | 'references';
 
 export interface Lexed {
-  /** always closed by a token of kind `end` */
+  /** Always ends with a token of kind `end`. */
   readonly tokens: readonly Token[];
-  /** the offset after the end delimiter, and whether it trims (`-`) or keeps (`+`) what follows */
+  /** The offset just past the end delimiter. */
   readonly next: number;
+  /** The delimiter's whitespace control: `-` trims what follows, and `+` keeps it. */
   readonly trim: '' | '-' | '+';
 }
 
@@ -54,7 +55,7 @@ export function tokenize(
       tokens.push({ kind: 'end', text: delimiter ?? '', start: position, end: stop.next });
       return { tokens, ...stop };
     }
-    if (position >= text.length) throw unfinished(text, open, delimiter, from);
+    if (position >= text.length) throw unclosedError(text, open, delimiter, from);
     const token = nextToken(text, position, backslashes);
     if (token.kind === 'operator') balance(open, token);
     tokens.push(token);
@@ -80,7 +81,7 @@ function endAt(
   return undefined;
 }
 
-function unfinished(
+function unclosedError(
   text: string,
   open: readonly { bracket: string; start: number }[],
   delimiter: string | undefined,
@@ -106,8 +107,8 @@ function balance(open: { bracket: string; start: number }[], token: Token): void
     const last = open.pop();
     const expected = last === undefined ? undefined : closing[last.bracket];
     if (expected === token.text) return;
-    const wanted = expected === undefined ? '' : `, expected \`${expected}\``;
-    throw new JinjaError('syntax', `unexpected \`${token.text}\`${wanted}`, token);
+    const hint = expected === undefined ? '' : `, expected \`${expected}\``;
+    throw new JinjaError('syntax', `unexpected \`${token.text}\`${hint}`, token);
   }
 }
 

@@ -14,10 +14,10 @@ import type { Scalar } from './values.js';
 
 type Plugin = Extract<Node, { type: PluginKind }>;
 
-/** The first unavailable function, method, filter or test in an expression. */
+/** Returns an error for the first unavailable function, method, filter or test in an expression. */
 export function findUnavailable(node: Node): ExpressionError | undefined {
-  const ownError = unavailableHere(node);
-  if (ownError !== undefined) return ownError;
+  const nodeError = checkNode(node);
+  if (nodeError !== undefined) return nodeError;
   for (const part of unguardedParts(node)) {
     const error = findUnavailable(part);
     if (error !== undefined) return error;
@@ -25,7 +25,7 @@ export function findUnavailable(node: Node): ExpressionError | undefined {
   return undefined;
 }
 
-/** The same for a template. */
+/** Like `findUnavailable`, but for the statements of a template. */
 export function findUnavailableIn(statements: readonly Statement[]): ExpressionError | undefined {
   for (const statement of statements) {
     for (const node of expressionsOf(statement)) {
@@ -38,7 +38,7 @@ export function findUnavailableIn(statements: readonly Statement[]): ExpressionE
   return undefined;
 }
 
-function unavailableHere(node: Node): ExpressionError | undefined {
+function checkNode(node: Node): ExpressionError | undefined {
   if (node.type === 'call') return refusedCallee(node.callee);
   if (node.type !== 'filter' && node.type !== 'test') return undefined;
   return (
@@ -90,14 +90,8 @@ function unavailablePlugin(
       };
 }
 
-/** The error for a call whose written arguments are not supported. */
-function refusedCall({
-  type,
-  name,
-  nameSpan: namePlace,
-  args,
-  value,
-}: Plugin): ExpressionError | undefined {
+/** Returns an error if the call's arguments are known to be unsupported without evaluating them. */
+function refusedCall({ type, name, nameSpan, args, value }: Plugin): ExpressionError | undefined {
   const definition = definitionOf(type, name);
   if (
     definition?.refusedCall === undefined ||
@@ -105,12 +99,12 @@ function refusedCall({
     args.starStar !== undefined
   )
     return undefined;
-  const message = definition.refusedCall(writtenCall(definition.takes, args, value));
-  const { start, end } = namePlace;
+  const message = definition.refusedCall(toStaticCall(definition.takes, args, value));
+  const { start, end } = nameSpan;
   return message === undefined ? undefined : { kind: 'unsupported', message, start, end };
 }
 
-function writtenCall(takes: string, args: CallArguments, value: Node): WrittenCall {
+function toStaticCall(takes: string, args: CallArguments, value: Node): WrittenCall {
   const parameters = parameterNames(takes);
   const namedArguments = [
     ...args.positional.flatMap((node, index) => {
@@ -132,7 +126,7 @@ function writtenCall(takes: string, args: CallArguments, value: Node): WrittenCa
   };
 }
 
-/** The argument of a filter that contains the name of another filter or a test. */
+/** Filters that take the name of another filter or a test, and the index of that argument. */
 const namedPlugins: ReadonlyMap<string, readonly [kind: PluginKind, index: number]> = new Map([
   ['map', ['filter', 0]],
   ['select', ['test', 0]],
@@ -151,18 +145,18 @@ function unavailableNamed({ name, args }: Plugin): ExpressionError | undefined {
 }
 
 /** Whether a condition checks if a filter or test exists; the guarded branch may then use it. */
-function asksForPlugins(node: Node): boolean {
+function isPluginGuard(node: Node): boolean {
   if (node.type === 'test' && (node.name === 'filter' || node.name === 'test')) return true;
-  return partsOf(node).some(asksForPlugins);
+  return partsOf(node).some(isPluginGuard);
 }
 
 /** The parts that are evaluated regardless of which filters and tests exist. */
 function unguardedParts(node: Node): readonly Node[] {
-  return node.type === 'conditional' && asksForPlugins(node.test) ? [node.test] : partsOf(node);
+  return node.type === 'conditional' && isPluginGuard(node.test) ? [node.test] : partsOf(node);
 }
 
 function unguardedBodies(statement: Statement): readonly Statement[] {
-  return statement.type === 'if' && expressionsOf(statement).some(asksForPlugins)
+  return statement.type === 'if' && expressionsOf(statement).some(isPluginGuard)
     ? []
     : bodiesOf(statement);
 }

@@ -38,9 +38,9 @@ export interface Undefined {
   readonly message: string;
   readonly name?: string;
   readonly failure?: Error;
-  /** the message holds nothing but words of the expression and names of types */
+  /** Whether the message quotes only the expression and type names, and so cannot leak a secret. */
   readonly isOpen?: boolean;
-  /** where the expression read it */
+  /** The part of the expression that read the value. */
   readonly place?: { readonly start: number; readonly end: number };
 }
 /**
@@ -49,14 +49,14 @@ export interface Undefined {
  */
 export interface Blank {
   readonly kind: 'blank';
-  /** where the `if` stands */
+  /** The location of the inline `if`. */
   readonly place: { readonly start: number; readonly end: number };
 }
 /** A value that is not known yet. Reading it makes the whole expression unknown. */
 export interface Unknown {
   readonly kind: 'unknown';
   readonly reason: string;
-  /** Any data that the caller wants to get back. */
+  /** Opaque data that is passed back to the caller. */
   readonly from?: object;
 }
 /** Text encrypted with ansible-vault. It can be passed on, but not read. */
@@ -126,12 +126,12 @@ export function dictOf(fields: Iterable<readonly [string, Raw]>): Dict {
   return { kind: 'dict', entries };
 }
 
-/** A trusted string of an inventory: a template if Ansible reads it as one, otherwise plain text. */
+/** Wraps a trusted inventory string as a template if Ansible would evaluate it as one. */
 export function trusted(text: string): Raw {
   return holdsTemplate(text) ? { kind: 'template', text } : text;
 }
 
-/** Without a name in it that a value may have given; `isOpen` where the message holds none at all. */
+/** Creates an undefined value. Set `isSafeToShow` only if the message does not quote any values. */
 export function undefinedValue(
   message: string,
   details: Pick<Undefined, 'name' | 'isOpen'> = {},

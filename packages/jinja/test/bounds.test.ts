@@ -1,4 +1,4 @@
-/** Every evaluation of an expression is bounded, and no input breaks it. */
+/** Checks that every evaluation is bounded, and that no input crashes the engine. */
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { evaluate, parseExpression, parseTemplate, render } from '../src/jinja.js';
@@ -50,25 +50,25 @@ describe('jinja: every evaluation has limits', () => {
   ];
   for (const text of huge) {
     it(text.length > 60 ? `${text.slice(0, 60)}… (${text.length})` : text, () => {
-      const ours = evaluateLine(text, scope);
-      if ('value' in ours) expect(JSON.stringify(ours.value).length).to.be.lessThan(200);
+      const outcome = evaluateLine(text, scope);
+      if ('value' in outcome) expect(JSON.stringify(outcome.value).length).to.be.lessThan(200);
     });
   }
 
-  it('a template cannot loop for a long time', () => {
-    const ours = evaluateLine(
+  it('stops a template with too many loop iterations', () => {
+    const outcome = evaluateLine(
       '{% for a in range(1000) %}{% for b in range(1000) %}{% for c in range(1000) %}x{% endfor %}{% endfor %}{% endfor %}',
       scope,
     );
-    expect('error' in ours && ours.error).to.equal('limit');
+    expect('error' in outcome && outcome.error).to.equal('limit');
   });
 
-  it('shared values do not grow exponentially when they are written', () => {
-    const ours = evaluateLine(
+  it('stops the output of shared values that expand exponentially', () => {
+    const outcome = evaluateLine(
       `{% set a = [1] %}${'{% set a = [a, a, a, a, a, a, a, a] %}'.repeat(12)}{{ a }}`,
       scope,
     );
-    expect('error' in ours && ours.error).to.equal('limit');
+    expect('error' in outcome && outcome.error).to.equal('limit');
   });
 });
 
@@ -146,7 +146,7 @@ describe('jinja: robust against any input', () => {
     '[1:]',
     '[-1]',
   );
-  const settled = (text: string): void => {
+  const expectValidOutcome = (text: string): void => {
     const parsed = parseExpression(text);
     const error = 'error' in parsed ? parsed.error : undefined;
     const result = 'error' in parsed ? undefined : evaluate(parsed.expression, scope);
@@ -158,23 +158,23 @@ describe('jinja: robust against any input', () => {
     expect(report.start).to.be.within(0, text.length);
     expect(report.end).to.be.within(report.start, text.length);
   };
-  it('joined words', () => {
+  it('handles random sequences of tokens', () => {
     fc.assert(
       fc.property(fc.array(words, { maxLength: 14 }), (parts) => {
-        settled(parts.join(''));
+        expectValidOutcome(parts.join(''));
       }),
       { numRuns: 4000 },
     );
   });
-  it('any text', () => {
+  it('handles arbitrary strings', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'grapheme', maxLength: 60 }), (text) => {
-        settled(text);
+        expectValidOutcome(text);
       }),
       { numRuns: 1500 },
     );
   });
-  it('any template', () => {
+  it('handles random templates', () => {
     fc.assert(
       fc.property(fc.array(words, { maxLength: 14 }), (parts) => {
         const parsed = parseTemplate(parts.join(''));
@@ -183,7 +183,7 @@ describe('jinja: robust against any input', () => {
       { numRuns: 2000 },
     );
   });
-  it('any regular expression', () => {
+  it('handles random regular expressions', () => {
     const piece = fc.constantFrom(
       'a',
       'b',
@@ -230,7 +230,7 @@ describe('jinja: robust against any input', () => {
       { numRuns: 4000 },
     );
   });
-  it('any value goes through to_json and from_json', () => {
+  it('round-trips any value through to_json and from_json', () => {
     const value: fc.Arbitrary<Tagged> = fc.letrec<{ value: Tagged }>((tie) => ({
       value: fc.oneof(
         { maxDepth: 3 },

@@ -1,10 +1,11 @@
 /**
- * What generated expressions give here and in a real ansible-core, by hand:
+ * Compares this package with a real ansible-core on generated expressions. Run it manually:
  *
  *     npx tsx packages/jinja/test/differential.ts PYTHON PART [COUNT [SEED]]
  *
- * PYTHON has the ansible-core; for `addresses` it has netaddr too, and ANSIBLE_COLLECTIONS_PATH names a folder with
- * `ansible_collections/ansible/utils`. PART is one of `parts`; COUNT and SEED belong to `chance`.
+ * PYTHON is an interpreter with ansible-core installed. The `addresses` part also needs netaddr,
+ * and ANSIBLE_COLLECTIONS_PATH must name a folder that contains
+ * `ansible_collections/ansible/utils`. PART is a key of `parts`. COUNT and SEED apply to `random`.
  */
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
@@ -29,7 +30,7 @@ const parts: Readonly<Record<string, () => readonly string[]>> = {
   references: backReferences,
   'most-used': mostUsed,
   addresses: onAddresses,
-  chance: () => byChance(Number(count), Number(seed)),
+  random: () => byChance(Number(count), Number(seed)),
 };
 const expressions = [...new Set(parts[part]?.() ?? [])];
 const run = spawnSync(
@@ -53,7 +54,7 @@ if (run.status !== 0) throw new Error(`the run ended with ${run.status ?? run.si
 const measured = JSON.parse(run.stdout) as Measured;
 const scope = scopeOf(measured.variables);
 
-/** The same format for both sides: errors are equal regardless of their text, and sets regardless of their order. */
+/** Normalizes a result for comparison, ignoring error messages and the order of sets. */
 function comparable(expression: string, { value = null, omit, error }: Result): string {
   if (error !== undefined) return 'error';
   if (omit === true) return 'omit';
@@ -66,20 +67,23 @@ function comparable(expression: string, { value = null, omit, error }: Result): 
     : JSON.stringify(value);
 }
 
-/** A backslash before a digit that the newest cores read as a character, and `compose` here does not. */
+/**
+ * A backslash before a digit. Recent ansible-core reads it as an escape, but our `compose` keeps
+ * it.
+ */
 const keptBackslash = /(?<!\\)(?:\\\\)*\\\d/;
 
 const tally = { same: 0, documented: 0, refused: 0 };
 const different: string[] = [];
 for (const [index, expression] of expressions.entries()) {
-  const theirs = measured.results[index] ?? {};
-  const ours: Result = evaluateLine(expression, scope, 'references');
-  if (comparable(expression, ours) === comparable(expression, theirs)) tally.same++;
+  const expected = measured.results[index] ?? {};
+  const actual: Result = evaluateLine(expression, scope, 'references');
+  if (comparable(expression, actual) === comparable(expression, expected)) tally.same++;
   else if (keptBackslash.test(expression)) tally.documented++;
-  else if (ours.error === 'unsupported' || ours.error === 'limit') tally.refused++;
+  else if (actual.error === 'unsupported' || actual.error === 'limit') tally.refused++;
   else
     different.push(
-      `${expression}\n  theirs ${JSON.stringify(theirs)}\n  ours   ${JSON.stringify(ours)}`,
+      `${expression}\n  theirs ${JSON.stringify(expected)}\n  ours   ${JSON.stringify(actual)}`,
     );
 }
 console.log(different.join('\n'));

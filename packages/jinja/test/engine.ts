@@ -1,4 +1,4 @@
-/** Between the tagged JSON of the vectors and this project's values. */
+/** Converts between the test vectors' tagged JSON and this package's values. */
 import { evaluate, parseExpression, parseTemplate, render } from '../src/jinja.js';
 import type { Final } from '../src/finalize.js';
 import type { Scope } from '../src/session.js';
@@ -51,15 +51,15 @@ export function toTagged(value: Final): Tagged {
 }
 
 export function scopeOf(variables: Tagged): Scope {
-  const all = new Map<string, Raw>();
+  const valuesByName = new Map<string, Raw>();
   if (variables !== null && typeof variables === 'object' && 'dict' in variables) {
     for (const [key, value] of variables.dict)
-      if (typeof key === 'string') all.set(key, fromTagged(value));
+      if (typeof key === 'string') valuesByName.set(key, fromTagged(value));
   }
-  return { lookup: (name) => all.get(name) };
+  return { lookup: (name) => valuesByName.get(name) };
 }
 
-/** A line of expressions.txt: an expression, or a template if it holds one. */
+/** Evaluates a line of expressions.txt, as a template if it contains delimiters. */
 export function evaluateLine(
   line: string,
   scope: Scope,

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Makes vectors.json from expressions.txt with the real Ansible.
+"""Generates vectors.json by evaluating expressions.txt with real Ansible.
 
     python3.11 -m venv /tmp/old && /tmp/old/bin/pip install ansible-core==2.14.18 netaddr
     python3.13 -m venv /tmp/new && /tmp/new/bin/pip install ansible-core netaddr
@@ -8,7 +8,7 @@
 
 Each expression is evaluated as Constructable._compose does it: Templar.evaluate_expression since 2.19, before that
 Templar.template of the expression between braces. Lines of expressions.txt: `# …` is a section, `~ …` an expression
-whose list has no order of its own (Ansible uses Python sets), `{{`, `{%` or `{#` anywhere makes the line a template.
+whose result is unordered (Ansible uses Python sets), `{{`, `{%` or `{#` anywhere makes the line a template.
 `\\n` in a template line is a newline.
 """
 import json

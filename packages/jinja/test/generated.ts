@@ -1,6 +1,6 @@
 /**
- * Expressions that are made by rule from the lists of forms.txt, and as many as asked for that chance puts together from
- * the same. `differential.ts` compares what they give here and in a real ansible-core.
+ * Generates expressions from the lists in forms.txt, either systematically or at random.
+ * `differential.ts` compares their results with those of a real ansible-core.
  */
 import { readFileSync } from 'node:fs';
 
@@ -26,19 +26,19 @@ function section(title: string): readonly string[] {
   return lines;
 }
 
-/** The form with `x` for `X` and `y` for `Y`. */
-function filled(form: string, x: string, y = ''): string {
+/** Substitutes `x` and `y` for the placeholders `X` and `Y`. */
+function fillForm(form: string, x: string, y = ''): string {
   return form.replaceAll(/[XY]/g, (placeholder) => (placeholder === 'X' ? x : y));
 }
 
-/** Every operator, filter and test on null, undefined, empty and false values, and with them as arguments. */
+/** Applies every operator, filter and test to null, undefined, empty and false operands. */
 export function onNulls(): readonly string[] {
   const operands = section('operands');
   const seconds = section('second operands');
   return [
-    ...section('forms of one operand').flatMap((form) => operands.map((x) => filled(form, x))),
+    ...section('forms of one operand').flatMap((form) => operands.map((x) => fillForm(form, x))),
     ...section('forms of two operands').flatMap((form) =>
-      operands.flatMap((x) => seconds.map((y) => filled(form, x, y))),
+      operands.flatMap((x) => seconds.map((y) => fillForm(form, x, y))),
     ),
   ];
 }
@@ -46,16 +46,16 @@ export function onNulls(): readonly string[] {
 /** Back references in all their spellings, in filters that take them and in those that do not. */
 export function backReferences(): readonly string[] {
   const spellings = section('spellings of back references');
-  const around = ['', 'v', '<', '-'];
-  const onTexts = section('texts to replace in').flatMap((text) =>
+  const prefixes = ['', 'v', '<', '-'];
+  const regexCalls = section('texts to replace in').flatMap((text) =>
     section('patterns with groups').flatMap((pattern) =>
       spellings.flatMap((spelling, index) => [
-        `${text} | regex_replace(${pattern}, '${around[index % around.length] ?? ''}${spelling}')`,
+        `${text} | regex_replace(${pattern}, '${prefixes[index % prefixes.length] ?? ''}${spelling}')`,
         `${text} | regex_search(${pattern}, '${spelling}')`,
       ]),
     ),
   );
-  const alone = spellings.flatMap((spelling) => [
+  const literalUses = spellings.flatMap((spelling) => [
     `'${spelling}'`,
     `'${spelling}' | length`,
     `"${spelling}x"`,
@@ -66,7 +66,7 @@ export function backReferences(): readonly string[] {
     `['aa', 'ab'] | select('match', '(.)${spelling}')`,
     `name | regex_replace('(w)', r'${spelling}')`,
   ]);
-  return [...onTexts, ...alone];
+  return [...regexCalls, ...literalUses];
 }
 
 /** The filters that constructed inventories use most, on plain values. */
@@ -77,7 +77,7 @@ export function mostUsed(): readonly string[] {
   );
 }
 
-/** `ipaddr` and its kin on addresses, networks and what is neither. */
+/** Applies `ipaddr`, `ipv4` and `ipv6` to addresses, networks and invalid input. */
 export function onAddresses(): readonly string[] {
   const queries = section('queries of ipaddr');
   return section('addresses').flatMap((address) => [
@@ -91,29 +91,31 @@ export function onAddresses(): readonly string[] {
   ]);
 }
 
-/** Generates `count` expressions from two or three forms each; the same ones for the same seed. */
+/**
+ * Generates `count` random expressions, nested two or three deep. The seed determines the result.
+ */
 export function byChance(count: number, seed: number): readonly string[] {
   const next = randomNumbers(seed);
-  const choose = (all: readonly string[]): string => {
-    const chosen = all[Math.floor(next() * all.length)];
-    if (chosen === undefined) throw new Error('there is nothing to choose from');
-    return chosen;
+  const choose = (candidates: readonly string[]): string => {
+    const candidate = candidates[Math.floor(next() * candidates.length)];
+    if (candidate === undefined) throw new Error('there is nothing to choose from');
+    return candidate;
   };
   // Excluded: expressions whose result grows without limit, and those that return types that only Python has.
   const plain = section('forms of one operand').filter(
     (form) => !/\{[{%]|permutations|combinations|urlsplit|tojson|escape/.test(form),
   );
-  const inside = (depth: number): string => {
+  const generate = (depth: number): string => {
     if (depth === 0) return choose(section(next() < 0.7 ? 'operands' : 'second operands'));
     const form = choose(next() < 0.6 ? plain : section('forms of two operands'));
-    return filled(form, `(${inside(depth - 1)})`, `(${inside(depth - 1)})`);
+    return fillForm(form, `(${generate(depth - 1)})`, `(${generate(depth - 1)})`);
   };
   const expressions = new Set<string>();
-  while (expressions.size < count) expressions.add(inside(next() < 0.6 ? 2 : 3));
+  while (expressions.size < count) expressions.add(generate(next() < 0.6 ? 2 : 3));
   return [...expressions];
 }
 
-/** Numbers from 0 to 1 by Mulberry32. */
+/** Creates a Mulberry32 generator of numbers between 0 and 1. */
 function randomNumbers(seed: number): () => number {
   let state = seed >>> 0;
   return () => {

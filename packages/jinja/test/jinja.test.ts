@@ -20,22 +20,19 @@ const deviations: ReadonlyMap<string, { why: string; outcome: unknown }> = new M
   [
     'l.count(1)',
     {
-      why: 'a fault of lazy lists in the measured core; older ones and plain lists count',
+      why: 'a bug in the lazy lists of the recorded version; older versions and plain lists count correctly',
       outcome: { value: { int: '1' } },
     },
   ],
   [
     "'[]^$.*+?' | regex_escape(re_type='posix_extended')",
     {
-      why: 'cores from 2.22 on have it',
+      why: 'supported since ansible-core 2.22',
       outcome: { value: '\\[\\]\\^\\$\\.\\*\\+\\?' },
     },
   ],
   ['f(a=1, a=2)', { why: 'found when parsing, not when compiling', outcome: 'syntax' }],
-  [
-    'd[]',
-    { why: 'an empty index is a slip of the pen, not an undefined value', outcome: 'syntax' },
-  ],
+  ['d[]', { why: 'an empty index is a typo, not an undefined value', outcome: 'syntax' }],
 ]);
 
 function errorClass(kind: string): string {
@@ -48,26 +45,27 @@ function sortedItems(value: Tagged | undefined): readonly string[] | undefined {
     : undefined;
 }
 
-function check(vector: Vector, ours: Outcome): void {
+function check(vector: Vector, outcome: Outcome): void {
   const { expression } = vector;
   const deviation = deviations.get(expression);
   if (deviation !== undefined) {
-    expect('error' in ours ? ours.error : ours, `${expression} (${deviation.why})`).to.deep.equal(
-      deviation.outcome,
-    );
+    expect(
+      'error' in outcome ? outcome.error : outcome,
+      `${expression} (${deviation.why})`,
+    ).to.deep.equal(deviation.outcome);
   } else if (vector.error !== undefined) {
     expect(
-      'error' in ours ? errorClass(ours.error) : ours,
+      'error' in outcome ? errorClass(outcome.error) : outcome,
       `${expression}: Ansible says ${vector.message ?? ''}`,
     ).to.equal(vector.error);
   } else if (vector.omit === true) {
-    expect(ours, expression).to.deep.equal({ omit: true });
+    expect(outcome, expression).to.deep.equal({ omit: true });
   } else if (vector.unordered === true) {
-    expect('value' in ours ? sortedItems(ours.value) : ours, expression).to.deep.equal(
+    expect('value' in outcome ? sortedItems(outcome.value) : outcome, expression).to.deep.equal(
       sortedItems(vector.value),
     );
   } else {
-    expect(ours, expression).to.deep.equal({ value: vector.value });
+    expect(outcome, expression).to.deep.equal({ value: vector.value });
   }
 }
 
@@ -106,7 +104,7 @@ describe('jinja: vectors measured with ansible-core', () => {
     expect(missing).to.deep.equal([]);
   });
 
-  it('are at least 400, most of them with a value as result', () => {
+  it('include more than 400 cases, most of which produce a value', () => {
     expect(vectors.length).to.be.greaterThan(400);
     expect(vectors.filter((vector) => vector.value !== undefined).length).to.be.greaterThan(
       vectors.length / 2,
@@ -114,7 +112,7 @@ describe('jinja: vectors measured with ansible-core', () => {
   });
 });
 
-describe('jinja: expressions of real constructed files', () => {
+describe('jinja: expressions from real constructed inventories', () => {
   interface Reference {
     readonly variables: Readonly<Record<string, unknown>>;
     readonly cases: readonly { readonly expression: string; readonly ansible: string }[];
@@ -124,8 +122,8 @@ describe('jinja: expressions of real constructed files', () => {
   for (const { expression, ansible } of reference.cases) {
     if (ansible.startsWith('ERR')) continue;
     it(expression, () => {
-      const ours = evaluateLine(expression, scope);
-      expect(ours).to.deep.equal({ value: tagged(JSON.parse(ansible)) });
+      const outcome = evaluateLine(expression, scope);
+      expect(outcome).to.deep.equal({ value: tagged(JSON.parse(ansible)) });
     });
   }
 });
@@ -197,18 +195,18 @@ describe('jinja: errors point into the expression', () => {
     });
   }
 
-  it('suggests the nearest name', () => {
+  it('identifies the unknown filter or test', () => {
     expect(errorOf('name | uper')?.unknownPlugin).to.deep.equal({ kind: 'filter', name: 'uper' });
     expect(errorOf("name is matc('x')")?.unknownPlugin).to.deep.equal({
       kind: 'test',
       name: 'matc',
     });
     expect(errorOf("name | community.general.json_query('x')")?.help).to.equal(
-      'the only supported filters and tests of collections are `ipaddr`, `ipv4` and `ipv6`',
+      'the only supported filters and tests from collections are `ipaddr`, `ipv4` and `ipv6`',
     );
   });
 
-  it("names of Object's own properties are not in any table", () => {
+  it('does not resolve names inherited from Object.prototype', () => {
     const lines = [
       "'1.0' is version('1.0', 'constructor')",
       "'1.0' is version('1.0', 'eq', version_type='toString')",
@@ -234,9 +232,9 @@ describe('jinja: errors point into the expression', () => {
     expect(
       'error' in parsed && 'a {{ b | nope3 }} c'.slice(parsed.error.start, parsed.error.end),
     ).to.equal('nope3');
-    const fine = parseTemplate('a {{ zz }} c');
-    if ('error' in fine) throw new Error(fine.error.message);
-    const result = render(fine.template, scopeOf(variables));
+    const validParse = parseTemplate('a {{ zz }} c');
+    if ('error' in validParse) throw new Error(validParse.error.message);
+    const result = render(validParse.template, scopeOf(variables));
     expect(
       result.kind === 'undefined' && 'a {{ zz }} c'.slice(result.error.start, result.error.end),
     ).to.equal('zz');

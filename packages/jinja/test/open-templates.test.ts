@@ -1,4 +1,4 @@
-/** Finds open templates in a text, as Jinja's lexer does. */
+/** Checks that template tags are delimited as in Jinja's lexer. */
 import { expect } from 'chai';
 import { openTemplates } from '../src/open-templates.js';
 
@@ -23,18 +23,18 @@ describe('open templates', () => {
   for (const marked of table) {
     it(marked, () => {
       const text = marked.replace(/[‹›]/g, '');
-      const shown = openTemplates(text)
+      const actual = openTemplates(text)
         .toReversed()
         .reduce(
           (result, { start, end }) =>
             `${result.slice(0, start)}‹${result.slice(start, end)}${end === Infinity ? '' : `›${result.slice(end)}`}`,
           text,
         );
-      expect(shown).to.equal(marked);
+      expect(actual).to.equal(marked);
     });
   }
 
-  it('contain text: strings and comments', () => {
+  it('record the ranges of string literals and comments', () => {
     const text = '{{ a ~ "b" }} c {# d #} {% if \'}}\' %}';
     const texts = openTemplates(text).flatMap((template) => template.texts);
     expect(texts.map(({ start, end }) => text.slice(start, end))).to.deep.equal([

@@ -15,7 +15,7 @@ describe('jinja: unknown and encrypted values', () => {
     ['t', trusted('{{ u }}-x')],
   ]);
   const scope: Scope = { lookup: (name) => variables.get(name) };
-  const evaluated = (text: string): EvalResult => {
+  const evaluateSource = (text: string): EvalResult => {
     const parsed = parseExpression(text);
     if ('error' in parsed) throw new Error(parsed.error.message);
     return evaluate(parsed.expression, scope);
@@ -38,7 +38,7 @@ describe('jinja: unknown and encrypted values', () => {
   ]) {
     const expected = text === 'l | length' ? 'value' : 'unknown';
     it(`${text} is ${expected}`, () => {
-      expect(evaluated(text).kind).to.equal(expected);
+      expect(evaluateSource(text).kind).to.equal(expected);
     });
   }
   for (const text of [
@@ -50,7 +50,7 @@ describe('jinja: unknown and encrypted values', () => {
     'zz | default(3)',
   ]) {
     it(`${text} is known`, () => {
-      expect(evaluated(text).kind).to.equal('value');
+      expect(evaluateSource(text).kind).to.equal('value');
     });
   }
   for (const text of [
@@ -63,7 +63,7 @@ describe('jinja: unknown and encrypted values', () => {
     'v is vault_encrypted',
   ]) {
     it(`${text} passes on the encrypted value`, () => {
-      expect(evaluated(text).kind).to.equal('value');
+      expect(evaluateSource(text).kind).to.equal('value');
     });
   }
   for (const text of [
@@ -81,7 +81,7 @@ describe('jinja: unknown and encrypted values', () => {
     'v | b64encode',
   ]) {
     it(`${text} is an error with a reason`, () => {
-      const result = evaluated(text);
+      const result = evaluateSource(text);
       expect(result.kind === 'error' ? result.error.message : result.kind).to.equal(
         'expressions cannot read a value that is encrypted with ansible-vault',
       );

@@ -12,7 +12,9 @@ function parts(attribute: Value): readonly Value[] {
     : [attribute];
 }
 
-/** Reads an attribute path. An undefined step returns `missing`, if it is set. */
+/**
+ * Creates a getter for an attribute path. If `missing` is set, it replaces undefined attributes.
+ */
 export function getter(run: Run, attribute: Value | undefined, missing?: Value): Getter {
   const steps = attribute === undefined ? [] : parts(usable(attribute));
   return (item) => {
@@ -25,7 +27,7 @@ export function getter(run: Run, attribute: Value | undefined, missing?: Value):
   };
 }
 
-/** Strings in lower case, anything else as it is. */
+/** Lower-cases a string, and returns any other value unchanged. */
 export function folded(value: Value): Value {
   return typeof value === 'string' ? value.toLowerCase() : value;
 }

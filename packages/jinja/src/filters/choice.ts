@@ -31,13 +31,15 @@ function ternary(_run: Run, value: Value, args: Bound): Value {
   return args.or(truthy(resolved) ? 'true_val' : 'false_val', null);
 }
 
-const yes: readonly string[] = ['yes', 'on', 'true', '1'];
+const trueWords: readonly string[] = ['yes', 'on', 'true', '1'];
 
-/** A string, an int or a bool is true if it is one of the words above; any other value only if it equals 1. */
+/**
+ * A string, int or bool is true if it is in `trueWords`. Any other value is true if it equals 1.
+ */
 function toBool(run: Run, value: Value): Value {
-  if (typeof value === 'string') return yes.includes(value.toLowerCase());
+  if (typeof value === 'string') return trueWords.includes(value.toLowerCase());
   if (typeof value === 'bigint' || typeof value === 'boolean')
-    return yes.includes(repr(run, value).toLowerCase());
+    return trueWords.includes(repr(run, value).toLowerCase());
   return equals(run, value, 1n);
 }
 

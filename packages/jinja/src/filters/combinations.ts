@@ -25,8 +25,8 @@ import {
 import { distinct } from './lists.js';
 
 /**
- * The items of both lists without duplicates, if both can be iterated and all items are hashable, as Python's `set`
- * requires.
+ * Converts both values to sets. Returns undefined if Python's `set` would fail, because a value is
+ * not iterable or an item is not hashable.
  */
 function asSets(
   run: Run,
@@ -42,18 +42,18 @@ function asSets(
   }
 }
 
-/** The first of each group of equal items. */
+/** Indexes items by hash, keeping the first of any duplicates. */
 function byHash(run: Run, elements: readonly Value[]): Map<Key, Value> {
-  const kept = new Map<Key, Value>();
+  const itemsByHash = new Map<Key, Value>();
   for (const item of elements) {
     const hash = hashKey(run, item);
-    if (!kept.has(hash)) kept.set(hash, item);
+    if (!itemsByHash.has(hash)) itemsByHash.set(hash, item);
   }
-  return kept;
+  return itemsByHash;
 }
 
-/** One of Python's set operations: by hash or, if a set cannot be created, item by item, as in Ansible. */
-function onSets(
+/** Defines a set filter. Like Ansible, it compares items one by one if they cannot be hashed. */
+function setFilter(
   does: string,
   bySet: (a: ReadonlyMap<Key, Value>, b: ReadonlyMap<Key, Value>) => readonly Value[],
   byItem: (run: Run, a: Value, b: Value) => readonly Value[],
@@ -69,27 +69,27 @@ function onSets(
   };
 }
 
-type Sets = Parameters<Parameters<typeof onSets>[1]>;
+type Sets = Parameters<Parameters<typeof setFilter>[1]>;
 
 function without(a: Sets[0], b: Sets[1]): Value[] {
   return [...a].filter(([key]) => !b.has(key)).map(([, item]) => item);
 }
 
-/** The items of `a` that are in `b`, or those that are not. */
-function filtered(run: Run, a: Value, b: Value, kept: boolean): readonly Value[] {
+/** Returns the distinct items of `a` that are in `b`, or, if `isMember` is false, that are not. */
+function filterByMembership(run: Run, a: Value, b: Value, isMember: boolean): readonly Value[] {
   const selected = items(run, a).filter((item) => {
     spend(run.budget, isSequence(b) ? b.items.length : 1);
-    return contains(run, b, item) === kept;
+    return contains(run, b, item) === isMember;
   });
   return distinct(run, selected);
 }
 
-function added(run: Run, a: Value, b: Value): readonly Value[] {
+function concatDistinct(run: Run, a: Value, b: Value): readonly Value[] {
   return distinct(run, items(run, binary(run, '+', a, b)));
 }
 
 function zip(run: Run, value: Value, args: Bound, fill?: Value): Value {
-  const lists = [value, ...args.rest].map((each) => items(run, each));
+  const lists = [value, ...args.rest].map((iterable) => items(run, iterable));
   const lengths = lists.map((list) => list.length);
   const length = fill === undefined ? Math.min(...lengths) : Math.max(...lengths);
   return list(
@@ -123,7 +123,7 @@ function repeatCount(args: Bound): number {
     : count;
 }
 
-/** All ways to select `size` items, by position. If `ordered` is set, each order counts separately. */
+/** Returns all permutations (if `ordered`) or combinations of `size` items. */
 function arrangements(run: Run, elements: readonly Value[], size: number, ordered: boolean): Value {
   if (size > elements.length) return list([]);
   const count = arrangementCount(elements.length, size, ordered);
@@ -131,36 +131,36 @@ function arrangements(run: Run, elements: readonly Value[], size: number, ordere
     fail('limit', `there are more than ${limits.items} ways to arrange these items`);
   spend(run.budget, count * (size + 1));
   const rows: Value[] = [];
-  const chosen: number[] = [];
-  const taken = new Set<number>();
+  const indexes: number[] = [];
+  const usedIndexes = new Set<number>();
   let next = 0;
   for (;;) {
-    while (ordered && taken.has(next)) next += 1;
-    const end = ordered ? elements.length : elements.length - (size - chosen.length) + 1;
-    if (chosen.length < size && next < end) {
-      chosen.push(next);
-      taken.add(next);
+    while (ordered && usedIndexes.has(next)) next += 1;
+    const end = ordered ? elements.length : elements.length - (size - indexes.length) + 1;
+    if (indexes.length < size && next < end) {
+      indexes.push(next);
+      usedIndexes.add(next);
       next = ordered ? 0 : next + 1;
       continue;
     }
-    if (chosen.length === size) rows.push(tuple(chosen.map((index) => elements[index] ?? null)));
-    const last = chosen.pop();
+    if (indexes.length === size) rows.push(tuple(indexes.map((index) => elements[index] ?? null)));
+    const last = indexes.pop();
     if (last === undefined) return list(rows);
-    taken.delete(last);
+    usedIndexes.delete(last);
     next = last + 1;
   }
 }
 
-/** The number of ways; above the limit of items, any number that exceeds it. */
+/** Counts the permutations or combinations, stopping early once the item limit is exceeded. */
 function arrangementCount(length: number, size: number, ordered: boolean): number {
   const factors = ordered ? size : Math.min(size, length - size);
   let count = 1;
-  for (let taken = 0; taken < factors && count <= limits.items; taken += 1)
-    count = (count * (length - taken)) / (ordered ? 1 : taken + 1);
+  for (let index = 0; index < factors && count <= limits.items; index += 1)
+    count = (count * (length - index)) / (ordered ? 1 : index + 1);
   return Math.round(count);
 }
 
-function takingSome(ordered: boolean, needsSize: boolean): Definition {
+function arrangementFilter(ordered: boolean, needsSize: boolean): Definition {
   return {
     takes: needsSize ? 'r' : 'r?',
     does: `all ${ordered ? 'permutations' : 'combinations'} of a given length`,
@@ -195,8 +195,8 @@ export function flat(
     if (!isSequence(item)) return [item];
     if (levels === null) return flat(run, items(run, item), null, skipNulls);
     if (order(run, levels, 1n, '>=') < 0) return [item];
-    const left = isNumber(levels) ? BigInt(Math.trunc(Number(levels))) - 1n : 0n;
-    return flat(run, items(run, item), left, skipNulls);
+    const remainingLevels = isNumber(levels) ? BigInt(Math.trunc(Number(levels))) - 1n : 0n;
+    return flat(run, items(run, item), remainingLevels, skipNulls);
   });
 }
 
@@ -242,25 +242,25 @@ function subelementPath(run: Run, path: Value): readonly Value[] {
 }
 
 export const combinationFilters: Definitions = {
-  union: onSets(
+  union: setFilter(
     'the items of both lists, without duplicates',
     (a, b) => [...a.values(), ...without(b, a)],
-    added,
+    concatDistinct,
   ),
-  intersect: onSets(
+  intersect: setFilter(
     'the items that are in both lists',
     (a, b) => [...a].filter(([key]) => b.has(key)).map(([, item]) => item),
-    (run, a, b) => filtered(run, a, b, true),
+    (run, a, b) => filterByMembership(run, a, b, true),
   ),
-  difference: onSets('the items that are not in the other list', without, (run, a, b) =>
-    filtered(run, a, b, false),
+  difference: setFilter('the items that are not in the other list', without, (run, a, b) =>
+    filterByMembership(run, a, b, false),
   ),
-  symmetric_difference: onSets(
+  symmetric_difference: setFilter(
     'the items that are in exactly one of the lists',
     (a, b) => [...without(a, b), ...without(b, a)],
     (run, a, b) => {
-      const common = list(filtered(run, a, b, true));
-      return added(run, a, b).filter((item) => !contains(run, common, item));
+      const common = list(filterByMembership(run, a, b, true));
+      return concatDistinct(run, a, b).filter((item) => !contains(run, common, item));
     },
   ),
   zip: {
@@ -279,8 +279,8 @@ export const combinationFilters: Definitions = {
     },
   },
   product: { takes: '* **', does: 'all combinations of one item from each list', run: product },
-  combinations: takingSome(false, true),
-  permutations: takingSome(true, false),
+  combinations: arrangementFilter(false, true),
+  permutations: arrangementFilter(true, false),
   flatten: {
     takes: 'levels? skip_nulls?',
     does: 'a flat list of the items of nested lists',

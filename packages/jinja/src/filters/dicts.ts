@@ -31,7 +31,7 @@ const listMerges: readonly string[] = [
   'prepend_rp',
 ];
 
-/** How two dicts are merged: what happens to dicts and lists that both have under the same key. */
+/** Controls how nested dicts and lists are merged if both sides have the same key. */
 interface MergeOptions {
   readonly recursive: boolean;
   readonly listMerge: ListMerge;
@@ -87,7 +87,9 @@ function mergeValues(run: Run, lowRaw: Raw, highRaw: Raw, options: MergeOptions)
   if (!isList(low) || !isList(high)) return high;
   const lowOnly = (): readonly Raw[] => {
     const highItems = items(run, high);
-    return items(run, low).filter((item) => !highItems.some((other) => equals(run, other, item)));
+    return items(run, low).filter(
+      (item) => !highItems.some((highItem) => equals(run, highItem, item)),
+    );
   };
   switch (options.listMerge) {
     case 'replace':
@@ -149,7 +151,7 @@ function extract(run: Run, value: Value, args: Bound): Value {
   );
 }
 
-/** The argument `morekeys`: none, one key or a list of keys. */
+/** Normalizes the `morekeys` argument, which may be None, a single key or a list of keys. */
 function furtherKeys(run: Run, keys: Value): readonly Value[] {
   if (keys === null) return [];
   return isList(keys) ? items(run, keys) : [keys];
@@ -167,7 +169,7 @@ function rekey(run: Run, value: Value, args: Bound): Value {
   const elements = isDict(value)
     ? items(run, list([...value.entries.values()].map((entry) => entry.value)))
     : items(run, value);
-  const seen = new Set<unknown>();
+  const usedKeys = new Set<unknown>();
   return dictFrom(
     run,
     elements.map((item) => {
@@ -177,9 +179,9 @@ function rekey(run: Run, value: Value, args: Bound): Value {
         return fail('value', `Key ${repr(run, args.value('key'))} was not found.`);
       const key = usable(force(run, entry.value));
       const hash = hashKey(run, key);
-      if (seen.has(hash) && duplicates === 'error')
+      if (usedKeys.has(hash) && duplicates === 'error')
         return fail('value', `Key ${repr(run, key)} is not unique, cannot convert to dict.`);
-      seen.add(hash);
+      usedKeys.add(hash);
       return [key, item] as const;
     }),
   );

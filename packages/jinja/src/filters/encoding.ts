@@ -1,4 +1,4 @@
-/** Filters between values and encoded text: JSON, base64, digests, UUIDs. */
+/** Filters that encode and decode values: JSON, base64, digests and UUIDs. */
 import {
   namedOr,
   refusalOf,
@@ -26,10 +26,12 @@ function jsonRefusal(names: ReadonlySet<string>): string | undefined {
   );
 }
 
-/** Reports an unsupported encoding that is written in the call. */
+/** Returns an error message if the call passes an unsupported encoding as a literal. */
 function encodingRefusal(call: WrittenCall): string | undefined {
   const encoding = writtenText(call, 'encoding');
-  return encoding === undefined ? undefined : refusalOf(() => decoded(Buffer.from(''), encoding));
+  return encoding === undefined
+    ? undefined
+    : refusalOf(() => decodeBytes(Buffer.from(''), encoding));
 }
 
 function jsonSettings(
@@ -44,14 +46,17 @@ function jsonSettings(
   const indent = args.named.get('indent');
   const separators = namedOr(args, 'separators', null);
   const pair = separators === null ? undefined : items(run, separators);
-  if (pair !== undefined && (pair.length !== 2 || pair.some((each) => typeof each !== 'string')))
+  if (
+    pair !== undefined &&
+    (pair.length !== 2 || pair.some((separator) => typeof separator !== 'string'))
+  )
     fail('type', '`separators` must be two strings');
-  const [between = ', ', colon = ': '] = (pair ?? []).map(String);
+  const [comma = ', ', colon = ': '] = (pair ?? []).map(String);
   return {
     indent: indent === undefined ? preset.indent : indentText(indent),
     sortKeys: truthy(namedOr(args, 'sort_keys', preset.sortKeys)),
     ascii: truthy(namedOr(args, 'ensure_ascii', true)),
-    separators: pair === undefined ? undefined : [between, colon],
+    separators: pair === undefined ? undefined : [comma, colon],
   };
 }
 
@@ -121,10 +126,10 @@ function base64Decode(run: Run, value: Value, args: Bound): Value {
     );
   if (rest > 0 && alphabet.length - data.length < 4 - rest)
     return fail('value', 'Incorrect padding');
-  return decoded(Buffer.from(data, 'base64'), args.text('encoding', 'utf-8'));
+  return decodeBytes(Buffer.from(data, 'base64'), args.text('encoding', 'utf-8'));
 }
 
-function decoded(data: Buffer, encoding: string): string {
+function decodeBytes(data: Buffer, encoding: string): string {
   const name = encoding.toLowerCase().replace(/[-_]/g, '');
   if (name === 'latin1' || name === 'iso88591') return data.toString('latin1');
   if (name === 'utf16le') return data.toString('utf16le');
@@ -134,7 +139,7 @@ function decoded(data: Buffer, encoding: string): string {
   return text.includes('\ufffd') ? fail('unsupported', 'the decoded bytes are not text') : text;
 }
 
-function hashing(algorithm: string): Definition {
+function digestFilter(algorithm: string): Definition {
   return {
     takes: '',
     does: `the ${algorithm} digest`,
@@ -178,7 +183,7 @@ export const encodingFilters: Definitions = {
     refusedCall: ({ names }) => jsonRefusal(names),
     run: toNiceJson,
   },
-  from_json: { takes: '', does: 'the value of a JSON text', run: fromJson },
+  from_json: { takes: '', does: 'the value parsed from a JSON string', run: fromJson },
   b64encode: {
     takes: 'encoding? urlsafe?',
     does: 'as base64',
@@ -192,8 +197,8 @@ export const encodingFilters: Definitions = {
     run: base64Decode,
   },
   hash: { takes: 'hashtype?', does: 'a hash digest', run: hash },
-  md5: hashing('md5'),
-  sha1: hashing('sha1'),
-  checksum: hashing('sha1'),
+  md5: digestFilter('md5'),
+  sha1: digestFilter('sha1'),
+  checksum: digestFilter('sha1'),
   to_uuid: { takes: 'namespace?', does: 'a UUID derived from the text', run: toUuid },
 };

@@ -22,7 +22,7 @@ function escape(run: Run, value: Value): string {
   return result;
 }
 
-const named: Readonly<Record<string, string>> = {
+const namedEntities: Readonly<Record<string, string>> = {
   amp: '&',
   lt: '<',
   gt: '>',
@@ -34,16 +34,16 @@ const named: Readonly<Record<string, string>> = {
 function stripTags(run: Run, value: Value): string {
   let rest = str(run, value).replace(/<!--[^]*?-->/g, '');
   rest = rest.replace(/<[^>]*>/g, '');
-  const single = rest
+  const collapsedText = rest
     .split(/\s+/u)
     .filter((word) => word !== '')
     .join(' ');
-  return single.replace(
+  return collapsedText.replace(
     /&(?:#(\d+)|#[xX]([0-9a-fA-F]+)|(\w+));/g,
     (fullMatch, decimal?: string, hex?: string, name?: string) => {
       if (name !== undefined)
         return (
-          ownEntry(named, name) ??
+          ownEntry(namedEntities, name) ??
           fail('unsupported', `the HTML entity \`${fullMatch}\` is not supported`)
         );
       const code = decimal !== undefined ? Number(decimal) : parseInt(hex ?? '', 16);

@@ -33,7 +33,7 @@ function filterOf(name: string, does: string, takes: string, version: Version): 
       if (typeof value !== 'string' && !isInt(value) && !isList(value))
         return fail('type', `Unrecognized type <${typeName(value)}> for ${name} filter <value>`);
       const query = args.or('query', null);
-      return answer(
+      return runQuery(
         run,
         value,
         query === null ? '' : str(run, query),
@@ -52,13 +52,13 @@ function versionArgument(args: Bound): Version {
   return number === 0n ? undefined : number;
 }
 
-function answer(run: Run, value: Value, query: string, version: Version): Value {
+function runQuery(run: Run, value: Value, query: string, version: Version): Value {
   if (isSequence(value)) {
-    const answers = items(run, value).map((item) => answer(run, item, query, version));
-    return { kind: 'list', items: answers.filter(truthy) };
+    const results = items(run, value).map((item) => runQuery(run, item, query, version));
+    return { kind: 'list', items: results.filter(truthy) };
   }
   if (!truthy(value) || value === true) return false;
-  const queried = askedValue(value, str(run, value), version);
+  const queried = parseInput(value, str(run, value), version);
   if (queried === undefined) return false;
   if (version !== undefined && BigInt(queried.network.version) !== version) return false;
   const named = queryNamed(query);
@@ -68,14 +68,14 @@ function answer(run: Run, value: Value, query: string, version: Version): Value 
   return holdsNetwork(range, queried.network) ? queried.text : null;
 }
 
-/** The address or network in a value; `text` is the value as text. */
-function askedValue(value: Value, text: string, version: Version): QueriedValue | undefined {
-  if (/^\p{Nd}+$/u.test(text)) return askedNumber(text, version);
-  return typeof value === 'string' ? askedText(value) : undefined;
+/** Parses a value as an address or network. `text` is the value converted to a string. */
+function parseInput(value: Value, text: string, version: Version): QueriedValue | undefined {
+  if (/^\p{Nd}+$/u.test(text)) return parseNumericInput(text, version);
+  return typeof value === 'string' ? parseStringInput(value) : undefined;
 }
 
 /** A small enough number is an IPv4 address unless IPv6 is requested. */
-function askedNumber(digits: string, version: Version): QueriedValue | undefined {
+function parseNumericInput(digits: string, version: Version): QueriedValue | undefined {
   const value = parseInt10(digits);
   if (value === undefined) return undefined;
   const network =
@@ -83,7 +83,7 @@ function askedNumber(digits: string, version: Version): QueriedValue | undefined
   return network && { network, isNetwork: false, text: networkText(network) };
 }
 
-function askedText(text: string): QueriedValue | undefined {
+function parseStringInput(text: string): QueriedValue | undefined {
   const network = parseNetwork(text);
   if (network !== undefined) return { network, isNetwork: text.includes('/'), text };
   const [address, prefix, ...extra] = text.split('/').map((part) => parseInt10(part));
@@ -92,7 +92,7 @@ function askedText(text: string): QueriedValue | undefined {
   return numeric && { network: numeric, isNetwork: true, text: networkText(numeric) };
 }
 
-/** The network in a query, which has to contain the value. */
+/** Parses a query that is itself a network, which tests whether that network contains the value. */
 function rangeOf(query: string): Network | undefined {
   return /^\d+$/.test(query) ? undefined : parseNetwork(query);
 }

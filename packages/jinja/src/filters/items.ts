@@ -7,14 +7,14 @@ import { items, usable, type Arguments, type Run } from '../run.js';
 import { list, tuple, typeName, undefinedValue, type Value } from '../values.js';
 import { folded, getter } from './attributes.js';
 
-/** Undefined items are kept. An undefined or empty input counts as an empty list, since it is false. */
-function eachItem(run: Run, value: Value): readonly Value[] {
+/** Returns the input's items, including undefined ones. A falsy input counts as an empty list. */
+function inputItems(run: Run, value: Value): readonly Value[] {
   const resolved = usable(value);
   return truthy(resolved) ? items(run, resolved, true) : [];
 }
 
 function map(run: Run, value: Value, args: Bound): Value {
-  const elements = eachItem(run, value);
+  const elements = inputItems(run, value);
   if (elements.length === 0) return list([]);
   const [name, ...rest] = args.rest;
   if (name === undefined) {
@@ -39,9 +39,9 @@ function map(run: Run, value: Value, args: Bound): Value {
   );
 }
 
-function selecting(keep: boolean, byAttribute: boolean): Definition['run'] {
+function selectionFilter(keep: boolean, byAttribute: boolean): Definition['run'] {
   return (run, value, args) => {
-    const elements = eachItem(run, value);
+    const elements = inputItems(run, value);
     if (elements.length === 0) return list([]);
     const [attribute] = args.rest;
     if (byAttribute && attribute === undefined)
@@ -87,7 +87,7 @@ function groupBy(run: Run, value: Value, args: Bound): Value {
   );
 }
 
-/** Only Python attributes; the items of a dict are not attributes. */
+/** Reads a Python attribute. Unlike the dot operator, it does not fall back to dict keys. */
 function attr(_run: Run, value: Value, args: Bound): Value {
   const name = args.text('name');
   const attributeValue = attribute(value, name);
@@ -103,17 +103,17 @@ export const itemFilters: Definitions = {
     undefinedArguments: false,
     run: map,
   },
-  select: { takes: '* **', does: 'the items that pass a test', run: selecting(true, false) },
-  reject: { takes: '* **', does: 'the items that fail a test', run: selecting(false, false) },
+  select: { takes: '* **', does: 'the items that pass a test', run: selectionFilter(true, false) },
+  reject: { takes: '* **', does: 'the items that fail a test', run: selectionFilter(false, false) },
   selectattr: {
     takes: '* **',
     does: 'the items whose attribute passes a test',
-    run: selecting(true, true),
+    run: selectionFilter(true, true),
   },
   rejectattr: {
     takes: '* **',
     does: 'the items whose attribute fails a test',
-    run: selecting(false, true),
+    run: selectionFilter(false, true),
   },
   groupby: {
     takes: 'attribute default? case_sensitive?',

@@ -90,18 +90,18 @@ function extreme(sign: 1 | -1): Definition['run'] {
   };
 }
 
-/** Values that are not hashable are compared instead, as in Ansible. */
+/** Removes duplicates. Like Ansible, it falls back to equality if the items are not hashable. */
 function unique(run: Run, value: Value, args: Bound): Value {
   const elements = items(run, value);
   const attribute = args.passed('attribute');
   const key = comparisonKey(run, attribute, args.flag('case_sensitive'));
   try {
-    const seen = new Set<unknown>();
+    const hashes = new Set<unknown>();
     return list(
       elements.filter((item) => {
         const hash = hashKey(run, key(item));
-        if (seen.has(hash)) return false;
-        seen.add(hash);
+        if (hashes.has(hash)) return false;
+        hashes.add(hash);
         return true;
       }),
     );
@@ -114,9 +114,10 @@ function unique(run: Run, value: Value, args: Bound): Value {
 }
 
 export function distinct(run: Run, elements: readonly Value[]): Value[] {
-  const kept: Value[] = [];
-  for (const item of elements) if (!kept.some((each) => equals(run, each, item))) kept.push(item);
-  return kept;
+  const uniqueItems: Value[] = [];
+  for (const item of elements)
+    if (!uniqueItems.some((uniqueItem) => equals(run, uniqueItem, item))) uniqueItems.push(item);
+  return uniqueItems;
 }
 
 function sum(run: Run, value: Value, args: Bound): Value {
@@ -138,15 +139,18 @@ function sum(run: Run, value: Value, args: Bound): Value {
 /** Floats are added with error compensation, as in Python since 3.12. */
 function addAll(run: Run, values: readonly Value[], start: Value): Value {
   let total = start;
-  let lost = 0;
+  let compensation = 0;
   for (const value of values) {
-    const before = total;
+    const subtotal = total;
     total = binary(run, '+', total, value);
-    if (typeof before === 'number' && typeof value === 'number' && typeof total === 'number') {
-      lost += Math.abs(before) >= Math.abs(value) ? before - total + value : value - total + before;
+    if (typeof subtotal === 'number' && typeof value === 'number' && typeof total === 'number') {
+      compensation +=
+        Math.abs(subtotal) >= Math.abs(value) ? subtotal - total + value : value - total + subtotal;
     }
   }
-  return typeof total === 'number' && lost !== 0 && Number.isFinite(lost) ? total + lost : total;
+  return typeof total === 'number' && compensation !== 0 && Number.isFinite(compensation)
+    ? total + compensation
+    : total;
 }
 
 function batch(run: Run, value: Value, args: Bound): Value {
@@ -195,10 +199,10 @@ function dictSort(run: Run, value: Value, args: Bound): Value {
   if (by !== 'key' && by !== 'value')
     return failOpenly('value', 'You can only sort by either "key" or "value"');
   const key = (item: { key: Value; value: Value }): Value => {
-    const chosen = item[by];
-    return typeof chosen === 'string' && !args.flag('case_sensitive')
-      ? chosen.toLowerCase()
-      : chosen;
+    const sortValue = item[by];
+    return typeof sortValue === 'string' && !args.flag('case_sensitive')
+      ? sortValue.toLowerCase()
+      : sortValue;
   };
   const pairs = [...value.entries.values()].map((entry) => ({
     key: entry.key,
@@ -231,7 +235,7 @@ export const listFilters: Definitions = {
     run: (run, value) => list(items(run, value)),
   },
   reverse: { takes: '', does: 'the items in reverse order', run: reverse },
-  join: { takes: 'd? attribute?', does: 'the items joined to one text', run: join },
+  join: { takes: 'd? attribute?', does: 'the items joined into one string', run: join },
   sort: { takes: 'reverse? case_sensitive? attribute?', does: 'the sorted items', run: sort },
   min: { takes: 'case_sensitive? attribute?', does: 'the smallest item', run: extreme(-1) },
   max: { takes: 'case_sensitive? attribute?', does: 'the largest item', run: extreme(1) },

@@ -9,17 +9,17 @@ import { strip } from '../methods/text.js';
 import { blank, usable, type Run } from '../run.js';
 import { isBlank, isInt, isNumber, isObject, typeName, type Value } from '../values.js';
 
-/** Python's `int(text, base)`; undefined where it raises. */
+/** Implements Python's `int(text, base)`. Returns undefined if Python would raise an exception. */
 export function parseInt10(text: string, base = 10): bigint | undefined {
   if (text.length > limits.digits * 4) return fail('limit', 'the number has too many digits');
   const [, sign = '', prefix = '', digits = ''] =
     /^([+-]?)(0[xXoObB]_?)?([0-9a-zA-Z_]+)$/.exec(asciiDigits(strip(text, undefined))) ?? [];
-  const named = { x: 16, o: 8, b: 2 }[prefix[1]?.toLowerCase() ?? ''];
+  const prefixBase = { x: 16, o: 8, b: 2 }[prefix[1]?.toLowerCase() ?? ''];
   if (digits === '' || /^_|__|_$/.test(digits)) return undefined;
-  if (named !== undefined && base !== named && base !== 0)
+  if (prefixBase !== undefined && base !== prefixBase && base !== 0)
     return base > 10 ? parseDigits(sign, prefix + digits, base) : undefined;
-  if (base === 0 && named === undefined && /^0[0-9]*[1-9]/.test(digits)) return undefined;
-  return parseDigits(sign, digits, named ?? (base === 0 ? 10 : base));
+  if (base === 0 && prefixBase === undefined && /^0[0-9]*[1-9]/.test(digits)) return undefined;
+  return parseDigits(sign, digits, prefixBase ?? (base === 0 ? 10 : base));
 }
 
 function asciiDigits(text: string): string {
@@ -39,14 +39,14 @@ function asciiDigits(text: string): string {
 function parseDigits(sign: string, digits: string, base: number): bigint | undefined {
   let value = 0n;
   for (const digit of digits.replaceAll('_', '').toLowerCase()) {
-    const worth = parseInt(digit, 36);
-    if (Number.isNaN(worth) || worth >= base) return undefined;
-    value = value * BigInt(base) + BigInt(worth);
+    const digitValue = parseInt(digit, 36);
+    if (Number.isNaN(digitValue) || digitValue >= base) return undefined;
+    value = value * BigInt(base) + BigInt(digitValue);
   }
   return checkInt(sign === '-' ? -value : value);
 }
 
-/** Python's `float(text)`; undefined where it raises. */
+/** Implements Python's `float(text)`. Returns undefined if Python would raise an exception. */
 export function parseFloatText(text: string): number | undefined {
   const plain = asciiDigits(strip(text, undefined)).toLowerCase();
   const named = /^([+-]?)(?:inf(?:inity)?|(nan))$/.exec(plain);
@@ -62,7 +62,7 @@ export function parseFloatText(text: string): number | undefined {
     : undefined;
 }
 
-/** Python's `float(value)`; undefined where it raises. */
+/** Implements Python's `float(value)`. Returns undefined if Python would raise an exception. */
 export function parseFloatValue(value: Value): number | undefined {
   if (typeof value === 'string') return parseFloatText(value);
   return isNumber(value) ? toFloat(value) : undefined;
@@ -180,11 +180,11 @@ const sizes: readonly (readonly [string, number])[] = ['Y', 'Z', 'E', 'P', 'T', 
 function humanReadable(_run: Run, value: Value, args: Bound): Value {
   const size = toFloat(number(value, 'human_readable() failed on bad input'));
   const base = args.flag('isbits') ? 'bits' : 'Bytes';
-  const wanted = args.or('unit', null);
-  if (wanted !== null && typeof wanted !== 'string')
+  const targetUnit = args.or('unit', null);
+  if (targetUnit !== null && typeof targetUnit !== 'string')
     return fail('type', "human_readable() can't interpret the input");
   const matchedUnit = sizes.find(([unit, limit]) =>
-    wanted === null ? size >= limit : wanted.toUpperCase() === unit,
+    targetUnit === null ? size >= limit : targetUnit.toUpperCase() === unit,
   );
   const [unit, limit] = matchedUnit ?? ['', 1];
   return `${fixed(size / limit, 2)} ${unit === '' ? base : unit + base.slice(0, 1)}`;
@@ -204,11 +204,11 @@ const unitNames: Readonly<Record<string, string>> = {
 
 function humanToBytes(run: Run, value: Value, args: Bound): Value {
   const text = str(run, value);
-  const [, digits, written] =
+  const [, digits, suffix] =
     /^([0-9]+(?:\.[0-9]+)?|\.[0-9]+)(?:\s*([A-Za-z]+))?\s*$/.exec(text) ??
     fail('value', "human_to_bytes() can't interpret the input");
   const preset = args.or('default_unit', null);
-  const unit = written ?? (preset === null ? undefined : args.text('default_unit'));
+  const unit = suffix ?? (preset === null ? undefined : args.text('default_unit'));
   const amount = Number(digits);
   if (unit === undefined || unit === '')
     return unit === ''
@@ -230,7 +230,7 @@ function humanToBytes(run: Run, value: Value, args: Bound): Value {
       `did you mean \`${exact}\`?`,
     );
   }
-  const limit = sizes.find(([each]) => each === key)?.[1] ?? 1;
+  const limit = sizes.find(([letter]) => letter === key)?.[1] ?? 1;
   return BigInt(roundFloat(amount * limit, 0));
 }
 
@@ -247,7 +247,7 @@ function fileSize(_run: Run, value: Value, args: Bound): Value {
   return `${fixed((base * size) / base ** (power + 2), 1)} ${letters[power] ?? ''}${binary ? 'iB' : 'B'}`;
 }
 
-function checked(definition: Definition): Definition {
+function withDomainCheck(definition: Definition): Definition {
   return {
     ...definition,
     run: (run, value, args) => {
@@ -269,13 +269,13 @@ export const numberFilters: Definitions = {
   float: { takes: 'default? ', does: 'a float, or a default', run: toFloatFilter },
   abs: { takes: '', does: 'the absolute value', run: abs },
   round: { takes: 'precision? method?', does: 'rounded, half to even', run: round },
-  log: checked({ takes: 'base?', does: 'the logarithm', run: log }),
-  pow: checked({ takes: 'y', does: 'the power, as a float', run: pow }),
-  root: checked({ takes: 'base?', does: 'the root, as a float', run: root }),
+  log: withDomainCheck({ takes: 'base?', does: 'the logarithm', run: log }),
+  pow: withDomainCheck({ takes: 'y', does: 'the power, as a float', run: pow }),
+  root: withDomainCheck({ takes: 'base?', does: 'the root, as a float', run: root }),
   human_readable: { takes: 'isbits? unit?', does: 'a size with its unit', run: humanReadable },
   human_to_bytes: {
     takes: 'default_unit? isbits?',
-    does: 'the number of bytes of a size with a unit',
+    does: 'a size such as `2 GB` converted to bytes',
     run: humanToBytes,
   },
   filesizeformat: { takes: 'binary?', does: 'a size with its unit', run: fileSize },

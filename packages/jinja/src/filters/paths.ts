@@ -4,7 +4,7 @@ import { fail } from '../error.js';
 import { items } from '../run.js';
 import { isSequence, list, tuple, typeName, type Value } from '../values.js';
 
-function onPath(
+function pathFilter(
   takes: string,
   does: string,
   change: (path: string, args: Parameters<Definition['run']>[2]) => Value,
@@ -63,7 +63,7 @@ function joinPaths(parts: readonly string[]): string {
   }, first);
 }
 
-function texts(values: readonly Value[], context: string): string[] {
+function expectStrings(values: readonly Value[], context: string): string[] {
   return values.map((value) =>
     typeof value === 'string'
       ? value
@@ -73,11 +73,11 @@ function texts(values: readonly Value[], context: string): string[] {
 
 const pathJoin: Definition = {
   takes: '',
-  does: 'the parts joined to one path',
+  does: 'the parts joined into one path',
   run: (run, value) => {
     if (typeof value === 'string') return value;
     return isSequence(value)
-      ? joinPaths(texts(items(run, value), 'path_join'))
+      ? joinPaths(expectStrings(items(run, value), 'path_join'))
       : fail('type', `|path_join expects string or sequence, got ${typeName(value)} instead.`);
   },
 };
@@ -88,7 +88,7 @@ const commonPath: Definition = {
   run: (run, value) => {
     if (!isSequence(value))
       return fail('type', `|commonpath expects sequence, got ${typeName(value)} instead.`);
-    const paths = texts(items(run, value), 'commonpath');
+    const paths = expectStrings(items(run, value), 'commonpath');
     const [first] = paths;
     if (first === undefined) return fail('value', 'commonpath() arg is an empty sequence');
     const absolute = first.startsWith('/');
@@ -98,14 +98,16 @@ const commonPath: Definition = {
       path.split('/').filter((part) => part !== '' && part !== '.'),
     );
     const common = (split[0] ?? []).filter((_part, index, parts) =>
-      split.every((each) => parts.slice(0, index + 1).every((part, index) => each[index] === part)),
+      split.every((segments) =>
+        parts.slice(0, index + 1).every((part, index) => segments[index] === part),
+      ),
     );
     return (absolute ? '/' : '') + common.join('/');
   },
 };
 
-/** Supports only two absolute paths; anything else depends on the working directory. */
-const relpath = onPath('start?', 'the path relative to another one', (path, args) => {
+/** Rejects paths for which the result would depend on the working directory. */
+const relpath = pathFilter('start?', 'the path relative to another one', (path, args) => {
   const start = args.text('start', '.');
   if (path === '') return fail('value', 'no path specified');
   if (path.startsWith('/') !== start.startsWith('/'))
@@ -137,7 +139,7 @@ const relpath = onPath('start?', 'the path relative to another one', (path, args
   return [...from.slice(commonLength).map(() => '..'), ...to.slice(commonLength)].join('/') || '.';
 });
 
-/** The drive or share of a Windows path, and the rest. */
+/** Splits a Windows path into its drive or share and the remainder. */
 function splitDrive(path: string): [string, string] {
   const plain = path.replaceAll('/', '\\');
   const share = /^\\\\[^\\]+\\[^\\]+/.exec(plain) ?? /^\\\\[^\\]+\\?$/.exec(plain);
@@ -154,20 +156,22 @@ function windowsSplit(path: string): [string, string] {
 }
 
 export const pathFilters: Definitions = {
-  basename: onPath('', 'the last part of a path', (path) => path.slice(path.lastIndexOf('/') + 1)),
-  dirname: onPath('', 'the path without its last part', dirname),
-  splitext: onPath('', 'the path and its extension', splitext),
-  normpath: onPath('', 'the path without `.` and `..`', normpath),
+  basename: pathFilter('', 'the last part of a path', (path) =>
+    path.slice(path.lastIndexOf('/') + 1),
+  ),
+  dirname: pathFilter('', 'the path without its last part', dirname),
+  splitext: pathFilter('', 'the path and its extension', splitext),
+  normpath: pathFilter('', 'the path without `.` and `..`', normpath),
   relpath,
   path_join: pathJoin,
   commonpath: commonPath,
-  win_basename: onPath('', 'the last part of a Windows path', (path) => windowsSplit(path)[1]),
-  win_dirname: onPath(
+  win_basename: pathFilter('', 'the last part of a Windows path', (path) => windowsSplit(path)[1]),
+  win_dirname: pathFilter(
     '',
     'the Windows path without its last part',
     (path) => windowsSplit(path)[0],
   ),
-  win_splitdrive: onPath('', 'the drive and the rest of a Windows path', (path) =>
+  win_splitdrive: pathFilter('', 'the drive and the rest of a Windows path', (path) =>
     list(splitDrive(path)),
   ),
 };

@@ -2,10 +2,10 @@
 import type { Definition, Definitions } from '../bind.js';
 import { fail } from '../error.js';
 
-const chance =
+const randomness =
   'is not available: it returns random values, but an inventory must always give the same result';
 const files =
-  'is not available: it reads files of the controller, but an inventory can only use its own data';
+  'is not available: it reads files on the controller, but an inventory can only use its own data';
 const environment =
   'is not available: it depends on the machine it runs on, but an inventory can only use its own data';
 const secrets =
@@ -29,9 +29,9 @@ function refuse(reasons: Readonly<Record<string, string>>): Definitions {
 }
 
 export const refusedFilters = refuse({
-  random: chance,
-  shuffle: chance,
-  password_hash: chance,
+  random: randomness,
+  shuffle: randomness,
+  password_hash: randomness,
   fileglob: files,
   realpath: files,
   expanduser: environment,

@@ -1,4 +1,4 @@
-/** Ansible's filters on Python's regular expressions. */
+/** Ansible's regular expression filters, which use Python's syntax. */
 import {
   namedOr,
   refusalOf,
@@ -21,7 +21,7 @@ import { usable, type Run } from '../run.js';
 import { list, tuple, typeName, type Value } from '../values.js';
 import { truthy } from '../compare.js';
 
-function compiled(args: Bound, pattern: string): Regex {
+function compileWithFlags(args: Bound, pattern: string): Regex {
   return compileRegex(pattern, {
     ignorecase: args.flag('ignorecase'),
     multiline: args.flag('multiline'),
@@ -29,8 +29,8 @@ function compiled(args: Bound, pattern: string): Regex {
 }
 
 function regexReplace(run: Run, value: Value, args: Bound): Value {
-  const regex = compiled(args, args.text('pattern', ''));
-  const wanted = args.int('mandatory_count', 0n);
+  const regex = compileWithFlags(args, args.text('pattern', ''));
+  const mandatoryCount = args.int('mandatory_count', 0n);
   const count = Number(args.int('count', 0n));
   const text = str(run, value);
   const result = substitute(
@@ -39,14 +39,17 @@ function regexReplace(run: Run, value: Value, args: Bound): Value {
     { replacement: args.text('replacement', ''), maxMatches: Math.max(0, count) },
     run.budget,
   );
-  if (wanted !== 0n && wanted !== BigInt(result.count)) {
-    return fail('value', `expected the pattern to match ${wanted} times, got ${result.count}`);
+  if (mandatoryCount !== 0n && mandatoryCount !== BigInt(result.count)) {
+    return fail(
+      'value',
+      `expected the pattern to match ${mandatoryCount} times, got ${result.count}`,
+    );
   }
   return count < 0 ? text : result.text;
 }
 
 function regexFindAll(run: Run, value: Value, args: Bound): Value {
-  const regex = compiled(args, args.text('regex'));
+  const regex = compileWithFlags(args, args.text('regex'));
   const { matches } = allMatches(regex, str(run, value), run.budget);
   return list(matches.map(findAllItem));
 }
@@ -54,9 +57,9 @@ function regexFindAll(run: Run, value: Value, args: Bound): Value {
 /** The result of Python's `findall` for one match: the whole match, its only group, or a tuple of its groups. */
 function findAllItem({ groups: [fullMatch = '', ...groups] }: Match): Value {
   if (groups.length === 0) return fullMatch;
-  const texts = groups.map((group) => group ?? '');
-  const [only] = texts;
-  return texts.length === 1 && only !== undefined ? only : tuple(texts);
+  const captures = groups.map((group) => group ?? '');
+  const [only] = captures;
+  return captures.length === 1 && only !== undefined ? only : tuple(captures);
 }
 
 function regexSearch(run: Run, value: Value, args: Bound): Value {
@@ -66,12 +69,12 @@ function regexSearch(run: Run, value: Value, args: Bound): Value {
     ignorecase: flag('ignorecase'),
     multiline: flag('multiline'),
   });
-  const wanted = args.rest.map((each) => groupArgument(usable(each)));
+  const groupReferences = args.rest.map((argument) => groupArgument(usable(argument)));
   const match = firstMatch(regex, str(run, value), run.budget);
   if (match === undefined) return null;
-  if (wanted.length === 0) return match.groups[0] ?? null;
+  if (groupReferences.length === 0) return match.groups[0] ?? null;
   return list(
-    wanted.map((name) => {
+    groupReferences.map((name) => {
       const index =
         typeof name === 'number' ? name : (regex.names.get(name) ?? fail('value', 'no such group'));
       return index <= regex.groups ? (match.groups[index] ?? null) : fail('value', 'no such group');
@@ -102,7 +105,7 @@ function regexEscape(run: Run, value: Value, args: Bound): Value {
   return fail('value', `Invalid regex type (${kind})`);
 }
 
-/** Reports unsupported features of a pattern that is written in the call. */
+/** Creates a check that reports unsupported features in a pattern that is passed as a literal. */
 export function patternRefusal(parameter: string): NonNullable<Definition['refusedCall']> {
   return (call) => {
     const pattern = writtenText(call, parameter);

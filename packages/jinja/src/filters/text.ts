@@ -9,7 +9,7 @@ import { str } from '../repr.js';
 import { characters, textLength, usable, type Run } from '../run.js';
 import { dictOf, isDict, isInt, isObject, list, tuple, typeName, type Value } from '../values.js';
 
-function soft(
+function coercingFilter(
   takes: string,
   does: string,
   change: (self: string, args: Bound, run: Run) => Value,
@@ -17,8 +17,8 @@ function soft(
   return { takes, does, run: (run, value, args) => change(str(run, value), args, run) };
 }
 
-/** Filters that call a method of str, and therefore fail on other values. */
-function strict(
+/** Defines a filter that calls a str method, and therefore fails on other types. */
+function stringFilter(
   takes: string,
   does: string,
   change: (self: string, args: Bound, run: Run) => Value,
@@ -51,24 +51,24 @@ function titleWords(self: string): string {
 }
 
 function indent(self: string, args: Bound): string {
-  const indention = indentionOf(args.or('width', 4n));
+  const indentation = indentationOf(args.or('width', 4n));
   const lines = text.splitLines(`${self}\n`);
-  checkText(self.length + lines.length * indention.length);
+  checkText(self.length + lines.length * indentation.length);
   const blank = args.flag('blank');
   const body = lines
-    .map((line, index) => (index > 0 && (blank || line !== '') ? indention + line : line))
+    .map((line, index) => (index > 0 && (blank || line !== '') ? indentation + line : line))
     .join('\n');
-  return args.flag('first') ? indention + body : body;
+  return args.flag('first') ? indentation + body : body;
 }
 
-function indentionOf(width: Value): string {
+function indentationOf(width: Value): string {
   if (typeof width === 'string') return width;
   return isInt(width)
-    ? ' '.repeat(checked(Number(width)))
+    ? ' '.repeat(checkWidth(Number(width)))
     : fail('type', 'argument `width` must be an int or a str');
 }
 
-function checked(width: number): number {
+function checkWidth(width: number): number {
   checkText(width);
   return Math.max(0, width);
 }
@@ -148,7 +148,7 @@ function wrapLine(line: string, width: number, breakWords: boolean, hyphens: boo
   return lines;
 }
 
-/** Whether a text has at most `room` characters. Reads no more characters than necessary. */
+/** Whether a word has at most `room` characters. Avoids scanning very long words. */
 function fits(word: string, room: number): boolean {
   return word.length <= 2 * room && textLength(word) <= room;
 }
@@ -162,7 +162,10 @@ function startOf(word: string, room: number, hyphens: boolean): string {
     : start.join('');
 }
 
-/** Where Python's `textwrap` splits a text. Positions inside a word are skipped if no match is possible there. */
+/**
+ * Matches the points at which Python's `textwrap` splits a line. The lookbehinds skip positions
+ * inside a word, where no match can start.
+ */
 const hyphenated =
   /(\s+|(?:(?<![^\s\w])[^\s\w]+|(?<!\w))\w+[^0-9\W]-(?=\w+[^0-9\W])|(?<=[\w!"'&.,?])-{2,}(?=\w))/u;
 
@@ -254,33 +257,33 @@ function quote(run: Run, value: Value): Value {
 }
 
 export const textFilters: Definitions = {
-  upper: soft('', 'upper case', (self) => self.toUpperCase()),
-  lower: soft('', 'lower case', (self) => self.toLowerCase()),
-  capitalize: soft('', 'first character upper case, the rest lower', text.capitalize),
-  title: soft('', 'every word capitalized', titleWords),
-  trim: soft('chars?', 'without leading and trailing whitespace', (self, args) =>
+  upper: coercingFilter('', 'upper case', (self) => self.toUpperCase()),
+  lower: coercingFilter('', 'lower case', (self) => self.toLowerCase()),
+  capitalize: coercingFilter('', 'first character upper case, the rest lower', text.capitalize),
+  title: coercingFilter('', 'every word capitalized', titleWords),
+  trim: coercingFilter('chars?', 'without leading and trailing whitespace', (self, args) =>
     text.strip(self, optional(args, 'chars')),
   ),
-  string: soft('', 'as text', (self) => self),
-  replace: soft('old new count?', 'with a substring replaced', replace),
-  center: soft('width?', 'centred in a width', center),
-  wordcount: soft('', 'the number of words', (self) =>
+  string: coercingFilter('', 'as text', (self) => self),
+  replace: coercingFilter('old new count?', 'with a substring replaced', replace),
+  center: coercingFilter('width?', 'centred in a width', center),
+  wordcount: coercingFilter('', 'the number of words', (self) =>
     BigInt(self.match(/[\p{L}\p{N}_]+/gu)?.length ?? 0),
   ),
-  indent: strict('width? first? blank?', 'with indented lines', indent),
+  indent: stringFilter('width? first? blank?', 'with indented lines', indent),
   truncate: {
     takes: 'length? killwords? end? leeway?',
     does: 'truncated to a length',
     run: truncate,
   },
-  wordwrap: strict(
+  wordwrap: stringFilter(
     'width? break_long_words? wrapstring? break_on_hyphens?',
     'wrapped to a width',
     wordWrap,
   ),
   format: { takes: '* **', does: 'values in a printf-style format', run: format },
-  split: strict('sep? maxsplit?', 'the parts between separators', split),
-  comment: strict(
+  split: stringFilter('sep? maxsplit?', 'the parts between separators', split),
+  comment: stringFilter(
     'style? newline? beginning? prefix? prefix_count? decoration? postfix? postfix_count? end?',
     'as a comment',
     comment,

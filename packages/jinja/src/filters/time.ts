@@ -44,7 +44,7 @@ function format(_run: Run, value: Value, args: Bound): Value {
 export const timeFilters: Definitions = {
   to_datetime: {
     takes: 'format?',
-    does: 'the datetime that a text describes',
+    does: 'the datetime parsed from a string',
     refusedCall: (call) => {
       const format = writtenText(call, 'format');
       return format === undefined ? undefined : refusalOf(() => strptime('', format));

@@ -5,7 +5,10 @@ import { str } from '../repr.js';
 import { force, items, isIterable, usable, type Run } from '../run.js';
 import { dictOf, isDict, typeName, type Value } from '../values.js';
 
-/** Python's `quote`: everything but letters, digits, `_.-~` and the safe characters, by UTF-8 bytes. */
+/**
+ * Implements Python's `quote`: percent-encodes each UTF-8 byte except letters, digits, `_.-~` and
+ * the characters in `safe`.
+ */
 export function percentEncode(text: string, safe: string): string {
   let result = '';
   for (const byte of Buffer.from(text, 'utf8')) {
@@ -108,11 +111,11 @@ function urlSplit(_run: Run, value: Value, args: Bound): Value {
     ['scheme', parts.scheme],
     ['username', username],
   ]);
-  const wanted = args.text('query', '');
-  if (wanted === '') return dictOf(fields);
-  const component = fields.get(wanted);
+  const componentName = args.text('query', '');
+  if (componentName === '') return dictOf(fields);
+  const component = fields.get(componentName);
   return component === undefined
-    ? fail('value', `urlsplit: unknown URL component: ${wanted}`)
+    ? fail('value', `urlsplit: unknown URL component: ${componentName}`)
     : component;
 }
 

@@ -27,7 +27,7 @@ function formatFields(state: State, text: string, depth: number): string {
       result += char;
       position += 2;
     } else if (char === '{') {
-      const end = closing(text, position);
+      const end = findClosingBrace(text, position);
       result += field(state, text.slice(position + 1, end), depth);
       position = end + 1;
     } else if (char === '}') {
@@ -40,7 +40,7 @@ function formatFields(state: State, text: string, depth: number): string {
   return result;
 }
 
-function closing(text: string, open: number): number {
+function findClosingBrace(text: string, open: number): number {
   let depth = 0;
   for (let index = open; index < text.length; index += 1) {
     if (text[index] === '{') depth += 1;
@@ -193,7 +193,7 @@ function intBody(value: bigint, spec: NumberSpec): string {
   return type === 'X' ? text.toUpperCase() : text;
 }
 
-/** Without a type a float keeps at least one digit after the point. */
+/** Formats a float that has no presentation type, keeping at least one digit after the point. */
 function pythonGeneral(value: number, precision: number): string {
   const text = general(value, precision);
   return /^-?\d+$/.test(text) ? `${text}.0` : text;

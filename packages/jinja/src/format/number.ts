@@ -1,4 +1,4 @@
-/** Floats in the forms of `%f`, `%e`, `%g` and of format specifications, as C and Python print them. */
+/** Formats floats as C and Python do for `%f`, `%e`, `%g` and format specifications. */
 import { checkText } from '../limits.js';
 import { fail } from '../error.js';
 
@@ -19,7 +19,7 @@ function special(value: number): string {
   return value > 0 ? 'inf' : '-inf';
 }
 
-/** The decimal expansion of a float is exact: round it half to even on its true value. */
+/** Rounds half to even, using the float's exact binary value. */
 function exactFixed(value: number, precision: number): string {
   const [mantissa, exponent] = decompose(value);
   const scale = 10n ** BigInt(precision);

@@ -1,4 +1,4 @@
-/** `text % values`, printf style as Python has it. */
+/** Python's printf-style formatting: `text % values`. */
 import { fail } from '../error.js';
 import { toFloat } from '../floats.js';
 import { asciiOnly, repr, str } from '../repr.js';
@@ -8,7 +8,7 @@ import { fixed, general, pad, scientific } from './number.js';
 
 const directive = /%(?:\(([^()]*)\))?([-+ #0]*)(\*|\d+)?(?:\.(\*|\d*))?[hlL]?([^])?/gu;
 
-/** What `directive` matches: its text and its groups. */
+/** A match of `directive`: the full text, followed by its groups. */
 type DirectiveMatch = [
   whole: string,
   key: string | undefined,
@@ -40,10 +40,10 @@ export function formatPercent(run: Run, text: string, values: Value): string {
     const [, key, flags, width, precision, type] = match;
     if (type === undefined) return fail('value', 'incomplete format');
     if (type === '%') return '%';
-    const measured = sizeOf(width, nextArgument) ?? 0;
+    const signedWidth = sizeOf(width, nextArgument) ?? 0;
     const spec: Spec = {
-      flags: measured < 0 ? `${flags}-` : flags,
-      width: Math.abs(measured),
+      flags: signedWidth < 0 ? `${flags}-` : flags,
+      width: Math.abs(signedWidth),
       precision: sizeOf(precision, nextArgument),
     };
     if (key === undefined) return convert(run, type, nextArgument(), spec);
@@ -55,13 +55,13 @@ export function formatPercent(run: Run, text: string, values: Value): string {
   return result;
 }
 
-/** A width or precision: a number, or the next value where it is `*`. */
-function sizeOf(written: string | undefined, nextArgument: () => Value): number | undefined {
-  if (written === undefined) return undefined;
-  return written === '*' ? wholeNumber(nextArgument()) : Number(written);
+/** Parses a width or precision. `*` takes it from the next argument. */
+function sizeOf(specifier: string | undefined, nextArgument: () => Value): number | undefined {
+  if (specifier === undefined) return undefined;
+  return specifier === '*' ? wholeNumber(nextArgument()) : Number(specifier);
 }
 
-/** A dict or list after `%` may stay unused, a tuple or scalar may not. */
+/** Python allows an unused dict or list to the right of `%`, but not an unused tuple or scalar. */
 function isContainer(values: Value): boolean {
   return isObject(values) && values.kind !== 'tuple';
 }
@@ -97,7 +97,7 @@ function convert(run: Run, type: string, value: Value, spec: Spec): string {
     case 'x':
     case 'X':
     case 'o':
-      return numeric(based(integer(value, type, false), type, spec));
+      return numeric(formatInBase(integer(value, type, false), type, spec));
     case 'f':
     case 'F':
       return numeric(fixed(real(value, type), spec.precision ?? 6));
@@ -137,7 +137,7 @@ function digits(value: bigint, radix: number, precision = 0): string {
   return `${value < 0n ? '-' : ''}${size.toString(radix).padStart(precision, '0')}`;
 }
 
-function based(value: bigint, type: 'x' | 'X' | 'o', spec: Spec): string {
+function formatInBase(value: bigint, type: 'x' | 'X' | 'o', spec: Spec): string {
   const text = digits(value, type === 'o' ? 8 : 16, spec.precision);
   const prefixed = spec.flags.includes('#')
     ? text.replace(/^-?/, (sign) => `${sign}0${type === 'o' ? 'o' : 'x'}`)

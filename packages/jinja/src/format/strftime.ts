@@ -22,7 +22,7 @@ const months = [
   'December',
 ];
 
-const two = (value: number): string => String(value).padStart(2, '0');
+const twoDigits = (value: number): string => String(value).padStart(2, '0');
 
 const composed: Readonly<Record<string, string>> = {
   c: '%a %b %e %H:%M:%S %Y',
@@ -60,21 +60,21 @@ function directive(value: DateTime, letter: string): string {
     case 'B':
       return months[date.getUTCMonth()] ?? '';
     case 'd':
-      return two(date.getUTCDate());
+      return twoDigits(date.getUTCDate());
     case 'f':
       return String(date.getUTCMilliseconds() * 1000 + value.micros).padStart(6, '0');
     case 'H':
-      return two(hours);
+      return twoDigits(hours);
     case 'I':
-      return two(hours % 12 === 0 ? 12 : hours % 12);
+      return twoDigits(hours % 12 === 0 ? 12 : hours % 12);
     case 'm':
-      return two(date.getUTCMonth() + 1);
+      return twoDigits(date.getUTCMonth() + 1);
     case 'M':
-      return two(date.getUTCMinutes());
+      return twoDigits(date.getUTCMinutes());
     case 'p':
       return hours < 12 ? 'AM' : 'PM';
     case 'S':
-      return two(date.getUTCSeconds());
+      return twoDigits(date.getUTCSeconds());
     default:
       return rareDirective(value, date, letter);
   }
@@ -95,17 +95,17 @@ function rareDirective(value: DateTime, date: Date, letter: string): string {
     case 'u':
       return String(weekday === 0 ? 7 : weekday);
     case 'U':
-      return two(Math.floor((dayOfYear(date) + 7 - weekday) / 7));
+      return twoDigits(Math.floor((dayOfYear(date) + 7 - weekday) / 7));
     case 'V':
-      return two(isoWeek(date).week);
+      return twoDigits(isoWeek(date).week);
     case 'G':
       return String(isoWeek(date).year);
     case 'w':
       return String(weekday);
     case 'W':
-      return two(Math.floor((dayOfYear(date) + 7 - ((weekday + 6) % 7)) / 7));
+      return twoDigits(Math.floor((dayOfYear(date) + 7 - ((weekday + 6) % 7)) / 7));
     case 'y':
-      return two(year % 100);
+      return twoDigits(year % 100);
     case 'Y':
       return String(year);
     case 's':
@@ -159,7 +159,7 @@ const digits: Readonly<Record<string, string>> = {
   B: `(?<B>${months.join('|')})`,
 };
 
-/** `datetime.strptime`; a zone in the text is kept in the value. */
+/** Implements `datetime.strptime`. Times with a time zone are not supported. */
 export function strptime(text: string, format: string): DateTime {
   const expanded = format.replace(/%([DFRTrcxX])/g, (fullMatch, letter: string) =>
     letter === 'c' ? '%a %b %d %H:%M:%S %Y' : (composed[letter] ?? fullMatch),
@@ -186,7 +186,7 @@ export function strptime(text: string, format: string): DateTime {
   return fromParts(match.groups ?? {});
 }
 
-/** The year of `%y`, whose two digits mean 1969 to 2068, or of `%Y`. */
+/** Returns the year from `%Y`, or from `%y`, whose two digits cover 1969 to 2068. */
 function yearOf({ y, Y }: Readonly<Record<string, string | undefined>>): number {
   if (y === undefined) return Number(Y ?? 1900);
   const short = Number(y);

@@ -31,7 +31,7 @@ export function parseNetwork(text: string): Network | undefined {
   return prefix === undefined ? undefined : networkOf(version, value, prefix);
 }
 
-/** A network, if its parts are in bounds. */
+/** Creates a network, or returns undefined if the address or prefix is out of range. */
 export function networkOf(
   version: Network['version'],
   value: bigint,
@@ -57,7 +57,7 @@ function parsePrefix(text: string, version: Network['version']): number | undefi
   return isAllOnes(mask) ? widthOf(version) - bitCount(mask) : undefined;
 }
 
-/** Whether the bits of a number are ones up to its highest. */
+/** Whether a number has the form 2^n - 1, so that all its significant bits are set. */
 export function isAllOnes(value: bigint): boolean {
   return ((value + 1n) & value) === 0n;
 }
@@ -88,7 +88,9 @@ function wordsOf(text: string): bigint[] {
   });
 }
 
-/** An address as text: IPv6 in its shortest form, with dots if it contains an IPv4 address. */
+/**
+ * Formats an address. IPv6 uses its shortest form, with an embedded IPv4 address in dotted form.
+ */
 export function addressText(value: bigint, version: Network['version']): string {
   if (version === 4)
     return [24n, 16n, 8n, 0n].map((shift) => ((value >> shift) & 0xffn).toString()).join('.');
@@ -96,21 +98,21 @@ export function addressText(value: bigint, version: Network['version']): string 
     Number((value >> BigInt(112 - 16 * index)) & 0xffffn),
   );
   const run = longestZeros(words);
-  const holdsIpv4 =
+  const embedsIpv4 =
     run.start === 0 && (run.length === 6 || (run.length === 5 && words[5] === 0xffff));
   const parts = (from: number, to: number): string =>
     words
       .slice(from, to)
       .map((word) => word.toString(16))
       .join(':');
-  if (holdsIpv4)
+  if (embedsIpv4)
     return `${run.length === 6 ? '::' : '::ffff:'}${addressText(value & 0xffff_ffffn, 4)}`;
   return run.length < 2
     ? parts(0, 8)
     : `${parts(0, run.start)}::${parts(run.start + run.length, 8)}`;
 }
 
-/** The first of the longest runs of zeros. */
+/** Finds the longest run of zeros. The first one wins a tie. */
 function longestZeros(words: readonly number[]): {
   readonly start: number;
   readonly length: number;
@@ -124,7 +126,7 @@ function longestZeros(words: readonly number[]): {
   return longest;
 }
 
-/** The address with this number: IPv4 if it is small enough; undefined if it is out of range. */
+/** Formats an integer as an address, preferring IPv4. Returns undefined if it is out of range. */
 export function numberedAddress(value: bigint): string | undefined {
   if (value < 0n || value > largestOf(6)) return undefined;
   return addressText(value, value <= largestOf(4) ? 4 : 6);

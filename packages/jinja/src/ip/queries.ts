@@ -17,7 +17,7 @@ import {
 } from './network.js';
 import { isGlobal, isLinkLocal, isLoopback, isMulticast, isPublic, isSixToFour } from './ranges.js';
 
-/** The queried value as it was written, and whether it is a network or only an address. */
+/** The input of a query. `isNetwork` is false for a bare address without a prefix. */
 export interface QueriedValue {
   readonly network: Network;
   readonly isNetwork: boolean;
@@ -30,12 +30,12 @@ function ip({ version, value }: Network): string {
   return addressText(value, version);
 }
 
-/** An address of the same version. */
+/** Formats an address using the network's IP version. */
 function textOf({ version }: Network, value: bigint): string {
   return addressText(value, version);
 }
 
-function numbered(value: bigint): string {
+function formatAddress(value: bigint): string {
   return numberedAddress(value) ?? fail('value', 'the address is out of bounds');
 }
 
@@ -51,29 +51,31 @@ function withPrefix(network: Network): string {
   return networkText(network);
 }
 
-/** The unchanged value, if `holds` is true for its network. */
-function keeping(holds: (network: Network) => boolean): Query {
-  return ({ network, text }) => (holds(network) ? text : null);
+/**
+ * Creates a query that returns its input unchanged if `predicate` accepts it, and otherwise null.
+ */
+function filterQuery(predicate: (network: Network) => boolean): Query {
+  return ({ network, text }) => (predicate(network) ? text : null);
 }
 
-/** A query that needs a prefix. */
-function ofNetwork(answer: (network: Network) => Value): Query {
+/** Creates a query that fails unless its input has a prefix. */
+function networkQuery(query: (network: Network) => Value): Query {
   return ({ network, isNetwork }) =>
-    isNetwork ? answer(network) : fail('value', 'Not a network address');
+    isNetwork ? query(network) : fail('value', 'Not a network address');
 }
 
-function usable(network: Network): readonly [bigint, bigint] {
+function usableRange(network: Network): readonly [bigint, bigint] {
   const [first, last] = [firstAddress(network), lastAddress(network)];
   return sizeOf(network) === 2n ? [first, last] : [first + 1n, last - 1n];
 }
 
-/** The neighboring address, if hosts can use it. */
+/** Creates a query for the next or previous usable host address. */
 function neighbour(step: 1n | -1n): Query {
-  return ofNetwork((network) => {
+  return networkQuery((network) => {
     if (sizeOf(network) === 1n) return null;
-    const [first, last] = usable(network);
+    const [first, last] = usableRange(network);
     const address = network.value + step;
-    const text = numbered(address);
+    const text = formatAddress(address);
     return address >= first && address <= last ? text : null;
   });
 }
@@ -89,23 +91,23 @@ const hostWithPrefix: Query = ({ network }) => {
   return sizeOf(network) > 2n && isEdge ? false : withPrefix(network);
 };
 
-/** The address with a property of its network, if it is the address of a host. */
-function hostAnd(suffixOf: (network: Network) => string): Query {
+/** Creates a query that appends a suffix, such as the netmask, to a host address. */
+function hostQuery(suffixOf: (network: Network) => string): Query {
   return ({ network }) => {
     const size = sizeOf(network);
     return size === 2n || (size > 1n && !isFirst(network)) ? ip(network) + suffixOf(network) : null;
   };
 }
 
-const peer = ofNetwork((network) => {
+const peer = networkQuery((network) => {
   const size = sizeOf(network);
-  if (size === 2n) return numbered(network.value ^ 1n);
+  if (size === 2n) return formatAddress(network.value ^ 1n);
   if (size !== 4n) return fail('value', 'Not a point-to-point network');
   const position = network.value % 4n;
   if (position === 0n) return fail('value', 'Network address of /30 has no peer');
   return position === 3n
     ? fail('value', 'Broadcast address of /30 has no peer')
-    : numbered(network.value ^ 3n);
+    : formatAddress(network.value ^ 3n);
 });
 
 const toSixToFour: Query = ({ network, isNetwork, text }) => {
@@ -154,10 +156,10 @@ const queries: ReadonlyMap<string, Query> = new Map<string, Query>([
   ['cidr', ({ network }) => networkText(network)],
   [
     'first_usable',
-    ofNetwork((network) =>
+    networkQuery((network) =>
       sizeOf(network) === 1n
         ? null
-        : numbered(firstAddress(network) + (sizeOf(network) === 2n ? 0n : 1n)),
+        : formatAddress(firstAddress(network) + (sizeOf(network) === 2n ? 0n : 1n)),
     ),
   ],
   ['gateway', hostWithPrefix],
@@ -177,18 +179,20 @@ const queries: ReadonlyMap<string, Query> = new Map<string, Query>([
     ({ network: { value, prefix }, isNetwork }) => (isNetwork ? `${value}/${prefix}` : value),
   ],
   ['ip', address],
-  ['ip/prefix', hostAnd(({ prefix }) => `/${prefix}`)],
-  ['ip_netmask', hostAnd((network) => ` ${textOf(network, netmask(network))}`)],
+  ['ip/prefix', hostQuery(({ prefix }) => `/${prefix}`)],
+  ['ip_netmask', hostQuery((network) => ` ${textOf(network, netmask(network))}`)],
   ['ipv4', toIpv4],
   ['ipv6', toIpv6],
   [
     'last_usable',
-    ofNetwork((network) => (sizeOf(network) > 1n ? numbered(usable(network)[1]) : null)),
+    networkQuery((network) =>
+      sizeOf(network) > 1n ? formatAddress(usableRange(network)[1]) : null,
+    ),
   ],
-  ['link-local', keeping(isLinkLocal)],
-  ['lo', keeping(isLoopback)],
-  ['loopback', keeping(isLoopback)],
-  ['multicast', keeping(isMulticast)],
+  ['link-local', filterQuery(isLinkLocal)],
+  ['lo', filterQuery(isLoopback)],
+  ['loopback', filterQuery(isLoopback)],
+  ['multicast', filterQuery(isMulticast)],
   [
     'net',
     ({ network }) => (sizeOf(network) > 1n && isFirst(network) ? networkText(network) : null),
@@ -211,11 +215,13 @@ const queries: ReadonlyMap<string, Query> = new Map<string, Query>([
   ['peer', peer],
   ['prefix', ({ network }) => BigInt(network.prefix)],
   ['previous_usable', neighbour(-1n)],
-  ['private', keeping((network) => !isGlobal(network))],
-  ['public', keeping(isPublic)],
+  ['private', filterQuery((network) => !isGlobal(network))],
+  ['public', filterQuery(isPublic)],
   [
     'range_usable',
-    ofNetwork((network) => (sizeOf(network) > 1n ? usable(network).map(numbered).join('-') : null)),
+    networkQuery((network) =>
+      sizeOf(network) > 1n ? usableRange(network).map(formatAddress).join('-') : null,
+    ),
   ],
   ['revdns', reverseName],
   ['router', hostWithPrefix],
@@ -230,7 +236,7 @@ const queries: ReadonlyMap<string, Query> = new Map<string, Query>([
   ],
   ['subnet', subnet],
   ['type', ({ network }) => (sizeOf(network) > 1n && isFirst(network) ? 'network' : 'address')],
-  ['unicast', keeping((network) => !isMulticast(network))],
+  ['unicast', filterQuery((network) => !isMulticast(network))],
   ['version', ({ network }) => BigInt(network.version)],
   ['wildcard', hostmaskText],
   [

@@ -8,8 +8,8 @@ import {
   type Network,
 } from './network.js';
 
-function networks(...texts: readonly string[]): readonly Network[] {
-  return texts.flatMap((text) => parseNetwork(text) ?? []);
+function networks(...cidrs: readonly string[]): readonly Network[] {
+  return cidrs.flatMap((text) => parseNetwork(text) ?? []);
 }
 
 const unreachable = networks(
@@ -56,7 +56,7 @@ function isIn(networks: readonly Network[], network: Network): boolean {
   return networks.some((candidate) => holdsNetwork(candidate, network));
 }
 
-/** The address of a network alone. */
+/** Returns the network's address as a single-host network (/32 or /128). */
 export function addressOf({ version, value }: Network): Network {
   return { version, value, prefix: widthOf(version) };
 }
@@ -90,7 +90,7 @@ export function isSixToFour(network: Network): boolean {
   return isIn(sixToFour, addressOf(network));
 }
 
-/** Whether the whole network is. */
+/** Whether the entire network lies within a multicast range. */
 export function isMulticast(network: Network): boolean {
   return isIn(multicast, network);
 }

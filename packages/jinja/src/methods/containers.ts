@@ -8,7 +8,7 @@ import { fail } from '../error.js';
 import { force, items, pair, usable, type Run } from '../run.js';
 import { isDict, list, type Dict, type Value } from '../values.js';
 
-function ofDict(
+function dictMethod(
   takes: string,
   does: string,
   run: (self: Dict, args: Bound, run: Run) => Value,
@@ -22,20 +22,20 @@ function ofDict(
 }
 
 const dictMethods: Definitions = {
-  copy: ofDict('', 'a copy', (self) => self),
-  get: ofDict('key default?', 'the value of a key, or a default', (self, args, run) => {
+  copy: dictMethod('', 'a copy', (self) => self),
+  get: dictMethod('key default?', 'the value of a key, or a default', (self, args, run) => {
     const entry = self.entries.get(hashKey(run, args.value('key')));
     return entry === undefined ? args.or('default', null) : force(run, entry.value);
   }),
-  items: ofDict('', 'the pairs of keys and values', (self, _args, run) =>
+  items: dictMethod('', 'the pairs of keys and values', (self, _args, run) =>
     list(
       [...self.entries.values()].map((entry) => pair(entry.key, usable(force(run, entry.value)))),
     ),
   ),
-  keys: ofDict('', 'the keys', (self) =>
+  keys: dictMethod('', 'the keys', (self) =>
     list([...self.entries.values()].map((entry) => entry.key)),
   ),
-  values: ofDict('', 'the values', (self, _args, run) =>
+  values: dictMethod('', 'the values', (self, _args, run) =>
     list([...self.entries.values()].map((entry) => usable(force(run, entry.value)))),
   ),
 };

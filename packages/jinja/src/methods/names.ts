@@ -1,6 +1,6 @@
 /**
- * The attributes of Python's types: those that are supported, and those that are known but not supported, so that using
- * one of them is an error and not silently undefined.
+ * The attributes of Python's built-in types. Unsupported attributes are listed too, so that using
+ * one is an error instead of silently yielding undefined.
  */
 import { isObject, type Value } from '../values.js';
 import { containerMethods } from './containers.js';

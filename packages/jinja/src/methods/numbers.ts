@@ -5,7 +5,7 @@ import { formatDateTime } from '../datetime.js';
 import { strftime } from '../format/strftime.js';
 import { isInt, isObject, type DateTime, type Value } from '../values.js';
 
-/** The bit operations that Ansible lets expressions call on ints. */
+/** Defines a bitwise method. Ansible allows expressions to call these on ints. */
 function bits(does: string, operation: (a: bigint, b: bigint) => bigint): Definition {
   return {
     takes: 'other',
@@ -15,7 +15,7 @@ function bits(does: string, operation: (a: bigint, b: bigint) => bigint): Defini
   };
 }
 
-function moment(value: Value): DateTime {
+function expectDateTime(value: Value): DateTime {
   return isObject(value) && value.kind === 'datetime' ? value : fail('type', 'not a datetime');
 }
 
@@ -58,18 +58,18 @@ export const numberMethods: Readonly<Record<string, Definitions>> = {
     isoformat: {
       takes: '',
       does: 'the time in ISO 8601 format',
-      run: (_run, self) => formatDateTime(moment(self)).replace(' ', 'T'),
+      run: (_run, self) => formatDateTime(expectDateTime(self)).replace(' ', 'T'),
     },
     strftime: {
       takes: 'format',
       does: 'formatted',
-      run: (_run, self, args) => strftime(moment(self), args.text('format')),
+      run: (_run, self, args) => strftime(expectDateTime(self), args.text('format')),
     },
     timestamp: {
       takes: '',
       does: 'seconds since the epoch',
       run: (_run, self) => {
-        const value = moment(self);
+        const value = expectDateTime(self);
         return value.zone === undefined
           ? fail(
               'unsupported',

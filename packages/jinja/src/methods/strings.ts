@@ -31,7 +31,7 @@ function optionalText(args: Bound, name: string): string | undefined {
   return argument === undefined || usable(argument) === null ? undefined : args.text(name);
 }
 
-function stripping(sides: 'both' | 'left' | 'right'): Definition {
+function stripMethod(sides: 'both' | 'left' | 'right'): Definition {
   return method(
     'chars?',
     `without the characters at ${sides === 'both' ? 'both ends' : `the ${sides}`}`,
@@ -39,7 +39,7 @@ function stripping(sides: 'both' | 'left' | 'right'): Definition {
   );
 }
 
-function splitting(fromRight: boolean): Definition {
+function splitMethod(fromRight: boolean): Definition {
   return method('sep? maxsplit?', 'the parts between separators', (self, args) =>
     list(text.split(self, optionalText(args, 'sep'), Number(args.int('maxsplit', -1n)), fromRight)),
   );
@@ -72,7 +72,7 @@ function partition(fromRight: boolean): Definition {
   );
 }
 
-/** The part between two indexes by code points, and where it begins. */
+/** Returns the code points between the `start` and `end` arguments, and the offset of the first. */
 function window(self: string, args: Bound): { chars: string[]; offset: number } {
   const chars = characters(self);
   const index = (name: string, missing: number): number => {
@@ -85,7 +85,7 @@ function window(self: string, args: Bound): { chars: string[]; offset: number } 
   return { chars: chars.slice(offset, index('end', chars.length)), offset };
 }
 
-function finding(fromRight: boolean, mustFind: boolean): Definition {
+function findMethod(fromRight: boolean, mustFind: boolean): Definition {
   return method('sub start? end?', 'the index of a substring', (self, args) => {
     const { chars, offset } = window(self, args);
     const part = chars.join('');
@@ -99,7 +99,7 @@ function finding(fromRight: boolean, mustFind: boolean): Definition {
 function affix(atEnd: boolean): Definition {
   return method(
     'affix start? end?',
-    `whether it ${atEnd ? 'ends' : 'starts'} with one of the texts`,
+    `whether it ${atEnd ? 'ends' : 'starts'} with one of the strings`,
     (self, args, run) => {
       const affixes = args.value('affix');
       const part = window(self, args).chars.join('');
@@ -129,7 +129,7 @@ function joinTexts(self: string, args: Bound, run: Run): string {
   return parts.join(self);
 }
 
-const question = (name: Parameters<typeof text.ask>[0]): Definition =>
+const predicateMethod = (name: Parameters<typeof text.ask>[0]): Definition =>
   plain(`Python's ${name}`, (self) => text.ask(name, self));
 
 export const stringMethods: Definitions = {
@@ -146,7 +146,7 @@ export const stringMethods: Definitions = {
   expandtabs: method('tabsize?', 'tabs replaced by spaces', (self, args) =>
     text.expandTabs(self, Math.min(1000, Number(args.int('tabsize', 8n)))),
   ),
-  find: finding(false, false),
+  find: findMethod(false, false),
   format: {
     takes: '* **',
     does: 'with values in place of fields in braces',
@@ -167,21 +167,21 @@ export const stringMethods: Definitions = {
       return formatBraces(run, self, { positional: [], named });
     },
   ),
-  index: finding(false, true),
-  isalnum: question('isalnum'),
-  isalpha: question('isalpha'),
-  isascii: question('isascii'),
-  isdecimal: question('isdecimal'),
-  isdigit: question('isdigit'),
+  index: findMethod(false, true),
+  isalnum: predicateMethod('isalnum'),
+  isalpha: predicateMethod('isalpha'),
+  isascii: predicateMethod('isascii'),
+  isdecimal: predicateMethod('isdecimal'),
+  isdigit: predicateMethod('isdigit'),
   islower: plain('whether all cased characters are lower case', text.isLower),
-  isnumeric: question('isnumeric'),
-  isspace: question('isspace'),
+  isnumeric: predicateMethod('isnumeric'),
+  isspace: predicateMethod('isspace'),
   istitle: plain('whether every word starts with an upper-case letter', text.isTitle),
   isupper: plain('whether all cased characters are upper case', text.isUpper),
-  join: method('iterable', 'the texts joined with this one as separator', joinTexts),
+  join: method('iterable', 'the strings joined with this one as separator', joinTexts),
   ljust: justify('<'),
   lower: plain('lower case', (self) => self.toLowerCase()),
-  lstrip: stripping('left'),
+  lstrip: stripMethod('left'),
   partition: partition(false),
   removeprefix: method('prefix', 'without a prefix', (self, args) =>
     self.startsWith(args.text('prefix')) ? self.slice(args.text('prefix').length) : self,
@@ -201,18 +201,18 @@ export const stringMethods: Definitions = {
     checkText(result.length);
     return result;
   }),
-  rfind: finding(true, false),
-  rindex: finding(true, true),
+  rfind: findMethod(true, false),
+  rindex: findMethod(true, true),
   rjust: justify('>'),
   rpartition: partition(true),
-  rsplit: splitting(true),
-  rstrip: stripping('right'),
-  split: splitting(false),
+  rsplit: splitMethod(true),
+  rstrip: stripMethod('right'),
+  split: splitMethod(false),
   splitlines: method('keepends?', 'the lines', (self, args) =>
     list(text.splitLines(self, args.flag('keepends'))),
   ),
   startswith: affix(false),
-  strip: stripping('both'),
+  strip: stripMethod('both'),
   swapcase: plain('upper and lower case swapped', text.swapcase),
   title: plain('every word in title case', text.title),
   upper: plain('upper case', (self) => self.toUpperCase()),

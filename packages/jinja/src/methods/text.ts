@@ -1,4 +1,4 @@
-/** The text operations of Python's str: splitting, stripping, case, and checks of characters. */
+/** Python's string operations: splitting, stripping, case conversion and character tests. */
 import { fail } from '../error.js';
 import { characters } from '../run.js';
 
@@ -33,7 +33,7 @@ function trimEnd(text: string): string {
   return end === text.length ? text : text.slice(0, end).replace(trailing, '');
 }
 
-/** `str.split` and `str.rsplit`; a negative `most` means no limit. */
+/** Implements `str.split` and `str.rsplit`. A negative `maxSplits` means no limit. */
 export function split(
   text: string,
   separator: string | undefined,
@@ -56,21 +56,21 @@ function words(text: string): string[] {
   return text.split(new RegExp(`[${spaceClass}]+`, 'u')).filter((word) => word !== '');
 }
 
-/** Splits at whitespace; other whitespace in the rest is kept. */
+/** Splits at whitespace up to `maxSplits` times. Whitespace inside the remainder is preserved. */
 function splitWords(text: string, maxSplits: number, fromRight: boolean): string[] {
   let rest = strip(text, undefined, fromRight ? 'right' : 'left');
-  const taken: string[] = [];
+  const parts: string[] = [];
   const pattern = fromRight
     ? new RegExp(`[${spaceClass}]+([^${spaceClass}]+)$`, 'u')
     : new RegExp(`^([^${spaceClass}]+)[${spaceClass}]+`, 'u');
-  while (taken.length < maxSplits) {
+  while (parts.length < maxSplits) {
     const match = pattern.exec(rest);
     if (match === null) break;
-    taken.push(match[1] ?? '');
+    parts.push(match[1] ?? '');
     rest = fromRight ? rest.slice(0, match.index) : rest.slice(match[0].length);
   }
   const last = strip(rest, undefined, fromRight ? 'right' : 'left');
-  return fromRight ? [last, ...taken.reverse()] : [...taken, last];
+  return fromRight ? [last, ...parts.reverse()] : [...parts, last];
 }
 
 const breaks = '\\n\\r\\v\\f\\x1c-\\x1e\\x85\\u2028\\u2029';
@@ -130,7 +130,7 @@ export function isUpper(text: string): boolean {
   return characters(text).some(isCased) && !/[\p{Lowercase}\p{Lt}]/u.test(text);
 }
 
-const questions = {
+const predicatePatterns = {
   isalpha: /^\p{L}+$/u,
   isalnum: /^[\p{L}\p{N}]+$/u,
   isdecimal: /^\p{Nd}+$/u,
@@ -140,8 +140,8 @@ const questions = {
   isspace: allSpace,
 } as const;
 
-export function ask(question: keyof typeof questions, text: string): boolean {
-  return questions[question].test(text);
+export function ask(predicate: keyof typeof predicatePatterns, text: string): boolean {
+  return predicatePatterns[predicate].test(text);
 }
 
 export function isTitle(text: string): boolean {
@@ -153,7 +153,7 @@ export function count(text: string, part: string): number {
   return part === '' ? characters(text).length + 1 : text.split(part).length - 1;
 }
 
-/** `str.replace`; a negative `most` means no limit. */
+/** Implements `str.replace`. A negative `maxReplacements` means no limit. */
 export function replace(
   text: string,
   old: string,

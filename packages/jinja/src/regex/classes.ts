@@ -21,7 +21,7 @@ function isAsciiSpace(code: number): boolean {
   return code === 32 || (code >= 9 && code <= 13);
 }
 
-/** The test behind `\d`, `\w`, `\s`; with `re.ASCII` only ASCII characters belong. */
+/** Returns the test for `\d`, `\w` or `\s`. With `re.ASCII`, only ASCII characters match. */
 export function classTest(letter: 'd' | 'w' | 's', ascii: boolean): CharacterTest {
   const inAscii = { d: isAsciiDigit, w: isAsciiWord, s: isAsciiSpace }[letter];
   if (ascii) return inAscii;
@@ -32,7 +32,7 @@ export function classTest(letter: 'd' | 'w' | 's', ascii: boolean): CharacterTes
       : isUnicode(pattern, code);
 }
 
-/** U+FEFF is a space for JavaScript only. */
+/** Excludes U+FEFF, which is whitespace in JavaScript but not in Python. */
 function isUnicode(pattern: RegExp, code: number): boolean {
   return code !== 0xfeff && pattern.test(String.fromCodePoint(code));
 }

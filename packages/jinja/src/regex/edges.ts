@@ -1,8 +1,8 @@
-/** The positions in a text that `^`, `$`, `\b` and similar patterns match. */
+/** Zero-width assertions such as `^`, `$` and `\b`. */
 import { classTest } from './classes.js';
 import type { Pattern } from './pattern.js';
 
-/** Whether a position of the input is such a place. */
+/** Returns a function that checks the assertion at a position in the input. */
 export function edgeTest(
   edge: Extract<Pattern, { type: 'edge' }>['edge'],
   ascii: boolean,

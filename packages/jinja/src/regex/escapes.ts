@@ -14,7 +14,7 @@ const controls: Readonly<Record<string, number>> = {
   '\\': 92,
 };
 
-/** `\d`, `\b`, `\1`, `\x41`, `\.` …, outside a class. */
+/** Parses an escape outside a character class, such as `\d`, `\b`, `\1`, `\x41` or `\.`. */
 export function parseEscape(reader: Reader): Pattern {
   const { flags } = reader;
   const letter = reader.chars[reader.index + 1];
@@ -49,7 +49,7 @@ function classEscape(reader: Reader, letter: string): CharacterTest | undefined 
   return letter === lower ? test : (code) => !test(code);
 }
 
-/** The one code point that an escape stands for; moves past it. */
+/** Consumes a single-character escape and returns its code point. */
 function escapedCode(reader: Reader): number {
   const letter = reader.chars[reader.index + 1] ?? '';
   const rest = reader.chars.slice(reader.index + 1, reader.index + 10).join('');
@@ -81,7 +81,7 @@ function escapedCode(reader: Reader): number {
   return letter.codePointAt(0) ?? 0;
 }
 
-/** `[…]`. */
+/** Parses a character class: `[…]`. */
 export function parseClass(reader: Reader): Pattern {
   const start = reader.index;
   reader.index += 1;

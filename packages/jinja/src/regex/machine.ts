@@ -16,11 +16,11 @@ export interface Machine {
 }
 
 export interface MatchMode {
-  /** only at `from`, not later */
+  /** The match must start at `from`. */
   readonly anchored: boolean;
-  /** up to the end of the input */
+  /** The match must extend to the end of the input. */
   readonly full: boolean;
-  /** not an empty match at `from` */
+  /** An empty match at `from` is rejected. */
   readonly advance: boolean;
   readonly budget: RegexBudget;
 }
@@ -76,7 +76,7 @@ function run(
     state.start = start;
     state.depth = 0;
     state.mode = { ...mode, advance: mode.advance && start === from };
-    if (!isMatched(match, start)) continue;
+    if (!tryMatch(match, start)) continue;
     state.captures[0] = start;
     state.captures[1] = state.end;
     return state.captures;
@@ -84,8 +84,10 @@ function run(
   return undefined;
 }
 
-/** Each part that waits for the rest of the pattern uses stack space, which limits their number. */
-function isMatched(match: Matcher, start: number): boolean {
+/**
+ * Runs the matcher. Backtracking is recursive, so a stack overflow is reported as a limit error.
+ */
+function tryMatch(match: Matcher, start: number): boolean {
   try {
     return match(start);
   } catch (error) {
@@ -137,10 +139,10 @@ function compile(pattern: Pattern, continuation: Matcher, state: State): Matcher
         ((state.captures[2 * pattern.index + 1] ?? -1) >= 0 ? yes : no)(position);
     }
     case 'edge': {
-      const holds = edgeTest(pattern.edge, pattern.ascii, () => state.input);
+      const assertion = edgeTest(pattern.edge, pattern.ascii, () => state.input);
       return (position) => {
         step(state);
-        return holds(position) && continuation(position);
+        return assertion(position) && continuation(position);
       };
     }
     case 'repeat': {
@@ -156,11 +158,14 @@ function compileGroup(index: number, body: Pattern, continuation: Matcher, state
   const starts: number[] = [];
   const close: Matcher = (position) => {
     const start = starts.pop() ?? 0;
-    const before = [state.captures[2 * index] ?? -1, state.captures[2 * index + 1] ?? -1] as const;
+    const savedCapture = [
+      state.captures[2 * index] ?? -1,
+      state.captures[2 * index + 1] ?? -1,
+    ] as const;
     state.captures[2 * index] = start;
     state.captures[2 * index + 1] = position;
     if (continuation(position)) return true;
-    [state.captures[2 * index], state.captures[2 * index + 1]] = before;
+    [state.captures[2 * index], state.captures[2 * index + 1]] = savedCapture;
     starts.push(start);
     return false;
   };
@@ -188,9 +193,9 @@ function compileAtomic(body: Pattern, continuation: Matcher, state: State): Matc
   );
   return (position) => {
     step(state, state.captures.length);
-    const before = [...state.captures];
+    const savedCaptures = [...state.captures];
     if (inner(position) && continuation(end)) return true;
-    state.captures = before;
+    state.captures = savedCaptures;
     return false;
   };
 }
@@ -200,19 +205,23 @@ function compileLook(
   continuation: Matcher,
   state: State,
 ): Matcher {
-  let wanted = -1;
-  const inner = compile(pattern.body, (position) => pattern.ahead || position === wanted, state);
+  let requiredEnd = -1;
+  const inner = compile(
+    pattern.body,
+    (position) => pattern.ahead || position === requiredEnd,
+    state,
+  );
   return (position) => {
     step(state, state.captures.length);
-    const before = [...state.captures];
+    const savedCaptures = [...state.captures];
     const from = pattern.ahead ? position : position - pattern.width;
-    const outer = wanted;
-    wanted = position;
+    const outer = requiredEnd;
+    requiredEnd = position;
     const matched = from >= 0 && inner(from);
-    wanted = outer;
-    if (pattern.negative) state.captures = [...before];
+    requiredEnd = outer;
+    if (pattern.negative) state.captures = [...savedCaptures];
     if (matched !== pattern.negative && continuation(position)) return true;
-    state.captures = before;
+    state.captures = savedCaptures;
     return false;
   };
 }
@@ -277,18 +286,18 @@ function compileRun(
   };
 }
 
-/** A repeated group. An iteration with an empty match ends the loop, as in Python. */
+/** Compiles a repeated group. An iteration with an empty match ends the loop, as in Python. */
 function compileLoop(pattern: Repeat, continuation: Matcher, state: State): Matcher {
   const { min, max, mode } = pattern;
   let count = 0;
   let last = -1;
   const body = compile(pattern.body, (position) => iterate(position), state);
-  const again = (position: number, done: number, before: number): boolean => {
-    count = done + 1;
+  const tryIteration = (position: number, iterations: number, lastStart: number): boolean => {
+    count = iterations + 1;
     last = position;
     if (body(position)) return true;
-    count = done;
-    last = before;
+    count = iterations;
+    last = lastStart;
     return false;
   };
   const iterate: Matcher = (position) => {
@@ -296,17 +305,21 @@ function compileLoop(pattern: Repeat, continuation: Matcher, state: State): Matc
     state.depth += 1;
     if (state.depth > 1_000)
       fail('limit', 'the regular expression repeats a group too often on this text');
-    const done = count;
-    const before = last;
+    const iterations = count;
+    const lastStart = last;
     let matched: boolean;
-    if (done < min) matched = again(position, done, before);
+    if (iterations < min) matched = tryIteration(position, iterations, lastStart);
     else if (mode === 'lazy')
       matched =
         continuation(position) ||
-        (done < max && position !== before && again(position, done, before));
+        (iterations < max &&
+          position !== lastStart &&
+          tryIteration(position, iterations, lastStart));
     else
       matched =
-        (done < max && position !== before && again(position, done, before)) ||
+        (iterations < max &&
+          position !== lastStart &&
+          tryIteration(position, iterations, lastStart)) ||
         continuation(position);
     state.depth -= 1;
     return matched;

@@ -3,13 +3,16 @@ import { JinjaError } from '../error.js';
 import { limits, type RegexBudget } from '../limits.js';
 import { compileRegex, firstMatch } from './regex.js';
 
-/** A compiled pattern: whether a text matches; undefined if this takes too many steps. */
+/** Returns whether a string matches, or undefined if matching takes too many steps. */
 export type RegexMatcher = (text: string) => boolean | undefined;
 
-/** The number of steps that each text adds to the shared budget. */
+/** The number of steps added to the shared budget for each input string. */
 const stepsPerText = 2_000;
 
-/** The matcher of a pattern, either at the start of a text or anywhere in it; or the error in the pattern. */
+/**
+ * Compiles a pattern that matches at the start of a string (`match`) or anywhere in it (`search`).
+ * Returns the error message if the pattern is invalid.
+ */
 export function regexMatcher(
   pattern: string,
   mode: 'match' | 'search' = 'match',

@@ -10,7 +10,7 @@ export interface Flags {
 }
 
 export type Pattern =
-  /** `effort`: the steps that a test takes, 1 unless it says otherwise */
+  /** `effort` is the number of steps that the test costs. It defaults to 1. */
   | { readonly type: 'character'; readonly test: CharacterTest; readonly effort?: number }
   | { readonly type: 'sequence'; readonly parts: readonly Pattern[] }
   | { readonly type: 'choice'; readonly options: readonly Pattern[] }

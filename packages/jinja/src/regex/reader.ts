@@ -1,8 +1,8 @@
-/** The state of the parser of regular expressions: its position, the known groups, and its errors. */
+/** The regex parser's state, and helpers for errors and group references. */
 import { fail } from '../error.js';
 import type { Flags, Pattern } from './pattern.js';
 
-/** The text being parsed, as code points, and where. */
+/** The pattern as code points, the current position, and the groups parsed so far. */
 export interface Reader {
   readonly chars: readonly string[];
   index: number;
@@ -11,7 +11,7 @@ export interface Reader {
   readonly open: Set<number>;
   readonly names: Map<string, number>;
   depth: number;
-  /** groups that a condition asks about; those may come later in the text */
+  /** The groups that conditionals refer to, which may be defined later in the pattern. */
   readonly conditions: number[];
 }
 
@@ -23,14 +23,14 @@ export function next(reader: Reader): string | undefined {
   return reader.chars[reader.index];
 }
 
-/** A back reference by name or number; the group must be complete. */
+/** Creates a backreference to a group name or number. The group must already be closed. */
 export function reference(reader: Reader, name: string): Pattern {
   const index = groupIndex(reader, name);
   if (reader.open.has(index)) return broken(reader, 'cannot refer to an open group');
   return { type: 'reference', index, ignoreCase: reader.flags.i };
 }
 
-/** The number of a group by name or number; the group must already exist. */
+/** Resolves a group name or number to its index. The group must already exist. */
 export function groupIndex(reader: Reader, name: string): number {
   const index = /^\d+$/.test(name) ? Number(name) : reader.names.get(name);
   if (index === undefined) return broken(reader, `unknown group name '${name}'`);

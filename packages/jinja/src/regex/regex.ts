@@ -11,7 +11,7 @@ export interface Regex {
   readonly names: ReadonlyMap<string, number>;
 }
 
-/** A match: the texts of group 0 and up; undefined for a group that did not match. */
+/** `groups` starts with the whole match, and contains undefined for groups that did not match. */
 export interface Match {
   readonly start: number;
   readonly end: number;

@@ -1,6 +1,7 @@
 /**
- * Parses a regular expression in the syntax of Python's `re`. Errors in Python are errors of kind `value`; the few
- * unsupported features (`\N{…}`, the `L` flag) are errors of kind `unsupported`.
+ * Parses a regular expression in the syntax of Python's `re`. Patterns that Python rejects cause
+ * errors of kind `value`. The few unsupported features (`\N{…}`, the `L` flag) cause errors of kind
+ * `unsupported`.
  */
 import { fail } from '../error.js';
 import { parseClass, parseEscape } from './escapes.js';
@@ -124,7 +125,7 @@ function quantifier(reader: Reader): { min: number; max: number; length: number 
   return { min, max, length };
 }
 
-/** Applies the character after a quantifier. */
+/** The modes selected by a quantifier's suffix. */
 const repeatModes: Readonly<Record<string, 'lazy' | 'possessive'>> = {
   '?': 'lazy',
   '+': 'possessive',
@@ -164,7 +165,7 @@ function parseGroup(reader: Reader): Pattern | undefined {
   const look = /^\(\?(<?)([=!])/.exec(rest);
   if (look !== null) {
     reader.index += look[0].length;
-    const body = closed(reader, start);
+    const body = parseGroupBody(reader, start);
     const ahead = look[1] === '';
     return {
       type: 'look',
@@ -187,13 +188,13 @@ function parseGroup(reader: Reader): Pattern | undefined {
     const outer = reader.flags;
     reader.flags = withFlags(withFlags(outer, scoped[1] ?? '', true), scoped[2] ?? '', false);
     reader.index += scoped[0].length;
-    const body = closed(reader, start);
+    const body = parseGroupBody(reader, start);
     reader.flags = outer;
     return { type: 'sequence', parts: [body] };
   }
   if (rest.startsWith('(?>')) {
     reader.index += 3;
-    return { type: 'atomic', body: closed(reader, start) };
+    return { type: 'atomic', body: parseGroupBody(reader, start) };
   }
   if (/^\(\?[aiLmsux]+\)/.test(rest))
     return broken(reader, 'global flags not at the start of the expression');
@@ -213,12 +214,12 @@ function capture(reader: Reader, length: number, name: string | undefined): Patt
     reader.names.set(name, index);
   }
   reader.open.add(index);
-  const body = closed(reader, start);
+  const body = parseGroupBody(reader, start);
   reader.open.delete(index);
   return { type: 'group', index, body };
 }
 
-function closed(reader: Reader, start: number): Pattern {
+function parseGroupBody(reader: Reader, start: number): Pattern {
   const body = parseChoice(reader);
   if (next(reader) !== ')') {
     reader.index = start;
@@ -233,7 +234,7 @@ function parseCondition(reader: Reader, length: number, name: string): Pattern {
   const index = /^[1-9]\d{0,2}$/.test(name) ? Number(name) : groupIndex(reader, name);
   reader.conditions.push(index);
   reader.index += length;
-  const body = closed(reader, start);
+  const body = parseGroupBody(reader, start);
   const options = body.type === 'choice' ? body.options : [body];
   const [yes, no] = options;
   if (yes === undefined || options.length > 2)

@@ -1,7 +1,7 @@
 /** Computes the fixed width of a pattern, which Python requires for a look-behind. */
 import type { Pattern } from './pattern.js';
 
-/** The number of characters of every match of the pattern; undefined if matches have different lengths. */
+/** Returns the length that every match of the pattern has, or undefined if the length varies. */
 export function fixedWidth(pattern: Pattern): number | undefined {
   switch (pattern.type) {
     case 'character':
@@ -22,9 +22,9 @@ export function fixedWidth(pattern: Pattern): number | undefined {
           0,
         );
     case 'choice':
-      return same(pattern.options);
+      return commonWidth(pattern.options);
     case 'condition':
-      return same([pattern.yes, pattern.no]);
+      return commonWidth([pattern.yes, pattern.no]);
     case 'repeat': {
       const width = fixedWidth(pattern.body);
       if (width === undefined || width === 0) return width;
@@ -33,7 +33,7 @@ export function fixedWidth(pattern: Pattern): number | undefined {
   }
 }
 
-function same(patterns: readonly Pattern[]): number | undefined {
+function commonWidth(patterns: readonly Pattern[]): number | undefined {
   const [first, ...rest] = patterns.map(fixedWidth);
   return rest.every((width) => width === first) ? first : undefined;
 }

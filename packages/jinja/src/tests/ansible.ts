@@ -58,17 +58,18 @@ function subset(run: Run, a: Value, b: Value): boolean {
   return [...setOf(run, a)].every((key) => superset.has(key));
 }
 
-/** Tests on the result of a task: a dict with a field of that name. */
+/** Defines a test that inspects the status field `name` of a task result. */
 function taskResult(
   name: string,
-  judge: (result: Dict, field: (key: string) => Value) => boolean,
+  predicate: (result: Dict, field: (key: string) => Value) => boolean,
+  status = name,
 ): Definition {
   return {
     takes: '',
-    does: `a task result that is ${name}`,
+    does: `a task result with the status \`${status}\``,
     run: (run, value) => {
       if (!isDict(value)) return fail('type', `The '${name}' test expects a dictionary`);
-      return judge(value, (key) => {
+      return predicate(value, (key) => {
         const entry = value.entries.get(key);
         return entry === undefined ? null : usable(force(run, entry.value));
       });
@@ -77,12 +78,12 @@ function taskResult(
 }
 
 const failed = taskResult('failed', (_result, field) => truthy(field('failed')));
-const succeeded = taskResult('failed', (_result, field) => !truthy(field('failed')));
+const succeeded = taskResult('failed', (_result, field) => !truthy(field('failed')), 'succeeded');
 const skipped = taskResult('skipped', (_result, field) => truthy(field('skipped')));
 
 const changed: Definition = {
   takes: '',
-  does: 'a task result that is changed',
+  does: 'a task result with the status `changed`',
   run: (run, value) => {
     if (!isDict(value)) return fail('type', "The 'changed' test expects a dictionary");
     const status = getItem(run, value, 'changed');
@@ -112,7 +113,7 @@ const timedOut = taskResult('timedout', (_result, field) => {
 function periodOf(timedout: Dict): Value {
   const raw = timedout.entries.get('period')?.value ?? null;
   return isObject(raw) && raw.kind === 'template'
-    ? fail('unsupported', 'a template in a task result')
+    ? fail('unsupported', 'templates in a task result are not supported')
     : raw;
 }
 
@@ -221,7 +222,11 @@ export const ansibleTests: Definitions = {
   skip: skipped,
   timedout: timedOut,
   unreachable: taskResult('unreachable', (_result, field) => truthy(field('unreachable'))),
-  reachable: taskResult('unreachable', (_result, field) => !truthy(field('unreachable'))),
+  reachable: taskResult(
+    'unreachable',
+    (_result, field) => !truthy(field('unreachable')),
+    'reachable',
+  ),
   started: taskResult(
     'started',
     (result, field) => !result.entries.has('started') || truthy(field('started')),

@@ -9,11 +9,11 @@ import { str } from '../repr.js';
 import { isIterable } from '../run.js';
 import { isBlank, isDict, isNumber, isObject, isUndefined, type Value } from '../values.js';
 
-function about(does: string, holds: (value: Value) => boolean): Definition {
-  return { takes: '', does, run: (_run, value) => holds(value) };
+function simpleTest(does: string, predicate: (value: Value) => boolean): Definition {
+  return { takes: '', does, run: (_run, value) => predicate(value) };
 }
 
-function comparing(operator: CompareOperator): Definition {
+function comparisonTest(operator: CompareOperator): Definition {
   return {
     takes: 'other',
     does: `the value ${operator} another`,
@@ -30,7 +30,7 @@ function remainder(name: string, expected: bigint): Definition {
 }
 
 /** A failed call is neither defined nor undefined: it is an error. */
-function whether(defined: boolean): Definition {
+function definedTest(defined: boolean): Definition {
   return {
     takes: '',
     does: defined ? 'there is a value' : 'there is no value',
@@ -48,7 +48,7 @@ const sized = (value: Value): boolean =>
 
 const sameasRefusal = '`sameas` on strings and numbers depends on the Python version; use `==`';
 
-function same(a: Value, b: Value): boolean {
+function isSameObject(a: Value, b: Value): boolean {
   if (
     isObject(a) ||
     isObject(b) ||
@@ -62,17 +62,17 @@ function same(a: Value, b: Value): boolean {
 }
 
 const operators = {
-  equals: comparing('=='),
-  notEquals: comparing('!='),
-  less: comparing('<'),
-  lessOrEqual: comparing('<='),
-  greater: comparing('>'),
-  greaterOrEqual: comparing('>='),
+  equals: comparisonTest('=='),
+  notEquals: comparisonTest('!='),
+  less: comparisonTest('<'),
+  lessOrEqual: comparisonTest('<='),
+  greater: comparisonTest('>'),
+  greaterOrEqual: comparisonTest('>='),
 };
 
 export const jinjaTests: Definitions = {
-  defined: whether(true),
-  undefined: whether(false),
+  defined: definedTest(true),
+  undefined: definedTest(false),
   odd: remainder('an odd number', 1n),
   even: remainder('an even number', 0n),
   divisibleby: {
@@ -80,22 +80,22 @@ export const jinjaTests: Definitions = {
     does: 'a multiple of a number',
     run: (run, value, args) => equals(run, binary(run, '%', value, args.value('num')), 0n),
   },
-  none: about('None', (value) => value === null),
-  boolean: about('a bool', (value) => typeof value === 'boolean'),
-  true: about('True itself', (value) => value === true),
-  false: about('False itself', (value) => value === false),
-  integer: about('an int, but not a bool', (value) => typeof value === 'bigint'),
-  float: about('a float', (value) => typeof value === 'number'),
-  number: about('an int, float or bool', isNumber),
-  string: about('a str', (value) => typeof value === 'string'),
-  mapping: about('a dict', isDict),
-  sequence: about('has a length and items', sized),
-  iterable: about('can be iterated', isIterable),
-  callable: about(
+  none: simpleTest('None', (value) => value === null),
+  boolean: simpleTest('a bool', (value) => typeof value === 'boolean'),
+  true: simpleTest('True itself', (value) => value === true),
+  false: simpleTest('False itself', (value) => value === false),
+  integer: simpleTest('an int, but not a bool', (value) => typeof value === 'bigint'),
+  float: simpleTest('a float', (value) => typeof value === 'number'),
+  number: simpleTest('an int, float or bool', isNumber),
+  string: simpleTest('a str', (value) => typeof value === 'string'),
+  mapping: simpleTest('a dict', isDict),
+  sequence: simpleTest('has a length and items', sized),
+  iterable: simpleTest('can be iterated', isIterable),
+  callable: simpleTest(
     'can be called',
     (value) => isBlank(value) || (isObject(value) && value.kind === 'callable'),
   ),
-  escaped: about('marked as safe HTML', () => false),
+  escaped: simpleTest('marked as safe HTML', () => false),
   lower: { takes: '', does: 'in lower case', run: (run, value) => isLower(str(run, value)) },
   upper: { takes: '', does: 'in upper case', run: (run, value) => isUpper(str(run, value)) },
   sameas: {
@@ -105,7 +105,7 @@ export const jinjaTests: Definitions = {
       ['string', 'number', 'bigint'].includes(typeof constants.get('other'))
         ? sameasRefusal
         : undefined,
-    run: (_run, value, args) => same(value, args.value('other')),
+    run: (_run, value, args) => isSameObject(value, args.value('other')),
   },
   in: {
     takes: 'seq',

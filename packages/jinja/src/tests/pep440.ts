@@ -40,7 +40,7 @@ function parse(text: string): Pep440 {
   const lower = letter?.toLowerCase();
   return {
     epoch: Number(epoch),
-    release: trimmed(release.split('.').map(BigInt)),
+    release: trimTrailingZeros(release.split('.').map(BigInt)),
     pre: lower === undefined ? undefined : [letters[lower] ?? lower, Number(number)],
     post: word === undefined ? optionalNumber(implicit) : Number(post),
     dev: dev === undefined ? undefined : Number(devNumber),
@@ -52,12 +52,15 @@ function optionalNumber(digits: string | undefined): number | undefined {
   return digits === undefined ? undefined : Number(digits);
 }
 
-function trimmed(release: readonly bigint[]): readonly bigint[] {
+function trimTrailingZeros(release: readonly bigint[]): readonly bigint[] {
   const last = release.findLastIndex((number) => number !== 0n);
   return release.slice(0, Math.max(1, last + 1));
 }
 
-/** A version without a pre-release comes before all pre-releases if it is only a dev release, otherwise after them. */
+/**
+ * Ranks the pre-release part. A plain dev release sorts before all pre-releases, and a final or
+ * post-release sorts after them.
+ */
 function preRank(version: Pep440): readonly [number, string, number] {
   if (version.pre !== undefined) return [0, ...version.pre];
   return version.post === undefined && version.dev !== undefined ? [-1, '', 0] : [1, '', 0];

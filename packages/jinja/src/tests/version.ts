@@ -8,7 +8,9 @@ import type { Run } from '../run.js';
 import type { Value } from '../values.js';
 import { comparePep440 } from './pep440.js';
 
-/** Negative, zero or positive. */
+/**
+ * Returns a negative number if `a` is older than `b`, zero if equal, and otherwise a positive one.
+ */
 type Comparison = (a: string, b: string) => number;
 type Part = bigint | string;
 
@@ -138,14 +140,14 @@ function version(run: Run, value: Value, args: Bound): Value {
     ownEntry(kinds, name) ??
     fail('value', `Invalid version type (${name})`, `known: ${Object.keys(kinds).join(', ')}`);
   const operator = args.asText('operator', 'eq');
-  const holds =
+  const satisfiesOperator =
     operators[ownEntry(operatorNames, operator) ?? ''] ??
     fail(
       'value',
       `Invalid operator type (${operator})`,
       `known: ${Object.keys(operatorNames).join(', ')}`,
     );
-  return holds(compareVersions(str(run, value), args.asText('version')));
+  return satisfiesOperator(compareVersions(str(run, value), args.asText('version')));
 }
 
 function versionType(args: Bound): string {
