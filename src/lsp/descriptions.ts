@@ -122,9 +122,9 @@ export interface PluginDescription {
 export function pluginDescriptions(kind: 'filter' | 'test'): readonly PluginDescription[] {
   return [...pluginsOf(kind)]
     .filter(([name, { refused }]) => refused === undefined && /^\w+$/.test(name))
-    .map(([name, { takes, does }]) => ({
+    .map(([name, { signature, description }]) => ({
       name,
-      signature: takes === '' ? name : `${name}(${takes.replaceAll(' ', ', ')})`,
-      description: does,
+      signature: signature === '' ? name : `${name}(${signature.replaceAll(' ', ', ')})`,
+      description,
     }));
 }

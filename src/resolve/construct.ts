@@ -240,7 +240,7 @@ function conditionalGroups(
       if (result.kind !== 'condition') {
         const described = { subject: `the condition of group \`${name}\``, text: expression };
         faults.failed(described, result, host, scope);
-      } else if (result.holds) {
+      } else if (result.isTrue) {
         const { hosts } = groupNamed(groups, group);
         if (!hosts.has(host)) hosts.set(host, origin);
       }

@@ -153,12 +153,12 @@ function isToolLimitation({ kind }: ExpressionError): boolean {
 function notACondition(
   subject: string,
   text: Spanned<string>,
-  { gives, error }: Extract<Failure, { kind: 'neither' }>,
+  { actualType, error }: Extract<Failure, { kind: 'neither' }>,
 ): ExpressionFault {
   return {
     code: 'resolve/not-a-condition',
     span: spanWithin(text, error),
-    before: `${subject}: expected true or false, got ${gives}, which excludes `,
+    before: `${subject}: expected true or false, got ${actualType}, which excludes `,
     help: error.help,
   };
 }
@@ -196,12 +196,12 @@ const genericMessages: Readonly<Record<ExpressionError['kind'], string>> = {
 
 /** Redacts an error that involves a sensitive value, which its message and help might quote. */
 export function withoutValues(error: ExpressionError): ExpressionError {
-  if (error.isOpen === true) return error;
+  if (error.isSafeToShow === true) return error;
   const { kind, start, end } = error;
   return {
     kind,
     message: `${genericMessages[kind]}; details are hidden because a sensitive value is involved`,
-    isOpen: true,
+    isSafeToShow: true,
     start,
     end,
   };
@@ -214,14 +214,14 @@ function errorOf(result: Failure, { value }: Spanned<string>): ExpressionError {
       return {
         kind: 'value',
         message: 'the result is `omit`, which is not a value',
-        isOpen: true,
+        isSafeToShow: true,
         ...fullSpan,
       };
     case 'unknown':
       return {
         kind: 'unsupported',
         message: `it needs a value ${result.unknown.reason}`,
-        isOpen: true,
+        isSafeToShow: true,
         ...fullSpan,
       };
     case 'neither':

@@ -38,13 +38,13 @@ export function hostsWhere(
   const value = hosts.filter((host) => {
     const scope = withAllGroups(scopeOf(host, composedOf(host)), host, inventory);
     const result = evaluateCondition(parsed.value, scope);
-    if (result.kind === 'condition') return result.holds;
+    if (result.kind === 'condition') return result.isTrue;
     if (result.kind === 'unknown') undecidedHosts.push(host.host.name);
     if ('error' in result && failsInAnsible(result.error))
       failures.push({
         host: host.host.name,
         error: scope.holdsSecret ? withoutValues(result.error) : result.error,
-        cause: result.kind === 'neither' ? result.gives : '',
+        cause: result.kind === 'neither' ? result.actualType : '',
       });
     faults.failed({ subject: 'the condition', text: condition }, result, host.host.name, scope);
     return false;

@@ -4,16 +4,16 @@
  */
 import { hashKey } from './compare.js';
 import { durationParts } from './datetime.js';
-import { failOpenly } from './error.js';
+import { failWithSafeMessage } from './error.js';
 import { hasAttribute } from './methods/names.js';
 import {
-  blank,
+  failBlank,
   characters,
   force,
   rangeLength,
   textLength,
-  usable,
-  vaulted,
+  requireDefined,
+  vaultErrorMessage,
   type Run,
 } from './run.js';
 import {
@@ -34,33 +34,35 @@ import {
 
 export function getAttribute(run: Run, object: Value, name: string): Value {
   if (isUndefined(object)) return object;
-  if (isBlank(object)) return blank(object);
+  if (isBlank(object)) return failBlank(object);
   const attributeValue = attribute(object, name);
   if (attributeValue !== undefined) return attributeValue;
   const value = item(run, object, name);
-  return value === undefined ? { ...missingAttribute(object, name), isOpen: true } : value;
+  return value === undefined ? { ...missingAttribute(object, name), isSafeToShow: true } : value;
 }
 
 /** Evaluates `object[key]`. A literal key cannot be a secret, so error messages may show it. */
 export function getItem(run: Run, object: Value, key: Value, isLiteralKey = false): Value {
   if (isUndefined(object)) return object;
-  if (isBlank(object)) return blank(object);
-  if (isObject(object) && object.kind === 'vault') return failOpenly('unsupported', vaulted);
-  const resolvedKey = usable(key);
+  if (isBlank(object)) return failBlank(object);
+  if (isObject(object) && object.kind === 'vault')
+    return failWithSafeMessage('unsupported', vaultErrorMessage);
+  const resolvedKey = requireDefined(key);
   const value = item(run, object, resolvedKey);
   if (value !== undefined) return value;
   const attributeValue =
     typeof resolvedKey === 'string' ? attribute(object, resolvedKey) : undefined;
   return attributeValue === undefined
-    ? { ...missingAttribute(object, resolvedKey), isOpen: isLiteralKey }
+    ? { ...missingAttribute(object, resolvedKey), isSafeToShow: isLiteralKey }
     : attributeValue;
 }
 
 /** Python's own `object[key]`, without attributes; undefined if Python raises an exception. */
 export function subscript(run: Run, object: Value, key: Value): Value | undefined {
-  const container = usable(object);
-  if (isObject(container) && container.kind === 'vault') return failOpenly('unsupported', vaulted);
-  return item(run, container, usable(key));
+  const container = requireDefined(object);
+  if (isObject(container) && container.kind === 'vault')
+    return failWithSafeMessage('unsupported', vaultErrorMessage);
+  return item(run, container, requireDefined(key));
 }
 
 function missingAttribute(object: Value, key: Value): Undefined {
@@ -92,7 +94,7 @@ export function attribute(object: Value, name: string): Value | undefined {
       (name === 'days' || name === 'seconds' || name === 'microseconds')
     )
       return durationParts(object)[name];
-    if (object.kind === 'vault') return failOpenly('unsupported', vaulted);
+    if (object.kind === 'vault') return failWithSafeMessage('unsupported', vaultErrorMessage);
   }
   return hasAttribute(object, name) ? { kind: 'callable', name, self: object } : undefined;
 }
@@ -149,12 +151,12 @@ export function getSlice(
   step: Value | undefined,
 ): Value {
   if (isUndefined(object)) return object;
-  if (isBlank(object)) return blank(object);
+  if (isBlank(object)) return failBlank(object);
   const length = lengthOf(object);
   if (length === undefined)
-    return failOpenly('type', `'${typeName(object)}' object is not subscriptable`);
+    return failWithSafeMessage('type', `'${typeName(object)}' object is not subscriptable`);
   const stride = sliceBound(step) ?? 1n;
-  if (stride === 0n) return failOpenly('value', 'slice step cannot be zero');
+  if (stride === 0n) return failWithSafeMessage('value', 'slice step cannot be zero');
   const clamp = (value: bigint, low: bigint, high: bigint): bigint => {
     if (value < low) return low;
     return value > high ? high : value;
@@ -202,8 +204,9 @@ function itemsOf(object: Value): readonly Raw[] {
 function sliceBound(value: Value | undefined): bigint | undefined {
   if (value === undefined || value === null) return undefined;
   // An undefined bound raises a `TypeError` in Python, so `default` must not suppress the error.
-  const resolved = isUndefined(value) && value.failure === undefined ? value : usable(value);
+  const resolved =
+    isUndefined(value) && value.failure === undefined ? value : requireDefined(value);
   return isInt(resolved)
     ? BigInt(resolved)
-    : failOpenly('type', 'slice indices must be integers or None');
+    : failWithSafeMessage('type', 'slice indices must be integers or None');
 }

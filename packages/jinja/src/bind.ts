@@ -5,12 +5,12 @@
  */
 import { toFloat } from './floats.js';
 import { truthy } from './compare.js';
-import { fail, failOpenly, JinjaError } from './error.js';
+import { fail, failWithSafeMessage, JinjaError } from './error.js';
 import { str } from './repr.js';
-import { usable, type Arguments, type Run } from './run.js';
+import { requireDefined, type Arguments, type Run } from './run.js';
 import { isInt, isNumber, isUndefined, typeName, type Scalar, type Value } from './values.js';
 
-export interface Bound {
+export interface BoundArguments {
   /** Returns the argument, or undefined if it was omitted. */
   passed(name: string): Value | undefined;
   /** Returns the argument, or `missing` if it was omitted. An explicit null is returned as is. */
@@ -29,7 +29,7 @@ export interface Bound {
 }
 
 /** The parts of a call that are known before evaluation, keyed by parameter name. */
-export interface WrittenCall {
+export interface StaticCall {
   readonly constants: ReadonlyMap<string, Scalar>;
   /** The names of all passed arguments, whether constant or computed. */
   readonly names: ReadonlySet<string>;
@@ -39,15 +39,15 @@ export interface WrittenCall {
 
 /** A filter, test, method or global function. */
 export interface Definition {
-  readonly takes: string;
-  readonly does: string;
+  readonly signature: string;
+  readonly description: string;
   /** Whether the implementation accepts undefined arguments. */
   readonly undefinedArguments?: boolean;
   /** If set, the reason why inventories cannot use this definition. Checked before evaluation. */
   readonly refused?: string;
   /** Returns the reason why a particular call is unsupported, if any. Checked before evaluation. */
-  readonly refusedCall?: (call: WrittenCall) => string | undefined;
-  readonly run: (run: Run, value: Value, args: Bound) => Value;
+  readonly refusedCall?: (call: StaticCall) => string | undefined;
+  readonly run: (run: Run, value: Value, args: BoundArguments) => Value;
 }
 
 export type Definitions = Readonly<Record<string, Definition>>;
@@ -60,20 +60,20 @@ interface Parameters {
 }
 
 /** A call's arguments, split into declared parameters, `*` and `**`. */
-interface PlacedArguments {
+interface AssignedArguments {
   readonly values: readonly (Value | undefined)[];
   readonly rest: readonly Value[];
   readonly named: ReadonlyMap<string, Value>;
 }
 
 /** Returns a keyword argument collected by `**`, or `missing` if it was omitted. */
-export function namedOr({ named }: Bound, name: string, missing: Value): Value {
+export function namedOr({ named }: BoundArguments, name: string, missing: Value): Value {
   const argument = named.get(name);
   return argument === undefined ? missing : argument;
 }
 
 /** Returns an argument if it is a string literal. */
-export function writtenText({ constants }: WrittenCall, name: string): string | undefined {
+export function literalString({ constants }: StaticCall, name: string): string | undefined {
   const constant = constants.get(name);
   return typeof constant === 'string' ? constant : undefined;
 }
@@ -91,16 +91,16 @@ export function refusalOf(action: () => unknown): string | undefined {
 }
 
 /** The names of the parameters that accept positional arguments. */
-export function parameterNames(takes: string): readonly string[] {
-  return parameters(takes).names;
+export function parameterNames(signature: string): readonly string[] {
+  return parameters(signature).names;
 }
 
 const parsed = new Map<string, Parameters>();
 
-function parameters(takes: string): Parameters {
-  const cached = parsed.get(takes);
+function parameters(signature: string): Parameters {
+  const cached = parsed.get(signature);
   if (cached !== undefined) return cached;
-  const words = takes.split(' ').filter((word) => word !== '');
+  const words = signature.split(' ').filter((word) => word !== '');
   const named = words.filter((word) => !word.startsWith('*'));
   const result: Parameters = {
     names: named.map((word) => word.replace('?', '')),
@@ -108,7 +108,7 @@ function parameters(takes: string): Parameters {
     rest: words.includes('*'),
     open: words.includes('**'),
   };
-  parsed.set(takes, result);
+  parsed.set(signature, result);
   return result;
 }
 
@@ -119,12 +119,12 @@ export function firstUndefined(args: Arguments): Value | undefined {
   return [...args.named.values()].find(isUndefined);
 }
 
-export function bind(run: Run, name: string, takes: string, args: Arguments): Bound {
-  const expected = parameters(takes);
+export function bind(run: Run, name: string, signature: string, args: Arguments): BoundArguments {
+  const expected = parameters(signature);
   const { names, required, rest } = expected;
   const { positional } = args;
   if (positional.length > names.length && !rest) {
-    failOpenly(
+    failWithSafeMessage(
       'type',
       `\`${name}\` takes at most ${names.length} argument${names.length === 1 ? '' : 's'}, got ${positional.length}`,
     );
@@ -175,14 +175,14 @@ function bindKeywords(
 }
 
 function failMissingArguments(name: string, names: readonly string[]): never {
-  return failOpenly(
+  return failWithSafeMessage(
     'type',
     `\`${name}\` requires the argument${names.length === 1 ? '' : 's'} ${names.map((name) => `\`${name}\``).join(', ')}`,
   );
 }
 
 /** A class, because an object is created for every call, and shared methods are cheaper than closures. */
-class Call implements Bound {
+class Call implements BoundArguments {
   readonly rest: readonly Value[];
   readonly named: ReadonlyMap<string, Value>;
   private readonly values: readonly (Value | undefined)[];
@@ -191,7 +191,7 @@ class Call implements Bound {
     private readonly run: Run,
     private readonly callee: string,
     private readonly names: readonly string[],
-    assignment: PlacedArguments,
+    assignment: AssignedArguments,
   ) {
     this.values = assignment.values;
     this.rest = assignment.rest;
@@ -208,13 +208,13 @@ class Call implements Bound {
   }
 
   value(name: string): Value {
-    return usable(this.or(name, null));
+    return requireDefined(this.or(name, null));
   }
 
   text(name: string, missingValue?: string): string {
     const argument = this.passed(name);
     if (argument === undefined && missingValue !== undefined) return missingValue;
-    return typeof argument === 'string' ? argument : this.wrong(name, 'a str');
+    return typeof argument === 'string' ? argument : this.failWrongType(name, 'a str');
   }
 
   asText(name: string, missingValue?: string): string {
@@ -228,7 +228,7 @@ class Call implements Bound {
     if (argument === undefined && missingValue !== undefined) return missingValue;
     return argument !== undefined && isInt(argument)
       ? BigInt(argument)
-      : this.wrong(name, 'an int');
+      : this.failWrongType(name, 'an int');
   }
 
   float(name: string, missingValue?: number): number {
@@ -236,15 +236,15 @@ class Call implements Bound {
     if (argument === undefined && missingValue !== undefined) return missingValue;
     return argument !== undefined && isNumber(argument)
       ? toFloat(argument)
-      : this.wrong(name, 'a number');
+      : this.failWrongType(name, 'a number');
   }
 
   flag(name: string, missingValue = false): boolean {
     return this.passed(name) === undefined ? missingValue : truthy(this.value(name));
   }
 
-  private wrong(name: string, expectedType: string): never {
-    return failOpenly(
+  private failWrongType(name: string, expectedType: string): never {
+    return failWithSafeMessage(
       'type',
       `argument \`${name}\` of \`${this.callee}\` must be ${expectedType}, not ${typeName(this.value(name))}`,
     );

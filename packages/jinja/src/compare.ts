@@ -1,7 +1,7 @@
 /** Truth, equality, order, membership and dict keys by Python's rules. */
-import { failOpenly } from './error.js';
+import { failWithSafeMessage } from './error.js';
 import { deeper } from './repr.js';
-import { force, items, rangeLength, usable, vaulted, type Run } from './run.js';
+import { force, items, rangeLength, requireDefined, vaultErrorMessage, type Run } from './run.js';
 import {
   isBlank,
   isDict,
@@ -39,11 +39,11 @@ export function truthy(value: Value): boolean {
     case 'timedelta':
       return value.micros !== 0n;
     case 'undefined':
-      return truthy(usable(value));
+      return truthy(requireDefined(value));
     case 'blank':
       return false;
     case 'vault':
-      return failOpenly('unsupported', vaulted);
+      return failWithSafeMessage('unsupported', vaultErrorMessage);
     case 'callable':
     case 'unknown':
     case 'omit':
@@ -54,12 +54,12 @@ export function truthy(value: Value): boolean {
 
 /** `a == b`. */
 export function equals(run: Run, a: Raw, b: Raw): boolean {
-  const left = usable(force(run, a));
-  const right = usable(force(run, b));
+  const left = requireDefined(force(run, a));
+  const right = requireDefined(force(run, b));
   if (isNumber(left) && isNumber(right)) return sameNumber(left, right);
   if (!isObject(left) || !isObject(right)) {
     if ((isObject(left) && left.kind === 'vault') || (isObject(right) && right.kind === 'vault'))
-      failOpenly('unsupported', vaulted);
+      failWithSafeMessage('unsupported', vaultErrorMessage);
     return left === right;
   }
   return left.kind === right.kind && sameObject(run, left, right);
@@ -81,7 +81,9 @@ function sameObject(run: Run, left: ValueObject, right: ValueObject): boolean {
     );
   }
   if (left.kind === 'blank') return true;
-  return left.kind === 'vault' ? failOpenly('unsupported', vaulted) : left === right;
+  return left.kind === 'vault'
+    ? failWithSafeMessage('unsupported', vaultErrorMessage)
+    : left === right;
 }
 
 function sameNumber(a: bigint | boolean | number, b: bigint | boolean | number): boolean {
@@ -119,8 +121,8 @@ export function compareNumbers(a: bigint | number, b: bigint | number): number {
  * the types cannot be ordered, fails with an error that names `operator`.
  */
 export function order(run: Run, a: Raw, b: Raw, operator = '<'): number {
-  const left = usable(force(run, a));
-  const right = usable(force(run, b));
+  const left = requireDefined(force(run, a));
+  const right = requireDefined(force(run, b));
   if (isNumber(left) && isNumber(right)) {
     return compareNumbers(
       typeof left === 'boolean' ? BigInt(left) : left,
@@ -137,7 +139,7 @@ export function order(run: Run, a: Raw, b: Raw, operator = '<'): number {
     if (left.kind === 'timedelta' && right.kind === 'timedelta')
       return compareNumbers(left.micros, right.micros);
   }
-  return failOpenly(
+  return failWithSafeMessage(
     'type',
     `'${operator}' not supported between instances of '${typeName(left)}' and '${typeName(right)}'`,
   );
@@ -169,17 +171,17 @@ function orderItems(run: Run, a: List | Tuple, b: List | Tuple, operator: string
 
 /** `needle in container`. */
 export function contains(run: Run, container: Value, needle: Value): boolean {
-  const haystack = usable(container);
+  const haystack = requireDefined(container);
   if (typeof haystack === 'string') {
     if (typeof needle === 'string') return haystack.includes(needle);
-    return failOpenly(
+    return failWithSafeMessage(
       'type',
-      `'in <string>' requires string as left operand, not ${typeName(usable(needle))}`,
+      `'in <string>' requires string as left operand, not ${typeName(requireDefined(needle))}`,
     );
   }
   if (isDict(haystack)) return haystack.entries.has(hashKey(run, needle));
   if (isObject(haystack) && haystack.kind === 'range') {
-    const number = usable(needle);
+    const number = requireDefined(needle);
     if (!isInt(number)) return false;
     const offset = BigInt(number) - haystack.start;
     return (
@@ -190,30 +192,34 @@ export function contains(run: Run, container: Value, needle: Value): boolean {
   }
   if (isBlank(haystack)) return false;
   if (!isSequence(haystack)) {
-    if (isObject(haystack) && haystack.kind === 'vault') failOpenly('unsupported', vaulted);
-    return failOpenly('type', `argument of type '${typeName(haystack)}' is not iterable`);
+    if (isObject(haystack) && haystack.kind === 'vault')
+      failWithSafeMessage('unsupported', vaultErrorMessage);
+    return failWithSafeMessage('type', `argument of type '${typeName(haystack)}' is not iterable`);
   }
   return items(run, haystack, true).some((item) => equals(run, item, needle));
 }
 
 /** The key of `value` in a dict or set; lists and dicts are not hashable. */
 export function hashKey(run: Run, value: Value): Key {
-  const resolved = usable(value);
+  const resolved = requireDefined(value);
   if (typeof resolved === 'string' || typeof resolved === 'bigint' || resolved === null)
     return resolved;
   if (typeof resolved === 'boolean') return BigInt(resolved);
   if (typeof resolved === 'number') return Number.isInteger(resolved) ? BigInt(resolved) : resolved;
   if (resolved.kind === 'tuple') {
     const parts = resolved.items.map((item) => {
-      const key = hashKey(run, usable(force(run, item)));
+      const key = hashKey(run, requireDefined(force(run, item)));
       return `${typeof key}:${String(key).length}:${String(key)}`;
     });
     return `\0tuple:${parts.join(',')}`;
   }
   if (resolved.kind === 'blank') return '\0blank';
   if (resolved.kind === 'list' || resolved.kind === 'dict')
-    return failOpenly('type', `unhashable type: '${resolved.kind}'`);
-  return failOpenly('unsupported', `a value of type ${typeName(resolved)} cannot be a key here`);
+    return failWithSafeMessage('type', `unhashable type: '${resolved.kind}'`);
+  return failWithSafeMessage(
+    'unsupported',
+    `a value of type ${typeName(resolved)} cannot be a key here`,
+  );
 }
 
 /**

@@ -13,9 +13,9 @@ import {
 import type { Scope } from './session.js';
 
 export type ConditionResult =
-  | { readonly kind: 'condition'; readonly holds: boolean }
+  | { readonly kind: 'condition'; readonly isTrue: boolean }
   /** The result is not a boolean. `actualType` describes it, for example "a string". */
-  | { readonly kind: 'neither'; readonly gives: string; readonly error: ExpressionError }
+  | { readonly kind: 'neither'; readonly actualType: string; readonly error: ExpressionError }
   | Exclude<EvalResult, { readonly kind: 'value' | 'omit' }>;
 
 export function parseCondition(
@@ -39,15 +39,15 @@ export function evaluateCondition(expression: Expression, scope: Scope): Conditi
   const result = evaluate(expression, scope);
   if (result.kind !== 'value' && result.kind !== 'omit') return result;
   if (result.kind === 'value' && typeof result.value === 'boolean')
-    return { kind: 'condition', holds: result.value };
-  const gives = result.kind === 'omit' ? '`omit`' : describeType(result.value);
+    return { kind: 'condition', isTrue: result.value };
+  const actualType = result.kind === 'omit' ? '`omit`' : describeType(result.value);
   return {
     kind: 'neither',
-    gives,
+    actualType,
     error: {
       kind: 'type',
-      isOpen: true,
-      message: `expected the condition to be true or false, got ${gives}`,
+      isSafeToShow: true,
+      message: `expected the condition to be true or false, got ${actualType}`,
       start: 0,
       end: expression.text.length,
       help: 'compare it, or append `is truthy` or `| bool`',

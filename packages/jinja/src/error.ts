@@ -22,12 +22,12 @@ export interface Span {
 }
 
 export class JinjaError extends Error {
-  place: Span | undefined;
+  span: Span | undefined;
   help: string | undefined;
   /** Set if the error is about an unknown filter or test. */
   unknownPlugin: UnknownPlugin | undefined;
   /** Whether the message quotes only the expression and type names, and so cannot leak a secret. */
-  isOpen = false;
+  isSafeToShow = false;
   readonly kind: ErrorKind;
 
   constructor(kind: ErrorKind, message: string, span?: Span, help?: string) {
@@ -37,13 +37,13 @@ export class JinjaError extends Error {
     super(message);
     Error.stackTraceLimit = stackTraceLimit;
     this.kind = kind;
-    this.place = span;
+    this.span = span;
     this.help = help;
   }
 }
 
 /** Whether the failure occurs only in this package, so that expressions must not catch it. */
-export function isOurs({ kind }: { readonly kind: ErrorKind }): boolean {
+export function isFatal({ kind }: { readonly kind: ErrorKind }): boolean {
   return kind === 'limit' || kind === 'unsupported';
 }
 
@@ -61,9 +61,9 @@ export function fail(kind: ErrorKind, message: string, help?: string): never {
 }
 
 /** Like `fail`, but marks the message as safe to show. The message must not quote any values. */
-export function failOpenly(kind: ErrorKind, message: string, help?: string): never {
+export function failWithSafeMessage(kind: ErrorKind, message: string, help?: string): never {
   const error = new JinjaError(kind, message, undefined, help);
-  error.isOpen = true;
+  error.isSafeToShow = true;
   throw error;
 }
 
@@ -72,7 +72,7 @@ export function withSpan<T>(span: Span, action: () => T): T {
   try {
     return action();
   } catch (error) {
-    if (error instanceof JinjaError) error.place ??= { start: span.start, end: span.end };
+    if (error instanceof JinjaError) error.span ??= { start: span.start, end: span.end };
     throw error;
   }
 }

@@ -5,14 +5,22 @@
 import { getAttribute, getItem, getSlice } from './access.js';
 import { bind, firstUndefined } from './bind.js';
 import { dictFrom, truthy } from './compare.js';
-import { withSpan, fail, isOurs, JinjaError, type Span } from './error.js';
+import { withSpan, fail, isFatal, JinjaError, type Span } from './error.js';
 import { findFunction, globals } from './functions.js';
 import { checkText, limits, spend } from './limits.js';
 import { findMethod } from './methods/names.js';
 import { noCallArguments, type CallArguments, type Node } from './nodes.js';
 import { binary, compare, negate } from './operators.js';
 import { str } from './repr.js';
-import { blank, force, items, noArguments, usable, type Arguments, type Run } from './run.js';
+import {
+  failBlank,
+  force,
+  items,
+  noArguments,
+  requireDefined,
+  type Arguments,
+  type Run,
+} from './run.js';
 import {
   isBlank,
   isDict,
@@ -135,17 +143,17 @@ function evaluateName(names: Names, name: string, span: Span): Value {
     );
   return (
     globals.get(name) ??
-    attachSpan(span, undefinedValue(`'${name}' is undefined`, { name, isOpen: true }))
+    attachSpan(span, undefinedValue(`'${name}' is undefined`, { name, isSafeToShow: true }))
   );
 }
 
 /** Records where an undefined value was first read. */
 function attachSpan(span: Span, value: Value): Value {
-  if (!isUndefined(value) || value.place !== undefined) return value;
+  if (!isUndefined(value) || value.span !== undefined) return value;
   if (value.failure instanceof JinjaError)
-    value.failure.place ??= { start: span.start, end: span.end };
+    value.failure.span ??= { start: span.start, end: span.end };
   const bareSpan = { start: span.start, end: span.end };
-  return { ...value, place: bareSpan };
+  return { ...value, span: bareSpan };
 }
 
 /** Runs a call. If it fails, returns a value that throws the error when it is used. */
@@ -154,10 +162,10 @@ function deferFailure(span: Span, nameSpan: Span, action: () => Value): Value {
     return attachSpan(span, action());
   } catch (error) {
     if (!(error instanceof JinjaError)) throw error;
-    error.place ??= { start: nameSpan.start, end: nameSpan.end };
-    if (isOurs(error)) throw error;
-    const { message, place: errorSpan, isOpen } = error;
-    const failed: Undefined = { kind: 'undefined', message, place: errorSpan, isOpen };
+    error.span ??= { start: nameSpan.start, end: nameSpan.end };
+    if (isFatal(error)) throw error;
+    const { message, span: errorSpan, isSafeToShow } = error;
+    const failed: Undefined = { kind: 'undefined', message, span: errorSpan, isSafeToShow };
     return error.kind === 'undefined' ? failed : { ...failed, failure: error };
   }
 }
@@ -179,7 +187,7 @@ function evaluateCompare(names: Names, node: Extract<Node, { type: 'compare' }>)
 }
 
 export function concatenate(run: Run, values: readonly Value[]): string {
-  const parts = values.map((value) => str(run, usable(value)));
+  const parts = values.map((value) => str(run, requireDefined(value)));
   checkText(parts.reduce((sum, part) => sum + part.length, 0));
   return parts.join('');
 }
@@ -188,7 +196,7 @@ function evaluateConditional(names: Names, node: Extract<Node, { type: 'conditio
   const test = evaluateNode(names, node.test);
   if (withSpan(node.test, () => truthy(test))) return evaluateNode(names, node.then);
   if (node.otherwise !== undefined) return evaluateNode(names, node.otherwise);
-  return { kind: 'blank', place: { start: node.start, end: node.end } };
+  return { kind: 'blank', span: { start: node.start, end: node.end } };
 }
 
 function evaluateArguments(names: Names, args: CallArguments): Arguments {
@@ -200,7 +208,7 @@ function evaluateArguments(names: Names, args: CallArguments): Arguments {
     args.named.map((argument) => [argument.name, evaluateNode(names, argument.value)]),
   );
   if (args.starStar !== undefined) {
-    const mapping = usable(evaluateNode(names, args.starStar));
+    const mapping = requireDefined(evaluateNode(names, args.starStar));
     if (!isDict(mapping)) fail('type', 'the argument after ** must be a mapping');
     for (const entry of mapping.entries.values()) {
       if (typeof entry.key !== 'string') fail('type', 'keywords must be strings');
@@ -213,7 +221,7 @@ function evaluateArguments(names: Names, args: CallArguments): Arguments {
 /** Calls a method or global function. */
 export function callValue(run: Run, callee: Value, args: Arguments): Value {
   if (isUndefined(callee)) return callee;
-  if (isBlank(callee)) return blank(callee);
+  if (isBlank(callee)) return failBlank(callee);
   const missing = firstUndefined(args);
   if (missing !== undefined) return missing;
   if (!isObject(callee) || callee.kind !== 'callable')
@@ -222,5 +230,5 @@ export function callValue(run: Run, callee: Value, args: Arguments): Value {
   const definition = self === undefined ? findFunction(name) : findMethod(self, name);
   if (definition === undefined)
     return fail('unsupported', `the method \`${name}\` is not supported in expressions`);
-  return definition.run(run, self ?? null, bind(run, name, definition.takes, args));
+  return definition.run(run, self ?? null, bind(run, name, definition.signature, args));
 }

@@ -3,10 +3,10 @@
  * fails on undefined values.
  */
 import { formatDateTime } from './datetime.js';
-import { failOpenly } from './error.js';
+import { failWithSafeMessage } from './error.js';
 import { spend } from './limits.js';
 import { deeper } from './repr.js';
-import { blank, force, usable, type Run } from './run.js';
+import { failBlank, force, requireDefined, type Run } from './run.js';
 import {
   isObject,
   typeName,
@@ -30,7 +30,7 @@ export type Final = Scalar | FinalList | FinalDict | Vault;
 
 export function finalize(run: Run, value: Value): Final {
   spend(run.budget);
-  const resolved = usable(force(run, value));
+  const resolved = requireDefined(force(run, value));
   if (!isObject(resolved)) return resolved;
   switch (resolved.kind) {
     case 'vault':
@@ -42,10 +42,10 @@ export function finalize(run: Run, value: Value): Final {
       return deeper(run, () => {
         const entries = new Map<Key, { key: Scalar; value: Final }>();
         for (const [hash, entry] of resolved.entries) {
-          const inner = usable(force(run, entry.value));
+          const inner = requireDefined(force(run, entry.value));
           if (isObject(inner) && inner.kind === 'omit') continue;
           if (isObject(entry.key))
-            failOpenly(
+            failWithSafeMessage(
               'unsupported',
               `a dict with keys of type ${typeName(entry.key)} cannot be stored in a variable`,
             );
@@ -56,20 +56,20 @@ export function finalize(run: Run, value: Value): Final {
     case 'datetime':
       return formatDateTime(resolved).replace(' ', 'T');
     case 'blank':
-      return blank(resolved);
+      return failBlank(resolved);
     case 'omit':
-      return failOpenly('value', '`omit` cannot be used here');
+      return failWithSafeMessage('value', '`omit` cannot be used here');
     case 'callable':
-      return failOpenly(
+      return failWithSafeMessage(
         'type',
         `the result is the method \`${resolved.name}\`, not a value`,
         'call it with `()`',
       );
     case 'range':
-      return failOpenly('type', 'a range cannot be stored in a variable', 'add `| list`');
+      return failWithSafeMessage('type', 'a range cannot be stored in a variable', 'add `| list`');
     case 'timedelta':
     case 'unknown':
-      return failOpenly(
+      return failWithSafeMessage(
         'type',
         `a result of type ${typeName(resolved)} cannot be stored in a variable`,
       );
@@ -79,7 +79,7 @@ export function finalize(run: Run, value: Value): Final {
 function finalizeItems(run: Run, raws: readonly Raw[]): Final[] {
   const items: Final[] = [];
   for (const raw of raws) {
-    const value = usable(force(run, raw));
+    const value = requireDefined(force(run, raw));
     if (!isObject(value) || value.kind !== 'omit') items.push(finalize(run, value));
   }
   return items;

@@ -5,13 +5,13 @@
 import type { Definition, Definitions } from './bind.js';
 import { dictFrom } from './compare.js';
 import { fail } from './error.js';
-import { blank, items, usable } from './run.js';
+import { failBlank, items, requireDefined } from './run.js';
 import { isBlank, isDict, isInt, isObject, omit, undefinedValue, type Value } from './values.js';
 
 function refused(name: string, reason: string): Definition {
   return {
-    takes: '* **',
-    does: 'not available',
+    signature: '* **',
+    description: 'not available',
     refused: reason,
     run: () => fail('unsupported', `\`${name}\` ${reason}`),
   };
@@ -21,11 +21,11 @@ const lookup = 'is not available: an inventory can only use its own data';
 
 const functions: Definitions = {
   range: {
-    takes: '*',
-    does: 'the numbers from `start` up to, but not including, `stop`',
+    signature: '*',
+    description: 'the numbers from `start` up to, but not including, `stop`',
     run: (_run, _self, args) => {
       const bounds = args.rest.map((argument) => {
-        const value = usable(argument);
+        const value = requireDefined(argument);
         return isInt(value) ? BigInt(value) : fail('type', 'range() expects ints');
       });
       const [first, second, step = 1n] = bounds;
@@ -38,18 +38,18 @@ const functions: Definitions = {
     },
   },
   dict: {
-    takes: 'source? **',
-    does: 'a dict made of pairs and keyword arguments',
+    signature: 'source? **',
+    description: 'a dict made of pairs and keyword arguments',
     run: (run, _self, args) => {
       const source = args.passed('source');
-      const resolved = source === undefined ? undefined : usable(source);
+      const resolved = source === undefined ? undefined : requireDefined(source);
       const pairs: [Value, Value][] = [];
-      if (resolved !== undefined && isBlank(resolved)) return blank(resolved);
+      if (resolved !== undefined && isBlank(resolved)) return failBlank(resolved);
       if (resolved !== undefined && isDict(resolved))
         for (const entry of resolved.entries.values())
           pairs.push([
             entry.key,
-            usable(
+            requireDefined(
               isObject(entry.value) && entry.value.kind === 'template'
                 ? run.resolve(entry.value)
                 : entry.value,
@@ -68,12 +68,12 @@ const functions: Definitions = {
     },
   },
   undef: {
-    takes: 'hint?',
-    does: 'an undefined value',
+    signature: 'hint?',
+    description: 'an undefined value',
     run: (_run, _self, args) => {
       const hint = args.value('hint');
       return hint === null || hint === ''
-        ? undefinedValue('Mandatory variable has not been overridden', { isOpen: true })
+        ? undefinedValue('Mandatory variable has not been overridden', { isSafeToShow: true })
         : undefinedValue(args.text('hint'));
     },
   },

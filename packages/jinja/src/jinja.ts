@@ -31,7 +31,7 @@ export interface ExpressionError extends Span {
   /** Set if the error is about an unknown filter or test. `pluginsOf` lists the valid names. */
   readonly unknownPlugin?: UnknownPlugin;
   /** Whether the message quotes only the expression and type names, and so cannot leak a secret. */
-  readonly isOpen?: boolean;
+  readonly isSafeToShow?: boolean;
 }
 
 export interface Expression {
@@ -111,8 +111,7 @@ function tryEvaluate(text: string, scope: Scope, action: (names: Names) => Value
   try {
     const names = startRun(scope);
     const value = action(names);
-    if (typeof value === 'object' && value !== null && value.kind === 'omit')
-      return { kind: 'omit' };
+    if (typeof value === 'object' && value?.kind === 'omit') return { kind: 'omit' };
     return { kind: 'value', value: finalize(names.run, value) };
   } catch (error) {
     if (error instanceof UnknownSignal) return { kind: 'unknown', unknown: error.unknown };
@@ -136,15 +135,15 @@ function tryEvaluate(text: string, scope: Scope, action: (names: Names) => Value
 }
 
 function toError(text: string, error: JinjaError): ExpressionError {
-  const { start, end } = error.place ?? { start: 0, end: text.length };
+  const { start, end } = error.span ?? { start: 0, end: text.length };
   const span = { start, end: Math.max(end, Math.min(start + 1, text.length)) };
-  const { kind, message, help, unknownPlugin, isOpen } = error;
+  const { kind, message, help, unknownPlugin, isSafeToShow } = error;
   return {
     kind,
     message,
     ...(help !== undefined && { help }),
     ...(unknownPlugin && { unknownPlugin }),
-    isOpen,
+    isSafeToShow,
     ...span,
   };
 }

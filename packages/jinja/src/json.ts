@@ -3,11 +3,11 @@
  * and floats.
  */
 import { compareText, dictFrom } from './compare.js';
-import { fail, failOpenly } from './error.js';
+import { fail, failWithSafeMessage } from './error.js';
 import { formatDateTime } from './datetime.js';
 import { checkInt, checkText } from './limits.js';
 import { deeper, floatText } from './repr.js';
-import { force, usable, vaulted, type Run } from './run.js';
+import { force, requireDefined, vaultErrorMessage, type Run } from './run.js';
 import { isDict, isObject, isSequence, list, typeName, type Value } from './values.js';
 
 export interface DumpOptions {
@@ -33,7 +33,7 @@ const listBrackets = ['[', ']'] as const;
 const dictBrackets = ['{', '}'] as const;
 
 function dump(run: Run, value: Value, options: Settings, margin: string): string {
-  const resolved = usable(value);
+  const resolved = requireDefined(value);
   if (typeof resolved === 'string') return quoteJson(resolved, options.ascii);
   if (typeof resolved === 'number') return jsonFloat(resolved);
   if (resolved === null || typeof resolved !== 'object')
@@ -70,8 +70,8 @@ function dump(run: Run, value: Value, options: Settings, margin: string): string
   if (resolved.kind === 'datetime')
     return quoteJson(formatDateTime(resolved).replace(' ', 'T'), options.ascii);
   return resolved.kind === 'vault'
-    ? failOpenly('unsupported', vaulted)
-    : failOpenly('type', `Object of type ${typeName(resolved)} is not JSON serializable`);
+    ? failWithSafeMessage('unsupported', vaultErrorMessage)
+    : failWithSafeMessage('type', `Object of type ${typeName(resolved)} is not JSON serializable`);
 }
 
 /** Joins the items of a list or dict inside brackets, one per line if indentation is enabled. */
@@ -97,7 +97,10 @@ function keyText(key: Value): string {
   if (typeof key === 'string') return key;
   if (key === null) return 'null';
   if (isObject(key))
-    return failOpenly('type', `keys must be str, int, float, bool or None, not ${typeName(key)}`);
+    return failWithSafeMessage(
+      'type',
+      `keys must be str, int, float, bool or None, not ${typeName(key)}`,
+    );
   return typeof key === 'number' ? jsonFloat(key) : String(key);
 }
 
@@ -130,24 +133,24 @@ function keepsItself(char: string, ascii: boolean): boolean {
   return char === '\x7f' || (!ascii && char > '\x7f');
 }
 
-interface Reader {
+interface JsonReader {
   readonly run: Run;
   readonly text: string;
   position: number;
 }
 
 export function parseJson(run: Run, text: string): Value {
-  const reader: Reader = { run, text, position: 0 };
+  const reader: JsonReader = { run, text, position: 0 };
   const value = readValue(reader);
   skipSpace(reader);
   return reader.position < text.length ? failSyntax(reader, 'extra data') : value;
 }
 
-function failSyntax(reader: Reader, message: string): never {
+function failSyntax(reader: JsonReader, message: string): never {
   return fail('value', `invalid JSON: ${message} at character ${reader.position}`);
 }
 
-function skipSpace(reader: Reader): void {
+function skipSpace(reader: JsonReader): void {
   while (' \t\n\r'.includes(reader.text[reader.position] ?? 'x')) reader.position += 1;
 }
 
@@ -162,7 +165,7 @@ const words: readonly (readonly [string, Value])[] = [
 const numeral = /-?(?:0|[1-9]\d*)(\.\d+)?([eE][-+]?\d+)?/y;
 const stringBody = /"((?:[^"\\\p{Cc}]|[\u007f-\u009f]|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4}))*)"/uy;
 
-function readValue(reader: Reader): Value {
+function readValue(reader: JsonReader): Value {
   skipSpace(reader);
   const char = reader.text[reader.position];
   if (char === '{') return deeper(reader.run, () => readObject(reader));
@@ -182,7 +185,7 @@ function readValue(reader: Reader): Value {
     : Number(match[0]);
 }
 
-function readString(reader: Reader): string {
+function readString(reader: JsonReader): string {
   stringBody.lastIndex = reader.position;
   const match = stringBody.exec(reader.text);
   if (match === null) return failSyntax(reader, 'a string is malformed or not closed');
@@ -190,7 +193,7 @@ function readString(reader: Reader): string {
   return JSON.parse(match[0]) as string;
 }
 
-function readArray(reader: Reader): Value {
+function readArray(reader: JsonReader): Value {
   const values: Value[] = [];
   reader.position += 1;
   skipSpace(reader);
@@ -204,7 +207,7 @@ function readArray(reader: Reader): Value {
   }
 }
 
-function readObject(reader: Reader): Value {
+function readObject(reader: JsonReader): Value {
   const pairs: [Value, Value][] = [];
   reader.position += 1;
   skipSpace(reader);
@@ -225,7 +228,7 @@ function readObject(reader: Reader): Value {
   }
 }
 
-function endOfPart(reader: Reader, close: string): boolean {
+function endOfPart(reader: JsonReader, close: string): boolean {
   skipSpace(reader);
   const char = reader.text[reader.position];
   if (char !== ',' && char !== close) return failSyntax(reader, `expecting \`,\` or \`${close}\``);

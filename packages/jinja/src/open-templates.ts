@@ -3,7 +3,7 @@
  * string or brackets does not close them.
  */
 
-interface Range {
+interface TextRange {
   readonly start: number;
   readonly end: number;
 }
@@ -12,9 +12,9 @@ interface Range {
  * An expression, statement or comment, including its delimiters. `end` is infinite if it is
  * unclosed.
  */
-export interface OpenTemplate extends Range {
+export interface OpenTemplate extends TextRange {
   /** The parts that are text, not code: string literals with their quotes, and whole comments. */
-  readonly texts: readonly Range[];
+  readonly texts: readonly TextRange[];
 }
 
 const opening = /\{[{%#]/g;
@@ -38,7 +38,7 @@ export function openTemplates(text: string): readonly OpenTemplate[] {
     if (start === undefined) break;
     raw.lastIndex = start;
     const rawStart = raw.exec(text)?.[0];
-    const texts: Range[] = [];
+    const texts: TextRange[] = [];
     if (rawStart === undefined) {
       position = endOf(text, start, texts);
     } else {
@@ -55,7 +55,7 @@ export function openTemplates(text: string): readonly OpenTemplate[] {
  * Returns the offset just past the tag that opens at `start`. Adds its string literals, or the
  * whole tag if it is a comment, to `texts`.
  */
-function endOf(text: string, start: number, texts: Range[]): number {
+function endOf(text: string, start: number, texts: TextRange[]): number {
   if (text[start + 1] === '#') {
     const closed = text.indexOf('#}', start + 2);
     const end = closed === -1 ? Infinity : closed + 2;

@@ -1,12 +1,12 @@
 /** Arithmetic and comparison by Python's rules: exact ints, separate floats, and errors for incompatible types. */
 import { contains, equals, order } from './compare.js';
 import { between } from './datetime.js';
-import { failOpenly } from './error.js';
+import { failWithSafeMessage } from './error.js';
 import { toFloat } from './floats.js';
 import { formatPercent } from './format/percent.js';
 import { checkInt, checkItems, checkText, limits } from './limits.js';
 import type { BinaryOperator, CompareOperator } from './nodes.js';
-import { blank, usable, type Run } from './run.js';
+import { failBlank, requireDefined, type Run } from './run.js';
 import {
   isBlank,
   isInt,
@@ -22,8 +22,8 @@ import {
 } from './values.js';
 
 export function binary(run: Run, operator: BinaryOperator, a: Value, b: Value): Value {
-  const left = usable(a);
-  const right = usable(b);
+  const left = requireDefined(a);
+  const right = requireDefined(b);
   if (isNumber(left) && isNumber(right)) return arithmetic(operator, left, right);
   if (operator === '%' && typeof left === 'string') return formatPercent(run, left, right);
   if (operator === '*' && isInt(right))
@@ -40,17 +40,20 @@ export function binary(run: Run, operator: BinaryOperator, a: Value, b: Value): 
 }
 
 function unsupported(operator: string, left: Value, right: Value): never {
-  for (const operand of [left, right]) if (isBlank(operand)) blank(operand);
+  for (const operand of [left, right]) if (isBlank(operand)) failBlank(operand);
   if (operator === '+' && typeof left === 'string')
-    return failOpenly('type', `can only concatenate str (not "${typeName(right)}") to str`);
+    return failWithSafeMessage(
+      'type',
+      `can only concatenate str (not "${typeName(right)}") to str`,
+    );
   if (operator === '+' && isSequence(left)) {
-    return failOpenly(
+    return failWithSafeMessage(
       'type',
       `can only concatenate ${left.kind} (not "${typeName(right)}") to ${left.kind}`,
     );
   }
   const name = operator === '**' ? '** or pow()' : operator;
-  return failOpenly(
+  return failWithSafeMessage(
     'type',
     `unsupported operand type(s) for ${name}: '${typeName(left)}' and '${typeName(right)}'`,
   );
@@ -133,7 +136,7 @@ function ints(operator: BinaryOperator, left: bigint, right: bigint): bigint | n
 }
 
 function divisionByZero(message: string): never {
-  return failOpenly('value', message);
+  return failWithSafeMessage('value', message);
 }
 
 export function floorDivide(left: bigint, right: bigint): bigint {
@@ -149,7 +152,7 @@ function power(left: bigint, right: bigint): bigint | number {
       : toFloat(left) ** toFloat(right);
   const size = left < 0n ? -left : left;
   if (size > 1n && BigInt(size.toString(2).length) * right > BigInt(limits.digits) * 4n) {
-    failOpenly('limit', `the number would have more than ${limits.digits} digits`);
+    failWithSafeMessage('limit', `the number would have more than ${limits.digits} digits`);
   }
   return size <= 1n
     ? left ** (right % 2n === 0n ? 2n * (right === 0n ? 0n : 1n) : 1n)
@@ -186,17 +189,20 @@ function floatModulo(left: number, right: number): number {
 function floatPower(left: number, right: number): number {
   if (left === 0 && right < 0) return divisionByZero('zero to a negative power');
   if (left < 0 && !Number.isInteger(right))
-    return failOpenly('unsupported', 'the result would be a complex number');
+    return failWithSafeMessage('unsupported', 'the result would be a complex number');
   const result = left ** right;
   if (!Number.isFinite(result) && Number.isFinite(left) && Number.isFinite(right))
-    failOpenly('value', 'the result is too large for a float');
+    failWithSafeMessage('value', 'the result is too large for a float');
   return result;
 }
 
 export function negate(operator: '-' | '+', value: Value): Value {
-  const resolved = usable(value);
+  const resolved = requireDefined(value);
   if (!isNumber(resolved))
-    return failOpenly('type', `bad operand type for unary ${operator}: '${typeName(resolved)}'`);
+    return failWithSafeMessage(
+      'type',
+      `bad operand type for unary ${operator}: '${typeName(resolved)}'`,
+    );
   const number = typeof resolved === 'boolean' ? BigInt(resolved) : resolved;
   return operator === '-' ? -number : number;
 }

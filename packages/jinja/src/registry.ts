@@ -90,6 +90,6 @@ export function callDefinition(run: Run, { kind, name, value, args }: PluginCall
     const missing = isUndefined(value) ? value : firstUndefined(args);
     if (missing !== undefined) return missing;
   }
-  const result = definition.run(run, value, bind(run, short, definition.takes, args));
+  const result = definition.run(run, value, bind(run, short, definition.signature, args));
   return isObject(result) && result.kind === 'range' ? toList(run, result) : result;
 }

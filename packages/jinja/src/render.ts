@@ -7,7 +7,7 @@ import { withSpan, fail } from './error.js';
 import { concatenate, evaluateNode, type Names } from './evaluate.js';
 import { spend } from './limits.js';
 import type { Statement, Target } from './nodes.js';
-import { items, usable, type Run } from './run.js';
+import { items, requireDefined, type Run } from './run.js';
 import { dictOf, isUndefined, list, typeName, undefinedValue, type Value } from './values.js';
 
 export function renderStatements(
@@ -128,7 +128,9 @@ function loopValue(loopItems: readonly Value[], index: number): Value {
 
 function itemAt(loopItems: readonly Value[], index: number, label: string): Value {
   const item = loopItems[index];
-  return item === undefined ? undefinedValue(`there is no ${label} item`, { isOpen: true }) : item;
+  return item === undefined
+    ? undefinedValue(`there is no ${label} item`, { isSafeToShow: true })
+    : item;
 }
 
 function assign(frame: Frame, target: Target, value: Value): void {
@@ -137,7 +139,7 @@ function assign(frame: Frame, target: Target, value: Value): void {
     frame.locals.set(first, value);
     return;
   }
-  const parts = withSpan(target, () => items(frame.run, usable(value), true));
+  const parts = withSpan(target, () => items(frame.run, requireDefined(value), true));
   if (parts.length !== target.names.length) {
     withSpan(target, () =>
       fail(

@@ -1,8 +1,8 @@
 /** Formats values like Python's `str()` and `repr()`, with a limited size. */
-import { failOpenly } from './error.js';
+import { failWithSafeMessage } from './error.js';
 import { checkText, limits } from './limits.js';
 import { formatDateTime, formatDuration } from './datetime.js';
-import { force, usable, vaulted, type Run } from './run.js';
+import { force, requireDefined, vaultErrorMessage, type Run } from './run.js';
 import { isBlank, isObject, type Raw, type Value } from './values.js';
 
 /** `str(value)`. */
@@ -43,16 +43,19 @@ function reprObject(run: Run, value: Value): string {
     case 'timedelta':
       return formatDuration(value);
     case 'callable':
-      return failOpenly('unsupported', `\`${value.name}\` is a method; call it with \`()\``);
+      return failWithSafeMessage(
+        'unsupported',
+        `\`${value.name}\` is a method; call it with \`()\``,
+      );
     case 'blank':
       return 'Undefined';
     case 'omit':
-      return failOpenly('value', '`omit` cannot be converted to text');
+      return failWithSafeMessage('value', '`omit` cannot be converted to text');
     case 'vault':
-      return failOpenly('unsupported', vaulted);
+      return failWithSafeMessage('unsupported', vaultErrorMessage);
     case 'undefined':
     case 'unknown':
-      return repr(run, usable(force(run, value)));
+      return repr(run, requireDefined(force(run, value)));
   }
 }
 
@@ -61,7 +64,7 @@ function reprItems(run: Run, raws: readonly Raw[]): string {
 }
 
 function element(run: Run, raw: Raw): string {
-  return repr(run, usable(force(run, raw)));
+  return repr(run, requireDefined(force(run, raw)));
 }
 
 function joinWithinLimit(parts: readonly string[]): string {
@@ -75,7 +78,7 @@ function joinWithinLimit(parts: readonly string[]): string {
 export function deeper<T>(run: Run, action: () => T): T {
   run.depth += 1;
   if (run.depth > limits.valueDepth)
-    failOpenly('limit', 'the value or expression is nested too deeply');
+    failWithSafeMessage('limit', 'the value or expression is nested too deeply');
   try {
     return action();
   } finally {

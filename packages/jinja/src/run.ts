@@ -2,7 +2,14 @@
  * The context of an evaluation for filters, tests and operators. Only `force` and `items` convert a `Raw` to a `Value`.
  * Both count steps and stop at unknown values; `items` also stops at undefined ones.
  */
-import { withSpan, fail, failOpenly, JinjaError, UnknownSignal, type PluginKind } from './error.js';
+import {
+  withSpan,
+  fail,
+  failWithSafeMessage,
+  JinjaError,
+  UnknownSignal,
+  type PluginKind,
+} from './error.js';
 import { limits, spend, type Budget } from './limits.js';
 import {
   isObject,
@@ -63,23 +70,27 @@ export function force(run: Run, raw: Raw): Value {
 }
 
 /** Fails for an undefined value, with a message that names what is missing. */
-export function usable(value: Value): Exclude<Value, Undefined> {
+export function requireDefined(value: Value): Exclude<Value, Undefined> {
   if (!isObject(value) || value.kind !== 'undefined') return value;
   throw errorOf(value);
 }
 
 /** Returns the error to throw when an undefined value is used. */
-export function errorOf({ failure, message, place, isOpen = false }: Undefined): Error {
+export function errorOf({ failure, message, span, isSafeToShow = false }: Undefined): Error {
   if (failure !== undefined) return failure;
-  const error = new JinjaError('undefined', message, place);
-  error.isOpen = isOpen;
+  const error = new JinjaError('undefined', message, span);
+  error.isSafeToShow = isSafeToShow;
   return error;
 }
 
 /** Throws the error for using the result of a false inline `if` that has no `else`. */
-export function blank({ place }: Blank): never {
-  return withSpan(place, () =>
-    failOpenly('value', 'the condition of an inline `if` without `else` is false', 'add an `else`'),
+export function failBlank({ span }: Blank): never {
+  return withSpan(span, () =>
+    failWithSafeMessage(
+      'value',
+      'the condition of an inline `if` without `else` is false',
+      'add an `else`',
+    ),
   );
 }
 
@@ -87,9 +98,9 @@ export function blank({ place }: Blank): never {
  * Iterates like Python's `iter()`. Undefined elements are errors unless `allowUndefined` is set.
  */
 export function items(run: Run, iterable: Value, allowUndefined = false): readonly Value[] {
-  const raws = rawItems(usable(iterable));
+  const raws = rawItems(requireDefined(iterable));
   spend(run.budget, raws.length + 1);
-  return raws.map((raw) => (allowUndefined ? force(run, raw) : usable(force(run, raw))));
+  return raws.map((raw) => (allowUndefined ? force(run, raw) : requireDefined(force(run, raw))));
 }
 
 function rawItems(value: Value): readonly Raw[] {
@@ -106,15 +117,16 @@ function rawItems(value: Value): readonly Raw[] {
       case 'blank':
         return [];
       case 'vault':
-        return failOpenly('unsupported', vaulted);
+        return failWithSafeMessage('unsupported', vaultErrorMessage);
       default:
         break;
     }
   }
-  return failOpenly('type', `'${typeName(value)}' object is not iterable`);
+  return failWithSafeMessage('type', `'${typeName(value)}' object is not iterable`);
 }
 
-export const vaulted = 'expressions cannot read a value that is encrypted with ansible-vault';
+export const vaultErrorMessage =
+  'expressions cannot read a value that is encrypted with ansible-vault';
 
 export function isIterable(value: Value): boolean {
   return (

@@ -79,7 +79,7 @@ function read(names: Names, text: string): Value {
   } catch (error) {
     if (!(error instanceof JinjaError)) throw error;
     if (error.kind === 'limit' || error.kind === 'recursion') {
-      error.place = undefined;
+      error.span = undefined;
       throw error;
     }
     return templateFailure(text, error.message, error.kind === 'undefined' ? undefined : error);
@@ -110,7 +110,7 @@ export function excerpt(text: string): string {
 function parseCached(text: string): readonly Statement[] {
   const cached = parsedTemplates.get(text);
   if (cached instanceof JinjaError)
-    throw new JinjaError(cached.kind, cached.message, cached.place, cached.help);
+    throw new JinjaError(cached.kind, cached.message, cached.span, cached.help);
   if (cached !== undefined) return cached;
   if (parsedTemplates.size > 2_000) parsedTemplates.clear();
   try {

@@ -2,7 +2,7 @@
  * Finds features that inventories cannot use before an expression is evaluated, including those in branches that no
  * host may reach, and in names that are passed to filters such as `map`.
  */
-import { parameterNames, type Definition, type WrittenCall } from './bind.js';
+import { parameterNames, type Definition, type StaticCall } from './bind.js';
 import type { Span, PluginKind } from './error.js';
 import { findFunction } from './functions.js';
 import type { ExpressionError } from './jinja.js';
@@ -99,13 +99,13 @@ function refusedCall({ type, name, nameSpan, args, value }: Plugin): ExpressionE
     args.starStar !== undefined
   )
     return undefined;
-  const message = definition.refusedCall(toStaticCall(definition.takes, args, value));
+  const message = definition.refusedCall(toStaticCall(definition.signature, args, value));
   const { start, end } = nameSpan;
   return message === undefined ? undefined : { kind: 'unsupported', message, start, end };
 }
 
-function toStaticCall(takes: string, args: CallArguments, value: Node): WrittenCall {
-  const parameters = parameterNames(takes);
+function toStaticCall(signature: string, args: CallArguments, value: Node): StaticCall {
+  const parameters = parameterNames(signature);
   const namedArguments = [
     ...args.positional.flatMap((node, index) => {
       const name = parameters[index];

@@ -39,9 +39,9 @@ export interface Undefined {
   readonly name?: string;
   readonly failure?: Error;
   /** Whether the message quotes only the expression and type names, and so cannot leak a secret. */
-  readonly isOpen?: boolean;
+  readonly isSafeToShow?: boolean;
   /** The part of the expression that read the value. */
-  readonly place?: { readonly start: number; readonly end: number };
+  readonly span?: { readonly start: number; readonly end: number };
 }
 /**
  * The result of an inline `if` without `else` whose condition is false. It is Jinja2's own undefined value: false, and
@@ -50,7 +50,7 @@ export interface Undefined {
 export interface Blank {
   readonly kind: 'blank';
   /** The location of the inline `if`. */
-  readonly place: { readonly start: number; readonly end: number };
+  readonly span: { readonly start: number; readonly end: number };
 }
 /** A value that is not known yet. Reading it makes the whole expression unknown. */
 export interface Unknown {
@@ -134,7 +134,7 @@ export function trusted(text: string): Raw {
 /** Creates an undefined value. Set `isSafeToShow` only if the message does not quote any values. */
 export function undefinedValue(
   message: string,
-  details: Pick<Undefined, 'name' | 'isOpen'> = {},
+  details: Pick<Undefined, 'name' | 'isSafeToShow'> = {},
 ): Undefined {
   return { kind: 'undefined', message, ...details };
 }

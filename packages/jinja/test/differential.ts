@@ -10,7 +10,13 @@
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { evaluateLine, scopeOf, type Tagged } from './engine.js';
-import { backReferences, byChance, mostUsed, onAddresses, onNulls } from './generated.js';
+import {
+  backReferences,
+  randomExpressions,
+  commonFilterExpressions,
+  addressExpressions,
+  nullOperandExpressions,
+} from './generated.js';
 
 interface Result {
   readonly value?: Tagged;
@@ -26,11 +32,11 @@ interface Measured {
 
 const [python = 'python3', part = 'nulls', count = '10000', seed = '1'] = process.argv.slice(2);
 const parts: Readonly<Record<string, () => readonly string[]>> = {
-  nulls: onNulls,
+  nulls: nullOperandExpressions,
   references: backReferences,
-  'most-used': mostUsed,
-  addresses: onAddresses,
-  random: () => byChance(Number(count), Number(seed)),
+  'most-used': commonFilterExpressions,
+  addresses: addressExpressions,
+  random: () => randomExpressions(Number(count), Number(seed)),
 };
 const expressions = [...new Set(parts[part]?.() ?? [])];
 const run = spawnSync(

@@ -32,7 +32,7 @@ function fillForm(form: string, x: string, y = ''): string {
 }
 
 /** Applies every operator, filter and test to null, undefined, empty and false operands. */
-export function onNulls(): readonly string[] {
+export function nullOperandExpressions(): readonly string[] {
   const operands = section('operands');
   const seconds = section('second operands');
   return [
@@ -70,7 +70,7 @@ export function backReferences(): readonly string[] {
 }
 
 /** The filters that constructed inventories use most, on plain values. */
-export function mostUsed(): readonly string[] {
+export function commonFilterExpressions(): readonly string[] {
   const calls = section('the most used filters');
   return section('inputs of the most used filters').flatMap((input) =>
     calls.map((call) => `${input} | ${call}`),
@@ -78,7 +78,7 @@ export function mostUsed(): readonly string[] {
 }
 
 /** Applies `ipaddr`, `ipv4` and `ipv6` to addresses, networks and invalid input. */
-export function onAddresses(): readonly string[] {
+export function addressExpressions(): readonly string[] {
   const queries = section('queries of ipaddr');
   return section('addresses').flatMap((address) => [
     ...queries.map((query) => `${address} | ansible.utils.ipaddr(${query})`),
@@ -94,7 +94,7 @@ export function onAddresses(): readonly string[] {
 /**
  * Generates `count` random expressions, nested two or three deep. The seed determines the result.
  */
-export function byChance(count: number, seed: number): readonly string[] {
+export function randomExpressions(count: number, seed: number): readonly string[] {
   const next = randomNumbers(seed);
   const choose = (candidates: readonly string[]): string => {
     const candidate = candidates[Math.floor(next() * candidates.length)];

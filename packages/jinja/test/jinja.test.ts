@@ -269,7 +269,7 @@ describe('jinja: conditions are true or false', () => {
         'error' in parsed
           ? { kind: 'error' as const, error: parsed.error }
           : evaluateCondition(parsed.expression, scopeOf(variables));
-      expect(result.kind === 'condition' ? result.holds : messageOf(result)).to.equal(expected);
+      expect(result.kind === 'condition' ? result.isTrue : messageOf(result)).to.equal(expected);
       if (text.startsWith('{{'))
         expect('error' in result && result.error.help).to.equal(
           'remove the `{{ }}`: a condition is already an expression',

@@ -1,7 +1,7 @@
 /** The `attribute` argument of Jinja2's filters: `a.b.0`, or several of them separated by commas for `sort`. */
 import { getItem } from '../access.js';
 import { isUndefined, list, type Value } from '../values.js';
-import { usable, type Run } from '../run.js';
+import { requireDefined, type Run } from '../run.js';
 
 export type Getter = (item: Value) => Value;
 
@@ -16,7 +16,7 @@ function parts(attribute: Value): readonly Value[] {
  * Creates a getter for an attribute path. If `missing` is set, it replaces undefined attributes.
  */
 export function getter(run: Run, attribute: Value | undefined, missing?: Value): Getter {
-  const steps = attribute === undefined ? [] : parts(usable(attribute));
+  const steps = attribute === undefined ? [] : parts(requireDefined(attribute));
   return (item) => {
     let value = item;
     for (const step of steps) {
@@ -28,7 +28,7 @@ export function getter(run: Run, attribute: Value | undefined, missing?: Value):
 }
 
 /** Lower-cases a string, and returns any other value unchanged. */
-export function folded(value: Value): Value {
+export function foldCase(value: Value): Value {
   return typeof value === 'string' ? value.toLowerCase() : value;
 }
 
@@ -39,7 +39,8 @@ export function comparisonKey(
   caseSensitive: boolean,
 ): Getter {
   const get = getter(run, attribute);
-  return (item) => (caseSensitive ? usable(get(item)) : folded(usable(get(item))));
+  return (item) =>
+    caseSensitive ? requireDefined(get(item)) : foldCase(requireDefined(get(item)));
 }
 
 /** The key of `sort`. It is a list even for a single attribute, so that equal values do not have to be ordered. */

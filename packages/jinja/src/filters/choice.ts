@@ -1,12 +1,12 @@
 /** Filters for undefined values, truth values and types. */
-import type { Bound, Definitions } from '../bind.js';
+import type { BoundArguments, Definitions } from '../bind.js';
 import { equals, truthy } from '../compare.js';
-import { fail, failOpenly } from '../error.js';
+import { fail, failWithSafeMessage } from '../error.js';
 import { repr } from '../repr.js';
-import { usable, type Run } from '../run.js';
+import { requireDefined, type Run } from '../run.js';
 import { isUndefined, typeName, type Value } from '../values.js';
 
-function orDefault(_run: Run, value: Value, args: Bound): Value {
+function orDefault(_run: Run, value: Value, args: BoundArguments): Value {
   const boolean = args.or('boolean', false);
   if (typeof boolean !== 'boolean')
     return fail('type', `the argument \`boolean\` must be a bool, not ${typeName(boolean)}`);
@@ -15,17 +15,18 @@ function orDefault(_run: Run, value: Value, args: Bound): Value {
   return boolean && !truthy(value) ? missing : value;
 }
 
-function mandatory(_run: Run, value: Value, args: Bound): Value {
+function mandatory(_run: Run, value: Value, args: BoundArguments): Value {
   if (!isUndefined(value) || value.failure !== undefined) return value;
   const message = args.passed('msg');
   if (message !== undefined && message !== null) return fail('value', args.asText('msg'));
-  if (value.name === undefined) return failOpenly('value', 'Mandatory variable not defined.');
-  const report = value.isOpen === true ? failOpenly : fail;
+  if (value.name === undefined)
+    return failWithSafeMessage('value', 'Mandatory variable not defined.');
+  const report = value.isSafeToShow === true ? failWithSafeMessage : fail;
   return report('value', `Mandatory variable '${value.name}' not defined.`);
 }
 
-function ternary(_run: Run, value: Value, args: Bound): Value {
-  const resolved = usable(value);
+function ternary(_run: Run, value: Value, args: BoundArguments): Value {
+  const resolved = requireDefined(value);
   const noneValue = args.or('none_val', null);
   if (resolved === null && noneValue !== null) return noneValue;
   return args.or(truthy(resolved) ? 'true_val' : 'false_val', null);
@@ -45,33 +46,33 @@ function toBool(run: Run, value: Value): Value {
 
 export const choiceFilters: Definitions = {
   default: {
-    takes: 'default_value? boolean?',
-    does: 'a default for undefined values',
+    signature: 'default_value? boolean?',
+    description: 'a default for undefined values',
     undefinedArguments: true,
     run: orDefault,
   },
   d: {
-    takes: 'default_value? boolean?',
-    does: 'a default for undefined values',
+    signature: 'default_value? boolean?',
+    description: 'a default for undefined values',
     undefinedArguments: true,
     run: orDefault,
   },
   mandatory: {
-    takes: 'msg?',
-    does: 'an error for undefined values',
+    signature: 'msg?',
+    description: 'an error for undefined values',
     undefinedArguments: true,
     run: mandatory,
   },
   ternary: {
-    takes: 'true_val false_val none_val?',
-    does: 'one value if true, another if false',
+    signature: 'true_val false_val none_val?',
+    description: 'one value if true, another if false',
     undefinedArguments: true,
     run: ternary,
   },
-  bool: { takes: '', does: 'the value as a bool', run: toBool },
+  bool: { signature: '', description: 'the value as a bool', run: toBool },
   type_debug: {
-    takes: '',
-    does: 'the name of the Python type',
+    signature: '',
+    description: 'the name of the Python type',
     undefinedArguments: true,
     run: (_run, value) =>
       isUndefined(value) && value.failure !== undefined

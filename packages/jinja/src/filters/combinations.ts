@@ -2,13 +2,13 @@
  * Ansible's filters that combine lists: sets, zips, products, flattening. Items keep the order of their first
  * occurrence.
  */
-import { namedOr, type Bound, type Definition, type Definitions } from '../bind.js';
+import { namedOr, type BoundArguments, type Definition, type Definitions } from '../bind.js';
 import { contains, hashKey, order } from '../compare.js';
-import { fail, isOurs, JinjaError } from '../error.js';
+import { fail, isFatal, JinjaError } from '../error.js';
 import { checkItems, limits, spend } from '../limits.js';
 import { getItem } from '../access.js';
 import { binary } from '../operators.js';
-import { isIterable, items, usable, type Run } from '../run.js';
+import { isIterable, items, requireDefined, type Run } from '../run.js';
 import {
   isDict,
   isInt,
@@ -37,7 +37,7 @@ function asSets(
   try {
     return [byHash(run, items(run, value)), byHash(run, items(run, otherList))];
   } catch (error) {
-    if (error instanceof JinjaError && !isOurs(error)) return undefined;
+    if (error instanceof JinjaError && !isFatal(error)) return undefined;
     throw error;
   }
 }
@@ -54,13 +54,13 @@ function byHash(run: Run, elements: readonly Value[]): Map<Key, Value> {
 
 /** Defines a set filter. Like Ansible, it compares items one by one if they cannot be hashed. */
 function setFilter(
-  does: string,
+  description: string,
   bySet: (a: ReadonlyMap<Key, Value>, b: ReadonlyMap<Key, Value>) => readonly Value[],
   byItem: (run: Run, a: Value, b: Value) => readonly Value[],
 ): Definition {
   return {
-    takes: 'other',
-    does,
+    signature: 'other',
+    description,
     run: (run, value, args) => {
       const otherList = args.value('other');
       const sets = asSets(run, value, otherList);
@@ -88,7 +88,7 @@ function concatDistinct(run: Run, a: Value, b: Value): readonly Value[] {
   return distinct(run, items(run, binary(run, '+', a, b)));
 }
 
-function zip(run: Run, value: Value, args: Bound, fill?: Value): Value {
+function zip(run: Run, value: Value, args: BoundArguments, fill?: Value): Value {
   const lists = [value, ...args.rest].map((iterable) => items(run, iterable));
   const lengths = lists.map((list) => list.length);
   const length = fill === undefined ? Math.min(...lengths) : Math.max(...lengths);
@@ -99,7 +99,7 @@ function zip(run: Run, value: Value, args: Bound, fill?: Value): Value {
   );
 }
 
-function product(run: Run, value: Value, args: Bound): Value {
+function product(run: Run, value: Value, args: BoundArguments): Value {
   const unexpected = [...args.named.keys()].find((key) => key !== 'repeat');
   if (unexpected !== undefined)
     return fail('type', `unknown argument \`${unexpected}\` for \`product\``);
@@ -114,7 +114,7 @@ function product(run: Run, value: Value, args: Bound): Value {
   return list(rows.map((row) => tuple(row)));
 }
 
-function repeatCount(args: Bound): number {
+function repeatCount(args: BoundArguments): number {
   const repeat = namedOr(args, 'repeat', 1n);
   if (!isInt(repeat)) return fail('type', 'argument `repeat` must be an int');
   const count = Number(repeat);
@@ -162,8 +162,8 @@ function arrangementCount(length: number, size: number, ordered: boolean): numbe
 
 function arrangementFilter(ordered: boolean, needsSize: boolean): Definition {
   return {
-    takes: needsSize ? 'r' : 'r?',
-    does: `all ${ordered ? 'permutations' : 'combinations'} of a given length`,
+    signature: needsSize ? 'r' : 'r?',
+    description: `all ${ordered ? 'permutations' : 'combinations'} of a given length`,
     run: (run, value, args) => {
       const elements = items(run, value);
       const size =
@@ -177,7 +177,7 @@ function arrangementFilter(ordered: boolean, needsSize: boolean): Definition {
   };
 }
 
-function flatten(run: Run, value: Value, args: Bound): Value {
+function flatten(run: Run, value: Value, args: BoundArguments): Value {
   const levels = args.value('levels');
   const skipNulls = args.flag('skip_nulls', true);
   return list(flat(run, items(run, value), levels, skipNulls));
@@ -200,7 +200,7 @@ export function flat(
   });
 }
 
-function subelements(run: Run, value: Value, args: Bound): Value {
+function subelements(run: Run, value: Value, args: BoundArguments): Value {
   if (!isDict(value) && !isList(value))
     return fail('value', 'obj must be a list of dicts or a nested dict');
   const elements = isDict(value)
@@ -224,7 +224,7 @@ function subelements(run: Run, value: Value, args: Bound): Value {
           `could not find the key \`${typeof step === 'string' ? step : typeName(step)}\` in an item`,
         );
       }
-      target = usable(child);
+      target = requireDefined(child);
     }
     if (!isList(target))
       return fail('type', `subelements must lead to a list, got ${typeName(target)}`);
@@ -264,13 +264,13 @@ export const combinationFilters: Definitions = {
     },
   ),
   zip: {
-    takes: '*',
-    does: 'lists of the first items, the second items, …',
+    signature: '*',
+    description: 'lists of the first items, the second items, …',
     run: (run, value, args) => zip(run, value, args),
   },
   zip_longest: {
-    takes: '* **',
-    does: 'like `zip`, with a fill value for missing items',
+    signature: '* **',
+    description: 'like `zip`, with a fill value for missing items',
     run: (run, value, args) => {
       const unexpected = [...args.named.keys()].find((key) => key !== 'fillvalue');
       return unexpected === undefined
@@ -278,17 +278,21 @@ export const combinationFilters: Definitions = {
         : fail('type', `unknown argument \`${unexpected}\` for \`zip_longest\``);
     },
   },
-  product: { takes: '* **', does: 'all combinations of one item from each list', run: product },
+  product: {
+    signature: '* **',
+    description: 'all combinations of one item from each list',
+    run: product,
+  },
   combinations: arrangementFilter(false, true),
   permutations: arrangementFilter(true, false),
   flatten: {
-    takes: 'levels? skip_nulls?',
-    does: 'a flat list of the items of nested lists',
+    signature: 'levels? skip_nulls?',
+    description: 'a flat list of the items of nested lists',
     run: flatten,
   },
   subelements: {
-    takes: 'subelement_obj skip_missing?',
-    does: 'pairs of an element and an item of a list in that element',
+    signature: 'subelement_obj skip_missing?',
+    description: 'pairs of an element and an item of a list in that element',
     run: subelements,
   },
 };

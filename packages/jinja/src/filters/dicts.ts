@@ -1,10 +1,10 @@
 /** Ansible's filters on dicts. */
 import { getItem, subscript } from '../access.js';
-import { namedOr, type Bound, type Definitions } from '../bind.js';
+import { namedOr, type BoundArguments, type Definitions } from '../bind.js';
 import { dictFrom, equals, hashKey, truthy } from '../compare.js';
 import { fail } from '../error.js';
 import { deeper, repr } from '../repr.js';
-import { force, isIterable, items, usable, type Run } from '../run.js';
+import { force, isIterable, items, requireDefined, type Run } from '../run.js';
 import {
   isDict,
   isList,
@@ -41,7 +41,7 @@ function isListMerge(text: string): text is ListMerge {
   return listMerges.includes(text);
 }
 
-function combine(run: Run, value: Value, args: Bound): Value {
+function combine(run: Run, value: Value, args: BoundArguments): Value {
   const unexpected = [...args.named.keys()].find(
     (key) => key !== 'recursive' && key !== 'list_merge',
   );
@@ -49,7 +49,7 @@ function combine(run: Run, value: Value, args: Bound): Value {
     return fail('type', "'recursive' and 'list_merge' are the only valid keyword arguments");
   const recursive = truthy(namedOr(args, 'recursive', false));
   const listMerge = namedOr(args, 'list_merge', 'replace');
-  const dicts = flat(run, [value, ...args.rest].map(usable), 1n, true);
+  const dicts = flat(run, [value, ...args.rest].map(requireDefined), 1n, true);
   const [only] = dicts;
   if (only === undefined) return dictFrom(run, []);
   if (dicts.length === 1) return only;
@@ -80,8 +80,8 @@ function mergeDicts(run: Run, low: Value, high: Value, options: MergeOptions): D
 }
 
 function mergeValues(run: Run, lowRaw: Raw, highRaw: Raw, options: MergeOptions): Raw {
-  const low = usable(force(run, lowRaw));
-  const high = usable(force(run, highRaw));
+  const low = requireDefined(force(run, lowRaw));
+  const high = requireDefined(force(run, highRaw));
   if (isDict(low) && isDict(high))
     return options.recursive ? deeper(run, () => mergeDicts(run, low, high, options)) : high;
   if (!isList(low) || !isList(high)) return high;
@@ -107,7 +107,7 @@ function mergeValues(run: Run, lowRaw: Raw, highRaw: Raw, options: MergeOptions)
   }
 }
 
-function dictToItems(run: Run, value: Value, args: Bound): Value {
+function dictToItems(run: Run, value: Value, args: BoundArguments): Value {
   if (!isDict(value))
     return fail('type', `dict2items requires a dictionary, got ${typeName(value)} instead.`);
   const key = args.or('key_name', 'key');
@@ -116,13 +116,13 @@ function dictToItems(run: Run, value: Value, args: Bound): Value {
     [...value.entries.values()].map((entry) =>
       dictFrom(run, [
         [key, entry.key],
-        [name, usable(force(run, entry.value))],
+        [name, requireDefined(force(run, entry.value))],
       ]),
     ),
   );
 }
 
-function itemsToDict(run: Run, value: Value, args: Bound): Value {
+function itemsToDict(run: Run, value: Value, args: BoundArguments): Value {
   if (!isSequence(value) && !(isObject(value) && value.kind === 'range'))
     return fail('type', `items2dict requires a list, got ${typeName(value)} instead.`);
   const keyName = args.or('key_name', 'key');
@@ -132,7 +132,7 @@ function itemsToDict(run: Run, value: Value, args: Bound): Value {
     items(run, value).map((item) => {
       const key = subscript(run, item, keyName);
       const inner = subscript(run, item, valueName);
-      if (key !== undefined && inner !== undefined) return [usable(key), inner] as const;
+      if (key !== undefined && inner !== undefined) return [requireDefined(key), inner] as const;
       return isDict(item)
         ? fail(
             'type',
@@ -143,7 +143,7 @@ function itemsToDict(run: Run, value: Value, args: Bound): Value {
   );
 }
 
-function extract(run: Run, value: Value, args: Bound): Value {
+function extract(run: Run, value: Value, args: BoundArguments): Value {
   const keys = [value, ...furtherKeys(run, args.or('morekeys', null))];
   return keys.reduce(
     (container, key) => (isUndefined(container) ? container : getItem(run, container, key)),
@@ -157,7 +157,7 @@ function furtherKeys(run: Run, keys: Value): readonly Value[] {
   return isList(keys) ? items(run, keys) : [keys];
 }
 
-function rekey(run: Run, value: Value, args: Bound): Value {
+function rekey(run: Run, value: Value, args: BoundArguments): Value {
   const duplicates = args.asText('duplicates', 'error');
   if (duplicates !== 'error' && duplicates !== 'overwrite')
     return fail(
@@ -177,7 +177,7 @@ function rekey(run: Run, value: Value, args: Bound): Value {
       const entry = item.entries.get(hashKey(run, args.value('key')));
       if (entry === undefined)
         return fail('value', `Key ${repr(run, args.value('key'))} was not found.`);
-      const key = usable(force(run, entry.value));
+      const key = requireDefined(force(run, entry.value));
       const hash = hashKey(run, key);
       if (usedKeys.has(hash) && duplicates === 'error')
         return fail('value', `Key ${repr(run, key)} is not unique, cannot convert to dict.`);
@@ -188,25 +188,25 @@ function rekey(run: Run, value: Value, args: Bound): Value {
 }
 
 export const dictFilters: Definitions = {
-  combine: { takes: '* **', does: 'merged dicts; the last one wins', run: combine },
+  combine: { signature: '* **', description: 'merged dicts; the last one wins', run: combine },
   dict2items: {
-    takes: 'key_name? value_name?',
-    does: 'a list of dicts, each with a key and its value',
+    signature: 'key_name? value_name?',
+    description: 'a list of dicts, each with a key and its value',
     run: dictToItems,
   },
   items2dict: {
-    takes: 'key_name? value_name?',
-    does: 'a dict made from a list of dicts with a key and a value',
+    signature: 'key_name? value_name?',
+    description: 'a dict made from a list of dicts with a key and a value',
     run: itemsToDict,
   },
   extract: {
-    takes: 'container morekeys?',
-    does: 'the value of this key in a container',
+    signature: 'container morekeys?',
+    description: 'the value of this key in a container',
     run: extract,
   },
   rekey_on_member: {
-    takes: 'key duplicates?',
-    does: 'a dict of dicts, keyed by one of their values',
+    signature: 'key duplicates?',
+    description: 'a dict of dicts, keyed by one of their values',
     run: rekey,
   },
 };

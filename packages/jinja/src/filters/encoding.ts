@@ -2,11 +2,11 @@
 import {
   namedOr,
   refusalOf,
-  writtenText,
-  type Bound,
+  literalString,
+  type BoundArguments,
   type Definition,
   type Definitions,
-  type WrittenCall,
+  type StaticCall,
 } from '../bind.js';
 import { truthy } from '../compare.js';
 import { fail } from '../error.js';
@@ -27,8 +27,8 @@ function jsonRefusal(names: ReadonlySet<string>): string | undefined {
 }
 
 /** Returns an error message if the call passes an unsupported encoding as a literal. */
-function encodingRefusal(call: WrittenCall): string | undefined {
-  const encoding = writtenText(call, 'encoding');
+function encodingRefusal(call: StaticCall): string | undefined {
+  const encoding = literalString(call, 'encoding');
   return encoding === undefined
     ? undefined
     : refusalOf(() => decodeBytes(Buffer.from(''), encoding));
@@ -36,7 +36,7 @@ function encodingRefusal(call: WrittenCall): string | undefined {
 
 function jsonSettings(
   run: Run,
-  args: Bound,
+  args: BoundArguments,
   preset: { indent: string | undefined; sortKeys: boolean },
 ): DumpOptions {
   for (const key of args.named.keys()) {
@@ -68,11 +68,11 @@ function indentText(value: Value): string | undefined {
     : fail('type', '`indent` must be an int or a str');
 }
 
-function toJson(run: Run, value: Value, args: Bound): Value {
+function toJson(run: Run, value: Value, args: BoundArguments): Value {
   return dumpJson(run, value, jsonSettings(run, args, { indent: undefined, sortKeys: false }));
 }
 
-function toNiceJson(run: Run, value: Value, args: Bound): Value {
+function toNiceJson(run: Run, value: Value, args: BoundArguments): Value {
   const indent = args.passed('indent');
   const sortKeys = args.or('sort_keys', true);
   const settings = jsonSettings(run, args, {
@@ -101,7 +101,7 @@ function bytes(text: string, encoding: string): Uint8Array {
   return fail('unsupported', `the encoding \`${encoding}\` is not supported`);
 }
 
-function base64Encode(run: Run, value: Value, args: Bound): Value {
+function base64Encode(run: Run, value: Value, args: BoundArguments): Value {
   const encoded = Buffer.from(bytes(str(run, value), args.text('encoding', 'utf-8'))).toString(
     'base64',
   );
@@ -109,7 +109,7 @@ function base64Encode(run: Run, value: Value, args: Bound): Value {
 }
 
 /** Like Python, ignores characters that are not in the alphabet, and requires the padding. */
-function base64Decode(run: Run, value: Value, args: Bound): Value {
+function base64Decode(run: Run, value: Value, args: BoundArguments): Value {
   const encoded = str(run, value);
   const standard = args.flag('urlsafe')
     ? encoded.replaceAll('-', '+').replaceAll('_', '/')
@@ -141,13 +141,13 @@ function decodeBytes(data: Buffer, encoding: string): string {
 
 function digestFilter(algorithm: string): Definition {
   return {
-    takes: '',
-    does: `the ${algorithm} digest`,
+    signature: '',
+    description: `the ${algorithm} digest`,
     run: (run, value) => digest(algorithm, str(run, value)) ?? '',
   };
 }
 
-function hash(run: Run, value: Value, args: Bound): Value {
+function hash(run: Run, value: Value, args: BoundArguments): Value {
   const algorithm = args.text('hashtype', 'sha1');
   return (
     digest(algorithm, str(run, value)) ?? fail('value', `unsupported hash type \`${algorithm}\``)
@@ -156,7 +156,7 @@ function hash(run: Run, value: Value, args: Bound): Value {
 
 const ansibleNamespace = '361E6D51-FAEC-444A-9079-341386DA8E2E';
 
-function toUuid(run: Run, value: Value, args: Bound): Value {
+function toUuid(run: Run, value: Value, args: BoundArguments): Value {
   const namespace = args.asText('namespace', ansibleNamespace);
   const hex = namespace.replace(/^(?:urn:)?(?:uuid:)?/, '').replace(/[-{}]/g, '');
   if (!/^[0-9a-fA-F]{32}$/.test(hex))
@@ -172,33 +172,33 @@ function toUuid(run: Run, value: Value, args: Bound): Value {
 
 export const encodingFilters: Definitions = {
   to_json: {
-    takes: '**',
-    does: 'as JSON',
+    signature: '**',
+    description: 'as JSON',
     refusedCall: ({ names }) => jsonRefusal(names),
     run: toJson,
   },
   to_nice_json: {
-    takes: 'indent? sort_keys? **',
-    does: 'as indented JSON',
+    signature: 'indent? sort_keys? **',
+    description: 'as indented JSON',
     refusedCall: ({ names }) => jsonRefusal(names),
     run: toNiceJson,
   },
-  from_json: { takes: '', does: 'the value parsed from a JSON string', run: fromJson },
+  from_json: { signature: '', description: 'the value parsed from a JSON string', run: fromJson },
   b64encode: {
-    takes: 'encoding? urlsafe?',
-    does: 'as base64',
+    signature: 'encoding? urlsafe?',
+    description: 'as base64',
     refusedCall: encodingRefusal,
     run: base64Encode,
   },
   b64decode: {
-    takes: 'encoding? urlsafe?',
-    does: 'the text decoded from base64',
+    signature: 'encoding? urlsafe?',
+    description: 'the text decoded from base64',
     refusedCall: encodingRefusal,
     run: base64Decode,
   },
-  hash: { takes: 'hashtype?', does: 'a hash digest', run: hash },
+  hash: { signature: 'hashtype?', description: 'a hash digest', run: hash },
   md5: digestFilter('md5'),
   sha1: digestFilter('sha1'),
   checksum: digestFilter('sha1'),
-  to_uuid: { takes: 'namespace?', does: 'a UUID derived from the text', run: toUuid },
+  to_uuid: { signature: 'namespace?', description: 'a UUID derived from the text', run: toUuid },
 };

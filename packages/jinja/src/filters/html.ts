@@ -1,9 +1,9 @@
 /** Jinja2's filters for HTML. Escaped text is plain text here, since Ansible does not escape automatically. */
-import type { Bound, Definitions } from '../bind.js';
+import type { BoundArguments, Definitions } from '../bind.js';
 import { fail } from '../error.js';
 import { checkText } from '../limits.js';
 import { str } from '../repr.js';
-import { force, usable, type Run } from '../run.js';
+import { force, requireDefined, type Run } from '../run.js';
 import { dumpJson } from '../json.js';
 import { ownEntry } from '../own-entry.js';
 import { isDict, typeName, type Value } from '../values.js';
@@ -52,11 +52,11 @@ function stripTags(run: Run, value: Value): string {
   );
 }
 
-function xmlAttributes(run: Run, value: Value, args: Bound): string {
+function xmlAttributes(run: Run, value: Value, args: BoundArguments): string {
   if (!isDict(value)) return fail('type', `'${typeName(value)}' object has no attribute 'items'`);
   const parts: string[] = [];
   for (const entry of value.entries.values()) {
-    const inner = usable(force(run, entry.value));
+    const inner = requireDefined(force(run, entry.value));
     if (inner === null) continue;
     const key =
       typeof entry.key === 'string' ? entry.key : fail('type', 'an attribute name must be a str');
@@ -68,7 +68,7 @@ function xmlAttributes(run: Run, value: Value, args: Bound): string {
   return joined !== '' && args.flag('autospace', true) ? ` ${joined}` : joined;
 }
 
-function toJson(run: Run, value: Value, args: Bound): string {
+function toJson(run: Run, value: Value, args: BoundArguments): string {
   const indent = args.or('indent', null);
   const text = dumpJson(run, value, {
     indent: indent === null ? undefined : ' '.repeat(Math.min(1000, Number(args.int('indent')))),
@@ -83,11 +83,11 @@ function toJson(run: Run, value: Value, args: Bound): string {
 }
 
 export const htmlFilters: Definitions = {
-  escape: { takes: '', does: 'special characters as HTML entities', run: escape },
-  e: { takes: '', does: 'special characters as HTML entities', run: escape },
-  forceescape: { takes: '', does: 'special characters as HTML entities', run: escape },
-  safe: { takes: '', does: 'as text', run: (run, value) => str(run, value) },
-  striptags: { takes: '', does: 'without HTML tags', run: stripTags },
-  xmlattr: { takes: 'autospace?', does: 'a dict as XML attributes', run: xmlAttributes },
-  tojson: { takes: 'indent?', does: 'JSON that is safe in HTML', run: toJson },
+  escape: { signature: '', description: 'special characters as HTML entities', run: escape },
+  e: { signature: '', description: 'special characters as HTML entities', run: escape },
+  forceescape: { signature: '', description: 'special characters as HTML entities', run: escape },
+  safe: { signature: '', description: 'as text', run: (run, value) => str(run, value) },
+  striptags: { signature: '', description: 'without HTML tags', run: stripTags },
+  xmlattr: { signature: 'autospace?', description: 'a dict as XML attributes', run: xmlAttributes },
+  tojson: { signature: 'indent?', description: 'JSON that is safe in HTML', run: toJson },
 };

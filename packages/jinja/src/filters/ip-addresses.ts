@@ -2,13 +2,13 @@
  * The filters `ipaddr`, `ipv4` and `ipv6` of `ansible.utils`. They return `false` for values that are not an address or
  * network.
  */
-import type { Bound, Definition, Definitions } from '../bind.js';
+import type { BoundArguments, Definition, Definitions } from '../bind.js';
 import { truthy } from '../compare.js';
 import { fail } from '../error.js';
 import {
   addressText,
   firstAddress,
-  holdsNetwork,
+  containsNetwork,
   lastAddress,
   networkOf,
   networkText,
@@ -25,10 +25,15 @@ import { parseFloatText, parseInt10 } from './numbers.js';
 /** The accepted version; undefined for both. */
 type Version = bigint | undefined;
 
-function filterOf(name: string, does: string, takes: string, version: Version): Definition {
+function filterOf(
+  name: string,
+  description: string,
+  signature: string,
+  version: Version,
+): Definition {
   return {
-    takes,
-    does,
+    signature,
+    description,
     run: (run, value, args) => {
       if (typeof value !== 'string' && !isInt(value) && !isList(value))
         return fail('type', `Unrecognized type <${typeName(value)}> for ${name} filter <value>`);
@@ -43,7 +48,7 @@ function filterOf(name: string, does: string, takes: string, version: Version): 
   };
 }
 
-function versionArgument(args: Bound): Version {
+function versionArgument(args: BoundArguments): Version {
   const argument = args.or('version', null);
   if (argument === null) return undefined;
   const number =
@@ -65,7 +70,7 @@ function runQuery(run: Run, value: Value, query: string, version: Version): Valu
   if (named !== undefined) return named(queried);
   const range = rangeOf(query);
   if (range === undefined) return byIndex(queried, query);
-  return holdsNetwork(range, queried.network) ? queried.text : null;
+  return containsNetwork(range, queried.network) ? queried.text : null;
 }
 
 /** Parses a value as an address or network. `text` is the value converted to a string. */

@@ -1,19 +1,19 @@
 /** Filters that apply another filter or a test to every item, or read an attribute of every item. */
-import type { Bound, Definition, Definitions } from '../bind.js';
+import type { BoundArguments, Definition, Definitions } from '../bind.js';
 import { attribute } from '../access.js';
 import { sorted, truthy, equals } from '../compare.js';
 import { fail } from '../error.js';
-import { items, usable, type Arguments, type Run } from '../run.js';
+import { items, requireDefined, type Arguments, type Run } from '../run.js';
 import { list, tuple, typeName, undefinedValue, type Value } from '../values.js';
-import { folded, getter } from './attributes.js';
+import { foldCase, getter } from './attributes.js';
 
 /** Returns the input's items, including undefined ones. A falsy input counts as an empty list. */
 function inputItems(run: Run, value: Value): readonly Value[] {
-  const resolved = usable(value);
+  const resolved = requireDefined(value);
   return truthy(resolved) ? items(run, resolved, true) : [];
 }
 
-function map(run: Run, value: Value, args: Bound): Value {
+function map(run: Run, value: Value, args: BoundArguments): Value {
   const elements = inputItems(run, value);
   if (elements.length === 0) return list([]);
   const [name, ...rest] = args.rest;
@@ -28,7 +28,7 @@ function map(run: Run, value: Value, args: Bound): Value {
     const get = getter(run, attribute, args.named.get('default'));
     return list(elements.map(get));
   }
-  const filter = usable(name);
+  const filter = requireDefined(name);
   if (typeof filter !== 'string')
     return fail('type', `\`map\` expects the name of a filter, got ${typeName(filter)}`);
   const filterArgs: Arguments = { positional: rest, named: args.named };
@@ -48,7 +48,7 @@ function selectionFilter(keep: boolean, byAttribute: boolean): Definition['run']
       return fail('value', 'missing parameter for attribute name');
     const get = byAttribute ? getter(run, attribute) : (item: Value): Value => item;
     const [name, ...rest] = byAttribute ? args.rest.slice(1) : args.rest;
-    const test = name === undefined ? undefined : usable(name);
+    const test = name === undefined ? undefined : requireDefined(name);
     if (test !== undefined && typeof test !== 'string')
       return fail('type', `expected the name of a test, got ${typeName(test)}`);
     const testArgs: Arguments = { positional: rest, named: args.named };
@@ -59,19 +59,19 @@ function selectionFilter(keep: boolean, byAttribute: boolean): Definition['run']
           test === undefined
             ? tested
             : run.plugins.call(run, { kind: 'test', name: test, value: tested, args: testArgs });
-        return truthy(usable(result)) === keep;
+        return truthy(requireDefined(result)) === keep;
       }),
     );
   };
 }
 
 /** A missing attribute is an error even with `default`, as in Ansible since 2.19. */
-function groupBy(run: Run, value: Value, args: Bound): Value {
+function groupBy(run: Run, value: Value, args: BoundArguments): Value {
   const exact = getter(run, args.value('attribute'));
   const key = args.flag('case_sensitive')
     ? exact
-    : (item: Value): Value => folded(usable(exact(item)));
-  const ordered = sorted(run, items(run, value), (item) => usable(key(item)));
+    : (item: Value): Value => foldCase(requireDefined(exact(item)));
+  const ordered = sorted(run, items(run, value), (item) => requireDefined(key(item)));
   const groups: Value[][] = [];
   for (const item of ordered) {
     const last = groups.at(-1);
@@ -88,7 +88,7 @@ function groupBy(run: Run, value: Value, args: Bound): Value {
 }
 
 /** Reads a Python attribute. Unlike the dot operator, it does not fall back to dict keys. */
-function attr(_run: Run, value: Value, args: Bound): Value {
+function attr(_run: Run, value: Value, args: BoundArguments): Value {
   const name = args.text('name');
   const attributeValue = attribute(value, name);
   return attributeValue === undefined
@@ -98,27 +98,35 @@ function attr(_run: Run, value: Value, args: Bound): Value {
 
 export const itemFilters: Definitions = {
   map: {
-    takes: '* **',
-    does: 'the result of a filter for each item, or an attribute of each item',
+    signature: '* **',
+    description: 'the result of a filter for each item, or an attribute of each item',
     undefinedArguments: false,
     run: map,
   },
-  select: { takes: '* **', does: 'the items that pass a test', run: selectionFilter(true, false) },
-  reject: { takes: '* **', does: 'the items that fail a test', run: selectionFilter(false, false) },
+  select: {
+    signature: '* **',
+    description: 'the items that pass a test',
+    run: selectionFilter(true, false),
+  },
+  reject: {
+    signature: '* **',
+    description: 'the items that fail a test',
+    run: selectionFilter(false, false),
+  },
   selectattr: {
-    takes: '* **',
-    does: 'the items whose attribute passes a test',
+    signature: '* **',
+    description: 'the items whose attribute passes a test',
     run: selectionFilter(true, true),
   },
   rejectattr: {
-    takes: '* **',
-    does: 'the items whose attribute fails a test',
+    signature: '* **',
+    description: 'the items whose attribute fails a test',
     run: selectionFilter(false, true),
   },
   groupby: {
-    takes: 'attribute default? case_sensitive?',
-    does: 'the items grouped by an attribute',
+    signature: 'attribute default? case_sensitive?',
+    description: 'the items grouped by an attribute',
     run: groupBy,
   },
-  attr: { takes: 'name', does: 'a Python attribute', run: attr },
+  attr: { signature: 'name', description: 'a Python attribute', run: attr },
 };

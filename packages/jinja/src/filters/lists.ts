@@ -1,7 +1,7 @@
 /** Jinja2's filters over the items of any iterable. */
-import type { Bound, Definition, Definitions } from '../bind.js';
+import type { BoundArguments, Definition, Definitions } from '../bind.js';
 import { equals, hashKey, order, sorted, truthy } from '../compare.js';
-import { fail, failOpenly, isOurs, JinjaError } from '../error.js';
+import { fail, failWithSafeMessage, isFatal, JinjaError } from '../error.js';
 import { checkItems, checkText } from '../limits.js';
 import { binary } from '../operators.js';
 import { str } from '../repr.js';
@@ -12,8 +12,8 @@ import {
   pair,
   rangeLength,
   textLength,
-  usable,
-  vaulted,
+  requireDefined,
+  vaultErrorMessage,
   type Run,
 } from '../run.js';
 import {
@@ -34,21 +34,22 @@ function length(_run: Run, value: Value): Value {
   if (isDict(value)) return BigInt(value.entries.size);
   if (isBlank(value)) return 0n;
   if (isObject(value) && value.kind === 'range') return rangeLength(value);
-  if (isObject(value) && value.kind === 'vault') return failOpenly('unsupported', vaulted);
-  return failOpenly('type', `object of type '${typeName(value)}' has no len()`);
+  if (isObject(value) && value.kind === 'vault')
+    return failWithSafeMessage('unsupported', vaultErrorMessage);
+  return failWithSafeMessage('type', `object of type '${typeName(value)}' has no len()`);
 }
 
 function first(run: Run, value: Value): Value {
   const [item] = items(run, value, true);
   return item === undefined
-    ? undefinedValue('No first item, sequence was empty.', { isOpen: true })
+    ? undefinedValue('No first item, sequence was empty.', { isSafeToShow: true })
     : item;
 }
 
 function last(run: Run, value: Value): Value {
   const item = items(run, value, true).at(-1);
   return item === undefined
-    ? undefinedValue('No last item, sequence was empty.', { isOpen: true })
+    ? undefinedValue('No last item, sequence was empty.', { isSafeToShow: true })
     : item;
 }
 
@@ -58,16 +59,16 @@ function reverse(run: Run, value: Value): Value {
     : list([...items(run, value)].reverse());
 }
 
-function join(run: Run, value: Value, args: Bound): Value {
+function join(run: Run, value: Value, args: BoundArguments): Value {
   const attribute = args.passed('attribute');
   const get = attribute === undefined ? (item: Value): Value => item : getter(run, attribute);
-  const parts = items(run, value).map((item) => str(run, usable(get(item))));
+  const parts = items(run, value).map((item) => str(run, requireDefined(get(item))));
   const separator = args.asText('d', '');
   checkText(parts.reduce((sum, part) => sum + part.length + separator.length, 0));
   return parts.join(separator);
 }
 
-function sort(run: Run, value: Value, args: Bound): Value {
+function sort(run: Run, value: Value, args: BoundArguments): Value {
   const key = sortKey(run, args.passed('attribute'), args.flag('case_sensitive'));
   return list(sorted(run, items(run, value), key, args.flag('reverse')));
 }
@@ -77,7 +78,7 @@ function extreme(sign: 1 | -1): Definition['run'] {
     const elements = items(run, value);
     const [start] = elements;
     if (start === undefined)
-      return undefinedValue('No aggregated item, sequence was empty.', { isOpen: true });
+      return undefinedValue('No aggregated item, sequence was empty.', { isSafeToShow: true });
     const key = comparisonKey(run, args.passed('attribute'), args.flag('case_sensitive'));
     key(start);
     return elements
@@ -91,7 +92,7 @@ function extreme(sign: 1 | -1): Definition['run'] {
 }
 
 /** Removes duplicates. Like Ansible, it falls back to equality if the items are not hashable. */
-function unique(run: Run, value: Value, args: Bound): Value {
+function unique(run: Run, value: Value, args: BoundArguments): Value {
   const elements = items(run, value);
   const attribute = args.passed('attribute');
   const key = comparisonKey(run, attribute, args.flag('case_sensitive'));
@@ -106,7 +107,7 @@ function unique(run: Run, value: Value, args: Bound): Value {
       }),
     );
   } catch (error) {
-    if (!(error instanceof JinjaError) || isOurs(error)) throw error;
+    if (!(error instanceof JinjaError) || isFatal(error)) throw error;
     if (args.passed('case_sensitive') === false || (attribute !== undefined && truthy(attribute)))
       return fail('value', error.message, error.help);
     return list(distinct(run, elements));
@@ -120,7 +121,7 @@ export function distinct(run: Run, elements: readonly Value[]): Value[] {
   return uniqueItems;
 }
 
-function sum(run: Run, value: Value, args: Bound): Value {
+function sum(run: Run, value: Value, args: BoundArguments): Value {
   const attribute = args.passed('attribute');
   const get =
     attribute === undefined || attribute === null
@@ -128,10 +129,10 @@ function sum(run: Run, value: Value, args: Bound): Value {
       : getter(run, attribute);
   const start = args.or('start', 0n);
   if (typeof start === 'string')
-    return failOpenly('type', "sum() can't sum strings [use ''.join(seq) instead]");
+    return failWithSafeMessage('type', "sum() can't sum strings [use ''.join(seq) instead]");
   return addAll(
     run,
-    items(run, value).map((item) => usable(get(item))),
+    items(run, value).map((item) => requireDefined(get(item))),
     start,
   );
 }
@@ -153,7 +154,7 @@ function addAll(run: Run, values: readonly Value[], start: Value): Value {
     : total;
 }
 
-function batch(run: Run, value: Value, args: Bound): Value {
+function batch(run: Run, value: Value, args: BoundArguments): Value {
   const size = Number(args.int('linecount'));
   const elements = items(run, value);
   checkItems(size);
@@ -172,10 +173,10 @@ function batch(run: Run, value: Value, args: Bound): Value {
   return list(groups.map((group) => list(group)));
 }
 
-function slice(run: Run, value: Value, args: Bound): Value {
+function slice(run: Run, value: Value, args: BoundArguments): Value {
   const count = Number(args.int('slices'));
   const elements = items(run, value);
-  if (count === 0) return failOpenly('value', 'integer division or modulo by zero');
+  if (count === 0) return failWithSafeMessage('value', 'integer division or modulo by zero');
   checkItems(count);
   const fill = args.or('fill_with', null);
   const size = Math.floor(elements.length / count);
@@ -192,12 +193,12 @@ function slice(run: Run, value: Value, args: Bound): Value {
   return list(groups);
 }
 
-function dictSort(run: Run, value: Value, args: Bound): Value {
+function dictSort(run: Run, value: Value, args: BoundArguments): Value {
   if (!isDict(value))
-    return failOpenly('type', `'${typeName(value)}' object has no attribute 'items'`);
+    return failWithSafeMessage('type', `'${typeName(value)}' object has no attribute 'items'`);
   const by = args.text('by', 'key');
   if (by !== 'key' && by !== 'value')
-    return failOpenly('value', 'You can only sort by either "key" or "value"');
+    return failWithSafeMessage('value', 'You can only sort by either "key" or "value"');
   const key = (item: { key: Value; value: Value }): Value => {
     const sortValue = item[by];
     return typeof sortValue === 'string' && !args.flag('case_sensitive')
@@ -206,7 +207,7 @@ function dictSort(run: Run, value: Value, args: Bound): Value {
   };
   const pairs = [...value.entries.values()].map((entry) => ({
     key: entry.key,
-    value: usable(force(run, entry.value)),
+    value: requireDefined(force(run, entry.value)),
   }));
   return list(
     sorted(run, pairs, key, args.flag('reverse')).map((pair) => ({
@@ -218,39 +219,53 @@ function dictSort(run: Run, value: Value, args: Bound): Value {
 
 function itemPairs(run: Run, value: Value): Value {
   if (isBlank(value)) return list([]);
-  if (!isDict(value)) return failOpenly('type', 'Can only get item pairs from a mapping.');
+  if (!isDict(value)) return failWithSafeMessage('type', 'Can only get item pairs from a mapping.');
   return list(
-    [...value.entries.values()].map((entry) => pair(entry.key, usable(force(run, entry.value)))),
+    [...value.entries.values()].map((entry) =>
+      pair(entry.key, requireDefined(force(run, entry.value))),
+    ),
   );
 }
 
 export const listFilters: Definitions = {
-  length: { takes: '', does: 'the number of items or characters', run: length },
-  count: { takes: '', does: 'the number of items or characters', run: length },
-  first: { takes: '', does: 'the first item', run: first },
-  last: { takes: '', does: 'the last item', run: last },
+  length: { signature: '', description: 'the number of items or characters', run: length },
+  count: { signature: '', description: 'the number of items or characters', run: length },
+  first: { signature: '', description: 'the first item', run: first },
+  last: { signature: '', description: 'the last item', run: last },
   list: {
-    takes: '',
-    does: 'a list of the items or characters',
+    signature: '',
+    description: 'a list of the items or characters',
     run: (run, value) => list(items(run, value)),
   },
-  reverse: { takes: '', does: 'the items in reverse order', run: reverse },
-  join: { takes: 'd? attribute?', does: 'the items joined into one string', run: join },
-  sort: { takes: 'reverse? case_sensitive? attribute?', does: 'the sorted items', run: sort },
-  min: { takes: 'case_sensitive? attribute?', does: 'the smallest item', run: extreme(-1) },
-  max: { takes: 'case_sensitive? attribute?', does: 'the largest item', run: extreme(1) },
+  reverse: { signature: '', description: 'the items in reverse order', run: reverse },
+  join: { signature: 'd? attribute?', description: 'the items joined into one string', run: join },
+  sort: {
+    signature: 'reverse? case_sensitive? attribute?',
+    description: 'the sorted items',
+    run: sort,
+  },
+  min: {
+    signature: 'case_sensitive? attribute?',
+    description: 'the smallest item',
+    run: extreme(-1),
+  },
+  max: {
+    signature: 'case_sensitive? attribute?',
+    description: 'the largest item',
+    run: extreme(1),
+  },
   unique: {
-    takes: 'case_sensitive? attribute?',
-    does: 'the items without duplicates',
+    signature: 'case_sensitive? attribute?',
+    description: 'the items without duplicates',
     run: unique,
   },
-  sum: { takes: 'attribute? start?', does: 'the sum of the items', run: sum },
-  batch: { takes: 'linecount fill_with?', does: 'lists of a given length', run: batch },
-  slice: { takes: 'slices fill_with?', does: 'a given number of lists', run: slice },
+  sum: { signature: 'attribute? start?', description: 'the sum of the items', run: sum },
+  batch: { signature: 'linecount fill_with?', description: 'lists of a given length', run: batch },
+  slice: { signature: 'slices fill_with?', description: 'a given number of lists', run: slice },
   dictsort: {
-    takes: 'case_sensitive? by? reverse?',
-    does: 'the sorted pairs of a dict',
+    signature: 'case_sensitive? by? reverse?',
+    description: 'the sorted pairs of a dict',
     run: dictSort,
   },
-  items: { takes: '', does: 'the pairs of a dict', run: itemPairs },
+  items: { signature: '', description: 'the pairs of a dict', run: itemPairs },
 };

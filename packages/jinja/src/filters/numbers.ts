@@ -1,12 +1,12 @@
 /** Filters on numbers. */
-import type { Bound, Definition, Definitions } from '../bind.js';
+import type { BoundArguments, Definition, Definitions } from '../bind.js';
 import { fail, JinjaError } from '../error.js';
 import { fixed, roundFloat } from '../format/number.js';
 import { checkInt, limits } from '../limits.js';
 import { toFloat } from '../floats.js';
 import { str } from '../repr.js';
 import { strip } from '../methods/text.js';
-import { blank, usable, type Run } from '../run.js';
+import { failBlank, requireDefined, type Run } from '../run.js';
 import { isBlank, isInt, isNumber, isObject, typeName, type Value } from '../values.js';
 
 /** Implements Python's `int(text, base)`. Returns undefined if Python would raise an exception. */
@@ -72,8 +72,8 @@ function truncated(value: number): bigint | undefined {
   return Number.isFinite(value) ? BigInt(Math.trunc(value)) : undefined;
 }
 
-function toInt(_run: Run, value: Value, args: Bound): Value {
-  if (isBlank(value)) return blank(value);
+function toInt(_run: Run, value: Value, args: BoundArguments): Value {
+  if (isBlank(value)) return failBlank(value);
   const missing = args.or('default', 0n);
   if (typeof value === 'string') {
     const base = Number(args.int('base', 10n));
@@ -90,8 +90,8 @@ function toInt(_run: Run, value: Value, args: Bound): Value {
     : missing;
 }
 
-function toFloatFilter(_run: Run, value: Value, args: Bound): Value {
-  if (isBlank(value)) return blank(value);
+function toFloatFilter(_run: Run, value: Value, args: BoundArguments): Value {
+  if (isBlank(value)) return failBlank(value);
   const missing = args.or('default', 0);
   return parseFloatValue(value) ?? missing;
 }
@@ -109,7 +109,7 @@ function abs(_run: Run, value: Value): Value {
   return operand < 0n ? -operand : operand;
 }
 
-function round(_run: Run, value: Value, args: Bound): Value {
+function round(_run: Run, value: Value, args: BoundArguments): Value {
   const method = args.asText('method', 'common');
   const operand = number(value, 'round');
   // Python's `round(x, None)` gives an int.
@@ -141,7 +141,7 @@ function roundInt(value: bigint, precision: number): bigint {
   return rest * 2n > unit ? low + unit : low;
 }
 
-function log(_run: Run, value: Value, args: Bound): Value {
+function log(_run: Run, value: Value, args: BoundArguments): Value {
   const x = toFloat(number(value, 'log() can only be used on numbers'));
   const base = args.float('base', Math.E);
   if (x <= 0 || base <= 0) return fail('value', 'math domain error');
@@ -152,7 +152,7 @@ function log(_run: Run, value: Value, args: Bound): Value {
     : Math.log(x) / Math.log(base);
 }
 
-function pow(_run: Run, value: Value, args: Bound): Value {
+function pow(_run: Run, value: Value, args: BoundArguments): Value {
   const x = toFloat(number(value, 'pow() can only be used on numbers'));
   const y = args.float('y');
   const result = x ** y;
@@ -164,7 +164,7 @@ function pow(_run: Run, value: Value, args: Bound): Value {
   return result;
 }
 
-function root(_run: Run, value: Value, args: Bound): Value {
+function root(_run: Run, value: Value, args: BoundArguments): Value {
   const x = toFloat(number(value, 'root() can only be used on numbers'));
   const base = args.float('base', 2);
   if (base === 0) return fail('value', 'float division by zero');
@@ -177,7 +177,7 @@ const sizes: readonly (readonly [string, number])[] = ['Y', 'Z', 'E', 'P', 'T', 
   (unit, index) => [unit, 2 ** (80 - 10 * index)] as const,
 );
 
-function humanReadable(_run: Run, value: Value, args: Bound): Value {
+function humanReadable(_run: Run, value: Value, args: BoundArguments): Value {
   const size = toFloat(number(value, 'human_readable() failed on bad input'));
   const base = args.flag('isbits') ? 'bits' : 'Bytes';
   const targetUnit = args.or('unit', null);
@@ -202,7 +202,7 @@ const unitNames: Readonly<Record<string, string>> = {
   Y: 'yotta',
 };
 
-function humanToBytes(run: Run, value: Value, args: Bound): Value {
+function humanToBytes(run: Run, value: Value, args: BoundArguments): Value {
   const text = str(run, value);
   const [, digits, suffix] =
     /^([0-9]+(?:\.[0-9]+)?|\.[0-9]+)(?:\s*([A-Za-z]+))?\s*$/.exec(text) ??
@@ -234,7 +234,7 @@ function humanToBytes(run: Run, value: Value, args: Bound): Value {
   return BigInt(roundFloat(amount * limit, 0));
 }
 
-function fileSize(_run: Run, value: Value, args: Bound): Value {
+function fileSize(_run: Run, value: Value, args: BoundArguments): Value {
   const size = parseFloatValue(value);
   if (size === undefined) return fail('value', 'could not convert the value to float');
   const binary = args.flag('binary');
@@ -251,7 +251,7 @@ function withDomainCheck(definition: Definition): Definition {
   return {
     ...definition,
     run: (run, value, args) => {
-      const result = definition.run(run, usable(value), args);
+      const result = definition.run(run, requireDefined(value), args);
       if (
         typeof result === 'number' &&
         Number.isNaN(result) &&
@@ -265,18 +265,22 @@ function withDomainCheck(definition: Definition): Definition {
 }
 
 export const numberFilters: Definitions = {
-  int: { takes: 'default? base?', does: 'an int, or a default', run: toInt },
-  float: { takes: 'default? ', does: 'a float, or a default', run: toFloatFilter },
-  abs: { takes: '', does: 'the absolute value', run: abs },
-  round: { takes: 'precision? method?', does: 'rounded, half to even', run: round },
-  log: withDomainCheck({ takes: 'base?', does: 'the logarithm', run: log }),
-  pow: withDomainCheck({ takes: 'y', does: 'the power, as a float', run: pow }),
-  root: withDomainCheck({ takes: 'base?', does: 'the root, as a float', run: root }),
-  human_readable: { takes: 'isbits? unit?', does: 'a size with its unit', run: humanReadable },
+  int: { signature: 'default? base?', description: 'an int, or a default', run: toInt },
+  float: { signature: 'default? ', description: 'a float, or a default', run: toFloatFilter },
+  abs: { signature: '', description: 'the absolute value', run: abs },
+  round: { signature: 'precision? method?', description: 'rounded, half to even', run: round },
+  log: withDomainCheck({ signature: 'base?', description: 'the logarithm', run: log }),
+  pow: withDomainCheck({ signature: 'y', description: 'the power, as a float', run: pow }),
+  root: withDomainCheck({ signature: 'base?', description: 'the root, as a float', run: root }),
+  human_readable: {
+    signature: 'isbits? unit?',
+    description: 'a size with its unit',
+    run: humanReadable,
+  },
   human_to_bytes: {
-    takes: 'default_unit? isbits?',
-    does: 'a size such as `2 GB` converted to bytes',
+    signature: 'default_unit? isbits?',
+    description: 'a size such as `2 GB` converted to bytes',
     run: humanToBytes,
   },
-  filesizeformat: { takes: 'binary?', does: 'a size with its unit', run: fileSize },
+  filesizeformat: { signature: 'binary?', description: 'a size with its unit', run: fileSize },
 };

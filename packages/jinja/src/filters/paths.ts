@@ -5,13 +5,13 @@ import { items } from '../run.js';
 import { isSequence, list, tuple, typeName, type Value } from '../values.js';
 
 function pathFilter(
-  takes: string,
-  does: string,
+  signature: string,
+  description: string,
   change: (path: string, args: Parameters<Definition['run']>[2]) => Value,
 ): Definition {
   return {
-    takes,
-    does,
+    signature,
+    description,
     run: (_run, value, args) =>
       typeof value === 'string'
         ? change(value, args)
@@ -72,8 +72,8 @@ function expectStrings(values: readonly Value[], context: string): string[] {
 }
 
 const pathJoin: Definition = {
-  takes: '',
-  does: 'the parts joined into one path',
+  signature: '',
+  description: 'the parts joined into one path',
   run: (run, value) => {
     if (typeof value === 'string') return value;
     return isSequence(value)
@@ -83,8 +83,8 @@ const pathJoin: Definition = {
 };
 
 const commonPath: Definition = {
-  takes: '',
-  does: 'the longest common path',
+  signature: '',
+  description: 'the longest common path',
   run: (run, value) => {
     if (!isSequence(value))
       return fail('type', `|commonpath expects sequence, got ${typeName(value)} instead.`);

@@ -18,8 +18,8 @@ function refuse(reasons: Readonly<Record<string, string>>): Definitions {
     Object.entries(reasons).map(([name, reason]): [string, Definition] => [
       name,
       {
-        takes: '* **',
-        does: 'not available',
+        signature: '* **',
+        description: 'not available',
         refused: reason,
         undefinedArguments: true,
         run: () => fail('unsupported', `\`${name}\` ${reason}`),

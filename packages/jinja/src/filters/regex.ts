@@ -2,8 +2,8 @@
 import {
   namedOr,
   refusalOf,
-  writtenText,
-  type Bound,
+  literalString,
+  type BoundArguments,
   type Definition,
   type Definitions,
 } from '../bind.js';
@@ -17,18 +17,18 @@ import {
   type Regex,
 } from '../regex/regex.js';
 import { str } from '../repr.js';
-import { usable, type Run } from '../run.js';
+import { requireDefined, type Run } from '../run.js';
 import { list, tuple, typeName, type Value } from '../values.js';
 import { truthy } from '../compare.js';
 
-function compileWithFlags(args: Bound, pattern: string): Regex {
+function compileWithFlags(args: BoundArguments, pattern: string): Regex {
   return compileRegex(pattern, {
     ignorecase: args.flag('ignorecase'),
     multiline: args.flag('multiline'),
   });
 }
 
-function regexReplace(run: Run, value: Value, args: Bound): Value {
+function regexReplace(run: Run, value: Value, args: BoundArguments): Value {
   const regex = compileWithFlags(args, args.text('pattern', ''));
   const mandatoryCount = args.int('mandatory_count', 0n);
   const count = Number(args.int('count', 0n));
@@ -48,7 +48,7 @@ function regexReplace(run: Run, value: Value, args: Bound): Value {
   return count < 0 ? text : result.text;
 }
 
-function regexFindAll(run: Run, value: Value, args: Bound): Value {
+function regexFindAll(run: Run, value: Value, args: BoundArguments): Value {
   const regex = compileWithFlags(args, args.text('regex'));
   const { matches } = allMatches(regex, str(run, value), run.budget);
   return list(matches.map(findAllItem));
@@ -62,14 +62,14 @@ function findAllItem({ groups: [fullMatch = '', ...groups] }: Match): Value {
   return captures.length === 1 && only !== undefined ? only : tuple(captures);
 }
 
-function regexSearch(run: Run, value: Value, args: Bound): Value {
+function regexSearch(run: Run, value: Value, args: BoundArguments): Value {
   const pattern = args.text('regex');
   const flag = (name: string): boolean => truthy(namedOr(args, name, false));
   const regex = compileRegex(pattern, {
     ignorecase: flag('ignorecase'),
     multiline: flag('multiline'),
   });
-  const groupReferences = args.rest.map((argument) => groupArgument(usable(argument)));
+  const groupReferences = args.rest.map((argument) => groupArgument(requireDefined(argument)));
   const match = firstMatch(regex, str(run, value), run.budget);
   if (match === undefined) return null;
   if (groupReferences.length === 0) return match.groups[0] ?? null;
@@ -95,7 +95,7 @@ function groupArgument(value: Value): number | string {
 
 const special = new Set(Array.from('()[]{}?*+-|^$\\.&~# \t\n\r\v\f'));
 
-function regexEscape(run: Run, value: Value, args: Bound): Value {
+function regexEscape(run: Run, value: Value, args: BoundArguments): Value {
   const text = str(run, value);
   const kind = args.text('re_type', 'python');
   if (kind === 'python')
@@ -108,7 +108,7 @@ function regexEscape(run: Run, value: Value, args: Bound): Value {
 /** Creates a check that reports unsupported features in a pattern that is passed as a literal. */
 export function patternRefusal(parameter: string): NonNullable<Definition['refusedCall']> {
   return (call) => {
-    const pattern = writtenText(call, parameter);
+    const pattern = literalString(call, parameter);
     return pattern === undefined
       ? undefined
       : refusalOf(() => compileRegex(pattern, { ignorecase: false, multiline: false }));
@@ -117,26 +117,26 @@ export function patternRefusal(parameter: string): NonNullable<Definition['refus
 
 export const regexFilters: Definitions = {
   regex_replace: {
-    takes: 'pattern? replacement? ignorecase? multiline? count? mandatory_count?',
-    does: 'the text with all matches replaced',
+    signature: 'pattern? replacement? ignorecase? multiline? count? mandatory_count?',
+    description: 'the text with all matches replaced',
     refusedCall: patternRefusal('pattern'),
     run: regexReplace,
   },
   regex_findall: {
-    takes: 'regex multiline? ignorecase?',
-    does: 'all matches',
+    signature: 'regex multiline? ignorecase?',
+    description: 'all matches',
     refusedCall: patternRefusal('regex'),
     run: regexFindAll,
   },
   regex_search: {
-    takes: 'regex * **',
-    does: 'the first match, or its groups',
+    signature: 'regex * **',
+    description: 'the first match, or its groups',
     refusedCall: patternRefusal('regex'),
     run: regexSearch,
   },
   regex_escape: {
-    takes: 're_type?',
-    does: 'the text with special characters escaped',
+    signature: 're_type?',
+    description: 'the text with special characters escaped',
     run: regexEscape,
   },
 };

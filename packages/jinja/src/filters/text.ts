@@ -1,31 +1,31 @@
 /** Filters for text. Other values are converted with `str()` first, if Jinja2 does so. */
-import type { Bound, Definition, Definitions } from '../bind.js';
+import type { BoundArguments, Definition, Definitions } from '../bind.js';
 import { fail } from '../error.js';
 import { formatPercent } from '../format/percent.js';
 import { checkText } from '../limits.js';
 import * as text from '../methods/text.js';
 import { ownEntry } from '../own-entry.js';
 import { str } from '../repr.js';
-import { characters, textLength, usable, type Run } from '../run.js';
+import { characters, textLength, requireDefined, type Run } from '../run.js';
 import { dictOf, isDict, isInt, isObject, list, tuple, typeName, type Value } from '../values.js';
 
 function coercingFilter(
-  takes: string,
-  does: string,
-  change: (self: string, args: Bound, run: Run) => Value,
+  signature: string,
+  description: string,
+  change: (self: string, args: BoundArguments, run: Run) => Value,
 ): Definition {
-  return { takes, does, run: (run, value, args) => change(str(run, value), args, run) };
+  return { signature, description, run: (run, value, args) => change(str(run, value), args, run) };
 }
 
 /** Defines a filter that calls a str method, and therefore fails on other types. */
 function stringFilter(
-  takes: string,
-  does: string,
-  change: (self: string, args: Bound, run: Run) => Value,
+  signature: string,
+  description: string,
+  change: (self: string, args: BoundArguments, run: Run) => Value,
 ): Definition {
   return {
-    takes,
-    does,
+    signature,
+    description,
     run: (run, value, args) =>
       typeof value === 'string'
         ? change(value, args, run)
@@ -33,9 +33,9 @@ function stringFilter(
   };
 }
 
-function optional(args: Bound, name: string): string | undefined {
+function optional(args: BoundArguments, name: string): string | undefined {
   const argument = args.passed(name);
-  return argument === undefined || usable(argument) === null ? undefined : args.text(name);
+  return argument === undefined || requireDefined(argument) === null ? undefined : args.text(name);
 }
 
 const wordStart = /([-\s({[<]+)/u;
@@ -50,7 +50,7 @@ function titleWords(self: string): string {
     .join('');
 }
 
-function indent(self: string, args: Bound): string {
+function indent(self: string, args: BoundArguments): string {
   const indentation = indentationOf(args.or('width', 4n));
   const lines = text.splitLines(`${self}\n`);
   checkText(self.length + lines.length * indentation.length);
@@ -73,7 +73,7 @@ function checkWidth(width: number): number {
   return Math.max(0, width);
 }
 
-function truncate(_run: Run, value: Value, args: Bound): Value {
+function truncate(_run: Run, value: Value, args: BoundArguments): Value {
   const length = Number(args.int('length', 255n));
   const end = args.text('end', '...');
   const leeway =
@@ -100,7 +100,7 @@ function itemCount(value: Value): number | undefined {
   return isDict(value) ? value.entries.size : undefined;
 }
 
-function wordWrap(self: string, args: Bound): string {
+function wordWrap(self: string, args: BoundArguments): string {
   const width = Number(args.int('width', 79n));
   if (width <= 0) return fail('value', `invalid width ${width} (must be > 0)`);
   const breakWords = args.flag('break_long_words', true);
@@ -174,14 +174,14 @@ function chunksOf(line: string, hyphens: boolean): string[] {
   return chunks.filter((chunk) => chunk !== '');
 }
 
-function format(run: Run, value: Value, args: Bound): Value {
+function format(run: Run, value: Value, args: BoundArguments): Value {
   if (args.rest.length > 0 && args.named.size > 0)
     return fail('value', "can't handle positional and keyword arguments at the same time");
   const values = args.named.size > 0 ? dictOf(args.named) : tuple(args.rest);
   return formatPercent(run, str(run, value), values);
 }
 
-function replace(self: string, args: Bound): string {
+function replace(self: string, args: BoundArguments): string {
   const count = args.or('count', null);
   const result = text.replace(
     self,
@@ -193,13 +193,13 @@ function replace(self: string, args: Bound): string {
   return result;
 }
 
-function center(self: string, args: Bound): string {
+function center(self: string, args: BoundArguments): string {
   const width = Number(args.int('width', 80n));
   checkText(width);
   return text.center(self, width, ' ');
 }
 
-function split(self: string, args: Bound): Value {
+function split(self: string, args: BoundArguments): Value {
   return list(text.split(self, optional(args, 'sep'), Number(args.int('maxsplit', -1n))));
 }
 
@@ -211,7 +211,7 @@ const styles: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   xml: { beginning: '<!--', decoration: ' - ', end: '-->' },
 };
 
-function comment(self: string, args: Bound): string {
+function comment(self: string, args: BoundArguments): string {
   const name = args.text('style', 'plain');
   const style =
     ownEntry(styles, name) ??
@@ -272,8 +272,8 @@ export const textFilters: Definitions = {
   ),
   indent: stringFilter('width? first? blank?', 'with indented lines', indent),
   truncate: {
-    takes: 'length? killwords? end? leeway?',
-    does: 'truncated to a length',
+    signature: 'length? killwords? end? leeway?',
+    description: 'truncated to a length',
     run: truncate,
   },
   wordwrap: stringFilter(
@@ -281,12 +281,12 @@ export const textFilters: Definitions = {
     'wrapped to a width',
     wordWrap,
   ),
-  format: { takes: '* **', does: 'values in a printf-style format', run: format },
+  format: { signature: '* **', description: 'values in a printf-style format', run: format },
   split: stringFilter('sep? maxsplit?', 'the parts between separators', split),
   comment: stringFilter(
     'style? newline? beginning? prefix? prefix_count? decoration? postfix? postfix_count? end?',
     'as a comment',
     comment,
   ),
-  quote: { takes: '', does: 'quoted for a shell', run: quote },
+  quote: { signature: '', description: 'quoted for a shell', run: quote },
 };

@@ -1,5 +1,11 @@
 /** Filters for times that do not need a clock or the time zone of the machine. */
-import { refusalOf, writtenText, type Bound, type Definitions, type WrittenCall } from '../bind.js';
+import {
+  refusalOf,
+  literalString,
+  type BoundArguments,
+  type Definitions,
+  type StaticCall,
+} from '../bind.js';
 import { truthy } from '../compare.js';
 import { fail } from '../error.js';
 import { strftime, strptime } from '../format/strftime.js';
@@ -12,7 +18,7 @@ const withoutTime =
 const inLocalTime = '`strftime` in local time depends on the machine; pass `utc=true`';
 
 /** Reports a call that would need a clock or time zone, or uses an unsupported directive. */
-function strftimeRefusal({ constants, names, input }: WrittenCall): string | undefined {
+function strftimeRefusal({ constants, names, input }: StaticCall): string | undefined {
   if (!names.has('second') || constants.get('second') === null) return withoutTime;
   const utc = constants.get('utc');
   if (!names.has('utc') || (utc !== undefined && !truthy(utc))) return inLocalTime;
@@ -20,13 +26,13 @@ function strftimeRefusal({ constants, names, input }: WrittenCall): string | und
   return typeof input === 'string' ? refusalOf(() => strftime(epoch, input)) : undefined;
 }
 
-function toDateTime(_run: Run, value: Value, args: Bound): Value {
+function toDateTime(_run: Run, value: Value, args: BoundArguments): Value {
   return typeof value === 'string'
     ? strptime(value, args.text('format', '%Y-%m-%d %H:%M:%S'))
     : fail('type', `strptime() argument 1 must be str, not ${typeName(value)}`);
 }
 
-function format(_run: Run, value: Value, args: Bound): Value {
+function format(_run: Run, value: Value, args: BoundArguments): Value {
   if (typeof value !== 'string')
     return fail('type', `a time format must be a str, not ${typeName(value)}`);
   const second = args.or('second', null);
@@ -43,17 +49,17 @@ function format(_run: Run, value: Value, args: Bound): Value {
 
 export const timeFilters: Definitions = {
   to_datetime: {
-    takes: 'format?',
-    does: 'the datetime parsed from a string',
+    signature: 'format?',
+    description: 'the datetime parsed from a string',
     refusedCall: (call) => {
-      const format = writtenText(call, 'format');
+      const format = literalString(call, 'format');
       return format === undefined ? undefined : refusalOf(() => strptime('', format));
     },
     run: toDateTime,
   },
   strftime: {
-    takes: 'second? utc?',
-    does: 'a formatted time, given in seconds since the epoch',
+    signature: 'second? utc?',
+    description: 'a formatted time, given in seconds since the epoch',
     refusedCall: strftimeRefusal,
     run: format,
   },

@@ -1,8 +1,8 @@
 /** Filters on URLs. */
-import type { Bound, Definitions } from '../bind.js';
+import type { BoundArguments, Definitions } from '../bind.js';
 import { fail } from '../error.js';
 import { str } from '../repr.js';
-import { force, items, isIterable, usable, type Run } from '../run.js';
+import { force, items, isIterable, requireDefined, type Run } from '../run.js';
 import { dictOf, isDict, typeName, type Value } from '../values.js';
 
 /**
@@ -24,7 +24,10 @@ export function percentEncode(text: string, safe: string): string {
 function urlEncode(run: Run, value: Value): Value {
   if (typeof value === 'string' || !isIterable(value)) return percentEncode(str(run, value), '/');
   const pairs = isDict(value)
-    ? [...value.entries.values()].map((entry) => [entry.key, usable(force(run, entry.value))])
+    ? [...value.entries.values()].map((entry) => [
+        entry.key,
+        requireDefined(force(run, entry.value)),
+      ])
     : items(run, value).map((item) => items(run, item));
   const quote = (component: Value): string =>
     percentEncode(str(run, component), ' ').replaceAll(' ', '+');
@@ -92,7 +95,7 @@ function port(netloc: string): bigint | null {
   return Number(text) <= 65535 ? BigInt(text) : fail('value', 'Port out of range 0-65535');
 }
 
-function urlSplit(_run: Run, value: Value, args: Bound): Value {
+function urlSplit(_run: Run, value: Value, args: BoundArguments): Value {
   if (typeof value !== 'string')
     return fail('type', `urlsplit expects a str, not ${typeName(value)}`);
   const parts = splitUrl(value) ?? fail('value', 'Invalid IPv6 URL');
@@ -130,7 +133,7 @@ function credentials(netloc: string): { username: string | null; password: strin
 }
 
 export const urlFilters: Definitions = {
-  urlencode: { takes: '', does: 'quoted for a URL', run: urlEncode },
-  urldecode: { takes: '', does: 'the text decoded from a URL', run: urlDecode },
-  urlsplit: { takes: 'query? alias?', does: 'the parts of a URL', run: urlSplit },
+  urlencode: { signature: '', description: 'quoted for a URL', run: urlEncode },
+  urldecode: { signature: '', description: 'the text decoded from a URL', run: urlDecode },
+  urlsplit: { signature: 'query? alias?', description: 'the parts of a URL', run: urlSplit },
 };

@@ -2,22 +2,22 @@
 import { fail } from '../error.js';
 import { toFloat } from '../floats.js';
 import { floatText, repr, str } from '../repr.js';
-import { usable, type Arguments, type Run } from '../run.js';
+import { requireDefined, type Arguments, type Run } from '../run.js';
 import { isNumber, typeName, type Value } from '../values.js';
 import { fixed, general, pad, scientific } from './number.js';
 
 export function formatBraces(run: Run, text: string, args: Arguments): string {
-  const state: State = { run, args, next: 0 };
+  const state: FormatState = { run, args, next: 0 };
   return formatFields(state, text, 0);
 }
 
-interface State {
+interface FormatState {
   readonly run: Run;
   readonly args: Arguments;
   next: number;
 }
 
-function formatFields(state: State, text: string, depth: number): string {
+function formatFields(state: FormatState, text: string, depth: number): string {
   if (depth > 2) return fail('value', 'Max string recursion exceeded');
   let result = '';
   let position = 0;
@@ -50,11 +50,11 @@ function findClosingBrace(text: string, open: number): number {
   return fail('value', "expected '}' before end of string");
 }
 
-function field(state: State, body: string, depth: number): string {
+function field(state: FormatState, body: string, depth: number): string {
   const [, path = '', conversion, spec = ''] =
     /^([^:!]*)(?:!([^:]*))?(?::([^]*))?$/.exec(body) ??
     fail('value', `invalid format field \`${body}\``);
-  const value = usable(fieldValue(state, path));
+  const value = requireDefined(fieldValue(state, path));
   const filled = spec.includes('{') ? formatFields(state, spec, depth + 1) : spec;
   if (conversion === undefined) return formatValue(state.run, value, filled);
   if (conversion === 's') return formatValue(state.run, str(state.run, value), filled);
@@ -62,7 +62,7 @@ function field(state: State, body: string, depth: number): string {
   return fail('value', `unknown conversion specifier \`${conversion}\``);
 }
 
-function fieldValue(state: State, path: string): Value {
+function fieldValue(state: FormatState, path: string): Value {
   const [head = ''] = /^[^.[]*/.exec(path) ?? [];
   let value: Value | undefined;
   if (head === '' || /^\d+$/.test(head)) {

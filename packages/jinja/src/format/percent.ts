@@ -2,7 +2,7 @@
 import { fail } from '../error.js';
 import { toFloat } from '../floats.js';
 import { asciiOnly, repr, str } from '../repr.js';
-import { force, usable, type Run } from '../run.js';
+import { force, requireDefined, type Run } from '../run.js';
 import { isDict, isInt, isNumber, isObject, typeName, type Value } from '../values.js';
 import { fixed, general, pad, scientific } from './number.js';
 
@@ -27,7 +27,7 @@ interface Spec {
 export function formatPercent(run: Run, text: string, values: Value): string {
   const positional =
     isObject(values) && values.kind === 'tuple'
-      ? values.items.map((item) => usable(force(run, item)))
+      ? values.items.map((item) => requireDefined(force(run, item)))
       : [values];
   let used = 0;
   const state = { mapped: false };
@@ -71,7 +71,7 @@ function lookUp(run: Run, values: Value, key: string): Value {
   const entry = values.entries.get(key);
   return entry === undefined
     ? fail('value', `the format string uses the key \`${key}\`, which does not exist`)
-    : usable(force(run, entry.value));
+    : requireDefined(force(run, entry.value));
 }
 
 function wholeNumber(value: Value): number {

@@ -16,7 +16,7 @@ export function widthOf(version: Network['version']): number {
   return version === 4 ? 32 : 128;
 }
 
-export function largestOf(version: Network['version']): bigint {
+export function maxAddress(version: Network['version']): bigint {
   return (1n << BigInt(widthOf(version))) - 1n;
 }
 
@@ -38,7 +38,7 @@ export function networkOf(
   prefix: number,
 ): Network | undefined {
   const fits =
-    value >= 0n && value <= largestOf(version) && prefix >= 0 && prefix <= widthOf(version);
+    value >= 0n && value <= maxAddress(version) && prefix >= 0 && prefix <= widthOf(version);
   return fits ? { version, value, prefix } : undefined;
 }
 
@@ -52,7 +52,7 @@ function parsePrefix(text: string, version: Network['version']): number | undefi
   if (length !== undefined) return Number(length);
   const mask = parseAddress(text, version);
   if (mask === undefined) return undefined;
-  const inverted = mask ^ largestOf(version);
+  const inverted = mask ^ maxAddress(version);
   if (isAllOnes(inverted)) return widthOf(version) - bitCount(inverted);
   return isAllOnes(mask) ? widthOf(version) - bitCount(mask) : undefined;
 }
@@ -128,8 +128,8 @@ function longestZeros(words: readonly number[]): {
 
 /** Formats an integer as an address, preferring IPv4. Returns undefined if it is out of range. */
 export function numberedAddress(value: bigint): string | undefined {
-  if (value < 0n || value > largestOf(6)) return undefined;
-  return addressText(value, value <= largestOf(4) ? 4 : 6);
+  if (value < 0n || value > maxAddress(6)) return undefined;
+  return addressText(value, value <= maxAddress(4) ? 4 : 6);
 }
 
 export function networkText({ version, value, prefix }: Network): string {
@@ -141,7 +141,7 @@ export function hostmask({ version, prefix }: Network): bigint {
 }
 
 export function netmask(network: Network): bigint {
-  return largestOf(network.version) ^ hostmask(network);
+  return maxAddress(network.version) ^ hostmask(network);
 }
 
 export function firstAddress(network: Network): bigint {
@@ -158,7 +158,7 @@ export function sizeOf(network: Network): bigint {
 }
 
 /** Whether all addresses of `inner` are in `outer`. */
-export function holdsNetwork(outer: Network, inner: Network): boolean {
+export function containsNetwork(outer: Network, inner: Network): boolean {
   return (
     outer.version === inner.version &&
     outer.prefix <= inner.prefix &&

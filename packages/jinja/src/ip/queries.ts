@@ -6,7 +6,7 @@ import {
   firstAddress,
   hostmask,
   lastAddress,
-  largestOf,
+  maxAddress,
   netmask,
   networkOf,
   networkText,
@@ -122,7 +122,7 @@ const toSixToFour: Query = ({ network, isNetwork, text }) => {
 const toIpv4: Query = ({ network, text }) => {
   if (network.version === 4) return text;
   const { value, prefix } = network;
-  const mapped = value <= largestOf(4) ? value : value - 0xffff_0000_0000n;
+  const mapped = value <= maxAddress(4) ? value : value - 0xffff_0000_0000n;
   const result =
     value > 0xffff_ffff_ffffn || mapped < 0n ? undefined : networkOf(4, mapped, prefix - 96);
   return result === undefined ? false : networkText(result);

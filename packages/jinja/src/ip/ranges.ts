@@ -1,8 +1,8 @@
 /** Classifies addresses by the IANA registries, as in `netaddr`. */
 import {
-  holdsNetwork,
+  containsNetwork,
   isAllOnes,
-  largestOf,
+  maxAddress,
   parseNetwork,
   widthOf,
   type Network,
@@ -53,7 +53,7 @@ const linkLocal = networks('169.254.0.0/16', 'fe80::/10');
 const sixToFour = networks('2002::/16');
 
 function isIn(networks: readonly Network[], network: Network): boolean {
-  return networks.some((candidate) => holdsNetwork(candidate, network));
+  return networks.some((candidate) => containsNetwork(candidate, network));
 }
 
 /** Returns the network's address as a single-host network (/32 or /128). */
@@ -73,7 +73,7 @@ export function isPublic(network: Network): boolean {
     !isMulticast(address) &&
     isGlobal(address) &&
     !isLoopback(address) &&
-    !isAllOnes(value ^ largestOf(version)) &&
+    !isAllOnes(value ^ maxAddress(version)) &&
     !isAllOnes(value)
   );
 }

@@ -2,20 +2,20 @@
  * The methods of list, tuple, dict and range that do not modify the value; methods that do are not available
  * (`names.ts`).
  */
-import type { Bound, Definition, Definitions } from '../bind.js';
+import type { BoundArguments, Definition, Definitions } from '../bind.js';
 import { equals, hashKey } from '../compare.js';
 import { fail } from '../error.js';
-import { force, items, pair, usable, type Run } from '../run.js';
+import { force, items, pair, requireDefined, type Run } from '../run.js';
 import { isDict, list, type Dict, type Value } from '../values.js';
 
 function dictMethod(
-  takes: string,
-  does: string,
-  run: (self: Dict, args: Bound, run: Run) => Value,
+  signature: string,
+  description: string,
+  run: (self: Dict, args: BoundArguments, run: Run) => Value,
 ): Definition {
   return {
-    takes,
-    does,
+    signature,
+    description,
     run: (context, value, args) =>
       isDict(value) ? run(value, args, context) : fail('type', 'not a dict'),
   };
@@ -29,29 +29,31 @@ const dictMethods: Definitions = {
   }),
   items: dictMethod('', 'the pairs of keys and values', (self, _args, run) =>
     list(
-      [...self.entries.values()].map((entry) => pair(entry.key, usable(force(run, entry.value)))),
+      [...self.entries.values()].map((entry) =>
+        pair(entry.key, requireDefined(force(run, entry.value))),
+      ),
     ),
   ),
   keys: dictMethod('', 'the keys', (self) =>
     list([...self.entries.values()].map((entry) => entry.key)),
   ),
   values: dictMethod('', 'the values', (self, _args, run) =>
-    list([...self.entries.values()].map((entry) => usable(force(run, entry.value)))),
+    list([...self.entries.values()].map((entry) => requireDefined(force(run, entry.value)))),
   ),
 };
 
 const sequenceMethods: Definitions = {
   count: {
-    takes: 'value',
-    does: 'the number of times a value occurs',
+    signature: 'value',
+    description: 'the number of times a value occurs',
     run: (run, self, args) =>
       BigInt(
         items(run, self, true).filter((item) => equals(run, item, args.value('value'))).length,
       ),
   },
   index: {
-    takes: 'value start? end?',
-    does: 'the first index of a value',
+    signature: 'value start? end?',
+    description: 'the first index of a value',
     run: (run, self, args) => {
       const elements = items(run, self, true);
       const bound = (name: string, missing: number): number => {
@@ -72,7 +74,7 @@ export const containerMethods: Readonly<Record<string, Definitions>> = {
   dict: dictMethods,
   list: {
     ...sequenceMethods,
-    copy: { takes: '', does: 'a copy', run: (_run, self) => usable(self) },
+    copy: { signature: '', description: 'a copy', run: (_run, self) => requireDefined(self) },
   },
   tuple: sequenceMethods,
   range: sequenceMethods,

@@ -6,10 +6,10 @@ import { strftime } from '../format/strftime.js';
 import { isInt, isObject, type DateTime, type Value } from '../values.js';
 
 /** Defines a bitwise method. Ansible allows expressions to call these on ints. */
-function bits(does: string, operation: (a: bigint, b: bigint) => bigint): Definition {
+function bits(description: string, operation: (a: bigint, b: bigint) => bigint): Definition {
   return {
-    takes: 'other',
-    does,
+    signature: 'other',
+    description,
     run: (_run, self, args) =>
       isInt(self) ? operation(BigInt(self), args.int('other')) : fail('type', 'not an int'),
   };
@@ -31,16 +31,16 @@ export const numberMethods: Readonly<Record<string, Definitions>> = {
       b < 0n ? fail('value', 'negative shift count') : a >> b,
     ),
     bit_length: {
-      takes: '',
-      does: 'the number of bits',
+      signature: '',
+      description: 'the number of bits',
       run: (_run, self) => {
         const size = isInt(self) ? BigInt(self) : fail('type', 'not an int');
         return size === 0n ? 0n : BigInt((size < 0n ? -size : size).toString(2).length);
       },
     },
     bit_count: {
-      takes: '',
-      does: 'the number of bits that are set',
+      signature: '',
+      description: 'the number of bits that are set',
       run: (_run, self) => {
         const size = isInt(self) ? BigInt(self) : fail('type', 'not an int');
         return BigInt((size < 0n ? -size : size).toString(2).replaceAll('0', '').length);
@@ -49,25 +49,25 @@ export const numberMethods: Readonly<Record<string, Definitions>> = {
   },
   float: {
     is_integer: {
-      takes: '',
-      does: 'whether it is a whole number',
+      signature: '',
+      description: 'whether it is a whole number',
       run: (_run, self) => Number.isInteger(self),
     },
   },
   datetime: {
     isoformat: {
-      takes: '',
-      does: 'the time in ISO 8601 format',
+      signature: '',
+      description: 'the time in ISO 8601 format',
       run: (_run, self) => formatDateTime(expectDateTime(self)).replace(' ', 'T'),
     },
     strftime: {
-      takes: 'format',
-      does: 'formatted',
+      signature: 'format',
+      description: 'formatted',
       run: (_run, self, args) => strftime(expectDateTime(self), args.text('format')),
     },
     timestamp: {
-      takes: '',
-      does: 'seconds since the epoch',
+      signature: '',
+      description: 'seconds since the epoch',
       run: (_run, self) => {
         const value = expectDateTime(self);
         return value.zone === undefined
@@ -81,8 +81,8 @@ export const numberMethods: Readonly<Record<string, Definitions>> = {
   },
   timedelta: {
     total_seconds: {
-      takes: '',
-      does: 'the whole duration in seconds',
+      signature: '',
+      description: 'the whole duration in seconds',
       run: (_run, self) =>
         isObject(self) && self.kind === 'timedelta'
           ? Number(self.micros) / 1e6

@@ -1,34 +1,34 @@
 /** The methods of a str that an expression may call. */
-import type { Bound, Definition, Definitions } from '../bind.js';
+import type { BoundArguments, Definition, Definitions } from '../bind.js';
 import { fail } from '../error.js';
 import { formatBraces } from '../format/braces.js';
 import { pad } from '../format/number.js';
 import { checkText } from '../limits.js';
-import { characters, force, items, textLength, usable, type Run } from '../run.js';
+import { characters, force, items, textLength, requireDefined, type Run } from '../run.js';
 import { isDict, isInt, isObject, list, tuple, typeName, type Value } from '../values.js';
 import { str } from '../repr.js';
 import * as text from './text.js';
 
 function method(
-  takes: string,
-  does: string,
-  run: (self: string, args: Bound, run: Run) => Value,
+  signature: string,
+  description: string,
+  run: (self: string, args: BoundArguments, run: Run) => Value,
 ): Definition {
   return {
-    takes,
-    does,
+    signature,
+    description,
     run: (context, value, args) =>
       typeof value === 'string' ? run(value, args, context) : fail('type', 'not a str'),
   };
 }
 
-function plain(does: string, change: (self: string) => Value): Definition {
-  return method('', does, change);
+function plain(description: string, change: (self: string) => Value): Definition {
+  return method('', description, change);
 }
 
-function optionalText(args: Bound, name: string): string | undefined {
+function optionalText(args: BoundArguments, name: string): string | undefined {
   const argument = args.passed(name);
-  return argument === undefined || usable(argument) === null ? undefined : args.text(name);
+  return argument === undefined || requireDefined(argument) === null ? undefined : args.text(name);
 }
 
 function stripMethod(sides: 'both' | 'left' | 'right'): Definition {
@@ -51,7 +51,7 @@ function justify(align: '<' | '>'): Definition {
   );
 }
 
-function fillChar(args: Bound): string {
+function fillChar(args: BoundArguments): string {
   const fill = args.text('fillchar', ' ');
   return characters(fill).length === 1
     ? fill
@@ -73,11 +73,11 @@ function partition(fromRight: boolean): Definition {
 }
 
 /** Returns the code points between the `start` and `end` arguments, and the offset of the first. */
-function window(self: string, args: Bound): { chars: string[]; offset: number } {
+function window(self: string, args: BoundArguments): { chars: string[]; offset: number } {
   const chars = characters(self);
   const index = (name: string, missing: number): number => {
     const argument = args.passed(name);
-    if (argument === undefined || usable(argument) === null) return missing;
+    if (argument === undefined || requireDefined(argument) === null) return missing;
     const position = Number(args.int(name));
     return Math.min(chars.length, position < 0 ? Math.max(0, position + chars.length) : position);
   };
@@ -105,7 +105,7 @@ function affix(atEnd: boolean): Definition {
       const part = window(self, args).chars.join('');
       const options =
         isObject(affixes) && affixes.kind === 'tuple'
-          ? affixes.items.map((item) => usable(force(run, item)))
+          ? affixes.items.map((item) => requireDefined(force(run, item)))
           : [affixes];
       return options.some((option) => {
         if (typeof option !== 'string')
@@ -119,7 +119,7 @@ function affix(atEnd: boolean): Definition {
   );
 }
 
-function joinTexts(self: string, args: Bound, run: Run): string {
+function joinTexts(self: string, args: BoundArguments, run: Run): string {
   const parts = items(run, args.value('iterable')).map((item, index) =>
     typeof item === 'string'
       ? item
@@ -129,8 +129,8 @@ function joinTexts(self: string, args: Bound, run: Run): string {
   return parts.join(self);
 }
 
-const predicateMethod = (name: Parameters<typeof text.ask>[0]): Definition =>
-  plain(`Python's ${name}`, (self) => text.ask(name, self));
+const predicateMethod = (name: Parameters<typeof text.matchesPredicate>[0]): Definition =>
+  plain(`Python's ${name}`, (self) => text.matchesPredicate(name, self));
 
 export const stringMethods: Definitions = {
   capitalize: plain('first character upper case, the rest lower', text.capitalize),
@@ -148,8 +148,8 @@ export const stringMethods: Definitions = {
   ),
   find: findMethod(false, false),
   format: {
-    takes: '* **',
-    does: 'with values in place of fields in braces',
+    signature: '* **',
+    description: 'with values in place of fields in braces',
     run: (run, self, args) =>
       formatBraces(run, str(run, self), { positional: args.rest, named: args.named }),
   },

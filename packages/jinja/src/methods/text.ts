@@ -140,7 +140,7 @@ const predicatePatterns = {
   isspace: allSpace,
 } as const;
 
-export function ask(predicate: keyof typeof predicatePatterns, text: string): boolean {
+export function matchesPredicate(predicate: keyof typeof predicatePatterns, text: string): boolean {
   return predicatePatterns[predicate].test(text);
 }
 

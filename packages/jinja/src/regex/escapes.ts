@@ -2,7 +2,7 @@
 import { fail } from '../error.js';
 import { classTest, ignoringCase, type CharacterTest } from './classes.js';
 import { literal, type Pattern } from './pattern.js';
-import { broken, next, reference, type Reader } from './reader.js';
+import { failSyntax, next, reference, type RegexReader } from './reader.js';
 
 const controls: Readonly<Record<string, number>> = {
   a: 7,
@@ -15,10 +15,10 @@ const controls: Readonly<Record<string, number>> = {
 };
 
 /** Parses an escape outside a character class, such as `\d`, `\b`, `\1`, `\x41` or `\.`. */
-export function parseEscape(reader: Reader): Pattern {
+export function parseEscape(reader: RegexReader): Pattern {
   const { flags } = reader;
   const letter = reader.chars[reader.index + 1];
-  if (letter === undefined) return broken(reader, 'bad escape (end of pattern)');
+  if (letter === undefined) return failSyntax(reader, 'bad escape (end of pattern)');
   const characterTest = classEscape(reader, letter);
   if (characterTest !== undefined) {
     reader.index += 2;
@@ -42,7 +42,7 @@ export function parseEscape(reader: Reader): Pattern {
   return literal(escapedCode(reader), flags);
 }
 
-function classEscape(reader: Reader, letter: string): CharacterTest | undefined {
+function classEscape(reader: RegexReader, letter: string): CharacterTest | undefined {
   const lower = letter.toLowerCase();
   if (lower !== 'd' && lower !== 'w' && lower !== 's') return undefined;
   const test = classTest(lower, reader.flags.a);
@@ -50,17 +50,17 @@ function classEscape(reader: Reader, letter: string): CharacterTest | undefined 
 }
 
 /** Consumes a single-character escape and returns its code point. */
-function escapedCode(reader: Reader): number {
+function escapedCode(reader: RegexReader): number {
   const letter = reader.chars[reader.index + 1] ?? '';
   const rest = reader.chars.slice(reader.index + 1, reader.index + 10).join('');
   const hex = /^(?:x([0-9a-fA-F]{2})|u([0-9a-fA-F]{4})|U([0-9a-fA-F]{8}))/.exec(rest);
   if (hex !== null) {
     reader.index += 1 + hex[0].length;
     const code = parseInt(hex[0].slice(1), 16);
-    return code <= 0x10ffff ? code : broken(reader, `bad escape \\${hex[0]}`);
+    return code <= 0x10ffff ? code : failSyntax(reader, `bad escape \\${hex[0]}`);
   }
   if (letter === 'x' || letter === 'u' || letter === 'U')
-    return broken(reader, `incomplete escape \\${letter}`);
+    return failSyntax(reader, `incomplete escape \\${letter}`);
   if (letter === 'N')
     return fail(
       'unsupported',
@@ -76,13 +76,13 @@ function escapedCode(reader: Reader): number {
   if (control !== undefined) return control;
   if (/[a-zA-Z]/.test(letter)) {
     reader.index -= 2;
-    return broken(reader, `bad escape \\${letter}`);
+    return failSyntax(reader, `bad escape \\${letter}`);
   }
   return letter.codePointAt(0) ?? 0;
 }
 
 /** Parses a character class: `[…]`. */
-export function parseClass(reader: Reader): Pattern {
+export function parseClass(reader: RegexReader): Pattern {
   const start = reader.index;
   reader.index += 1;
   const negated = next(reader) === '^';
@@ -91,7 +91,7 @@ export function parseClass(reader: Reader): Pattern {
   for (let first = true; next(reader) !== ']' || first; first = false) {
     if (next(reader) === undefined) {
       reader.index = start;
-      return broken(reader, 'unterminated character set');
+      return failSyntax(reader, 'unterminated character set');
     }
     tests.push(classMember(reader));
   }
@@ -105,7 +105,7 @@ export function parseClass(reader: Reader): Pattern {
   };
 }
 
-function classMember(reader: Reader): CharacterTest {
+function classMember(reader: RegexReader): CharacterTest {
   const low = classItem(reader);
   if (
     next(reader) !== '-' ||
@@ -117,11 +117,11 @@ function classMember(reader: Reader): CharacterTest {
   reader.index += 1;
   const high = classItem(reader);
   if (typeof low !== 'number' || typeof high !== 'number' || high < low)
-    return broken(reader, 'bad character range');
+    return failSyntax(reader, 'bad character range');
   return (code) => code >= low && code <= high;
 }
 
-function classItem(reader: Reader): number | CharacterTest {
+function classItem(reader: RegexReader): number | CharacterTest {
   const char = next(reader) ?? '';
   if (char !== '\\') {
     reader.index += 1;
@@ -139,7 +139,7 @@ function classItem(reader: Reader): number | CharacterTest {
   }
   if (/[1-9]/.test(letter)) {
     const octal = /^[0-7]{3}/.exec(reader.chars.slice(reader.index + 1, reader.index + 4).join(''));
-    if (octal === null) return broken(reader, `bad escape \\${letter}`);
+    if (octal === null) return failSyntax(reader, `bad escape \\${letter}`);
     reader.index += 4;
     return parseInt(octal[0], 8);
   }

@@ -12,10 +12,10 @@ import { fold, type Pattern } from './pattern.js';
 export type Captures = readonly number[];
 
 export interface Machine {
-  run(input: readonly number[], from: number, mode: MatchMode): Captures | undefined;
+  run(input: readonly number[], from: number, mode: MatchOptions): Captures | undefined;
 }
 
-export interface MatchMode {
+export interface MatchOptions {
   /** The match must start at `from`. */
   readonly anchored: boolean;
   /** The match must extend to the end of the input. */
@@ -25,25 +25,25 @@ export interface MatchMode {
   readonly budget: RegexBudget;
 }
 
-interface State {
+interface MatchState {
   input: readonly number[];
   captures: number[];
   depth: number;
   start: number;
   end: number;
-  mode: MatchMode;
+  mode: MatchOptions;
 }
 type Matcher = (position: number) => boolean;
 
 /** A compiled pattern, with the state that its matchers share. */
 interface Program {
   readonly match: Matcher;
-  readonly state: State;
+  readonly state: MatchState;
   readonly groups: number;
 }
 
 export function machine(pattern: Pattern, groups: number): Machine {
-  const state: State = {
+  const state: MatchState = {
     input: [],
     captures: [],
     depth: 0,
@@ -65,7 +65,7 @@ function run(
   program: Program,
   input: readonly number[],
   from: number,
-  mode: MatchMode,
+  mode: MatchOptions,
 ): Captures | undefined {
   const { match, state, groups } = program;
   state.input = input;
@@ -97,11 +97,11 @@ function tryMatch(match: Matcher, start: number): boolean {
   }
 }
 
-function step(state: State, steps = 1): void {
+function step(state: MatchState, steps = 1): void {
   spendRegex(state.mode.budget, steps);
 }
 
-function compile(pattern: Pattern, continuation: Matcher, state: State): Matcher {
+function compile(pattern: Pattern, continuation: Matcher, state: MatchState): Matcher {
   switch (pattern.type) {
     case 'character': {
       const { test, effort = 1 } = pattern;
@@ -154,7 +154,12 @@ function compile(pattern: Pattern, continuation: Matcher, state: State): Matcher
   }
 }
 
-function compileGroup(index: number, body: Pattern, continuation: Matcher, state: State): Matcher {
+function compileGroup(
+  index: number,
+  body: Pattern,
+  continuation: Matcher,
+  state: MatchState,
+): Matcher {
   const starts: number[] = [];
   const close: Matcher = (position) => {
     const start = starts.pop() ?? 0;
@@ -181,7 +186,7 @@ function compileGroup(index: number, body: Pattern, continuation: Matcher, state
 }
 
 /** Matches the body on its own and keeps its first match; captures are reset if the rest fails. */
-function compileAtomic(body: Pattern, continuation: Matcher, state: State): Matcher {
+function compileAtomic(body: Pattern, continuation: Matcher, state: MatchState): Matcher {
   let end = -1;
   const inner = compile(
     body,
@@ -203,7 +208,7 @@ function compileAtomic(body: Pattern, continuation: Matcher, state: State): Matc
 function compileLook(
   pattern: Extract<Pattern, { type: 'look' }>,
   continuation: Matcher,
-  state: State,
+  state: MatchState,
 ): Matcher {
   let requiredEnd = -1;
   const inner = compile(
@@ -230,7 +235,7 @@ function compileReference(
   index: number,
   ignoreCase: boolean,
   continuation: Matcher,
-  state: State,
+  state: MatchState,
 ): Matcher {
   return (position) => {
     const start = state.captures[2 * index] ?? -1;
@@ -253,7 +258,7 @@ function compileRun(
   pattern: Repeat,
   { test, effort = 1 }: Extract<Pattern, { type: 'character' }>,
   continuation: Matcher,
-  state: State,
+  state: MatchState,
 ): Matcher {
   const { min, max, mode } = pattern;
   const fits = (position: number): boolean => {
@@ -287,7 +292,7 @@ function compileRun(
 }
 
 /** Compiles a repeated group. An iteration with an empty match ends the loop, as in Python. */
-function compileLoop(pattern: Repeat, continuation: Matcher, state: State): Matcher {
+function compileLoop(pattern: Repeat, continuation: Matcher, state: MatchState): Matcher {
   const { min, max, mode } = pattern;
   let count = 0;
   let last = -1;

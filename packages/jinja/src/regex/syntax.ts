@@ -6,7 +6,7 @@
 import { fail } from '../error.js';
 import { parseClass, parseEscape } from './escapes.js';
 import { literal, type Flags, type Pattern } from './pattern.js';
-import { broken, groupIndex, next, reference, type Reader } from './reader.js';
+import { failSyntax, groupIndex, next, reference, type RegexReader } from './reader.js';
 import { fixedWidth } from './width.js';
 
 export interface Syntax {
@@ -17,7 +17,7 @@ export interface Syntax {
 
 export function parseRegex(text: string, flags: Flags): Syntax {
   if (text.length > 5_000) fail('limit', 'the regular expression has more than 5000 characters');
-  const reader: Reader = {
+  const reader: RegexReader = {
     chars: Array.from(text),
     index: 0,
     flags,
@@ -33,9 +33,9 @@ export function parseRegex(text: string, flags: Flags): Syntax {
     reader.flags = withFlags(reader.flags, global[1] ?? '', true);
   }
   const pattern = parseChoice(reader);
-  if (reader.index < reader.chars.length) broken(reader, 'unbalanced parenthesis');
+  if (reader.index < reader.chars.length) failSyntax(reader, 'unbalanced parenthesis');
   const absent = reader.conditions.find((index) => index > reader.groups);
-  if (absent !== undefined) broken(reader, `invalid group reference ${absent}`);
+  if (absent !== undefined) failSyntax(reader, `invalid group reference ${absent}`);
   return { pattern, groups: reader.groups, names: reader.names };
 }
 
@@ -51,7 +51,7 @@ function withFlags(flags: Flags, letters: string, on: boolean): Flags {
   return changed;
 }
 
-function parseChoice(reader: Reader): Pattern {
+function parseChoice(reader: RegexReader): Pattern {
   reader.depth += 1;
   if (reader.depth > 50) fail('limit', 'the regular expression is nested more than 50 levels deep');
   const options = [parseSequence(reader)];
@@ -64,7 +64,7 @@ function parseChoice(reader: Reader): Pattern {
   return options.length === 1 && only !== undefined ? only : { type: 'choice', options };
 }
 
-function parseSequence(reader: Reader): Pattern {
+function parseSequence(reader: RegexReader): Pattern {
   const parts: Pattern[] = [];
   for (
     let char = next(reader);
@@ -80,7 +80,7 @@ function parseSequence(reader: Reader): Pattern {
 }
 
 /** In verbose mode, whitespace and comments are ignored. */
-function skipVerbose(reader: Reader, char: string): boolean {
+function skipVerbose(reader: RegexReader, char: string): boolean {
   if (/\s/.test(char)) {
     reader.index += 1;
     return true;
@@ -90,13 +90,14 @@ function skipVerbose(reader: Reader, char: string): boolean {
   return true;
 }
 
-function parseAtom(reader: Reader, char: string): Pattern | undefined {
+function parseAtom(reader: RegexReader, char: string): Pattern | undefined {
   const { flags } = reader;
   if (char === '(') return parseGroup(reader);
   if (char === '[') return parseClass(reader);
   if (char === '\\') return parseEscape(reader);
-  if (char === '*' || char === '+' || char === '?') return broken(reader, 'nothing to repeat');
-  if (char === '{' && quantifier(reader) !== undefined) return broken(reader, 'nothing to repeat');
+  if (char === '*' || char === '+' || char === '?') return failSyntax(reader, 'nothing to repeat');
+  if (char === '{' && quantifier(reader) !== undefined)
+    return failSyntax(reader, 'nothing to repeat');
   reader.index += 1;
   switch (char) {
     case '.':
@@ -110,7 +111,7 @@ function parseAtom(reader: Reader, char: string): Pattern | undefined {
   }
 }
 
-function quantifier(reader: Reader): { min: number; max: number; length: number } | undefined {
+function quantifier(reader: RegexReader): { min: number; max: number; length: number } | undefined {
   const text = reader.chars.slice(reader.index, reader.index + 24).join('');
   const match = /^(?:([*+?])|\{(?:(\d+)|(\d*),(\d*))\})/.exec(text);
   if (match === null) return undefined;
@@ -121,7 +122,7 @@ function quantifier(reader: Reader): { min: number; max: number; length: number 
   if (exact !== undefined) return { min: Number(exact), max: Number(exact), length };
   const min = from === undefined || from === '' ? 0 : Number(from);
   const max = to === undefined || to === '' ? Infinity : Number(to);
-  if (max < min) return broken(reader, 'min repeat greater than max repeat');
+  if (max < min) return failSyntax(reader, 'min repeat greater than max repeat');
   return { min, max, length };
 }
 
@@ -131,15 +132,15 @@ const repeatModes: Readonly<Record<string, 'lazy' | 'possessive'>> = {
   '+': 'possessive',
 };
 
-function parseRepeats(reader: Reader, body: Pattern): Pattern {
+function parseRepeats(reader: RegexReader, body: Pattern): Pattern {
   while (reader.flags.x && skipVerbose(reader, next(reader) ?? '')) continue;
   const bounds = quantifier(reader);
   if (bounds === undefined) return body;
-  if (body.type === 'edge') return broken(reader, 'nothing to repeat');
+  if (body.type === 'edge') return failSyntax(reader, 'nothing to repeat');
   reader.index += bounds.length;
   const mode = repeatModes[next(reader) ?? ''] ?? 'greedy';
   if (mode !== 'greedy') reader.index += 1;
-  if (quantifier(reader) !== undefined) return broken(reader, 'multiple repeat');
+  if (quantifier(reader) !== undefined) return failSyntax(reader, 'multiple repeat');
   const repeat: Pattern = {
     type: 'repeat',
     body,
@@ -150,7 +151,7 @@ function parseRepeats(reader: Reader, body: Pattern): Pattern {
   return mode === 'possessive' ? { type: 'atomic', body: repeat } : repeat;
 }
 
-function parseGroup(reader: Reader): Pattern | undefined {
+function parseGroup(reader: RegexReader): Pattern | undefined {
   const rest = reader.chars.slice(reader.index, reader.index + 300).join('');
   const start = reader.index;
   const named = /^\(\?P<([^>)]*)>/.exec(rest);
@@ -173,13 +174,13 @@ function parseGroup(reader: Reader): Pattern | undefined {
       negative: look[2] === '!',
       width: ahead
         ? 0
-        : (fixedWidth(body) ?? broken(reader, 'look-behind requires fixed-width pattern')),
+        : (fixedWidth(body) ?? failSyntax(reader, 'look-behind requires fixed-width pattern')),
       body,
     };
   }
   if (rest.startsWith('(?#')) {
     while (next(reader) !== undefined && next(reader) !== ')') reader.index += 1;
-    if (next(reader) === undefined) return broken(reader, 'missing ), unterminated comment');
+    if (next(reader) === undefined) return failSyntax(reader, 'missing ), unterminated comment');
     reader.index += 1;
     return undefined;
   }
@@ -197,20 +198,20 @@ function parseGroup(reader: Reader): Pattern | undefined {
     return { type: 'atomic', body: parseGroupBody(reader, start) };
   }
   if (/^\(\?[aiLmsux]+\)/.test(rest))
-    return broken(reader, 'global flags not at the start of the expression');
-  if (rest.startsWith('(?')) return broken(reader, `unknown extension ?${rest[2] ?? ''}`);
+    return failSyntax(reader, 'global flags not at the start of the expression');
+  if (rest.startsWith('(?')) return failSyntax(reader, `unknown extension ?${rest[2] ?? ''}`);
   return capture(reader, 1, undefined);
 }
 
-function capture(reader: Reader, length: number, name: string | undefined): Pattern {
+function capture(reader: RegexReader, length: number, name: string | undefined): Pattern {
   const start = reader.index;
   if (name !== undefined && !/^[\p{L}_][\p{L}\p{N}_]*$/u.test(name))
-    return broken(reader, `bad character in group name '${name}'`);
+    return failSyntax(reader, `bad character in group name '${name}'`);
   reader.index += length;
   reader.groups += 1;
   const index = reader.groups;
   if (name !== undefined) {
-    if (reader.names.has(name)) return broken(reader, `redefinition of group name '${name}'`);
+    if (reader.names.has(name)) return failSyntax(reader, `redefinition of group name '${name}'`);
     reader.names.set(name, index);
   }
   reader.open.add(index);
@@ -219,17 +220,17 @@ function capture(reader: Reader, length: number, name: string | undefined): Patt
   return { type: 'group', index, body };
 }
 
-function parseGroupBody(reader: Reader, start: number): Pattern {
+function parseGroupBody(reader: RegexReader, start: number): Pattern {
   const body = parseChoice(reader);
   if (next(reader) !== ')') {
     reader.index = start;
-    return broken(reader, 'missing ), unterminated subpattern');
+    return failSyntax(reader, 'missing ), unterminated subpattern');
   }
   reader.index += 1;
   return body;
 }
 
-function parseCondition(reader: Reader, length: number, name: string): Pattern {
+function parseCondition(reader: RegexReader, length: number, name: string): Pattern {
   const start = reader.index;
   const index = /^[1-9]\d{0,2}$/.test(name) ? Number(name) : groupIndex(reader, name);
   reader.conditions.push(index);
@@ -238,6 +239,6 @@ function parseCondition(reader: Reader, length: number, name: string): Pattern {
   const options = body.type === 'choice' ? body.options : [body];
   const [yes, no] = options;
   if (yes === undefined || options.length > 2)
-    return broken(reader, 'conditional backref with more than two branches');
+    return failSyntax(reader, 'conditional backref with more than two branches');
   return { type: 'condition', index, yes, no: no ?? { type: 'sequence', parts: [] } };
 }

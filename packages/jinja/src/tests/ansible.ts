@@ -1,5 +1,5 @@
 /** Ansible's tests that depend only on their arguments. */
-import type { Bound, Definition, Definitions } from '../bind.js';
+import type { BoundArguments, Definition, Definitions } from '../bind.js';
 import { contains, equals, hashKey, truthy } from '../compare.js';
 import { fail } from '../error.js';
 import { compileRegex, firstMatch } from '../regex/regex.js';
@@ -8,7 +8,7 @@ import { splitUrl } from '../filters/urls.js';
 import { getItem } from '../access.js';
 import { strip } from '../methods/text.js';
 import { str } from '../repr.js';
-import { blank, force, items, usable, type Run } from '../run.js';
+import { failBlank, force, items, requireDefined, type Run } from '../run.js';
 import {
   isBlank,
   isDict,
@@ -22,7 +22,7 @@ import {
 
 type MatchMode = 'search' | 'match' | 'fullmatch';
 
-function matches(run: Run, value: Value, args: Bound, mode: MatchMode): boolean {
+function matches(run: Run, value: Value, args: BoundArguments, mode: MatchMode): boolean {
   const regex = compileRegex(args.text('pattern', ''), {
     ignorecase: args.flag('ignorecase'),
     multiline: args.flag('multiline'),
@@ -30,7 +30,7 @@ function matches(run: Run, value: Value, args: Bound, mode: MatchMode): boolean 
   return firstMatch(regex, str(run, value), run.budget, mode) !== undefined;
 }
 
-function regex(run: Run, value: Value, args: Bound): Value {
+function regex(run: Run, value: Value, args: BoundArguments): Value {
   const mode = args.text('match_type', 'search');
   if (mode !== 'search' && mode !== 'match' && mode !== 'fullmatch')
     return fail(
@@ -43,7 +43,7 @@ function regex(run: Run, value: Value, args: Bound): Value {
 const trueWords: readonly string[] = ['y', 'yes', 'on', '1', 'true', 't'];
 const falseWords: readonly string[] = ['n', 'no', 'off', '0', 'false', 'f'];
 
-function isTrue(run: Run, value: Value, args: Bound): boolean {
+function isTrue(run: Run, value: Value, args: BoundArguments): boolean {
   if (!args.flag('convert_bool') || typeof value !== 'string') return truthy(value);
   const word = strip(str(run, value).toLowerCase(), undefined);
   return trueWords.includes(word) || (!falseWords.includes(word) && value !== '');
@@ -65,13 +65,13 @@ function taskResult(
   status = name,
 ): Definition {
   return {
-    takes: '',
-    does: `a task result with the status \`${status}\``,
+    signature: '',
+    description: `a task result with the status \`${status}\``,
     run: (run, value) => {
       if (!isDict(value)) return fail('type', `The '${name}' test expects a dictionary`);
       return predicate(value, (key) => {
         const entry = value.entries.get(key);
-        return entry === undefined ? null : usable(force(run, entry.value));
+        return entry === undefined ? null : requireDefined(force(run, entry.value));
       });
     },
   };
@@ -82,8 +82,8 @@ const succeeded = taskResult('failed', (_result, field) => !truthy(field('failed
 const skipped = taskResult('skipped', (_result, field) => truthy(field('skipped')));
 
 const changed: Definition = {
-  takes: '',
-  does: 'a task result with the status `changed`',
+  signature: '',
+  description: 'a task result with the status `changed`',
   run: (run, value) => {
     if (!isDict(value)) return fail('type', "The 'changed' test expects a dictionary");
     const status = getItem(run, value, 'changed');
@@ -129,71 +129,71 @@ function isUri(value: Value, schemes: readonly Value[] | undefined, run: Run): b
   );
 }
 
-function schemesOf(run: Run, args: Bound): readonly Value[] | undefined {
+function schemesOf(run: Run, args: BoundArguments): readonly Value[] | undefined {
   const schemes = args.or('schemes', null);
   return schemes === null ? undefined : items(run, schemes);
 }
 
-function isUrl(run: Run, value: Value, args: Bound): boolean {
+function isUrl(run: Run, value: Value, args: BoundArguments): boolean {
   if (typeof value !== 'string' || !isUri(value, schemesOf(run, args), run)) return false;
   const parts = splitUrl(value);
   return parts !== undefined && (parts.netloc !== '' || parts.scheme === 'file');
 }
 
 const subsetTest: Definition = {
-  takes: 'other',
-  does: 'all items are in the other list',
+  signature: 'other',
+  description: 'all items are in the other list',
   run: (run, value, args) => subset(run, value, args.value('other')),
 };
 const supersetTest: Definition = {
-  takes: 'other',
-  does: 'contains all items of the other list',
+  signature: 'other',
+  description: 'contains all items of the other list',
   run: (run, value, args) => subset(run, args.value('other'), value),
 };
 const nan: Definition = {
-  takes: '',
-  does: 'not a number',
-  run: (_run, value) => (isBlank(value) ? blank(value) : Number.isNaN(value)),
+  signature: '',
+  description: 'not a number',
+  run: (_run, value) => (isBlank(value) ? failBlank(value) : Number.isNaN(value)),
 };
 
 export const ansibleTests: Definitions = {
   match: {
-    takes: 'pattern? ignorecase? multiline?',
-    does: 'a regular expression matches at the start',
+    signature: 'pattern? ignorecase? multiline?',
+    description: 'a regular expression matches at the start',
     refusedCall: patternRefusal('pattern'),
     run: (run, value, args) => matches(run, value, args, 'match'),
   },
   search: {
-    takes: 'pattern? ignorecase? multiline?',
-    does: 'contains a match of a regular expression',
+    signature: 'pattern? ignorecase? multiline?',
+    description: 'contains a match of a regular expression',
     refusedCall: patternRefusal('pattern'),
     run: (run, value, args) => matches(run, value, args, 'search'),
   },
   regex: {
-    takes: 'pattern? ignorecase? multiline? match_type?',
-    does: 'contains a match of a regular expression',
+    signature: 'pattern? ignorecase? multiline? match_type?',
+    description: 'contains a match of a regular expression',
     refusedCall: patternRefusal('pattern'),
     run: regex,
   },
   contains: {
-    takes: 'value',
-    does: 'contains a value',
+    signature: 'value',
+    description: 'contains a value',
     run: (run, value, args) => contains(run, value, args.value('value')),
   },
-  truthy: { takes: 'convert_bool?', does: 'true in Python', run: isTrue },
+  truthy: { signature: 'convert_bool?', description: 'true in Python', run: isTrue },
   falsy: {
-    takes: 'convert_bool?',
-    does: 'false in Python',
+    signature: 'convert_bool?',
+    description: 'false in Python',
     run: (run, value, args) => !isTrue(run, value, args),
   },
   any: {
-    takes: '',
-    does: 'some item is true',
+    signature: '',
+    description: 'some item is true',
     run: (run, value) => items(run, value).some(truthy),
   },
   all: {
-    takes: '',
-    does: 'every item is true',
+    signature: '',
+    description: 'every item is true',
     run: (run, value) => items(run, value).every(truthy),
   },
   subset: subsetTest,
@@ -202,15 +202,19 @@ export const ansibleTests: Definitions = {
   issuperset: supersetTest,
   nan,
   isnan: nan,
-  abs: { takes: '', does: 'an absolute path', run: (_run, value) => isAbsolute(value) },
-  is_abs: { takes: '', does: 'an absolute path', run: (_run, value) => isAbsolute(value) },
+  abs: { signature: '', description: 'an absolute path', run: (_run, value) => isAbsolute(value) },
+  is_abs: {
+    signature: '',
+    description: 'an absolute path',
+    run: (_run, value) => isAbsolute(value),
+  },
   uri: {
-    takes: 'schemes?',
-    does: 'a URI',
+    signature: 'schemes?',
+    description: 'a URI',
     run: (run, value, args) => isUri(value, schemesOf(run, args), run),
   },
-  url: { takes: 'schemes?', does: 'a URL with a host', run: isUrl },
-  urn: { takes: '', does: 'a URN', run: (run, value) => isUri(value, ['urn'], run) },
+  url: { signature: 'schemes?', description: 'a URL with a host', run: isUrl },
+  urn: { signature: '', description: 'a URN', run: (run, value) => isUri(value, ['urn'], run) },
   failed,
   failure: failed,
   succeeded,
@@ -236,8 +240,8 @@ export const ansibleTests: Definitions = {
     (result, field) => !result.entries.has('finished') || truthy(field('finished')),
   ),
   vault_encrypted: {
-    takes: '',
-    does: 'encrypted with ansible-vault',
+    signature: '',
+    description: 'encrypted with ansible-vault',
     run: (_run, value) => isObject(value) && value.kind === 'vault',
   },
 };

@@ -9,22 +9,22 @@ import { str } from '../repr.js';
 import { isIterable } from '../run.js';
 import { isBlank, isDict, isNumber, isObject, isUndefined, type Value } from '../values.js';
 
-function simpleTest(does: string, predicate: (value: Value) => boolean): Definition {
-  return { takes: '', does, run: (_run, value) => predicate(value) };
+function simpleTest(description: string, predicate: (value: Value) => boolean): Definition {
+  return { signature: '', description, run: (_run, value) => predicate(value) };
 }
 
 function comparisonTest(operator: CompareOperator): Definition {
   return {
-    takes: 'other',
-    does: `the value ${operator} another`,
+    signature: 'other',
+    description: `the value ${operator} another`,
     run: (run, value, args) => compare(run, operator, value, args.value('other')),
   };
 }
 
 function remainder(name: string, expected: bigint): Definition {
   return {
-    takes: '',
-    does: name,
+    signature: '',
+    description: name,
     run: (run, value) => equals(run, binary(run, '%', value, 2n), expected),
   };
 }
@@ -32,8 +32,8 @@ function remainder(name: string, expected: bigint): Definition {
 /** A failed call is neither defined nor undefined: it is an error. */
 function definedTest(defined: boolean): Definition {
   return {
-    takes: '',
-    does: defined ? 'there is a value' : 'there is no value',
+    signature: '',
+    description: defined ? 'there is a value' : 'there is no value',
     undefinedArguments: true,
     run: (_run, value) => {
       if (isUndefined(value) && value.failure !== undefined) return value;
@@ -76,8 +76,8 @@ export const jinjaTests: Definitions = {
   odd: remainder('an odd number', 1n),
   even: remainder('an even number', 0n),
   divisibleby: {
-    takes: 'num',
-    does: 'a multiple of a number',
+    signature: 'num',
+    description: 'a multiple of a number',
     run: (run, value, args) => equals(run, binary(run, '%', value, args.value('num')), 0n),
   },
   none: simpleTest('None', (value) => value === null),
@@ -96,11 +96,19 @@ export const jinjaTests: Definitions = {
     (value) => isBlank(value) || (isObject(value) && value.kind === 'callable'),
   ),
   escaped: simpleTest('marked as safe HTML', () => false),
-  lower: { takes: '', does: 'in lower case', run: (run, value) => isLower(str(run, value)) },
-  upper: { takes: '', does: 'in upper case', run: (run, value) => isUpper(str(run, value)) },
+  lower: {
+    signature: '',
+    description: 'in lower case',
+    run: (run, value) => isLower(str(run, value)),
+  },
+  upper: {
+    signature: '',
+    description: 'in upper case',
+    run: (run, value) => isUpper(str(run, value)),
+  },
   sameas: {
-    takes: 'other',
-    does: 'the same Python object',
+    signature: 'other',
+    description: 'the same Python object',
     refusedCall: ({ constants }) =>
       ['string', 'number', 'bigint'].includes(typeof constants.get('other'))
         ? sameasRefusal
@@ -108,18 +116,18 @@ export const jinjaTests: Definitions = {
     run: (_run, value, args) => isSameObject(value, args.value('other')),
   },
   in: {
-    takes: 'seq',
-    does: 'one of the items',
+    signature: 'seq',
+    description: 'one of the items',
     run: (run, value, args) => contains(run, args.value('seq'), value),
   },
   filter: {
-    takes: '',
-    does: 'the name of a filter',
+    signature: '',
+    description: 'the name of a filter',
     run: (run, value) => typeof value === 'string' && run.plugins.has('filter', value),
   },
   test: {
-    takes: '',
-    does: 'the name of a test',
+    signature: '',
+    description: 'the name of a test',
     run: (run, value) => typeof value === 'string' && run.plugins.has('test', value),
   },
   '==': operators.equals,

@@ -1,5 +1,5 @@
 /** Ansible's `version` test: loose, strict, semantic and PEP 440 versions. */
-import type { Bound, Definition, Definitions } from '../bind.js';
+import type { BoundArguments, Definition, Definitions } from '../bind.js';
 import { compareText, truthy } from '../compare.js';
 import { fail } from '../error.js';
 import { ownEntry } from '../own-entry.js';
@@ -129,7 +129,7 @@ const operatorNames: Readonly<Record<string, string>> = {
   ne: 'ne',
 };
 
-function version(run: Run, value: Value, args: Bound): Value {
+function version(run: Run, value: Value, args: BoundArguments): Value {
   if (args.or('strict', null) !== null && args.or('version_type', null) !== null)
     return fail('value', "Cannot specify both 'strict' and 'version_type'");
   if (!truthy(value)) return fail('value', 'Input version value cannot be empty');
@@ -150,7 +150,7 @@ function version(run: Run, value: Value, args: Bound): Value {
   return satisfiesOperator(compareVersions(str(run, value), args.asText('version')));
 }
 
-function versionType(args: Bound): string {
+function versionType(args: BoundArguments): string {
   const strict = args.or('strict', null);
   if (strict !== null && truthy(strict)) return 'strict';
   const kind = args.or('version_type', null);
@@ -158,8 +158,8 @@ function versionType(args: Bound): string {
 }
 
 const versionTest: Definition = {
-  takes: 'version operator? strict? version_type?',
-  does: 'the result of comparing two versions',
+  signature: 'version operator? strict? version_type?',
+  description: 'the result of comparing two versions',
   run: version,
 };
 
