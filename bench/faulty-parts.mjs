@@ -6,7 +6,7 @@ export const validate = ['validate', 'FILE'];
 export const lint = ['-i', 'FILE', 'lint'];
 export const oneHost = 'hosts: [{name: h}]\n';
 
-/** The YAML of a section: its name, and one or more lines for each number. */
+/** Generates a YAML section with `count` entries. `linesOf` returns the lines for an index. */
 export function section(name, count, linesOf, indent = '  ') {
   return `${name}:\n${range(count)
     .map((number) => `${indent}${[linesOf(number)].flat().join(`\n${indent}`)}\n`)

@@ -1,24 +1,24 @@
-/** Inventories with much to report for `lint`, `diff` and `explain`: see `faulty.mjs`. */
+/** Inventories that make `lint`, `diff` and `explain` print a lot. See `faulty.mjs`. */
 import { range, lint, oneHost, section, hosts, oneHostWith, config } from './faulty-parts.mjs';
 
 /** One host with `count` tags, each of which sets a different variable. */
-const ownValues = (count, prefix) =>
+const distinctVariables = (count, prefix) =>
   oneHostWith(range(count).map((number) => `${prefix}${number}`)) +
   section('tags', count, (number) => `${prefix}${number}: {vars: {${prefix}${number}: 1}}`);
 
-export const shapesOfViews = {
+export const reportShapes = {
   'comments that silence nothing': {
     command: lint,
     status: 0,
     text: (n) =>
       `${oneHost}vars:\n${range(n)
-        .map((at) => `  # inventory-script: ignore lint/same-address\n  k${at}: 1\n`)
+        .map((index) => `  # inventory-script: ignore lint/same-address\n  k${index}: 1\n`)
         .join('')}`,
   },
   'unused tags': {
     command: lint,
     status: 0,
-    text: (n) => oneHost + section('tags', n, (at) => `t${at}: {order: 1}`),
+    text: (n) => oneHost + section('tags', n, (index) => `t${index}: {order: 1}`),
   },
   'unused tags in chains': {
     command: lint,
@@ -28,146 +28,170 @@ export const shapesOfViews = {
       section(
         'tags',
         n,
-        (at) => `t${at}: {order: ${n - at}, includes: [${at + 1 < n ? `t${at + 1}` : ''}]}`,
+        (index) =>
+          `t${index}: {order: ${n - index}, includes: [${index + 1 < n ? `t${index + 1}` : ''}]}`,
       ),
   },
   'unused services': {
     command: lint,
     status: 0,
-    text: (n) => oneHost + section('services', n, (at) => `s${at}: {order: 1, ${config('/a')}}`),
+    text: (n) =>
+      oneHost + section('services', n, (index) => `s${index}: {order: 1, ${config('/a')}}`),
   },
   'unused types': {
     command: lint,
     status: 0,
-    text: (n) => oneHost + section('types', n, (at) => `T${at}: string`),
+    text: (n) => oneHost + section('types', n, (index) => `T${index}: string`),
   },
   'unused secret sources': {
     command: lint,
     status: 0,
     text: (n) =>
-      oneHost + section('secret_sources', n, (at) => `s${at}: {type: yaml, file: a${at}.yaml}`),
+      oneHost +
+      section('secret_sources', n, (index) => `s${index}: {type: yaml, file: a${index}.yaml}`),
   },
   'variables that nothing sets': {
     command: lint,
     status: 0,
-    text: (n) => oneHost + section('variables', n, (at) => `v${at}: string`),
+    text: (n) => oneHost + section('variables', n, (index) => `v${index}: string`),
   },
   'values that never win': {
     command: lint,
     status: 0,
     text: (n) =>
-      `vars: {v: 0}\n${section('hosts', n, (at) => `- {name: h${at}, vars: {v: ${at}}}`)}`,
+      `vars: {v: 0}\n${section('hosts', n, (index) => `- {name: h${index}, vars: {v: ${index}}}`)}`,
   },
   'values of many tags that never win': {
     command: lint,
     status: 0,
     text: (n) =>
-      oneHostWith(range(n).map((at) => `t${at}`)) +
-      section('tags', n, (at) => `t${at}: {order: ${at}, vars: {v: ${at}}}`),
+      oneHostWith(range(n).map((index) => `t${index}`)) +
+      section('tags', n, (index) => `t${index}: {order: ${index}, vars: {v: ${index}}}`),
   },
   'keys of one map that many tags set': {
     command: lint,
     status: 0,
     text: (n) =>
-      oneHostWith(range(n).map((at) => `t${at}`)) +
-      section('tags', n, (at) => `t${at}: {order: ${at}, vars: {m: {a: ${at}, k${at}: ${at}}}}`),
+      oneHostWith(range(n).map((index) => `t${index}`)) +
+      section(
+        'tags',
+        n,
+        (index) => `t${index}: {order: ${index}, vars: {m: {a: ${index}, k${index}: ${index}}}}`,
+      ),
   },
   'keys of one map that many hosts set': {
     command: lint,
     status: 0,
     text: (n) =>
-      `vars: {m: {a: x, b: 1}}\n${section('hosts', n, (at) => `- {name: h${at}, vars: {m: {a: ${at}, b: 1}}}`)}`,
+      `vars: {m: {a: x, b: 1}}\n${section('hosts', n, (index) => `- {name: h${index}, vars: {m: {a: ${index}, b: 1}}}`)}`,
   },
   'values that repeat': {
     command: lint,
     status: 0,
-    text: (n) => `vars: {v: 0}\n${section('hosts', n, (at) => `- {name: h${at}, vars: {v: 0}}`)}`,
+    text: (n) =>
+      `vars: {v: 0}\n${section('hosts', n, (index) => `- {name: h${index}, vars: {v: 0}}`)}`,
   },
-  'hosts of one address': {
+  'hosts with the same address': {
     command: lint,
     status: 0,
     text: (n) =>
-      section('hosts', n, (at) => `- {name: h${at}, transport: {type: ssh, host: 192.0.2.1}}`),
+      section(
+        'hosts',
+        n,
+        (index) => `- {name: h${index}, transport: {type: ssh, host: 192.0.2.1}}`,
+      ),
   },
   'empty sections': {
     command: lint,
     status: 0,
-    text: (n) => section('hosts', n, (at) => `- {name: h${at}, tags: [], vars: {}}`),
+    text: (n) => section('hosts', n, (index) => `- {name: h${index}, tags: [], vars: {}}`),
   },
   'groups without hosts': {
     command: lint,
     status: 0,
-    text: (n) => `${oneHost}ansible:\n${section('  groups', n, (at) => `g${at}: "false"`, '    ')}`,
+    text: (n) =>
+      `${oneHost}ansible:\n${section('  groups', n, (index) => `g${index}: "false"`, '    ')}`,
   },
-  'unused things taken out': {
+  'unused tags removed by --fix': {
     command: ['-i', 'FILE', 'lint', '--fix', '--dry-run'],
     status: 0,
-    text: (n) => oneHost + section('tags', n, (at) => `t${at}: {order: 1}`),
+    text: (n) => oneHost + section('tags', n, (index) => `t${index}: {order: 1}`),
   },
   'hosts that all changed': {
     command: ['diff', 'FILE', 'OTHER'],
-    text: (n) => section('hosts', n, (at) => `- {name: h${at}, vars: {a: ${at}, b: x${at}}}`),
-    other: (n) => section('hosts', n, (at) => `- {name: h${at}, vars: {a: ${at + 1}, b: y${at}}}`),
+    text: (n) =>
+      section('hosts', n, (index) => `- {name: h${index}, vars: {a: ${index}, b: x${index}}}`),
+    other: (n) =>
+      section('hosts', n, (index) => `- {name: h${index}, vars: {a: ${index + 1}, b: y${index}}}`),
   },
-  'hosts with other names': {
-    command: ['diff', 'FILE', 'OTHER'],
-    text: (n) => section('hosts', n, (at) => `- {name: h${at}, vars: {a: ${at}, b: x${at}}}`),
-    other: (n) => section('hosts', n, (at) => `- {name: g${at}, vars: {a: ${at}, b: x${at}}}`),
-  },
-  'hosts with other names and values': {
-    command: ['diff', 'FILE', 'OTHER'],
-    text: (n) => section('hosts', n, (at) => `- {name: h${at}, vars: {a: ${at}, b: x${at}}}`),
-    other: (n) => section('hosts', n, (at) => `- {name: g${at}, vars: {a: ${at}, b: z${at}}}`),
-  },
-  'tags with other names': {
+  'renamed hosts': {
     command: ['diff', 'FILE', 'OTHER'],
     text: (n) =>
-      hosts(n, (at) => `, tags: [t${at}]`) +
-      section('tags', n, (at) => `t${at}: {vars: {a: ${at}}}`),
+      section('hosts', n, (index) => `- {name: h${index}, vars: {a: ${index}, b: x${index}}}`),
     other: (n) =>
-      hosts(n, (at) => `, tags: [u${at}]`) +
-      section('tags', n, (at) => `u${at}: {vars: {a: ${at}}}`),
+      section('hosts', n, (index) => `- {name: g${index}, vars: {a: ${index}, b: x${index}}}`),
   },
-  'tags with other names and values': {
+  'renamed hosts with changed values': {
     command: ['diff', 'FILE', 'OTHER'],
     text: (n) =>
-      hosts(n, (at) => `, tags: [t${at}]`) +
-      section('tags', n, (at) => `t${at}: {vars: {a: ${at}}}`),
+      section('hosts', n, (index) => `- {name: h${index}, vars: {a: ${index}, b: x${index}}}`),
     other: (n) =>
-      hosts(n, (at) => `, tags: [u${at}]`) +
-      section('tags', n, (at) => `u${at}: {vars: {b: ${at}}}`),
+      section('hosts', n, (index) => `- {name: g${index}, vars: {a: ${index}, b: z${index}}}`),
+  },
+  'renamed tags': {
+    command: ['diff', 'FILE', 'OTHER'],
+    text: (n) =>
+      hosts(n, (index) => `, tags: [t${index}]`) +
+      section('tags', n, (index) => `t${index}: {vars: {a: ${index}}}`),
+    other: (n) =>
+      hosts(n, (index) => `, tags: [u${index}]`) +
+      section('tags', n, (index) => `u${index}: {vars: {a: ${index}}}`),
+  },
+  'renamed tags with changed values': {
+    command: ['diff', 'FILE', 'OTHER'],
+    text: (n) =>
+      hosts(n, (index) => `, tags: [t${index}]`) +
+      section('tags', n, (index) => `t${index}: {vars: {a: ${index}}}`),
+    other: (n) =>
+      hosts(n, (index) => `, tags: [u${index}]`) +
+      section('tags', n, (index) => `u${index}: {vars: {b: ${index}}}`),
   },
   'tags of one host that were replaced': {
     command: ['diff', 'FILE', 'OTHER'],
-    text: (n) => ownValues(n, 'a'),
-    other: (n) => ownValues(n, 'b'),
+    text: (n) => distinctVariables(n, 'a'),
+    other: (n) => distinctVariables(n, 'b'),
   },
-  'services with other names': {
+  'renamed services': {
     command: ['diff', 'FILE', 'OTHER'],
     text: (n) =>
-      oneHost + section('services', n, (at) => `s${at}: {order: ${at}, ${config(`/a${at}`)}}`),
+      oneHost +
+      section('services', n, (index) => `s${index}: {order: ${index}, ${config(`/a${index}`)}}`),
     other: (n) =>
-      oneHost + section('services', n, (at) => `r${at}: {order: ${at}, ${config(`/a${at}`)}}`),
+      oneHost +
+      section('services', n, (index) => `r${index}: {order: ${index}, ${config(`/a${index}`)}}`),
   },
   'variables of one host that changed': {
     command: ['diff', 'FILE', 'OTHER'],
-    text: (n) => `hosts:\n${section('  - name: h\n    vars', n, (at) => `a${at}: 1`, '      ')}`,
-    other: (n) => `hosts:\n${section('  - name: h\n    vars', n, (at) => `a${at}: 2`, '      ')}`,
+    text: (n) =>
+      `hosts:\n${section('  - name: h\n    vars', n, (index) => `a${index}: 1`, '      ')}`,
+    other: (n) =>
+      `hosts:\n${section('  - name: h\n    vars', n, (index) => `a${index}: 2`, '      ')}`,
   },
   'items of a list that changed': {
     command: ['diff', 'FILE', 'OTHER'],
     text: (n) =>
-      `hosts:\n${section('  - name: h\n    vars:\n      l', n, (at) => `- a${at}`, '        ')}`,
+      `hosts:\n${section('  - name: h\n    vars:\n      l', n, (index) => `- a${index}`, '        ')}`,
     other: (n) =>
-      `hosts:\n${section('  - name: h\n    vars:\n      l', n, (at) => `- b${at}`, '        ')}`,
+      `hosts:\n${section('  - name: h\n    vars:\n      l', n, (index) => `- b${index}`, '        ')}`,
   },
   'the tags of one host': {
     command: ['-i', 'FILE', 'explain', 'h', 'tags'],
     status: 0,
     text: (n) =>
-      oneHostWith(range(n).map((at) => `t${at}`)) + section('tags', n, (at) => `t${at}: {}`),
+      oneHostWith(range(n).map((index) => `t${index}`)) +
+      section('tags', n, (index) => `t${index}: {}`),
   },
-  'the tags of one host by a chain': {
+  'the tags of one host through a chain of includes': {
     command: ['-i', 'FILE', 'explain', 'h0', 'tags', '--json'],
     status: 0,
     text: (n) =>
@@ -175,14 +199,15 @@ export const shapesOfViews = {
       section(
         'tags',
         n,
-        (at) => `t${at}: {order: ${n - at}, includes: [${at + 1 < n ? `t${at + 1}` : ''}]}`,
+        (index) =>
+          `t${index}: {order: ${n - index}, includes: [${index + 1 < n ? `t${index + 1}` : ''}]}`,
       ),
   },
-  'a value of many tags': {
+  'a variable that many tags set': {
     command: ['-i', 'FILE', 'explain', 'h', 'v'],
     status: 0,
     text: (n) =>
-      oneHostWith(range(n).map((at) => `t${at}`)) +
-      section('tags', n, (at) => `t${at}: {order: ${at}, vars: {v: ${at}}}`),
+      oneHostWith(range(n).map((index) => `t${index}`)) +
+      section('tags', n, (index) => `t${index}: {order: ${index}, vars: {v: ${index}}}`),
   },
 };

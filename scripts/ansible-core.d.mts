@@ -1,10 +1,10 @@
 /** Types of `ansible-core.mjs`. */
 export interface Ansible {
-  /** Where it comes from. */
+  /** How it was installed. */
   readonly kind: 'venv' | 'target' | 'debian' | 'machine';
   readonly folder: string;
   readonly version: string;
-  /** For people: version and Python. */
+  /** A description with the Ansible and Python versions. */
   readonly label: string;
   /** The Python that runs it. */
   readonly interpreter: string;
@@ -31,13 +31,13 @@ export interface Command {
 }
 
 export function findAnsibles(
-  say?: (line: string) => void,
+  log?: (line: string) => void,
 ): Promise<{ found: Ansible[]; missing: string[] }>;
 export function findCores(
   minors: readonly string[],
-  say?: (line: string) => void,
+  log?: (line: string) => void,
 ): Promise<{ found: Ansible[]; missing: string[] }>;
-export function findAnyAnsible(say?: (line: string) => void): Promise<Ansible | undefined>;
+export function findAnyAnsible(log?: (line: string) => void): Promise<Ansible | undefined>;
 export function run(
   command: string,
   args: readonly string[],
@@ -47,5 +47,5 @@ export function commandOf(ansible: Ansible, program: string): Command;
 export function isolatedEnv(
   ansible: Ansible,
   home: string,
-  more?: Readonly<Record<string, string>>,
+  overrides?: Readonly<Record<string, string>>,
 ): Record<string, string | undefined>;

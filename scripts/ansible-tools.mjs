@@ -1,4 +1,7 @@
-/** Installs the tools around Ansible that the guides use into `.cache/ansible-tools/`, for `npm run test:guides`. */
+/**
+ * Installs the Ansible tools used by the guides into `.cache/ansible-tools/`, for
+ * `npm run test:guides`.
+ */
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { cacheRoot } from './cache-folder.mjs';
@@ -13,7 +16,10 @@ const requirements = [
   'pre-commit',
 ];
 
-/** The folder with their programs. It is built in place, because the programs contain its path. Rejects if pip fails. */
+/**
+ * Returns the tools' `bin` folder. They are installed in place, because their scripts contain
+ * absolute paths. Rejects if pip fails.
+ */
 export async function findAnsibleTools() {
   const folder = join(cacheRoot, 'ansible-tools');
   const marker = join(folder, 'complete');

@@ -1,14 +1,17 @@
-/** Shared by all parts of the build: the project's folder, common options of esbuild, and how generated files are replaced. */
+/**
+ * Helpers for all parts of the build: project paths, common esbuild options, and writing generated
+ * files.
+ */
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const root = process.argv[2] ?? fileURLToPath(new URL('..', import.meta.url));
 
-/** The absolute path of a file of the project. */
+/** Resolves a path relative to the project root. */
 export const at = (...parts) => join(root, ...parts);
 
-/** A development dependency, or an error that says how to install it. */
+/** Imports a development dependency, or throws an error that explains how to install it. */
 export async function importOrExplain(name) {
   try {
     return await import(name);

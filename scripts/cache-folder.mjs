@@ -11,7 +11,7 @@ import { fileURLToPath } from 'node:url';
 export const cacheRoot = join(dirname(dirname(fileURLToPath(import.meta.url))), '.cache');
 
 /** Builds a folder under a temporary name, then renames it. If another run was faster and its folder works, that one is kept. */
-export async function buildFolder(folder, build, isGood) {
+export async function buildFolder(folder, build, isUsable) {
   await sweep(dirname(folder));
   const staging = `${folder}.building-${process.pid}-${Date.now()}`;
   await mkdir(staging, { recursive: true });
@@ -19,7 +19,7 @@ export async function buildFolder(folder, build, isGood) {
     await build(staging);
     await rename(staging, folder).catch(async (error) => {
       if (!existsSync(folder)) throw error;
-      if (await isGood()) return;
+      if (await isUsable()) return;
       await rm(folder, { recursive: true, force: true });
       await rename(staging, folder);
     });

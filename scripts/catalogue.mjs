@@ -14,7 +14,7 @@ import { parse } from 'yaml';
 import { at, writeIfChanged } from './build-files.mjs';
 
 const folder = 'src/diagnostics/catalogue';
-const texts = ['cause', 'command', 'situation', 'fix', 'correctedCommand'];
+const stringFields = ['cause', 'command', 'situation', 'fix', 'correctedCommand'];
 const required = ['cause', 'fix'];
 
 /** Writes `catalogue.generated.js` and its types; throws if an entry is incomplete. */
@@ -39,7 +39,7 @@ function sourceFiles() {
     .sort();
 }
 
-/** The entries of a file, which contains the codes that start with its name. */
+/** Reads and validates one file. Its codes must start with the file's base name. */
 function readEntries(file) {
   const entries = parse(readFileSync(at(folder, file), 'utf8'));
   return Object.fromEntries(
@@ -57,7 +57,7 @@ function faultOf(code, entry, file) {
   if (missing !== undefined) return `has no \`${missing}\``;
   if ((entry.example === undefined) === (entry.situation === undefined))
     return 'needs either an `example` or a `situation`';
-  const fields = [...texts, 'example', 'corrected'];
+  const fields = [...stringFields, 'example', 'corrected'];
   const unknown = Object.keys(entry).find((field) => !fields.includes(field));
   return unknown === undefined ? undefined : `has the unknown field \`${unknown}\``;
 }
@@ -77,7 +77,7 @@ function describe(code, { cause, situation, fix, ...rest }) {
   };
 }
 
-/** An example that is a single string is the inventory. */
+/** A plain string is shorthand for a single file, `inventory.yaml`. */
 function filesOf(example) {
   return typeof example === 'string' ? { 'inventory.yaml': example } : example;
 }

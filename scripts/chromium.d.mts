@@ -1,8 +1,8 @@
-/** How a program is started. */
+/** The command and environment that start Chromium. */
 export interface Chromium {
   readonly command: string;
   readonly env: Readonly<Record<string, string>>;
 }
 
 export function findChromium(): Promise<Chromium>;
-export function findOwnChromium(): Promise<Chromium | undefined>;
+export function findSystemChromium(): Promise<Chromium | undefined>;

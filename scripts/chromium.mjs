@@ -24,8 +24,8 @@ const commands = [
 
 /** The absolute path of the program, and the environment that it needs. Rejects if none is available. */
 export async function findChromium() {
-  const own = await findOwnChromium();
-  if (own !== undefined) return own;
+  const systemChromium = await findSystemChromium();
+  if (systemChromium !== undefined) return systemChromium;
   const folder = join(cacheRoot, 'chromium');
   if (!existsSync(folder)) {
     const needed = await debianPackages(packages[0]).catch(() => debianPackages(packages[1]));
@@ -40,19 +40,19 @@ export async function findChromium() {
   if (process.getuid?.() !== 0)
     throw new Error('chromium: the Debian package does not run on this machine');
   await execute('apt-get', ['install', '-y', '-qq', '--no-install-recommends', packages[0]]);
-  const installed = await findOwnChromium();
+  const installed = await findSystemChromium();
   if (installed === undefined)
     throw new Error('chromium: the Debian package does not run on this machine');
   return installed;
 }
 
 /** The first Chromium on the machine that starts; undefined if there is none. */
-export async function findOwnChromium() {
+export async function findSystemChromium() {
   const paths = commands.map((name) => programOnPath(name)).filter((path) => path !== undefined);
   return await firstUsable(paths.map((command) => ({ command, env: {} })));
 }
 
-/** The programs of the unpacked packages, with their libraries, and with their fonts if the machine has none. */
+/** Returns the unpacked executables, with an environment that adds their libraries and fonts. */
 async function unpackedIn(folder) {
   const lib = join(folder, 'usr/lib');
   const names = await readdir(lib, { recursive: true, withFileTypes: true });

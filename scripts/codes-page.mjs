@@ -1,4 +1,4 @@
-/** The topic of each folder of codes. */
+/** The topic of each code prefix. */
 const sections = {
   load: 'finding and reading files',
   syntax: 'the text of one file',
@@ -15,7 +15,7 @@ const sections = {
 };
 
 /**
- * The text of `docs/codes.md`: for each folder of codes a table, followed by the catalogue entry of each code.
+ * Generates `docs/codes.md`: a table for each code prefix, followed by the catalogue entry of each code.
  * @param {Readonly<Record<string, { readonly severity: string }>>} codes
  * @param {{ summarizeCode(code: string): string; markdownOfCode(code: string): string; anchorOfCode(code: string): string }} catalogue
  * @returns {string}
@@ -25,12 +25,12 @@ export function codesPage(codes, catalogue) {
   const parts = [...folders].map((folder) => {
     if (sections[folder] === undefined)
       throw new Error(`describe the codes of \`${folder}\` in scripts/codes-page.mjs`);
-    const own = Object.keys(codes).filter((code) => code.startsWith(`${folder}/`));
-    const rows = own.map(
+    const sectionCodes = Object.keys(codes).filter((code) => code.startsWith(`${folder}/`));
+    const rows = sectionCodes.map(
       (code) =>
         `| [\`${code}\`](#${catalogue.anchorOfCode(code)}) | ${codes[code].severity} | ${catalogue.summarizeCode(code).replaceAll('|', '\\|')} |`,
     );
-    const entries = own.map(
+    const entries = sectionCodes.map(
       (code) => `### ${code}\n\n*${codes[code].severity}* · ${catalogue.markdownOfCode(code)}`,
     );
     return `## ${folder}: ${sections[folder]}\n\n| code | severity | meaning |\n|---|---|---|\n${rows.join('\n')}\n\n${entries.join('\n')}`;

@@ -16,7 +16,7 @@ export async function debianPackages(name) {
   } catch (error) {
     if (process.getuid?.() !== 0) throw reasonOf(error);
     await execute('apt-get', ['update', '-qq']).catch(() => undefined);
-    return await simulate(name).catch((again) => Promise.reject(reasonOf(again)));
+    return await simulate(name).catch((retryError) => Promise.reject(reasonOf(retryError)));
   }
 }
 

@@ -1,4 +1,7 @@
-/** `npm run docs`: regenerates the pages that are built from data of the program. Runs with `tsx`, because it imports the sources. */
+/**
+ * `npm run docs`: regenerates the documentation that is derived from the sources. Uses `tsx` to
+ * import them.
+ */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { register } from 'tsx/esm/api';

@@ -12,8 +12,8 @@ import { run } from './pip-install.mjs';
 
 /** The program, with the arguments and the environment that start it in batch mode. Rejects if none is available. */
 export async function findEmacs() {
-  const own = { command: programOnPath('emacs'), args: ['--batch'], env: {} };
-  if (own.command !== undefined && (await isUsable(own))) return own;
+  const systemEmacs = { command: programOnPath('emacs'), args: ['--batch'], env: {} };
+  if (systemEmacs.command !== undefined && (await isUsable(systemEmacs))) return systemEmacs;
   const folder = join(cacheRoot, 'emacs');
   if (!existsSync(folder)) await buildFolder(folder, unpack, () => true);
   const [version] = await readdir(join(folder, 'usr/libexec/emacs'));
@@ -42,7 +42,7 @@ async function unpack(folder) {
   const emacs = ['emacs-nox', 'emacs-common', 'emacs-el', 'emacs-bin-common', 'elpa-yaml-mode'];
   const libraries = (await debianPackages('emacs-nox')).filter((name) => name.startsWith('lib'));
   await unpackDebian(folder, [...emacs, ...libraries]);
-  // Eglot is a part of Emacs from version 29 on.
+  // Eglot is built into Emacs 29 and later.
   const [version] = await readdir(join(folder, 'usr/libexec/emacs'));
   if (Number.parseInt(version, 10) < 29)
     await unpackDebian(folder, ['elpa-eglot', 'elpa-project', 'elpa-xref']);

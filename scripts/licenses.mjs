@@ -24,8 +24,8 @@ export function licensesOf(root, metafiles) {
       'LICENSE-MIT.txt',
       'License.txt',
     ]
-      .map((each) => join(root, folder, each))
-      .find((each) => existsSync(each));
+      .map((fileName) => join(root, folder, fileName))
+      .find((path) => existsSync(path));
     if (file === undefined) throw new Error(`no licence text found in ${folder}`);
     return `${name} ${version} (${license})\n\n${readFileSync(file, 'utf8').trim()}\n`;
   });

@@ -1,6 +1,6 @@
 /**
- * Generates the man page and the tables of `docs/commands.md` from the definitions of the commands, like `--help`: from
- * `src/cli/commands.ts`, through the entries of `src/cli/arguments/help.ts`.
+ * Generates the man page and the tables in `docs/commands.md`. Like `--help`, they are derived from
+ * the definitions in `src/cli/commands.ts` by `src/cli/arguments/help.ts`.
  */
 
 /**
@@ -44,11 +44,11 @@ export function manPage({ commands, help, surroundings }, version) {
     '.PP',
     'A',
     '.I FILE',
-    'may come before the command, as a shebang gives it; without one,',
-    'the inventory is the one that',
-    '.B INVENTORY_SCRIPT_FILE',
-    'names, else inventory.yaml or inventory.yml beside the program as it was',
-    'called, or in the working directory.',
+    'may precede the command, as it does when run through a shebang line.',
+    'By default, the program uses the file named by',
+    '.BR INVENTORY_SCRIPT_FILE ,',
+    'or looks for inventory.yaml or inventory.yml next to the path',
+    'that it was invoked by, and then in the working directory.',
     '.SH COMMANDS',
     ...section(ansible, 'inventory-script [FILE] --list | --host NAME', help),
     ...named.flatMap((command) =>
@@ -96,7 +96,7 @@ function tagged({ term, text }) {
   return ['.TP', `.B ${roff(term.trim())}`, ...lines(text)];
 }
 
-/** A text split into lines, which roff joins again. */
+/** Wraps and escapes a paragraph. roff joins the lines again. */
 function lines(text) {
   const rows = text.split(' ').reduce((done, word) => {
     const last = done.at(-1) ?? '';
@@ -107,7 +107,7 @@ function lines(text) {
   return rows.map(roff);
 }
 
-/** Text that roff prints literally: with hyphens that can be copied, and with escapes and requests disabled. */
+/** Escapes text so that roff prints it literally, with ASCII hyphens that can be copied. */
 function roff(text) {
   return text
     .replaceAll('\\', '\\e')
@@ -158,7 +158,10 @@ function tableOf(name, { commands, help, surroundings }) {
   if (name === 'all')
     return `${table('common flags', help.commonFlagEntries(command))}\n${table(
       'environment',
-      surroundings.environment.map((each) => ({ term: each.name, text: each.description })),
+      surroundings.environment.map((variable) => ({
+        term: variable.name,
+        text: variable.description,
+      })),
     )}\n${table(
       'exit code',
       surroundings.exitCodes.map((code) => ({ term: String(code.code), text: code.description })),

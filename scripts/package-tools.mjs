@@ -1,6 +1,7 @@
 /**
- * Finds rpm and an emulator for the other architecture, which build and test the artefacts of a release. Missing programs are
- * unpacked from Debian packages into `.cache/`, which changes nothing on the machine.
+ * Finds the tools that build and test release artefacts: rpm, and an emulator for the other
+ * architecture. Missing programs are unpacked from Debian packages into `.cache/`, which changes
+ * nothing on the machine.
  */
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -23,7 +24,10 @@ export async function findRpm(program) {
   };
 }
 
-/** QEMU for arm64 on x64 and for x64 on arm64: `arch`, and the `command`, `args` and `env` that run a binary. */
+/**
+ * Finds QEMU for the other architecture (arm64 on x64, and vice versa). Returns that `arch`, and
+ * the `command`, `args` and `env` that run a binary.
+ */
 export async function findEmulator() {
   const [arch, debianArch, cpu] =
     process.arch === 'x64' ? ['arm64', 'arm64', 'aarch64'] : ['x64', 'amd64', 'x86_64'];

@@ -43,7 +43,8 @@ function copyFiles() {
     cpSync(join(source, file), join(stage, file), { recursive: true });
   for (const file of ['LICENSE', 'docs/inventory.schema.json'])
     cpSync(join(root, file), join(stage, basename(file)));
-  // The library, `dist/index.*`, is not a part of the program, and compiled code only suits the Node.js of the build.
+  // Skip the library (`dist/index.*`), which the program does not use, and the code cache, which
+  // only works with the Node.js version that built it.
   const filter = (path) => !/^(?:index\.|compiled$)/.test(basename(path));
   for (const folder of ['bin', 'dist'])
     cpSync(join(root, folder), join(stage, 'server', folder), { recursive: true, filter });
@@ -88,7 +89,10 @@ async function bundleCode() {
   writeFileSync(join(stage, 'THIRD-PARTY-LICENSES.txt'), licensesOf(root, [metafile]));
 }
 
-/** The marketplace only shows pictures from the web, so links in the README point to the tag of this version. */
+/**
+ * The marketplace only shows images with absolute URLs, so README links point to this version's
+ * tag.
+ */
 async function pack() {
   const vsce = join(await findExtensionTools(), '@vscode/vsce/vsce');
   const base = (kind) => `${homepage.split('#')[0]}/${kind}/v${version}/packages/vscode`;

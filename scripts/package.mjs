@@ -16,9 +16,9 @@ const usage = `usage: npm run package -- [FORMAT …] [--arch x64|arm64] [--out 
 
   FORMAT          binary (default), archive, deb, rpm, sbom, npm, vsix, or all
   --arch          build for one architecture instead of both
-  --out           where to write; default build. All formats but binary go to its folder release
-  --cache         where Node.js is kept; default .cache/package
-  --uncompressed  do not compress archive, deb and rpm, which is much faster`;
+  --out           output folder (default: build); all formats except binary go to DIR/release
+  --cache         download folder for Node.js (default: .cache/package)
+  --uncompressed  skip compression for archive, deb and rpm (much faster)`;
 
 const binaryFormats = { archive: buildArchive, deb: buildDeb, rpm: buildRpm, sbom: buildSbom };
 const portableFormats = { npm: buildNpmPackage, vsix: buildExtension };

@@ -64,7 +64,9 @@ async function pipInstall(python, options, requirements, env) {
   if (code !== 0) throw new Error(`pip: ${lastLine(stderr)}`);
 }
 
-/** If a Python has no pip, the one from the Debian package is used. */
+/**
+ * Returns the environment for running pip. Falls back to Debian's pip if the interpreter has none.
+ */
 async function pipEnvOf(python) {
   if ((await run(python.path, ['-m', 'pip', '--version'])).code === 0) return {};
   const folder = join(cacheRoot, 'ansible', 'debian-pip');

@@ -46,7 +46,7 @@ try {
   process.exitCode = 1;
 }
 
-/** The paths of the list of checksums and of all files in it. */
+/** Verifies the checksums, and returns the paths of `SHA256SUMS` and of the files that it lists. */
 function verifiedFiles() {
   const list = `${folder}/SHA256SUMS`;
   const paths = readFileSync(list, 'utf8')

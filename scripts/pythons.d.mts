@@ -4,4 +4,4 @@ export interface Python {
   readonly version: string;
 }
 
-export function findPythons(lowestMinor: number): Promise<Python[]>;
+export function findPythons(minMinor: number): Promise<Python[]>;

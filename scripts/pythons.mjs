@@ -9,27 +9,27 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { foldersOnPath } from './on-path.mjs';
 
-const question =
+const probeScript =
   'import os, sys; print(sys.version_info[0], sys.version_info[1], sys.version_info[2], os.path.realpath(sys.executable))';
 
-/** The answer of each executable, by its path. */
-const answers = new Map();
+/** Caches the probe result of each executable by its path. */
+const probes = new Map();
 
-/** All Python 3 versions from `lowestMinor` on, newest first, with one Python for each minor version. */
-export async function findPythons(lowestMinor) {
+/** Returns one interpreter for each version from 3.`minMinor` up, newest first. */
+export async function findPythons(minMinor) {
   const pythons = new Map();
   for (const path of await candidates()) {
-    if (!answers.has(path)) answers.set(path, ask(path));
-    const python = await answers.get(path);
-    if (python === undefined || python.minor < lowestMinor || pythons.has(python.minor)) continue;
+    if (!probes.has(path)) probes.set(path, probe(path));
+    const python = await probes.get(path);
+    if (python === undefined || python.minor < minMinor || pythons.has(python.minor)) continue;
     pythons.set(python.minor, python);
   }
   return [...pythons.values()].sort((a, b) => b.minor - a.minor);
 }
 
-/** The Pythons whose minor version is in a range, both ends included. */
-export function pythonsOf(pythons, lowest, highest) {
-  return pythons.filter(({ minor }) => minor >= lowest && minor <= highest);
+/** Filters interpreters by an inclusive range of minor versions. */
+export function pythonsOf(pythons, minMinor, maxMinor) {
+  return pythons.filter(({ minor }) => minor >= minMinor && minor <= maxMinor);
 }
 
 async function candidates() {
@@ -57,9 +57,11 @@ async function candidates() {
   return paths;
 }
 
-async function ask(path) {
+async function probe(path) {
   try {
-    const { stdout } = await promisify(execFile)(path, ['-S', '-c', question], { timeout: 10_000 });
+    const { stdout } = await promisify(execFile)(path, ['-S', '-c', probeScript], {
+      timeout: 10_000,
+    });
     const [major, minor, micro, executable] = stdout.trim().split(' ');
     if (major !== '3') return undefined;
     return { path: executable, minor: Number(minor), version: `${major}.${minor}.${micro}` };

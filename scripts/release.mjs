@@ -15,7 +15,7 @@ const pinnedVersion =
   /(inventory-script(?:\.git)?[@#/]v?|inventory-script.*\n[\s#]*(?:rev|version): v)\d+\.\d+\.\d+/g;
 
 const args = process.argv.slice(2);
-// npm keeps the flag to itself if it comes before `--`.
+// npm consumes the flag if it comes before `--`.
 const isDryRun = args.includes('--dry-run') || process.env.npm_config_dry_run === 'true';
 const version = args.filter((arg) => arg !== '--dry-run').join(' ');
 const tag = `v${version}`;
@@ -95,7 +95,7 @@ function withVersion(path, text) {
 }
 
 function release(edits) {
-  // Ctrl-C ends the running step. This process stays, to restore the files.
+  // Ctrl-C stops the running step. This process keeps running so that it can restore the files.
   process.on('SIGINT', () => undefined);
   const start = git('rev-parse', 'HEAD');
   try {

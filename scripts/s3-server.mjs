@@ -12,7 +12,7 @@ import { findPythons } from './pythons.mjs';
 
 /** The parts of moto that the server needs. Writes support `If-Match` since 5.1. */
 const requirements = ['moto[s3]>=5.1.5,<6', 'flask', 'flask-cors'];
-const lowestMinor = 9;
+const minMinor = 9;
 const marker = 'complete.json';
 
 /** Starts a server. Returns its URL and a function that stops it. Rejects if no server is available. */
@@ -47,7 +47,7 @@ export async function startS3Server() {
 /** The server, which is installed if necessary. Rejects if none is available. */
 export async function findS3Server() {
   const reasons = [];
-  for (const python of (await findPythons(lowestMinor)).slice(0, 3)) {
+  for (const python of (await findPythons(minMinor)).slice(0, 3)) {
     const folder = join(cacheRoot, 'moto', `python3.${python.minor}`);
     try {
       const cached = await readInstall(folder);

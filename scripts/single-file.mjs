@@ -10,7 +10,10 @@ import { usageAsData } from './usage-data.mjs';
 
 const buildMark = '(the build)';
 
-/** The `text` of the program, and esbuild's `metafile`. Requires the schema validators, which `npm run build` generates. */
+/**
+ * Returns the bundle's `text` and esbuild's `metafile`. Requires the schema validators, which
+ * `npm run build` generates.
+ */
 export async function bundleSingle(root) {
   const common = {
     absWorkingDir: root,
@@ -27,7 +30,7 @@ export async function bundleSingle(root) {
     write: false,
     metafile: true,
     format: 'cjs',
-    plugins: [packagesWithin(root), await usageAsData(build, common)],
+    plugins: [inlineLazyPackages(root), await usageAsData(build, common)],
     define: {
       'import.meta.url': 'bundleUrl',
       inventoryScriptBuild: JSON.stringify(buildMark),
@@ -59,12 +62,12 @@ export function lazyPackageNames(root) {
 }
 
 /** Replaces `lazy-package.ts`: includes the packages that its callers name, and evaluates each at its first call. */
-function packagesWithin(root) {
+function inlineLazyPackages(root) {
   const list = lazyPackageNames(root).map(
     (name) => `${JSON.stringify(name)}: () => require(${JSON.stringify(name)}),`,
   );
   return {
-    name: 'packages-within',
+    name: 'inline-lazy-packages',
     setup({ onLoad }) {
       onLoad({ filter: /\/src\/lazy-package\.ts$/ }, () => ({
         contents: `const packages = { ${list.join(' ')} };\nexport function lazyPackage(name) {\n  let loaded;\n  return () => (loaded ??= packages[name]());\n}\n`,

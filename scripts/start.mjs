@@ -16,8 +16,8 @@ process.exitCode = await main();
 async function main() {
   const ansible = await findAnyAnsible();
   if (ansible === undefined) {
-    say(
-      'No ansible-core is to be had: install Python 3.9 or newer with pip, or Debian’s package ansible-core.',
+    print(
+      'ansible-core is not available: install Python 3.9 or newer with pip, or Debian’s package ansible-core.',
     );
     return 1;
   }
@@ -35,9 +35,9 @@ async function main() {
       PATH: path,
       ANSIBLE_CONFIG: join(example, 'ansible.cfg'),
     });
-    say(`ansible-core ${ansible.label}; the inventory is examples/apply/inventory.yaml`);
-    for (const [why, program, args] of steps(target)) {
-      say(`\n${why}\n  $ ${[program, ...args].map(quoted).join(' ')}\n`);
+    print(`ansible-core ${ansible.label}; the inventory is examples/apply/inventory.yaml`);
+    for (const [description, program, args] of steps(target)) {
+      print(`\n${description}\n  $ ${[program, ...args].map(quoted).join(' ')}\n`);
       const line =
         program === 'inventory-script' ? { command: tool, args: [] } : commandOf(ansible, program);
       const { code } = await run(line.command, [...line.args, ...args], {
@@ -46,11 +46,11 @@ async function main() {
         inherit: true,
       });
       if (code !== 0) {
-        say(`\n${program} failed with exit code ${code}; its output is in ${target}`);
+        print(`\n${program} failed with exit code ${code}; its output is in ${target}`);
         return 1;
       }
     }
-    say(
+    print(
       `\nDone. The files of each host are in ${target}; nothing else on this machine was changed. Next: README.md`,
     );
     return 0;
@@ -63,7 +63,7 @@ async function main() {
   }
 }
 
-/** [description, program, arguments] */
+/** Returns the steps of the demonstration as `[description, program, arguments]`. */
 function steps(target) {
   return [
     [
@@ -77,7 +77,7 @@ function steps(target) {
       ['-i', 'inventory.yaml', '--graph'],
     ],
     [
-      'A playbook applies the services of every host, here below the folder `.cache/start`:',
+      'A playbook applies the services of every host, writing only to `.cache/start`:',
       'ansible-playbook',
       [
         '-i',
@@ -96,6 +96,6 @@ function quoted(argument) {
   return /^[\w./=-]+$/.test(argument) ? argument : `'${argument}'`;
 }
 
-function say(text) {
+function print(text) {
   process.stdout.write(`${text}\n`);
 }

@@ -2,34 +2,39 @@
 import { readFileSync } from 'node:fs';
 import { at, common, importOrExplain, writeIfChanged } from './build-files.mjs';
 
-/** Sections that most inventories do not have. They have a separate validator, in a late module. */
+/** Sections that most inventories do not have. They have a separate validator that loads late. */
 const lateSections = ['host_defaults', 'types', 'variables', 'upstreams', 'exports', 'state'];
 
 /**
- * Compiles the schema to two self-contained modules, with types: `inventory-validator` has a validator for the whole
- * inventory (`inventory`), one for each definition whose name ends in `_file`, and the names of the sections that they do
- * not check (`lateSections`); `sections-validator` has the validator for these (`sections`). Files are only written if they changed.
+ * Compiles the schema to two self-contained modules with type declarations. Files are only written
+ * if they changed.
+ *
+ * `inventory-validator` exports `inventory` for a whole inventory, a validator for each definition
+ * whose name ends in `_file`, and `lateSections`, the sections that these skip.
+ * `sections-validator` exports `sections`, which checks those sections.
  */
 export async function buildValidators(build) {
   const { definitions = {}, ...inventory } = withoutDescriptions(
     JSON.parse(readFileSync(at('src/schema/inventory.schema.json'), 'utf8')),
   );
-  delete inventory.$schema; // it says so of a whole document only
+  delete inventory.$schema; // only allowed at the root of a schema
   const files = ['inventory', ...Object.keys(definitions).filter((name) => name.endsWith('_file'))];
   const late = lateSections.filter((name) => inventory.properties?.[name] !== undefined);
   const sections = {
     type: 'object',
     properties: Object.fromEntries(late.map((name) => [name, inventory.properties[name]])),
   };
-  const all = { ...definitions, inventory, sections };
-  for (const name of files) all[name] = passing(all[name], late);
+  const schemas = { ...definitions, inventory, sections };
+  for (const name of files) schemas[name] = withUncheckedSections(schemas[name], late);
   return Promise.all([
-    buildValidator(build, all, { module: 'inventory-validator', names: files, late }),
-    buildValidator(build, all, { module: 'sections-validator', names: ['sections'] }),
+    buildValidator(build, schemas, { module: 'inventory-validator', names: files, late }),
+    buildValidator(build, schemas, { module: 'sections-validator', names: ['sections'] }),
   ]);
 }
 
-/** A schema without its descriptions, because a validator contains the schema of every map with many fields. */
+/**
+ * Strips descriptions to save space: a validator embeds the schema of every map with many fields.
+ */
 function withoutDescriptions(schema) {
   return JSON.parse(JSON.stringify(schema), (key, value) => {
     if (typeof value === 'object' && typeof value?.description === 'string')
@@ -39,7 +44,7 @@ function withoutDescriptions(schema) {
 }
 
 /** The schema of a file, changed to accept any value for these sections. */
-function passing(file, sections) {
+function withUncheckedSections(file, sections) {
   const properties = Object.entries(file.properties ?? {}).map(([name, value]) => [
     name,
     sections.includes(name) ? true : value,
@@ -48,8 +53,8 @@ function passing(file, sections) {
 }
 
 /**
- * One module with a validator for each of `names`, and the names of the sections that they do not check. The messages of ajv are
- * omitted, because the program has its own.
+ * Writes a module that exports a validator for each of `names`, and `late` as `lateSections`. ajv's
+ * messages are omitted, because the program has its own.
  */
 async function buildValidator(build, definitions, { module, names, late }) {
   const { default: Ajv } = await importOrExplain('ajv');
@@ -93,7 +98,10 @@ async function buildValidator(build, definitions, { module, names, late }) {
   return { metafile };
 }
 
-/** ajv copies all previous errors for each part with errors, which takes quadratic time for thousands of invalid hosts. */
+/**
+ * Patches the generated code to append errors in place. ajv copies all previous errors for each
+ * invalid part, which takes quadratic time for thousands of invalid hosts.
+ */
 function gatherInPlace(code) {
   const gathered = code.replace(
     /vErrors === null \? (\w+\.errors) : vErrors\.concat\(\1\)/g,
@@ -102,10 +110,10 @@ function gatherInPlace(code) {
   if (/\bvErrors\.concat\(/.test(gathered))
     throw new Error('the generated code of ajv has changed: cannot find where it collects errors');
   return `${gathered}
-function appendErrors(all, more) {
-  if (all === null) return more;
-  for (const error of more) all.push(error);
-  return all;
+function appendErrors(errors, added) {
+  if (errors === null) return added;
+  for (const error of added) errors.push(error);
+  return errors;
 }
 `;
 }

@@ -1,6 +1,7 @@
 /**
- * Installs the tools that package and test the VS Code extension into `.cache/vscode/`. They are too large for `npm ci`. Each
- * folder is named after a digest of what it contains, and no install script of a package runs.
+ * Installs the tools that package and test the VS Code extension into `.cache/vscode/`. They are
+ * too large for `npm ci`. Each folder is named after a digest of its contents. Install scripts are
+ * not run.
  */
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -45,7 +46,10 @@ export async function findExtensionTools() {
   return join(tools, 'node_modules');
 }
 
-/** VS Code for the browser: the absolute paths of code-server's entry point, of the Node.js that it needs, and of VS Code's files. */
+/**
+ * Installs VS Code for the browser. Returns the absolute paths of code-server's entry point, a
+ * suitable Node.js, and VS Code's files.
+ */
 export async function findWorkbench() {
   const [node, folder] = await Promise.all([
     process.versions.node.startsWith('24.') ? process.execPath : nodeFor(process.arch),

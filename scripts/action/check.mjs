@@ -1,6 +1,7 @@
 /**
- * What `action.yml` and `templates/gitlab.yml` run: the checks, the reports and the review comment.
- * Reads their inputs from `INPUT_*` variables, and exits with the highest exit code of the checks.
+ * Runs the checks, writes the reports and posts the review comment for `action.yml` and
+ * `templates/gitlab.yml`. Reads their inputs from `INPUT_*` variables, and exits with the highest
+ * exit code of the checks.
  */
 import { spawnSync } from 'node:child_process';
 import { appendFileSync, writeFileSync } from 'node:fs';
@@ -30,11 +31,12 @@ const exitCodes = input('CHECKS')
   .split(/[\s,]+/)
   .filter(Boolean)
   .map(runCheck);
-// Always of all inventories: code scanning treats alerts that are missing from the file as fixed.
+// Always cover all inventories: code scanning treats alerts that are missing from the file as
+// fixed.
 if (input('SARIF') !== '')
   writeFileSync(input('SARIF'), run(['validate', ...strict, '--format', 'sarif'], 'pipe').stdout);
 if (input('REPORT') !== '') {
-  // Errors in inventories are for the checks to report; only a missing report is a failure here.
+  // The checks report errors in inventories; this step only fails if no report was written.
   const { stdout, stderr } = run(['report', `--index=${input('REPORT')}`], 'pipe');
   if (stdout === '') exitCodes.push(fail(`the report was not written: ${stderr}`));
 }
@@ -61,7 +63,7 @@ function runCheck(check) {
   );
 }
 
-/** `BASE...HEAD`; undefined to check everything. */
+/** Returns the Git range `BASE...HEAD`, or undefined to check everything. */
 function rangeOfChange() {
   const target = isGithub
     ? env.GITHUB_BASE_REF && `origin/${env.GITHUB_BASE_REF}`
@@ -77,7 +79,9 @@ function rangeOfChange() {
   return undefined;
 }
 
-/** A comment that cannot be written does not fail the job: tokens for forks are read-only. */
+/**
+ * Posts the diff as a comment. A failure is only a warning, because tokens for forks are read-only.
+ */
 async function comment() {
   const { status, stdout, stderr } = run(['diff', '--git', range, '--markdown'], 'pipe');
   if (stdout === '') log('warning', `the revisions cannot be compared: ${stderr}`);

@@ -2,7 +2,7 @@
  * Builds this checkout for a CI job, in a folder that is named after a digest of the sources and
  * can therefore be cached. Changes nothing outside PARENT, not even npm's cache.
  *   install.mjs locate PARENT    prints `key=NAME` and `folder=PATH`
- *   install.mjs install PARENT   builds unless that was done before, and prints the path
+ *   install.mjs install PARENT   builds if necessary, and prints the path
  */
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -47,7 +47,7 @@ function digestOf(paths) {
   return digest.digest('hex').slice(0, 20);
 }
 
-/** The folder only gets its name once it is complete, so a failed build is never reused. */
+/** Builds in a draft folder and renames it at the end, so that a failed build is never reused. */
 function install() {
   const draft = `${folder}.draft`;
   const cache = join(draft, '.npm');

@@ -1,11 +1,11 @@
-/** Keeps one comment up to date on a pull request of GitHub or a merge request of GitLab. */
+/** Keeps one comment up to date on a GitHub pull request or a GitLab merge request. */
 import { createHash } from 'node:crypto';
 
 const { AbortSignal, fetch } = globalThis;
 const pageSize = 100;
 const timeoutMilliseconds = 30_000;
 
-/** How to reach the comments of the request that a job runs for; undefined if there is no request. */
+/** Returns the comment endpoints of the job's pull or merge request, if it has one. */
 export function reviewOf(env) {
   if (env.GITHUB_ACTIONS === 'true' && env.PULL_REQUEST) {
     const issues = `/repos/${env.GITHUB_REPOSITORY}/issues`;
@@ -29,8 +29,8 @@ export function reviewOf(env) {
 }
 
 /**
- * Replaces the comment about `subject`, which distinguishes jobs for different folders. If there is
- * none, adds one, unless nothing changes. Rejects if the server refuses a request.
+ * Updates the comment about `subject`, which distinguishes jobs for different folders. Creates the
+ * comment if it does not exist and there are changes. Rejects if the server refuses a request.
  */
 export async function updateComment(review, { subject, text, hasChanges }) {
   if (!/^[!-~]+$/.test(review.token ?? '')) throw new Error('the token is missing or malformed');
@@ -42,20 +42,20 @@ export async function updateComment(review, { subject, text, hasChanges }) {
   else if (hasChanges) await request(review, ['POST', review.comments], { body });
 }
 
-/** Anyone can copy the marker, so the author counts too. */
+/** Finds the previous comment. Anyone can copy the marker, so the author must match too. */
 async function findComment(review, marker) {
   // The token of a GitHub workflow belongs to a bot, which cannot look itself up.
   const self = await request(review, ['GET', '/user']).catch(() => undefined);
-  const isOwn = (author) => (self === undefined ? author?.type === 'Bot' : author?.id === self.id);
+  const isSelf = (author) => (self === undefined ? author?.type === 'Bot' : author?.id === self.id);
   for (let page = 1; ; page++) {
     const comments = await request(review, [
       'GET',
       `${review.comments}?per_page=${pageSize}&page=${page}`,
     ]);
-    const own = comments.find(
-      ({ body, user, author }) => body?.startsWith(marker) && isOwn(user ?? author),
+    const comment = comments.find(
+      ({ body, user, author }) => body?.startsWith(marker) && isSelf(user ?? author),
     );
-    if (own !== undefined || comments.length < pageSize) return own;
+    if (comment !== undefined || comments.length < pageSize) return comment;
   }
 }
 

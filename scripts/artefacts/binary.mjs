@@ -82,8 +82,9 @@ export async function nodeFor(arch, cache = nodeCache) {
 }
 
 /**
- * Writes `inventory-script-linux-<arch>` to the folder `out` and returns its path. `program` is the text of a CommonJS bundle.
- * pkg gets a separate home folder, whose cache contains the Node.js that it would otherwise download.
+ * Writes `inventory-script-linux-<arch>` to the folder `out` and returns its path. `program` is the
+ * source of a CommonJS bundle. pkg runs with a temporary home folder whose cache already contains
+ * Node.js, so that it downloads nothing.
  */
 export function buildBinary(program, { arch, out, cache }) {
   return withScratch(out, async (home) => {

@@ -25,7 +25,7 @@ export async function withScratch(parent, use) {
   }
 }
 
-/** Creates a hard link, or a copy on another file system, and any missing folders. */
+/** Creates a hard link, falling back to a copy across file systems. Creates missing folders. */
 export function linkOrCopy(source, target) {
   mkdirSync(dirname(target), { recursive: true });
   try {

@@ -1,4 +1,7 @@
-/** The third-party software in the standalone binary, as a text of licences and as a bill of materials. */
+/**
+ * Lists the third-party software in the standalone binary, as licence notices and as a bill of
+ * materials.
+ */
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { Graphviz } from '@hpcc-js/wasm-graphviz';
@@ -39,7 +42,10 @@ export async function findComponents(metafile, node) {
   ];
 }
 
-/** The notices of the build add the packages inside generated sources, such as the page of `report`. */
+/**
+ * Also reads the build's notices, which cover packages inside generated sources such as the report
+ * page.
+ */
 function packagesOf(metafile) {
   const notices = [
     readFileSync(join(root, 'dist/THIRD-PARTY-LICENSES.txt'), 'utf8'),
@@ -60,7 +66,7 @@ export function licencesText(components) {
     .join(separator);
 }
 
-/** The bill of materials of the binary at a path, as CycloneDX 1.5 in JSON. */
+/** Generates the bill of materials for a binary, as CycloneDX 1.5 JSON. */
 export function sbomText(components, binary) {
   const describe = ({ name, version, license, purl }) => ({
     type: 'library',

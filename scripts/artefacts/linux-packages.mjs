@@ -19,7 +19,7 @@ const { name, version } = manifest;
 const summary = 'Typed and validated dynamic inventory for Ansible';
 const description = manifest.description.replace(': ', ':\n');
 
-/** What Node.js 24 is linked against. */
+/** The glibc version that Node.js 24 is linked against. */
 const minGlibc = '2.28';
 
 const completionFiles = {

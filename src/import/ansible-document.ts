@@ -31,7 +31,7 @@ export interface AnsibleInventory {
   /** Every host. Hosts and groups are in the order in which the sources introduce them. */
   readonly hosts: readonly string[];
   /** Host → the variables that are set on the host directly. */
-  readonly own: ReadonlyMap<string, Variables>;
+  readonly hostVars: ReadonlyMap<string, Variables>;
   /** Host → all its variables. */
   readonly final: ReadonlyMap<string, Variables>;
 }
@@ -80,7 +80,7 @@ export function joinDocuments(
     groups: new Map(groups.map((group) => [group.name, group])),
     groupVars: exported.groupVars,
     hosts: [...hosts],
-    own: exported.hostvars,
+    hostVars: exported.hostvars,
     final: listed.hostvars,
   };
 }
@@ -95,19 +95,26 @@ export function ownersOf({ groups, hosts }: AnsibleInventory): readonly Owner[] 
 
 /** The variables that a group or host sets itself. */
 export function variablesOf(
-  { groupVars, own }: AnsibleInventory,
+  { groupVars, hostVars }: AnsibleInventory,
   { kind, name }: Owner,
 ): Variables {
-  return (kind === 'group' ? groupVars : own).get(name) ?? noVariables;
+  return (kind === 'group' ? groupVars : hostVars).get(name) ?? noVariables;
 }
 
-/** The inventory with the same change to the variables of groups, those of hosts, and their merged result. */
+/**
+ * Returns a copy with `change` applied to the group variables, host variables and merged variables.
+ */
 export function withVariables(
   inventory: AnsibleInventory,
   change: (owners: ReadonlyMap<string, Variables>) => ReadonlyMap<string, Variables>,
 ): AnsibleInventory {
-  const { groupVars, own, final } = inventory;
-  return { ...inventory, groupVars: change(groupVars), own: change(own), final: change(final) };
+  const { groupVars, hostVars, final } = inventory;
+  return {
+    ...inventory,
+    groupVars: change(groupVars),
+    hostVars: change(hostVars),
+    final: change(final),
+  };
 }
 
 function variablesIn(node: Node | undefined): Variables {

@@ -22,11 +22,11 @@ type ImportSide = 'sources' | 'inventory';
 export interface ImportDifference {
   readonly owner: Owner;
   readonly variable?: string;
-  /** A group that the owner is in on one side only. */
+  /** Set if the owner is a member of this group on one side only. */
   readonly group?: string;
   /** The side that has the owner, variable or group; absent if a value differs. */
   readonly onlyIn?: ImportSide | undefined;
-  /** The difference without its owner. Contains no secrets. */
+  /** Describes the difference, without naming the owner. Contains no secrets. */
   readonly text: string;
 }
 
@@ -111,20 +111,23 @@ function variableDifferences(
   return differences;
 }
 
-/** The first difference inside a value. If one side is secret, the other may be the same secret, so neither is shown. */
+/**
+ * Describes the first difference inside a value. If one side is secret, the other may be the same
+ * secret, so neither is shown.
+ */
 function valueDifference(path: string, expected: Node, actual: Node): string {
   const [before, after] = [partsOf(expected), partsOf(actual)];
   if (expected.kind === actual.kind) {
     for (const [step, part] of before) {
-      const other = after.get(step);
-      if (other !== undefined && !identical(part, other))
-        return valueDifference(path + step, part, other);
+      const actualPart = after.get(step);
+      if (actualPart !== undefined && !identical(part, actualPart))
+        return valueDifference(path + step, part, actualPart);
     }
     const [extra] = oneSided(before.keys(), after.keys());
     if (extra !== undefined) return `\`${path}${extra[0]}\` is only set in the ${extra[1]}`;
   }
   if (holdsRedacted(expected) || holdsRedacted(actual)) return `the secret \`${path}\` differs`;
-  return `\`${path}\` is ${shown(expected)} in the sources, but ${shown(actual)} in the inventory`;
+  return `\`${path}\` is ${formatValue(expected)} in the sources, but ${formatValue(actual)} in the inventory`;
 }
 
 function partsOf(node: Node): ReadonlyMap<string, Node> {
@@ -134,8 +137,8 @@ function partsOf(node: Node): ReadonlyMap<string, Node> {
   );
 }
 
-/** A value in a message: on one line, without secrets, and not too long. */
-function shown(value: Node): string {
+/** Formats a value for a message: on one line, redacted, and truncated to 80 characters. */
+function formatValue(value: Node): string {
   const text = nodeToJson(value, { unit: '', redact: true, markTemplates: false }, '');
   return `\`${shorten(text, 80)}\``;
 }

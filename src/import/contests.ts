@@ -1,7 +1,8 @@
 /**
- * Finds which groups determine the value of each variable, for all hosts that are in the same groups. It does not implement
- * Ansible's rules for files and inline values: a group whose value equals the result counts as its origin, and if there are
- * several, the strongest one does.
+ * Finds which groups determine the value of each variable, for each set of hosts that are in the
+ * same groups. This does not reimplement Ansible's rules for files and inline values. Instead, a
+ * group whose value equals the result counts as its origin; if there are several, the one with the
+ * highest precedence does.
  */
 import type { Node } from '../syntax/node.js';
 import { overlay, settle, type OverlayListener } from '../resolve/overlay.js';
@@ -16,7 +17,10 @@ export interface GroupValue {
   readonly value: Node;
 }
 
-/** Hosts with the same result: the groups whose values produce it, the strongest last. Empty if no group explains it. */
+/**
+ * Hosts that get the same value. `winners` are the groups whose values produce it, by ascending
+ * precedence; it is empty if no group explains the value.
+ */
 export interface ContestOutcome {
   /** Undefined if the variable is absent although a group sets it. */
   readonly target: Node | undefined;
@@ -24,13 +28,13 @@ export interface ContestOutcome {
   readonly winners: readonly GroupValue[];
 }
 
-/** One variable on the hosts that are in the same groups. */
+/** The competing values of one variable, for a set of hosts that are in the same groups. */
 export interface Contest {
   readonly membership: GroupCombination;
   readonly variable: string;
   /** By ascending rank. */
   readonly candidates: readonly GroupValue[];
-  /** For the hosts that do not set it themselves. */
+  /** Only covers hosts that do not set the variable themselves. */
   readonly outcomes: readonly ContestOutcome[];
 }
 
@@ -85,7 +89,7 @@ function outcomesOf(
 ): ContestOutcome[] {
   const outcomes: ContestOutcome[] = [];
   for (const host of hosts) {
-    if (inventory.own.get(host)?.has(variable) === true) continue;
+    if (inventory.hostVars.get(host)?.has(variable) === true) continue;
     const target = (inventory.final.get(host) ?? noVariables).get(variable);
     const outcome = outcomes.find((outcome) => isSame(outcome.target, target));
     if (outcome !== undefined) outcome.hosts.push(host);

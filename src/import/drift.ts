@@ -1,4 +1,4 @@
-/** `import --check`: where an existing inventory and its sources have drifted apart. */
+/** `import --check`: finds differences between an existing inventory and its sources. */
 import type { Diagnostic } from '../diagnostics/diagnostic.js';
 import { resolveApplied } from '../pipeline.js';
 import { receivedValues } from '../resolve/received-values.js';
@@ -9,7 +9,10 @@ import { findDifferences, type ImportDifference } from './compare.js';
 import { mapAllLeaves } from './leaves.js';
 import { launcher, mismatches, readCopy, writeCopy, type Proof } from './proof.js';
 
-/** Errors with their locations on both sides; empty if every host and group matches. `path` is absolute. */
+/**
+ * Reports each difference with its location on both sides. Returns nothing if every host and group
+ * matches. `path` is absolute.
+ */
 export async function findDrift(proof: Proof, path: string): Promise<readonly Diagnostic[]> {
   const { resolved, diagnostics, valid } = await resolveApplied(proof.system, path);
   if (!valid) return diagnostics.filter(({ severity }) => severity === 'error');
@@ -39,7 +42,9 @@ export async function findDrift(proof: Proof, path: string): Promise<readonly Di
   });
 }
 
-/** Vault texts with the same content are equal, so encrypting a file again is not drift. */
+/**
+ * Compares vault values by their plaintext, so that re-encrypting a file does not count as drift.
+ */
 async function compareDecrypted(
   { session, sources: { inventory } }: Proof,
   actual: AnsibleDocument,

@@ -30,7 +30,10 @@ interface Secret {
   readonly leaf: Node;
 }
 
-/** What cannot be encrypted is an error, or a warning with `allowDecrypted`. */
+/**
+ * Encrypts the strings from encrypted files. A value that cannot be encrypted is an error, or a
+ * warning with `allowDecrypted`.
+ */
 export async function encryptValues(
   session: AnsibleSession,
   sources: Sources,
@@ -44,8 +47,8 @@ export async function encryptValues(
   const vaultTexts = new Map<Secret, string | undefined>();
   const diagnostics: Diagnostic[] = [];
   for (const file of encrypted) {
-    const ofFile = secretsByFile.get(file) ?? [];
-    const strings = ofFile.filter(({ leaf }) => canEncrypt(leaf));
+    const fileSecrets = secretsByFile.get(file) ?? [];
+    const strings = fileSecrets.filter(({ leaf }) => canEncrypt(leaf));
     const { result } = await session.encrypt(
       file.vaultText,
       strings.map(({ path, leaf }) => [path, textOf(leaf)]),
@@ -60,9 +63,9 @@ export async function encryptValues(
       );
     for (const [index, secret] of strings.entries()) vaultTexts.set(secret, result?.[index]);
     diagnostics.push(
-      ...exposure(
+      ...reportUnencrypted(
         file,
-        ofFile.filter(({ leaf }) => !canEncrypt(leaf)),
+        fileSecrets.filter(({ leaf }) => !canEncrypt(leaf)),
         allowDecrypted,
       ),
     );
@@ -142,7 +145,7 @@ const typeNames: Partial<Record<Node['kind'], string>> = {
   bool: 'a boolean',
 };
 
-function exposure(
+function reportUnencrypted(
   file: EncryptedFile,
   secrets: readonly Secret[],
   isAllowed: boolean,

@@ -1,29 +1,29 @@
 /**
- * Reads Ansible's JSON output without loss: integers keep every digit, `1.0` stays a float. All values get the same location,
- * because they are in no file of the user.
+ * Reads Ansible's JSON output without loss: integers keep every digit, `1.0` stays a float. All
+ * values get the same location, because they do not come from a file.
  */
 import { readPythonJson, type JsonRead } from '../syntax/json.js';
 import { findEntry, type MapNode, type Node } from '../syntax/node.js';
 import type { Source, Span } from '../text/source.js';
 
-/** The location of values that are in no file of the user. */
+/** The placeholder location for values that do not come from a file. */
 export const nowhere: Span = {
   source: { path: '', name: 'ansible-inventory', text: '' },
   start: 0,
   end: 0,
 };
 
-/** What Ansible printed. */
+/** Wraps Ansible's output in a `Source`. */
 export function printed(text: string): Source {
   return { ...nowhere.source, text };
 }
 
-/** The value of a text, or the reason why it cannot be parsed. */
+/** Parses JSON, or returns the reason why it cannot be parsed. */
 export function readExactJson(source: Source): JsonRead {
   return readPythonJson(source, nowhere);
 }
 
-/** Whether a number does not exist in JSON. */
+/** Whether the node is NaN or infinite, which JSON cannot represent. */
 export function isNotFinite(node: Node): boolean {
   return node.kind === 'float' && !Number.isFinite(node.value);
 }

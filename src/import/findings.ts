@@ -18,7 +18,7 @@ import type { Sources } from './read-sources.js';
 import { hostValueSpan, spanIn } from './source-spans.js';
 import { agreeing, someNames } from './some-names.js';
 
-/** The values that the plan omits, and all warnings about it. */
+/** Returns the values that the plan omits, and all warnings about the plan. */
 export function findingsOf(plan: Plan, sources: Sources): Outcome<readonly Omission[]> {
   const losers = omittedValues(plan, sources);
   return {
@@ -75,8 +75,8 @@ function conflicts(plan: Plan, sources: Sources): Diagnostic[] {
       [...new Set(pair.map(({ variable }) => variable))],
     ]);
   });
-  return [...causes.values()].map(([first, ...others]) => {
-    const cause = [...first, ...others.flat()] as const;
+  return [...causes.values()].map(([first, ...rest]) => {
+    const cause = [...first, ...rest.flat()] as const;
     const [{ code, variable, winner, loser }] = cause;
     const span = groupSpan(sources, loser, variable);
     return diagnostic(code, groupSpan(sources, winner, variable), conflictText(cause), {
@@ -86,7 +86,10 @@ function conflicts(plan: Plan, sources: Sources): Diagnostic[] {
   });
 }
 
-/** Why one value wins over another; undefined if the user decided it with a child group or a priority. */
+/**
+ * Returns the code that explains why one value wins over another, or undefined if the user chose
+ * the winner with a child group or a priority.
+ */
 function conflictCode({ tree }: Plan, winner: GroupValue, loser: GroupValue): Code | undefined {
   const [winnerGroup, loserGroup] = [winner.group, loser.group];
   if (winnerGroup === loserGroup || identical(winner.value, loser.value)) return undefined;
@@ -111,7 +114,7 @@ function conflictText(cause: readonly [Conflict, ...Conflict[]]): string {
   return `${subject} ${verb} on ${hosts}, although ${someNames(losers)} ${agreeing(losers, 'is', 'are')} more specific: variables files win over inline values`;
 }
 
-/** Values of groups that no host gets, including those of `ungrouped` if it has no hosts. */
+/** Reports group values that no host gets, including those of `ungrouped` if it has no hosts. */
 function omittedValues({ tree, retained }: Plan, sources: Sources): Outcome<readonly Omission[]> {
   const { groups, groupVars } = sources.inventory;
   const losers = tree.groups.map((group) => ({
@@ -149,7 +152,7 @@ function movedVariables({ moved, tree }: Plan, sources: Sources): Diagnostic[] {
   );
   return [...causes.values()].map((cause) => {
     const [{ variable, reason, host }] = cause;
-    const hosts = someNames(cause.map((each) => each.host));
+    const hosts = someNames(cause.map((move) => move.host));
     const explanation =
       reason === 'vanished'
         ? `is missing on ${hosts} although a group sets it, so these hosts get \`!unset\``
@@ -162,7 +165,7 @@ function movedVariables({ moved, tree }: Plan, sources: Sources): Diagnostic[] {
   });
 }
 
-/** One warning for each variable and kind of owner. */
+/** Warns about maps that get `!replace`, once for each variable and kind of owner. */
 function replacedMaps({ tags, hosts }: Plan, sources: Sources): Diagnostic[] {
   const maps = (['group', 'host'] as const).flatMap((kind) =>
     (kind === 'group' ? tags : hosts).flatMap(({ name, vars }) =>

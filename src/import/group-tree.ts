@@ -24,7 +24,7 @@ export interface RankedGroup {
   readonly vars: Variables;
 }
 
-/** The groups of some hosts, `all` among them, by ascending rank. */
+/** A set of groups and the hosts that are in exactly these. Includes `all`; sorted by rank. */
 export interface GroupCombination {
   readonly groups: readonly RankedGroup[];
   readonly hosts: string[];
@@ -42,7 +42,7 @@ export interface GroupTree {
 
 const priorityName = 'ansible_group_priority';
 
-export function growTree(inventory: AnsibleInventory): GroupTree {
+export function buildGroupTree(inventory: AnsibleInventory): GroupTree {
   const parents = parentsOf(inventory);
   const ancestors = ancestorsOf(parents);
   const direct = directGroups(inventory);
@@ -124,9 +124,9 @@ function rankGroups(
           0,
         ),
     );
-  const working = workingPriorities(inventory, closures);
+  const priorities = effectivePriorities(inventory, closures);
   const unranked = [...parents].map(([name, parentNames]) => {
-    const priority = working.get(name);
+    const priority = priorities.get(name);
     const vars = inventory.groupVars.get(name) ?? noVariables;
     return {
       name,
@@ -150,28 +150,29 @@ function rankGroups(
 }
 
 /**
- * Group → its priority, if Ansible accepts it. In a variables file it is an ordinary variable, which the group's hosts get; an
- * effective priority is not passed on to them.
+ * Returns the priority of each group whose `ansible_group_priority` takes effect. In a variables
+ * file, it has no effect and reaches the hosts as an ordinary variable; an effective priority does
+ * not reach them.
  */
-function workingPriorities(
+function effectivePriorities(
   { groupVars, final }: AnsibleInventory,
   closures: ReadonlyMap<string, ReadonlySet<string>>,
 ): ReadonlyMap<string, number> {
-  const working = new Map<string, { readonly number: number; readonly value: Node }>();
+  const priorities = new Map<string, { readonly number: number; readonly value: Node }>();
   for (const [name, vars] of groupVars) {
     const value = vars.get(priorityName);
-    if (value?.kind === 'int') working.set(name, { number: Number(value.value), value });
+    if (value?.kind === 'int') priorities.set(name, { number: Number(value.value), value });
   }
-  if (working.size === 0) return new Map();
+  if (priorities.size === 0) return new Map();
   for (const [host, closure] of closures) {
-    const shown = final.get(host)?.get(priorityName);
-    if (shown === undefined) continue;
+    const hostValue = final.get(host)?.get(priorityName);
+    if (hostValue === undefined) continue;
     for (const name of closure) {
-      const priority = working.get(name);
-      if (priority !== undefined && identical(priority.value, shown)) working.delete(name);
+      const priority = priorities.get(name);
+      if (priority !== undefined && identical(priority.value, hostValue)) priorities.delete(name);
     }
   }
-  return new Map([...working].map(([name, { number }]) => [name, number]));
+  return new Map([...priorities].map(([name, { number }]) => [name, number]));
 }
 
 function without(vars: Variables, name: string): Variables {

@@ -1,6 +1,6 @@
 /**
- * The order in which hosts are written: that of the sources, adjusted so that, as far as possible, every
- * group keeps the order of its hosts.
+ * Decides the order in which hosts are written. Starts from the source order and adjusts it so
+ * that, as far as possible, every group keeps the order of its hosts.
  */
 import { memo } from '../text/memo.js';
 import { byCodePoint } from '../text/order.js';
@@ -8,30 +8,30 @@ import type { AnsibleGroup } from './ansible-document.js';
 
 export interface HostOrder {
   readonly hosts: readonly string[];
-  /** Groups whose hosts are in a different order than before, by code point. */
+  /** The groups whose host order changes, sorted by code point. */
   readonly changed: readonly string[];
 }
 
 export function orderHosts(hosts: readonly string[], groups: Iterable<AnsibleGroup>): HostOrder {
   const lists = [...groups].filter((group) => group.name !== 'all' && group.hosts.length > 1);
-  const places = placesOf(hosts);
-  if (lists.every((group) => isAscending(group.hosts, places))) return { hosts, changed: [] };
-  const adjusted = adjust(hosts, lists, places);
-  const after = placesOf(adjusted);
+  const positions = positionsOf(hosts);
+  if (lists.every((group) => isAscending(group.hosts, positions))) return { hosts, changed: [] };
+  const adjusted = adjust(hosts, lists, positions);
+  const after = positionsOf(adjusted);
   const changed = lists
     .filter((group) => !isAscending(group.hosts, after))
     .map((group) => group.name);
   return { hosts: adjusted, changed: changed.sort(byCodePoint) };
 }
 
-function placesOf(hosts: readonly string[]): ReadonlyMap<string, number> {
+function positionsOf(hosts: readonly string[]): ReadonlyMap<string, number> {
   return new Map(hosts.map((host, position) => [host, position]));
 }
 
-function isAscending(hosts: readonly string[], places: ReadonlyMap<string, number>): boolean {
+function isAscending(hosts: readonly string[], positions: ReadonlyMap<string, number>): boolean {
   return hosts.every(
     (host, index) =>
-      index === 0 || (places.get(hosts[index - 1] ?? '') ?? -1) < (places.get(host) ?? -1),
+      index === 0 || (positions.get(hosts[index - 1] ?? '') ?? -1) < (positions.get(host) ?? -1),
   );
 }
 
@@ -42,7 +42,7 @@ function isAscending(hosts: readonly string[], places: ReadonlyMap<string, numbe
 function adjust(
   hosts: readonly string[],
   lists: readonly AnsibleGroup[],
-  places: ReadonlyMap<string, number>,
+  positions: ReadonlyMap<string, number>,
 ): readonly string[] {
   const successorsByHost = new Map<string, string[]>();
   const waiting = new Map<string, number>();
@@ -54,10 +54,10 @@ function adjust(
       waiting.set(host, (waiting.get(host) ?? 0) + 1);
     }
   }
-  const placeOf = (host: string): number => places.get(host) ?? 0;
+  const positionOf = (host: string): number => positions.get(host) ?? 0;
   const ready = new Heap(
     hosts
-      .map((host) => ((waiting.get(host) ?? 0) === 0 ? placeOf(host) : -1))
+      .map((host) => ((waiting.get(host) ?? 0) === 0 ? positionOf(host) : -1))
       .filter((position) => position >= 0),
   );
   const done = new Set<string>();
@@ -71,9 +71,9 @@ function adjust(
     if (done.has(host)) continue;
     done.add(host);
     for (const successor of successorsByHost.get(host) ?? []) {
-      const left = (waiting.get(successor) ?? 0) - 1;
-      waiting.set(successor, left);
-      if (left === 0 && !done.has(successor)) ready.put(placeOf(successor));
+      const remaining = (waiting.get(successor) ?? 0) - 1;
+      waiting.set(successor, remaining);
+      if (remaining === 0 && !done.has(successor)) ready.put(positionOf(successor));
     }
   }
   return [...done];

@@ -3,17 +3,19 @@ import { dirname, resolve } from 'node:path';
 import type { System } from '../system.js';
 
 export interface ImportOrigin {
-  /** Files, and the folders of sources and variables that they are in; absolute. */
+  /**
+   * Absolute paths of the input files, and of the source and variables folders that contain them.
+   */
   readonly files: readonly string[];
   readonly folders?: readonly string[];
-  /** True if the result has a part of an encrypted file unencrypted. */
+  /** True if the result contains plaintext from an encrypted file. */
   readonly isDecrypted?: boolean;
 }
 
-/** What Ansible read, as far as it is known. */
+/** The files that Ansible is known to have read. */
 interface FilesRead {
   readonly read: readonly string[];
-  readonly ofVars: readonly string[];
+  readonly varsFiles: readonly string[];
   /** The folders that have `group_vars` and `host_vars`. */
   readonly varsFolders: readonly string[];
 }
@@ -21,12 +23,12 @@ interface FilesRead {
 export function originOfImport(
   system: System,
   { sources, json }: { readonly sources: readonly string[]; readonly json: string | undefined },
-  { read, ofVars, varsFolders }: FilesRead,
+  { read, varsFiles, varsFolders }: FilesRead,
 ): ImportOrigin {
   return {
-    files: [...read, ...ofVars, ...(json === undefined ? [] : [resolve(system.cwd, json)])],
+    files: [...read, ...varsFiles, ...(json === undefined ? [] : [resolve(system.cwd, json)])],
     folders: [
-      ...foldersOf(ofVars, varsFolders),
+      ...foldersOf(varsFiles, varsFolders),
       ...foldersOf(read, parentsOfFolders(system, sources)),
     ],
   };
@@ -46,7 +48,9 @@ function foldersOf(files: readonly string[], roots: readonly string[]): readonly
   return [...folders];
 }
 
-/** The contents of sources that are folders: these are sources themselves. */
+/**
+ * Returns the parent of each source that is a folder, so that the folder itself counts as an input.
+ */
 function parentsOfFolders(system: System, sources: readonly string[]): readonly string[] {
   return sources
     .map((source) => resolve(system.cwd, source))

@@ -8,7 +8,7 @@ import { safeName } from '../model/safe-name.js';
 import type { System } from '../system.js';
 import { withVariables, type AnsibleInventory } from './ansible-document.js';
 import { withAnsible, type AnsibleSession } from './ansible/session.js';
-import { checkHeld } from './check-held.js';
+import { checkRepresentable } from './check-representable.js';
 import { findDrift } from './drift.js';
 import { encryptValues } from './encrypt-values.js';
 import { findingsOf } from './findings.js';
@@ -41,7 +41,7 @@ export interface ImportResult {
   readonly encrypted: number;
   readonly omissions: readonly Omission[];
   readonly diagnostics: readonly Diagnostic[];
-  /** What the text was made from. */
+  /** The files and folders that the result was derived from. */
   readonly origin: ImportOrigin;
 }
 
@@ -58,7 +58,7 @@ export function failedImport(diagnostics: readonly Diagnostic[]): ImportResult {
   };
 }
 
-/** Never rejects because of the sources: every problem is a diagnostic. */
+/** Runs an import. Problems in the sources become diagnostics and never reject the promise. */
 export async function importInventory(
   system: System,
   request: ImportRequest,
@@ -84,7 +84,7 @@ async function importWith(
   const diagnostics = [
     ...reading.diagnostics,
     ...encryption.diagnostics,
-    ...checkHeld(reading.value, renameVariables),
+    ...checkRepresentable(reading.value, renameVariables),
   ];
   const origin = { ...reading.value.origin, isDecrypted };
   if (hasErrors(diagnostics)) return { ...failedImport(diagnostics), origin };

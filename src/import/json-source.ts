@@ -1,7 +1,9 @@
 /**
- * Normalises the output of any inventory script to the form that every Ansible reads: `{"group": {"hosts", "children", "vars"},
- * "_meta": {"hostvars"}}`. Existing scripts also print lists as groups, omit `_meta`, and print maps of hosts with their
- * variables or children nested in their parents. Ansible decides what groups and hosts mean.
+ * Normalises the output of any inventory script to the form that every Ansible version reads:
+ * `{"group": {"hosts", "children", "vars"}, "_meta":
+ * {"hostvars"}}`. Scripts in the wild also print groups as lists, omit `_meta`, print hosts as maps
+ * with their variables, or nest children in their parents. Interpreting the groups and hosts is
+ * left to Ansible.
  */
 import type { Entry, MapNode, Node } from '../syntax/node.js';
 import type { Source, Span } from '../text/source.js';
@@ -9,7 +11,7 @@ import { entriesOf, isNotFinite, nowhere, readExactJson, valueAt } from './exact
 
 export interface ScriptOutput {
   readonly root: Node;
-  /** False if the output has no variables of individual hosts. */
+  /** False if the output has no host variables. */
   readonly hasHostvars: boolean;
   /** Hosts that have variables but no group. Ansible ignores them. */
   readonly orphans: readonly string[];
@@ -37,18 +39,18 @@ export function readScriptOutput(
     return { fault: `invalid JSON: ${read.fault.message}`, span: read.fault.span };
   const { root } = read;
   if (root.kind !== 'map') return { fault: 'expected a JSON object' };
-  if (holds(root, isNotFinite)) return { fault: '`NaN` and `Infinity` are not valid JSON' };
-  if (holds(root, isHalfOfPair)) return { fault: 'it contains half of a surrogate pair' };
+  if (someLeaf(root, isNotFinite)) return { fault: '`NaN` and `Infinity` are not valid JSON' };
+  if (someLeaf(root, hasLoneSurrogate)) return { fault: 'it contains half of a surrogate pair' };
   const builder: InventoryBuilder = { groups: new Map(), hostvars: new Map(), fault: undefined };
   const hostvars = valueAt(valueAt(root, '_meta'), 'hostvars');
   for (const { key, value } of entriesOf(hostvars)) addHostvars(builder, key, value);
   for (const { key, value } of root.entries) if (key !== '_meta') addGroup(builder, key, value);
   if (builder.fault !== undefined) return { fault: builder.fault };
-  const placed = new Set([...builder.groups.values()].flatMap((group) => [...group.hosts]));
+  const groupedHosts = new Set([...builder.groups.values()].flatMap((group) => [...group.hosts]));
   return {
     root: canonical(builder),
     hasHostvars: hostvars !== undefined || builder.hostvars.size > 0,
-    orphans: [...builder.hostvars.keys()].filter((name) => !placed.has(name)),
+    orphans: [...builder.hostvars.keys()].filter((name) => !groupedHosts.has(name)),
   };
 }
 
@@ -125,7 +127,7 @@ function addHostvars(builder: InventoryBuilder, host: string, node: Node): void 
 }
 
 function canonical({ groups, hostvars }: InventoryBuilder): Node {
-  const ofGroups = [...groups].map(([name, { hosts, children, vars }]) =>
+  const groupEntries = [...groups].map(([name, { hosts, children, vars }]) =>
     entry(
       name,
       map([
@@ -135,8 +137,8 @@ function canonical({ groups, hostvars }: InventoryBuilder): Node {
       ]),
     ),
   );
-  const ofHosts = map([...hostvars].map(([host, vars]) => entry(host, variables(vars))));
-  return map([entry('_meta', map([entry('hostvars', ofHosts)])), ...ofGroups]);
+  const hostMap = map([...hostvars].map(([host, vars]) => entry(host, variables(vars))));
+  return map([entry('_meta', map([entry('hostvars', hostMap)])), ...groupEntries]);
 }
 
 function variables(vars: ReadonlyMap<string, Node>): MapNode {
@@ -160,12 +162,12 @@ function entry(key: string, value: Node): Entry {
 }
 
 /** Whether the value or a nested one meets the condition. */
-function holds(node: Node, isSuch: (node: Node) => boolean): boolean {
-  if (node.kind === 'list') return node.items.some((item) => holds(item, isSuch));
-  if (node.kind === 'map') return node.entries.some(({ value }) => holds(value, isSuch));
-  return isSuch(node);
+function someLeaf(node: Node, predicate: (node: Node) => boolean): boolean {
+  if (node.kind === 'list') return node.items.some((item) => someLeaf(item, predicate));
+  if (node.kind === 'map') return node.entries.some(({ value }) => someLeaf(value, predicate));
+  return predicate(node);
 }
 
-function isHalfOfPair(node: Node): boolean {
+function hasLoneSurrogate(node: Node): boolean {
   return node.kind === 'string' && /\p{Cs}/u.test(node.value);
 }

@@ -1,6 +1,7 @@
 /**
- * The values that tags give to the hosts of a membership by the rules of this format, and the maps that need `!replace` to
- * replace a lower one as in Ansible. Values of the same order are identical or compatible maps.
+ * Computes the values that each combination of tags produces under this format's merge rules, and
+ * finds the maps that need `!replace` to behave as they do in Ansible. Values of the same order are
+ * always identical, or are compatible maps.
  */
 import type { Node } from '../syntax/node.js';
 import { settle } from '../resolve/overlay.js';
@@ -8,7 +9,7 @@ import { identical, unify } from '../resolve/unify.js';
 import { memo } from '../text/memo.js';
 import { merged, type GroupValue, type Contest, type HashBehaviour } from './contests.js';
 import type { GroupCombination, RankedGroup } from './group-tree.js';
-import { keptCandidates, type Retained } from './orders.js';
+import { retainedCandidates, type Retained } from './orders.js';
 
 /** The layers below the variables of the host itself. */
 export interface TagLayers {
@@ -20,7 +21,7 @@ export interface TagLayers {
 
 export type Orders = ReadonlyMap<RankedGroup, number>;
 
-export function layTags(
+export function computeTagLayers(
   contests: readonly Contest[],
   retained: Retained,
   orders: Orders,
@@ -32,8 +33,8 @@ export function layTags(
   for (const contest of contests) {
     const { membership, variable } = contest;
     let value: Node | undefined;
-    for (const layer of layersOf(keptCandidates(contest, retained), orders)) {
-      const higher = together(layer);
+    for (const layer of layersOf(retainedCandidates(contest, retained), orders)) {
+      const higher = unifyLayer(layer);
       if (higher === undefined) continue;
       if (behaviour === 'replace' && !replaces(value, higher, variable))
         for (const { group } of layer) marks.add(markOf(group, variable));
@@ -53,7 +54,10 @@ export function layTags(
   };
 }
 
-/** Whether merging `higher` over `lower` as a plain value produces the result. If not, a map needs `!replace`. */
+/**
+ * Whether a plain merge of `higher` over `lower` yields exactly `higher`. If not, the map needs
+ * `!replace`.
+ */
 export function replaces(lower: Node | undefined, higher: Node, variable: string): boolean {
   if (lower?.kind !== 'map' || higher.kind !== 'map') return true;
   return identical(merged(lower, higher, variable), higher);
@@ -69,11 +73,11 @@ function layersOf(
     const order = orders.get(candidate.group) ?? -Infinity;
     memo(layers, order, () => []).push(candidate);
   }
-  return [...layers].sort(([left], [other]) => left - other).map(([, layer]) => layer);
+  return [...layers].sort(([left], [right]) => left - right).map(([, layer]) => layer);
 }
 
-function together([first, ...rest]: readonly GroupValue[]): Node | undefined {
-  return first && rest.reduce((merged, other) => unify(merged, other.value), first.value);
+function unifyLayer([first, ...rest]: readonly GroupValue[]): Node | undefined {
+  return first && rest.reduce((merged, candidate) => unify(merged, candidate.value), first.value);
 }
 
 /** Identical maps of the same order get the same marker. */

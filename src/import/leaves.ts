@@ -2,7 +2,7 @@
 import type { Node } from '../syntax/node.js';
 import type { Variables } from './ansible-document.js';
 
-/** `path` is like `users[0].password`. */
+/** Returns the replacement for a scalar. `path` looks like `users[0].password`. */
 export type ReplaceLeaf = (leaf: Node, path: string) => Node;
 
 /** A copy of the value at `path` with every scalar replaced. */
@@ -20,7 +20,7 @@ export function mapLeaves(node: Node, path: string, replace: ReplaceLeaf): Node 
   return { ...node, entries };
 }
 
-/** The same for all variables of groups or hosts. */
+/** Applies `mapLeaves` to every variable of every group or host. */
 export function mapAllLeaves(
   owners: ReadonlyMap<string, Variables>,
   replace: ReplaceLeaf,

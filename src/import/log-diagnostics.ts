@@ -1,4 +1,7 @@
-/** Turns what Ansible printed while it read the sources into diagnostics: one for each cause, in the file that has it. */
+/**
+ * Converts the messages that Ansible printed while reading the sources to diagnostics: one for each
+ * cause, located in the affected file.
+ */
 import { resolve } from 'node:path';
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { readSource } from '../load/read-source.js';
@@ -15,7 +18,7 @@ import { entriesOf, printed, readExactJson, valueAt } from './exact-json.js';
 /** Finds the name that a message is about. */
 export type Locate = (message: string) => Span | undefined;
 
-/** `fallback` is the location of messages that are about no particular source. */
+/** Converts the log. Messages that do not concern a particular source are located at `fallback`. */
 export function logDiagnostics(
   system: System,
   log: readonly LogEntry[],
@@ -46,7 +49,7 @@ export function logDiagnostics(
   });
 }
 
-/** Whether Ansible could not read a source. A folder is judged by its files. */
+/** Whether Ansible failed to read a source. For a folder, only the files in it count. */
 export function hasUnreadSource(system: System, log: readonly LogEntry[]): boolean {
   return log.some(
     ({ source = '', plugin }) => plugin === null && system.kindOf(source) !== 'folder',
@@ -59,7 +62,10 @@ export function fileStart(system: System, name: string): Span {
   return startOf({ path, name: displayName(system.cwd, path), text: '' });
 }
 
-/** The import finds duplicate keys itself, because Ansible also reports a key next to `<<` as one. */
+/**
+ * Filters out noise, including warnings about duplicate keys. The import finds those itself,
+ * because Ansible also warns about keys that override a `<<` merge.
+ */
 function isRelevant({ kind, text, origin }: AnsibleMessage): boolean {
   if (kind === 'error') return true;
   if (
@@ -71,7 +77,10 @@ function isRelevant({ kind, text, origin }: AnsibleMessage): boolean {
   return kind === 'warning' || origin !== undefined || /inventory|variable|group/i.test(text);
 }
 
-/** If older cores cannot merge two sets of variables, they print both, including decrypted ones. */
+/**
+ * Removes variables from a message. If older versions of ansible-core cannot merge two sets of
+ * variables, they print both, including decrypted values.
+ */
 function withoutVariables(message: AnsibleMessage): AnsibleMessage {
   return {
     ...message,
@@ -94,7 +103,10 @@ function messageDiagnostic(system: System, message: AnsibleMessage, span: Span):
   return diagnostic('import/ansible-warning', span, text + suffix);
 }
 
-/** Ansible tries several plugins. Only the error of the one that the file is meant for is reported. */
+/**
+ * Reports an unreadable source. Ansible tries several plugins, but only the error from the plugin
+ * that matches the file type is relevant.
+ */
 function unreadSource(
   system: System,
   span: Span,
@@ -121,12 +133,12 @@ function unreadSource(
     /^Failed to parse .*? plugin[:.] (?:Failed to parse inventory: |We were unable .*?(?=Syntax Error))?/,
     '',
   );
-  // Older cores start the errors of INI files with their location.
+  // Older versions of ansible-core prefix INI errors with their location.
   const [prefix = '', line] = /^\/.*?:(\d+): /.exec(detail) ?? [];
   const origin =
     plugin === 'ini'
       ? { path, line: Number(line ?? iniLine) }
-      : [message, ...messages].find((each) => each?.origin?.path === path)?.origin;
+      : [message, ...messages].find((candidate) => candidate?.origin?.path === path)?.origin;
   return diagnostic(
     'import/ansible-failed',
     originOf(system, { origin }) ?? span,

@@ -1,9 +1,15 @@
-/** Values of groups that win on no host. They are defaults for future hosts, so they are kept where that changes nothing. */
+/**
+ * Handles group values that are overridden on every host. They serve as defaults for future hosts,
+ * so they are kept if that does not change the result.
+ */
 import { identical } from '../resolve/unify.js';
 import type { Contest } from './contests.js';
 import type { Retained } from './orders.js';
 
-/** Adds the losing values that are below the winner in Ansible's order of groups, or equal to it, except for some variables. */
+/**
+ * Returns `winning` plus every losing value that equals the winner or whose group has lower
+ * precedence. Losing values of the variables in `except` are not added.
+ */
 export function withLosingValues(
   winning: Retained,
   contests: readonly Contest[],

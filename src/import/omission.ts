@@ -8,7 +8,7 @@ export interface Omission {
   readonly kind: (typeof kinds)[number];
   readonly count: number;
   readonly span: Span;
-  /** What is omitted and why; never a value. */
+  /** Describes what is omitted and why. Never contains a value. */
   readonly text: string;
 }
 

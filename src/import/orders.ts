@@ -7,7 +7,7 @@ import { findClashes, identical } from '../resolve/unify.js';
 import type { GroupValue, Contest, HashBehaviour } from './contests.js';
 import type { GroupTree, RankedGroup } from './group-tree.js';
 
-/** Group → those of its variables that the result has. */
+/** Group → the names of its variables that are kept in the result. */
 export type Retained = ReadonlyMap<RankedGroup, ReadonlySet<string>>;
 
 /** The values that some host gets, and all values of groups without hosts. */
@@ -27,14 +27,14 @@ export function retainedValues(
 }
 
 /** The candidates of a contest that are kept. */
-export function keptCandidates(
+export function retainedCandidates(
   { candidates, variable }: Contest,
   retained: Retained,
 ): readonly GroupValue[] {
   return candidates.filter(({ group }) => retained.get(group)?.has(variable) === true);
 }
 
-/** Ranks of groups that must be above a group. */
+/** A group's rank → the ranks of the groups that must get a higher order. */
 type HigherRanks = ReadonlyMap<number, Set<number>>;
 
 /** Group → its order. `all` has none: its variables are the weakest layer. */
@@ -70,7 +70,7 @@ export function assignOrders(
   throw new Error('no step between depths');
 }
 
-/** A tag whose order is higher than the depth of its group would give it. */
+/** A tag whose order was raised above the default for its group's depth. */
 export interface RaisedTag {
   readonly tag: string;
   /** The tags of the same or a greater depth that it overrides, and the variables concerned. */
@@ -78,7 +78,7 @@ export interface RaisedTag {
   readonly variables: Set<string>;
 }
 
-/** Why orders do not simply follow depths. */
+/** Finds the tags whose order had to be raised, and the reasons. */
 export function findRaisedTags(
   contests: readonly Contest[],
   retained: Retained,
@@ -88,9 +88,9 @@ export function findRaisedTags(
   const raised = new Map<string, RaisedTag>();
   const orderOf = ({ group }: GroupValue): number => orders.get(group) ?? 0;
   for (const contest of contests) {
-    const kept = keptCandidates(contest, retained);
-    for (const higher of kept)
-      for (const lower of kept) {
+    const candidates = retainedCandidates(contest, retained);
+    for (const higher of candidates)
+      for (const lower of candidates) {
         if (higher.group.depth > lower.group.depth || orderOf(higher) <= orderOf(lower)) continue;
         if (!mustBeApart(lower, higher, behaviour)) continue;
         const tag = higher.group.name;
@@ -111,8 +111,8 @@ interface Ordering {
 }
 
 /**
- * Puts winners above the others if Ansible's precedence does, too. Returns the pairs where it does not, those with the most
- * hosts first.
+ * Adds a constraint that puts each winner above its rivals, if that agrees with Ansible's group
+ * precedence. Returns the pairs that disagree, starting with those that affect the most hosts.
  */
 function addWinners(
   { higherRanks, retained, behaviour }: Ordering,
@@ -120,11 +120,11 @@ function addWinners(
 ): (readonly [number, number])[] {
   const contrary = new Map<string, { readonly edge: readonly [number, number]; hosts: number }>();
   for (const contest of contests) {
-    const kept = keptCandidates(contest, retained);
+    const candidates = retainedCandidates(contest, retained);
     for (const { winners, hosts } of contest.outcomes) {
       const winner = winners.at(-1);
       if (winner === undefined || winner.group.rank === 0) continue;
-      for (const candidate of kept) {
+      for (const candidate of candidates) {
         if (candidate.group.rank === 0 || !mustBeApart(candidate, winner, behaviour)) continue;
         const edge = [candidate.group.rank, winner.group.rank] as const;
         if (edge[0] < edge[1]) {
@@ -147,9 +147,9 @@ function separateOthers(
   hasContrary: boolean,
 ): void {
   for (const contest of contests) {
-    const kept = keptCandidates(contest, retained).filter(({ group }) => group.rank > 0);
-    for (const [index, lower] of kept.entries()) {
-      for (const higher of kept.slice(index + 1)) {
+    const candidates = retainedCandidates(contest, retained).filter(({ group }) => group.rank > 0);
+    for (const [index, lower] of candidates.entries()) {
+      for (const higher of candidates.slice(index + 1)) {
         if (!mustBeApart(lower, higher, behaviour)) continue;
         if (hasContrary && reaches(higherRanks, higher.group.rank, lower.group.rank)) continue;
         higherRanks.get(lower.group.rank)?.add(higher.group.rank);
@@ -158,7 +158,10 @@ function separateOthers(
   }
 }
 
-/** Maps of the same order would be merged, which is only right for `hash_behaviour=merge`. */
+/**
+ * Whether two values need different orders. Maps of the same order are merged, which is only
+ * correct for `hash_behaviour=merge`.
+ */
 function mustBeApart(left: GroupValue, right: GroupValue, behaviour: HashBehaviour): boolean {
   if (left.group === right.group) return false;
   if (behaviour === 'replace') return !identical(left.value, right.value);
@@ -182,9 +185,9 @@ function inTopologicalOrder(higherRanks: HigherRanks): readonly number[] {
   const ready = [...lowerCounts].filter(([, count]) => count === 0).map(([rank]) => rank);
   for (const rank of ready) {
     for (const higher of higherRanks.get(rank) ?? []) {
-      const left = (lowerCounts.get(higher) ?? 0) - 1;
-      lowerCounts.set(higher, left);
-      if (left === 0) ready.push(higher);
+      const remaining = (lowerCounts.get(higher) ?? 0) - 1;
+      lowerCounts.set(higher, remaining);
+      if (remaining === 0) ready.push(higher);
     }
   }
   return ready;

@@ -1,6 +1,6 @@
 /**
- * Finds what the sources contain but Ansible does not print: values that a later file or line of the same group or host
- * replaces, and values that change on their way through JSON.
+ * Finds values in the sources that are missing from Ansible's output: those overwritten by a later
+ * file or line for the same group or host, and those altered by the conversion to JSON.
  */
 import { dirname } from 'node:path';
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
@@ -24,7 +24,9 @@ interface OverwrittenItem {
   readonly owner?: Owner;
 }
 
-/** One warning for each pair of files; the files of hosts count by their folders. */
+/**
+ * Warns about overwritten values, once for each pair of files (for hosts, each pair of folders).
+ */
 export function overwrittenValues(
   sources: Sources,
   behaviour: HashBehaviour,
@@ -98,7 +100,10 @@ function replacementWarning(
   );
 }
 
-/** Warnings for keys that become strings, one for each variable, and for unsafe maps, which older cores print as empty. */
+/**
+ * Warns, once for each variable, about keys that are converted to strings and about unsafe maps,
+ * which older versions of ansible-core print as empty.
+ */
 export function printedDifferently({ inventory, outline }: Sources): Diagnostic[] {
   const findings = ownersOf(inventory).flatMap((owner) =>
     [...variablesOf(inventory, owner)].flatMap(([name, value]) => {

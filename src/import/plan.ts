@@ -1,6 +1,6 @@
 /**
- * Plans the conversion: from Ansible's data to the variables, tags and hosts of an inventory of this format, with the facts to
- * report. Pure: writes and verifies nothing.
+ * Plans the conversion of Ansible's data to variables, tags and hosts, and collects the facts to
+ * report. This module is pure: it neither writes nor verifies anything.
  */
 import type { MapNode, Node } from '../syntax/node.js';
 import { settle } from '../resolve/overlay.js';
@@ -11,12 +11,12 @@ import { findContests, merged, type Contest, type HashBehaviour } from './contes
 import { nowhere } from './exact-json.js';
 import {
   directGroups,
-  growTree,
+  buildGroupTree,
   type GroupTree,
   type GroupCombination,
   type RankedGroup,
 } from './group-tree.js';
-import { layTags, replaces, type TagLayers } from './layers.js';
+import { computeTagLayers, replaces, type TagLayers } from './layers.js';
 import { orderHosts } from './host-order.js';
 import { withLosingValues } from './losing-values.js';
 import {
@@ -43,7 +43,7 @@ export interface PlannedTag {
 export interface PlannedHost {
   readonly name: string;
   readonly tags: readonly string[];
-  /** The `ansible_connection` that it gets, from itself or a group. */
+  /** The host's effective `ansible_connection`, whether set on the host or on a group. */
   readonly connection: Node | undefined;
   readonly vars: readonly PlannedVariable[];
 }
@@ -52,7 +52,11 @@ export interface PlannedHost {
 export interface MovedVariable {
   readonly variable: string;
   readonly host: string;
-  /** It was set on `ungrouped`; no order of tags produces it; or the tags set it but Ansible does not. */
+  /**
+   * - `ungrouped`: it was set on the group `ungrouped`.
+   * - `no-order`: no order of tags produces the value.
+   * - `vanished`: the tags set it, but in Ansible the host does not have it.
+   */
   readonly reason: 'ungrouped' | 'no-order' | 'vanished';
 }
 
@@ -72,13 +76,16 @@ export interface Plan {
   readonly winning: Retained;
 }
 
-/** Unless `dropsLosing` is set, values that win on no host are kept, as long as no host needs an extra variable for that. */
+/**
+ * Creates the plan. Values that are overridden on every host are kept, unless `dropsLosing` is set
+ * or keeping them would require extra host variables.
+ */
 export function planImport(
   inventory: AnsibleInventory,
   behaviour: HashBehaviour,
   dropsLosing: boolean,
 ): Plan {
-  const tree = growTree(inventory);
+  const tree = buildGroupTree(inventory);
   const contests = findContests(inventory, tree, behaviour);
   const winning = retainedValues(tree, contests);
   const planWith = (retained: Retained): Plan =>
@@ -100,17 +107,17 @@ function planLayers(
 ): Plan {
   const { tree, contests, retained } = values;
   const orders = assignOrders(tree, contests, retained, behaviour);
-  const layers = layTags(contests, retained, orders, behaviour);
+  const layers = computeTagLayers(contests, retained, orders, behaviour);
   const [allGroup, ...tags] = tree.groups.map((group): PlannedTag => ({
     name: group.name,
     order: orders.get(group) ?? 0,
     includes: group.parents,
-    vars: keptVariables(group, retained, layers),
+    vars: retainedVariables(group, retained, layers),
   }));
   const tagsByName = new Map(tags.map((tag) => [tag.name, tag]));
   const direct = directGroups(inventory);
   const moved: MovedVariable[] = [];
-  const ownOf = ownVariables(inventory, layers, behaviour, moved);
+  const hostVariablesOf = ownVariables(inventory, layers, behaviour, moved);
   const order = orderHosts(inventory.hosts, inventory.groups.values());
   return {
     ...values,
@@ -120,7 +127,7 @@ function planLayers(
       name,
       tags: direct.get(name) ?? [],
       connection: inventory.final.get(name)?.get('ansible_connection'),
-      vars: ownOf(name, tree.membershipOf.get(name)),
+      vars: hostVariablesOf(name, tree.membershipOf.get(name)),
     })),
     moved,
     raisedTags: findRaisedTags(contests, retained, orders, behaviour),
@@ -128,14 +135,14 @@ function planLayers(
   };
 }
 
-function keptVariables(
+function retainedVariables(
   group: RankedGroup,
   retained: Retained,
   layers: TagLayers,
 ): PlannedVariable[] {
-  const kept = retained.get(group);
+  const names = retained.get(group);
   return [...group.vars].flatMap(([name, value]) => {
-    if (kept?.has(name) !== true) return [];
+    if (names?.has(name) !== true) return [];
     return [
       {
         name,
@@ -157,7 +164,7 @@ function ownVariables(
   const isUngrouped = new Set(groups.get('ungrouped')?.hosts);
   const fromTags = new Map<GroupCombination, readonly string[]>();
   return (host, membership) => {
-    const hostVariables = inventory.own.get(host) ?? noVariables;
+    const hostVariables = inventory.hostVars.get(host) ?? noVariables;
     const final = inventory.final.get(host) ?? noVariables;
     const names = new Set([...hostVariables.keys(), ...final.keys()]);
     if (membership !== undefined)
@@ -203,7 +210,7 @@ interface HostValues {
   readonly final: Node | undefined;
 }
 
-/** What a host must set itself to get the value `final`; undefined if nothing. */
+/** Returns the value that a host must set to end up with `final`, or undefined if it needs none. */
 function ownValue(
   name: string,
   { hostValue, tagValue, final }: HostValues,

@@ -24,7 +24,7 @@ import { readMessages } from './ansible/messages.js';
 import { temporaryFileFault, type AnsibleSession } from './ansible/session.js';
 import { findDifferences, type ImportDifference } from './compare.js';
 import { distinctValues } from './distinct-values.js';
-import { growTree } from './group-tree.js';
+import { buildGroupTree } from './group-tree.js';
 import type { Sources } from './read-sources.js';
 import { writeJsonScript } from './serve-json.js';
 import { agreeing, someNames } from './some-names.js';
@@ -39,10 +39,10 @@ export interface Proof {
   readonly program: readonly string[];
 }
 
-/** Of a larger result, Ansible reads each distinct value once. */
+/** If the result has more hosts than this, Ansible reads each distinct value only once. */
 const maxHostsWithRepeats = 500;
 
-/** One error for each cause of a difference. Empty if the result is verified. */
+/** Verifies the result. Returns one error for each cause of a difference. */
 export async function proveEqual(
   proof: Proof,
   result: WrittenInventory,
@@ -87,7 +87,7 @@ async function confirm(
     : mismatches(proof.sources, findDifferences(expected, value));
 }
 
-/** A script that runs a command with its own arguments. */
+/** Returns a shell script that forwards its arguments to `command`. */
 export function launcher(command: readonly string[]): string {
   return `#!/bin/sh\nexec ${command.map(shellWord).join(' ')} "$@"\n`;
 }
@@ -113,7 +113,7 @@ export function writeCopy(
   };
 }
 
-/** What Ansible reads from the copy, or why it cannot. */
+/** Lets Ansible read the copy, and returns the document or an error. */
 export async function readCopy(
   { system, session }: Proof,
   path: string,
@@ -144,14 +144,17 @@ export async function readCopy(
   };
 }
 
-/** One error for the hosts or groups that differ in the same way. `inventorySpan` locates a difference in the inventory. */
+/**
+ * Reports one error for each set of hosts or groups that differ in the same way. `inventorySpan`
+ * locates a difference in the inventory.
+ */
 export function mismatches(
   sources: Sources,
   differences: readonly ImportDifference[],
   inventorySpan?: (difference: ImportDifference) => Span | undefined,
 ): Diagnostic[] {
   if (differences.length === 0) return [];
-  const tree = growTree(sources.inventory);
+  const tree = buildGroupTree(sources.inventory);
   const sourceSpan = ({ owner, variable, group }: ImportDifference): Span => {
     if (variable !== undefined) return hostValueSpan(sources, tree, owner.name, variable);
     const { mentions } = sources.outline.of(owner);

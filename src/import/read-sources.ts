@@ -1,6 +1,6 @@
 /**
- * Reads the sources of an import: their meaning with Ansible, and their outline from their text. Sources that Ansible rejects
- * or reads only in part produce errors.
+ * Reads the sources of an import. Ansible provides their meaning, and their text provides the
+ * outline. Sources that Ansible rejects or reads only in part produce errors.
  */
 import { join, resolve } from 'node:path';
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
@@ -51,7 +51,7 @@ export interface Sources {
   readonly encrypted: readonly EncryptedFile[];
   readonly origin: ImportOrigin;
   readonly omissions: readonly Omission[];
-  /** The location of what has no line of its own: the start of the first source. */
+  /** The fallback location for diagnostics: the start of the first source. */
   readonly span: Span;
 }
 
@@ -112,7 +112,7 @@ async function readFiles(
   ];
   const origin = originOfImport(system, request, {
     read,
-    ofVars: varsInputs.map(({ path }) => path),
+    varsFiles: varsInputs.map(({ path }) => path),
     varsFolders: folders,
   });
   for (const file of unused)
@@ -139,15 +139,15 @@ function foldersOf(
   return varsFolders(system, sources, playbookDir ?? settings.playbookDir ?? undefined);
 }
 
-function inputsOf({ ofGroups, ofHosts }: VarsFiles): InputFile[] {
+function inputsOf({ byGroup, byHost }: VarsFiles): InputFile[] {
   return (['group', 'host'] as const).flatMap((kind) =>
-    [...(kind === 'group' ? ofGroups : ofHosts)].flatMap(([name, paths]) =>
+    [...(kind === 'group' ? byGroup : byHost)].flatMap(([name, paths]) =>
       paths.map((path) => ({ path, content: { kind, name } })),
     ),
   );
 }
 
-/** The group, key or variable that one of Ansible's common warnings is about. */
+/** Locates the group, key or variable named in one of Ansible's common warnings. */
 function locateName(
   message: string,
   inventory: AnsibleInventory,
@@ -198,7 +198,7 @@ function failureDiagnostics(
   });
 }
 
-/** Ansible's own message can quote the decrypted text. */
+/** Replaces Ansible's own message, which can quote the decrypted text. */
 function contentFault(span: Span): Diagnostic {
   return diagnostic(
     'import/ansible-failed',
@@ -230,7 +230,7 @@ function passwordFault(
   );
 }
 
-/** Errors of this program's parser that Ansible tolerates. It accepts most keys that are not strings, too. */
+/** Codes of syntax errors that Ansible tolerates. It also accepts most non-string keys. */
 const tolerated = /empty|vault|duplicate-key|not-finite/;
 
 function firstFault(system: System, paths: readonly string[], message: string): Span | undefined {

@@ -1,15 +1,15 @@
 /** Lists of names in messages. */
 
-/** `web1`, `web2` and 3 more, in the order given. */
+/** Lists up to three distinct names in their original order, and counts the rest. */
 export function someNames(names: Iterable<string>): string {
   const uniqueNames = [...new Set(names)];
-  const shown = uniqueNames.slice(0, 3).map((name) => `\`${name}\``);
-  if (uniqueNames.length > 3) return `${shown.join(', ')} and ${uniqueNames.length - 3} more`;
-  if (shown.length < 2) return shown.join('');
-  return `${shown.slice(0, -1).join(', ')} and ${shown.at(-1) ?? ''}`;
+  const quoted = uniqueNames.slice(0, 3).map((name) => `\`${name}\``);
+  if (uniqueNames.length > 3) return `${quoted.join(', ')} and ${uniqueNames.length - 3} more`;
+  if (quoted.length < 2) return quoted.join('');
+  return `${quoted.slice(0, -1).join(', ')} and ${quoted.at(-1) ?? ''}`;
 }
 
-/** The word that agrees with `someNames(names)`. */
+/** Chooses the singular or plural form to agree with `someNames(names)`. */
 export function agreeing(names: Iterable<string>, singular: string, plural: string): string {
   return new Set(names).size === 1 ? singular : plural;
 }

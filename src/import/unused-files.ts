@@ -1,4 +1,4 @@
-/** Reports files and folders among the sources that contribute nothing, which their owner may not know. */
+/** Reports source files and folders that have no effect, which users may not be aware of. */
 import { resolve } from 'node:path';
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import type { System } from '../system.js';

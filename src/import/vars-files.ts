@@ -9,10 +9,10 @@ import type { System } from '../system.js';
 import type { AnsibleInventory } from './ansible-document.js';
 import type { AnsibleSettings } from './ansible/settings.js';
 
-/** Variables files by group or host, the strongest last. Paths are absolute. */
+/** The absolute paths of variables files by group or host, in ascending precedence. */
 export interface VarsFiles {
-  readonly ofGroups: ReadonlyMap<string, readonly string[]>;
-  readonly ofHosts: ReadonlyMap<string, readonly string[]>;
+  readonly byGroup: ReadonlyMap<string, readonly string[]>;
+  readonly byHost: ReadonlyMap<string, readonly string[]>;
   /** Files and folders in `group_vars` and `host_vars` that belong to no group or host. */
   readonly unread: readonly UnreadFile[];
 }
@@ -72,13 +72,13 @@ export function findVarsFiles(
     return filesByName;
   };
   return {
-    ofGroups: find('group', new Set(groups.keys())),
-    ofHosts: find('host', new Set(hosts)),
+    byGroup: find('group', new Set(groups.keys())),
+    byHost: find('host', new Set(hosts)),
     unread,
   };
 }
 
-/** The names for which an entry exists: only these are searched. */
+/** Returns the names that have a matching directory entry, so that only these are looked up. */
 function namesIn(
   entries: readonly string[],
   names: ReadonlySet<string>,
@@ -96,7 +96,9 @@ function nameOf(entry: string, { varsExtensions }: AnsibleSettings): string {
   return end === undefined ? entry : entry.slice(0, -end.length);
 }
 
-/** The first of `name`, `name.yml` … that exists hides the others. */
+/**
+ * Returns the first existing entry among `name`, `name.yml` and so on. Ansible ignores the rest.
+ */
 function entryOf(
   name: string,
   entries: ReadonlySet<string>,
@@ -129,7 +131,7 @@ export function findSourceFiles(
   settings: AnsibleSettings,
 ): SourceFiles {
   const [read, skipped]: [string[], string[]] = [[], []];
-  const look = (path: string): void => {
+  const visit = (path: string): void => {
     const kind = system.kindOf(path);
     if (kind !== 'folder') {
       if (kind !== undefined) read.push(path);
@@ -138,11 +140,11 @@ export function findSourceFiles(
     for (const entry of system.listFolder(path) ?? []) {
       const inner = join(path, entry);
       if (/^(?:host_vars|group_vars|vars_plugins)$/.test(entry)) continue;
-      if (!isIgnored(entry, settings)) look(inner);
+      if (!isIgnored(entry, settings)) visit(inner);
       else if (mayHoldHosts(entry)) skipped.push(inner);
     }
   };
-  for (const source of sources) look(resolve(system.cwd, source));
+  for (const source of sources) visit(resolve(system.cwd, source));
   const readPaths = new Set(read);
   return { read, skipped: skipped.filter((path) => !readPaths.has(path)) };
 }
@@ -161,7 +163,7 @@ function isFoundIn(name: string, pattern: string): boolean {
   return typeof matcher === 'function' && matcher(name) === true;
 }
 
-/** Files of version control, editors and documentation are not inventories. */
+/** Excludes version control, editor and documentation files, which are never inventories. */
 function mayHoldHosts(name: string): boolean {
   return !/^\.(?:git|hg|svn|keep|placeholder|DS_Store|editorconfig|yamllint|ansible-lint|vscode|idea)|\.(?:md|rst|txt|pyc|pyo|swp|rpm|state\.json)$/.test(
     name,

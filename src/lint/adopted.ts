@@ -17,7 +17,7 @@ export function fixOfAdopted(
   return code === 'resolve/marker-no-effect' ? withoutMarker(span, documents) : undefined;
 }
 
-/** A marker with nothing below it is removed alone, an `!unset` together with its key. */
+/** Removes a marker that has nothing to act on. An `!unset` is removed together with its key. */
 function withoutMarker(span: Diagnostic['span'], documents: readonly Document[]): Fix | undefined {
   const { source, start, end } = span;
   const { text } = source;
@@ -27,7 +27,7 @@ function withoutMarker(span: Diagnostic['span'], documents: readonly Document[])
   const [, lead = '', marker = ''] = /^([ \t]*:[ \t]*)(!(?!unset)[a-z]+[ \t]*)/.exec(before) ?? [];
   if (entry !== undefined && marker !== '') {
     const from = entry.end + lead.length;
-    const isAlone = text[from + marker.length] === '\n' || text[from + marker.length] === '\r';
+    const endsLine = text[from + marker.length] === '\n' || text[from + marker.length] === '\r';
     return {
       title: `Remove \`${marker.trimEnd()}\``,
       removals: [
@@ -35,7 +35,7 @@ function withoutMarker(span: Diagnostic['span'], documents: readonly Document[])
           kind: 'text',
           span: {
             source,
-            start: isAlone ? from - (lead.length - lead.trimEnd().length) : from,
+            start: endsLine ? from - (lead.length - lead.trimEnd().length) : from,
             end: from + marker.length,
           },
         },

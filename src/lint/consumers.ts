@@ -12,20 +12,22 @@ import { plain, type Finding } from './finding.js';
 import { inventoryOf, type Linted } from './linted.js';
 import { textsIn } from './texts.js';
 
-export interface Taken {
+export interface ConsumerUsage {
   readonly exports: ReadonlySet<string>;
   readonly types: ReadonlySet<string>;
 }
 
-/** Exports without references; none if there may be unknown consumers. */
+/**
+ * Reports exports that no consumer refers to. Reports nothing if there may be unknown consumers.
+ */
 export function findUnusedExports(linted: Linted): Finding[] {
   const { neighbours, resolution } = linted;
   const { exports } = inventoryOf(linted);
   if (exports.length === 0 || !neighbours.isComplete || neighbours.broken.length > 0) return [];
   const command = commandFor(resolution.loaded.workspace.documents[0]?.source.name);
-  const taken = new Set(consumersOf(linted).flatMap((consumer) => [...consumer.exports]));
+  const usedExports = new Set(consumersOf(linted).flatMap((consumer) => [...consumer.exports]));
   return exports
-    .filter(({ name }) => !taken.has(name))
+    .filter(({ name }) => !usedExports.has(name))
     .map((exported) =>
       plain(
         diagnostic(
@@ -38,25 +40,28 @@ export function findUnusedExports(linted: Linted): Finding[] {
     );
 }
 
-/** What each consumer uses, under whatever name it refers to this inventory. */
-export function consumersOf({ neighbours, resolution, realPath }: Linted): Taken[] {
-  const home = dirname(realPath(resolution.loaded.inventory.path));
+/** Returns the exports and types that each consumer uses, under any upstream name. */
+export function consumersOf({ neighbours, resolution, realPath }: Linted): ConsumerUsage[] {
+  const inventoryFolder = dirname(realPath(resolution.loaded.inventory.path));
   return neighbours.resolutions.flatMap((consumer) => {
-    const names = upstreamNames(consumer, (path) => realPath(path) === home);
-    return names.length === 0 ? [] : [takenBy(consumer, new Set(names))];
+    const names = upstreamNames(consumer, (path) => realPath(path) === inventoryFolder);
+    return names.length === 0 ? [] : [usageOf(consumer, new Set(names))];
   });
 }
 
-function upstreamNames({ loaded }: Resolution, isHome: (path: string) => boolean): string[] {
+function upstreamNames(
+  { loaded }: Resolution,
+  isInventoryFolder: (path: string) => boolean,
+): string[] {
   return loaded.inventory.upstreams.flatMap(({ name, directory }) =>
-    directory !== undefined && isHome(pathFrom(directory.span.source, directory.value))
+    directory !== undefined && isInventoryFolder(pathFrom(directory.span.source, directory.value))
       ? [name]
       : [],
   );
 }
 
-/** Searches every text, wherever it is, to avoid missing references. */
-function takenBy({ loaded }: Resolution, upstreams: ReadonlySet<string>): Taken {
+/** Searches every string in a consumer's files, so that no reference is missed. */
+function usageOf({ loaded }: Resolution, upstreams: ReadonlySet<string>): ConsumerUsage {
   const texts = loaded.workspace.documents.flatMap(({ root }) =>
     root === undefined ? [] : textsIn(root),
   );

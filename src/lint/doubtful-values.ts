@@ -1,7 +1,7 @@
 /**
- * Finds valid values that are probably mistakes: text that ssh would interpret as an option, a
- * version that YAML read as a number, an unencrypted secret. Uses the names of variables in every
- * layer.
+ * Finds valid values that are probably mistakes: a string that ssh would interpret as an option, a
+ * version that YAML reads as a number, an unencrypted secret. Recognises them by the variable's
+ * name, in every layer.
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
@@ -20,18 +20,21 @@ export function* findDoubtfulValues(linted: Linted): Generator<Finding | undefin
     .flatMap((owner) =>
       owner?.transport?.type === 'plugin' ? (owner.transport.options ?? []) : [],
     );
-  const seen = new Set<Node>();
+  const visited = new Set<Node>();
   for (const layer of [...variableLayers(files), ...options]) {
     for (const entry of layer.entries) {
       const option = optionFault(entry);
       if (option !== undefined) yield plain(option);
     }
-    for (const hint of judge(layer, seen)) yield plain(hint);
+    for (const hint of checkEntries(layer, visited)) yield plain(hint);
     yield undefined;
   }
 }
 
-/** What `ssh` and other programs get as a word of their own; arguments and flags are options by their nature. */
+/**
+ * Reports an `ansible_*` value that starts with a dash, because `ssh` and other programs receive it
+ * as a separate argument. Variables that are meant to contain options are exempt.
+ */
 function optionFault({ key, value }: Entry): Diagnostic | undefined {
   if (!key.startsWith('ansible_') || /(?:args|flags|options?)$/.test(key)) return undefined;
   if (value.kind !== 'string' || !value.value.startsWith('-')) return undefined;
@@ -43,33 +46,35 @@ function optionFault({ key, value }: Entry): Diagnostic | undefined {
   );
 }
 
-/** Every key in a value with its own value; aliases are included once. */
-function* judge(node: Node, seen: Set<Node>): Generator<Diagnostic> {
-  if ((node.kind !== 'map' && node.kind !== 'list') || seen.has(node)) return;
-  seen.add(node);
+/** Checks every entry in a value, recursively. Aliased values are checked only once. */
+function* checkEntries(node: Node, visited: Set<Node>): Generator<Diagnostic> {
+  if ((node.kind !== 'map' && node.kind !== 'list') || visited.has(node)) return;
+  visited.add(node);
   if (node.kind === 'list') {
-    for (const item of node.items) yield* judge(item, seen);
+    for (const item of node.items) yield* checkEntries(item, visited);
     return;
   }
   for (const entry of node.entries) {
     yield* versionFaults(entry);
     if (isPlainSecret(entry)) yield plainSecret(entry);
-    yield* judge(entry.value, seen);
+    yield* checkEntries(entry.value, visited);
   }
 }
 
-/** `1.10` is the number 1.1: the last zero is lost. Also in a list of versions. */
+/**
+ * Reports versions such as `1.10`, which YAML reads as the number 1.1, including those in lists.
+ */
 function versionFaults({ key, value }: Entry): Diagnostic[] {
   if (!/(?:^|[_-])(?:versions?|releases?|ver)(?:$|[_-])/i.test(key)) return [];
   return (value.kind === 'list' ? value.items : [value]).flatMap((item) => {
-    const written = textAt(item);
-    if (item.kind !== 'float' || !/^\d+\.\d+0$/.test(written)) return [];
+    const sourceText = textAt(item);
+    if (item.kind !== 'float' || !/^\d+\.\d+0$/.test(sourceText)) return [];
     return [
       diagnostic(
         'lint/version-as-number',
         item,
-        `\`${key}\` is the number ${item.value}, not the version ${written}`,
-        { help: quoteValue(written) },
+        `\`${key}\` is the number ${item.value}, not the version ${sourceText}`,
+        { help: quoteValue(sourceText) },
       ),
     ];
   });
@@ -77,7 +82,10 @@ function versionFaults({ key, value }: Entry): Diagnostic[] {
 
 const secretName = /(?:^|[_-])(?:password|passwd|passphrase|pass|secret|token|api_?key)$/i;
 
-/** True for text under a name of secrets; templates, paths and what is obviously to be filled in are none. */
+/**
+ * Whether the key suggests a secret and the value is a plain string or integer. Empty strings,
+ * templates, paths and URLs do not count.
+ */
 function isPlainSecret({ key, value }: Entry): boolean {
   if (!secretName.test(key)) return false;
   if (value.kind === 'int') return true;

@@ -1,6 +1,6 @@
 /**
- * Finds groups in `ansible.groups` whose condition is not true for any host, unless that depends on
- * states.
+ * Finds groups in `ansible.groups` whose condition is not true for any host. Skips inventories with
+ * upstreams, because the result may depend on their states.
  */
 import { diagnostic } from '../diagnostics/diagnostic.js';
 import { constructedGroup } from '../model/safe-name.js';
@@ -14,14 +14,16 @@ export function findEmptyGroups(linted: Linted): Finding[] {
   const { ansible, upstreams } = inventoryOf(linted);
   if (!hasHosts(linted) || upstreams.length > 0) return [];
   const { groups } = linted.resolution.resolved;
-  const errs = holdsStartOf(
+  const hasError = containsStartOf(
     linted.resolution.diagnostics
       .filter(({ code }) => code === 'resolve/expression-skipped')
       .map(({ span }) => span),
   );
   return ansible.groups
-    .filter(({ name, expression }) => !groups.has(constructedGroup(name)) && !errs(expression.span))
-    .filter(({ expression }) => !misspells(expression, linted))
+    .filter(
+      ({ name, expression }) => !groups.has(constructedGroup(name)) && !hasError(expression.span),
+    )
+    .filter(({ expression }) => !hasUnknownName(expression, linted))
     .map((group) =>
       removable(
         diagnostic(
@@ -35,18 +37,20 @@ export function findEmptyGroups(linted: Linted): Finding[] {
     );
 }
 
-/** True for a condition with a misspelt name, which is to be corrected: the group is not unused. */
-function misspells(expression: Spanned<string>, linted: Linted): boolean {
+/**
+ * A condition with a misspelt name needs to be corrected, so its group is not reported as empty.
+ */
+function hasUnknownName(expression: Spanned<string>, linted: Linted): boolean {
   return unknownNamesIn(expression, linted).length > 0;
 }
 
-/** Tells of a span whether one of these begins in it. */
-function holdsStartOf(spans: readonly Span[]): (span: Span) => boolean {
+/** Returns a function that checks whether any of `spans` starts inside a given span. */
+function containsStartOf(spans: readonly Span[]): (span: Span) => boolean {
   const starts = new Map<Span['source'], number[]>();
   for (const { source, start } of spans) {
     memo(starts, source, () => []).push(start);
   }
-  for (const sorted of starts.values()) sorted.sort((left, other) => left - other);
+  for (const sorted of starts.values()) sorted.sort((left, right) => left - right);
   return ({ source, start, end }) => {
     const sorted = starts.get(source) ?? [];
     let [low, high] = [0, sorted.length];

@@ -8,8 +8,8 @@ import { plain, removable, type Finding } from './finding.js';
 import { filesOf, type Linted } from './linted.js';
 
 /**
- * Key → its possible content: true if it can be empty, and nested keys; `*` is any key or list
- * item.
+ * Describes whether a key can be removed when it is empty, and which keys are nested in it. `*`
+ * matches any key or list item.
  */
 interface SectionShape {
   readonly canBeEmpty?: true;
@@ -87,7 +87,7 @@ function isEmpty(node: Node): boolean {
   );
 }
 
-/** What is only commented out stays. */
+/** Reports an empty section. Offers no fix if its content is merely commented out. */
 function findingOf(entry: Entry): Finding {
   const { text } = entry.source;
   const nextLine = lineAt(text, skipWhitespace(text, endOfLine(text, entry.end)));

@@ -1,9 +1,9 @@
-/** A lint finding: a diagnostic, and what can be removed without affecting any host. */
+/** A lint finding: a diagnostic and, optionally, a fix that does not affect any host. */
 import type { Code } from '../diagnostics/codes.js';
 import type { Diagnostic } from '../diagnostics/diagnostic.js';
 import type { Span } from '../text/source.js';
 
-/** What to remove: the key at a position with its value, or a range of text. */
+/** A map entry to remove, identified by its key, or a range of text. */
 export type Removal =
   { readonly kind: 'key'; readonly key: Span } | { readonly kind: 'text'; readonly span: Span };
 
@@ -19,7 +19,7 @@ export interface Finding {
 }
 
 /** The codes of findings about unused or redundant configuration. */
-const dead: ReadonlySet<Code> = new Set<Code>([
+const unusedCodes: ReadonlySet<Code> = new Set<Code>([
   'lint/unused-tag',
   'lint/unused-service',
   'lint/unused-secret-source',
@@ -35,11 +35,11 @@ const dead: ReadonlySet<Code> = new Set<Code>([
   'resolve/marker-no-effect',
 ]);
 
-export function isDead(code: Code): boolean {
-  return dead.has(code);
+export function reportsUnusedConfig(code: Code): boolean {
+  return unusedCodes.has(code);
 }
 
-/** A finding whose key can be removed with everything below it. */
+/** Creates a finding whose fix removes the reported key and its value. */
 export function removable(diagnostic: Diagnostic, title: string): Finding {
   return {
     diagnostic,

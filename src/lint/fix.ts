@@ -1,9 +1,9 @@
 /**
- * `--fix`: removes unused and redundant configuration from the files of an inventory, in rounds
- * until nothing more is found, because one removal can reveal another. Each round is verified
- * before it is reported: with the new texts, this inventory and all known inventories that read the
- * same files must print the same output, except for groups of removed tags and services that have
- * no hosts. Removals that change anything else are rejected individually. Does not write files.
+ * `--fix`: removes unused and redundant configuration from the files of an inventory. One removal
+ * can reveal another, so it works in rounds until nothing more is found. Each round is verified:
+ * after the edits, this inventory and all known inventories that read the same files must print the
+ * same output, except for the empty groups of removed tags and services. Removals that change
+ * anything else are rejected individually. Does not write files.
  */
 import { emitList } from '../ansible/list.js';
 import { editableFiles } from '../fix/editable-files.js';
@@ -17,15 +17,15 @@ import { byCodePoint } from '../text/order.js';
 import type { Span } from '../text/source.js';
 import { findingsWithAdopted } from './lint.js';
 import type { Finding, Fix } from './finding.js';
-import { lintOptionsFor, type RelatedInventories } from './known.js';
-import { editsFor } from './take-out.js';
+import { lintOptionsFor, type RelatedInventories } from './neighbours.js';
+import { editsFor } from './removal-edits.js';
 
 export interface Fixed {
   readonly files: readonly FixedFile[];
   readonly edited: EditedFiles;
   /** The removals in file order, each with its original position and the title of its fix. */
   readonly done: readonly { readonly span: Span; readonly title: string }[];
-  /** The inventory with the new texts. */
+  /** The inventory after the edits. */
   readonly resolution: Resolution;
   /** The remaining findings. */
   readonly left: readonly Finding[];
@@ -33,16 +33,19 @@ export interface Fixed {
 
 type FixableFinding = Finding & { readonly fix: Fix };
 
-/** A fix may show another; no inventory has that many in a row. */
+/** One fix can reveal another, but no real inventory needs this many rounds. */
 const maxRounds = 50;
 
-/** A run over several inventories, with the edits for those before this one. */
+/** The state of a run over several inventories, including the edits made for earlier ones. */
 export interface FixRun {
   readonly peers: RelatedInventories;
   readonly edited: EditedFiles;
 }
 
-/** With `run`, `system` must read the edited texts, and the resulting files include those edits. */
+/**
+ * Computes the fixed files. If `run` is given, `system` must already read the edited files, and the
+ * result includes those edits.
+ */
 export function fixInventory(
   system: System,
   path: string,
@@ -50,7 +53,7 @@ export function fixInventory(
   run?: FixRun,
 ): Fixed {
   let files = run?.edited ?? editedFiles(system);
-  const placeOf = ({ diagnostic }: Finding): Span => files.originalPlace(diagnostic.span);
+  const originalSpanOf = ({ diagnostic }: Finding): Span => files.originalPlace(diagnostic.span);
   const done: Fixed['done'][number][] = [];
   const refused = new Set<string>();
   let before: readonly Resolution[] | undefined;
@@ -64,32 +67,38 @@ export function fixInventory(
       run?.peers,
     );
     const left = findingsWithAdopted(resolution, options);
-    const wanted =
+    const candidates =
       round === maxRounds || !resolution.valid
         ? []
         : left.filter(
             (leftover): leftover is FixableFinding =>
               leftover.fix !== undefined &&
-              !refused.has(keyOf(leftover, placeOf(leftover))) &&
+              !refused.has(keyOf(leftover, originalSpanOf(leftover))) &&
               editsFor(leftover.fix.removals, resolution.loaded.workspace.documents)?.every(
                 ({ source }) => isEditable(source.path),
               ) === true,
           );
     before ??= [resolution, ...options.neighbours.resolutions];
     const trial = { files, before, resolution };
-    const accepted = safeSubset(wanted, (chosen) => changesNothing(chosen, trial));
+    const accepted = safeSubset(candidates, (subset) => changesNothing(subset, trial));
     const isAccepted = new Set(accepted);
-    for (const candidate of wanted)
-      if (!isAccepted.has(candidate)) refused.add(keyOf(candidate, placeOf(candidate)));
-    if (wanted.length === 0)
-      return { files: files.changed(), edited: files, done: done.sort(byPlace), resolution, left };
+    for (const candidate of candidates)
+      if (!isAccepted.has(candidate)) refused.add(keyOf(candidate, originalSpanOf(candidate)));
+    if (candidates.length === 0)
+      return {
+        files: files.changed(),
+        edited: files,
+        done: done.sort(byLocation),
+        resolution,
+        left,
+      };
     for (const candidate of accepted)
-      done.push({ span: placeOf(candidate), title: candidate.fix.title });
+      done.push({ span: originalSpanOf(candidate), title: candidate.fix.title });
     files = files.withEdits(editsOf(accepted, resolution) ?? []);
   }
 }
 
-function byPlace(
+function byLocation(
   { span: left }: Fixed['done'][number],
   { span: right }: Fixed['done'][number],
 ): number {
@@ -104,18 +113,18 @@ function keyOf(finding: Finding, span: Span): string {
 }
 
 function editsOf(
-  chosen: readonly FixableFinding[],
+  findings: readonly FixableFinding[],
   { loaded }: Resolution,
 ): readonly TextEdit[] | undefined {
   return editsFor(
-    chosen.flatMap(({ fix }) => fix.removals),
+    findings.flatMap(({ fix }) => fix.removals),
     loaded.workspace.documents,
   );
 }
 
-/** What is to be proven in a round. */
+/** The baseline against which the fixes of a round are verified. */
 interface Trial {
-  /** The texts as earlier rounds left them, and the inventory with these texts. */
+  /** The files after the earlier rounds, and the inventory that they resolve to. */
   readonly files: EditedFiles;
   readonly resolution: Resolution;
   /** The inventory and its neighbours before anything was changed. */
@@ -123,10 +132,10 @@ interface Trial {
 }
 
 function changesNothing(
-  chosen: readonly FixableFinding[],
+  findings: readonly FixableFinding[],
   { files, before, resolution }: Trial,
 ): boolean {
-  const edits = editsOf(chosen, resolution);
+  const edits = editsOf(findings, resolution);
   if (edits === undefined) return false;
   const fixedSystem = files.withEdits(edits).system;
   return before.every((original) => {
@@ -135,25 +144,28 @@ function changesNothing(
   });
 }
 
-/** Whether Ansible gets the same, apart from the groups of tags and services that are no longer there. */
+/**
+ * Whether the output of `--list` is unchanged, apart from the groups of removed tags and services.
+ */
 function isSameList(
   before: ResolvedInventory,
   { inventory, ...after }: ResolvedInventory,
 ): boolean {
-  const kept = <T>(
+  const intersect = <T>(
     definitions: ReadonlyMap<string, T>,
     present: ReadonlyMap<string, unknown>,
   ): ReadonlyMap<string, T> => new Map([...definitions].filter(([name]) => present.has(name)));
   const reduced = {
     ...before.inventory,
-    tags: kept(before.inventory.tags, inventory.tags),
-    services: kept(before.inventory.services, inventory.services),
+    tags: intersect(before.inventory.tags, inventory.tags),
+    services: intersect(before.inventory.services, inventory.services),
   };
   const expected = emitList({ ...before, inventory: reduced }, true);
   const actual = emitList({ inventory, ...after }, true);
   for (;;) {
-    const [mine, theirs] = [expected.next(), actual.next()];
-    if (mine.done === true || theirs.done === true) return mine.done === theirs.done;
-    if (mine.value !== theirs.value) return false;
+    const [expectedChunk, actualChunk] = [expected.next(), actual.next()];
+    if (expectedChunk.done === true || actualChunk.done === true)
+      return expectedChunk.done === actualChunk.done;
+    if (expectedChunk.value !== actualChunk.value) return false;
   }
 }

@@ -14,35 +14,35 @@ import { sequencesNamed, traceValues, type ValueUse } from './trace-values.js';
 
 type ValueEffect = 'used' | 'loses' | 'repeats';
 
-/** What yields is a chance to pause. */
+/** Yields findings, and `undefined` wherever the caller may pause. */
 export function* findIdleValues(linted: Linted): Generator<Finding | undefined> {
   const { resolved } = linted.resolution;
   const trace = yield* traceValues(resolved);
-  const elsewhere = yield* fatesElsewhere(linted);
-  const fateOf = (entry: Entry): ValueEffect => {
+  const neighbourEffects = yield* effectsInNeighbours(linted);
+  const effectOf = (entry: Entry): ValueEffect => {
     const { value } = entry;
     if (trace.wins.has(entry)) return 'used';
-    const otherFate = elsewhere?.get(linted.placeOf(entry));
-    if (otherFate === 'used') return 'used';
+    const neighbourEffect = neighbourEffects?.get(linted.locationKey(entry));
+    if (neighbourEffect === 'used') return 'used';
     if (value.kind === 'map' && value.entries.length > 0)
-      return together(value.entries.map(fateOf));
-    if (trace.nodes.has(value) && isWrittenIn(entry)) return 'used';
-    return trace.repeats.has(entry) || otherFate === 'repeats' ? 'repeats' : 'loses';
+      return combineEffects(value.entries.map(effectOf));
+    if (trace.nodes.has(value) && hasInlineValue(entry)) return 'used';
+    return trace.repeats.has(entry) || neighbourEffect === 'repeats' ? 'repeats' : 'loses';
   };
-  const idleValues: Idle[] = [];
-  for (const { vars, what, isOfHost = false } of layersOf(linted)) {
+  const idleValues: IdleValue[] = [];
+  for (const { vars, owner, isHostValue = false } of layersOf(linted)) {
     if (!trace.reached.has(vars)) continue;
     for (const entry of vars.entries) {
       if (isWrittenInside(entry, vars))
-        for (const idleEntry of idleIn(entry, [], fateOf))
+        for (const idleEntry of idleIn(entry, [], effectOf))
           if (!linted.mayBeUsedElsewhere(idleEntry.entry))
-            idleValues.push({ ...idleEntry, what, isOfHost });
+            idleValues.push({ ...idleEntry, owner, isHostValue });
     }
   }
-  const removableOnes = yield* withoutChange(resolved, idleValues);
+  const removableEntries = yield* findRemovable(resolved, idleValues);
   for (const idle of idleValues) {
     const warning = diagnosticOf(idle, trace);
-    yield removableOnes.has(idle.entry)
+    yield removableEntries.has(idle.entry)
       ? removable(warning, `Remove \`${pathText(idle.keys)}\``)
       : plain({
           ...warning,
@@ -54,80 +54,85 @@ export function* findIdleValues(linted: Linted): Generator<Finding | undefined> 
 interface IdleEntry {
   readonly entry: Entry;
   readonly keys: readonly string[];
-  readonly fate: ValueEffect;
+  readonly effect: ValueEffect;
 }
 
-interface Idle extends IdleEntry {
+interface IdleValue extends IdleEntry {
   /** The owner of the value, e.g. "tag `home` (order 20)". */
-  readonly what: string;
-  readonly isOfHost: boolean;
+  readonly owner: string;
+  readonly isHostValue: boolean;
 }
 
 function* idleIn(
   entry: Entry,
   parentKeys: readonly string[],
-  fateOf: (entry: Entry) => ValueEffect,
+  effectOf: (entry: Entry) => ValueEffect,
 ): Generator<IdleEntry> {
   const keys = [...parentKeys, entry.key];
-  const fate = fateOf(entry);
+  const effect = effectOf(entry);
   const { value } = entry;
-  if (fate !== 'used') yield { entry, keys, fate };
+  if (effect !== 'used') yield { entry, keys, effect };
   else if (value.kind === 'map')
     for (const childEntry of value.entries)
-      if (isWrittenInside(childEntry, value)) yield* idleIn(childEntry, keys, fateOf);
+      if (isWrittenInside(childEntry, value)) yield* idleIn(childEntry, keys, effectOf);
 }
 
 /**
- * The values that can be removed together. A key in a map can determine the order in which plays
- * see the keys. Variables themselves are sorted, so only maps and their content are tried.
+ * Returns the values that can be removed together. Even an overridden map key can determine the
+ * order in which plays see the keys. Top-level variables are sorted, so only maps and their entries
+ * need this check.
  */
-function* withoutChange(
+function* findRemovable(
   resolved: Linted['resolution']['resolved'],
-  idleValues: readonly Idle[],
+  idleValues: readonly IdleValue[],
 ): Generator<undefined, ReadonlySet<Entry>> {
-  const isDeep = ({ keys, entry }: Idle): boolean => keys.length > 1 || entry.value.kind === 'map';
+  const isDeep = ({ keys, entry }: IdleValue): boolean =>
+    keys.length > 1 || entry.value.kind === 'map';
   const deep = idleValues.filter(isDeep);
-  const kept = new Set(deep.map(({ entry }) => entry));
+  const required = new Set(deep.map(({ entry }) => entry));
   if (deep.length > 0) {
     const sequences = yield* sequencesNamed(
       resolved,
       new Set(deep.flatMap(({ keys: [name = ''] }) => [name])),
     );
-    const gone = idleValues.flatMap((value) => (isDeep(value) ? [] : [value.entry]));
-    const remove = yield* removerFrom(sequences, new Set(kept), new Set(gone));
+    const removed = idleValues.flatMap((value) => (isDeep(value) ? [] : [value.entry]));
+    const remove = yield* removerFrom(sequences, new Set(required), new Set(removed));
     for (const {
       entry,
       keys: [name = ''],
     } of deep) {
-      if (remove(entry, name)) kept.delete(entry);
+      if (remove(entry, name)) required.delete(entry);
       yield undefined;
     }
   }
-  return new Set(idleValues.flatMap(({ entry }) => (kept.has(entry) ? [] : [entry])));
+  return new Set(idleValues.flatMap(({ entry }) => (required.has(entry) ? [] : [entry])));
 }
 
-function diagnosticOf({ entry, keys, fate, what, isOfHost }: Idle, trace: ValueUse): Diagnostic {
+function diagnosticOf(
+  { entry, keys, effect, owner, isHostValue }: IdleValue,
+  trace: ValueUse,
+): Diagnostic {
   const name = pathText(keys);
-  if (fate === 'repeats') {
+  if (effect === 'repeats') {
     return diagnostic(
       'lint/redundant-value',
       entry,
-      `\`${name}\` of ${what} is redundant: ${isOfHost ? 'the host already gets' : 'its hosts already get'} this value`,
+      `\`${name}\` of ${owner} is redundant: ${isHostValue ? 'the host already gets' : 'its hosts already get'} this value`,
       { help: 'remove it, or silence this finding with a comment' },
     );
   }
-  const beaten = leavesOf(entry)
-    .map((leaf) => trace.beatenBy.get(leaf))
-    .find((each) => each !== undefined);
+  const winner = leavesOf(entry)
+    .map((leaf) => trace.overriddenBy.get(leaf))
+    .find((candidate) => candidate !== undefined);
   return diagnostic(
     'lint/overridden-value',
     entry,
-    `\`${name}\` of ${what} has no effect: it is overridden on every host`,
+    `\`${name}\` of ${owner} has no effect: it is overridden on every host`,
     {
       related:
-        beaten === undefined
+        winner === undefined
           ? []
-          : [{ span: beaten.span, message: `overridden here, e.g. on host \`${beaten.host}\`` }],
+          : [{ span: winner.span, message: `overridden here, e.g. on host \`${winner.host}\`` }],
       help: 'remove it, or increase the `order` of the tag that should win',
     },
   );
@@ -135,31 +140,31 @@ function diagnosticOf({ entry, keys, fate, what, isOfHost }: Idle, trace: ValueU
 
 interface NamedLayer {
   readonly vars: MapNode;
-  readonly what: string;
-  readonly isOfHost?: true;
+  readonly owner: string;
+  readonly isHostValue?: true;
 }
 
 function* layersOf(linted: Linted): Generator<NamedLayer> {
   const { vars, tags, hosts } = inventoryOf(linted);
-  for (const layer of vars) yield { vars: layer, what: 'the inventory' };
+  for (const layer of vars) yield { vars: layer, owner: 'the inventory' };
   for (const tag of tags.values())
     if (tag.vars !== undefined)
-      yield { vars: tag.vars, what: `tag \`${tag.name}\` (order ${tag.order})` };
-  const seen = new Set<MapNode>();
+      yield { vars: tag.vars, owner: `tag \`${tag.name}\` (order ${tag.order})` };
+  const visited = new Set<MapNode>();
   for (const { definition } of hosts) {
-    if (definition.vars === undefined || seen.has(definition.vars)) continue;
-    seen.add(definition.vars);
-    yield { vars: definition.vars, what: `host \`${definition.name.name}\``, isOfHost: true };
+    if (definition.vars === undefined || visited.has(definition.vars)) continue;
+    visited.add(definition.vars);
+    yield { vars: definition.vars, owner: `host \`${definition.name.name}\``, isHostValue: true };
   }
 }
 
-function together(fates: readonly ValueEffect[]): ValueEffect {
-  if (fates.includes('used')) return 'used';
-  return fates.includes('repeats') ? 'repeats' : 'loses';
+function combineEffects(effects: readonly ValueEffect[]): ValueEffect {
+  if (effects.includes('used')) return 'used';
+  return effects.includes('repeats') ? 'repeats' : 'loses';
 }
 
 /** False for an alias, whose value is written elsewhere. */
-function isWrittenIn({ value, end, source }: Entry): boolean {
+function hasInlineValue({ value, end, source }: Entry): boolean {
   return value.source !== source || value.start >= end;
 }
 
@@ -172,18 +177,21 @@ function isWrittenInside(entry: Entry, map: MapNode): boolean {
   return entry.source === map.source && entry.start >= map.start && entry.end <= map.end;
 }
 
-/** The use of values from shared files in the other inventories; undefined if there are none. */
-function* fatesElsewhere({
+/**
+ * Computes the effect of each value in the neighbouring inventories, keyed by location. Returns
+ * undefined if there are no neighbours.
+ */
+function* effectsInNeighbours({
   neighbours,
-  placeOf,
+  locationKey,
 }: Linted): Generator<undefined, ReadonlyMap<string, ValueEffect> | undefined> {
   if (neighbours.resolutions.length === 0) return undefined;
-  const fates = new Map<string, ValueEffect>();
+  const effects = new Map<string, ValueEffect>();
   for (const { resolved } of neighbours.resolutions) {
     const { wins, repeats } = yield* traceValues(resolved);
     for (const entry of repeats)
-      if (!fates.has(placeOf(entry))) fates.set(placeOf(entry), 'repeats');
-    for (const entry of wins) fates.set(placeOf(entry), 'used');
+      if (!effects.has(locationKey(entry))) effects.set(locationKey(entry), 'repeats');
+    for (const entry of wins) effects.set(locationKey(entry), 'used');
   }
-  return fates;
+  return effects;
 }

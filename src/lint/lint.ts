@@ -14,15 +14,18 @@ import { fixOfAdopted } from './adopted.js';
 import { plain, type Finding } from './finding.js';
 import { elsewhereFinder, lintedOf, sharedFinder, type LintedOptions } from './linted.js';
 import { lintRules } from './rules.js';
-import { graded, readSettings, type LintSettings } from './settings.js';
-import { judgeComments } from './silencing.js';
+import { withLintLevel, readSettings, type LintSettings } from './settings.js';
+import { checkIgnoreComments } from './silencing.js';
 
-/** All findings of an inventory, at once. */
+/** Returns all findings of an inventory. */
 export function lint(resolution: Resolution, options: LintedOptions): Finding[] {
   return runSteps(lintSteps(resolution, options));
 }
 
-/** The same in steps. `resolution` is what `validatePath` gives, in which comments have silenced warnings already. */
+/**
+ * Like `lint`, but yields so that the caller can pause. `resolution` must come from `validatePath`,
+ * which has already applied ignore comments to its warnings.
+ */
 export function* lintSteps(
   resolution: Resolution,
   options: LintedOptions,
@@ -43,21 +46,21 @@ export function* lintSteps(
   const comments = resolution.silencing?.comments ?? [];
   const used = new Set<Span>(resolution.silencing?.used);
   const reported = withoutSilenced(findings, ({ diagnostic }) => diagnostic, comments, used);
-  const aboutComments = judgeComments(
+  const commentFindings = checkIgnoreComments(
     comments,
     used,
     (span) => linted.mayBeUsedElsewhere(span) || isShared(span),
   );
   const allFindings = [
     ...reported,
-    ...withoutSilenced(aboutComments, ({ diagnostic }) => diagnostic, comments),
+    ...withoutSilenced(commentFindings, ({ diagnostic }) => diagnostic, comments),
   ];
   return inOrder(resolution, allFindings, settings);
 }
 
 /**
- * Errors, the findings of lint, and the warnings of `validate` that lint reports too, as printed on
- * the command line.
+ * Returns everything that the `lint` command prints: errors, lint findings, and the warnings that
+ * lint adopts from `validate`.
  */
 export function findingsWithAdopted(resolution: Resolution, options: LintedOptions): Finding[] {
   const { documents } = resolution.loaded.workspace;
@@ -73,18 +76,18 @@ export function findingsWithAdopted(resolution: Resolution, options: LintedOptio
   return inFileOrder(
     [...fixes.keys()],
     documents.map(({ source }) => source.path),
-  ).flatMap((each) => fixes.get(each) ?? []);
+  ).flatMap((diagnostic) => fixes.get(diagnostic) ?? []);
 }
 
 /**
- * The errors, and the warnings of `validate` that lint reports too, with the levels set in the
+ * Returns the errors and the warnings that lint adopts from `validate`, with the levels set in the
  * inventory.
  */
 export function adoptedFrom(resolution: Resolution): Diagnostic[] {
   const settings = readSettings(resolution.loaded.workspace);
   return resolution.diagnostics.flatMap((diagnostic) =>
     diagnostic.severity === 'error' || isLintCode(diagnostic.code)
-      ? (graded(diagnostic, settings) ?? [])
+      ? (withLintLevel(diagnostic, settings) ?? [])
       : [],
   );
 }
@@ -94,9 +97,11 @@ function inOrder(
   findings: readonly Finding[],
   settings: LintSettings,
 ): Finding[] {
-  // Ordering copies diagnostics, but keeps their spans, which no two of them share.
+  // Sorting copies the diagnostics but keeps their span objects, so those serve as unique keys.
   const fixes = new Map(findings.map(({ diagnostic, fix }) => [diagnostic.span, fix]));
-  const diagnostics = findings.flatMap(({ diagnostic }) => graded(diagnostic, settings) ?? []);
+  const diagnostics = findings.flatMap(
+    ({ diagnostic }) => withLintLevel(diagnostic, settings) ?? [],
+  );
   return inReadingOrder(loaded, diagnostics).map((diagnostic) => ({
     diagnostic,
     fix: fixes.get(diagnostic.span),

@@ -11,23 +11,23 @@ import type { Span } from '../text/source.js';
 /** Other inventories, and whether they are all known. */
 export interface Neighbours {
   readonly resolutions: readonly Resolution[];
-  /** True if all consumers were specified, so that what they do not use is unused. */
+  /** True if all consumers were specified, so that anything they do not use can be reported. */
   readonly isComplete: boolean;
-  /** Inventories that cannot be read or have errors, so that it is unknown what they use. */
+  /** Inventories that cannot be read or have errors. They might use anything. */
   readonly broken: readonly string[];
-  /** Files of this inventory, by path without links, that another one may read. */
+  /** The real paths of this inventory's files that a broken neighbour may also read. */
   readonly shared: ReadonlySet<string>;
 }
 
 export interface Linted {
   readonly resolution: Resolution;
   readonly neighbours: Neighbours;
-  /** Names a place in any inventory: files by their path without links. */
-  readonly placeOf: (span: Span) => string;
+  /** Returns a key (real path and offset) that identifies a location across inventories. */
+  readonly locationKey: (span: Span) => string;
   readonly realPath: (path: string) => string;
   /** The text of a file; undefined if it cannot be read. */
   readonly read: (path: string) => string | undefined;
-  /** What is used, over all inventories. */
+  /** The location keys of the tags and services that any known inventory uses. */
   readonly used: ReadonlySet<string>;
   /** True for definitions in a file that unknown inventories may read. */
   readonly mayBeUsedElsewhere: (span: Span) => boolean;
@@ -44,14 +44,14 @@ export function lintedOf(
   { neighbours, realPath, read }: LintedOptions,
 ): Linted {
   const pathOf = pathFinder(realPath);
-  const placeOf = (span: Span): string => `${pathOf(span)}:${span.start}`;
+  const locationKey = (span: Span): string => `${pathOf(span)}:${span.start}`;
   const used = new Set<string>();
   for (const inventory of [resolution, ...neighbours.resolutions])
-    for (const span of usedDefinitions(inventory)) used.add(placeOf(span));
+    for (const span of usedDefinitions(inventory)) used.add(locationKey(span));
   return {
     resolution,
     neighbours,
-    placeOf,
+    locationKey,
     realPath,
     read,
     used,
@@ -94,7 +94,7 @@ export function sharedFinder({
   return (span) => paths.has(pathOf(span));
 }
 
-/** The path without links of a place's file; each is asked for once. */
+/** Returns a memoized function that looks up the real path of a span's file. */
 function pathFinder(realPath: (path: string) => string): (span: Span) => string {
   const real = new Map<string, string>();
   return ({ source: { path } }) => memo(real, path, () => realPath(path));
@@ -102,15 +102,15 @@ function pathFinder(realPath: (path: string) => string): (span: Span) => string 
 
 /** The tags that hosts have, and the services that hosts get. */
 function* usedDefinitions({ resolved }: Resolution): Generator<Tag | Service> {
-  const seen = new Set<unknown>();
+  const visited = new Set<unknown>();
   for (const { tags, services } of resolved.hosts) {
-    if (!seen.has(tags)) yield* tags;
-    if (!seen.has(services)) for (const { service } of services) yield service;
-    seen.add(tags).add(services);
+    if (!visited.has(tags)) yield* tags;
+    if (!visited.has(services)) for (const { service } of services) yield service;
+    visited.add(tags).add(services);
   }
 }
 
-/** The inventory itself, as rules look at it. */
+/** Returns the inventory that is being linted. */
 export function inventoryOf({ resolution }: Linted): Inventory {
   return resolution.loaded.inventory;
 }
@@ -119,7 +119,7 @@ export function filesOf({ resolution }: Linted): readonly FileDefinitions[] {
   return resolution.loaded.workspace.files;
 }
 
-/** False if there are no hosts, so that it is unknown what hosts use. */
+/** Whether the inventory has hosts. Without any, every definition would look unused. */
 export function hasHosts({ resolution }: Linted): boolean {
   return resolution.resolved.hosts.length > 0;
 }

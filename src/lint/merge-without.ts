@@ -1,43 +1,45 @@
 /**
- * Checks whether layers give the same value without some of their keys, using the merge of
- * `resolve/` and comparing the order of keys.
+ * Checks whether layers still merge to the same value, with the same key order, after some of their
+ * entries are removed. Uses the merge of `resolve/`.
  */
 import { tracedValue, traceEntries } from '../resolve/trace.js';
 import type { Entry, MapNode, Node } from '../syntax/node.js';
 import { identical } from '../resolve/unify.js';
 import type { Rank } from './trace-values.js';
 
-export function isSameWithout(ranks: readonly Rank[], gone: ReadonlySet<Entry>): boolean {
-  if (!ranks.some((rank) => rank.some((each) => holds(each, gone)))) return true;
+export function isSameWithout(ranks: readonly Rank[], removed: ReadonlySet<Entry>): boolean {
+  if (!ranks.some((rank) => rank.some((entry) => containsAny(entry, removed)))) return true;
   const remaining = ranks
-    .map((rank) => rank.filter((each) => !gone.has(each)).map((each) => pruned(each, gone)))
+    .map((rank) =>
+      rank.filter((entry) => !removed.has(entry)).map((entry) => pruned(entry, removed)),
+    )
     .filter((rank) => rank.length > 0);
   return isSame(mergedOf(ranks), mergedOf(remaining));
 }
 
-function holds(entry: Entry, gone: ReadonlySet<Entry>): boolean {
+function containsAny(entry: Entry, removed: ReadonlySet<Entry>): boolean {
   return (
-    gone.has(entry) ||
-    (entry.value.kind === 'map' && entry.value.entries.some((entry) => holds(entry, gone)))
+    removed.has(entry) ||
+    (entry.value.kind === 'map' && entry.value.entries.some((entry) => containsAny(entry, removed)))
   );
 }
 
-/** An entry without those in `gone` that its maps hold. */
-export function pruned(entry: Entry, gone: ReadonlySet<Entry>): Entry {
+/** Returns a copy of an entry without the nested entries that are in `removed`. */
+export function pruned(entry: Entry, removed: ReadonlySet<Entry>): Entry {
   const { value } = entry;
-  if (value.kind !== 'map' || !holds(entry, gone)) return entry;
+  if (value.kind !== 'map' || !containsAny(entry, removed)) return entry;
   const entries = value.entries
-    .filter((entry) => !gone.has(entry))
-    .map((entry) => pruned(entry, gone));
+    .filter((entry) => !removed.has(entry))
+    .map((entry) => pruned(entry, removed));
   return { ...entry, value: { ...value, entries } satisfies MapNode };
 }
 
-/** What a host gets from values that `resolve/` merges, lowest first. */
+/** Merges values, given in ascending precedence, as `resolve/` does for a host. */
 export function mergedOf(ranks: readonly Rank[]): Node | undefined {
   return tracedValue(traceEntries(ranks));
 }
 
-/** Identical, with the keys of maps in the same order; or both missing. */
+/** Whether two values are identical, including the order of map keys, or are both missing. */
 export function isSame(left: Node | undefined, right: Node | undefined): boolean {
   if (left === undefined || right === undefined) return left === right;
   if (left.kind !== 'map' || right.kind !== 'map') return identical(left, right);

@@ -3,7 +3,7 @@ import { diagnostic } from '../diagnostics/diagnostic.js';
 import { plain, type Finding } from './finding.js';
 import { filesOf, type Linted } from './linted.js';
 
-/** Scripts whose letters are taken for each other, or are hardly ever written in one name. */
+/** Scripts whose letters are easily confused, or are rarely mixed in one name. */
 const scripts: readonly (readonly [name: string, letter: RegExp])[] = [
   ['Latin', /\p{Script=Latin}/u],
   ['Cyrillic', /\p{Script=Cyrillic}/u],
@@ -27,7 +27,9 @@ export function findMixedScripts(linted: Linted): Finding[] {
     .flatMap(({ name }) => {
       if (/^\p{ASCII}*$/u.test(name.name)) return [];
       const usedScripts = scripts.flatMap(([script, letter]) => {
-        const letters = [...new Set(Array.from(name.name).filter((each) => letter.test(each)))];
+        const letters = [
+          ...new Set(Array.from(name.name).filter((character) => letter.test(character))),
+        ];
         return letters.length === 0 ? [] : [{ script, letters }];
       });
       if (usedScripts.length < 2) return [];

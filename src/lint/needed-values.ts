@@ -7,24 +7,24 @@ import { identical } from '../resolve/unify.js';
 import type { Entry, Node } from '../syntax/node.js';
 import type { Span } from '../text/source.js';
 
-/** What became of written values. A map with keys is judged by its keys. */
+/** The effect of each source value on the hosts. A non-empty map is classified by its entries. */
 export interface Marks {
-  /** Values that some host gets, or that hide others there. */
+  /** Values that some host gets, or that hide another value on some host. */
   readonly wins: Set<Entry>;
   /** The nodes that some host gets, whichever alias leads to them. */
   readonly nodes: Set<Node>;
-  /** Values that some host would get without them, too. */
+  /** Values that some host would still get if they were removed. */
   readonly repeats: Set<Entry>;
-  /** Decided when all hosts are known. */
+  /** Choices between equal values, which are made after all hosts have been traced. */
   readonly choices: Choice[];
-  /** What first won against a value, and on which host. */
-  readonly beatenBy: Map<Entry, { readonly span: Span; readonly host: string }>;
+  /** For each overridden value: the first value found to override it, and the host. */
+  readonly overriddenBy: Map<Entry, { readonly span: Span; readonly host: string }>;
 }
 
-/** Equal values in a row, of which any one would do. */
+/** Equal values in consecutive layers. Only one of them is needed. */
 interface Choice {
   readonly node: Node;
-  /** Those of the lowest order. */
+  /** The entries with the lowest order. */
   readonly writers: readonly Entry[];
   readonly repeaters: Entry[];
 }
@@ -32,7 +32,7 @@ interface Choice {
 /** The entries that still matter at one path. */
 interface Survivors {
   readonly needed: Entry[];
-  /** Those that add nothing to what is below them. */
+  /** Entries that add nothing to the lower layers. */
   readonly redundant: Entry[];
   /** The highest value, unless it was merged from several. */
   choice: Choice | undefined;
@@ -49,7 +49,7 @@ export function valueMarker(marks: Marks): MarkValues {
   let host = '';
   const beat = (losers: Survivors, span: Span): void => {
     for (const entry of entriesOf(losers))
-      if (!marks.beatenBy.has(entry)) marks.beatenBy.set(entry, { span, host });
+      if (!marks.overriddenBy.has(entry)) marks.overriddenBy.set(entry, { span, host });
   };
   const algebra: Algebra<undefined, Survivors> = {
     initial: noSurvivors,
@@ -89,7 +89,7 @@ function ownEntries({ writers, twins }: Write<undefined>): Entry[] {
   return (twins.length === 0 ? writers : [...writers, ...twins]).map(({ entry }) => entry);
 }
 
-/** Whether the same value again would change nothing. */
+/** Whether repeating this value in a higher layer would change nothing. */
 function isLeaf({ effect, node, writers }: Write<undefined>): boolean {
   return effect === 'replace' && node.kind !== 'map' && writers.length === 1;
 }
@@ -98,7 +98,7 @@ function hasKeys({ value }: Entry): boolean {
   return value.kind === 'map' && value.entries.length > 0;
 }
 
-/** After a value that adds to the lower one. */
+/** Updates the survivors for a value that adds to the lower one. */
 function extended(lower: Survivors, step: Write<undefined>): Survivors {
   const { node, lowerKind } = step;
   const entries = ownEntries(step).filter((entry) => !hasKeys(entry));
@@ -120,7 +120,7 @@ const mergingKinds: ReadonlySet<Node['kind'] | undefined> = new Set([
   'unknown',
 ] as const);
 
-/** After a value that takes the place of the lower one. */
+/** Updates the survivors for a value that replaces the lower one. */
 function replaced(lower: Survivors, step: Write<undefined>): Survivors {
   const { node, effect, lowerKind, twins } = step;
   const entries = ownEntries(step);
@@ -143,7 +143,7 @@ function replaced(lower: Survivors, step: Write<undefined>): Survivors {
   return survivors;
 }
 
-/** Marks what is left at a path and below it. Returns whether the host gets a value there. */
+/** Marks the surviving entries at and below a path. Returns whether the host gets a value there. */
 function markPath(
   path: Trace<undefined>,
   marks: Marks,
@@ -171,10 +171,10 @@ function win(entries: readonly Entry[], { wins, nodes }: Marks): void {
   }
 }
 
-/** Of equal values those count that are needed elsewhere, else the lowest. */
+/** Picks one of each set of equal values: one that is needed anyway, or else the lowest. */
 export function choose(marks: Marks): void {
   for (const { writers, repeaters } of marks.choices) {
-    if ([...writers, ...repeaters].some((each) => marks.wins.has(each)))
+    if ([...writers, ...repeaters].some((entry) => marks.wins.has(entry)))
       for (const writer of writers) marks.repeats.add(writer);
     else win(writers, marks);
   }

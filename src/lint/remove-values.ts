@@ -1,7 +1,8 @@
 /**
- * Removes written values one by one as long as every host gets the same, the order of keys included. Each path of a merged
- * map knows the values that layers set there, so the cost of a removal does not depend on the number of layers. Where
- * markers or unknown values take part, the values of that path are merged again.
+ * Removes source values one by one, as long as every host keeps the same values in the same key
+ * order. Each path of a merged map records the values that layers set there, so the cost of a
+ * removal does not depend on the number of layers. Only paths that involve markers or unknown
+ * values are merged again.
  */
 import { effectOf } from '../resolve/overlay.js';
 import type { Entry, Node } from '../syntax/node.js';
@@ -10,35 +11,35 @@ import { memo } from '../text/memo.js';
 import { isSame, isSameWithout, mergedOf, pruned } from './merge-without.js';
 import type { Rank } from './trace-values.js';
 
-/** Removes a value of the variable `name` unless that changes what a host gets: false then. */
+/** Removes a value of the variable `name`, or returns false if that would affect a host. */
 export type Remover = (entry: Entry, name: string) => boolean;
 
-/** One value that a layer sets at a place. */
+/** The value that one layer sets at a merge point. */
 interface RankedEntry {
   readonly entry: Entry;
-  /** Values of one rank unite, higher ranks are laid over lower ones. */
+  /** Values of the same rank are unified; higher ranks override lower ones. */
   readonly rank: number;
-  /** Grows from the lowest layer to the highest, and with the order of keys within a map. */
+  /** Increases from the lowest layer to the highest, and in key order within a map. */
   readonly position: number;
-  /** The values of its keys, where the place has places for them. */
+  /** The entries of its value, if the merge point is merged key by key. */
   readonly children: RankedEntry[];
-  /** Whether it, or a map that it is written in, is a candidate. */
+  /** Whether it, or a map that contains it, is a candidate for removal. */
   readonly isRemovable: boolean;
-  place: MergePoint | undefined;
-  isGone: boolean;
+  point: MergePoint | undefined;
+  isRemoved: boolean;
 }
 
 /** One path of a merged variable. */
 interface MergePoint {
   /** Lowest first. */
   readonly parts: RankedEntry[];
-  /** The index of the first part that may still be there. */
+  /** The index of the first part that may not have been removed. */
   first: number;
-  /** Parts below this position are replaced by a value that stays. */
+  /** Parts below this position are replaced by a value that cannot be removed. */
   readonly base: number;
   /** `map`: merged key by key; `leaf`: the highest value wins; `mixed`: `resolve/` decides. */
   readonly kind: 'map' | 'leaf' | 'mixed';
-  /** What hosts get, unless it is a map of places. */
+  /** The merged value; undefined for the kind `map`. */
   readonly value: Node | undefined;
   /** The next key of the merged map. */
   next: MergePoint | undefined;
@@ -49,7 +50,7 @@ interface RankSequence {
   readonly ranks: readonly Rank[];
 }
 
-/** Where an entry stands: as a part, or inside the value of one. */
+/** An occurrence of an entry, either as a part or nested in the value of a part. */
 interface Occurrence {
   readonly sequence: RankSequence;
   readonly part: RankedEntry;
@@ -57,113 +58,118 @@ interface Occurrence {
 
 interface RemovalSearch {
   readonly candidates: ReadonlySet<Entry>;
-  readonly gone: ReadonlySet<Entry>;
+  readonly removed: ReadonlySet<Entry>;
   readonly onEntry: (entry: Entry, part: RankedEntry) => void;
 }
 
 /**
- * `sequences` are the values that hosts merge to each name; only `candidates` can be removed. `gone` are entries that are
- * removed already, to which the remover adds.
+ * Creates a `Remover`. `sequences` maps each variable name to the sequences of values that hosts
+ * merge. Only `candidates` can be removed. `removed` contains the entries that have already been
+ * removed; the remover adds to it.
  */
 export function* removerFrom(
   sequences: ReadonlyMap<string, readonly (readonly Rank[])[]>,
   candidates: ReadonlySet<Entry>,
-  gone: Set<Entry>,
+  removed: Set<Entry>,
 ): Generator<undefined, Remover> {
   const occurrences = new Map<Entry, Occurrence[]>();
-  /** Sequences that the removal of another name's value has changed, which an alias makes possible. */
+  /**
+   * Sequences that were changed by removing a value of another variable, as can happen with
+   * aliases.
+   */
   const changed = new Map<string, Set<readonly Rank[]>>();
   const setChanged = ({ name, ranks }: RankSequence): void => {
     changed.set(name, (changed.get(name) ?? new Set()).add(ranks));
   };
-  const holdsCandidate = holderOf(candidates);
-  for (const [name, all] of sequences) {
-    for (const ranks of all) {
+  const containsCandidate = candidateTester(candidates);
+  for (const [name, rankLists] of sequences) {
+    for (const ranks of rankLists) {
       const sequence = { name, ranks };
       const onEntry = (entry: Entry, part: RankedEntry): void => {
         memo(occurrences, entry, () => []).push({ sequence, part });
       };
-      if (!isSameWithout(ranks, gone)) setChanged(sequence);
-      else if (ranks.some((rank) => rank.some(holdsCandidate)))
-        placeOf(partsOf(ranks, candidates, gone), { candidates, gone, onEntry });
+      if (!isSameWithout(ranks, removed)) setChanged(sequence);
+      else if (ranks.some((rank) => rank.some(containsCandidate)))
+        createMergePoint(partsOf(ranks, candidates, removed), { candidates, removed, onEntry });
       yield undefined;
     }
   }
   return (entry, name) => {
-    const removed: RankedEntry[] = [];
-    const places = occurrences.get(entry) ?? [];
-    gone.add(entry);
-    for (const { part } of places) if (part.entry === entry) remove(part, removed);
-    const isKept = ({ part }: Occurrence): boolean => keepsValue(part, gone);
-    const own = places.filter(({ sequence }) => sequence.name === name);
+    const removedParts: RankedEntry[] = [];
+    const entryOccurrences = occurrences.get(entry) ?? [];
+    removed.add(entry);
+    for (const { part } of entryOccurrences) if (part.entry === entry) remove(part, removedParts);
+    const isUnchanged = ({ part }: Occurrence): boolean => keepsValue(part, removed);
+    const sameVariable = entryOccurrences.filter(({ sequence }) => sequence.name === name);
     if (
-      own.every(isKept) &&
-      [...(changed.get(name) ?? [])].every((ranks) => isSameWithout(ranks, gone))
+      sameVariable.every(isUnchanged) &&
+      [...(changed.get(name) ?? [])].every((ranks) => isSameWithout(ranks, removed))
     ) {
-      for (const location of places)
-        if (location.sequence.name !== name && !isKept(location)) setChanged(location.sequence);
-      for (const { place } of removed) if (place !== undefined) trim(place);
+      for (const occurrence of entryOccurrences)
+        if (occurrence.sequence.name !== name && !isUnchanged(occurrence))
+          setChanged(occurrence.sequence);
+      for (const { point } of removedParts) if (point !== undefined) trim(point);
       return true;
     }
-    gone.delete(entry);
-    for (const part of removed) part.isGone = false;
+    removed.delete(entry);
+    for (const part of removedParts) part.isRemoved = false;
     return false;
   };
 }
 
-/** Says whether an entry is a candidate or holds one; looks at each entry once. */
-function holderOf(candidates: ReadonlySet<Entry>): (entry: Entry) => boolean {
+/** Returns a memoized function that checks whether an entry is or contains a candidate. */
+function candidateTester(candidates: ReadonlySet<Entry>): (entry: Entry) => boolean {
   const answers = new Map<Entry, boolean>();
-  const holds = (entry: Entry): boolean =>
-    candidates.has(entry) || (entry.value.kind === 'map' && entry.value.entries.some(holds));
-  return (entry) => memo(answers, entry, () => holds(entry));
+  const contains = (entry: Entry): boolean =>
+    candidates.has(entry) || (entry.value.kind === 'map' && entry.value.entries.some(contains));
+  return (entry) => memo(answers, entry, () => contains(entry));
 }
 
 function partsOf(
   ranks: readonly Rank[],
   candidates: ReadonlySet<Entry>,
-  gone: ReadonlySet<Entry>,
+  removed: ReadonlySet<Entry>,
 ): RankedEntry[] {
   let position = 0;
   return ranks.flatMap((rank, index) =>
     rank
-      .filter((entry) => !gone.has(entry))
+      .filter((entry) => !removed.has(entry))
       .map((entry) => partOf(entry, index, position++, candidates.has(entry))),
   );
 }
 
 function partOf(entry: Entry, rank: number, position: number, isRemovable: boolean): RankedEntry {
-  return { entry, rank, position, isRemovable, children: [], place: undefined, isGone: false };
+  return { entry, rank, position, isRemovable, children: [], point: undefined, isRemoved: false };
 }
 
-function placeOf(parts: RankedEntry[], search: RemovalSearch): MergePoint {
+function createMergePoint(parts: RankedEntry[], search: RemovalSearch): MergePoint {
   const start = lastReplacement(parts);
   const visible = start === 0 ? parts : parts.slice(start);
   const kind = kindOf(visible);
-  const location: MergePoint = {
+  const point: MergePoint = {
     parts,
     first: 0,
     base: visible[0]?.position ?? 0,
     kind,
-    value: kind === 'map' ? undefined : mergedValue(kind, visible, search.gone),
+    value: kind === 'map' ? undefined : mergedValue(kind, visible, search.removed),
     next: undefined,
   };
   for (const part of parts) {
-    part.place = location;
+    part.point = point;
     if (search.candidates.has(part.entry)) search.onEntry(part.entry, part);
   }
   if (kind === 'map') addChildren(visible, search);
   else if (kind === 'mixed') for (const part of visible) findInside(part.entry, part, search);
-  return location;
+  return point;
 }
 
-/** Makes the places of the keys of maps that merge. */
+/** Creates a merge point for each key of the merged maps. */
 function addChildren(parts: readonly RankedEntry[], search: RemovalSearch): void {
   let position = 0;
   for (const { entry, rank, children, isRemovable } of parts) {
     if (entry.value.kind !== 'map') continue;
     for (const child of entry.value.entries)
-      if (!search.gone.has(child))
+      if (!search.removed.has(child))
         children.push(partOf(child, rank, position++, isRemovable || search.candidates.has(child)));
   }
   const byKey = groupedBy(
@@ -172,10 +178,10 @@ function addChildren(parts: readonly RankedEntry[], search: RemovalSearch): void
   );
   let previous: MergePoint | undefined;
   for (const children of byKey.values()) {
-    const location = placeOf([...children], search);
-    if (!isThere(location)) continue;
-    if (previous !== undefined) previous.next = location;
-    previous = location;
+    const point = createMergePoint([...children], search);
+    if (!hasValue(point)) continue;
+    if (previous !== undefined) previous.next = point;
+    previous = point;
   }
 }
 
@@ -188,16 +194,19 @@ function findInside({ value }: Entry, part: RankedEntry, search: RemovalSearch):
   }
 }
 
-/** The index of the highest rank that replaces all below it and cannot be removed whole; else 0. */
+/**
+ * Returns the start index of the highest rank that replaces everything below it and cannot be
+ * removed entirely, or 0 if there is none.
+ */
 function lastReplacement(parts: readonly RankedEntry[]): number {
   for (let end = parts.length; end > 0;) {
     const rank = parts[end - 1]?.rank;
     let start = end - 1;
     while (start > 0 && parts[start - 1]?.rank === rank) start--;
-    const together = parts.slice(start, end);
+    const sameRank = parts.slice(start, end);
     if (
-      together.every(({ entry }) => replaces(entry.value)) &&
-      together.some(({ isRemovable }) => !isRemovable)
+      sameRank.every(({ entry }) => replaces(entry.value)) &&
+      sameRank.some(({ isRemovable }) => !isRemovable)
     )
       return start;
     end = start;
@@ -225,58 +234,60 @@ function kindOf(parts: readonly RankedEntry[]): MergePoint['kind'] {
 function mergedValue(
   kind: MergePoint['kind'],
   parts: readonly RankedEntry[],
-  gone: ReadonlySet<Entry>,
+  removed: ReadonlySet<Entry>,
 ): Node | undefined {
   if (kind === 'leaf') return highest(parts)?.entry.value;
-  const remaining = parts.filter(({ isGone }) => !isGone);
+  const remaining = parts.filter(({ isRemoved }) => !isRemoved);
   const ranks = groupedBy(remaining, ({ rank }) => rank);
-  return mergedOf([...ranks.values()].map((rank) => rank.map(({ entry }) => pruned(entry, gone))));
+  return mergedOf(
+    [...ranks.values()].map((rank) => rank.map(({ entry }) => pruned(entry, removed))),
+  );
 }
 
 function highest(parts: readonly RankedEntry[]): RankedEntry | undefined {
-  return parts.findLast(({ isGone }) => !isGone);
+  return parts.findLast(({ isRemoved }) => !isRemoved);
 }
 
-function isThere({ kind, value }: MergePoint): boolean {
+function hasValue({ kind, value }: MergePoint): boolean {
   return kind === 'map' || value !== undefined;
 }
 
-function remove(part: RankedEntry, removed: RankedEntry[]): void {
-  if (part.isGone) return;
-  part.isGone = true;
-  removed.push(part);
-  for (const child of part.children) remove(child, removed);
+function remove(part: RankedEntry, removedParts: RankedEntry[]): void {
+  if (part.isRemoved) return;
+  part.isRemoved = true;
+  removedParts.push(part);
+  for (const child of part.children) remove(child, removedParts);
 }
 
-/** Whether hosts still get the same at the place of a part that was removed or lost a part of its value. */
+/** Whether a part's merge point is unchanged after the part, or an entry in it, was removed. */
 function keepsValue(
-  { place, position, children, isGone }: RankedEntry,
-  gone: ReadonlySet<Entry>,
+  { point, position, children, isRemoved }: RankedEntry,
+  removed: ReadonlySet<Entry>,
 ): boolean {
-  if (place === undefined) return true;
-  const { parts, base, kind, value } = place;
+  if (point === undefined) return true;
+  const { parts, base, kind, value } = point;
   if (position >= base) {
     if (kind === 'map') {
       if (highest(parts) === undefined) return false;
-      if (isGone && !children.every((child) => keepsValue(child, gone))) return false;
+      if (isRemoved && !children.every((child) => keepsValue(child, removed))) return false;
     } else {
       const visible = kind === 'leaf' ? parts : parts.filter((part) => part.position >= base);
-      if (!isSame(value, mergedValue(kind, visible, gone))) return false;
+      if (!isSame(value, mergedValue(kind, visible, removed))) return false;
     }
   }
-  return !isThere(place) || place.next === undefined || startOf(place) < startOf(place.next);
+  return !hasValue(point) || point.next === undefined || startOf(point) < startOf(point.next);
 }
 
-/** Where the key of a place stands in the merged map. */
+/** Returns the position of a merge point's key in the merged map. */
 function startOf({ parts, first }: MergePoint): number {
   let index = first;
-  while (parts[index]?.isGone === true) index++;
+  while (parts[index]?.isRemoved === true) index++;
   return parts[index]?.position ?? Infinity;
 }
 
-/** Forgets removed parts at both ends, so that they are not looked at again. */
-function trim(location: MergePoint): void {
-  const { parts } = location;
-  while (parts.at(-1)?.isGone === true) parts.pop();
-  while (parts[location.first]?.isGone === true) location.first++;
+/** Drops removed parts from both ends, so that they are not scanned again. */
+function trim(point: MergePoint): void {
+  const { parts } = point;
+  while (parts.at(-1)?.isRemoved === true) parts.pop();
+  while (parts[point.first]?.isRemoved === true) point.first++;
 }

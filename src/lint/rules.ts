@@ -1,4 +1,4 @@
-/** All lint rules. Each checks a whole inventory and yields to pause if it may take long. */
+/** All lint rules. Each checks a whole inventory. Slow rules yield `undefined` to allow a pause. */
 import { findUnusedExports } from './consumers.js';
 import { findDoubtfulValues } from './doubtful-values.js';
 import { findEmptyGroups } from './empty-groups.js';

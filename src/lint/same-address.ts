@@ -1,7 +1,7 @@
 /**
- * Finds hosts with the same address and port, which are probably one machine with two names, so
- * that every play runs on it twice. Ignores addresses set by a tag or the inventory, which are
- * meant for several hosts, the local machine, and hosts behind different jump hosts.
+ * Finds hosts with the same address and port. They are probably one machine with two names, on
+ * which every play runs twice. Ignores the local machine, hosts behind different jump hosts, and
+ * addresses set by a tag or the inventory, which are meant for several hosts.
  */
 import { diagnostic } from '../diagnostics/diagnostic.js';
 import { ownValues, receivedValues } from '../resolve/received-values.js';
@@ -18,7 +18,7 @@ export function findSameAddresses({ resolution }: Linted): Finding[] {
   const findings: Finding[] = [];
   for (const [address, hosts] of candidates) {
     if (hosts.length < 2) continue;
-    for (const [, duplicates] of groupedBy(hosts, wayTo))
+    for (const [, duplicates] of groupedBy(hosts, connectionKey))
       if (duplicates.length > 1) findings.push(findingOf(address, duplicates));
   }
   return findings;
@@ -26,7 +26,7 @@ export function findSameAddresses({ resolution }: Linted): Finding[] {
 
 function findingOf(address: string, hosts: readonly ResolvedHost[]): Finding {
   const [first, second, ...rest] = hosts.map(({ host }) => host);
-  if (first === undefined || second === undefined) throw new Error('one host alone');
+  if (first === undefined || second === undefined) throw new Error('expected at least two hosts');
   const names = hosts.slice(0, 3).map(({ host }) => `\`${host.name}\``);
   const hostList =
     rest.length === 0
@@ -34,7 +34,7 @@ function findingOf(address: string, hosts: readonly ResolvedHost[]): Finding {
       : `${names.join(', ')}${rest.length > 1 ? ` and ${rest.length - 1} more` : ''}`;
   const related = [first, ...rest]
     .filter(({ definition }) => definition !== second.definition)
-    .map((each) => ({ span: each.definition.name, message: `\`${each.name}\` is defined here` }));
+    .map((host) => ({ span: host.definition.name, message: `\`${host.name}\` is defined here` }));
   return plain(
     diagnostic(
       'lint/same-address',
@@ -62,20 +62,23 @@ function ownAddress(resolvedHost: ResolvedHost): string | undefined {
 
 function comparable(address: string | undefined): string | undefined {
   if (address === undefined || holdsTemplate(address)) return undefined;
-  const plainAddress = shortest(address.toLowerCase().replace(/\.$/, ''));
+  const plainAddress = canonicalAddress(address.toLowerCase().replace(/\.$/, ''));
   return /^(?:localhost|127\.|::1$|0\.0\.0\.0$)/.test(plainAddress) || plainAddress === ''
     ? undefined
     : plainAddress;
 }
 
-/** An IPv6 address in the one way of writing it that is shortest. */
-function shortest(address: string): string {
+/** Converts an IPv6 address to its canonical form. Other addresses are returned unchanged. */
+function canonicalAddress(address: string): string {
   const url = `http://[${address}]`;
   return address.includes(':') && URL.canParse(url) ? new URL(url).hostname.slice(1, -1) : address;
 }
 
-/** How the host is reached at its address; undefined for connections that have addresses of another kind. */
-function wayTo(host: ResolvedHost): string | undefined {
+/**
+ * Returns a key for how the host is reached: protocol, port and ssh arguments. Returns undefined
+ * for other connection types, whose addresses are not comparable.
+ */
+function connectionKey(host: ResolvedHost): string | undefined {
   const values = receivedValues(host);
   const connection = values.get('ansible_connection');
   const kind = connection === undefined ? 'ssh' : textOf(connection)?.replace(/^.*\./, '');
@@ -88,10 +91,10 @@ function wayTo(host: ResolvedHost): string | undefined {
     number.includes('{')
   )
     return undefined;
-  const way = ['ansible_ssh_common_args', 'ansible_ssh_extra_args']
+  const sshArguments = ['ansible_ssh_common_args', 'ansible_ssh_extra_args']
     .map((name) => values.get(name))
-    .map((each) => (each === undefined ? '' : (textOf(each) ?? '?')));
-  return [/^(?:winrm|psrp)$/.test(kind) ? kind : 'ssh', number, ...way].join(' ');
+    .map((value) => (value === undefined ? '' : (textOf(value) ?? '?')));
+  return [/^(?:winrm|psrp)$/.test(kind) ? kind : 'ssh', number, ...sshArguments].join(' ');
 }
 
 function textOf(node: Node): string | undefined {

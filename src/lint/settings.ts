@@ -1,6 +1,6 @@
 /**
- * `ansible.lint`: the level of each finding, and which ones are off. Read from the tree of the
- * entry file, so that only lint pays for it.
+ * Reads `ansible.lint`, which sets the level of each code or turns it off. It is read directly from
+ * the entry file's syntax tree, so that other commands do not pay for it.
  */
 import { codes, type Code, type Severity } from '../diagnostics/codes.js';
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
@@ -13,7 +13,7 @@ import { findEntry, type Entry, type Node } from '../syntax/node.js';
 export type LintLevel = Severity | 'off';
 
 export interface LintSettings {
-  /** The level that the inventory gives a code; undefined for the code's own severity. */
+  /** Returns the configured level of a code, or undefined to use its default severity. */
   readonly levelOf: (code: Code) => LintLevel | undefined;
   readonly diagnostics: readonly Diagnostic[];
 }
@@ -30,10 +30,13 @@ export function readSettings({ documents: [entry] }: Workspace): LintSettings {
 }
 
 /** The diagnostic with the severity set in the inventory; undefined if it is off. */
-export function graded(ungraded: Diagnostic, { levelOf }: LintSettings): Diagnostic | undefined {
-  const level = ungraded.severity === 'error' ? undefined : levelOf(ungraded.code);
+export function withLintLevel(
+  original: Diagnostic,
+  { levelOf }: LintSettings,
+): Diagnostic | undefined {
+  const level = original.severity === 'error' ? undefined : levelOf(original.code);
   if (level === 'off') return undefined;
-  return level === undefined ? ungraded : { ...ungraded, severity: level };
+  return level === undefined ? original : { ...original, severity: level };
 }
 
 function entriesIn(root: Node | undefined): readonly Entry[] {
@@ -42,7 +45,7 @@ function entriesIn(root: Node | undefined): readonly Entry[] {
   return settings?.kind === 'map' ? settings.entries : [];
 }
 
-/** A plain `off` is `false` to Ansible's loader. */
+/** Accepts `false` too, because Ansible's YAML loader reads an unquoted `off` as a boolean. */
 function levelFrom(node: Node): LintLevel | undefined {
   if (node.kind === 'bool') return node.value ? undefined : 'off';
   const text = node.kind === 'string' ? node.value : '';
@@ -75,9 +78,15 @@ function unknownCode(entry: Entry): Diagnostic {
   });
 }
 
-/** "did you mean …", among the codes that `isMeant`; the folder may be left out. */
-export function suggestedCode(name: string, isMeant: (code: Code) => boolean): Help | undefined {
-  const candidates = (Object.keys(codes) as Code[]).filter(isMeant);
+/**
+ * Suggests a similar code among those that pass `isCandidate`. `name` may omit a prefix such as
+ * `lint/`.
+ */
+export function suggestedCode(
+  name: string,
+  isCandidate: (code: Code) => boolean,
+): Help | undefined {
+  const candidates = (Object.keys(codes) as Code[]).filter(isCandidate);
   const bare = candidates.find((code) => code.split('/')[1] === name);
   return bare === undefined
     ? (unknownNameHelp(name, candidates) ?? 'see `docs/codes.md` for all codes')

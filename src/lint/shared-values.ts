@@ -1,6 +1,6 @@
 /**
- * Finds large inventories whose hosts share most of their values, where plays would start much
- * faster with `variables: groups`. Generates both outputs to compare their sizes, with pauses.
+ * Finds large inventories whose hosts share most of their values, so that plays would start much
+ * faster with `variables: groups`. Generates both outputs to compare their sizes.
  */
 import { emitList } from '../ansible/list.js';
 import { diagnostic } from '../diagnostics/diagnostic.js';
@@ -10,24 +10,24 @@ import { startOf, type Span } from '../text/source.js';
 import { plain, type Finding } from './finding.js';
 import { inventoryOf, type Linted } from './linted.js';
 
-/** Outputs below this many bytes are read soon enough. */
-const smallestOutput = 5_000_000;
-/** Pieces of the output between two pauses. */
-const piecesAtOnce = 1000;
+/** Ansible reads smaller outputs quickly enough. */
+const minOutputBytes = 5_000_000;
+/** The number of output chunks to generate between two pauses. */
+const chunksPerStep = 1000;
 
 export function* findSharedValues(linted: Linted): Generator<Finding | undefined> {
   const { resolved } = linted.resolution;
   if (inventoryOf(linted).ansible.variables === 'groups') return;
-  const span = placeFor(linted);
-  const present = yield* sizeOf(resolved, 'hosts');
-  if (span === undefined || present < smallestOutput) return;
-  const possible = yield* sizeOf(resolved, 'groups');
-  if (possible * 2 >= present) return;
+  const span = settingSpan(linted);
+  const currentSize = yield* sizeOf(resolved, 'hosts');
+  if (span === undefined || currentSize < minOutputBytes) return;
+  const groupedSize = yield* sizeOf(resolved, 'groups');
+  if (groupedSize * 2 >= currentSize) return;
   yield plain(
     diagnostic(
       'lint/shared-values',
       span,
-      `the output for Ansible is ${megabytes(present)}, mostly values that hosts share; it could be ${megabytes(possible)}`,
+      `the output for Ansible is ${megabytes(currentSize)}, mostly values that hosts share; it could be ${megabytes(groupedSize)}`,
       {
         help: 'set `ansible: {variables: groups}` so that plays start faster; files in `group_vars` then override these values (`doctor` lists them)',
       },
@@ -35,7 +35,7 @@ export function* findSharedValues(linted: Linted): Generator<Finding | undefined
   );
 }
 
-/** The bytes that `--list` prints. */
+/** Counts the bytes that `--list` prints. */
 function* sizeOf(
   resolved: ResolvedInventory,
   variables: 'hosts' | 'groups',
@@ -43,16 +43,16 @@ function* sizeOf(
   const { inventory } = resolved;
   const ansible = { ...inventory.ansible, variables };
   let size = 0;
-  let pieces = 0;
+  let chunks = 0;
   for (const text of emitList({ ...resolved, inventory: { ...inventory, ansible } }, false)) {
     size += Buffer.byteLength(text);
-    if (++pieces % piecesAtOnce === 0) yield undefined;
+    if (++chunks % chunksPerStep === 0) yield undefined;
   }
   return size;
 }
 
 /** The section that contains the setting, or would contain it. */
-function placeFor({ resolution }: Linted): Span | undefined {
+function settingSpan({ resolution }: Linted): Span | undefined {
   const { inventory, workspace } = resolution.loaded;
   const document = workspace.documents.find(({ source }) => source.path === inventory.path);
   if (document?.root?.kind !== 'map') return document && startOf(document.source);

@@ -6,8 +6,8 @@ import { spanOf, type Span } from '../text/source.js';
 import { plain, type Finding } from './finding.js';
 import { suggestedCode } from './settings.js';
 
-/** `used` are the places of the names that silenced something. */
-export function judgeComments(
+/** Checks ignore comments. `used` contains the spans of the codes that silenced a diagnostic. */
+export function checkIgnoreComments(
   comments: readonly IgnoreComment[],
   used: ReadonlySet<Span>,
   mayBeUsedElsewhere: (span: Span) => boolean,
@@ -27,13 +27,13 @@ export function judgeComments(
         ),
       ];
     const idle = comment.named.filter(
-      (each) => mayBeSilenced(each.name) && !used.has(each) && !mayBeUsedElsewhere(each),
+      (code) => mayBeSilenced(code.name) && !used.has(code) && !mayBeUsedElsewhere(code),
     );
     const isAllIdle = idle.length === comment.named.length;
     return [
       ...comment.named
-        .filter((each) => !mayBeSilenced(each.name))
-        .map((each) => plain(unknown(each))),
+        .filter((code) => !mayBeSilenced(code.name))
+        .map((code) => plain(unknown(code))),
       ...idle.map((ignoredCode) => ({
         diagnostic: unused(ignoredCode),
         fix: {
@@ -52,7 +52,10 @@ export function judgeComments(
   });
 }
 
-/** A name with the separator before it, or after it if it is the first. */
+/**
+ * Extends the span of a code to the preceding separator, or to the following one if the code comes
+ * first.
+ */
 function withSeparator({ named }: IgnoreComment, ignoredCode: Span): Span {
   const index = named.findIndex(({ start }) => start === ignoredCode.start);
   const before = named[index - 1];

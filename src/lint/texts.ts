@@ -1,9 +1,9 @@
-/** Every text in a tree; text repeated by aliases is included once. */
+/** Collects every string in a tree. Aliased collections are visited only once. */
 import type { Node } from '../syntax/node.js';
 
 export function textsIn(root: Node): string[] {
   const texts: string[] = [];
-  const seen = new Set<Node>();
+  const visited = new Set<Node>();
   const visit = (node: Node): void => {
     switch (node.kind) {
       case 'string':
@@ -12,8 +12,8 @@ export function textsIn(root: Node): string[] {
         break;
       case 'map':
       case 'list':
-        if (seen.has(node)) return;
-        seen.add(node);
+        if (visited.has(node)) return;
+        visited.add(node);
         for (const child of node.kind === 'map'
           ? node.entries.map(({ value }) => value)
           : node.items)

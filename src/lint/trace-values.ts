@@ -1,8 +1,7 @@
 /**
- * Finds which written values some host gets, which ones only repeat lower layers, and which ones
- * are overridden everywhere. Collects the layers of each variable, which `needed-values.ts` then
- * judges. Hosts with equal layers are checked once. Uncertain cases (values that are not
- * known yet) count as used.
+ * Classifies source values: used by some host, merely repeating a lower layer, or overridden
+ * everywhere. Collects the layers of each variable and passes them to `needed-values.ts`. Hosts
+ * with equal layers are checked once. Values that are not known yet count as used.
  */
 import type { HostDefinition, Tag } from '../model/inventory.js';
 import { transportNames } from '../model/transport-names.js';
@@ -13,16 +12,16 @@ import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { memo } from '../text/memo.js';
 import { choose, valueMarker, type Marks } from './needed-values.js';
 
-/** The use of the values of an inventory. */
+/** Records how the values of an inventory are used. */
 export interface ValueUse extends Marks {
   /** The `vars` that some host gets. */
   readonly reached: ReadonlySet<MapNode>;
 }
 
-/** Values with the same name and order: several only if tags with the same order set it. */
+/** The entries of one variable at one order. There are several if tags of the same order set it. */
 export type Rank = readonly Entry[];
 
-/** Traces every value; yields are opportunities to pause. */
+/** Traces every value. Yields so that the caller can pause. */
 export function* traceValues({
   inventory,
   hosts,
@@ -32,11 +31,11 @@ export function* traceValues({
     nodes: new Set(),
     repeats: new Set(),
     choices: [],
-    beatenBy: new Map(),
+    overriddenBy: new Map(),
   };
   const markValues = valueMarker(marks);
   const reached = new Set<MapNode>();
-  const hides = hiderOf(inventory, hosts);
+  const isOverridden = overrideTester(inventory, hosts);
   const done = new Set<string>();
   const ids = new Map<MapNode, number>();
   for (const [tags, members] of byTags(hosts)) {
@@ -46,20 +45,22 @@ export function* traceValues({
     const owners = ownersIn(members);
     for (const [name, { ranks, key }] of sequences) {
       if (done.has(key)) continue;
-      const seer = members.find((host) => !hides(host, name) && !isOwn(host.host.definition, name));
-      if (seer === undefined) blameHidden(members, name, ranks, marks);
+      const receiver = members.find(
+        (host) => !isOverridden(host, name) && !setsVariable(host.host.definition, name),
+      );
+      if (receiver === undefined) recordOverride(members, name, ranks, marks);
       else {
         done.add(key);
-        markValues(ranks, seer.host.name);
+        markValues(ranks, receiver.host.name);
       }
     }
-    for (const [definition, of] of owners) {
+    for (const [definition, definedHosts] of owners) {
       if (definition.vars === undefined) continue;
       reached.add(definition.vars);
       for (const entry of definition.vars.entries) {
-        const seer = of.find((host) => !hides(host, entry.key));
-        if (seer !== undefined)
-          markValues([...(sequences.get(entry.key)?.ranks ?? []), [entry]], seer.host.name);
+        const receiver = definedHosts.find((host) => !isOverridden(host, entry.key));
+        if (receiver !== undefined)
+          markValues([...(sequences.get(entry.key)?.ranks ?? []), [entry]], receiver.host.name);
       }
       yield undefined;
     }
@@ -69,7 +70,7 @@ export function* traceValues({
   return { ...marks, reached };
 }
 
-/** For each of `names` everything that hosts merge to it, each sequence of layers once. */
+/** Collects, for each of `names`, the distinct sequences of values that hosts merge. */
 export function* sequencesNamed(
   { inventory, hosts }: ResolvedInventory,
   names: ReadonlySet<string>,
@@ -85,7 +86,8 @@ export function* sequencesNamed(
     }));
     const sequences = sequencesOf(layers, ids);
     for (const [name, { ranks, key }] of sequences) {
-      if (done.has(key) || members.every(({ host }) => isOwn(host.definition, name))) continue;
+      if (done.has(key) || members.every(({ host }) => setsVariable(host.definition, name)))
+        continue;
       done.add(key);
       ranksByName.get(name)?.push(ranks);
     }
@@ -98,14 +100,14 @@ export function* sequencesNamed(
   return ranksByName;
 }
 
-/** The hosts of each set of tags: hosts with equal tags share the list of them. */
+/** Groups hosts by their tags. Hosts with equal tags share the same array. */
 function byTags(
   hosts: readonly ResolvedHost[],
 ): ReadonlyMap<readonly Tag[], readonly ResolvedHost[]> {
   return groupedBy(hosts, ({ tags }) => tags);
 }
 
-/** The hosts of each definition with values of its own. */
+/** Groups hosts by their definition, skipping definitions without `vars`. */
 function ownersIn(
   members: readonly ResolvedHost[],
 ): ReadonlyMap<HostDefinition, readonly ResolvedHost[]> {
@@ -116,7 +118,7 @@ function ownersIn(
 
 interface LintLayer {
   readonly vars: MapNode;
-  /** Layers of one order unite; those of the inventory's files are below all others. */
+  /** Layers of the same order are unified. The inventory's `vars` are below all others. */
   readonly order: number;
   readonly entries: readonly Entry[];
 }
@@ -135,12 +137,12 @@ function layersOf(shared: readonly MapNode[], tags: readonly Tag[]): LintLayer[]
 
 interface Sequence {
   readonly ranks: Entry[][];
-  /** Equal for equal layers that set the name. */
+  /** Identifies the variable and the layers that set it. */
   key: string;
   order: number;
 }
 
-/** For each name what the layers set, lowest first. */
+/** Collects the values that the layers set for each variable, lowest first. */
 function sequencesOf(
   layers: readonly LintLayer[],
   ids: Map<MapNode, number>,
@@ -163,7 +165,7 @@ function sequencesOf(
   return sequences;
 }
 
-function isOwn({ vars }: HostDefinition, name: string): boolean {
+function setsVariable({ vars }: HostDefinition, name: string): boolean {
   return vars !== undefined && findEntry(vars, name) !== undefined;
 }
 
@@ -171,15 +173,15 @@ function isOwn({ vars }: HostDefinition, name: string): boolean {
  * Returns a function that checks whether a host's transport or an expression overrides a variable
  * that nothing else reads.
  */
-function hiderOf(
+function overrideTester(
   { ansible, vars, tags, hosts }: ResolvedInventory['inventory'],
   resolved: readonly ResolvedHost[],
 ): (host: ResolvedHost, name: string) => boolean {
-  const composed = new Set(resolved.flatMap((each) => each.composed.map(({ name }) => name)));
-  let read: string | undefined;
+  const composed = new Set(resolved.flatMap((host) => host.composed.map(({ name }) => name)));
+  let expressionText: string | undefined;
   const isRead = (name: string): boolean => {
-    read ??= [
-      ...[...ansible.compose, ...ansible.groups].map((each) => each.expression.value),
+    expressionText ??= [
+      ...[...ansible.compose, ...ansible.groups].map((definition) => definition.expression.value),
       ...ansible.keyedGroups.flatMap((keyedGroup) => [
         keyedGroup.key.value,
         keyedGroup.parentGroup?.value ?? '',
@@ -192,8 +194,8 @@ function hiderOf(
       ]),
     ].join('\n');
     return (
-      /\b(?:vars|hostvars)\b/.test(read) ||
-      new RegExp(`(?<![\\w])${name.replace(/[^\w]/g, '\\$&')}(?![\\w])`).test(read)
+      /\b(?:vars|hostvars)\b/.test(expressionText) ||
+      new RegExp(`(?<![\\w])${name.replace(/[^\w]/g, '\\$&')}(?![\\w])`).test(expressionText)
     );
   };
   const reads = new Map<string, boolean>();
@@ -205,21 +207,22 @@ function hiderOf(
       transportNames(transport).has(name)
     )
       return true;
-    if (!composed.has(name) || !composedVariables.some((each) => each.name === name)) return false;
+    if (!composed.has(name) || !composedVariables.some((variable) => variable.name === name))
+      return false;
     const cached = memo(reads, name, () => isRead(name));
     return !cached;
   };
 }
 
-/** Every text that an expression may evaluate when it reads it. */
+/** Collects the templates that would be evaluated if an expression read their variables. */
 function templatesIn(layers: readonly (MapNode | undefined)[]): string[] {
   const templates: string[] = [];
-  const seen = new Set<Node>();
+  const visited = new Set<Node>();
   const visit = (node: Node): void => {
     if (node.kind === 'string') {
       if (holdsTemplate(node.value)) templates.push(node.value);
-    } else if ((node.kind === 'map' || node.kind === 'list') && !seen.has(node)) {
-      seen.add(node);
+    } else if ((node.kind === 'map' || node.kind === 'list') && !visited.has(node)) {
+      visited.add(node);
       for (const child of node.kind === 'map' ? node.entries.map(({ value }) => value) : node.items)
         visit(child);
     }
@@ -229,14 +232,14 @@ function templatesIn(layers: readonly (MapNode | undefined)[]): string[] {
 }
 
 /**
- * If a transport, an expression or the host itself overrides a value on every host, returns what
- * does so on the first.
+ * Handles a variable that a transport, an expression or a host's `vars` override on every host:
+ * records what overrides it on the first host.
  */
-function blameHidden(
+function recordOverride(
   members: readonly ResolvedHost[],
   name: string,
   ranks: readonly Rank[],
-  { beatenBy }: Marks,
+  { overriddenBy }: Marks,
 ): void {
   const [first] = members;
   if (first === undefined) return;
@@ -244,9 +247,9 @@ function blameHidden(
   const ownEntry = definition.vars && findEntry(definition.vars, name);
   const span =
     ownEntry ??
-    first.composed.find((each) => each.name === name)?.value ??
+    first.composed.find((variable) => variable.name === name)?.value ??
     definition.transport ??
     definition.name;
   for (const entry of ranks.flat())
-    if (!beatenBy.has(entry)) beatenBy.set(entry, { span, host: first.host.name });
+    if (!overriddenBy.has(entry)) overriddenBy.set(entry, { span, host: first.host.name });
 }

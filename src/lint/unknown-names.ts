@@ -25,10 +25,10 @@ export function findUnknownNames(linted: Linted): Finding[] {
     ...ansible.keyedGroups.map(({ key }) => key),
   ];
   // `validate` already reports a variable that makes an expression fail.
-  const reported = new Set(diagnostics.map(({ span }) => linted.placeOf(span)));
+  const reported = new Set(diagnostics.map(({ span }) => linted.locationKey(span)));
   return expressions
     .flatMap((expression) => unknownNamesIn(expression, linted))
-    .filter(({ span }) => !reported.has(linted.placeOf(span)))
+    .filter(({ span }) => !reported.has(linted.locationKey(span)))
     .map((finding) => plain(finding));
 }
 
@@ -48,7 +48,10 @@ export function unknownNamesIn(expression: Spanned<string>, linted: Linted): Dia
   return [...strings, ...(hasHosts(linted) ? unknownVariablesIn(expression, linted) : [])];
 }
 
-/** An expression that expects a variable to be missing is only reported if the name looks like a typo. */
+/**
+ * Reports unknown variables. If the expression handles missing variables, as with `default`, only
+ * names that look like typos are reported.
+ */
 function unknownVariablesIn(expression: Spanned<string>, linted: Linted): Diagnostic[] {
   const variables = namesOf(linted).variable;
   const tokens = scanJinja(expression.value, 'expression');
@@ -77,7 +80,7 @@ function unknownVariablesIn(expression: Spanned<string>, linted: Linted): Diagno
   });
 }
 
-/** Undefined if any string is possible. */
+/** Returns the valid names for a comparison, or undefined if any string is valid. */
 function namesFor({ kind, keys }: ComparedName, linted: Linted): ReadonlySet<string> | undefined {
   if (kind !== 'value') return namesOf(linted)[kind];
   const strings = listedStrings(

@@ -1,6 +1,6 @@
 /**
  * Finds text that looks like a reference to another inventory, in an inventory that does not
- * declare `upstreams` and therefore prints it unchanged. `${HOME}` and `$${…}` are not such text.
+ * declare `upstreams` and therefore prints it unchanged. `${HOME}` and `$${…}` do not count.
  * Reports one finding per upstream name and file.
  */
 import { diagnostic } from '../diagnostics/diagnostic.js';
@@ -16,7 +16,7 @@ import { scannedInInventory, scannedInService, type Scanned } from '../schema/re
 import { plain, type Finding } from './finding.js';
 import { filesOf, type Linted } from './linted.js';
 
-interface Unread {
+interface UnreadReference {
   readonly node: StringNode;
   readonly reference: Reference;
   count: number;
@@ -30,13 +30,13 @@ export function findUnreadReferences(linted: Linted): Finding[] {
   return workspace.documents.flatMap(({ source, root }) => {
     if (root?.kind !== 'map' || !source.text.includes('${')) return [];
     if (readElsewhere.has(linted.realPath(source.path))) return [];
-    const unread = new Map<string, Unread>();
+    const unread = new Map<string, UnreadReference>();
     visit(root, defining.has(source.path) ? scannedInInventory : scannedInService, unread);
     return [...unread.values()].map(report);
   });
 }
 
-/** Files that other inventories read, which declare upstreams: there it is a reference. */
+/** Returns the files of neighbours that declare upstreams, for which references do work. */
 function pathsWithUpstreams({ neighbours, realPath }: Linted): ReadonlySet<string> {
   return new Set(
     neighbours.resolutions
@@ -46,26 +46,26 @@ function pathsWithUpstreams({ neighbours, realPath }: Linted): ReadonlySet<strin
   );
 }
 
-function visit(node: Node, scanned: Scanned, unread: Map<string, Unread>): void {
+function visit(node: Node, scanned: Scanned, unread: Map<string, UnreadReference>): void {
   const scannedAt = (key: string): Scanned | undefined => {
     if (scanned === 'deep') return 'deep';
     return scanned === 'field' ? undefined : (scanned.get(key) ?? scanned.get('*'));
   };
   if (node.kind === 'string' && (scanned === 'deep' || scanned === 'field')) add(node, unread);
   if (node.kind === 'list') {
-    const of = scannedAt('*');
-    if (of === undefined || node.words?.some(mayHoldReferences) === false) return;
-    for (const item of node.items) visit(item, of, unread);
+    const childScan = scannedAt('*');
+    if (childScan === undefined || node.words?.some(mayHoldReferences) === false) return;
+    for (const item of node.items) visit(item, childScan, unread);
   }
   if (node.kind !== 'map') return;
   for (const entry of node.entries) {
-    const of = scannedAt(entry.key);
+    const childScan = scannedAt(entry.key);
     // Content from a merge key or an alias is checked where it is written.
-    if (of !== undefined && entry.start >= node.start) visit(entry.value, of, unread);
+    if (childScan !== undefined && entry.start >= node.start) visit(entry.value, childScan, unread);
   }
 }
 
-function add(node: StringNode, unread: Map<string, Unread>): void {
+function add(node: StringNode, unread: Map<string, UnreadReference>): void {
   if (!mayHoldReferences(node.value)) return;
   for (const piece of parseReferences(node.value).pieces) {
     if (piece.kind !== 'reference') continue;
@@ -76,7 +76,7 @@ function add(node: StringNode, unread: Map<string, Unread>): void {
   }
 }
 
-function report({ node, reference, count }: Unread): Finding {
+function report({ node, reference, count }: UnreadReference): Finding {
   const { start, end, upstream } = reference;
   const suffix = count === 1 ? '' : ` (as are ${count - 1} more to \`${upstream.name}\`)`;
   return plain(

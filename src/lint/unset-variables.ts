@@ -1,7 +1,4 @@
-/**
- * Finds declared variables that are never set: not by any layer of a host, a transport or an
- * expression.
- */
+/** Finds declared variables that no layer, transport or expression ever sets. */
 import { diagnostic } from '../diagnostics/diagnostic.js';
 import { transportNames } from '../model/transport-names.js';
 import { variableLayers } from '../model/variable-layers.js';
@@ -18,7 +15,8 @@ export function findUnsetVariables(linted: Linted): Finding[] {
   const setters = [linted.resolution, ...linted.neighbours.resolutions].map(setterOf);
   return declared
     .filter(
-      (each) => !linted.mayBeUsedElsewhere(each.span) && !setters.some((isSet) => isSet(each)),
+      (variable) =>
+        !linted.mayBeUsedElsewhere(variable.span) && !setters.some((isSet) => isSet(variable)),
     )
     .map(({ name, span }) =>
       removable(
@@ -42,7 +40,7 @@ function setterOf({ loaded }: Resolution): (variable: DeclaredVariable) => boole
   return ({ keys }) => composedNames.has(keys[0]) || layers.some((layer) => sets(layer, keys));
 }
 
-/** Also true if a parent of the path may contain it: a template, or an unknown value. */
+/** Whether a layer sets a path, or might set it because a parent is a template or is unknown. */
 function sets(layer: Node, keys: readonly string[]): boolean {
   let node: Node = layer;
   for (const key of keys) {

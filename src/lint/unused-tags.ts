@@ -7,7 +7,7 @@ import { memo } from '../text/memo.js';
 import type { Span } from '../text/source.js';
 import { removable, type Finding } from './finding.js';
 import { hasHosts, inventoryOf, type Linted } from './linted.js';
-import { holdsAnchor } from './take-out.js';
+import { holdsAnchor } from './removal-edits.js';
 
 export function findUnusedTags(linted: Linted): Finding[] {
   if (!hasHosts(linted)) return [];
@@ -19,12 +19,12 @@ export function findUnusedTags(linted: Linted): Finding[] {
   const includersOf = includersByName(unused);
   return unused.map((tag) => {
     const includers = includersOf.get(tag.name) ?? [];
-    const by =
+    const suffix =
       includers.length === 0
         ? ''
         : `, and it is only included by unused tags: ${includers.map(({ name }) => `\`${name}\``).join(', ')}`;
     return removable(
-      diagnostic('lint/unused-tag', tag, `tag \`${tag.name}\` is unused: no host has it${by}`, {
+      diagnostic('lint/unused-tag', tag, `tag \`${tag.name}\` is unused: no host has it${suffix}`, {
         help: 'remove it, or add it to a host',
       }),
       `Remove the tag \`${tag.name}\``,
@@ -35,34 +35,38 @@ export function findUnusedTags(linted: Linted): Finding[] {
 export function findUnusedServices(linted: Linted): Finding[] {
   if (!hasHosts(linted)) return [];
   const { tags, services } = inventoryOf(linted);
-  const giversOf = new Map<string, { readonly tag: Tag; readonly tagService: TagService }[]>();
+  const assignmentsByService = new Map<
+    string,
+    { readonly tag: Tag; readonly tagService: TagService }[]
+  >();
   for (const tag of tags.values())
-    for (const tagService of tag.services) append(giversOf, tagService.name, { tag, tagService });
+    for (const tagService of tag.services)
+      append(assignmentsByService, tagService.name, { tag, tagService });
   return [...services.values()]
     .filter((service) => isUnused(linted, service))
     .map((service) => {
-      const givers = giversOf.get(service.name) ?? [];
+      const assignments = assignmentsByService.get(service.name) ?? [];
       const message =
-        givers.length === 0
+        assignments.length === 0
           ? `service \`${service.name}\` is unused: no tag assigns it`
-          : `service \`${service.name}\` is unused: no host has ${nameTags(givers.map(({ tag }) => tag))}`;
+          : `service \`${service.name}\` is unused: no host has ${nameTags(assignments.map(({ tag }) => tag))}`;
       const warning = diagnostic('lint/unused-service', service, message, {
-        related: givers.map(({ tag, tagService }) => ({
+        related: assignments.map(({ tag, tagService }) => ({
           span: tagService,
           message: `assigned by tag \`${tag.name}\``,
         })),
         help:
-          givers.length === 0
+          assignments.length === 0
             ? 'remove it, or assign it with a tag'
             : 'remove it together with its assignments',
       });
       const finding = removable(warning, `Remove the service \`${service.name}\``);
       // Tags without hosts that assign it must be removed first, or they would refer to a missing service.
-      return givers.length === 0 ? finding : { ...finding, fix: undefined };
+      return assignments.length === 0 ? finding : { ...finding, fix: undefined };
     });
 }
 
-/** Which of the tags include each name. */
+/** Maps each tag name to the tags that include it. */
 function includersByName(tags: readonly Tag[]): ReadonlyMap<string, readonly Tag[]> {
   const includers = new Map<string, Tag[]>();
   for (const tag of tags)
@@ -75,12 +79,12 @@ function append<T>(lists: Map<string, T[]>, key: string, item: T): void {
   memo(lists, key, () => []).push(item);
 }
 
-/** What holds values that are used through an alias is used. */
+/** A definition also counts as used if an alias refers to a value inside it. */
 function isUnused(
-  { used, placeOf, mayBeUsedElsewhere, resolution }: Linted,
+  { used, locationKey, mayBeUsedElsewhere, resolution }: Linted,
   definition: Span,
 ): boolean {
-  if (used.has(placeOf(definition)) || mayBeUsedElsewhere(definition)) return false;
+  if (used.has(locationKey(definition)) || mayBeUsedElsewhere(definition)) return false;
   const root = resolution.loaded.workspace.documents.find(
     ({ source }) => source.path === definition.source.path,
   )?.root;

@@ -16,21 +16,23 @@ import { consumersOf } from './consumers.js';
 
 export function findUnusedTypes(linted: Linted): Finding[] {
   const types = filesOf(linted).flatMap((file) => file.types);
-  const { neighbours, resolution, placeOf } = linted;
+  const { neighbours, resolution, locationKey } = linted;
   if (
     types.length === 0 ||
     (inventoryOf(linted).exports.length > 0 &&
       (!neighbours.isComplete || neighbours.broken.length > 0))
   )
     return [];
-  const abroad = new Set(consumersOf(linted).flatMap(({ types: names }) => [...names]));
+  const externalNames = new Set(consumersOf(linted).flatMap(({ types: names }) => [...names]));
   const used = new Set(
     [resolution, ...neighbours.resolutions]
-      .flatMap((each) => [...usedTypes(each, each === resolution ? abroad : noNames)])
-      .map(placeOf),
+      .flatMap((inventory) => [
+        ...usedTypes(inventory, inventory === resolution ? externalNames : noNames),
+      ])
+      .map(locationKey),
   );
   return types
-    .filter((type) => !used.has(placeOf(type)) && !linted.mayBeUsedElsewhere(type))
+    .filter((type) => !used.has(locationKey(type)) && !linted.mayBeUsedElsewhere(type))
     .map((typeEntry) =>
       removable(
         diagnostic('lint/unused-type', typeEntry, `type \`${typeEntry.key}\` is unused`, {
@@ -44,7 +46,7 @@ export function findUnusedTypes(linted: Linted): Finding[] {
 const noNames: ReadonlySet<string> = new Set();
 
 /** The definitions of types that an inventory uses itself, or that are used from outside by name. */
-function usedTypes({ loaded }: Resolution, abroad: ReadonlySet<string>): ReadonlySet<Entry> {
+function usedTypes({ loaded }: Resolution, externalNames: ReadonlySet<string>): ReadonlySet<Entry> {
   const { files, upstreams } = loaded.workspace;
   const types = new Map<string, Entry>();
   for (const typeEntry of files.flatMap((file) => file.types))
@@ -62,7 +64,7 @@ function usedTypes({ loaded }: Resolution, abroad: ReadonlySet<string>): Readonl
     },
     names: () => [],
   };
-  for (const name of abroad) scope.find(name);
+  for (const name of externalNames) scope.find(name);
   for (const { type } of files.flatMap((file: FileDefinitions) => file.exports))
     if (type !== undefined) parseType(type, scope);
   parseVariables(

@@ -12,7 +12,7 @@ import {
 } from 'vscode-languageserver/node';
 import { urlOfCode } from '../diagnostics/catalogue.js';
 import type { Diagnostic } from '../diagnostics/diagnostic.js';
-import { isDead } from '../lint/finding.js';
+import { reportsUnusedConfig } from '../lint/finding.js';
 import type { Span } from '../text/source.js';
 import type { Edit } from './edits.js';
 import type { NameKind } from './mentions.js';
@@ -41,7 +41,7 @@ export function toDiagnostic(
     code,
     codeDescription: { href: urlOfCode(code) },
     source: 'inventory-script',
-    ...(isDead(code) ? { tags: [DiagnosticTag.Unnecessary] } : {}),
+    ...(reportsUnusedConfig(code) ? { tags: [DiagnosticTag.Unnecessary] } : {}),
     message: help === undefined ? message : `${message}\n${help}`,
     ...(related.length === 0
       ? {}

@@ -4,7 +4,7 @@ import type { ValueKeys } from '../expr/scan-jinja.js';
 import { safeName } from '../model/safe-name.js';
 import { exportOriginText, originText, valueText } from '../report/explain/explain-text.js';
 import { decidingIn, type Leaf } from '../report/explain/explain.js';
-import { servicesIn, usesOf, valuesAt, writtenAt, type Use } from '../report/explain/uses.js';
+import { servicesIn, usesOf, valuesAt, useTargetsAt, type Use } from '../report/explain/uses.js';
 import type { PathStep } from '../syntax/path-at.js';
 import { counted } from '../text/counted.js';
 import { memo } from '../text/memo.js';
@@ -76,7 +76,7 @@ export function aboutValue(
   steps: readonly PathStep[],
 ): string | undefined {
   const { loaded, resolved } = analysis.bestResolution();
-  const subjects = writtenAt(
+  const subjects = useTargetsAt(
     loaded.inventory,
     steps,
     draft.kind === 'service_file' ? servicesIn(loaded.inventory.services, draft.source.path) : [],

@@ -1,6 +1,6 @@
 /** Code lenses: the hosts that get a tag, service or value, and the references to an export, type or declared variable. */
 import { basename, dirname } from 'node:path';
-import { usesOf, writtenAt } from '../report/explain/uses.js';
+import { usesOf, useTargetsAt } from '../report/explain/uses.js';
 import { findEntry, type Entry, type Node } from '../syntax/node.js';
 import { pathAt } from '../syntax/path-at.js';
 import { counted } from '../text/counted.js';
@@ -55,7 +55,7 @@ export function hostsLens(
 ): LensContent {
   const contents = locatedFiles.map(({ analysis, draft }) => {
     const { loaded, resolved } = analysis.bestResolution();
-    const uses = writtenAt(loaded.inventory, pathAt(draft.root, offsetIn(draft.source))).flatMap(
+    const uses = useTargetsAt(loaded.inventory, pathAt(draft.root, offsetIn(draft.source))).flatMap(
       (subject) => usesOf(subject, resolved),
     );
     const hosts = new Set(

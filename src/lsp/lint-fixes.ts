@@ -2,7 +2,7 @@
 import type { Diagnostic } from '../diagnostics/diagnostic.js';
 import { fixOfAdopted } from '../lint/adopted.js';
 import type { Finding } from '../lint/finding.js';
-import { editsFor } from '../lint/take-out.js';
+import { editsFor } from '../lint/removal-edits.js';
 import { mayBeSilenced } from '../syntax/ignore-comments.js';
 import { readLine } from '../syntax/scan/lines.js';
 import { positionAt, lineRange } from '../text/position.js';

@@ -5,9 +5,9 @@
 import type { Diagnostic } from '../diagnostics/diagnostic.js';
 import { isLintCode } from '../diagnostics/lint-codes.js';
 import type { Finding } from '../lint/finding.js';
-import { lintOptionSteps } from '../lint/known.js';
+import { lintOptionSteps } from '../lint/neighbours.js';
 import { lintSteps } from '../lint/lint.js';
-import { graded, readSettings } from '../lint/settings.js';
+import { withLintLevel, readSettings } from '../lint/settings.js';
 import type { ParseText } from '../syntax/parse.js';
 import type { System } from '../system.js';
 import type { Source, Span } from '../text/source.js';
@@ -41,7 +41,7 @@ export function createLinting(): Linting {
     diagnostics(analysis) {
       const settings = readSettings(analysis.resolution.loaded.workspace);
       const reported = analysis.resolution.diagnostics.flatMap((diagnostic) =>
-        isLintCode(diagnostic.code) ? (graded(diagnostic, settings) ?? []) : [diagnostic],
+        isLintCode(diagnostic.code) ? (withLintLevel(diagnostic, settings) ?? []) : [diagnostic],
       );
       const findings =
         current.get(analysis) ?? shiftFindings(last.get(analysis.path) ?? [], analysis);

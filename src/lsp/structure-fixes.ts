@@ -1,7 +1,7 @@
 /** Quick fixes that restructure a file, which a one-line suggestion cannot do. */
 import type { Code } from '../diagnostics/codes.js';
 import type { Diagnostic } from '../diagnostics/diagnostic.js';
-import { editsFor } from '../lint/take-out.js';
+import { editsFor } from '../lint/removal-edits.js';
 import { findEntry, type Entry, type MapNode } from '../syntax/node.js';
 import { pathAt } from '../syntax/path-at.js';
 import { isPlainText, quoted } from '../syntax/scalar-style.js';

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { expect } from 'chai';
 import { starterInventory } from '../../src/cli/init/starter.js';
 import { adoptedFrom, findingsWithAdopted, lint } from '../../src/lint/lint.js';
-import { lintOptionsFor } from '../../src/lint/known.js';
+import { lintOptionsFor } from '../../src/lint/neighbours.js';
 import { inReadingOrder, validatePath } from '../../src/pipeline.js';
 import { projectRoot } from '../support/ansible.js';
 import { memorySystem } from '../support/memory-system.js';

@@ -1,6 +1,6 @@
 /** Values without effect. Each row has an inventory and the reported paths, marked `-` (never wins) or `=` (redundant). */
 import { expect } from 'chai';
-import { lintOptionsFor } from '../../src/lint/known.js';
+import { lintOptionsFor } from '../../src/lint/neighbours.js';
 import { lint } from '../../src/lint/lint.js';
 import { validatePath } from '../../src/pipeline.js';
 import { memorySystem } from '../support/memory-system.js';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect } from 'chai';
 import type { Diagnostic } from '../../src/diagnostics/diagnostic.js';
 import { isLintCode } from '../../src/diagnostics/lint-codes.js';
-import { lintOptionsFor } from '../../src/lint/known.js';
+import { lintOptionsFor } from '../../src/lint/neighbours.js';
 import { findingsWithAdopted } from '../../src/lint/lint.js';
 import { complete } from '../../src/lsp/complete.js';
 import type { QuickFix } from '../../src/lsp/edits.js';

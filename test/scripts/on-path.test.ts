@@ -6,8 +6,8 @@ import { chmodSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative } from 'node:path';
 import { expect } from 'chai';
 import { commandOf, findAnyAnsible } from '../../scripts/ansible-core.mjs';
-import { findChromium, findOwnChromium } from '../../scripts/chromium.mjs';
-import { findNeovim, findOwnNeovim } from '../../scripts/neovim.mjs';
+import { findChromium, findSystemChromium } from '../../scripts/chromium.mjs';
+import { findNeovim, findSystemNeovim } from '../../scripts/neovim.mjs';
 import { foldersOnPath, programOnPath } from '../../scripts/on-path.mjs';
 import { findPythons } from '../../scripts/pythons.mjs';
 import { temporaryFolder } from '../support/ansible.js';
@@ -64,21 +64,21 @@ describe('the lookup of installed programs', () => {
     const broken = programs({ 'chromium-headless-shell': undefined, chromium: 'no page' });
     const good = programs({ 'google-chrome': page });
     usePath(broken);
-    expect(await findOwnChromium()).to.equal(undefined);
+    expect(await findSystemChromium()).to.equal(undefined);
     usePath('', broken, good);
-    expect(await findOwnChromium()).to.deep.equal({
+    expect(await findSystemChromium()).to.deep.equal({
       command: join(good, 'google-chrome'),
       env: {},
     });
     usePath(programs({ chromium: page }));
     expect(isAbsolute((await findChromium()).command)).to.equal(true);
     usePath(temporaryFolder('empty'));
-    expect(await findOwnChromium()).to.equal(undefined);
+    expect(await findSystemChromium()).to.equal(undefined);
   });
 
   it('finds Neovim if it is 0.7 or newer', async () => {
     usePath(programs({ nvim: 'NVIM v0.6.1' }));
-    expect(await findOwnNeovim()).to.equal(undefined);
+    expect(await findSystemNeovim()).to.equal(undefined);
     const folder = programs({ nvim: 'NVIM v0.10.2' });
     usePath(folder);
     expect(await findNeovim()).to.deep.equal({ command: join(folder, 'nvim'), env: {} });

@@ -1,4 +1,4 @@
-/** The frame of the page: skip link, search, navigation, and the view that the address names. */
+/** The frame of the page: skip link, search, navigation, and the view selected by the URL. */
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Printing } from './list.js';
@@ -110,9 +110,9 @@ function Navigation({
             <a href={data.indexLink}>← All inventories</a>
           </li>
         )}
-        {links.map(([name, title, count, also]) => (
+        {links.map(([name, title, count, detailViews]) => (
           <li key={name}>
-            <a href={linkTo(name)} aria-current={currentOf(view, name, also)}>
+            <a href={linkTo(name)} aria-current={currentOf(view, name, detailViews)}>
               {title}
               {count !== undefined && (
                 <span class={name === 'problems' && data.errors > 0 ? 'number bad' : 'number'}>
@@ -127,26 +127,26 @@ function Navigation({
   );
 }
 
-/** The `aria-current` value of a link: the page itself, the list that it belongs to, or nothing. */
+/** Returns a link's `aria-current`: `page` for the current view, `true` for its parent list. */
 function currentOf(
   view: ViewName,
   name: ViewName,
-  also: readonly ViewName[],
+  detailViews: readonly ViewName[],
 ): 'page' | 'true' | undefined {
   if (name === view) return 'page';
-  return also.includes(view) ? 'true' : undefined;
+  return detailViews.includes(view) ? 'true' : undefined;
 }
 
-/** The route of the current address. Returning to a view restores its scroll position. */
+/** Tracks the current route. Going back to a view restores its scroll position. */
 function useRoute(): Route {
   const [route, setRoute] = useState(() => parseRoute(window.location.hash));
   useEffect(() => {
-    const tops = new Map<string, number>();
+    const scrollPositions = new Map<string, number>();
     let current = window.location.hash;
     let isLink = false;
     window.history.scrollRestoration = 'manual';
     const onScroll = (): void => {
-      tops.set(current.split('?')[0] ?? '', window.scrollY);
+      scrollPositions.set(current.split('?')[0] ?? '', window.scrollY);
     };
     const onClick = (event: Event): void => {
       isLink = (event.target as Element).closest('a') !== null;
@@ -164,7 +164,7 @@ function useRoute(): Route {
         (parseRoute(after).view === 'host' && parseRoute(after).names.length > 1)
       )
         return;
-      const top = isLink ? 0 : (tops.get(after) ?? 0);
+      const top = isLink ? 0 : (scrollPositions.get(after) ?? 0);
       isLink = false;
       window.removeEventListener('scroll', onScroll);
       requestAnimationFrame(() => {

@@ -1,6 +1,6 @@
 /**
- * The filter above a list. Its text is part of the address, so that a filtered list can be shared, and the number of matches is
- * announced.
+ * The filter above a list. The query is part of the URL, so that a filtered list can be shared. The
+ * number of matches is announced to screen readers.
  */
 import type { ComponentChildren, JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
@@ -34,7 +34,7 @@ export function Filter<T>({
   extra,
 }: FilterProps<T>): JSX.Element {
   const labels = useMemo(() => prepared(items.map(labelOf)), [items]);
-  const shown = useMemo(
+  const matches = useMemo(
     () =>
       query.trim() === ''
         ? items
@@ -44,7 +44,7 @@ export function Filter<T>({
           }),
     [items, labels, query],
   );
-  const countText = `${shown.length === items.length ? '' : `${shown.length.toLocaleString('en')} of `}${counted(items.length, noun)}`;
+  const countText = `${matches.length === items.length ? '' : `${matches.length.toLocaleString('en')} of `}${counted(items.length, noun)}`;
   return (
     <>
       <div class="filter">
@@ -64,19 +64,19 @@ export function Filter<T>({
           {countText}
         </span>
       </div>
-      {children(shown)}
+      {children(matches)}
     </>
   );
 }
 
-/** Stores a query in the address without adding a history entry. */
+/** Stores a query in the URL without adding a history entry. */
 function replaceQuery(route: Route, query: string): void {
   const [path = ''] = window.location.hash.split('?');
   window.history.replaceState(null, '', withQuery(path === '' ? `#/${route.view}` : path, query));
   window.dispatchEvent(new HashChangeEvent('hashchange'));
 }
 
-/** Returns the props that keep the query of a filter in the address. */
+/** Returns the props that keep the query of a filter in the URL. */
 export function queryProps(route: Route): {
   readonly query: string;
   readonly setQuery: (query: string) => void;

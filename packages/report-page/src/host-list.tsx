@@ -1,4 +1,4 @@
-/** Hosts with their tags, as every view lists them. */
+/** The list of hosts and their tags, shared by several views. */
 import type { JSX } from 'preact';
 import { Filter } from './filter.js';
 import { List } from './list.js';
@@ -29,9 +29,9 @@ export function HostList({
       label="Filter by name or tag"
       noun="host"
     >
-      {(shown) => (
+      {(matches) => (
         <List
-          items={shown}
+          items={matches}
           label="Hosts"
           height={37}
           empty={hosts.length === 0 ? 'There are no hosts.' : 'No host matches.'}

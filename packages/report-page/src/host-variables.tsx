@@ -13,7 +13,7 @@ interface VariablesProps {
   readonly model: Model;
   readonly host: number;
   readonly name: string;
-  /** The variable that the address names. */
+  /** The variable selected by the URL. */
   readonly path: string | undefined;
   readonly query: string;
   readonly setQuery: (query: string) => void;
@@ -31,28 +31,28 @@ export function HostVariables({
   const leaves = useMemo(() => allLeaves.filter((leaf) => !isGroup(leaf)), [allLeaves]);
   const [isContested, setContested] = useState(false);
   const rows = useOpenRows(path === undefined ? [] : [path]);
-  const chosen = isContested ? leaves.filter((leaf) => leaf.losers.length > 0) : leaves;
-  const start = startOf(chosen, path);
-  const isLost = path !== undefined && startOf(allLeaves, path) < 0;
+  const listedLeaves = isContested ? leaves.filter((leaf) => leaf.losers.length > 0) : leaves;
+  const start = startOf(listedLeaves, path);
+  const isMissing = path !== undefined && startOf(allLeaves, path) < 0;
   return (
     <Section title="Variables" note={counted(leaves.length, 'value')}>
-      {isLost && (
+      {isMissing && (
         <p class="health fair">
           This host has no value at <code>{path}</code>.
         </p>
       )}
       <Filter
-        items={chosen}
+        items={listedLeaves}
         labelOf={labelOf}
         query={query}
         setQuery={setQuery}
         label="Filter by name, value or location"
         noun="value"
-        extra={<ContestedChoice isChosen={isContested} choose={setContested} />}
+        extra={<ContestedChoice isChecked={isContested} choose={setContested} />}
       >
-        {(shown) => (
+        {(matches) => (
           <List
-            items={shown}
+            items={matches}
             label={`Variables of ${name}`}
             height={37}
             start={query === '' && start >= 0 ? start : undefined}
@@ -99,22 +99,22 @@ function Carrier({ name }: { readonly name: string | undefined }): JSX.Element |
 
 /** The searchable text of a value. */
 function labelOf({ path, value, winners }: Leaf): string {
-  const origins = winners.map((part) => `${part.name ?? part.kind} ${part.place}`);
+  const origins = winners.map((part) => `${part.name ?? part.kind} ${part.location}`);
   return `${path} = ${(value ?? '').slice(0, 300)} ${origins.join(' ')}`;
 }
 
 function ContestedChoice({
-  isChosen,
+  isChecked,
   choose,
 }: {
-  readonly isChosen: boolean;
-  readonly choose: (isChosen: boolean) => void;
+  readonly isChecked: boolean;
+  readonly choose: (isChecked: boolean) => void;
 }): JSX.Element {
   return (
     <label class="check">
       <input
         type="checkbox"
-        checked={isChosen}
+        checked={isChecked}
         onChange={(event) => {
           choose(event.currentTarget.checked);
         }}
@@ -124,7 +124,7 @@ function ContestedChoice({
   );
 }
 
-/** The value at a path, or the first one below it. */
+/** Returns the index of the leaf at `path`, or of the first leaf below it; -1 if there is none. */
 function startOf(leaves: readonly Leaf[], path: string | undefined): number {
   const exact = leaves.findIndex((leaf) => leaf.path === path);
   return exact >= 0 || path === undefined

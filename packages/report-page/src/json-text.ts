@@ -1,5 +1,6 @@
 /**
- * Formats JSON text without parsing it, so that values stay exact: splits it into tokens for colouring, and into several lines.
+ * Tokenizes and indents JSON for display. It works on the text without parsing it, so that values
+ * stay exact.
  */
 
 export type Word = readonly [kind: 'key' | 'string' | 'number' | 'word' | 'mark', text: string];
@@ -33,7 +34,7 @@ export function indented(text: string, indent = ''): string {
   return `${text.charAt(0)}\n${lines.join(',\n')}\n${indent}${text.at(-1) ?? ''}`;
 }
 
-/** The items of a map or list, split at its own commas. */
+/** Splits the content of a map or list at its top-level commas. */
 function itemsOf(text: string): string[] {
   const items: string[] = [];
   let depth = 0;

@@ -1,6 +1,7 @@
 /**
- * A list. Only the visible rows of a long list are rendered, and one row has the tab stop. Arrow keys, Page Up, Page Down, Home
- * and End move between rows. When printing, the whole list is rendered, up to a limit that is stated.
+ * A virtualized list. Only the visible rows of a long list are rendered, and one row has the tab
+ * stop. Arrow keys, Page Up, Page Down, Home and End move between rows. For printing, up to
+ * `maxPrintedRows` rows are rendered, followed by a count of the rest.
  */
 import { createContext, type JSX, type RefObject } from 'preact';
 import { useContext, useLayoutEffect, useRef, useState } from 'preact/hooks';
@@ -26,7 +27,7 @@ interface ListProps<T> {
   /** Renders a row. Its focusable element gets `tabIndex` and the attribute `data-row`. */
   readonly row: (item: T, tabIndex: 0 | -1) => JSX.Element;
   readonly empty: string;
-  /** The row that gets the focus at first. */
+  /** The index of the initially focused row. */
   readonly start?: number | undefined;
 }
 
@@ -55,12 +56,12 @@ export function List<T>(props: ListProps<T>): JSX.Element {
 function Rows<T>({ items, label, height, row, start }: ListProps<T>): JSX.Element {
   const list = useRef<HTMLUListElement>(null);
   const [active, setActive] = useState(start ?? 0);
-  const isWhole = items.length <= maxPlainRows;
+  const isShort = items.length <= maxPlainRows;
   const stop = Math.min(active, items.length - 1);
-  const { virtualizer, margin } = useSeenRows(list, { count: items.length, height, stop });
+  const { virtualizer, margin } = useVisibleRows(list, { count: items.length, height, stop });
   const moveTo = (index: number, align: Align = 'auto'): void => {
     setActive(index);
-    if (!isWhole) virtualizer.scrollToIndex(index, { align });
+    if (!isShort) virtualizer.scrollToIndex(index, { align });
     focusRow(list.current, index, align, 10);
   };
   useLayoutEffect(() => {
@@ -74,7 +75,7 @@ function Rows<T>({ items, label, height, row, start }: ListProps<T>): JSX.Elemen
     'aria-label': label,
     ...rowEvents({ count: items.length, stop, setActive, moveTo }),
   };
-  if (isWhole) {
+  if (isShort) {
     return (
       <ul class="rows" {...common}>
         {items.map((item, position) => (
@@ -109,7 +110,7 @@ function Rows<T>({ items, label, height, row, start }: ListProps<T>): JSX.Elemen
 }
 
 /** The rows to render, always including the one with the tab stop, and the offset of the list on the page. */
-function useSeenRows(
+function useVisibleRows(
   list: RefObject<HTMLUListElement | null>,
   {
     count,
@@ -157,7 +158,7 @@ function rowEvents({ count, stop, setActive, moveTo }: RowMoves) {
   };
 }
 
-/** The row of an event. */
+/** Returns the index of the row in which an event occurred. */
 function indexOf(event: Event): number | undefined {
   const index = (event.target as Element).closest('[data-index]')?.getAttribute('data-index');
   return index == null ? undefined : Number(index);
@@ -182,7 +183,9 @@ function targetOf(
   return target === undefined ? undefined : Math.max(0, Math.min(count - 1, target));
 }
 
-/** A distant row is only rendered some frames after scrolling to it. */
+/**
+ * Focuses a row, with retries: a distant row is only rendered a few frames after scrolling to it.
+ */
 function focusRow(list: Element | null, index: number, align: Align, tries: number): void {
   requestAnimationFrame(() => {
     const element = list?.querySelector<HTMLElement>(`[data-index="${index}"] [data-row]`);

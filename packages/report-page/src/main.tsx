@@ -1,4 +1,7 @@
-/** The entry point of the page: reads the data from its script block and renders them. Printing renders whole lists. */
+/**
+ * The entry point of the page: reads the data from a script element and renders it. Renders again
+ * for printing, which needs complete lists.
+ */
 import { render } from 'preact';
 import type { IndexData, PageData } from './shape.js';
 import { App } from './app.js';
@@ -25,14 +28,14 @@ function showReport(report: PageData, container: HTMLElement): void {
     );
   };
   show(false);
-  const paper = window.matchMedia('print');
+  const printMedia = window.matchMedia('print');
   window.addEventListener('beforeprint', () => {
     show(true);
   });
   window.addEventListener('afterprint', () => {
     show(false);
   });
-  paper.addEventListener('change', () => {
-    show(paper.matches);
+  printMedia.addEventListener('change', () => {
+    show(printMedia.matches);
   });
 }

@@ -7,7 +7,7 @@ import uFuzzy from '@leeoniya/ufuzzy';
 
 export interface Match {
   readonly index: number;
-  /** The matching ranges of the label: start and end in turn. */
+  /** The matching ranges of the label, as alternating start and end offsets. */
   readonly ranges: readonly number[];
 }
 
@@ -17,9 +17,9 @@ export interface Labels {
   readonly lower: readonly string[];
 }
 
-/** `SingleError` of uFuzzy, whose enum a bundler cannot see. */
+/** Selects uFuzzy's `SingleError` mode by number, because the bundler cannot see its enum. */
 const tolerance: object = { intraMode: 1 };
-const forgiving = new uFuzzy(tolerance);
+const fuzzyMatcher = new uFuzzy(tolerance);
 
 export function labelsOf(texts: readonly string[]): Labels {
   return { texts, lower: texts.map((text) => text.toLowerCase()) };
@@ -43,17 +43,17 @@ export function bestMatches(
   if (words.length === 0) return { best: [], total: 0 };
   const matches = literal(labels, words);
   if (matches.length === 0) {
-    const near = fuzzy(labels, query);
-    return { best: near.slice(0, maxMatches), total: near.length };
+    const fuzzyMatches = fuzzy(labels, query);
+    return { best: fuzzyMatches.slice(0, maxMatches), total: fuzzyMatches.length };
   }
   const phrase = words.join(' ');
   const ranked = matches
-    .map((at) => ({ at, rank: rankOf(labels.lower[at] ?? '', phrase, words[0] ?? '') }))
-    .sort((a, b) => a.rank - b.rank || a.at - b.at);
+    .map((index) => ({ index, rank: rankOf(labels.lower[index] ?? '', phrase, words[0] ?? '') }))
+    .sort((a, b) => a.rank - b.rank || a.index - b.index);
   return {
     best: ranked
       .slice(0, maxMatches)
-      .map(({ at }) => ({ index: at, ranges: rangesOf(labels.lower[at] ?? '', words) })),
+      .map(({ index }) => ({ index, ranges: rangesOf(labels.lower[index] ?? '', words) })),
     total: matches.length,
   };
 }
@@ -75,10 +75,10 @@ function literal({ lower }: Labels, words: readonly string[]): number[] {
 /** Typos are only allowed in words that are long enough. */
 function fuzzy({ texts }: Labels, query: string): Match[] {
   if (!/[a-z]{3}/i.test(query)) return [];
-  const [indexes, info, order] = forgiving.search(texts as string[], query, 0, 1000);
+  const [indexes, info, order] = fuzzyMatcher.search(texts as string[], query, 0, 1000);
   if (indexes === null) return [];
   if (order === null) return indexes.map((index) => ({ index, ranges: [] }));
-  return order.map((each) => ({ index: info.idx[each] ?? 0, ranges: info.ranges[each] ?? [] }));
+  return order.map((match) => ({ index: info.idx[match] ?? 0, ranges: info.ranges[match] ?? [] }));
 }
 
 /** Smaller is better. */
@@ -94,7 +94,7 @@ function rangesOf(label: string, words: readonly string[]): readonly number[] {
   const ranges = words
     .map((word) => [label.indexOf(word), label.indexOf(word) + word.length] as const)
     .sort(([a], [b]) => a - b);
-  const apart: number[] = [];
-  for (const [start, end] of ranges) if (start >= (apart.at(-1) ?? 0)) apart.push(start, end);
-  return apart;
+  const disjoint: number[] = [];
+  for (const [start, end] of ranges) if (start >= (disjoint.at(-1) ?? 0)) disjoint.push(start, end);
+  return disjoint;
 }

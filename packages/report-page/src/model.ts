@@ -6,9 +6,9 @@ export interface Part {
   readonly kind: LayerKind;
   readonly name: string | undefined;
   readonly order: number | undefined;
-  readonly place: string;
+  readonly location: string;
   readonly text: string;
-  /** The exports of upstreams that the value comes from, in words. */
+  /** Descriptions of the upstream exports that the value comes from. */
   readonly origins: readonly string[];
 }
 
@@ -32,12 +32,15 @@ const outcomes = ['nothing', 'value', 'map'] as const;
 /** Layers whose leaves are group memberships. */
 const groupLayers: ReadonlySet<string | undefined> = new Set(['groups', 'keyed_groups']);
 
-/** The name of a group whose membership stands at a path. */
+/** Extracts the group name from a path such as `group_names.web`. */
 export function groupAt(path: string): string {
   return path.replace(/^group_names\.?/, '');
 }
 
-/** Whether the leaf is the membership in a group created by an expression, which is shown separately from the variables. */
+/**
+ * Whether the leaf represents membership in a group created by an expression. Such leaves are shown
+ * separately from the variables.
+ */
 export function isGroup({ winners }: Leaf): boolean {
   return groupLayers.has(winners[0]?.kind);
 }
@@ -47,8 +50,8 @@ const reasons = ['replaced', 'identical', 'unset', 'conflict'] as const;
 export type Model = ReturnType<typeof openModel>;
 
 export function openModel(data: PageData) {
-  const words = openWords(data);
-  const { text, leaf, place } = words;
+  const lookups = createLookups(data);
+  const { text, leaf, location } = lookups;
   const hostNumbers = once(() => new Map(data.hosts.map(([name], index) => [name, index])));
   const tagNumbers = new Map(data.tags.map(({ name }, index) => [name, index]));
   const serviceNumbers = new Map(data.services.map(({ name }, index) => [name, index]));
@@ -56,22 +59,22 @@ export function openModel(data: PageData) {
     groupBy(data.hosts.length, data.kinds.length, (host) => [data.hosts[host]?.[1] ?? 0]),
   );
   const variablesOf = variableReader(data, text);
-  const outcomesAt = outcomeReader(data, words, variablesOf);
-  const hostsOfKinds = (isWanted: (kind: PageData['kinds'][number]) => boolean): number[] =>
+  const outcomesAt = outcomeReader(data, lookups, variablesOf);
+  const hostsOfKinds = (predicate: (kind: PageData['kinds'][number]) => boolean): number[] =>
     data.kinds
-      .flatMap((kind, index) => (isWanted(kind) ? (hostsOfKind()[index] ?? []) : []))
+      .flatMap((kind, index) => (predicate(kind) ? (hostsOfKind()[index] ?? []) : []))
       .sort((a, b) => a - b);
   return {
     data,
     text,
-    place,
+    location,
     leaf,
     variablesOf,
     ...outcomesAt,
     hostsOfKind,
     leavesOf: (host: number): readonly Leaf[] =>
       variablesOf(host).flatMap((variable) => (data.variables[variable] ?? []).slice(1).map(leaf)),
-    /** The group that carries the value at a path in place of the host, if one does. */
+    /** Returns the carrier group from which a host gets the value at `path`, if there is one. */
     carrierOf: (host: number, path: string): string | undefined =>
       data.carriers.find(
         ([, variables, hosts]) =>
@@ -84,29 +87,31 @@ export function openModel(data: PageData) {
     kindOf: (host: number): PageData['kinds'][number] | undefined =>
       data.kinds[data.hosts[host]?.[1] ?? -1],
     hostsOfTag: (tag: number): number[] => hostsOfKinds(({ tags }) => tags.includes(tag)),
-    /** Those where it is present, or absent. */
+    /** Returns the hosts on which a service is present (0) or absent (1). */
     hostsOfService: (service: number, state: 0 | 1): number[] =>
       hostsOfKinds(({ services }) =>
-        services.some(([each, is]) => each === service && is === state),
+        services.some(
+          ([candidate, candidateState]) => candidate === service && candidateState === state,
+        ),
       ),
     settings: (settings: readonly PageSetting[]): readonly Setting[] =>
-      settings.map(([path, location, value]) => ({
+      settings.map(([path, locationIndex, value]) => ({
         path: text(path),
-        place: place(location),
+        location: location(locationIndex),
         text: text(value),
       })),
   };
 }
 
-/** Resolves indexes. */
-function openWords(data: PageData) {
+/** Returns functions that look up strings, locations and leaves by index. */
+function createLookups(data: PageData) {
   const text = (index: number): string => data.texts[index] ?? '';
   const locationOf = (index: number): string =>
-    `${text(data.places[index * 3] ?? -1)}:${data.places[index * 3 + 1] ?? 0}:${data.places[index * 3 + 2] ?? 0}`;
+    `${text(data.locations[index * 3] ?? -1)}:${data.locations[index * 3 + 1] ?? 0}:${data.locations[index * 3 + 2] ?? 0}`;
   const origins = new Map<number, string[]>();
   for (let index = 0; index < data.origins.length; index += 2) {
-    const [from = -1, words = -1] = data.origins.slice(index, index + 2);
-    origins.set(from, [...(origins.get(from) ?? []), text(words)]);
+    const [from = -1, description = -1] = data.origins.slice(index, index + 2);
+    origins.set(from, [...(origins.get(from) ?? []), text(description)]);
   }
   const part = (index: number): Part => {
     const [kind, name, order] = data.layers[data.parts[index * 3] ?? -1] ?? ['tool', null, null];
@@ -114,7 +119,7 @@ function openWords(data: PageData) {
       kind,
       name: name ?? undefined,
       order: order ?? undefined,
-      place: locationOf(data.parts[index * 3 + 1] ?? -1),
+      location: locationOf(data.parts[index * 3 + 1] ?? -1),
       text: text(data.parts[index * 3 + 2] ?? -1),
       origins: origins.get(data.parts[index * 3 + 1] ?? -1) ?? [],
     };
@@ -139,15 +144,18 @@ function openWords(data: PageData) {
       })),
     };
   };
-  return { text, place: locationOf, leaf };
+  return { text, location: locationOf, leaf };
 }
 
-/** Whether a path is that of a variable or of a part of it. */
+/** Whether `path` refers to the variable or to a value nested in it. */
 function isWithin(path: string, variable: string): boolean {
   return path.startsWith(variable) && /^(?:$|[.[])/.test(path.slice(variable.length));
 }
 
-/** The variables of hosts by name: those of their kind, replaced or extended by their own. */
+/**
+ * Returns a function that lists a host's variables, sorted by name. The host's own variables
+ * replace or extend those of its kind.
+ */
 function variableReader(
   data: PageData,
   text: (index: number) => string,
@@ -158,8 +166,8 @@ function variableReader(
     const shared = data.tables[data.kinds[kind]?.table ?? -1] ?? [];
     if (ownVariables === undefined) return shared;
     const names = new Set(ownVariables.map(nameOf));
-    return [...shared.filter((each) => !names.has(nameOf(each))), ...ownVariables].sort((a, b) =>
-      nameOf(a) < nameOf(b) ? -1 : 1,
+    return [...shared.filter((variable) => !names.has(nameOf(variable))), ...ownVariables].sort(
+      (a, b) => (nameOf(a) < nameOf(b) ? -1 : 1),
     );
   };
 }
@@ -167,13 +175,13 @@ function variableReader(
 /** The values that hosts get at each path. */
 function outcomeReader(
   data: PageData,
-  { text, leaf }: Pick<ReturnType<typeof openWords>, 'text' | 'leaf'>,
+  { text, leaf }: Pick<ReturnType<typeof createLookups>, 'text' | 'leaf'>,
   variablesOf: (host: number) => readonly number[],
 ) {
   const hostsOfVariable = once(() =>
     groupBy(data.hosts.length, data.variables.length, variablesOf),
   );
-  /** The numbers of all leaves by path, paths in order. */
+  /** Path → the indexes of its leaves, sorted by path. */
   const leavesByPath = once(() => {
     const numbersByPath = new Map<string, number[]>();
     for (const [number, pageLeaf] of data.leaves.entries()) {
@@ -185,7 +193,7 @@ function outcomeReader(
     return new Map([...numbersByPath].sort(([a], [b]) => compareTexts(a, b)));
   });
 
-  /** The variables that hold a leaf, by the leaf's number. */
+  /** Leaf index → the variables that contain the leaf. */
   const variablesOfLeaf = once(() =>
     groupBy(data.variables.length, data.leaves.length, (variable) =>
       (data.variables[variable] ?? []).slice(1),
@@ -220,10 +228,10 @@ function outcomeReader(
   return { paths, outcomesAt };
 }
 
-/** A value as it is written in a layer. */
+/** A value that a layer sets, before merging. */
 export interface Setting {
   readonly path: string;
-  readonly place: string;
+  readonly location: string;
   readonly text: string;
 }
 

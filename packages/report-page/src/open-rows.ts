@@ -12,16 +12,16 @@ export function useOpenRows<T>(start: readonly T[]): OpenRows<T> {
   return {
     isOpen: (row) => open.has(row),
     toggle: (row, isOpen) => {
-      setOpen((before) => changed(before, row, isOpen));
+      setOpen((before) => toggled(before, row, isOpen));
     },
   };
 }
 
 /** A copy of the set with an item added or removed; the same set if nothing changes. */
-function changed<T>(set: ReadonlySet<T>, row: T, isIn: boolean): ReadonlySet<T> {
-  if (set.has(row) === isIn) return set;
+function toggled<T>(set: ReadonlySet<T>, row: T, isMember: boolean): ReadonlySet<T> {
+  if (set.has(row) === isMember) return set;
   const updated = new Set(set);
-  if (isIn) updated.add(row);
+  if (isMember) updated.add(row);
   else updated.delete(row);
   return updated;
 }

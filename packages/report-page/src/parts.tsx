@@ -1,11 +1,11 @@
-/** Small components that all views share. Texts of the inventory are never interpreted as HTML. */
+/** Small components that all views share. Inventory content is never interpreted as HTML. */
 import { createContext, type ComponentChildren, type JSX } from 'preact';
 import { useContext } from 'preact/hooks';
 import { indented, wordsOf } from './json-text.js';
 import type { Part } from './model.js';
 import { linkTo, type ViewName } from './route.js';
 
-/** The word that stands for a secret in the data. */
+/** The placeholder that replaces secrets in the data. */
 export const RedactedWord = createContext('');
 
 /** A value on one line, truncated to fit; `isWhole` shows all of it. */
@@ -25,12 +25,12 @@ export function Value({
     return <span class="badge unknown">{text.slice(1, -1)}</span>;
   const placeholders = [word, `"${word}"`, `{"__ansible_vault": "${word}"}`];
   if (isSecret && placeholders.includes(text)) return <span class="badge secret">redacted</span>;
-  const shown = isWhole ? indented(text) : shortened(text);
+  const displayText = isWhole ? indented(text) : shortened(text);
   return (
     <code class={isWhole ? 'value whole' : 'value'}>
-      {shown.length > 20_000
-        ? shown
-        : wordsOf(shown).map(([kind, word]) =>
+      {displayText.length > 20_000
+        ? displayText
+        : wordsOf(displayText).map(([kind, word]) =>
             kind === 'mark' ? word : <span class={`j-${kind}`}>{word}</span>,
           )}
     </code>
@@ -41,19 +41,19 @@ function shortened(text: string): string {
   return text.length > 400 ? `${text.slice(0, 400)}…` : text;
 }
 
-/** Message text: names between backticks as code. */
+/** Renders a message, with text between backticks as code. */
 export function Prose({ text }: { readonly text: string }): JSX.Element {
   return (
     <>{text.split('`').map((piece, index) => (index % 2 === 1 ? <code>{piece}</code> : piece))}</>
   );
 }
 
-export function SourceLocation({ at }: { readonly at: string }): JSX.Element {
-  return <span class="place">{at}</span>;
+export function SourceLocation({ location }: { readonly location: string }): JSX.Element {
+  return <span class="place">{location}</span>;
 }
 
-/** The layer that a part comes from, in words. */
-function layerWords({ kind, name, order }: Pick<Part, 'kind' | 'name' | 'order'>): string {
+/** Describes the layer that a part comes from. */
+function describeLayer({ kind, name, order }: Pick<Part, 'kind' | 'name' | 'order'>): string {
   switch (kind) {
     case 'inventory':
       return 'every host';
@@ -88,7 +88,7 @@ export function Layer({
           tag <a href={linkTo('tag', part.name ?? '')}>{part.name}</a>
         </>
       ) : (
-        layerWords(part)
+        describeLayer(part)
       )}
       {part.kind === 'tag' && <span class="order"> order {part.order}</span>}
     </span>
@@ -145,7 +145,7 @@ export function Section({
   );
 }
 
-/** The view for an address that refers to something which the report does not contain. */
+/** The view for a URL that refers to an unknown host, tag or service. */
 export function Missing({
   name,
   noun,
@@ -153,7 +153,7 @@ export function Missing({
 }: {
   readonly name: string;
   readonly noun: string;
-  /** The view that lists all of them. */
+  /** The list view to link to. */
   readonly list: ViewName;
 }): JSX.Element {
   return (
@@ -186,7 +186,7 @@ export function Ago({ time }: { readonly time: string }): JSX.Element {
   if (Number.isNaN(timestamp)) return <>{time}</>;
   return (
     <time datetime={time} title={time}>
-      {agoWords(Date.now() - timestamp)}
+      {formatAge(Date.now() - timestamp)}
     </time>
   );
 }
@@ -199,7 +199,7 @@ const units = [
   ['minute', 60],
 ] as const;
 
-function agoWords(milliseconds: number): string {
+function formatAge(milliseconds: number): string {
   const seconds = milliseconds / 1000;
   const [unit, size] =
     units.find((unit) => Math.abs(seconds) >= unit[1]) ?? (['second', 1] as const);

@@ -1,6 +1,6 @@
 /**
- * Addresses within the page, such as `#/host/web1/ntp.servers?q=text`. Every view has its own address, so that it can be
- * shared.
+ * Routes within the page, such as `#/host/web1/ntp.servers?q=text`. Every view has its own URL, so
+ * that it can be shared.
  */
 
 export type ViewName =
@@ -21,7 +21,7 @@ export type ViewName =
 
 export interface Route {
   readonly view: ViewName;
-  /** The names after that of the view. */
+  /** The path segments after the view name. */
   readonly names: readonly string[];
   /** The text that a list is filtered by. */
   readonly query: string;
@@ -44,7 +44,7 @@ const views: ReadonlySet<string> = new Set<ViewName>([
   'problems',
 ]);
 
-/** Unknown addresses lead to the overview. */
+/** Parses a URL fragment. Unknown views fall back to the overview. */
 export function parseRoute(hash: string): Route {
   const [path = '', search = ''] = hash.replace(/^#?\/?/, '').split('?');
   const [view = '', ...names] = path.split('/').map(decode);

@@ -4,12 +4,13 @@ import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { counted } from './parts.js';
 import type { Hit, Search, SearchResults } from './search.js';
 
-const nothing: SearchResults = { hits: [], total: 0 };
+const noResults: SearchResults = { hits: [], total: 0 };
 
 /** `openSearch` is called once, at the first query. */
 export function SearchBox({ openSearch }: { readonly openSearch: () => Search }): JSX.Element {
   const input = useRef<HTMLInputElement>(null);
-  const { query, results, chosen, isShown, type, setOpen, open, onKeyDown } = useSearch(openSearch);
+  const { query, results, selected, isVisible, type, setOpen, open, onKeyDown } =
+    useSearch(openSearch);
   useEffect(
     () =>
       onShortcut(() => {
@@ -37,10 +38,10 @@ export function SearchBox({ openSearch }: { readonly openSearch: () => Search })
         autocomplete="off"
         spellcheck={false}
         placeholder="Search hosts, variables, values …"
-        aria-expanded={isShown}
+        aria-expanded={isVisible}
         aria-controls="hits"
         aria-autocomplete="list"
-        aria-activedescendant={isShown && results.hits.length > 0 ? `hit-${chosen}` : undefined}
+        aria-activedescendant={isVisible && results.hits.length > 0 ? `hit-${selected}` : undefined}
         value={query}
         onInput={(event) => {
           type(event.currentTarget.value);
@@ -51,12 +52,14 @@ export function SearchBox({ openSearch }: { readonly openSearch: () => Search })
         onKeyDown={onKeyDown}
       />
       <kbd aria-hidden="true">/</kbd>
-      <div id="hits" class="hits" role="listbox" aria-label="Results" hidden={!isShown}>
-        {isShown && <Hits hits={results.hits} chosen={chosen} open={open} />}
+      <div id="hits" class="hits" role="listbox" aria-label="Results" hidden={!isVisible}>
+        {isVisible && <Hits hits={results.hits} selected={selected} open={open} />}
       </div>
-      {isShown && results.hits.length === 0 && <p class="hits none">Nothing matches “{query}”.</p>}
+      {isVisible && results.hits.length === 0 && (
+        <p class="hits none">Nothing matches “{query}”.</p>
+      )}
       <div class="hidden" role="status" aria-live="polite">
-        {isShown && totalWords(results)}
+        {isVisible && describeTotal(results)}
       </div>
     </div>
   );
@@ -66,19 +69,19 @@ export function SearchBox({ openSearch }: { readonly openSearch: () => Search })
 function useSearch(openSearch: () => Search) {
   const [query, setQuery] = useState('');
   const [isOpen, setOpen] = useState(false);
-  const [chosen, setChosen] = useState(0);
+  const [selected, setSelected] = useState(0);
   const search = useRef<Search | undefined>(undefined);
   const results = useMemo(
-    () => (query.trim() === '' ? nothing : (search.current ??= openSearch())(query.trim())),
+    () => (query.trim() === '' ? noResults : (search.current ??= openSearch())(query.trim())),
     [query],
   );
-  const isShown = isOpen && query.trim() !== '';
+  const isVisible = isOpen && query.trim() !== '';
   useEffect(() => {
-    document.getElementById(`hit-${chosen}`)?.scrollIntoView({ block: 'nearest' });
-  }, [chosen, isShown]);
+    document.getElementById(`hit-${selected}`)?.scrollIntoView({ block: 'nearest' });
+  }, [selected, isVisible]);
   const type = (text: string): void => {
     setQuery(text);
-    setChosen(0);
+    setSelected(0);
     setOpen(true);
   };
   const open = (hit: Hit | undefined): void => {
@@ -90,35 +93,35 @@ function useSearch(openSearch: () => Search) {
   const onKeyDown = (event: KeyboardEvent): void => {
     const last = results.hits.length - 1;
     const moves: Readonly<Record<string, number>> = {
-      ArrowDown: chosen >= last ? 0 : chosen + 1,
-      ArrowUp: chosen <= 0 ? last : chosen - 1,
+      ArrowDown: selected >= last ? 0 : selected + 1,
+      ArrowUp: selected <= 0 ? last : selected - 1,
     };
     const move = moves[event.key];
     if (move !== undefined) {
       event.preventDefault();
-      if (isShown) setChosen(move);
+      if (isVisible) setSelected(move);
       setOpen(true);
-    } else if (event.key === 'Enter') open(isShown ? results.hits[chosen] : undefined);
+    } else if (event.key === 'Enter') open(isVisible ? results.hits[selected] : undefined);
     else if (event.key === 'Escape') {
       event.preventDefault();
-      if (isShown) setOpen(false);
+      if (isVisible) setOpen(false);
       else setQuery('');
     }
   };
-  return { query, results, chosen, isShown, type, setOpen, open, onKeyDown };
+  return { query, results, selected, isVisible, type, setOpen, open, onKeyDown };
 }
 
-function totalWords({ total }: SearchResults): string {
+function describeTotal({ total }: SearchResults): string {
   return total === 0 ? 'No results' : counted(total, 'result');
 }
 
 function Hits({
   hits,
-  chosen,
+  selected,
   open,
 }: {
   readonly hits: readonly Hit[];
-  readonly chosen: number;
+  readonly selected: number;
   readonly open: (hit: Hit) => void;
 }): JSX.Element {
   const groups = [...new Set(hits.map((hit) => hit.group))];
@@ -137,7 +140,7 @@ function Hits({
                   key={index}
                   id={`hit-${index}`}
                   class="hit"
-                  aria-selected={index === chosen}
+                  aria-selected={index === selected}
                   onMouseDown={(event) => {
                     event.preventDefault();
                   }}
@@ -178,15 +181,15 @@ function Marked({
 }
 
 /** Opens the search with `/` outside of input fields, and with Ctrl-K or Command-K anywhere. */
-function onShortcut(act: () => void): () => void {
+function onShortcut(callback: () => void): () => void {
   const listen = (event: KeyboardEvent): void => {
     const isField = event.target instanceof HTMLInputElement;
-    const isWanted =
+    const isShortcut =
       (event.key === '/' && !isField && !event.ctrlKey && !event.metaKey && !event.altKey) ||
       (event.key.toLowerCase() === 'k' && (event.ctrlKey || event.metaKey));
-    if (!isWanted) return;
+    if (!isShortcut) return;
     event.preventDefault();
-    act();
+    callback();
   };
   document.addEventListener('keydown', listen);
   return () => {

@@ -8,7 +8,7 @@ export interface Hit {
   readonly group: string;
   readonly label: string;
   readonly link: string;
-  /** Where the label matches: start and end by turns. */
+  /** The matching ranges of the label, as alternating start and end offsets. */
   readonly ranges: readonly number[];
 }
 
@@ -22,14 +22,14 @@ interface Group {
   readonly name: string;
   readonly labels: Labels;
   readonly linkOf: (index: number) => string;
-  /** The address of the list with all matches. */
+  /** Returns the URL of the list with all matches. */
   readonly linkToAll: ((query: string) => string) | undefined;
 }
 
 export type Search = (query: string) => SearchResults;
 
 const maxResultsPerGroup = 6;
-/** The index has no lists that show the remaining matches. */
+/** The index page shows more results, because it has no list views for the remaining matches. */
 const maxIndexResultsPerGroup = 200;
 
 /** Builds the search index and returns the search function. */
@@ -37,7 +37,10 @@ export function openSearch(model: Model): Search {
   return searchOf(groupsOf(model), maxResultsPerGroup);
 }
 
-/** The same for several reports. Each label ends with its inventory, so a query can name that too. */
+/**
+ * Like `openSearch`, for several reports. Each label ends with the name of its inventory, so a
+ * query can filter by inventory too.
+ */
 export function openIndexSearch(reports: readonly IndexedReport[]): Search {
   const entriesByGroup = new Map<
     string,
@@ -64,8 +67,8 @@ function searchOf(groups: readonly Group[], maxResults: number): Search {
   return (query) => {
     const resultsByGroup = groups.map((group) => searchIn(group, query, maxResults));
     return {
-      hits: resultsByGroup.flatMap((each) => each.hits),
-      total: resultsByGroup.reduce((sum, each) => sum + each.total, 0),
+      hits: resultsByGroup.flatMap((results) => results.hits),
+      total: resultsByGroup.reduce((sum, results) => sum + results.total, 0),
     };
   };
 }
@@ -104,8 +107,8 @@ function groupsOf(model: Model): readonly Group[] {
   ];
 }
 
-/** The address of a view's list, filtered by the query. */
-function listed(view: ViewName): (query: string) => string {
+/** Returns a function that links to a list view, filtered by a query. */
+function listLink(view: ViewName): (query: string) => string {
   return (query) => withQuery(linkTo(view), query);
 }
 
@@ -115,19 +118,19 @@ function definitionGroups({ hosts, tags, services }: PageData): readonly Group[]
       name: 'Hosts',
       labels: labelsOf(hosts.map(([name]) => name)),
       linkOf: (index) => linkTo('host', hosts[index]?.[0] ?? ''),
-      linkToAll: listed('hosts'),
+      linkToAll: listLink('hosts'),
     },
     {
       name: 'Tags',
       labels: labelsOf(tags.map((tag) => tag.name)),
       linkOf: (index) => linkTo('tag', tags[index]?.name ?? ''),
-      linkToAll: listed('tags'),
+      linkToAll: listLink('tags'),
     },
     {
       name: 'Services',
       labels: labelsOf(services.map((service) => service.name)),
       linkOf: (index) => linkTo('service', services[index]?.name ?? ''),
-      linkToAll: listed('services'),
+      linkToAll: listLink('services'),
     },
   ];
 }
@@ -139,7 +142,7 @@ function variableGroups(model: Model): readonly Group[] {
       name: 'Variables',
       labels: labelsOf(variables),
       linkOf: (index) => linkTo('variable', variables[index] ?? ''),
-      linkToAll: listed('variables'),
+      linkToAll: listLink('variables'),
     },
     {
       name: 'Groups',
@@ -161,7 +164,7 @@ function claimGroup(data: PageData): Group {
     name: 'Packages, files, units',
     labels: labelsOf(claims.map((claim) => claim.label)),
     linkOf: (index) => linkTo('service', claims[index]?.service ?? ''),
-    linkToAll: listed('owners'),
+    linkToAll: listLink('owners'),
   };
 }
 
@@ -189,30 +192,33 @@ function problemGroup({ diagnostics }: PageData): Group {
     name: 'Problems',
     labels: labelsOf(diagnostics.map(({ message, code }) => `${message} [${code}]`)),
     linkOf: (index) => withQuery(linkTo('problems'), diagnostics[index]?.code ?? ''),
-    linkToAll: listed('problems'),
+    linkToAll: listLink('problems'),
   };
 }
 
-/** The maximum length of a value that is searched. */
-const longest = 300;
+/** Only this many characters of a value are searched. */
+const maxValueLength = 300;
 
 function valuesOf({
   data,
   text,
   leaf,
 }: Model): readonly { readonly label: string; readonly path: string }[] {
-  const seen = new Set<string>();
+  const seenKeys = new Set<string>();
   const values: { label: string; path: string }[] = [];
   for (const [number, [path = -1, , value = -1]] of data.leaves.entries()) {
     const key = `${path} ${value}`;
     if (
       value < 0 ||
-      seen.has(key) ||
+      seenKeys.has(key) ||
       (text(path).startsWith('group_names') && isGroup(leaf(number)))
     )
       continue;
-    seen.add(key);
-    values.push({ label: `${text(path)} = ${text(value).slice(0, longest)}`, path: text(path) });
+    seenKeys.add(key);
+    values.push({
+      label: `${text(path)} = ${text(value).slice(0, maxValueLength)}`,
+      path: text(path),
+    });
   }
   return values;
 }

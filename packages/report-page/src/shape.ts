@@ -5,7 +5,10 @@
  * Contains no secrets: vault values and sensitive values have already been replaced by `<redacted>`.
  */
 
-/** The data of the index of several reports. It contains theirs, because a local page cannot load other files. */
+/**
+ * The data of the index page. It embeds the data of every report, because a local page cannot load
+ * other files.
+ */
 export interface IndexData {
   readonly tool: string;
   readonly reports: readonly IndexedReport[];
@@ -22,34 +25,37 @@ export interface PageData {
   readonly indexLink?: string;
   /** The program and its version. */
   readonly tool: string;
-  /** The word that stands for a secret. */
+  /** The placeholder that replaces secrets. */
   readonly redacted: string;
   /** The name of the inventory in messages. */
   readonly name: string;
   readonly texts: readonly string[];
   /** Three numbers per location: file (a string), line, column. */
-  readonly places: readonly number[];
+  readonly locations: readonly number[];
   readonly layers: readonly PageLayer[];
   /** Three numbers for each contribution of a layer to a value: layer, location, source text (a string). */
   readonly parts: readonly number[];
-  /** Two numbers for each export that the value at a location comes from: location, description of the export (a string). */
+  /**
+   * Pairs that link a value to an upstream export: the value's location, and a description of the
+   * export (a string).
+   */
   readonly origins: readonly number[];
   readonly leaves: readonly PageLeaf[];
-  /** A top-level variable with the leaves below it: name (a text), leaves. */
+  /** For each top-level variable: its name (a string), followed by its leaves. */
   readonly variables: readonly (readonly number[])[];
-  /** The variables that tags give, by name. */
+  /** For each set of tags: the variables that it provides, sorted by name. */
   readonly tables: readonly (readonly number[])[];
   readonly kinds: readonly PageKind[];
   readonly hosts: readonly PageHost[];
-  /** Groups that carry variables in place of their hosts; none with `variables: hosts`. */
+  /** Groups that carry variables on behalf of their hosts; empty with `variables: hosts`. */
   readonly carriers: readonly PageCarrier[];
-  /** By order, then by name. */
+  /** Sorted by order, then by name. */
   readonly tags: readonly PageTag[];
-  /** By order, then by name. */
+  /** Sorted by order, then by name. */
   readonly services: readonly PageService[];
   /** The `vars` of the inventory itself. */
   readonly everywhere: readonly PageSetting[];
-  readonly secretSources: readonly { readonly name: string; readonly place: number }[];
+  readonly secretSources: readonly { readonly name: string; readonly location: number }[];
   readonly upstreams: readonly PageUpstream[];
   readonly exports: readonly PageExport[];
   /** The state of the inventory itself; null if it exports nothing. */
@@ -93,9 +99,9 @@ export interface PageKind {
     service: number,
     state: 0 | 1,
     tag: number,
-    place: number,
+    location: number,
   ])[];
-  /** The variables that its tags set, as an index. */
+  /** The variables that its tags set, as an index into `tables`. */
   readonly table: number;
 }
 
@@ -103,8 +109,8 @@ export interface PageKind {
 export type PageHost = readonly [
   name: string,
   kind: number,
-  place: number,
-  own?: readonly number[],
+  location: number,
+  variables?: readonly number[],
 ];
 
 /** A group that carries variables: its name, their paths, and its hosts. */
@@ -114,42 +120,44 @@ export type PageCarrier = readonly [
   hosts: readonly number[],
 ];
 
-/** A value as it is written in a layer: path (a text), place, the value with its marker (a text). */
-export type PageSetting = readonly [path: number, place: number, value: number];
+/**
+ * A value that a layer sets: path (a string), location, and the value with its marker (a string).
+ */
+export type PageSetting = readonly [path: number, location: number, value: number];
 
 export interface PageTag {
   readonly name: string;
   readonly order: number;
-  readonly place: number;
+  readonly location: number;
   readonly description?: string;
-  /** Names. */
+  /** The names of the included tags. */
   readonly includes: readonly string[];
   readonly services: readonly (readonly [name: string, state: 'present' | 'absent'])[];
   readonly vars: readonly PageSetting[];
 }
 
-/** A field of a component or a nested one: a string, or named fields in order. */
+/** A field of a component. Its value is a string or a list of nested fields. */
 export type PageField = readonly [name: string, value: string | readonly PageField[]];
 
 export interface PageComponent {
   readonly kind: 'binary' | 'config' | 'process';
   readonly name: string;
-  readonly place: number;
+  readonly location: number;
   readonly fields: readonly PageField[];
 }
 
 /** A resource that a component owns on its hosts. */
 export type PageClaim = readonly [
   kind: 'package' | 'path' | 'unit',
-  what: string,
+  resource: string,
   component: string,
-  place: number,
+  location: number,
 ];
 
 export interface PageService {
   readonly name: string;
   readonly order: number | null;
-  readonly place: number;
+  readonly location: number;
   readonly description?: string;
   /** The file that declares the components, if it is a separate one. */
   readonly file?: string;
@@ -157,14 +165,14 @@ export interface PageService {
   readonly claims: readonly PageClaim[];
 }
 
-/** The state of an applied inventory, as far as it was read. */
+/** The result of reading an inventory's state. */
 export type PageState =
   | { readonly kind: 'unneeded' }
-  | { readonly kind: 'absent'; readonly place: string }
-  | { readonly kind: 'broken'; readonly place: string; readonly message: string }
+  | { readonly kind: 'absent'; readonly location: string }
+  | { readonly kind: 'broken'; readonly location: string; readonly message: string }
   | {
       readonly kind: 'present';
-      readonly place: string;
+      readonly location: string;
       readonly serial: number;
       readonly time: string | null;
       readonly tool: string;
@@ -173,13 +181,13 @@ export type PageState =
 
 export interface PageUpstream {
   readonly name: string;
-  /** The directory as it is written. */
+  /** The directory, exactly as the inventory spells it. */
   readonly source: string;
-  readonly place: number;
+  readonly location: number;
   readonly state: PageState;
   /** The contents of its state. */
   readonly exports: readonly PageValue[];
-  /** The references whose values are not known until it is applied. */
+  /** The references whose values are unknown until the upstream is applied. */
   readonly waits: readonly string[];
 }
 
@@ -193,7 +201,7 @@ export interface PageValue {
 }
 
 export interface PageExport extends PageValue {
-  readonly place: number;
+  readonly location: number;
   /** The value in the state, if it differs; null if the state has none. */
   readonly applied?: string | null;
 }
@@ -203,13 +211,13 @@ export interface PageDiagnostic {
   readonly code: string;
   readonly message: string;
   readonly help?: string;
-  readonly place: number;
-  /** The source lines: number, text, columns before the mark, columns of the mark. */
+  readonly location: number;
+  /** The source lines: line number, text, and the start column and width of the highlight. */
   readonly excerpt: readonly (readonly [
     line: number,
     text: string,
     start: number,
     width: number,
   ])[];
-  readonly related: readonly (readonly [message: string, place: number])[];
+  readonly related: readonly (readonly [message: string, location: number])[];
 }

@@ -28,7 +28,7 @@ export function ValueRow({
   children,
 }: RowProps): JSX.Element {
   const isPrinting = useContext(Printing);
-  const [from] = leaf.remover === undefined ? leaf.winners.slice(-1) : [leaf.remover];
+  const [source] = leaf.remover === undefined ? leaf.winners.slice(-1) : [leaf.remover];
   return (
     <details
       class={leaf.isConflict ? 'row conflict' : 'row'}
@@ -43,9 +43,9 @@ export function ValueRow({
           <Outcome leaf={leaf} />
         </span>
         <span class="from">
-          {from !== undefined && (
+          {source !== undefined && (
             <>
-              <Layer part={from} /> <SourceLocation at={from.place} />
+              <Layer part={source} /> <SourceLocation location={source.location} />
             </>
           )}
           {leaf.isConflict && <span class="badge bad">conflict</span>}
@@ -57,7 +57,7 @@ export function ValueRow({
       </summary>
       {(isOpen || isPrinting) && (
         <div class="why">
-          <Why leaf={isMixed ? { ...leaf, losers: [] } : leaf} />
+          <Explanation leaf={isMixed ? { ...leaf, losers: [] } : leaf} />
           {isMixed && <p class="note">The overridden values differ between hosts.</p>}
           {children}
         </div>
@@ -72,8 +72,11 @@ function Outcome({ leaf }: { readonly leaf: Leaf }): JSX.Element {
   return <Value text={leaf.value ?? ''} isSecret={leaf.isSecret} isUnknown={leaf.isUnknown} />;
 }
 
-/** The whole value, then each contributing part and each overridden one, the strongest first. */
-function Why({ leaf }: { readonly leaf: Leaf }): JSX.Element {
+/**
+ * Explains a value: shows it in full, then the contributing and overridden parts, highest
+ * precedence first.
+ */
+function Explanation({ leaf }: { readonly leaf: Leaf }): JSX.Element {
   const { winners, remover, losers } = leaf;
   const isWhole = leaf.value !== undefined && (leaf.value.length > 60 || winners.length > 1);
   return (
@@ -84,11 +87,11 @@ function Why({ leaf }: { readonly leaf: Leaf }): JSX.Element {
         </pre>
       )}
       <ol class="parts">
-        {remover !== undefined && <PartLine what="wins" part={remover} isSecret={false} />}
+        {remover !== undefined && <PartLine verdict="wins" part={remover} isSecret={false} />}
         {[...winners].reverse().map((winner) => (
           <PartLine
-            key={winner.place}
-            what={verdictOf(winner, leaf)}
+            key={winner.location}
+            verdict={verdictOf(winner, leaf)}
             part={winner}
             isSecret={leaf.isSecret}
             isUnknown={leaf.isUnknown}
@@ -96,7 +99,7 @@ function Why({ leaf }: { readonly leaf: Leaf }): JSX.Element {
           />
         ))}
         {[...losers].reverse().map((loser, index) => (
-          <PartLine key={index} what={loser.reason} part={loser} isSecret />
+          <PartLine key={index} verdict={loser.reason} part={loser} isSecret />
         ))}
       </ol>
     </>
@@ -113,7 +116,7 @@ function verdictOf({ kind, order }: Part, { winners, losers }: Leaf): Verdict {
   return winners.length > 1 ? 'adds' : 'wins';
 }
 
-const verdictWords: Readonly<Record<Verdict, string>> = {
+const verdictLabels: Readonly<Record<Verdict, string>> = {
   wins: 'wins',
   adds: 'adds',
   replaced: 'replaced',
@@ -123,7 +126,7 @@ const verdictWords: Readonly<Record<Verdict, string>> = {
 };
 
 interface PartProps {
-  readonly what: Verdict;
+  readonly verdict: Verdict;
   readonly part: Part;
   readonly isSecret: boolean;
   readonly isUnknown?: boolean;
@@ -132,15 +135,15 @@ interface PartProps {
 }
 
 function PartLine({
-  what,
+  verdict,
   part,
   isSecret,
   isUnknown = false,
   isAbove = false,
 }: PartProps): JSX.Element {
   return (
-    <li class={what}>
-      <span class="verdict">{verdictWords[what]}</span>
+    <li class={verdict}>
+      <span class="verdict">{verdictLabels[verdict]}</span>
       <span class="what">
         {isAbove ? (
           <span class="note">the value above</span>
@@ -153,7 +156,7 @@ function PartLine({
         )}
       </span>
       <span class="from">
-        <Layer part={part} isLink /> <SourceLocation at={part.place} />
+        <Layer part={part} isLink /> <SourceLocation location={part.location} />
         {part.origins.map((origin) => (
           <span key={origin} class="origin note">
             {origin.trim()}

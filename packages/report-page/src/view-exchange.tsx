@@ -1,11 +1,11 @@
-/** Values that the inventory uses from others and exports to them, and how up to date they are. */
+/** The inventory's upstreams and exports, and how up to date their states are. */
 import type { JSX } from 'preact';
 import type { PageExport, PageState, PageUpstream, PageValue } from './shape.js';
 import { Ago, Empty, Section, Value } from './parts.js';
 import type { ViewProps } from './view.js';
 
 export function Exchange({ model }: ViewProps): JSX.Element {
-  const { data, place } = model;
+  const { data, location } = model;
   return (
     <>
       <h1 tabIndex={-1}>Upstreams & exports</h1>
@@ -14,7 +14,7 @@ export function Exchange({ model }: ViewProps): JSX.Element {
           <Empty>This inventory uses no values from other inventories.</Empty>
         )}
         {data.upstreams.map((source) => (
-          <Upstream key={source.name} upstream={source} place={place(source.place)} />
+          <Upstream key={source.name} upstream={source} location={location(source.location)} />
         ))}
       </Section>
       <Section title="Exports" note="values that other inventories can use">
@@ -31,7 +31,7 @@ export function Exchange({ model }: ViewProps): JSX.Element {
           </p>
         )}
         {data.exports.length > 0 && (
-          <Values values={data.exports} placeOf={(exported) => place(exported.place)} />
+          <Values values={data.exports} locationOf={(exported) => location(exported.location)} />
         )}
       </Section>
     </>
@@ -40,10 +40,10 @@ export function Exchange({ model }: ViewProps): JSX.Element {
 
 function Upstream({
   upstream,
-  place,
+  location,
 }: {
   readonly upstream: PageUpstream;
-  readonly place: string;
+  readonly location: string;
 }): JSX.Element {
   return (
     <div class="card wide">
@@ -51,7 +51,7 @@ function Upstream({
         {upstream.name} <span class="note">{upstream.source}</span>
       </h3>
       <p class="facts">
-        <StateLine state={upstream.state} /> <span class="place">{place}</span>
+        <StateLine state={upstream.state} /> <span class="place">{location}</span>
       </p>
       {upstream.waits.length > 0 && (
         <p>
@@ -71,10 +71,10 @@ function Upstream({
 
 function Values<T extends PageValue>({
   values,
-  placeOf,
+  locationOf,
 }: {
   readonly values: readonly T[];
-  readonly placeOf?: (value: T) => string;
+  readonly locationOf?: (value: T) => string;
 }): JSX.Element {
   return (
     <ul class="rows">
@@ -95,7 +95,7 @@ function Values<T extends PageValue>({
               )}
             </span>
             <span class="from">
-              {placeOf !== undefined && <span class="place">{placeOf(exportedValue)}</span>}{' '}
+              {locationOf !== undefined && <span class="place">{locationOf(exportedValue)}</span>}{' '}
               <Applied value={exportedValue} />
             </span>
           </div>
@@ -124,14 +124,14 @@ export function StateLine({ state }: { readonly state: PageState }): JSX.Element
     case 'absent':
       return (
         <>
-          <span class="badge fair">never applied</span> <span class="place">{state.place}</span>
+          <span class="badge fair">never applied</span> <span class="place">{state.location}</span>
         </>
       );
     case 'broken':
       return (
         <>
           <span class="badge bad">cannot be read</span> {state.message}{' '}
-          <span class="place">{state.place}</span>
+          <span class="place">{state.location}</span>
         </>
       );
     case 'present':
@@ -144,7 +144,7 @@ export function StateLine({ state }: { readonly state: PageState }): JSX.Element
               applied <Ago time={state.time} />
             </>
           )}
-          , serial {state.serial}, by {state.tool} <span class="place">{state.place}</span>
+          , serial {state.serial}, by {state.tool} <span class="place">{state.location}</span>
         </>
       );
   }

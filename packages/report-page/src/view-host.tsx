@@ -21,8 +21,8 @@ export function HostView({ model, route }: ViewProps): JSX.Element {
         <span class="of">Host</span> <PathText path={name} />
       </h1>
       <p class="facts">
-        <span class="place">{model.place(model.data.hosts[host]?.[2] ?? -1)}</span>{' '}
-        <Alike model={model} host={host} />
+        <span class="place">{model.location(model.data.hosts[host]?.[2] ?? -1)}</span>{' '}
+        <SimilarHosts model={model} host={host} />
       </p>
       <HostTags model={model} kind={kind} />
       {kind !== undefined && kind.services.length > 0 && (
@@ -34,8 +34,8 @@ export function HostView({ model, route }: ViewProps): JSX.Element {
   );
 }
 
-/** How many hosts list the same tags. */
-function Alike({
+/** Links to the other hosts that list the same tags. */
+function SimilarHosts({
   model,
   host,
 }: {
@@ -86,19 +86,19 @@ function HostTags({
   );
 }
 
-/** The tag through which a host has another one. */
+/** Returns the name of the tag that includes `tag`, on the shortest path from the listed tags. */
 function viaOf({ data, tagNumber }: Model, listed: readonly number[], tag: number): string {
-  const from = new Map<number, number>();
+  const includers = new Map<number, number>();
   const queue = [...listed];
   for (const includer of queue) {
     for (const name of data.tags[includer]?.includes ?? []) {
       const included = tagNumber(name);
-      if (included === undefined || from.has(included) || listed.includes(included)) continue;
-      from.set(included, includer);
+      if (included === undefined || includers.has(included) || listed.includes(included)) continue;
+      includers.set(included, includer);
       queue.push(included);
     }
   }
-  return data.tags[from.get(tag) ?? -1]?.name ?? '';
+  return data.tags[includers.get(tag) ?? -1]?.name ?? '';
 }
 
 function HostServices({
@@ -150,7 +150,7 @@ function HostGroups({
               {part !== undefined && (
                 <>
                   <span class="note">{part.kind}</span> <Value text={part.text} />{' '}
-                  <SourceLocation at={part.place} />
+                  <SourceLocation location={part.location} />
                 </>
               )}
             </li>

@@ -1,4 +1,4 @@
-/** All hosts, and those that list the same tags. */
+/** The list of all hosts, and the list of hosts with a particular combination of tags. */
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { queryProps } from './filter.js';
@@ -7,11 +7,11 @@ import { TagChip } from './parts.js';
 import type { ViewProps } from './view.js';
 
 export function Hosts({ model, route }: ViewProps): JSX.Element {
-  const all = useMemo(() => [...model.data.hosts.keys()], [model]);
+  const allHosts = useMemo(() => [...model.data.hosts.keys()], [model]);
   return (
     <>
       <h1 tabIndex={-1}>Hosts</h1>
-      <HostList model={model} hosts={all} {...queryProps(route)} />
+      <HostList model={model} hosts={allHosts} {...queryProps(route)} />
     </>
   );
 }

@@ -20,7 +20,7 @@ interface Row {
 }
 
 const [rowHeight, columnWidth] = [30, 34];
-const maxPrinted = 1000;
+const maxPrintedRows = 1000;
 
 export function Matrix({ model, route }: ViewProps): JSX.Element {
   const rows = useMemo(() => rowsOf(model), [model]);
@@ -39,17 +39,17 @@ export function Matrix({ model, route }: ViewProps): JSX.Element {
       ) : (
         <Filter
           items={rows}
-          labelOf={({ hosts, services: has }) =>
+          labelOf={({ hosts, services: states }) =>
             [
               ...hosts.map(model.hostName),
-              ...[...has.keys()].map((each) => services[each]?.name ?? ''),
+              ...[...states.keys()].map((index) => services[index]?.name ?? ''),
             ].join(' ')
           }
           {...queryProps(route)}
           label="Filter by host or service"
           noun="row"
         >
-          {(shown) => <Grid model={model} rows={shown} />}
+          {(matches) => <Grid model={model} rows={matches} />}
         </Filter>
       )}
     </>
@@ -88,7 +88,7 @@ function Grid({
   const scroller = useRef<HTMLDivElement>(null);
   const { lines, columns, ...sizes } = useCells(scroller, rows.length, services);
   if (rows.length === 0) return <Empty>No row matches.</Empty>;
-  if (isPrinting) return <OnPaper model={model} rows={rows} />;
+  if (isPrinting) return <PrintedRows model={model} rows={rows} />;
   return (
     <div
       class="matrix"
@@ -104,7 +104,7 @@ function Grid({
         aria-colcount={services.length + 1}
         style={{ width: `${sizes.width}px`, height: `${sizes.height}px` }}
       >
-        <Heads services={services} columns={columns} sizes={sizes} />
+        <HeaderRow services={services} columns={columns} sizes={sizes} />
         {lines.map(({ index, start }) => {
           const row = rows[index];
           if (row === undefined) return null;
@@ -125,7 +125,7 @@ function Grid({
 }
 
 /** A visible row or column: its index and its offset. */
-interface Seen {
+interface VisibleItem {
   readonly index: number;
   readonly start: number;
 }
@@ -142,7 +142,7 @@ function useCells(
   scroller: RefObject<HTMLDivElement | null>,
   rowCount: number,
   services: readonly PageService[],
-): Sizes & { readonly lines: readonly Seen[]; readonly columns: readonly Seen[] } {
+): Sizes & { readonly lines: readonly VisibleItem[]; readonly columns: readonly VisibleItem[] } {
   const nameWidth = window.innerWidth < 640 ? 170 : 280;
   const maxNameLength = Math.max(4, ...services.map((service) => service.name.length));
   const headHeight = Math.min(150, 34 + 7 * maxNameLength);
@@ -153,7 +153,7 @@ function useCells(
     paddingStart: headHeight,
     element: () => scroller.current,
   });
-  const across = useElementRows({
+  const columnVirtualizer = useElementRows({
     count: services.length,
     estimateSize: () => columnWidth,
     overscan: 4,
@@ -163,21 +163,21 @@ function useCells(
   });
   return {
     lines: rowVirtualizer.getVirtualItems(),
-    columns: across.getVirtualItems(),
-    width: across.getTotalSize(),
+    columns: columnVirtualizer.getVirtualItems(),
+    width: columnVirtualizer.getTotalSize(),
     height: rowVirtualizer.getTotalSize(),
     nameWidth,
     headHeight,
   };
 }
 
-function Heads({
+function HeaderRow({
   services,
   columns,
   sizes: { width, nameWidth, headHeight },
 }: {
   readonly services: readonly PageService[];
-  readonly columns: readonly Seen[];
+  readonly columns: readonly VisibleItem[];
   readonly sizes: Sizes;
 }): JSX.Element {
   return (
@@ -221,8 +221,8 @@ function Line({
 }: {
   readonly model: Model;
   readonly row: Row;
-  readonly line: Seen;
-  readonly columns: readonly Seen[];
+  readonly line: VisibleItem;
+  readonly columns: readonly VisibleItem[];
   readonly sizes: Sizes;
 }): JSX.Element {
   return (
@@ -252,7 +252,7 @@ function Cell({
   column,
   state,
 }: {
-  readonly column: Seen;
+  readonly column: VisibleItem;
   readonly state: 0 | 1 | undefined;
 }): JSX.Element {
   return (
@@ -288,7 +288,7 @@ function RowName({ model, row }: { readonly model: Model; readonly row: Row }): 
 }
 
 /** When printing, rows are listed as text, because a matrix does not fit on paper. */
-function OnPaper({
+function PrintedRows({
   model,
   rows,
 }: {
@@ -299,7 +299,7 @@ function OnPaper({
   return (
     <>
       <ul class="plain">
-        {rows.slice(0, maxPrinted).map((row, index) => (
+        {rows.slice(0, maxPrintedRows).map((row, index) => (
           <li key={index}>
             <strong>
               <RowName model={model} row={row} />
@@ -316,8 +316,8 @@ function OnPaper({
           </li>
         ))}
       </ul>
-      {rows.length > maxPrinted && (
-        <p class="note">… and {counted(rows.length - maxPrinted, 'more row')}.</p>
+      {rows.length > maxPrintedRows && (
+        <p class="note">… and {counted(rows.length - maxPrintedRows, 'more row')}.</p>
       )}
     </>
   );

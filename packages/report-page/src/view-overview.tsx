@@ -8,7 +8,7 @@ import type { PageKind } from './shape.js';
 import { StateLine } from './view-exchange.js';
 import type { ViewProps } from './view.js';
 
-const maxShown = 15;
+const maxRows = 15;
 
 export function Overview({ model }: ViewProps): JSX.Element {
   const { data } = model;
@@ -50,7 +50,7 @@ export function Overview({ model }: ViewProps): JSX.Element {
               {data.secretSources.map((source) => (
                 <li key={source.name}>
                   <strong>{source.name}</strong>{' '}
-                  <span class="place">{model.place(source.place)}</span>
+                  <span class="place">{model.location(source.location)}</span>
                 </li>
               ))}
             </ul>
@@ -128,7 +128,7 @@ function Tags({ model }: Pick<ViewProps, 'model'>): JSX.Element {
     <Section title="Tags" note="by number of hosts">
       {rows.length === 0 && <Empty>There are no tags.</Empty>}
       <Shares of="Tag">
-        {rows.slice(0, maxShown).map(({ tag, hosts }) => (
+        {rows.slice(0, maxRows).map(({ tag, hosts }) => (
           <tr key={tag.name}>
             <th scope="row">
               <a href={linkTo('tag', tag.name)}>{tag.name}</a>
@@ -138,7 +138,7 @@ function Tags({ model }: Pick<ViewProps, 'model'>): JSX.Element {
           </tr>
         ))}
       </Shares>
-      {rows.length > maxShown && (
+      {rows.length > maxRows && (
         <p>
           <a href={linkTo('tags')}>All {rows.length} tags</a>
         </p>
@@ -184,12 +184,12 @@ function Kinds({ model }: Pick<ViewProps, 'model'>): JSX.Element | null {
   const rows = useMemo(
     () =>
       data.kinds
-        .map((kind, index) => ({ at: index, kind, hosts: model.hostsOfKind()[index] ?? [] }))
+        .map((kind, index) => ({ index, kind, hosts: model.hostsOfKind()[index] ?? [] }))
         .sort((a, b) => b.hosts.length - a.hosts.length),
     [data],
   );
   if (rows.length === 0) return null;
-  if (rows.length > maxShown && (rows[0]?.hosts.length ?? 0) < 4) {
+  if (rows.length > maxRows && (rows[0]?.hosts.length ?? 0) < 4) {
     return (
       <Section title="Kinds of hosts">
         <p class="note">
@@ -199,18 +199,18 @@ function Kinds({ model }: Pick<ViewProps, 'model'>): JSX.Element | null {
       </Section>
     );
   }
-  const shown = rows.slice(0, maxShown);
-  const rest = rows.slice(maxShown).reduce((sum, row) => sum + row.hosts.length, 0);
+  const topRows = rows.slice(0, maxRows);
+  const rest = rows.slice(maxRows).reduce((sum, row) => sum + row.hosts.length, 0);
   return (
     <Section title="Kinds of hosts" note={`${counted(rows.length, 'combination')} of tags`}>
       <Shares of="Tags">
-        {shown.map(({ at, kind, hosts }) => (
-          <KindRow key={at} model={model} kind={kind} hosts={hosts} />
+        {topRows.map(({ index, kind, hosts }) => (
+          <KindRow key={index} model={model} kind={kind} hosts={hosts} />
         ))}
       </Shares>
       {rest > 0 && (
         <p class="note">
-          … and {counted(rows.length - maxShown, 'more combination')} on {counted(rest, 'host')}.
+          … and {counted(rows.length - maxRows, 'more combination')} on {counted(rest, 'host')}.
         </p>
       )}
     </Section>
@@ -271,7 +271,7 @@ function Services({ model }: Pick<ViewProps, 'model'>): JSX.Element | null {
   return (
     <Section title="Services" note="by number of hosts">
       <Shares of="Service">
-        {rows.slice(0, maxShown).map(({ service, hosts, absent }) => (
+        {rows.slice(0, maxRows).map(({ service, hosts, absent }) => (
           <tr key={service.name}>
             <th scope="row">
               <a href={linkTo('service', service.name)}>{service.name}</a>
@@ -282,7 +282,7 @@ function Services({ model }: Pick<ViewProps, 'model'>): JSX.Element | null {
           </tr>
         ))}
       </Shares>
-      {rows.length > maxShown && (
+      {rows.length > maxRows && (
         <p>
           <a href={linkTo('services')}>All {rows.length} services</a>
         </p>

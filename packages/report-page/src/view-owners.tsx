@@ -8,7 +8,7 @@ import { counted } from './parts.js';
 import { linkTo } from './route.js';
 import type { PageClaim } from './shape.js';
 import { PathText } from './value-row.js';
-import { claimWords } from './view-services.js';
+import { claimLabels } from './view-services.js';
 import type { ViewProps } from './view.js';
 
 const kinds = [
@@ -22,10 +22,10 @@ type Kind = (typeof kinds)[number][0];
 
 interface Owned {
   readonly kind: PageClaim[0];
-  readonly what: string;
+  readonly resource: string;
   readonly service: string;
   readonly component: string;
-  readonly place: string;
+  readonly location: string;
   /** How many hosts have the service. */
   readonly hosts: number;
 }
@@ -33,7 +33,7 @@ interface Owned {
 export function Owners({ model, route }: ViewProps): JSX.Element {
   const rows = useMemo(() => ownedIn(model), [model]);
   const [kind, setKind] = useState<Kind>('all');
-  const chosen = kind === 'all' ? rows : rows.filter((owned) => owned.kind === kind);
+  const selected = kind === 'all' ? rows : rows.filter((owned) => owned.kind === kind);
   return (
     <>
       <h1 tabIndex={-1}>Ownership</h1>
@@ -41,16 +41,16 @@ export function Owners({ model, route }: ViewProps): JSX.Element {
         Packages, files and systemd units, each with the one service that manages it on a host.
       </p>
       <Filter
-        items={chosen}
-        labelOf={({ what, service, component }) => `${what} ${service} ${component}`}
+        items={selected}
+        labelOf={({ resource, service, component }) => `${resource} ${service} ${component}`}
         {...queryProps(route)}
         label="Filter by package, file, unit or service"
         noun="resource"
-        extra={<KindChoice chosen={kind} choose={setKind} />}
+        extra={<KindChoice selected={kind} choose={setKind} />}
       >
-        {(shown) => (
+        {(matches) => (
           <List
-            items={shown}
+            items={matches}
             label="Owned resources"
             height={37}
             empty={rows.length === 0 ? 'No service owns anything.' : 'Nothing matches.'}
@@ -68,21 +68,21 @@ function ownedIn(model: Model): readonly Owned[] {
       const hosts = model.hostsOfService(number, 0).length;
       return service.claims.map(([kind, resource, component, location]) => ({
         kind,
-        what: resource,
+        resource,
         component,
-        place: model.place(location),
+        location: model.location(location),
         service: service.name,
         hosts,
       }));
     })
-    .sort((a, b) => compareTexts(a.what, b.what));
+    .sort((a, b) => compareTexts(a.resource, b.resource));
 }
 
 function KindChoice({
-  chosen,
+  selected,
   choose,
 }: {
-  readonly chosen: Kind;
+  readonly selected: Kind;
   readonly choose: (kind: Kind) => void;
 }): JSX.Element {
   return (
@@ -93,7 +93,7 @@ function KindChoice({
           <input
             type="radio"
             name="kind"
-            checked={chosen === kind}
+            checked={selected === kind}
             onChange={() => {
               choose(kind);
             }}
@@ -115,14 +115,14 @@ function OwnedRow({
   return (
     <a class="row link owned" href={linkTo('service', owned.service)} data-row tabIndex={tabIndex}>
       <span class="head">
-        <span class="kind">{claimWords[owned.kind]}</span>
-        <PathText path={owned.what} />
+        <span class="kind">{claimLabels[owned.kind]}</span>
+        <PathText path={owned.resource} />
       </span>
       <span class="what">
         {owned.service} <span class="note">{owned.component}</span>
       </span>
       <span class="from">
-        <span class="place">{owned.place}</span> {counted(owned.hosts, 'host')}
+        <span class="place">{owned.location}</span> {counted(owned.hosts, 'host')}
       </span>
     </a>
   );

@@ -16,15 +16,15 @@ export function Problems({ model, route }: ViewProps): JSX.Element {
       <Filter
         items={data.diagnostics}
         labelOf={(problem) =>
-          `${problem.severity} ${problem.code} ${problem.message} ${model.place(problem.place)}`
+          `${problem.severity} ${problem.code} ${problem.message} ${model.location(problem.location)}`
         }
         {...queryProps(route)}
         label="Filter by text, code or file"
         noun="problem"
       >
-        {(shown) => (
+        {(matches) => (
           <List
-            items={shown}
+            items={matches}
             label="Problems"
             height={150}
             empty={
@@ -54,7 +54,7 @@ function Problem({
   readonly problem: PageDiagnostic;
   readonly tabIndex: 0 | -1;
 }): JSX.Element {
-  const { severity, code, message, help, place, excerpt, related } = problem;
+  const { severity, code, message, help, location, excerpt, related } = problem;
   return (
     <article class={`problem ${severity}`} data-row tabIndex={tabIndex}>
       <p>
@@ -62,7 +62,7 @@ function Problem({
         <Prose text={message} />
       </p>
       <p class="facts">
-        <span class="place">{model.place(place)}</span> <span class="code">{code}</span>
+        <span class="place">{model.location(location)}</span> <span class="code">{code}</span>
       </p>
       {excerpt.length > 0 && (
         <pre class="excerpt">
@@ -85,9 +85,10 @@ function Problem({
           })}
         </pre>
       )}
-      {related.map(([also, relatedLocation], index) => (
+      {related.map(([relatedMessage, relatedLocation], index) => (
         <p key={index} class="facts">
-          <span class="place">{model.place(relatedLocation)}</span> <Prose text={also} />
+          <span class="place">{model.location(relatedLocation)}</span>{' '}
+          <Prose text={relatedMessage} />
         </p>
       ))}
       {help !== undefined && (

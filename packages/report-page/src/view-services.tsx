@@ -1,4 +1,7 @@
-/** All services, and one service: its components, the resources that they own, the tags that assign it, and its hosts. */
+/**
+ * The list of services, and the view of one service: its components, the resources that they own,
+ * the tags that assign it, and its hosts.
+ */
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { Filter, queryProps } from './filter.js';
@@ -33,9 +36,9 @@ export function Services({ model, route }: ViewProps): JSX.Element {
         label="Filter by name"
         noun="service"
       >
-        {(shown) => (
+        {(matches) => (
           <List
-            items={shown}
+            items={matches}
             label="Services"
             height={37}
             empty={rows.length === 0 ? 'There are no services.' : 'No service matches.'}
@@ -97,21 +100,21 @@ export function ServiceView({ model, route }: ViewProps): JSX.Element {
   );
 }
 
-/** Its order, its location, and the tags that assign it. */
+/** Shows a service's order and location, and the tags that assign it. */
 function Facts({
   model,
-  service: { name, order, place, file },
+  service: { name, order, location, file },
 }: {
   readonly model: Model;
   readonly service: PageService;
 }): JSX.Element {
-  const givers = model.data.tags.filter((tag) =>
+  const assigningTags = model.data.tags.filter((tag) =>
     tag.services.some(([service]) => service === name),
   );
   return (
     <>
       <p class="facts">
-        Order {order ?? 'unknown'} <span class="place">{model.place(place)}</span>
+        Order {order ?? 'unknown'} <span class="place">{model.location(location)}</span>
         {file !== undefined && (
           <>
             {' '}
@@ -122,10 +125,10 @@ function Facts({
       <dl class="pairs">
         <dt>Assigned by</dt>
         <dd class="chips">
-          {givers.length === 0 ? (
+          {assigningTags.length === 0 ? (
             <span class="note">no tag</span>
           ) : (
-            givers.map((tag) => <TagChip key={tag.name} name={tag.name} />)
+            assigningTags.map((tag) => <TagChip key={tag.name} name={tag.name} />)
           )}
         </dd>
       </dl>
@@ -139,7 +142,7 @@ function Claims({ claims }: { readonly claims: readonly PageClaim[] }): JSX.Elem
       <ul class="plain">
         {claims.map(([kind, resource, component], index) => (
           <li key={index}>
-            <span class="kind">{claimWords[kind]}</span> <code>{resource}</code>{' '}
+            <span class="kind">{claimLabels[kind]}</span> <code>{resource}</code>{' '}
             <span class="note">{component}</span>
           </li>
         ))}
@@ -178,7 +181,7 @@ function AbsentHosts({
 }
 
 /** Labels for the kinds of owned resources. */
-export const claimWords = { package: 'package', path: 'file', unit: 'unit' } as const;
+export const claimLabels = { package: 'package', path: 'file', unit: 'unit' } as const;
 
 const kinds: Readonly<Record<PageComponent['kind'], string>> = {
   binary: 'Package',
@@ -201,7 +204,7 @@ function Components({
           <Component
             key={`${component.kind}.${component.name}`}
             component={component}
-            place={model.place(component.place)}
+            location={model.location(component.location)}
           />
         ))}
       </div>
@@ -211,10 +214,10 @@ function Components({
 
 function Component({
   component,
-  place,
+  location,
 }: {
   readonly component: PageComponent;
-  readonly place: string;
+  readonly location: string;
 }): JSX.Element {
   return (
     <div class="card">
@@ -222,7 +225,7 @@ function Component({
         <span class="of">{kinds[component.kind]}</span> {component.name}
       </h3>
       <Fields fields={component.fields} />
-      <p class="place">{place}</p>
+      <p class="place">{location}</p>
     </div>
   );
 }

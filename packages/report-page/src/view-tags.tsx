@@ -1,4 +1,7 @@
-/** All tags, and one tag: its includes, services and variables, on how many hosts these take effect, and its hosts. */
+/**
+ * The list of tags, and the view of one tag: its includes, services, hosts and variables, with the
+ * number of hosts on which each value wins.
+ */
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { Filter, queryProps } from './filter.js';
@@ -27,9 +30,9 @@ export function Tags({ model, route }: ViewProps): JSX.Element {
         label="Filter by name"
         noun="tag"
       >
-        {(shown) => (
+        {(matches) => (
           <List
-            items={shown}
+            items={matches}
             label="Tags"
             height={37}
             empty={rows.length === 0 ? 'There are no tags.' : 'No tag matches.'}
@@ -84,11 +87,11 @@ export function TagView({ model, route }: ViewProps): JSX.Element {
         <span class="of">Tag</span> {name}
       </h1>
       <p class="facts">
-        Order {tag.order} <span class="place">{model.place(tag.place)}</span>
+        Order {tag.order} <span class="place">{model.location(tag.location)}</span>
       </p>
       {tag.description !== undefined && <p>{tag.description}</p>}
       <Includes tags={model.data.tags} tag={tag} />
-      {tag.services.length > 0 && <GivenServices services={tag.services} />}
+      {tag.services.length > 0 && <AssignedServices services={tag.services} />}
       <TagValues model={model} tag={tag} hosts={hosts.length} />
       <Section title="Hosts" note={counted(hosts.length, 'host')}>
         {hosts.length === 0 ? (
@@ -101,7 +104,7 @@ export function TagView({ model, route }: ViewProps): JSX.Element {
   );
 }
 
-/** The tags that it includes, and the tags that include it. */
+/** Shows the tags that a tag includes, and the tags that include it. */
 function Includes({
   tags,
   tag: { name, includes },
@@ -138,7 +141,7 @@ function TagPair({
   );
 }
 
-function GivenServices({ services }: { readonly services: PageTag['services'] }): JSX.Element {
+function AssignedServices({ services }: { readonly services: PageTag['services'] }): JSX.Element {
   return (
     <Section title="Services" note="assigned to its hosts">
       <ul class="plain">
@@ -220,14 +223,16 @@ function SettingRow({ model, setting, tag, hosts, tabIndex }: SettingProps): JSX
         <Value text={setting.text} isSecret isUnknown={setting.text.startsWith('(known after')} />
       </span>
       <span class="from">
-        <span class="place">{setting.place}</span>
-        {hosts > 0 && <span class={wins < hosts ? 'badge' : 'note'}>{winsWords(wins, hosts)}</span>}
+        <span class="place">{setting.location}</span>
+        {hosts > 0 && (
+          <span class={wins < hosts ? 'badge' : 'note'}>{describeWins(wins, hosts)}</span>
+        )}
       </span>
     </a>
   );
 }
 
-function winsWords(wins: number, hosts: number): string {
+function describeWins(wins: number, hosts: number): string {
   if (wins === hosts) return 'wins everywhere';
   if (wins === 0) return 'never wins';
   return `wins on ${wins.toLocaleString('en')} of ${hosts.toLocaleString('en')}`;

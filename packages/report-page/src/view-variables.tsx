@@ -1,4 +1,4 @@
-/** All variables, and one variable: its values, the hosts that get them, and the reasons. */
+/** The list of variables, and the view of one variable: which hosts get which value, and why. */
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { Filter, queryProps } from './filter.js';
@@ -22,9 +22,9 @@ export function Variables({ model, route }: ViewProps): JSX.Element {
         label="Filter by name"
         noun="variable"
       >
-        {(shown) => (
+        {(matches) => (
           <List
-            items={shown}
+            items={matches}
             label="Variables"
             height={37}
             empty={paths.length === 0 ? 'There are no variables.' : 'No variable matches.'}
@@ -45,14 +45,14 @@ function VariableRow({
   readonly path: string;
   readonly tabIndex: 0 | -1;
 }): JSX.Element {
-  const { hosts, values, common, others } = useMemo(() => {
+  const { hosts, values, common, fallback } = useMemo(() => {
     const allOutcomes = model.outcomesAt(path);
     const outcomes = allOutcomes.filter(({ leaf }) => leaf.outcome === 'value');
     return {
       hosts: countHosts(outcomes.length === 0 ? allOutcomes : outcomes),
       values: new Set(outcomes.map(({ leaf }) => leaf.value)).size,
       common: outcomes[0]?.leaf,
-      others: allOutcomes.some(({ leaf }) => leaf.outcome === 'map')
+      fallback: allOutcomes.some(({ leaf }) => leaf.outcome === 'map')
         ? 'a map that replaces another value'
         : 'removed',
     };
@@ -70,7 +70,7 @@ function VariableRow({
             isUnknown={common.isUnknown}
           />
         ) : (
-          <span class="note">{values === 0 ? others : counted(values, 'different value')}</span>
+          <span class="note">{values === 0 ? fallback : counted(values, 'different value')}</span>
         )}
       </span>
       <span class="from">{counted(hosts, 'host')}</span>
@@ -145,10 +145,10 @@ interface SharedOutcome {
 function grouped(outcomes: ReturnType<Model['outcomesAt']>): readonly SharedOutcome[] {
   const groups = new Map<string, { leaf: Leaf; hosts: number[]; isMixed: boolean }>();
   for (const { leaf, hosts } of outcomes) {
-    const from = leaf.winners.map((part) => part.place).join(' ');
+    const locations = leaf.winners.map((part) => part.location).join(' ');
     const key = leaf.isConflict
       ? String(leaf.number)
-      : `${leaf.outcome} ${from} ${leaf.value ?? ''}`;
+      : `${leaf.outcome} ${locations} ${leaf.value ?? ''}`;
     const group = groups.get(key);
     if (group === undefined) groups.set(key, { leaf, hosts: [...hosts], isMixed: false });
     else {
@@ -184,9 +184,9 @@ function Outcomes({ model, path, outcomes, query, setQuery }: OutcomesProps): JS
       label="Filter by value, tag or host"
       noun="value"
     >
-      {(shown) => (
+      {(matches) => (
         <List
-          items={shown}
+          items={matches}
           label={`Values of ${path}`}
           height={37}
           empty="No value matches."

@@ -11,7 +11,7 @@ import {
 } from '@tanstack/virtual-core';
 import { useLayoutEffect, useReducer, useState } from 'preact/hooks';
 
-interface Wanted {
+interface RowOptions {
   readonly count: number;
   readonly estimateSize: (index: number) => number;
   readonly overscan?: number;
@@ -21,11 +21,11 @@ interface Wanted {
 }
 
 export function useWindowRows(
-  wanted: Wanted & { readonly scrollMargin: number },
+  options: RowOptions & { readonly scrollMargin: number },
 ): Virtualizer<Window, Element> {
   return useVirtualizer<Window>({
-    ...(wanted as Omit<typeof wanted, 'rangeExtractor'>),
-    ...(wanted.rangeExtractor && { rangeExtractor: wanted.rangeExtractor }),
+    ...(options as Omit<typeof options, 'rangeExtractor'>),
+    ...(options.rangeExtractor && { rangeExtractor: options.rangeExtractor }),
     getScrollElement: () => window,
     observeElementRect: observeWindowRect,
     observeElementOffset: observeWindowOffset,
@@ -35,9 +35,9 @@ export function useWindowRows(
 }
 
 export function useElementRows(
-  wanted: Wanted & { readonly element: () => HTMLElement | null },
+  options: RowOptions & { readonly element: () => HTMLElement | null },
 ): Virtualizer<HTMLElement, Element> {
-  const { element, ...rest } = wanted;
+  const { element, ...rest } = options;
   return useVirtualizer<HTMLElement>({
     ...(rest as Omit<typeof rest, 'rangeExtractor'>),
     getScrollElement: element,

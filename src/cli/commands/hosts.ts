@@ -13,7 +13,7 @@ import {
   type Outcome,
 } from '../../diagnostics/diagnostic.js';
 import { inReadingOrder, loadApplied, resolveHosts, type LoadedInventory } from '../../pipeline.js';
-import type { HostList, LeftOut } from '../../report/hosts/host-facts.js';
+import type { HostList, HostOmission } from '../../report/hosts/host-facts.js';
 import { faultOfColumn, listHosts, type HostListFormat } from '../../report/hosts/host-lists.js';
 import { hostDescriber } from '../../resolve/host-list.js';
 import type { ResolvedHost, ResolvedInventory } from '../../resolve/resolve.js';
@@ -142,8 +142,8 @@ async function runHosts(
       allDiagnostics.filter((diagnostic) => diagnostic.severity === 'error'),
       request.colour,
     );
-  const { text, leftOut } = render(matches, request, options);
-  const warnings = [...matches.warnings, ...omissionWarnings(leftOut, loaded)];
+  const { text, omissions } = render(matches, request, options);
+  const warnings = [...matches.warnings, ...omissionWarnings(omissions, loaded)];
   const noMatchMessage =
     matches.hosts.length === 0 && matches.isFiltered ? 'inventory-script: no hosts match\n' : '';
   const usesValues = options.where !== undefined || request.format !== 'names';
@@ -291,7 +291,7 @@ function render(
 `,
         )
         .join(''),
-      leftOut: [],
+      omissions: [],
     };
   return listHosts({
     format,
@@ -307,15 +307,15 @@ function render(
 
 /** Creates one warning for each reason why hosts were omitted. */
 function omissionWarnings(
-  leftOut: readonly LeftOut[],
+  omissions: readonly HostOmission[],
   { inventory }: LoadedInventory,
 ): readonly Diagnostic[] {
   const describeHosts = hostDescriber(inventory.hosts);
-  return [...groupedBy(leftOut, ({ fate }) => fate)].map(([fate, entries]) =>
+  return [...groupedBy(omissions, ({ explanation }) => explanation)].map(([explanation, entries]) =>
     diagnostic(
       'report/omitted',
       entries[0].host.host.definition.name,
-      `${describeHosts(entries.map((entry) => entry.host.host.name))} ${entries.length === 1 ? 'is' : 'are'} ${fate}`,
+      `${describeHosts(entries.map((entry) => entry.host.host.name))} ${entries.length === 1 ? 'is' : 'are'} ${explanation}`,
     ),
   );
 }

@@ -7,7 +7,7 @@ import { dirname, join, resolve } from 'node:path';
 import { relativePath } from '../../text/relative-path.js';
 import { hasErrors, type Diagnostic } from '../../diagnostics/diagnostic.js';
 import { validateApplied, type LoadedInventory, type Resolution } from '../../pipeline.js';
-import { isReport, renderPage, renderSite, type Reported } from '../../report/page/page.js';
+import { isReport, renderPage, renderSite, type ReportInput } from '../../report/page/page.js';
 import { stateDeclarationOf } from '../../state/declaration.js';
 import { readState } from '../../state/read-state.js';
 import { sourceDigest } from '../../state/source-digest.js';
@@ -196,7 +196,7 @@ async function writePages(
 async function reportedOf(
   system: System,
   { diagnostics, loaded, resolved }: Resolution,
-): Promise<Reported> {
+): Promise<ReportInput> {
   return {
     tool: `inventory-script ${version}`,
     name: displayName(system.cwd, loaded.workspace.path),

@@ -11,9 +11,9 @@ import { consumersAt, consumersJson, consumersText } from './consumers-at.js';
 import {
   servicesIn,
   usesOf,
-  writtenAt,
+  useTargetsAt,
   type Use,
-  type Written,
+  type UseTarget,
 } from '../../report/explain/uses.js';
 import type { ResolvedInventory } from '../../resolve/resolve.js';
 import { everything } from '../../resolve/select.js';
@@ -93,7 +93,7 @@ function find(
   { workspace, inventory }: LoadedInventory,
   path: string,
   position: FilePosition,
-): readonly Written[] | Diagnostic {
+): readonly UseTarget[] | Diagnostic {
   const real = system.realPath(path);
   const document = workspace.documents.find(
     ({ source }) => source.path === path || system.realPath(source.path) === real,
@@ -110,7 +110,7 @@ function find(
   const { source, root } = document;
   const offset = offsetAt(source, position.line, position.column);
   const steps = offset === undefined || root === undefined ? [] : pathAt(root, offset);
-  const matches = writtenAt(inventory, steps, servicesIn(inventory.services, source.path));
+  const matches = useTargetsAt(inventory, steps, servicesIn(inventory.services, source.path));
   if (matches.length > 0) return matches;
   const end = offset ?? source.text.length;
   const span: Span = { source, start: end, end };
@@ -129,7 +129,7 @@ function find(
   });
 }
 
-function text(subject: Written, uses: readonly Use[], { hosts }: ResolvedInventory): string {
+function text(subject: UseTarget, uses: readonly Use[], { hosts }: ResolvedInventory): string {
   const receivers = new Set(uses.filter((use) => use.lostTo === undefined).map(({ host }) => host));
   const head = `${placeOf(subject.span)}  ${describe(subject)}: ${receivers.size} of ${counted(hosts.length, 'host')}`;
   return [head, ...uses.map(line)].map((row) => `${escapeControls(row)}\n`).join('');
@@ -145,7 +145,7 @@ function line({ host, keys, leaf, lostTo }: Use): string {
   return `${name}  ${pathText(keys)}  ${leaf.outcome === 'nothing' ? 'is not set' : status}${winner}`;
 }
 
-function describe(subject: Written): string {
+function describe(subject: UseTarget): string {
   switch (subject.kind) {
     case 'tag':
       return `tag ${subject.name}`;
@@ -170,7 +170,7 @@ function describe(subject: Written): string {
   }
 }
 
-function json(subject: Written, uses: readonly Use[]): string {
+function json(subject: UseTarget, uses: readonly Use[]): string {
   const describePosition = ({ source, start }: Span): object => ({
     file: source.path,
     ...positionAt(source, start),

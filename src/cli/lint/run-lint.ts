@@ -7,7 +7,7 @@
 import type { Diagnostic } from '../../diagnostics/diagnostic.js';
 import { editedFiles, type EditedFiles } from '../../fix/edited-files.js';
 import { fixInventory, type FixRun } from '../../lint/fix.js';
-import { lintOptionsFor, type RelatedInventories } from '../../lint/known.js';
+import { lintOptionsFor, type RelatedInventories } from '../../lint/neighbours.js';
 import { findingsWithAdopted } from '../../lint/lint.js';
 import { createFileStore, type FileStore } from '../../load/file-store.js';
 import { validatePath, type Resolution } from '../../pipeline.js';

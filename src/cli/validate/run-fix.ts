@@ -5,7 +5,7 @@
  */
 import { applySuggestions, type FixOutcome, type SkippedFix } from '../../fix/apply-suggestions.js';
 import { changeOf, hasSecret, unifiedDiff } from '../../fix/changed-lines.js';
-import { lintOptionsFor } from '../../lint/known.js';
+import { lintOptionsFor } from '../../lint/neighbours.js';
 import { resolvePath } from '../../pipeline.js';
 import type { System } from '../../system.js';
 import { counted } from '../../text/counted.js';

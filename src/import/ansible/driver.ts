@@ -1,9 +1,10 @@
 /**
- * The Python program that answers all requests of an import in one process. It is `ansible-inventory` itself, extended to stay
- * alive between requests, so that Ansible is loaded, passwords are requested and inventory scripts are run only once.
+ * The Python program that answers all requests of an import in one process. It is
+ * `ansible-inventory` itself, extended to stay alive between requests, so that loading Ansible,
+ * asking for passwords and running inventory scripts happen only once.
  *
- * It first prints its settings, and then answers each line of JSON with one line of JSON; `session.ts` has their shapes. An
- * error ends it, with an answer that has no `result`.
+ * It first prints its settings, and then answers each line of JSON with one line of JSON;
+ * `session.ts` declares the types. After an error, it sends an answer without `result` and exits.
  */
 export const driver = String.raw`
 import gc, hashlib, hmac, json, os, sys, tempfile
@@ -171,7 +172,7 @@ class Driver(InventoryCLI):
         vault = self.loader._vault
         secret = vault.decrypt_and_get_vault_id(file)[2]
         label = parse_vaulttext_envelope(file.encode(), 'default')[3]
-        # Salts are derived, so that two imports give the same bytes. Their key is as hard to guess as that of the file.
+        # Salts are derived, so that two imports give the same bytes. Their key is as hard to guess as the file's key.
         key = hashlib.pbkdf2_hmac('sha256', secret.bytes, file.encode(), 10000)
         texts = []
         for path, value in values:

@@ -1,28 +1,31 @@
 /**
- * Splits the standard error output of Ansible's programs into messages. Newer cores add
- * the origin of a message and an excerpt.
+ * Splits Ansible's standard error output into messages. Newer versions of ansible-core add an
+ * origin and an excerpt to each message.
  */
 
-/** One message of Ansible. */
+/** A warning or error printed by Ansible. */
 export interface AnsibleMessage {
   readonly kind: 'warning' | 'deprecation' | 'error';
   readonly text: string;
-  /** The first origin, which only newer cores print. `line` counts from 1. */
+  /** The first origin, which only newer versions of ansible-core print. `line` counts from 1. */
   readonly origin: { readonly path: string; readonly line: number } | undefined;
-  /** How often the message occurs, each time for another place. */
+  /** The number of different locations for which the message was printed. */
   readonly count: number;
 }
 
 const start = /^(?:\[(WARNING|DEPRECATION WARNING|ERROR)\]: |(ERROR!|fatal:) )/;
 const originLine = /^Origin: (.+?)(?::([0-9]+))?(?::([0-9]+))?$/;
 
-/** All messages in order, without duplicates. If there are none, any other text counts as one message of the kind `stray`. */
+/**
+ * Returns all messages in order, without duplicates. If none is recognised, any remaining output
+ * becomes one message of the kind `fallbackKind`.
+ */
 export function readMessages(
   stderr: string,
-  stray: AnsibleMessage['kind'] = 'error',
+  fallbackKind: AnsibleMessage['kind'] = 'error',
 ): AnsibleMessage[] {
   const messages = new Map<string, AnsibleMessage>();
-  const seen = new Set<string>();
+  const fingerprints = new Set<string>();
   const lines = stderr.split('\n');
   for (let index = 0; index < lines.length; index++) {
     const begin = start.exec(lines[index] ?? '');
@@ -33,18 +36,25 @@ export function readMessages(
     const message = messageOf(kindOf(begin[1] ?? 'ERROR'), block);
     const fingerprint = JSON.stringify(message);
     const key = `${message.kind} ${message.text}`;
-    if (!seen.has(fingerprint))
+    if (!fingerprints.has(fingerprint))
       messages.set(key, {
         ...(messages.get(key) ?? message),
         count: (messages.get(key)?.count ?? 0) + 1,
       });
-    seen.add(fingerprint);
+    fingerprints.add(fingerprint);
   }
   if (messages.size > 0) return [...messages.values()];
   const rest = stderr.trim();
   return rest === ''
     ? []
-    : [{ kind: stray, text: oneLine(rest.split('\n').slice(-20)), origin: undefined, count: 1 }];
+    : [
+        {
+          kind: fallbackKind,
+          text: oneLine(rest.split('\n').slice(-20)),
+          origin: undefined,
+          count: 1,
+        },
+      ];
 }
 
 /** Whether a warning reports that a part of a source was not read. */
@@ -66,7 +76,7 @@ function messageOf(kind: AnsibleMessage['kind'], block: readonly string[]): Ansi
   const newer = origins.find((match) => match[2] !== undefined) ?? origins[0];
   const [, path, line] = newer ?? older ?? [];
   const ends = block.findIndex(
-    (each, index) => index > 0 && (each.trim() === '' || originLine.test(each)),
+    (blockLine, index) => index > 0 && (blockLine.trim() === '' || originLine.test(blockLine)),
   );
   const text = (ends < 0 ? fullText : oneLine(block.slice(0, ends))).replace(
     / *(?:The error appears to (?:be in|have been)|The offending line appears to be).*$/s,
@@ -80,7 +90,7 @@ function messageOf(kind: AnsibleMessage['kind'], block: readonly string[]): Ansi
   };
 }
 
-/** Joins lines. */
+/** Joins lines with single spaces and removes a leading bullet. */
 function oneLine(lines: readonly string[]): string {
   return lines
     .map((line) => line.trim())

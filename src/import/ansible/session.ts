@@ -1,6 +1,7 @@
 /**
- * One process of the user's Ansible, with the user's configuration, for the duration of an import. It reads the sources,
- * handles vault text and reads the result. No other module decides what the sources mean.
+ * Runs one process of the user's Ansible, with the user's configuration, for the duration of an
+ * import. It reads the sources, handles vault text and reads the result. Only Ansible decides what
+ * the sources mean.
  */
 import { join } from 'node:path';
 import { diagnostic, type Diagnostic } from '../../diagnostics/diagnostic.js';
@@ -46,11 +47,11 @@ export interface AnsibleSession {
   readonly settings: AnsibleSettings;
   /** A private folder that is removed with the session. */
   readonly folder: string;
-  /** Reads the sources that these arguments of `ansible-inventory` name. Must be the first request. */
+  /** Reads the sources named by these `ansible-inventory` arguments. Must be the first request. */
   readSources(args: readonly string[]): Promise<DriverAnswer<AnsibleReading>>;
   /** The JSON of `--list` for an executable inventory, with additional environment variables. */
   readResult(path: string, env: Readonly<Record<string, string>>): Promise<DriverAnswer<string>>;
-  /** The content of each vault text; null if no password fits. */
+  /** Decrypts each vault text. An item is null if no password matches. */
   decrypt(texts: readonly string[]): Promise<DriverAnswer<readonly (string | null)[]>>;
   /** Encrypts values with the password and label of the vault text `file`, and verifies them. Deterministic. */
   encrypt(
@@ -83,7 +84,7 @@ export async function withAnsible<T>(
   }
 }
 
-/** The error for a file in the folder of the session. */
+/** Reports a failure to write to the session's temporary folder. */
 export function temporaryFileFault({ detail }: WriteFailure): Diagnostic {
   return diagnostic('import/not-written', nowhere, `cannot write a temporary file: ${detail}`);
 }

@@ -6,8 +6,8 @@ export interface AnsibleSettings {
   readonly ignoredEnds: readonly string[];
   /** Python regular expressions for further ignored names. */
   readonly ignoredPatterns: readonly string[];
-  /** With their dot. */
+  /** The extensions of variables files, including the dot. */
   readonly varsExtensions: readonly string[];
-  /** `playbook_dir` of the configuration. */
+  /** The `playbook_dir` setting. */
   readonly playbookDir: string | null;
 }

@@ -1,10 +1,14 @@
-/** Starts the driver in the Python of the `ansible-inventory` on the PATH, however that was installed. */
+/**
+ * Starts the driver with the Python interpreter that `ansible-inventory` uses, regardless of how
+ * Ansible was installed.
+ */
 import { delimiter, dirname, resolve } from 'node:path';
 import type { InputPipe, OutputPipe, ProgramRun, System } from '../../system.js';
 
 /**
- * Settings that replace the user's: plain messages without prompts. Ansible continues after a source that it cannot read, so
- * that the import can report all of them, and accept a folder that only has variables.
+ * Overrides for the user's settings, to get plain messages and no prompts. They also make Ansible
+ * continue after an unreadable source, so that the import can report all such sources and accept a
+ * folder that only has variables.
  */
 export const importSettings = {
   PYTHONWARNINGS: 'ignore',
@@ -27,16 +31,17 @@ export interface DriverConnection {
   close(): Promise<ProgramRun>;
 }
 
-/** A driver with its first answer, or how the attempt to start it ended. */
+/** A running driver with its first answer, or the result of the failed attempt to start it. */
 export type Start =
   { readonly connection: DriverConnection; readonly greeting: string } | ProgramRun;
 
 const program = 'ansible-inventory';
 
 /**
- * `script` is the path of the driver, in a file called `ansible.py`. If the program is a wrapper, such as a shim of pyenv, the
- * wrapper is run, and its Python finds the driver on `PYTHONPATH`. A Python that ignores this variable prints Ansible's version
- * instead, which includes the path of that Python.
+ * Starts the driver at `script`, which must be called `ansible.py`. Runs `ansible-inventory`, which
+ * may be a wrapper such as a pyenv shim, so that its Python finds the driver on `PYTHONPATH`. If
+ * that Python ignores the variable, Ansible prints its version instead; this output includes the
+ * interpreter's path, which is then run directly.
  */
 export async function startDriver(system: System, script: string): Promise<Start> {
   const python = pythonOfShebang(system);
@@ -55,7 +60,10 @@ export function findAnsible(system: System): string | undefined {
     .find((path) => system.kindOf(path) === 'file');
 }
 
-/** The Python and its options, if these make it ignore `PYTHONPATH`, as in an installation by pipx. */
+/**
+ * Returns the interpreter and options from the shebang line if the options make Python ignore
+ * `PYTHONPATH`, as in a pipx installation.
+ */
 function pythonOfShebang(system: System): readonly string[] | undefined {
   const path = findAnsible(system);
   const file = path === undefined ? undefined : system.readFile(path);

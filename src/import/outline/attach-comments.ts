@@ -4,7 +4,10 @@
  */
 import { isCommentedOut, type Comment, type Item, type ScannedFile } from './item.js';
 
-/** Adds every comment to exactly one item. The head of the file, which ends at a blank line or `---`, goes above the root. */
+/**
+ * Attaches every comment to exactly one item. The file header, which ends at a blank line or `---`,
+ * goes above the root.
+ */
 export function attachComments({ root, targets, comments }: ScannedFile): Item {
   let index = 0;
   let previous: Item | undefined;
@@ -65,14 +68,20 @@ function trailingLength(previous: Item, lines: readonly Comment[], next: Item | 
   return length;
 }
 
-/** A comment in the margin moves to the column of its item, so the YAML that it disables loses that indentation. */
+/**
+ * Removes the indentation from commented-out YAML whose `#` is in the left margin, because the `#`
+ * will be written at the column of its item.
+ */
 function outdented(comment: Comment, item: Item): Comment {
   const margin = item.column - comment.column;
   if (margin < 2 || !comment.text.startsWith(`#${' '.repeat(margin)}`)) return comment;
   return { ...comment, text: `#${comment.text.slice(margin)}` };
 }
 
-/** The column of a comment, or that of the YAML which it disables, as in `#    web3:`. */
+/**
+ * Returns the column of a comment. For commented-out YAML with the `#` in the margin, returns the
+ * column of the YAML.
+ */
 function indentOf({ text, column }: Comment): number {
   return column + (/^#( {2,})(?:- |\S+:)/.exec(text)?.[1]?.length ?? 0);
 }

@@ -1,4 +1,4 @@
-/** What the owner of a source wrote, apart from its meaning: keys, list items and INI lines, with their comments. */
+/** The surface syntax of a source file: keys, list items and INI lines, with their comments. */
 import type { Span } from '../../text/source.js';
 
 export interface Comment {
@@ -6,12 +6,14 @@ export interface Comment {
   readonly text: string;
   readonly offset: number;
   readonly column: number;
-  /** The number of spaces after the text on its line; undefined if it has a line of its own. */
+  /**
+   * The number of spaces before an end-of-line comment; undefined for a comment on its own line.
+   */
   readonly gap: number | undefined;
   readonly hasBlankAbove: boolean;
 }
 
-/** The span is that of the key, the dash or the name. */
+/** A map entry, list item or INI line. Its span covers the key, the dash or the name. */
 export interface Item extends Span {
   /** Undefined for an item of a list and for a whole file. */
   readonly key: string | undefined;
@@ -35,12 +37,12 @@ export interface Item extends Span {
 /** A file as a tree, before its comments are attached. */
 export interface ScannedFile {
   readonly root: Item;
-  /** The items that a comment can stand next to, in the order of the text. */
+  /** The items that a comment can be attached to, in source order. */
   readonly targets: readonly Item[];
   readonly comments: readonly Comment[];
 }
 
-/** An item without a value, children or comments, unless `fields` has them. */
+/** Creates an item. By default, it has no value, children or comments. */
 export function createItem({ source, start, end }: Span, fields: Partial<Item>): Item {
   return {
     source,
@@ -61,22 +63,22 @@ export function createItem({ source, start, end }: Span, fields: Partial<Item>):
   };
 }
 
-/** The item and all items in its value, in the order of the text. */
+/** The item and all its descendants, in source order. */
 export function subtreeOf(item: Item): readonly Item[] {
   return [item, ...item.children.flatMap(subtreeOf)];
 }
 
-/** All comments of an item and of its value, in the order of the text. */
+/** All comments of an item and its descendants, in source order. */
 export function commentsIn(item: Item): readonly Comment[] {
   return [...item.above, ...item.beside, ...item.children.flatMap(commentsIn), ...item.below];
 }
 
-/** Whether a comment stands next to the item itself. */
+/** Whether the item itself has a comment, not counting its descendants. */
 export function isCommented({ above, beside, below }: Item): boolean {
   return above.length + beside.length + below.length > 0;
 }
 
-/** Whether only white space with a blank line precedes `offset`. */
+/** Whether the white space before `offset` contains a blank line. */
 export function followsBlankLine(text: string, offset: number): boolean {
   let breaks = 0;
   for (let index = offset - 1; breaks < 2 && /\s/.test(text.charAt(index)); index--)

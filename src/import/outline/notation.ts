@@ -1,4 +1,6 @@
-/** The text of a value as its owner wrote it, and whether that text means what Ansible read. */
+/**
+ * Extracts the source text of a value, and checks that it parses to the value that Ansible read.
+ */
 import { hasErrors } from '../../diagnostics/diagnostic.js';
 import { identical } from '../../resolve/unify.js';
 import type { Node } from '../../syntax/node.js';
@@ -7,7 +9,10 @@ import { shellWords } from '../../text/shell-words.js';
 import { printed } from '../exact-json.js';
 import type { Item } from './item.js';
 
-/** What follows the colon or dash, with further lines indented as if the key were in the first column. */
+/**
+ * Returns the text after the colon or dash. Continuation lines are indented as if the key were in
+ * the first column.
+ */
 export function notationOf({ source, valueStart, valueEnd, form, column }: Item): string {
   const [first = '', ...lines] = source.text.slice(valueStart, valueEnd).trimEnd().split(/\r?\n/);
   const contentIndent = lines.find((line) => line.trim() !== '')?.search(/[^ ]/) ?? 0;
@@ -21,8 +26,8 @@ export function notationOf({ source, valueStart, valueEnd, form, column }: Item)
 }
 
 /**
- * The value of the last notation; the others define the anchors that it uses. Undefined if this format does not accept the
- * text, for example because a key is a number.
+ * Parses the last notation; the earlier ones define the anchors that it uses. Returns undefined if
+ * this format rejects the text, for example because a key is a number.
  */
 export function readNotation(notations: readonly string[]): Node | undefined {
   const text = notations.map((notation, index) => `key${index}:${notation}\n`).join('');

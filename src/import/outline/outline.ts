@@ -1,6 +1,6 @@
 /**
- * Where the sources mention each group, host and variable. The outline provides locations, comments, order and notation, but
- * never values or memberships: these come from Ansible.
+ * Records where the sources mention each group, host and variable. The outline provides locations,
+ * comments, order and notation, but never values or memberships: these come from Ansible.
  */
 import { expandRange } from '../../model/host-range.js';
 import { safeName } from '../../model/safe-name.js';
@@ -15,8 +15,10 @@ export interface Owner {
 
 export interface SourceMention {
   /**
-   * `definition`: the key of a YAML group. `member`: a host or a bare group name in `group`. `hosts`, `children`, `vars`: such a
-   * key or INI heading. `file`: the root of a variables file.
+   * - `definition`: the key of a YAML group.
+   * - `member`: a host or a bare group name listed in `group`.
+   * - `hosts`, `children`, `vars`: the YAML key or INI heading of that section.
+   * - `file`: the root of a variables file.
    */
   readonly role: 'definition' | 'member' | 'hosts' | 'children' | 'vars' | 'file';
   readonly item: Item;
@@ -44,7 +46,7 @@ export class Outline {
   /** The anchors of the file that is being added. */
   private anchors = new Map<string | undefined, Item>();
 
-  /** `groups` are Ansible's names, in which it may have replaced invalid characters. */
+  /** `groups` are the names that Ansible reports, possibly with invalid characters replaced. */
   constructor(
     readonly files: readonly OutlinedFile[],
     private readonly groups: ReadonlySet<string>,
@@ -65,7 +67,7 @@ export class Outline {
     }
   }
 
-  /** Empty for an owner that only a script or plugin defines. */
+  /** Returns the outline of a group or host; empty if only a script or plugin defines it. */
   of({ kind, name }: Owner): OwnerOutline {
     let outline = this.owners[kind].get(name);
     if (outline === undefined)
@@ -78,7 +80,7 @@ export class Outline {
     return this.of(owner).mentions[0]?.item;
   }
 
-  /** The strongest item that sets a variable of a group or host. */
+  /** Returns the item with the highest precedence that sets a variable of a group or host. */
   variableOf(owner: Owner, variable: string): Item | undefined {
     const outline = this.of(owner);
     if (!this.winners.has(outline))
@@ -136,7 +138,10 @@ export class Outline {
   }
 }
 
-/** The head of one of several inventory files is about its content, not about the whole inventory. */
+/**
+ * If there are several inventory files, a file's header comment describes that file's content
+ * rather than the whole inventory.
+ */
 function moveHeadToFirstItem(root: Item): void {
   const first = subtreeOf(root).find(
     ({ key, start, end }) => end > start && !['all', 'children', 'hosts'].includes(key ?? ''),

@@ -1,4 +1,7 @@
-/** Reads the files that Ansible has read once more, for their outline. Of an encrypted file, only the keys are kept. */
+/**
+ * Rereads the files that Ansible read, to build their outline. For encrypted files, only the keys
+ * are kept.
+ */
 import { readSource } from '../../load/read-source.js';
 import type { System } from '../../system.js';
 import { counted } from '../../text/counted.js';
@@ -24,7 +27,7 @@ export interface EncryptedFile {
   readonly vaultText: string;
   /** Undefined for an inventory. */
   readonly owner: Owner | undefined;
-  /** The names of its variables; undefined if it may set any. */
+  /** The names of its variables; undefined if they cannot be determined. */
   readonly variables: ReadonlySet<string | undefined> | undefined;
 }
 
@@ -35,7 +38,7 @@ export interface OutlineReading {
   readonly omissions: Omission[];
 }
 
-/** Keeps the order of `inputs`. */
+/** Reads the outline of each file, in the order of `inputs`. */
 export async function readOutline(
   system: System,
   session: AnsibleSession,

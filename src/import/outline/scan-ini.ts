@@ -61,7 +61,7 @@ function scanVariable(section: Item, span: Span): Item {
   return item;
 }
 
-/** A word of a shell, in which any unquoted `#` starts a comment. */
+/** Matches a shell word. Any unquoted `#` starts a comment. */
 const word = /\s*((?:"(?:[^"\\]|\\.)*"|'[^']*'|\\.|[^\s"'\\#])+)/gy;
 
 function scanMember(section: Item, line: Span): Item {

@@ -1,4 +1,7 @@
-/** Hands out every comment of the sources once, even if its item is written several times, as for a range of hosts. */
+/**
+ * Ensures that each source comment is written only once, even if its item is written several times,
+ * as happens with host ranges.
+ */
 import { escapeControls } from '../../text/terminal.js';
 import type { Comment, Item } from '../outline/item.js';
 import type { Notes } from './field.js';
@@ -23,7 +26,9 @@ export class CommentLedger {
 
   /** The comments of items that become one field. The last end-of-line comment stays on the line; the others go above it. */
   notesOf(items: readonly Item[], spacing: 'original' | 'single' = 'single'): Notes {
-    const comment = items.flatMap((item) => item.beside).findLast((each) => !this.has(each));
+    const comment = items
+      .flatMap((item) => item.beside)
+      .findLast((candidate) => !this.has(candidate));
     const gap = ' '.repeat(spacing === 'original' ? (comment?.gap ?? 1) : 1);
     const beside = comment === undefined ? '' : gap + this.take([comment]).join('');
     const above = items.flatMap((item) => {

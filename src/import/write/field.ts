@@ -11,7 +11,7 @@ export interface Notes {
 export interface OutputField extends Notes {
   /** A key with its colon, or `-`. Empty for a field that only has comments. */
   readonly label: string;
-  /** What follows the label. Further lines are indented relative to the label. */
+  /** The text after the label. Continuation lines are indented relative to the label. */
   readonly text: string;
   readonly children: readonly OutputField[];
   /** The value inside a flow collection; undefined if it needs lines of its own. */
@@ -22,7 +22,7 @@ export interface OutputField extends Notes {
 
 const maxLineWidth = 120;
 
-/** A field without a value or comments, unless `parts` has them. */
+/** Creates a field. By default, it has no value or comments. */
 export function createField(label: string, parts: Partial<OutputField>): OutputField {
   return {
     label,
@@ -62,7 +62,7 @@ export function collectionField(
   });
 }
 
-/** Whether there is more than blank lines. */
+/** Whether the notes contain anything other than blank lines. */
 export function hasComments({ above, beside, below }: Notes): boolean {
   return beside !== '' || above.some(Boolean) || below.some(Boolean);
 }
@@ -84,7 +84,10 @@ export function isOneLine(
   );
 }
 
-/** The text of a file, with a final newline. Blank lines are single, and never start a block. */
+/**
+ * Renders a file, with a final newline. Collapses consecutive blank lines and drops those at the
+ * start of a block.
+ */
 export function fieldsToYaml(fields: readonly OutputField[]): string {
   return `${linesOf(fields, '').join('\n')}\n`;
 }
@@ -117,7 +120,7 @@ function valueLines(field: OutputField, indent: string): readonly string[] {
   }
   const [first = '', ...rest] = linesOf(children, `${indent}  `);
   const joinsDash = label === '-' && text === '' && !first.trimStart().startsWith('#');
-  // Hosts start with a name without a comment, so there is room for that of the host.
+  // A host's first line is its name, which has no comment, so the host's comment can go there.
   if (joinsDash && (beside === '' || !/[\n#]/.test(first)))
     return [`${start} ${first.trimStart()}${beside}`, ...rest];
   return [start + beside, first, ...rest];

@@ -1,4 +1,7 @@
-/** Decides which entries the hosts get: ranges for hosts that are alike, and one place for what all of them share. */
+/**
+ * Builds the host entries: folds identical hosts into ranges, and extracts the settings that all
+ * hosts share.
+ */
 import { entriesToYaml } from '../../model/yaml.js';
 import { identical } from '../../resolve/unify.js';
 import { foldRanges, type Foldable } from '../../text/fold-ranges.js';
@@ -14,17 +17,17 @@ export interface HostEntry extends Connection {
   readonly outline: OwnerOutline;
 }
 
-/** Fewer entries are easier to read without defaults. */
+/** With fewer entries than this, the file is easier to read without defaults. */
 const minEntriesForDefaults = 3;
 
-/** The entries of hosts, in the same order. */
+/** Converts hosts to entries, keeping their order. */
 export function hostEntries(hosts: readonly PlannedHost[], outline: Outline): HostEntry[] {
   const runs = hosts.map((host): HostRun => {
     const owner = { kind: 'host', name: host.name } as const;
     const { mentions, variables } = outline.of(owner);
-    const ofUngrouped =
+    const ungroupedItems =
       host.tags.length > 0 ? [] : outline.of({ kind: 'group', name: 'ungrouped' }).variables;
-    const inherited = ofUngrouped.filter(
+    const inherited = ungroupedItems.filter(
       ({ key = '' }) => outline.variableOf(owner, key) === undefined,
     );
     const hostOutline = { mentions, variables: [...variables, ...inherited] };
@@ -35,7 +38,7 @@ export function hostEntries(hosts: readonly PlannedHost[], outline: Outline): Ho
       outline: hostOutline,
     };
   });
-  return foldNumbers(keepOwnRanges(runs)).map((run) => ({
+  return foldNumbers(keepSourceRanges(runs)).map((run) => ({
     name: run.name,
     tags: run.host.tags,
     outline: run.outline,
@@ -44,8 +47,8 @@ export function hostEntries(hosts: readonly PlannedHost[], outline: Outline): Ho
 }
 
 /**
- * The tags, transport and variables that every entry has, unless a comment is about them. Variables that a group sets too stay
- * on the hosts, where they win.
+ * Returns the tags, transport and variables that all entries share, except those with a comment.
+ * Variables that a group also sets stay on the hosts, so that they keep their precedence.
  */
 export function sharedByAll(
   entries: readonly HostEntry[],
@@ -71,13 +74,15 @@ export function sharedByAll(
       (common, entry) => {
         const values = new Map(entry[part].map(({ name, value }) => [name, value]));
         return common.filter(({ name, value }) => {
-          const other = values.get(name);
-          return other !== undefined && identical(other, value);
+          const entryValue = values.get(name);
+          return entryValue !== undefined && identical(entryValue, value);
         });
       },
       first[part].filter(({ name }) => !commented.has(name)),
     );
-  const ofGroups = new Set([...vars, ...tags.flatMap((tag) => tag.vars)].map(({ name }) => name));
+  const groupVariables = new Set(
+    [...vars, ...tags.flatMap((tag) => tag.vars)].map(({ name }) => name),
+  );
   const transport = shared('transport');
   const savesLines = transport.length > 1 || entries.some((entry) => entry.transport.length === 1);
   return {
@@ -86,11 +91,11 @@ export function sharedByAll(
       (tag) => !commentedTags.has(tag) && entries.every((entry) => entry.tags.includes(tag)),
     ),
     transport: transport[0]?.name === 'ansible_connection' && savesLines ? transport : [],
-    vars: shared('vars').filter(({ name }) => !ofGroups.has(name)),
+    vars: shared('vars').filter(({ name }) => !groupVariables.has(name)),
   };
 }
 
-/** An entry without what all entries share. A transport with fields of its own keeps its type. */
+/** Removes the shared settings from an entry. A transport that still has fields keeps its type. */
 export function withoutShared(entry: HostEntry, shared: HostEntry): HostEntry {
   const names = new Set([...shared.transport, ...shared.vars].map(({ name }) => name));
   const transport = entry.transport.filter(({ name }, index) => index === 0 || !names.has(name));
@@ -121,8 +126,11 @@ function fingerprintOf({ tags, vars }: PlannedHost, { mentions }: OwnerOutline):
   ]);
 }
 
-/** Keeps a range of the sources, such as `db-[a:f]`, if its hosts are still consecutive and alike. */
-function keepOwnRanges(runs: readonly HostRun[]): HostRun[] {
+/**
+ * Preserves a range from the sources, such as `db-[a:f]`, if its hosts are still consecutive and
+ * identical.
+ */
+function keepSourceRanges(runs: readonly HostRun[]): HostRun[] {
   const tried = new Set<Item>();
   let end = 0;
   return runs.flatMap((run, index) => {
@@ -141,7 +149,10 @@ function keepOwnRanges(runs: readonly HostRun[]): HostRun[] {
   });
 }
 
-/** Folds one number after the other, from right to left, because the first range of a name varies slowest. */
+/**
+ * Folds the numbers in names into ranges, from right to left, because the first range in a name
+ * varies slowest.
+ */
 function foldNumbers(runs: readonly HostRun[]): readonly HostRun[] {
   const prefixes = runs.map((run) => {
     const start = run.name.search(/\[|$/);

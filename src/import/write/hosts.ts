@@ -13,7 +13,10 @@ import { membershipFields } from './members.js';
 import { transportFields } from './transport.js';
 import { flowText, varsFields, type ValueWriter } from './values.js';
 
-/** Blank lines separate the hosts of different groups, unless each has only one line, and hosts that the sources separate. */
+/**
+ * Writes the host entries. Keeps blank lines from the sources, and adds one between groups unless
+ * both groups take up a single line.
+ */
 export function hostFields(writer: ValueWriter, entries: readonly HostEntry[]): OutputField[] {
   const items = entries.map(
     ({ outline }) => outline.mentions.find(({ role }) => role === 'member')?.item,
@@ -32,7 +35,7 @@ export function hostFields(writer: ValueWriter, entries: readonly HostEntry[]): 
   });
 }
 
-/** `host_defaults`; nothing if the hosts share neither tags nor a transport. */
+/** Writes `host_defaults`, or nothing if the hosts share neither tags nor a transport. */
 export function defaultsFields(writer: ValueWriter, { tags, transport }: HostEntry): OutputField[] {
   const children = [
     ...membershipFields(writer, 'tags:', tags, []),

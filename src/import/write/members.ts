@@ -9,7 +9,10 @@ import type { Plan } from '../plan.js';
 import { collectionField, hasComments, wordField, type OutputField } from './field.js';
 import { flowText, type ValueWriter } from './values.js';
 
-/** `tags` or `includes`, with the comments of those `mentions` that list the member in one of these groups. */
+/**
+ * Writes `tags` or `includes`. Each group gets the comments from the lines that list the member in
+ * that group.
+ */
 export function membershipFields(
   { comments }: ValueWriter,
   label: string,
@@ -28,7 +31,10 @@ export function membershipFields(
   return [wordField(label, `[${first.text.trim()}]`, { above, beside, below })];
 }
 
-/** Group → the comments between and after its members, except next to the first mention of a host, which becomes its entry. */
+/**
+ * Collects the commented-out members and trailing comments in each group's member list. Comments at
+ * a host's first mention are skipped, because they move to the host's entry.
+ */
 export function formerMembers(
   { tags, hosts }: Plan,
   outline: Outline,

@@ -12,8 +12,8 @@ export function tagFiles(tags: readonly PlannedTag[]): ReadonlyMap<PlannedTag, s
 }
 
 /**
- * A file for each run of hosts with the same first tag, in the order of the hosts. If tags alternate so often that most would
- * get several files, there is only one.
+ * Assigns a file to each run of consecutive hosts with the same first tag. Uses a single file if
+ * the tags alternate so often that most of them would get several.
  */
 export function hostFiles(
   entries: readonly HostEntry[],
@@ -31,7 +31,10 @@ export function hostFiles(
   return new Map(runs.map((run) => [pathOf(run.name), run.entries]));
 }
 
-/** Numbers names that repeat, also on file systems that ignore case. */
+/**
+ * Returns a function that makes paths unique by numbering repeated names. It ignores case, as some
+ * file systems do.
+ */
 function uniquePaths(folder: (typeof splitFolders)[number]): (name: string) => string {
   const stems = new Set<string>();
   return (name) => {

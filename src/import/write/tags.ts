@@ -23,7 +23,7 @@ export interface TagContext {
   readonly namesFiles: boolean;
 }
 
-/** The entries of `tags`. Blank lines separate all but consecutive one-line tags. */
+/** Writes the entries of `tags`, separated by blank lines except between one-line tags. */
 export function tagFields(
   writer: ValueWriter,
   tags: readonly PlannedTag[],
@@ -40,7 +40,7 @@ export function tagFields(
   });
 }
 
-/** The comment that names the files which mention a group. */
+/** Returns a comment that lists the source files of a group. */
 export function fileComment(mentions: readonly SourceMention[]): string[] {
   const names = [...new Set(mentions.map(({ item }) => item.source.name))];
   const [first] = names;
@@ -90,7 +90,10 @@ function tagField(writer: ValueWriter, tag: PlannedTag, context: TagContext): Ou
   });
 }
 
-/** The first comment of the group that is one sentence: at a heading, or at the start of its only variables file. */
+/**
+ * Turns the group's first single-sentence comment into a `description`. Looks at the group's
+ * headings, and at the start of its variables file if it has exactly one.
+ */
 function descriptionFields(
   { comments }: ValueWriter,
   headings: readonly SourceMention[],
@@ -114,7 +117,10 @@ function descriptionFields(
 
 const maxDescriptionLength = 100;
 
-/** Undefined for several sentences, banners, reminders and commented-out code. */
+/**
+ * Returns the paragraph as one sentence, or undefined if it is several sentences, a banner, a
+ * reminder or commented-out code.
+ */
 function sentenceOf(paragraph: readonly Comment[]): string | undefined {
   const lines = paragraph.map(({ text }) => text.replace(/^#+\s*/, ''));
   const text = lines.join(' ');

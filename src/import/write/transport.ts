@@ -16,7 +16,10 @@ export interface Connection {
   readonly vars: readonly PlannedVariable[];
 }
 
-/** Variable → the field of an ssh transport, and the values that have their plain meaning there. */
+/**
+ * Variable → the corresponding field of an ssh transport, and a test for the values that mean the
+ * same in that field.
+ */
 const sshFields = new Map<string, readonly [field: string, accepts: (value: Node) => boolean]>([
   ['ansible_host', ['host', (value) => /^\w[\w.-]*$/.test(textOf(value)) || isIPv6(textOf(value))]],
   [
@@ -34,16 +37,18 @@ export function splitConnection({ vars, connection }: PlannedHost): Connection {
   if (connection?.kind !== 'string' || !/^\w[\w.]*$/.test(connection.value))
     return { transport: [], vars };
   const settings = settingsOf(connection.value, vars);
-  const isOwn = vars.some(({ name }) => name === 'ansible_connection');
-  if (!isOwn && (connection.value !== 'ssh' || settings.length === 0))
+  const isSetOnHost = vars.some(({ name }) => name === 'ansible_connection');
+  if (!isSetOnHost && (connection.value !== 'ssh' || settings.length === 0))
     return { transport: [], vars };
   return {
     transport: [{ name: 'ansible_connection', value: connection }, ...settings],
-    vars: vars.filter((each) => each.name !== 'ansible_connection' && !settings.includes(each)),
+    vars: vars.filter(
+      (variable) => variable.name !== 'ansible_connection' && !settings.includes(variable),
+    ),
   };
 }
 
-/** `transport`, with the comments and notation of the variables among `items`; nothing if there is none. */
+/** Writes `transport`, if there is one, with the comments and notation of the matching `items`. */
 export function transportFields(
   writer: ValueWriter,
   [connection, ...settings]: readonly PlannedVariable[],

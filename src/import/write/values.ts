@@ -1,6 +1,7 @@
 /**
- * Writes Ansible's values in the order and notation of their sources. The text of a value is only copied if reading it back
- * gives Ansible's value. Otherwise, the value is written anew, and its comments stay with their keys.
+ * Writes Ansible's values in the order and notation of their sources. The source text of a value is
+ * only copied if it parses to the value that Ansible read. Otherwise, the value is serialized from
+ * scratch, and its comments stay with their keys.
  */
 import { entriesToYaml, textToYaml } from '../../model/yaml.js';
 import { identical } from '../../resolve/unify.js';
@@ -16,11 +17,14 @@ import type { PlannedVariable } from '../plan.js';
 import type { CommentLedger } from './comment-ledger.js';
 import { collectionField, createField, spaced, type OutputField, type Notes } from './field.js';
 
-/** The state of writing one file. Fields must be created in the order of its text, because aliases follow their anchors. */
+/**
+ * The state for writing one file. Fields must be created in output order, because an alias must
+ * come after its anchor.
+ */
 export interface ValueWriter {
   readonly outline: Outline;
   readonly comments: CommentLedger;
-  /** Anchor → its source, and the notations that define it and the anchors that it uses. */
+  /** Anchor name → its source file, and the notations of the anchor and its dependencies. */
   readonly anchors: Map<string, { readonly source: Source; readonly notations: readonly string[] }>;
 }
 
@@ -55,12 +59,15 @@ export function varsFields(
   return [collectionField('vars:', children, { ...notes, prefersInline })];
 }
 
-/** A field with these comment lines; none if there are none. */
+/** Wraps comment lines in a field. Returns no field if `lines` is empty. */
 export function commentFields(lines: readonly string[]): OutputField[] {
   return lines.length === 0 ? [] : [createField('', { above: lines })];
 }
 
-/** A key or list item. `items` are the places that set it, the strongest last. */
+/**
+ * Writes a map entry or list item. `items` are the source items that set it, by ascending
+ * precedence.
+ */
 export function valueField(
   writer: ValueWriter,
   label: string,
@@ -87,7 +94,10 @@ export function valueField(
   };
 }
 
-/** The last line of a copied value only gets the comment that it had, because it may be part of a block scalar. */
+/**
+ * Collects the comments of a copied multi-line value. Its last line must not get a new comment,
+ * because it may be part of a block scalar.
+ */
 function multiLineNotes(comments: CommentLedger, item: Item, items: readonly Item[]): Notes {
   const [last] = comments.take(subtreeOf(item).flatMap(({ beside }) => beside));
   const { above, beside, below } = comments.notesOf(items, 'original');
@@ -98,7 +108,7 @@ function multiLineNotes(comments: CommentLedger, item: Item, items: readonly Ite
   };
 }
 
-/** A key or name as it is written inside brackets. */
+/** Formats a key or name for use in a flow collection. */
 export function flowText(text: string): string {
   const yaml = textToYaml(text);
   return isSafeInFlow(yaml) ? yaml : quoted(text);
@@ -108,7 +118,10 @@ function isSafeInFlow(yaml: string): boolean {
   return /^["'[{]/.test(yaml) || !/^[!&*]|[,[\]{}?:]|^$/.test(yaml);
 }
 
-/** Entries in the order of their items, followed by those that have none. `headOf` adds comment lines above an item. */
+/**
+ * Writes entries in source order, followed by those without a source item. `headOf` adds comment
+ * lines above an item.
+ */
 function entryFields(
   writer: ValueWriter,
   entries: readonly PlannedVariable[],
@@ -127,14 +140,14 @@ function entryFields(
     const startsFile = index > 0 && items[index - 1]?.source !== item.source;
     return [...head, startsFile && field.above.length > 0 ? spaced(field) : field];
   });
-  const others = entries.filter(({ name }) => !itemsByKey.has(name));
+  const unsourced = entries.filter(({ name }) => !itemsByKey.has(name));
   return [
     ...fields,
-    ...others.map(({ name, value }) => valueField(writer, `${textToYaml(name)}:`, value, [])),
+    ...unsourced.map(({ name, value }) => valueField(writer, `${textToYaml(name)}:`, value, [])),
   ];
 }
 
-/** A key keeps its quotes, or stays without them, unless it would not be a string. */
+/** Formats a key with its original quoting, unless it would then not parse as a string. */
 function keyText(key: string, { source, start, end, form }: Item): string {
   const text = source.text.slice(start, end);
   const isPlain = text === key && /^[a-z]$/i.test(key);
@@ -143,7 +156,10 @@ function keyText(key: string, { source, start, end, form }: Item): string {
   return isPlain || isQuoted ? text : textToYaml(key);
 }
 
-/** The comments of a key that the result does not have must not seem to be about the next key. */
+/**
+ * Writes the comments of an omitted key with a remark, so that they do not seem to describe the
+ * next key.
+ */
 function omittedFields(
   { comments }: ValueWriter,
   key: string,
@@ -202,7 +218,10 @@ function markerText(value: Node): string {
   return markerOf(value) === '!replace' ? ' !replace' : '';
 }
 
-/** The owner's text, if it has this value at this point of the file. Takes the comments and defines the anchors in it. */
+/**
+ * Returns the item's source text if it parses to `value` at this point in the output. Also marks
+ * the comments inside it as written, and registers its anchors.
+ */
 function copyNotation(
   { comments, anchors }: ValueWriter,
   item: Item,
@@ -217,7 +236,7 @@ function copyNotation(
   const inner = commentsIn(item).filter(
     ({ offset }) => offset >= item.valueStart && offset < item.valueEnd,
   );
-  if (defined.some((name) => anchors.has(name)) || inner.some((each) => comments.has(each)))
+  if (defined.some((name) => anchors.has(name)) || inner.some((comment) => comments.has(comment)))
     return undefined;
   const used = parts
     .flatMap(({ alias }) => anchors.get(alias ?? '') ?? [])

@@ -1,4 +1,4 @@
-/** Writes a plan as the files of an inventory, in the order, in the notation and with the comments of the sources. */
+/** Writes a plan as inventory files, preserving the order, notation and comments of the sources. */
 import { safeName, tagGroup } from '../../model/safe-name.js';
 import { escapeControls } from '../../text/terminal.js';
 import { commentsIn, type Item } from '../outline/item.js';
@@ -47,19 +47,19 @@ export function writeInventory(
     ),
     namesFiles: layout.sources.length > 1,
   };
-  const [ofTags, ofHosts] = [
+  const [pathsByTag, hostsByPath] = [
     tagFiles(layout.split ? plan.tags : []),
     hostFiles(layout.split ? entries : []),
   ];
   const included = new Map<string, string>();
   const addFile = (path: string, label: string, children: readonly OutputField[]): unknown =>
     included.set(path, fieldsToYaml([createField(label, { children })]));
-  for (const [tag, path] of ofTags)
+  for (const [tag, path] of pathsByTag)
     addFile(path, 'tags:', tagFields({ ...writer, anchors: new Map() }, [tag], context));
-  for (const [path, hosts] of ofHosts)
+  for (const [path, hosts] of hostsByPath)
     addFile(path, 'hosts:', hostFields({ ...writer, anchors: new Map() }, hosts));
-  const paths = [...(ofTags.size > 0 ? ['tags/*.yaml'] : []), ...ofHosts.keys()];
-  const inlineTags = plan.tags.filter((tag) => !ofTags.has(tag));
+  const paths = [...(pathsByTag.size > 0 ? ['tags/*.yaml'] : []), ...hostsByPath.keys()];
+  const inlineTags = plan.tags.filter((tag) => !pathsByTag.has(tag));
   const sections = [
     [headField(writer, layout)],
     nameSettings(plan),

@@ -1,4 +1,6 @@
-/** Explains which hosts are in a group of Ansible, and why: through a tag, a service or an expression. */
+/**
+ * Explains which hosts are in an Ansible group, and why: through a tag, a service or an expression.
+ */
 import type { ReadInventory } from '../../ansible/read-back.js';
 import type { Inventory } from '../../model/inventory.js';
 import { serviceGroup, tagGroup } from '../../model/safe-name.js';
@@ -9,17 +11,17 @@ import { groupedBy } from '../../text/grouped-by.js';
 import { placeOf, positionAt } from '../../text/position.js';
 import type { Span } from '../../text/source.js';
 import { escapeControls } from '../../text/terminal.js';
-import { giverOf, membershipsOf } from './membership.js';
+import { describeAssigner, membershipsOf } from './membership.js';
 
 /** Why a host is in a group, and where that is written. */
-interface Reason {
+interface GroupReason {
   readonly text: string;
   readonly span: Span;
 }
 
 /**
- * The hosts of an existing group, including those of its children, with hosts of the same reason
- * together. JSON: `{group, members: [{hosts, reason, place}]}`.
+ * Lists the hosts of a group and its children, grouped by the reason for their membership. The
+ * group must exist. JSON: `{group, members: [{hosts, reason, place}]}`.
  */
 export function explainGroup(
   resolved: ResolvedInventory,
@@ -33,7 +35,7 @@ export function explainGroup(
     .map((host) => ({ name: host.host.name, ...reasonOf(host, resolved.inventory, group) }));
   const members = [
     ...groupedBy(reasons, ({ text, span }) => `${text} ${placeOf(span)}`).values(),
-  ].map((alike) => ({ ...alike[0], hosts: alike.map(({ name }) => name) }));
+  ].map((sameReason) => ({ ...sameReason[0], hosts: sameReason.map(({ name }) => name) }));
   if (asJson) {
     const data = members.map(({ hosts, text, span: { source, start } }) => ({
       hosts,
@@ -50,7 +52,7 @@ export function explainGroup(
     .join('');
 }
 
-function reasonOf(host: ResolvedHost, inventory: Inventory, group: string): Reason {
+function reasonOf(host: ResolvedHost, inventory: Inventory, group: string): GroupReason {
   const membership =
     membershipsOf('tags', host, inventory).find(
       ({ name }) => tagGroup(name, inventory.ansible) === group,
@@ -61,11 +63,11 @@ function reasonOf(host: ResolvedHost, inventory: Inventory, group: string): Reas
   if (membership !== undefined) {
     const { name, state, through, isDefault, span } = membership;
     const subject = state === undefined ? `tag ${name}` : `service ${name} (${state})`;
-    return { text: `${subject} from ${giverOf(through, isDefault)}`, span };
+    return { text: `${subject} from ${describeAssigner(through, isDefault)}`, span };
   }
-  const maker = host.madeGroups().find((constructed) => constructed.group === group)?.by;
-  if (maker !== undefined)
-    return { text: `ansible.${maker.section}: ${maker.text}`, span: maker.span };
+  const expression = host.madeGroups().find((constructed) => constructed.group === group)?.by;
+  if (expression !== undefined)
+    return { text: `ansible.${expression.section}: ${expression.text}`, span: expression.span };
   const span = host.host.definition.name;
   if (group === 'all') return { text: 'every host is in this group', span };
   return { text: group === 'ungrouped' ? 'in no other group' : 'in a child group', span };

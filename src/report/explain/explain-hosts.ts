@@ -16,9 +16,9 @@ export interface AlikeHosts {
   readonly leaves: readonly Leaf[];
 }
 
-const maxShownNames = 12;
+const maxNames = 12;
 
-/** Divides all hosts by their explanation of the value at `keys`; the largest set comes first. */
+/** Groups hosts by the explanation of their value at `keys`, largest set first. */
 export function explainHosts(
   { hosts, inventory }: ResolvedInventory,
   keys: readonly string[],
@@ -33,7 +33,7 @@ export function explainHosts(
   return [...sets.values()].sort((a, b) => b.hosts.length - a.hosts.length);
 }
 
-/** A paragraph for each set: its hosts, then the explanation as for one of them. */
+/** Prints a paragraph for each set: its hosts, followed by their shared explanation. */
 export function alikeHostsText(
   sets: readonly AlikeHosts[],
   keys: readonly string[],
@@ -42,12 +42,12 @@ export function alikeHostsText(
   const paragraphs = sets.map(({ hosts, leaves }) => {
     const explanation =
       leaves.length === 0 ? `${pathText(keys)} is not set\n` : explainText(leaves, true, context);
-    return `${counted(hosts.length, 'host')}: ${namesText(hosts, maxShownNames)}\n${explanation.replace(/^(?=.)/gm, '  ')}`;
+    return `${counted(hosts.length, 'host')}: ${namesText(hosts, maxNames)}\n${explanation.replace(/^(?=.)/gm, '  ')}`;
   });
   return paragraphs.join('\n');
 }
 
-/** `{path, sets: [{hosts, leaves}]}`, with `leaves` as for one host. */
+/** Prints `{path, sets: [{hosts, leaves}]}`; `leaves` has the same form as for a single host. */
 export function alikeHostsJson(
   sets: readonly AlikeHosts[],
   keys: readonly string[],

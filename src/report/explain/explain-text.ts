@@ -23,10 +23,10 @@ const reasons: Readonly<Record<LossReason, string>> = {
   conflict: 'CONFLICT',
 };
 
-/** Returns the sources of the values that references in the scalar at a place refer to. */
+/** Returns the upstream origins of the references in a scalar. */
 export type OriginsAt = (scalar: Span) => readonly ExportOrigin[];
 
-/** The group that carries a variable instead of its host, by the variable's name in the inventory. */
+/** Returns the carrier group of a variable, if any. Takes the name used in the inventory. */
 export type CarrierOf = (variable: string) => string | undefined;
 
 /** Additional information for explanations, if it is known. */
@@ -35,16 +35,16 @@ export interface ExplainContext {
   readonly carrierOf?: CarrierOf | undefined;
 }
 
-/** Explanations as lines. `withLosers` adds the values that each one overrides, and the sources of values from upstreams. */
+/** Prints explanations as text. `withLosers` adds overridden values and upstream origins. */
 export function explainText(
   leaves: readonly Leaf[],
   withLosers: boolean,
   { originsAt = () => [], carrierOf = () => undefined }: ExplainContext = {},
 ): string {
-  const lines = (withLosers ? leaves : leaves.filter(isToldAlone)).flatMap((leaf) => {
-    const [first = '', ...more] = withLosers ? linesWithLosers(leaf, originsAt) : [leafLine(leaf)];
+  const lines = (withLosers ? leaves : leaves.filter(isListedByDefault)).flatMap((leaf) => {
+    const [first = '', ...rest] = withLosers ? linesWithLosers(leaf, originsAt) : [leafLine(leaf)];
     const carrier = carrierIn(leaf, carrierOf);
-    return [carrier === undefined ? first : `${first}  on the group ${carrier}`, ...more];
+    return [carrier === undefined ? first : `${first}  on the group ${carrier}`, ...rest];
   });
   return lines.map((line) => `${escapeControls(line)}\n`).join('');
 }
@@ -61,8 +61,8 @@ export function explainJson(
 ): string {
   const contributionData = (contribution: Contribution): object =>
     dataOf(contribution, originsAt(contribution.span));
-  const chosen = withLosers ? leaves : leaves.filter(isToldAlone);
-  const data = chosen.map((leaf) => ({
+  const listedLeaves = withLosers ? leaves : leaves.filter(isListedByDefault);
+  const data = listedLeaves.map((leaf) => ({
     path: rawJson(JSON.stringify(pathText(leaf.keys))),
     ...(leaf.outcome === 'value' ? { value: rawJson(valueText(leaf)) } : {}),
     winners: leaf.winners.map(contributionData),
@@ -72,7 +72,7 @@ export function explainJson(
       ? {
           losers: leaf.losers.map((loser) => ({
             ...contributionData(loser),
-            ...writtenValue(loser),
+            ...valueData(loser),
             reason: loser.reason,
           })),
         }
@@ -81,7 +81,7 @@ export function explainJson(
   return `${stringify({ [typeof host === 'string' ? 'host' : 'hosts']: host, leaves: data })}\n`;
 }
 
-/** The location of a leaf's value; empty for a leaf without a value. */
+/** Returns the carrier group of a leaf; undefined if it has no value or no carrier. */
 function carrierIn({ keys, outcome }: Leaf, carrierOf: CarrierOf): string | undefined {
   return outcome === 'value' ? carrierOf(keys[0] ?? '') : undefined;
 }
@@ -90,8 +90,8 @@ function carrierData(carrier: string | undefined): object {
   return carrier === undefined ? {} : { carrier };
 }
 
-/** The output without a path: the host's values, and every conflict. */
-function isToldAlone(leaf: Leaf): boolean {
+/** Whether a leaf is listed when no path is given. Only values and conflicts are. */
+function isListedByDefault(leaf: Leaf): boolean {
   return leaf.outcome === 'value' || isConflict(leaf);
 }
 
@@ -102,7 +102,7 @@ function leafLine(leaf: Leaf): string {
     headText(leaf),
     origin,
     ...conflicts.map(
-      (conflict) => `CONFLICT with ${shownText(conflict.node)}  ${originText([conflict])}`,
+      (conflict) => `CONFLICT with ${displayText(conflict.node)}  ${originText([conflict])}`,
     ),
   ].join('  ');
 }
@@ -114,13 +114,13 @@ function linesWithLosers(leaf: Leaf, originsAt: OriginsAt): string[] {
     ...leaf.winners.map(
       (winner, index) => [index === 0 ? 'wins' : addition(winner), winner] as const,
     ),
-    ...[...leaf.losers].reverse().map((each: Loser) => [reasons[each.reason], each] as const),
+    ...[...leaf.losers].reverse().map((loser: Loser) => [reasons[loser.reason], loser] as const),
   ];
   if (leaf.remover !== undefined) rows.unshift(['wins', leaf.remover]);
   return [
     headText(leaf),
     ...rows.flatMap(([label, writer]) => [
-      `  ${label.padEnd(9)}  ${shorten(shownText(writer.node), 120)}  ${originText([writer])}`,
+      `  ${label.padEnd(9)}  ${shorten(displayText(writer.node), 120)}  ${originText([writer])}`,
       ...originsAt(writer.span).map((origin) => `${' '.repeat(13)}${exportOriginText(origin)}`),
     ]),
   ];
@@ -131,7 +131,10 @@ function headText(leaf: Leaf): string {
   return `${pathText(leaf.keys)} ${values[leaf.outcome]}`;
 }
 
-/** "network.vpc_id  network/inventory.yaml:3:3  declared", or the state that holds it; deeper ones are indented. */
+/**
+ * Formats an origin, such as "network.vpc_id network/inventory.yaml:3:3 declared". For an applied
+ * value, the state replaces "declared". Indirect origins are indented.
+ */
 export function exportOriginText({ name, depth, exported, state }: ExportOrigin): string {
   return `${'  '.repeat(depth)}${name}  ${placeOf(exported)}  ${state === undefined ? 'declared' : stateText(state)}`;
 }
@@ -159,40 +162,43 @@ export function valueText({ value }: Leaf, inWords = false): string {
   return value === undefined ? 'null' : nodeText(value, inWords);
 }
 
-/** A source value on one line, without secrets; `inWords` describes unknown values in words. */
+/**
+ * Formats a source value on one line, without secrets. With `inWords`, unknown values are replaced
+ * by a description.
+ */
 export function nodeText(node: Node, inWords = false): string {
   if (node.kind === 'unset') return '!unset';
   return nodeToJson(
-    withShownMarkers(node),
+    withUnsetAsString(node),
     { unit: '', redact: true, inWords, markTemplates: false },
     '',
   );
 }
 
-/** Text output: unknown values are described in words. */
-function shownText(node: Node): string {
+/** Formats a value for text output, with descriptions for unknown values. */
+function displayText(node: Node): string {
   return nodeText(node, true);
 }
 
 /** A source value may contain `!unset`, which has no equivalent in JSON. */
-function withShownMarkers(node: Node): Node {
+function withUnsetAsString(node: Node): Node {
   if (node.kind === 'unset') return { ...node, kind: 'string', value: '!unset' };
   return node.kind === 'map'
     ? {
         ...node,
-        entries: node.entries.map((entry) => ({ ...entry, value: withShownMarkers(entry.value) })),
+        entries: node.entries.map((entry) => ({ ...entry, value: withUnsetAsString(entry.value) })),
       }
     : node;
 }
 
 /** The overridden value; `!unset` has none. */
-function writtenValue({ node }: Contribution): object {
+function valueData({ node }: Contribution): object {
   return node.kind === 'unset' ? {} : { value: rawJson(nodeText(node)) };
 }
 
 function dataOf({ span, layer }: Contribution, origins: readonly ExportOrigin[]): object {
   return {
-    place: placeData(span),
+    place: locationData(span),
     layer: { kind: layer.kind, name: layer.name, order: layer.order },
     ...(origins.length === 0 ? {} : { upstreams: origins.map(originData) }),
   };
@@ -203,7 +209,7 @@ export function originData({ name, depth, exported, state }: ExportOrigin): obje
   return {
     export: name,
     depth,
-    place: placeData(exported),
+    place: locationData(exported),
     declared: state === undefined,
     state:
       state === undefined
@@ -218,7 +224,7 @@ export function originData({ name, depth, exported, state }: ExportOrigin): obje
   };
 }
 
-function placeData(span: Span): object {
+function locationData(span: Span): object {
   return { file: span.source.path, ...positionAt(span.source, span.start) };
 }
 
@@ -231,7 +237,7 @@ function rawJson(raw: string): RawJson {
   return { raw };
 }
 
-/** `JSON.stringify` with 2 spaces, which inserts embedded JSON text. */
+/** Like `JSON.stringify` with an indentation of 2, but inserts `RawJson` values verbatim. */
 function stringify(data: object): string {
   const raws: string[] = [];
   const mark = '\uE000raw:';

@@ -19,7 +19,7 @@ import { byCodePoint } from '../../text/order.js';
 import type { Span } from '../../text/source.js';
 import type { Layer } from './layers.js';
 
-/** Why a value does not, or not alone, determine the result. */
+/** The reason why a contribution is not among the winners. */
 export type LossReason = 'replaced' | 'identical' | 'unset' | 'conflict';
 
 /** The contribution of one layer to a value. */
@@ -39,7 +39,10 @@ export interface Loser extends Contribution {
 /** One leaf (a scalar, a list or an empty map) of a host's variables, or a map that overrides a value of another kind. */
 export interface Leaf {
   readonly keys: readonly string[];
-  /** What the host gets here: nothing, a value (an empty map is one), or a map whose leaves follow. */
+  /**
+   * The result at this path: nothing, a value (including an empty map), or a map whose leaves
+   * follow.
+   */
   readonly outcome: 'nothing' | 'value' | 'map';
   /** The merged value; a map has no entries here. */
   readonly value: Node | undefined;
@@ -47,11 +50,14 @@ export interface Leaf {
   readonly winners: readonly Contribution[];
   /** The overridden contributions, lowest layer first. */
   readonly losers: readonly Loser[];
-  /** What removed the value, if there is no winner: an `!unset`, or another value at a parent path. */
+  /**
+   * If there is no winner, the contribution that removed the value: an `!unset`, or a value at a
+   * parent path.
+   */
   readonly remover: Contribution | undefined;
 }
 
-/** The contributions that determine a value: its winners, or what removes it. Empty if nothing sets it. */
+/** Returns the contributions that determine a value: its winners or its remover, if any. */
 export function decidingIn({ winners, remover }: Leaf): readonly Contribution[] {
   if (winners.length > 0) return winners;
   return remover === undefined ? [] : [remover];
@@ -118,7 +124,10 @@ function variableNames(layers: readonly Layer[]): string[] {
   return [...variablesOf(layers).keys()].sort(byCodePoint);
 }
 
-/** The trace of a path, or of its first `depth` keys without the other keys below them; undefined if no layer sets it. */
+/**
+ * Traces a path; undefined if no layer sets it. With `depth`, returns the trace of that ancestor,
+ * restricted to the path.
+ */
 function traceAt(
   layers: readonly Layer[],
   [name = '', ...keys]: readonly string[],
@@ -133,7 +142,7 @@ function traceAt(
 /** Whether the path of a leaf may be shown: at least one layer states it explicitly. */
 function isSpelled({ winners, losers, remover }: Leaf): boolean {
   return [...winners, ...losers, ...(remover === undefined ? [] : [remover])].some(
-    (each) => each.isSpelled,
+    (contribution) => contribution.isSpelled,
   );
 }
 
@@ -144,7 +153,7 @@ function isHidden({ outcome, winners }: Leaf): boolean {
   );
 }
 
-/** A sensitive map with the conflicts at keys that no layer states explicitly. */
+/** Moves conflicts at secret keys up to the sensitive map that contains them. */
 function withHiddenConflicts(leaf: Leaf, descendants: readonly Leaf[]): Leaf {
   const conflicts = descendants
     .filter((descendant) => !isSpelled(descendant))

@@ -33,16 +33,17 @@ export interface Layer {
 }
 
 /**
- * The inventory's `vars`, the tags by order, the host's own `vars`, its transport, the results of expressions, and the
- * variables that the program adds. Groups created by expressions are below `group_names`: name → expression.
+ * Returns a host's layers: the inventory's `vars`, the tags by order, the host's own `vars`, its
+ * transport, the results of expressions, and the variables that the program adds. Groups created by
+ * expressions appear under `group_names`, as a map from name to expression.
  */
 export function layersOf(resolved: ResolvedHost, inventory: Inventory): readonly Layer[] {
   const { host, tags, composed } = resolved;
   const { definition } = host;
   const span = definition.name;
-  const isOwn = ({ value }: TransportVariable): boolean => isWrittenBy(definition, value);
+  const isSetOnHost = ({ value }: TransportVariable): boolean => isWrittenBy(definition, value);
   const transport = transportVariables(host);
-  const ofTags = new Set(tags.map((tag) => tagGroup(tag.name, inventory.ansible)));
+  const tagGroups = new Set(tags.map((tag) => tagGroup(tag.name, inventory.ansible)));
   const layers: (Layer | undefined)[] = [
     ...inventory.vars.map((vars) => layer('inventory', vars)),
     ...tags.map((tag) =>
@@ -54,9 +55,9 @@ export function layersOf(resolved: ResolvedHost, inventory: Inventory): readonly
     transportLayer(
       'host_defaults',
       span,
-      transport.filter((each) => !isOwn(each)),
+      transport.filter((variable) => !isSetOnHost(variable)),
     ),
-    transportLayer('transport', span, transport.filter(isOwn)),
+    transportLayer('transport', span, transport.filter(isSetOnHost)),
     composed.length === 0
       ? undefined
       : layer(
@@ -68,7 +69,7 @@ export function layersOf(resolved: ResolvedHost, inventory: Inventory): readonly
         ),
     ...groupLayers(
       span,
-      resolved.madeGroups().filter(({ group }) => !ofTags.has(group)),
+      resolved.madeGroups().filter(({ group }) => !tagGroups.has(group)),
     ),
     layer('tool', toolVariables(resolved, inventory)),
   ];

@@ -1,6 +1,6 @@
 /**
- * Explains why a host has its tags and services: the location that assigns each one, and the tags that lead there from those
- * that the host lists. Prints text with one line each, or JSON.
+ * Explains why a host has its tags and services: where each one is assigned, and the chain of
+ * included tags that leads to it. Prints one line for each, or JSON.
  */
 import type { Inventory, Name } from '../../model/inventory.js';
 import type { ResolvedHost } from '../../resolve/resolve.js';
@@ -36,15 +36,15 @@ export function membershipText(
   if (memberships.length === 0) return `no ${kind}\n`;
   return memberships
     .map(({ name, order, state, span, through, isDefault }) => {
-      const by = giverOf(through, isDefault);
-      const line = `${name} (order ${order}${state === undefined ? '' : `, ${state}`})  ${placeOf(span)}  ${by}`;
+      const source = describeAssigner(through, isDefault);
+      const line = `${name} (order ${order}${state === undefined ? '' : `, ${state}`})  ${placeOf(span)}  ${source}`;
       return `${escapeControls(line)}\n`;
     })
     .join('');
 }
 
-/** Describes what assigns it. */
-export function giverOf(through: readonly string[], isDefault: boolean): string {
+/** Describes what assigns a tag or service: the host, `host_defaults` or a chain of tags. */
+export function describeAssigner(through: readonly string[], isDefault: boolean): string {
   if (through.length === 0) return isDefault ? 'host_defaults' : 'the host itself';
   const tags = `${plural(through.length, 'tag')} ${through.join(', which includes ')}`;
   return isDefault ? `${tags} of host_defaults` : tags;
@@ -92,20 +92,20 @@ export function membershipsOf(
       };
     });
   }
-  const listedPlaces = listed.places();
+  const listedNames = listed.places();
   const indexes = new Map<readonly Name[], ReadonlyMap<string, Name>>();
-  const placeAmong = (names: readonly Name[], wanted: string): Name | undefined => {
+  const findName = (names: readonly Name[], name: string): Name | undefined => {
     const index = memo(indexes, names, () => new Map(names.map((entry) => [entry.name, entry])));
-    return index.get(wanted);
+    return index.get(name);
   };
   return tags.map((tag) => {
     const through = chainTo(tag).slice(0, -1);
-    const names = inventory.tags.get(through.at(-1) ?? '')?.includes ?? listedPlaces;
+    const names = inventory.tags.get(through.at(-1) ?? '')?.includes ?? listedNames;
     return {
       name: tag.name,
       order: tag.order,
       state: undefined,
-      span: placeAmong(names, tag.name) ?? hostName,
+      span: findName(names, tag.name) ?? hostName,
       through,
       isDefault: isDefault(through[0] ?? tag.name),
     };

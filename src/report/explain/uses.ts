@@ -1,6 +1,7 @@
 /**
- * Finds the hosts and paths that get the value at a place in a file, and those where another value overrides it. Uses the same
- * layers as `explain`, once for all hosts that share everything about a variable.
+ * Finds the hosts and paths that get the value at a source location, and those on which it is
+ * overridden. Uses the same layers as `explain`, and computes the result once for all hosts that
+ * share a variable's layers.
  */
 import type { Components, HostDefinition, Inventory } from '../../model/inventory.js';
 import type { ResolvedHost, ResolvedInventory } from '../../resolve/resolve.js';
@@ -10,8 +11,8 @@ import type { Span } from '../../text/source.js';
 import { decidingIn, explainLeaves, type Contribution, type Leaf } from './explain.js';
 import { layersOf, type Layer } from './layers.js';
 
-/** The definition at a place, if it affects hosts. */
-export type Written =
+/** A definition at a source location that affects hosts. */
+export type UseTarget =
   | {
       readonly kind: 'variable';
       readonly layer: 'inventory' | 'tag' | 'host' | 'host_defaults' | 'transport';
@@ -36,16 +37,16 @@ export interface Use {
   readonly keys: readonly string[];
   /** The leaf that contains the value; undefined if it is not a variable. */
   readonly leaf: Leaf | undefined;
-  /** Undefined if the host gets the value; otherwise the value that it gets instead, or that none is left. */
+  /** The contributions that override or remove the value; undefined if the host gets it. */
   readonly lostTo: readonly Contribution[] | undefined;
 }
 
-/** What a path in a file of the inventory refers to; undefined if it affects no host. */
-export function writtenAt(
+/** Returns the definitions at a path in an inventory file; none if it affects no host. */
+export function useTargetsAt(
   inventory: Inventory,
   steps: readonly PathStep[],
   servicesOfFile: readonly string[] = [],
-): Written[] {
+): UseTarget[] {
   const [first, second, third, ...rest] = steps;
   const last = steps.at(-1);
   if (first === undefined || last === undefined) return [];
@@ -69,9 +70,9 @@ export function writtenAt(
     case 'services':
       return [{ kind: 'service', name, keys: keysOf(steps.slice(2)), node: last.node, span }];
     case 'host_defaults':
-      return ofDefaults(second, [third, ...rest], span);
+      return definitionsInDefaults(second, [third, ...rest], span);
     case 'hosts':
-      return ofHost(inventory, second.node, steps.slice(2), span);
+      return definitionsInHost(inventory, second.node, steps.slice(2), span);
     default:
       return [];
   }
@@ -83,7 +84,7 @@ function variable(
   name: string | undefined,
   steps: readonly PathStep[],
   span: Span,
-): Written {
+): UseTarget {
   return {
     kind: 'variable',
     layer,
@@ -94,17 +95,17 @@ function variable(
   };
 }
 
-/** A tag that is a default, or a field of the default transport. */
-function ofDefaults(
+/** Handles a path in `host_defaults`: a default tag, or a field of the default transport. */
+function definitionsInDefaults(
   section: PathStep,
-  [field, ...below]: readonly (PathStep | undefined)[],
+  [field, ...rest]: readonly (PathStep | undefined)[],
   span: Span,
-): Written[] {
+): UseTarget[] {
   if (field === undefined) return [];
   const { node } = field;
   if (section.key === 'tags')
     return node.kind === 'string' ? [{ kind: 'tag', name: node.value, span }] : [];
-  const steps = [field, ...below.filter((step) => step !== undefined)];
+  const steps = [field, ...rest.filter((step) => step !== undefined)];
   const keys = field.key === 'type' ? ['ansible_connection'] : [];
   return [
     {
@@ -118,12 +119,12 @@ function ofDefaults(
   ];
 }
 
-function ofHost(
+function definitionsInHost(
   inventory: Inventory,
   item: Node,
   [field, ...rest]: readonly PathStep[],
   span: Span,
-): Written[] {
+): UseTarget[] {
   const definition = inventory.hosts.find((host) =>
     isInside(host.definition.name, item),
   )?.definition;
@@ -157,39 +158,39 @@ function keysOf(steps: readonly PathStep[]): string[] {
   return keys;
 }
 
-/** The node at those keys. */
+/** Returns the node at `keysOf(steps)`. */
 function lastOf(steps: readonly PathStep[]): Node {
   const list = steps.findIndex(({ key }) => typeof key === 'number');
   const step = list < 0 ? steps.at(-1) : steps[Math.max(0, list - 1)];
-  if (step === undefined) throw new Error('no step');
+  if (step === undefined) throw new Error('the path is empty');
   return step.node;
 }
 
 /** The uses of a definition, by host in file order. */
-export function usesOf(written: Written, resolved: ResolvedInventory): Use[] {
+export function usesOf(target: UseTarget, resolved: ResolvedInventory): Use[] {
   const { hosts, inventory } = resolved;
-  const plain = (chosen: readonly ResolvedHost[], keys: readonly string[]): Use[] =>
-    chosen.map((host) => ({ host, keys, leaf: undefined, lostTo: undefined }));
-  switch (written.kind) {
+  const plain = (matches: readonly ResolvedHost[], keys: readonly string[]): Use[] =>
+    matches.map((host) => ({ host, keys, leaf: undefined, lostTo: undefined }));
+  switch (target.kind) {
     case 'tag':
       return plain(
-        hosts.filter(({ tags }) => tags.some((tag) => tag.name === written.name)),
+        hosts.filter(({ tags }) => tags.some((tag) => tag.name === target.name)),
         [],
       );
     case 'host':
       return plain(
-        hosts.filter(({ host }) => host.definition === written.definition),
+        hosts.filter(({ host }) => host.definition === target.definition),
         [],
       );
     case 'service':
       return plain(
         hosts.filter(({ services }) =>
-          services.some(({ service }) => service.name === written.name),
+          services.some(({ service }) => service.name === target.name),
         ),
-        ['services', written.name, ...written.keys],
+        ['services', target.name, ...target.keys],
       );
     case 'variable':
-      return variableUses(written, hosts, inventory);
+      return variableUses(target, hosts, inventory);
   }
 }
 
@@ -205,17 +206,17 @@ export function valuesAt(keys: readonly string[], { hosts, inventory }: Resolved
 }
 
 function variableUses(
-  written: Extract<Written, { kind: 'variable' }>,
+  target: Extract<UseTarget, { kind: 'variable' }>,
   hosts: readonly ResolvedHost[],
   inventory: Inventory,
 ): Use[] {
   const shared = new Map<unknown, readonly Omit<Use, 'host'>[]>();
   return hosts.flatMap((host) => {
-    if (!hasLayer(host, written)) return [];
-    const key = sharingKey(host, written.keys[0]);
+    if (!hasLayer(host, target)) return [];
+    const key = sharingKey(host, target.keys[0]);
     let uses = key === undefined ? undefined : shared.get(key);
     if (uses === undefined) {
-      uses = usesIn(layersOf(host, inventory), written);
+      uses = usesIn(layersOf(host, inventory), target);
       if (key !== undefined) shared.set(key, uses);
     }
     return uses.map((use) => ({ ...use, host }));
@@ -224,7 +225,7 @@ function variableUses(
 
 function hasLayer(
   { host, tags }: ResolvedHost,
-  { layer, name, node }: Extract<Written, { kind: 'variable' }>,
+  { layer, name, node }: Extract<UseTarget, { kind: 'variable' }>,
 ): boolean {
   if (layer === 'inventory') return true;
   if (layer === 'host_defaults') return host.definition.written !== undefined;
@@ -239,10 +240,10 @@ function sharingKey({ host, tags, composed }: ResolvedHost, variable: string | u
     return vars === undefined && transport === undefined && composed.length === 0
       ? tags
       : undefined;
-  const isOwn = (map: MapNode | undefined): boolean =>
+  const setsVariable = (map: MapNode | undefined): boolean =>
     map !== undefined && findEntry(map, variable) !== undefined;
   if (
-    isOwn(vars) ||
+    setsVariable(vars) ||
     (transport !== undefined && variable.startsWith('ansible_')) ||
     composed.some(({ name }) => name === variable)
   )
@@ -252,7 +253,7 @@ function sharingKey({ host, tags, composed }: ResolvedHost, variable: string | u
 
 function usesIn(
   layers: readonly Layer[],
-  { keys, node, layer }: Extract<Written, { kind: 'variable' }>,
+  { keys, node, layer }: Extract<UseTarget, { kind: 'variable' }>,
 ): Omit<Use, 'host'>[] {
   const uses: Omit<Use, 'host'>[] = [];
   const matchingLayers = layers.filter((candidate) => candidate.kind === layer);
@@ -283,8 +284,8 @@ function isInside(span: Span, outer: Span): boolean {
 
 /** The services whose components are defined in the file at `path`. */
 export function servicesIn(services: Inventory['services'], path: string): string[] {
-  const isThere = ({ path: file }: Components): boolean => file === path;
+  const isInFile = ({ path: file }: Components): boolean => file === path;
   return [...services.values()]
-    .filter((service) => service.file !== undefined && isThere(service.components))
+    .filter((service) => service.file !== undefined && isInFile(service.components))
     .map((service) => service.name);
 }

@@ -21,7 +21,7 @@ export function drawPicture(source: DiagramSource, focus: readonly Focus[]): Pic
   return foldPicture(picture, new Set(centre.map(({ id }) => id)));
 }
 
-/** `{nodes, edges}` of the diagram for programs; it is never simplified. */
+/** Prints the diagram as JSON, `{nodes, edges}`, without simplifying it. */
 export function pictureJson(source: DiagramSource, focus: readonly Focus[]): string {
   const picture = focusedPicture(source, focus);
   const nodes = picture.nodes.map(({ id, kind, names, hosts, order }) => ({
@@ -36,15 +36,17 @@ export function pictureJson(source: DiagramSource, focus: readonly Focus[]): str
 
 function focusedPicture(source: DiagramSource, focus: readonly Focus[]): Picture {
   const named = (kind: Focus['kind']): readonly string[] =>
-    focus.filter((each) => each.kind === kind).map((each) => each.name);
+    focus.filter((target) => target.kind === kind).map(({ name }) => name);
   const groups = named('group').filter((name) => name !== 'all');
   const fullPicture = buildPicture({ ...source, groups, alone: new Set(named('host')) });
   if (focus.length === 0 || named('group').includes('all')) return fullPicture;
   const centre = nodesOf(focus, fullPicture);
-  const near = around(fullPicture, centre);
+  const surroundings = around(fullPicture, centre);
   return {
-    ...near,
-    nodes: near.nodes.map((node) => (centre.has(node.id) ? { ...node, isCentre: true } : node)),
+    ...surroundings,
+    nodes: surroundings.nodes.map((node) =>
+      centre.has(node.id) ? { ...node, isCentre: true } : node,
+    ),
   };
 }
 

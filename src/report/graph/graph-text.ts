@@ -17,7 +17,7 @@ import { escapeControls } from '../../text/terminal.js';
 import type { Focus } from './picture-focus.js';
 import { isTooLarge, maxDepth } from './tree-bound.js';
 
-/** The contents of the tree. */
+/** The kinds of elements in the tree, for colouring. */
 export type TreePart = 'frame' | 'group' | 'host' | 'variable';
 
 export interface TreeOptions {
@@ -51,23 +51,23 @@ export function graphText(
 ): string {
   const lines: string[] = [];
   const variablesOf = variables === undefined ? undefined : variableLines(inventory, variables);
-  const shown = shownParts(inventory, only);
+  const visibleGroup = visibleParts(inventory, only);
   const isBounded = isTooLarge(start, {
-    children: (name) => shown(name)?.children ?? [],
-    linesInside: (name) => shown(name)?.hosts.length ?? 0,
+    children: (name) => visibleGroup(name)?.children ?? [],
+    linesInside: (name) => visibleGroup(name)?.hosts.length ?? 0,
   });
   const drawn = new Set<string>();
-  const later = new Set<string>();
+  const deferred = new Set<string>();
   const line = (depth: number, part: TreePart, text: string): void => {
     const painted = paint(part, isForTerminal ? escapeControls(text) : text);
     lines.push(depth === 0 ? painted : `${paint('frame', `${'  |'.repeat(depth)}--`)}${painted}`);
   };
   const write = (name: string, depth: number): void => {
-    const group = shown(name);
+    const group = visibleGroup(name);
     if (group === undefined) return;
     const reference = isBounded ? referenceTo(group, depth, drawn) : undefined;
     line(depth, 'group', `@${name}:${reference ?? ''}`);
-    if (reference === drawnBelow) later.add(name);
+    if (reference === drawnBelow) deferred.add(name);
     if (reference !== undefined) return;
     drawn.add(name);
     for (const child of group.children) write(child, depth + 1);
@@ -79,7 +79,7 @@ export function graphText(
   };
   write(start, 0);
   // Iterating over a set includes items that are added during the iteration.
-  for (const name of later) if (!drawn.has(name)) write(name, 0);
+  for (const name of deferred) if (!drawn.has(name)) write(name, 0);
   return `${lines.join('\n')}\n`;
 }
 
@@ -88,7 +88,7 @@ const drawnBelow = ' (drawn below)';
 
 /** The note that replaces the contents of a group in a limited tree; undefined if the contents follow. */
 function referenceTo(
-  { name, children, hosts }: ShownGroup,
+  { name, children, hosts }: VisibleGroup,
   depth: number,
   drawn: ReadonlySet<string>,
 ): typeof drawnAbove | typeof drawnBelow | undefined {
@@ -98,25 +98,25 @@ function referenceTo(
 }
 
 /** A group with its visible children and hosts. */
-type ShownGroup = Pick<ReadGroup, 'name' | 'children' | 'hosts'>;
+type VisibleGroup = Pick<ReadGroup, 'name' | 'children' | 'hosts'>;
 
 /** Returns the visible part of a group; undefined for a hidden one. */
-function shownParts(
+function visibleParts(
   { groups }: ReadInventory,
   only: Branches | undefined,
-): (name: string) => ShownGroup | undefined {
-  const isShown = (name: string): boolean =>
+): (name: string) => VisibleGroup | undefined {
+  const isVisible = (name: string): boolean =>
     groups.has(name) && (only === undefined || only.groups.has(name));
-  const cache = new Map<string, ShownGroup>();
+  const cache = new Map<string, VisibleGroup>();
   return (name) => {
-    const group = isShown(name) ? groups.get(name) : undefined;
+    const group = isVisible(name) ? groups.get(name) : undefined;
     if (group === undefined) return undefined;
     return memo(cache, name, () => {
       const isWhole = only === undefined || only.wholeGroups.has(name);
       const hosts = isWhole ? group.hosts : group.hosts.filter((host) => only.hosts.has(host));
       return {
         name,
-        children: group.children.filter(isShown),
+        children: group.children.filter(isVisible),
         hosts: name === 'all' ? [] : hosts,
       };
     });
@@ -159,14 +159,14 @@ interface VariableLines {
 /** `{name = value}` for each variable, by name. Hosts include the variables of their groups. */
 function variableLines(inventory: ReadInventory, resolved: ResolvedInventory): VariableLines {
   const hosts = new Map(resolved.hosts.map((host) => [host.host.name, host]));
-  const ofGroups = new Map(
+  const variablesByGroup = new Map(
     [...inventory.groups.values()].map(({ name, vars }) => [
       name,
       Object.entries(vars ?? {}).map(([key, value]) => [key, pythonTextOfData(value)] as const),
     ]),
   );
   const inherited = new Map<string, Map<string, string>>();
-  for (const [group, variables] of ofGroups) {
+  for (const [group, variables] of variablesByGroup) {
     if (variables.length === 0) continue;
     for (const host of inventory.membersOf(group)) {
       const inheritedValues = inherited.get(host) ?? new Map<string, string>();
@@ -181,7 +181,7 @@ function variableLines(inventory: ReadInventory, resolved: ResolvedInventory): V
       .map(([key, text]) => `{${key} = ${text}}`);
   const linesByHost = new Map<string, readonly string[]>();
   return {
-    group: (name) => linesOf(ofGroups.get(name) ?? []),
+    group: (name) => linesOf(variablesByGroup.get(name) ?? []),
     host: (name) => {
       let lines = linesByHost.get(name);
       const host = hosts.get(name);

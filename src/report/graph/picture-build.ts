@@ -192,7 +192,10 @@ interface HostSet {
   readonly upstreams: readonly string[];
 }
 
-/** Hosts that list the same tags, are in the same drawn groups and use the same upstreams, in file order. */
+/**
+ * Groups hosts that list the same tags, are in the same drawn groups and use the same upstreams.
+ * Keeps file order.
+ */
 function hostSets(
   { resolved, groups, read, alone }: PictureSource,
   uses: UpstreamUses,
@@ -214,7 +217,7 @@ function hostSets(
     const upstreams = [...(uses.hosts.get(definition.name.name) ?? [])];
     const key = alone.has(name)
       ? `host ${name}`
-      : [tags, hostGroups, upstreams].map((each) => each.join(',')).join('\n');
+      : [tags, hostGroups, upstreams].map((names) => names.join(',')).join('\n');
     const hostSet = sets.get(key);
     if (hostSet === undefined)
       sets.set(key, { hosts: [host], tags, groups: hostGroups, upstreams });
@@ -226,7 +229,7 @@ function hostSets(
     node: {
       id: `hosts:${index}`,
       kind: 'hosts',
-      names: writtenNames(hosts, totals),
+      names: displayNames(hosts, totals),
       hosts: hosts.length,
       order: undefined,
       notes: [],
@@ -235,7 +238,7 @@ function hostSets(
 }
 
 /** The names of hosts. A range is used if all of its hosts are included. */
-function writtenNames(
+function displayNames(
   hosts: readonly ResolvedHost[],
   totals: ReadonlyMap<string, number>,
 ): readonly string[] {
@@ -243,8 +246,8 @@ function writtenNames(
   return [
     ...new Set(
       hosts.map(({ host }) => {
-        const written = host.definition.name.name;
-        return counts.get(written) === totals.get(written) ? written : host.name;
+        const pattern = host.definition.name.name;
+        return counts.get(pattern) === totals.get(pattern) ? pattern : host.name;
       }),
     ),
   ];

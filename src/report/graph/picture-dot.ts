@@ -21,12 +21,12 @@ const font = 'Helvetica,Arial,Liberation Sans,DejaVu Sans,sans-serif';
 /** Node IDs in the text are `n1`, `n2` …, in order. */
 export function pictureDot({ nodes, arrows, remarks }: Picture): string {
   const ids = new Map(nodes.map((node, index) => [node.id, `n${index + 1}`]));
-  const key = [keyText(arrows.map((arrow) => arrow.kind)), ...remarks].filter(
+  const legend = [legendText(arrows.map((arrow) => arrow.kind)), ...remarks].filter(
     (line) => line !== '',
   );
   const lines = [
     'digraph inventory {',
-    `  graph [rankdir=LR, bgcolor=transparent, nodesep=0.2, ranksep=0.9, fontname="${font}", fontsize=9, fontcolor="${lineColour}"${key.length === 0 ? '' : `, labelloc=b, label=${quoted(...key)}`}]`,
+    `  graph [rankdir=LR, bgcolor=transparent, nodesep=0.2, ranksep=0.9, fontname="${font}", fontsize=9, fontcolor="${lineColour}"${legend.length === 0 ? '' : `, labelloc=b, label=${quoted(...legend)}`}]`,
     `  node [style=filled, fontname="${font}", fontsize=12, fontcolor="${textColour}", margin="0.14,0.07", penwidth=1.2]`,
     `  edge [color="${lineColour}", arrowsize=0.7, penwidth=1.1]`,
     ...nodes.map((node) => `  ${ids.get(node.id) ?? ''} [${nodeAttributes(node)}]`),
@@ -34,7 +34,7 @@ export function pictureDot({ nodes, arrows, remarks }: Picture): string {
       ({ from, to, kind }) =>
         `  ${ids.get(from) ?? ''} -> ${ids.get(to) ?? ''} [${arrowAttributes(kind)}]`,
     ),
-    ...unseen({ nodes, arrows, remarks }).map(
+    ...invisibleEdges({ nodes, arrows, remarks }).map(
       ([from, to]) => `  ${ids.get(from) ?? ''} -> ${ids.get(to) ?? ''} [style=invis]`,
     ),
     '}',
@@ -47,7 +47,7 @@ function nodeAttributes(node: PictureNode): string {
   const { fill, line, shape } = nodeStyles[node.kind];
   const small = (text: string): string =>
     `<BR/><FONT POINT-SIZE="9" COLOR="${quietColour}">${markup(text)}</FONT>`;
-  const rows = [about, ...wrapped(names)].filter((each) => each !== '');
+  const rows = [about, ...wrapped(names)].filter((row) => row !== '');
   const label = `<<B>${markup(title)}</B>${rows.map(small).join('')}>`;
   const width =
     Math.max(textWidth(title) * 0.118, ...rows.map((row) => textWidth(row) * 0.078)) + 0.28;
@@ -69,7 +69,7 @@ const strongArrows: Readonly<Partial<Record<ArrowKind, string>>> = {
 /**
  * Invisible edges keep tags to the right of hosts, and services and upstreams to the right of tags, if no visible edge does.
  */
-function unseen({ nodes, arrows }: Picture): readonly (readonly [string, string])[] {
+function invisibleEdges({ nodes, arrows }: Picture): readonly (readonly [string, string])[] {
   const reached = new Set(arrows.map((arrow) => arrow.to));
   const firstOf = (kind: PictureNode['kind']): string | undefined =>
     nodes.find((node) => node.kind === kind)?.id;
@@ -87,7 +87,7 @@ function unseen({ nodes, arrows }: Picture): readonly (readonly [string, string]
 }
 
 /** A legend for the kinds of edges in the diagram. */
-function keyText(kinds: readonly ArrowKind[]): string {
+function legendText(kinds: readonly ArrowKind[]): string {
   const present = new Set(kinds);
   const names: Readonly<Record<ArrowKind, string>> = {
     has: 'grey: has the tag',
@@ -118,7 +118,9 @@ function quoted(...lines: readonly string[]): string {
   return `"${lines.map((line) => pictureText(line).replace(/[\\"]/g, '\\$&')).join('\\n')}"`;
 }
 
-/** Text in an HTML-like label. Escapes such as `\N` have a meaning there, too. */
+/**
+ * Escapes text for an HTML-like label, in which Graphviz also interprets sequences such as `\N`.
+ */
 function markup(text: string): string {
   return pictureText(text)
     .replaceAll('\\', '\\\\')

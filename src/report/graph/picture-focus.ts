@@ -1,6 +1,7 @@
 /**
- * Reduces a diagram to the surroundings of something: what it leads to (the tags of a host and their services), and what leads
- * to it (the tags that assign a service and their hosts).
+ * Reduces a diagram to the focused nodes, the nodes reachable from them (such as a host's tags and
+ * their services), and the nodes that lead to them (such as the tags that assign a service, and
+ * their hosts).
  */
 import type { ReadInventory } from '../../ansible/read-back.js';
 import { serviceGroup, tagGroup } from '../../model/safe-name.js';
@@ -8,7 +9,7 @@ import type { ResolvedInventory } from '../../resolve/resolve.js';
 import { suggestion } from '../../text/suggest.js';
 import type { Picture } from './picture.js';
 
-/** The things that a name refers to. A group that belongs to a tag or a service stands for that one. */
+/** A target of `--focus`. The group of a tag or service resolves to that tag or service. */
 export interface Focus {
   readonly kind: 'host' | 'tag' | 'service' | 'upstream' | 'group';
   readonly name: string;
@@ -16,14 +17,16 @@ export interface Focus {
 
 const kinds = ['host', 'tag', 'service', 'upstream', 'group'] as const;
 
-/** Everything with this name; `KIND:NAME` restricts it to one kind. Returns an error if there is none. */
+/**
+ * Finds everything with a name, or returns an error. `KIND:NAME` restricts the search to one kind.
+ */
 export function findFocus(
-  written: string,
+  argument: string,
   { inventory }: ResolvedInventory,
   read: ReadInventory,
 ): readonly Focus[] | { readonly fault: string; readonly help: string | undefined } {
-  const [, only, rest] = /^(host|tag|service|upstream|group):(.*)$/s.exec(written) ?? [];
-  const name = rest ?? written;
+  const [, requestedKind, rest] = /^(host|tag|service|upstream|group):(.*)$/s.exec(argument) ?? [];
+  const name = rest ?? argument;
   const owners = new Map<string, Focus>();
   for (const tag of inventory.tags.keys())
     owners.set(tagGroup(tag, inventory.ansible), { kind: 'tag', name: tag });
@@ -38,7 +41,9 @@ export function findFocus(
     upstream: inventory.upstreams.map((upstream) => upstream.name),
     group: read.groups.keys(),
   };
-  const requestedKinds = kinds.filter((kind) => only === undefined || kind === only);
+  const requestedKinds = kinds.filter(
+    (kind) => requestedKind === undefined || kind === requestedKind,
+  );
   const names = requestedKinds.map((kind) => [kind, new Set(namesByKind[kind])] as const);
   const matches = names
     .filter(([, kindNames]) => kindNames.has(name))
@@ -47,18 +52,22 @@ export function findFocus(
     );
   const distinct = matches.filter(
     (match, index) =>
-      matches.findIndex((other) => other.kind === match.kind && other.name === match.name) ===
-      index,
+      matches.findIndex(
+        (candidate) => candidate.kind === match.kind && candidate.name === match.name,
+      ) === index,
   );
   if (distinct.length > 0) return distinct;
-  const noun = only ?? 'host, tag, service, upstream or group';
+  const noun = requestedKind ?? 'host, tag, service, upstream or group';
   return {
     fault: `unknown ${noun} \`${name}\``,
     help: suggestion(name, new Set(names.flatMap(([, kindNames]) => [...kindNames]))),
   };
 }
 
-/** The focused nodes, in a diagram in which the focused hosts and groups are drawn individually. */
+/**
+ * Returns the IDs of the focused nodes. The diagram must draw focused hosts and groups
+ * individually.
+ */
 export function nodesOf(focus: readonly Focus[], { nodes }: Picture): ReadonlySet<string> {
   const ids = focus.map(({ kind, name }) =>
     kind === 'host'
@@ -69,7 +78,7 @@ export function nodesOf(focus: readonly Focus[], { nodes }: Picture): ReadonlySe
   return new Set(ids.filter((id) => id !== undefined));
 }
 
-/** Only the nodes that can be reached from these ones, or that lead to them. */
+/** Keeps only the nodes that are reachable from `centre` or that lead to it. */
 export function around({ nodes, arrows, remarks }: Picture, centre: ReadonlySet<string>): Picture {
   const reached = new Set<string>();
   for (const [from, to] of [
@@ -82,9 +91,10 @@ export function around({ nodes, arrows, remarks }: Picture, centre: ReadonlySet<
       if (ends === undefined) neighbours.set(arrow[from], [arrow[to]]);
       else ends.push(arrow[to]);
     }
-    const way = new Set(centre);
-    for (const id of way) for (const neighbour of neighbours.get(id) ?? []) way.add(neighbour);
-    for (const id of way) reached.add(id);
+    const visited = new Set(centre);
+    for (const id of visited)
+      for (const neighbour of neighbours.get(id) ?? []) visited.add(neighbour);
+    for (const id of visited) reached.add(id);
   }
   return {
     nodes: nodes.filter((node) => reached.has(node.id)),

@@ -1,8 +1,13 @@
 /**
- * Simplifies a diagram until it is readable: several nodes become one that names some of them and counts the rest. Works in
- * steps, only as far as necessary. Merges first nodes with exactly the same neighbours, then tags that only set variables, by
- * order, then the smaller sets of hosts, then nodes whose neighbours have the same role. After that, hosts are only shown as
- * counts on their tags, and finally each kind keeps only its largest nodes.
+ * Simplifies a diagram by merging nodes. A merged node names some of its members and counts the
+ * rest. These steps run in order until the diagram is small enough:
+ *
+ * 1. Merge nodes with exactly the same neighbours.
+ * 2. Merge tags of the same order that only set variables.
+ * 3. Merge the smaller sets of hosts.
+ * 4. Merge nodes whose neighbours have the same role.
+ * 5. Show hosts only as counts on their tags.
+ * 6. Keep only the largest nodes of each kind.
  */
 import { memo } from '../../text/memo.js';
 import type { Picture, PictureArrow, PictureKind, PictureNode } from './picture.js';
@@ -12,7 +17,7 @@ import { groupedBy } from '../../text/grouped-by.js';
 export const maxNodes = 60;
 const maxArrows = 180;
 
-/** The diagram with about `mostNodes` nodes at most; `pinned` ones are never merged. */
+/** Reduces a diagram to about `maxNodes` nodes. `pinned` nodes are never merged. */
 export function foldPicture(original: Picture, pinned: ReadonlySet<string>): Picture {
   let picture = original;
   for (const step of [
@@ -45,12 +50,12 @@ function isHosts({ kind }: PictureNode): boolean {
 /** The number of host sets that are drawn in addition to the merged rest. */
 const maxSets = 20;
 const minShare = 0.3;
-/** With fewer nodes, the diagram of a large inventory would say too little. */
-const maxUnfoldedNodes = 12;
+/** With fewer nodes than this, the diagram of a large inventory would be uninformative. */
+const minFoldedNodes = 12;
 
 /**
- * The maximum number of rounds. Roles that depend on more distant neighbours are not distinguished, and equivalent nodes that
- * would only result in later rounds are not merged.
+ * Limits the iterative steps. Beyond this many rounds, distant neighbours no longer distinguish
+ * roles, and newly equivalent nodes are no longer merged.
  */
 const maxRounds = 100;
 
@@ -84,7 +89,10 @@ const mergePlainTags: FoldStep = (picture, pinned) => {
   return mergeTwins(merged(picture, pinned, new Map(keys)), pinned);
 };
 
-/** The coarsest partition in which the nodes of a class have neighbours in the same classes. */
+/**
+ * Merges nodes by role: finds the coarsest partition in which all nodes of a class have neighbours
+ * in the same classes.
+ */
 const mergeParts: FoldStep = (picture, pinned) => {
   let parts: ReadonlyMap<string, string> = new Map(
     picture.nodes.map((node) => [node.id, pinned.has(node.id) ? node.id : node.kind]),
@@ -93,7 +101,7 @@ const mergeParts: FoldStep = (picture, pinned) => {
     const refined = numbered(signatures(picture, (id) => parts.get(id) ?? ''));
     const size = new Set(refined.values()).size;
     if (size === count || round === maxRounds)
-      return size < maxUnfoldedNodes ? picture : merged(picture, pinned, refined);
+      return size < minFoldedNodes ? picture : merged(picture, pinned, refined);
     [parts, count] = [refined, size];
   }
 };
@@ -109,7 +117,7 @@ const dropHosts: FoldStep = ({ nodes, arrows, remarks }, pinned) => {
   };
 };
 
-/** If the largest sets contain only a few of the hosts, showing sets is pointless. */
+/** Merges all but the largest host sets. Drops all sets if the largest cover too few hosts. */
 const mergeSmallSets: FoldStep = (picture, pinned) => {
   const sets = ranked(picture, 'hosts');
   const sum = (nodes: readonly PictureNode[]): number =>
@@ -143,15 +151,15 @@ function ranked({ nodes, arrows }: Picture, kind: PictureKind): readonly Picture
     .sort((a, b) => b.hosts - a.hosts || weightOf(b) - weightOf(a));
 }
 
-/** The class of a node, from its kind, its previous class and those of its neighbours. */
+/** Computes a signature for each node from its kind, its class and its neighbours' classes. */
 function signatures(
   { nodes, arrows }: Picture,
   partOf: (id: string) => string,
 ): ReadonlyMap<string, string> {
-  const around = new Map<string, Set<string>>(nodes.map((node) => [node.id, new Set()]));
+  const edgesByNode = new Map<string, Set<string>>(nodes.map((node) => [node.id, new Set()]));
   for (const { from, to, kind } of arrows) {
-    around.get(from)?.add(`> ${kind} ${partOf(to)}`);
-    around.get(to)?.add(`< ${kind} ${partOf(from)}`);
+    edgesByNode.get(from)?.add(`> ${kind} ${partOf(to)}`);
+    edgesByNode.get(to)?.add(`< ${kind} ${partOf(from)}`);
   }
   const ownSignature = (node: PictureNode): string => {
     if (partOf(node.id) !== node.id) return partOf(node.id);
@@ -160,7 +168,7 @@ function signatures(
   return new Map(
     nodes.map((node) => [
       node.id,
-      [node.kind, ownSignature(node), ...[...(around.get(node.id) ?? [])].sort()].join('\n'),
+      [node.kind, ownSignature(node), ...[...(edgesByNode.get(node.id) ?? [])].sort()].join('\n'),
     ]),
   );
 }
@@ -186,8 +194,8 @@ function merged(
     pinned.has(id) ? `pinned ${id}` : `${kind} ${keys.get(id) ?? id}`,
   );
   const ids = new Map<string, string>();
-  const kept = [...groups.values()].map((group) => {
-    const node = together(group);
+  const mergedNodes = [...groups.values()].map((group) => {
+    const node = mergeNodes(group);
     for (const { id } of group) ids.set(id, node.id);
     return node;
   });
@@ -196,15 +204,15 @@ function merged(
     const arrow = { from: ids.get(from) ?? from, to: ids.get(to) ?? to, kind };
     if (arrow.from !== arrow.to) drawn.set(`${arrow.from}\n${arrow.to}\n${kind}`, arrow);
   }
-  return { nodes: kept, arrows: [...drawn.values()], remarks };
+  return { nodes: mergedNodes, arrows: [...drawn.values()], remarks };
 }
 
-/** Kinds whose nodes stand for different hosts. */
+/** Kinds whose nodes never share hosts, so that their counts can be added. */
 const disjoint: ReadonlySet<PictureKind> = new Set(['hosts']);
 
-function together(group: readonly PictureNode[]): PictureNode {
+function mergeNodes(group: readonly PictureNode[]): PictureNode {
   const [first, ...rest] = group;
-  if (first === undefined) throw new Error('no node is merged');
+  if (first === undefined) throw new Error('no nodes to merge');
   if (rest.length === 0) return first;
   const hosts = group.map((node) => node.hosts);
   return {

@@ -2,12 +2,12 @@
 import { nodeText, pictureText, type Picture, type PictureKind } from './picture.js';
 import { arrowStyles, nodeStyles, textColour } from './picture-style.js';
 
-/** With more edges, their labels would cover them. */
-const maxWords = 40;
+/** With more edges than this, labels would obscure the diagram. */
+const maxLabelledEdges = 40;
 
 export function pictureMermaid({ nodes, arrows, remarks }: Picture): string {
   const ids = new Map(nodes.map((node, index) => [node.id, `n${index + 1}`]));
-  const hasWords = arrows.length <= maxWords;
+  const hasLabels = arrows.length <= maxLabelledEdges;
   const centre = nodes
     .filter((node) => node.isCentre === true)
     .map((node) => ids.get(node.id) ?? '');
@@ -21,14 +21,14 @@ export function pictureMermaid({ nodes, arrows, remarks }: Picture): string {
       const text = [
         `<b>${escaped(title)}</b>`,
         ...[about, names]
-          .filter((each) => each !== '')
-          .map((each) => `<small>${escaped(each)}</small>`),
+          .filter((line) => line !== '')
+          .map((line) => `<small>${escaped(line)}</small>`),
       ].join('<br/>');
       return `${ids.get(node.id) ?? ''}${open}"${text}"${close}`;
     }),
     ...arrows.map(
       ({ from, to, kind }) =>
-        `${ids.get(from) ?? ''} ${arrowStyles[kind].mermaid}${hasWords ? arrowStyles[kind].words : ''} ${ids.get(to) ?? ''}`,
+        `${ids.get(from) ?? ''} ${arrowStyles[kind].mermaid}${hasLabels ? arrowStyles[kind].words : ''} ${ids.get(to) ?? ''}`,
     ),
     ...kinds.map(classLine),
     ...kinds.map(
@@ -50,7 +50,7 @@ function classLine(kind: PictureKind): string {
   return `classDef ${kind} fill:${fill},stroke:${line},color:${textColour}`;
 }
 
-/** Mermaid's own entities: `#` and a code or name. Replaces every character that can be syntax or markup. */
+/** Replaces every character that could be syntax or markup with a Mermaid entity such as `#34;`. */
 function escaped(text: string): string {
   return pictureText(text).replace(
     /["#&<>`\\{}[\]()|;:*_~$%]/g,

@@ -7,7 +7,7 @@ export function polishSvg(svg: string, { nodes }: Picture, name: string): string
     nodes.map((node, index) => [
       `n${index + 1}`,
       Object.values(nodeText(node))
-        .filter((each) => each !== '')
+        .filter((part) => part !== '')
         .join(' – '),
     ]),
   );
@@ -33,13 +33,13 @@ export function polishSvg(svg: string, { nodes }: Picture, name: string): string
     );
 }
 
-/** Centres the texts of a node, so that they fit with any font. */
+/** Centres the labels of each node, so that they fit with any font. */
 function centred(svg: string): string {
   return svg.replace(/<g id="node\d+" class="node">[^]*?<\/g>/g, (node) => {
     const [, points = ''] = / (?:points|d)="([^"]*)"/.exec(node) ?? [];
-    const across = [...points.matchAll(/(-?[\d.]+),-?[\d.]+/g)].map((match) => Number(match[1]));
-    const middle = ((Math.min(...across) + Math.max(...across)) / 2).toFixed(2);
-    return across.length === 0
+    const xValues = [...points.matchAll(/(-?[\d.]+),-?[\d.]+/g)].map((match) => Number(match[1]));
+    const middle = ((Math.min(...xValues) + Math.max(...xValues)) / 2).toFixed(2);
+    return xValues.length === 0
       ? node
       : node.replace(/text-anchor="start" x="[^"]*"/g, `text-anchor="middle" x="${middle}"`);
   });

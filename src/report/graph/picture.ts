@@ -10,9 +10,9 @@ export interface PictureNode {
   /** Unique ID; not shown. */
   readonly id: string;
   readonly kind: PictureKind;
-  /** The names of what it represents: one, or several that are drawn as one. */
+  /** The names of the things that the node represents; several for a merged node. */
   readonly names: readonly string[];
-  /** The hosts that it represents, or that have the tag, service or group. */
+  /** The number of hosts that it represents, or that have the tag, service or group. */
   readonly hosts: number;
   /** The order of a tag or service; undefined for other kinds, or if merged nodes have different orders. */
   readonly order: number | undefined;
@@ -23,8 +23,11 @@ export interface PictureNode {
 }
 
 /**
- * `has`: a host lists a tag or is in a group; `includes`: a tag includes another, or a group is below another; `gives`: a tag
- * assigns a service; `removes`: the same with `state: absent`; `uses`: it uses a value of an upstream.
+ * - `has`: a host lists a tag or is in a group.
+ * - `includes`: a tag includes another, or a group is a child of another.
+ * - `gives`: a tag assigns a service.
+ * - `removes`: a tag assigns a service with `state: absent`.
+ * - `uses`: the node uses a value from an upstream.
  */
 export type ArrowKind = 'has' | 'includes' | 'gives' | 'removes' | 'uses';
 
@@ -53,8 +56,8 @@ const kindNames: Readonly<Record<PictureKind, readonly [string, string]>> = {
 };
 
 /**
- * Names for a diagram on one line, without control characters, characters that hide or reorder text, and characters that XML
- * does not allow.
+ * Sanitizes a name for a diagram. Replaces line breaks, control characters, characters that hide or
+ * reorder text, and characters that XML does not allow.
  */
 export function pictureText(text: string): string {
   return text
@@ -84,14 +87,14 @@ export interface NodeText {
 export function nodeText(node: PictureNode): NodeText {
   const { kind, names, hosts, order, notes } = node;
   const [title = ''] = names;
-  const isOne = kind === 'hosts' ? hosts === 1 : names.length === 1;
+  const isSingle = kind === 'hosts' ? hosts === 1 : names.length === 1;
   const about = [
-    ...(isOne ? [kindNames[kind][0]] : []),
+    ...(isSingle ? [kindNames[kind][0]] : []),
     ...(order === undefined ? [] : [`order ${order}`]),
-    ...hostsPhrase(node, isOne),
+    ...hostsPhrase(node, isSingle),
     ...notes,
   ].join(' · ');
-  if (isOne) return { title, about, names: '' };
+  if (isSingle) return { title, about, names: '' };
   return {
     title: counted(kind === 'hosts' ? hosts : names.length, kindNames[kind]),
     about,
@@ -100,11 +103,11 @@ export function nodeText(node: PictureNode): NodeText {
 }
 
 /** The number of hosts of a tag, service or group. */
-function hostsPhrase({ kind, hosts }: PictureNode, isOne: boolean): readonly string[] {
+function hostsPhrase({ kind, hosts }: PictureNode, isSingle: boolean): readonly string[] {
   if (kind !== 'tag' && kind !== 'group' && kind !== 'service') return [];
   if (hosts === 0) return ['no host'];
   return [
-    isOne ? counted(hosts, kindNames.hosts) : `up to ${counted(hosts, kindNames.hosts)} each`,
+    isSingle ? counted(hosts, kindNames.hosts) : `up to ${counted(hosts, kindNames.hosts)} each`,
   ];
 }
 
@@ -112,7 +115,7 @@ const maxNames = 4;
 
 /** The first names, and how many more there are. */
 function someNames(names: readonly string[]): string {
-  const shown = names.length <= maxNames + 1 ? names : names.slice(0, maxNames);
-  const rest = names.length - shown.length;
-  return `${shown.join(', ')}${rest === 0 ? '' : ` and\u00a0${withCommas(rest)}\u00a0more`}`;
+  const firstNames = names.length <= maxNames + 1 ? names : names.slice(0, maxNames);
+  const rest = names.length - firstNames.length;
+  return `${firstNames.join(', ')}${rest === 0 ? '' : ` and\u00a0${withCommas(rest)}\u00a0more`}`;
 }

@@ -11,8 +11,8 @@ export interface TreeOfGroups {
 }
 
 /**
- * A tree is printed completely if its size is at most this multiple of the lines needed to print each group once, or at most
- * `fewLines`.
+ * A tree is printed in full if it has at most `maxUnboundedLines` lines, or at most this many times
+ * the lines needed to print each group once.
  */
 const maxRepeats = 20;
 const maxUnboundedLines = 20_000;
@@ -20,22 +20,22 @@ const maxUnboundedLines = 20_000;
 /** Groups that are nested more deeply are printed after the tree. */
 export const maxDepth = 200;
 
-/** Whether the tree from `start` on must print the contents of each group only once. */
+/** Whether the tree rooted at `start` is too large to repeat the contents of groups. */
 export function isTooLarge(start: string, tree: TreeOfGroups): boolean {
   const sizes = new Map<string, { readonly lines: number; readonly depth: number }>();
-  let once = 0;
-  const open = [start];
-  for (let group = open.at(-1); group !== undefined; group = open.at(-1)) {
+  let distinctLines = 0;
+  const stack = [start];
+  for (let group = stack.at(-1); group !== undefined; group = stack.at(-1)) {
     const children = tree.children(group);
     const unknown = sizes.has(group) ? [] : children.filter((child) => !sizes.has(child));
     if (unknown.length > 0) {
-      for (const child of unknown) open.push(child);
+      for (const child of unknown) stack.push(child);
       continue;
     }
-    open.pop();
+    stack.pop();
     if (sizes.has(group)) continue;
     const ownLines = 1 + tree.linesInside(group);
-    once += ownLines;
+    distinctLines += ownLines;
     let lines = ownLines;
     let depth = 1;
     for (const child of children) {
@@ -47,5 +47,7 @@ export function isTooLarge(start: string, tree: TreeOfGroups): boolean {
   }
   const total = sizes.get(start);
   if (total === undefined) return false;
-  return total.depth > maxDepth || total.lines > Math.max(maxUnboundedLines, maxRepeats * once);
+  return (
+    total.depth > maxDepth || total.lines > Math.max(maxUnboundedLines, maxRepeats * distinctLines)
+  );
 }

@@ -7,13 +7,13 @@ import { mayHoldReferences, parseReferences } from '../../upstream/reference-tex
 export interface UpstreamUses {
   readonly tags: ReadonlyMap<string, ReadonlySet<string>>;
   readonly services: ReadonlyMap<string, ReadonlySet<string>>;
-  /** By name as written in the file, including ranges. */
+  /** Keyed by the name in the file, which may be a range. */
   readonly hosts: ReadonlyMap<string, ReadonlySet<string>>;
-  /** Variables of every host, and exports. */
+  /** The upstreams used by `vars`, `host_defaults` and `exports`. */
   readonly inventory: ReadonlySet<string>;
 }
 
-/** Reads the source files: `documents` are those of the inventory before references were replaced. */
+/** Scans `documents`, which must be the inventory's files before references are replaced. */
 export function upstreamUses(documents: readonly Document[], inventory: Inventory): UpstreamUses {
   const tags = new Map<string, Set<string>>();
   const services = new Map<string, Set<string>>();
@@ -58,13 +58,13 @@ function nameOf(host: Node): string {
 }
 
 /** Adds the upstreams that strings below `node` refer to. */
-function gather(node: Node, upstreamNames: ReadonlySet<string>, to: Set<string>): void {
-  if (node.kind === 'list') for (const item of node.items) gather(item, upstreamNames, to);
+function gather(node: Node, upstreamNames: ReadonlySet<string>, uses: Set<string>): void {
+  if (node.kind === 'list') for (const item of node.items) gather(item, upstreamNames, uses);
   else if (node.kind === 'map')
-    for (const { value } of node.entries) gather(value, upstreamNames, to);
+    for (const { value } of node.entries) gather(value, upstreamNames, uses);
   else if (node.kind === 'string' && mayHoldReferences(node.value)) {
     for (const piece of parseReferences(node.value).pieces)
       if (piece.kind === 'reference' && upstreamNames.has(piece.upstream.name))
-        to.add(piece.upstream.name);
+        uses.add(piece.upstream.name);
   }
 }

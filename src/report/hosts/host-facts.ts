@@ -27,7 +27,7 @@ export interface HostFacts {
   readonly tags: readonly string[];
   /** Services in order. Text output marks absent ones with `!`. */
   readonly services: readonly { readonly name: string; readonly state: string }[];
-  /** All its groups but `all`, by code point. */
+  /** Returns its groups except `all`, sorted by code point. */
   groups(): readonly string[];
   connection(part: ConnectionPart): HostValue;
 }
@@ -68,21 +68,21 @@ function groupsByHost(read: ReadInventory): ReadonlyMap<string, readonly string[
   return groupsByName;
 }
 
-/** A host that a list cannot include, or only without some of its data. */
-export interface LeftOut {
+/** A host that is omitted from a list, or listed with incomplete data. */
+export interface HostOmission {
   readonly host: ResolvedHost;
-  /** The end of a sentence that starts with the names of such hosts and `is` or `are`. */
-  readonly fate: string;
+  /** Completes the sentence "HOST is …" or "HOSTS are …". */
+  readonly explanation: string;
 }
 
 /** A list of hosts, and what had to be omitted. */
 export interface HostList {
   readonly text: string;
-  readonly leftOut: readonly LeftOut[];
+  readonly omissions: readonly HostOmission[];
 }
 
 /** The value without secrets; undefined if it is not set. */
-export function shownValue(value: HostValue): string | undefined {
+export function displayValue(value: HostValue): string | undefined {
   if (value.kind === 'absent') return undefined;
   return value.kind === 'text' ? value.text : value.placeholder;
 }

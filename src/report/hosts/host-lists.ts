@@ -39,7 +39,7 @@ export function listHosts({
   variables,
   width,
 }: HostListRequest): HostList {
-  const completeList = (text: string): HostList => ({ text, leftOut: [] });
+  const completeList = (text: string): HostList => ({ text, omissions: [] });
   const facts = hosts.map(factsReader(resolved, read));
   switch (format) {
     case 'json':
@@ -60,6 +60,6 @@ export function listHosts({
 /** The error for an invalid column name; undefined for a valid one. */
 export function faultOfColumn(name: string): string | undefined {
   if (columnReader(name) !== undefined) return undefined;
-  const near = nearest(name, columnNames);
-  return `unknown column \`${name}\`: expected ${columnNames.join(', ')} or vars.PATH${near === undefined ? '' : `; did you mean \`${near}\`?`}`;
+  const suggestion = nearest(name, columnNames);
+  return `unknown column \`${name}\`: expected ${columnNames.join(', ')} or vars.PATH${suggestion === undefined ? '' : `; did you mean \`${suggestion}\`?`}`;
 }

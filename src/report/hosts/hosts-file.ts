@@ -1,19 +1,21 @@
 /**
- * Hosts as lines of `/etc/hosts`: the address and the name, but only if the C library uses the line correctly. It ignores IPv6
- * addresses with a zone, never looks up names that look like addresses, and treats names that differ only in case as one.
+ * Prints hosts as `/etc/hosts` lines, omitting those that would not work. The C library ignores
+ * IPv6 addresses with a zone, never looks up names that look like addresses, and ignores case in
+ * names.
  */
 import { isAddress, isNumericAddress } from '../../text/address.js';
-import type { HostFacts, HostList, LeftOut } from './host-facts.js';
+import type { HostFacts, HostList, HostOmission } from './host-facts.js';
 
 export function hostsFile(hosts: readonly HostFacts[]): HostList {
-  const leftOut: LeftOut[] = [];
+  const omissions: HostOmission[] = [];
   const rows: (readonly [string, string])[] = [];
   const names = new Map<string, string>();
   for (const host of hosts) {
     const address = host.connection('address');
     const key = host.name.toLowerCase();
-    const reason = reasonAgainst(host, address, names.get(key));
-    if (reason !== undefined) leftOut.push({ host: host.resolved, fate: `omitted: ${reason}` });
+    const reason = omissionReason(host, address, names.get(key));
+    if (reason !== undefined)
+      omissions.push({ host: host.resolved, explanation: `omitted: ${reason}` });
     else if (address.kind === 'text') {
       rows.push([address.text, host.name]);
       names.set(key, host.name);
@@ -22,12 +24,12 @@ export function hostsFile(hosts: readonly HostFacts[]): HostList {
   const width = rows.reduce((widest, [address]) => Math.max(widest, address.length), 0);
   return {
     text: rows.map(([address, name]) => `${address.padEnd(width)}  ${name}\n`).join(''),
-    leftOut,
+    omissions,
   };
 }
 
 /** Why a host is omitted. `namesake` is a previous host whose name differs only in case. */
-function reasonAgainst(
+function omissionReason(
   { name }: HostFacts,
   address: ReturnType<HostFacts['connection']>,
   namesake: string | undefined,

@@ -7,8 +7,8 @@ import {
   nodeToJson,
   type JsonStyle,
 } from '../../model/json.js';
-import { shownValue, type HostFacts } from './host-facts.js';
-import { shownVariables } from '../show/shown-variables.js';
+import { displayValue, type HostFacts } from './host-facts.js';
+import { displayVariables } from '../show/display-variables.js';
 
 const style: JsonStyle = { unit: '  ', redact: true, markTemplates: false };
 
@@ -34,7 +34,7 @@ function hostJson(host: HostFacts, withVariables: boolean): string {
   const inner = '      ';
   const connection = (['address', 'port', 'user', 'connection'] as const).flatMap(
     (part): [string, string][] => {
-      const text = shownValue(host.connection(part));
+      const text = displayValue(host.connection(part));
       return text === undefined
         ? []
         : [
@@ -65,7 +65,7 @@ function hostJson(host: HostFacts, withVariables: boolean): string {
     pairs.push([
       'vars',
       jsonObject(
-        shownVariables(host.resolved).map(({ name, value }) => [
+        displayVariables(host.resolved).map(({ name, value }) => [
           name,
           nodeToJson(value, style, `${inner}  `),
         ]),

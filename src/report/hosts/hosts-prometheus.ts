@@ -3,24 +3,27 @@
  * name, and with the labels `host` and `tags`. Tags are surrounded by commas, like lists in other discovery mechanisms.
  */
 import { jsonList, jsonObject, type JsonStyle } from '../../model/json.js';
-import type { HostFacts, HostList, LeftOut } from './host-facts.js';
+import type { HostFacts, HostList, HostOmission } from './host-facts.js';
 
 const style: JsonStyle = { unit: '  ', redact: true, markTemplates: false };
 
 /** `port` is added to every target. */
 export function prometheusTargets(hosts: readonly HostFacts[], port: number | undefined): HostList {
-  const leftOut: LeftOut[] = [];
+  const omissions: HostOmission[] = [];
   const groups = hosts.flatMap((host) => {
     const address = host.connection('address');
     if (address.kind === 'withheld') {
-      leftOut.push({
+      omissions.push({
         host: host.resolved,
-        fate: `omitted: the address cannot be shown: ${address.reason}`,
+        explanation: `omitted: the address cannot be shown: ${address.reason}`,
       });
       return [];
     }
     if (address.kind === 'text' && /[\s/\p{Cc}]/u.test(address.text)) {
-      leftOut.push({ host: host.resolved, fate: 'omitted: `ansible_host` is not a valid address' });
+      omissions.push({
+        host: host.resolved,
+        explanation: 'omitted: `ansible_host` is not a valid address',
+      });
       return [];
     }
     const target = targetOf(address.kind === 'text' ? address.text : host.name, port);
@@ -46,7 +49,7 @@ export function prometheusTargets(hosts: readonly HostFacts[], port: number | un
       ),
     ];
   });
-  return { text: `${jsonList(groups, style, '')}\n`, leftOut };
+  return { text: `${jsonList(groups, style, '')}\n`, omissions };
 }
 
 /** IPv6 addresses are put in brackets, because a port may follow. */

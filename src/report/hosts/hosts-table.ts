@@ -7,17 +7,17 @@ import { isRedacted, isSensitive, redacted } from '../../secrecy/secrecy.js';
 import { findEntry, type Node } from '../../syntax/node.js';
 import { alignColumns } from '../../text/columns.js';
 import { parsePath } from '../../text/path-text.js';
-import { shownValue, type HostFacts } from './host-facts.js';
-import { shownVariables } from '../show/shown-variables.js';
+import { displayValue, type HostFacts } from './host-facts.js';
+import { displayVariables } from '../show/display-variables.js';
 
 const style: JsonStyle = { unit: '', redact: true, inWords: true, markTemplates: false };
 
 const columns = {
   host: (host) => host.name,
-  address: (host) => shownValue(host.connection('address')) ?? '',
-  port: (host) => shownValue(host.connection('port')) ?? '',
-  user: (host) => shownValue(host.connection('user')) ?? '',
-  connection: (host) => shownValue(host.connection('connection')) ?? '',
+  address: (host) => displayValue(host.connection('address')) ?? '',
+  port: (host) => displayValue(host.connection('port')) ?? '',
+  user: (host) => displayValue(host.connection('user')) ?? '',
+  connection: (host) => displayValue(host.connection('connection')) ?? '',
   tags: (host) => host.tags.join(','),
   groups: (host) => host.groups().join(','),
   services: (host) =>
@@ -27,7 +27,7 @@ const columns = {
 /** The named columns. */
 export const columnNames: readonly string[] = Object.keys(columns);
 
-/** The columns without `--columns`. */
+/** The columns that are shown unless `--columns` is given. */
 export const defaultColumns = ['host', 'address', 'tags', 'services'] as const;
 
 /** Returns the function that reads a column; undefined for an unknown column. */
@@ -38,7 +38,7 @@ export function columnReader(name: string): ((host: HostFacts) => string) | unde
   return keys === undefined || keys.length === 0 ? undefined : (host) => variableText(host, keys);
 }
 
-/** The path of `vars.PATH`, and of `vars["a key"].PATH`. */
+/** Extracts the variable path from a column name such as `vars.PATH` or `vars["a key"].PATH`. */
 function variablePath(name: string): string | undefined {
   if (name.startsWith('vars.')) return name.slice('vars.'.length);
   return name.startsWith('vars[') ? name.slice('vars'.length) : undefined;
@@ -47,12 +47,12 @@ function variablePath(name: string): string | undefined {
 /** The table, with lines of at most `width` columns. */
 export function hostsTable(
   hosts: readonly HostFacts[],
-  chosen: readonly string[],
+  requestedColumns: readonly string[],
   width: number | undefined,
 ): string {
   const names =
-    chosen.length > 0
-      ? chosen
+    requestedColumns.length > 0
+      ? requestedColumns
       : defaultColumns.filter(
           (name) => name === 'host' || hosts.some((host) => columns[name](host) !== ''),
         );
@@ -68,15 +68,15 @@ export function hostsTable(
 
 function variableText({ resolved }: HostFacts, keys: readonly string[]): string {
   const [first, ...innerKeys] = keys;
-  let node: Node | undefined = shownVariables(resolved).find(({ name }) => name === first)?.value;
-  // For a part hidden by an unknown or secret value, shows that value.
-  let hiding: Node | undefined;
+  let node: Node | undefined = displayVariables(resolved).find(({ name }) => name === first)?.value;
+  // If the path leads into an unknown or secret value, show that value's placeholder.
+  let opaqueParent: Node | undefined;
   for (const key of innerKeys) {
-    if (node !== undefined && (node.kind === 'unknown' || isSensitive(node))) hiding = node;
+    if (node !== undefined && (node.kind === 'unknown' || isSensitive(node))) opaqueParent = node;
     node = node?.kind === 'map' ? findEntry(node, key)?.value : undefined;
   }
-  const shown = node ?? hiding;
-  if (shown === undefined) return '';
-  if (isRedacted(shown)) return redacted;
-  return shown.kind === 'string' ? shown.value : nodeToJson(shown, style, '');
+  const cell = node ?? opaqueParent;
+  if (cell === undefined) return '';
+  if (isRedacted(cell)) return redacted;
+  return cell.kind === 'string' ? cell.value : nodeToJson(cell, style, '');
 }

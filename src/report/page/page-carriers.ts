@@ -8,17 +8,17 @@ import { pathText } from '../../text/path-text.js';
 /** Empty if only some hosts are selected, because the groups depend on all hosts. */
 export function pageCarriers(resolved: ResolvedInventory): readonly PageCarrier[] {
   if (resolved.hosts.length < resolved.inventory.hosts.length) return [];
-  const places = new Map(resolved.hosts.map(({ host }, index) => [host.name, index]));
+  const hostIndexes = new Map(resolved.hosts.map(({ host }, index) => [host.name, index]));
   return carrierNames(resolved).map(({ name, hosts, variables }): PageCarrier => {
-    const members = hosts.flatMap((host) => places.get(host) ?? []);
-    const written = new Map(
+    const members = hosts.flatMap((host) => hostIndexes.get(host) ?? []);
+    const originalNames = new Map(
       resolved.hosts[members[0] ?? -1]
         ?.variables()
         .map((variable) => [safeName(variable.name), variable.name]),
     );
     return [
       name,
-      variables.map((variable) => pathText([written.get(variable) ?? variable])),
+      variables.map((variable) => pathText([originalNames.get(variable) ?? variable])),
       members,
     ];
   });

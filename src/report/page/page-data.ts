@@ -15,15 +15,15 @@ import type { OwnExport } from '../../upstream/own-exports.js';
 import type { UpstreamStates } from '../../upstream/resolve-reference.js';
 import { exportOriginText, type OriginsAt } from '../explain/explain-text.js';
 import { pageServices, pageTags, settingsOf } from './page-definitions.js';
-import { pageExports, pageState, pageUpstreams, type OwnApplied } from './page-exchange.js';
+import { pageExports, pageState, pageUpstreams, type AppliedState } from './page-exchange.js';
 import { pageCarriers } from './page-carriers.js';
 import { numbersOf, pageHosts } from './page-hosts.js';
 import { openLedger, type Ledger } from './page-ledger.js';
-import { withoutKept } from './page-secrets.js';
+import { redactForPage } from './page-secrets.js';
 import type { PageData, PageDiagnostic } from '@inventory-script/report-page/shape';
 
-/** The available information about an inventory. */
-export interface Reported {
+/** The input for one inventory's report. */
+export interface ReportInput {
   readonly tool: string;
   /** The name of the inventory in messages. */
   readonly name: string;
@@ -31,10 +31,10 @@ export interface Reported {
   readonly documents: readonly Document[];
   /** The states of upstreams that were read. */
   readonly states: UpstreamStates | undefined;
-  /** Returns the sources of the values that references in the scalar at a place refer to. */
+  /** Returns the upstream origins of the references in a scalar. */
   readonly originsAt: OriginsAt | undefined;
   readonly exports: readonly OwnExport[];
-  readonly ownState: OwnApplied | undefined;
+  readonly ownState: AppliedState | undefined;
   readonly diagnostics: readonly Diagnostic[];
   /** The displayed name of a file. */
   readonly nameOf: (path: string) => string;
@@ -55,26 +55,29 @@ export function pageData({
   ownState,
   diagnostics,
   nameOf,
-}: Reported): PageData {
+}: ReportInput): PageData {
   const ledger = openLedger((span) =>
     originsAt(span).map((origin) => exportOriginText(withNamedState(origin, nameOf))),
   );
   const { inventory } = resolved;
   const numbers = numbersOf(inventory);
-  const around = { ledger, documents, nameOf };
+  const context = { ledger, documents, nameOf };
   const { kinds, hosts } = pageHosts(resolved, ledger, numbers);
-  const shownDiagnostics = withoutKept(diagnostics, documents);
-  const errors = shownDiagnostics.filter((diagnostic) => diagnostic.severity === 'error');
-  const warnings = shownDiagnostics.filter((diagnostic) => diagnostic.severity === 'warning');
+  const safeDiagnostics = redactForPage(diagnostics, documents);
+  const errors = safeDiagnostics.filter((diagnostic) => diagnostic.severity === 'error');
+  const warnings = safeDiagnostics.filter((diagnostic) => diagnostic.severity === 'warning');
   const sources = [...inventory.secretSources.values()].sort((a, b) => byCodePoint(a.name, b.name));
   const rest = {
     kinds,
     hosts,
     carriers: errors.length === 0 ? pageCarriers(resolved) : [],
-    tags: pageTags(inventory, numbers, around),
-    services: pageServices(inventory, numbers, around),
+    tags: pageTags(inventory, numbers, context),
+    services: pageServices(inventory, numbers, context),
     everywhere: inventory.vars.flatMap((vars) => settingsOf(vars, ledger)),
-    secretSources: sources.map((source) => ({ name: source.name, place: ledger.place(source) })),
+    secretSources: sources.map((source) => ({
+      name: source.name,
+      location: ledger.location(source),
+    })),
     upstreams: pageUpstreams(resolved, states, ledger, nameOf),
     exports: pageExports(exports, ownState, ledger),
     state:
@@ -85,13 +88,13 @@ export function pageData({
     warnings: warnings.length,
     diagnostics: [...errors, ...warnings]
       .slice(0, maxDiagnostics)
-      .map((each) => pageDiagnostic(each, ledger)),
+      .map((diagnostic) => pageDiagnostic(diagnostic, ledger)),
   };
   return { tool, redacted, name: escapeControls(name), ...ledger.tables, ...rest };
 }
 
-/** The displayed name of the state file. */
-function withNamedState(origin: ExportOrigin, nameOf: Reported['nameOf']): ExportOrigin {
+/** Replaces the absolute path of a state file with its display name. */
+function withNamedState(origin: ExportOrigin, nameOf: ReportInput['nameOf']): ExportOrigin {
   const { state } = origin;
   if (state === undefined || !isAbsolute(state.place)) return origin;
   return { ...origin, state: { ...state, place: nameOf(state.place) } };
@@ -113,13 +116,13 @@ function pageDiagnostic(
     code,
     message: escapeControls(message),
     ...(help === undefined ? {} : { help: escapeControls(help) }),
-    place: ledger.place(span),
+    location: ledger.location(span),
     excerpt: excerptOf(span, excerptWidth).map((line) => [
       line.number,
       line.text,
       line.markStart,
       line.markWidth,
     ]),
-    related: related.map((each) => [escapeControls(each.message), ledger.place(each.span)]),
+    related: related.map((note) => [escapeControls(note.message), ledger.location(note.span)]),
   };
 }

@@ -10,7 +10,7 @@ import { pathText } from '../../text/path-text.js';
 import type { Span } from '../../text/source.js';
 import { nodeText } from '../explain/explain-text.js';
 import type { Ledger } from './page-ledger.js';
-import type { Numbers } from './page-hosts.js';
+import type { NameIndexes } from './page-hosts.js';
 import type {
   PageClaim,
   PageComponent,
@@ -20,8 +20,8 @@ import type {
   PageTag,
 } from '@inventory-script/report-page/shape';
 
-/** Additional data for definitions. */
-export interface Surroundings {
+/** The context needed to convert definitions. */
+export interface DefinitionContext {
   readonly ledger: Ledger;
   readonly documents: readonly Document[];
   /** The displayed name of a file. */
@@ -30,15 +30,15 @@ export interface Surroundings {
 
 export function pageTags(
   { tags }: Inventory,
-  numbers: Numbers,
-  { ledger, documents }: Surroundings,
+  numbers: NameIndexes,
+  { ledger, documents }: DefinitionContext,
 ): PageTag[] {
-  const described = descriptionsIn(documents, 'tags');
+  const descriptions = descriptionsIn(documents, 'tags');
   return inOrder(tags.values(), numbers.tags).map((tag: Tag) => ({
     name: tag.name,
     order: tag.order,
-    place: ledger.place(tag),
-    ...descriptionOf(described, tag),
+    location: ledger.location(tag),
+    ...descriptionOf(descriptions, tag),
     includes: tag.includes.map((include) => include.name),
     services: tag.services.map((service) => [service.name, service.state]),
     vars: settingsOf(tag.vars, ledger),
@@ -62,8 +62,8 @@ export function settingsOf(vars: MapNode | undefined, ledger: Ledger): PageSetti
       else
         settings.push([
           ledger.text(pathText(path)),
-          ledger.place(value),
-          ledger.text(writtenText(value)),
+          ledger.location(value),
+          ledger.text(textWithMarker(value)),
         ]);
     }
   };
@@ -71,7 +71,7 @@ export function settingsOf(vars: MapNode | undefined, ledger: Ledger): PageSetti
   return settings;
 }
 
-function writtenText(node: Node): string {
+function textWithMarker(node: Node): string {
   const marker = markerOf(node);
   return marker === undefined || node.kind === 'unset'
     ? nodeText(node, true)
@@ -80,23 +80,26 @@ function writtenText(node: Node): string {
 
 export function pageServices(
   { services }: Inventory,
-  numbers: Numbers,
-  around: Surroundings,
+  numbers: NameIndexes,
+  context: DefinitionContext,
 ): PageService[] {
-  const described = descriptionsIn(around.documents, 'services');
+  const descriptions = descriptionsIn(context.documents, 'services');
   return inOrder(services.values(), numbers.services).map((service: Service) => ({
     name: service.name,
     order: service.order ?? null,
-    place: around.ledger.place(service),
-    ...descriptionOf(described, service),
-    ...(service.file === undefined ? {} : { file: around.nameOf(service.components.path) }),
-    components: pageComponents(service.components, around),
-    claims: pageClaims(service.components, around.ledger),
+    location: context.ledger.location(service),
+    ...descriptionOf(descriptions, service),
+    ...(service.file === undefined ? {} : { file: context.nameOf(service.components.path) }),
+    components: pageComponents(service.components, context),
+    claims: pageClaims(service.components, context.ledger),
   }));
 }
 
 /** Includes defaults, as `show` does. The template text of a sensitive file is omitted. */
-function pageComponents(components: Components, { ledger, nameOf }: Surroundings): PageComponent[] {
+function pageComponents(
+  components: Components,
+  { ledger, nameOf }: DefinitionContext,
+): PageComponent[] {
   const data = componentData(components);
   const { binaries, configs, processes } = components;
   const sections = [
@@ -112,7 +115,7 @@ function pageComponents(components: Components, { ledger, nameOf }: Surroundings
       return {
         kind,
         name: component.name,
-        place: ledger.place(component),
+        location: ledger.location(component),
         fields: typeof fields === 'string' ? [] : fields,
       };
     });
@@ -126,7 +129,7 @@ function fieldsOf(data: Data, nameOf: (path: string) => string): string | readon
     );
   if (typeof data !== 'object') return escapeControls(String(data));
   if (Array.isArray(data))
-    return data.map((each: Data) => String(fieldsOf(each, nameOf))).join(', ');
+    return data.map((item: Data) => String(fieldsOf(item, nameOf))).join(', ');
   const pairs: readonly (readonly [string, Data | undefined])[] =
     data instanceof Map
       ? [...(data as ReadonlyMap<string, Data>)]
@@ -163,11 +166,14 @@ function pageClaims(components: Components, ledger: Ledger): PageClaim[] {
     kind,
     escapeControls(key),
     component,
-    ledger.place(span),
+    ledger.location(span),
   ]);
 }
 
-/** Descriptions by the location of the name that they belong to, because the model does not contain them. */
+/**
+ * Reads descriptions from the syntax trees, because the model does not contain them. They are keyed
+ * by the location of the tag or service name.
+ */
 function descriptionsIn(
   documents: readonly Document[],
   section: 'tags' | 'services',
@@ -189,10 +195,10 @@ function keyOf({ source, start }: Span): string {
 }
 
 function descriptionOf(
-  described: ReadonlyMap<string, string>,
+  descriptions: ReadonlyMap<string, string>,
   span: Span,
 ): { readonly description?: string } {
-  const description = described.get(keyOf(span));
+  const description = descriptions.get(keyOf(span));
   return description === undefined ? {} : { description: escapeControls(description) };
 }
 

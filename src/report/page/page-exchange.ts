@@ -1,6 +1,6 @@
 /**
- * Values that an inventory uses from others and exports to them, and how up to date they are, for the page. Contains only times
- * from states, not the current time.
+ * Builds the page data for upstreams and exports, including how up to date they are. It contains
+ * timestamps from states, but never the current time.
  */
 import { isAbsolute } from 'node:path';
 import { nodeToJson } from '../../model/json.js';
@@ -24,7 +24,7 @@ import type {
 } from '@inventory-script/report-page/shape';
 
 /** The state of the inventory itself, if it exports anything. */
-export interface OwnApplied {
+export interface AppliedState {
   readonly read: StateRead;
   /** Whether the declared values differ from the applied ones. */
   readonly isOutdated: boolean;
@@ -38,16 +38,18 @@ export function pageUpstreams(
   ledger: Ledger,
   nameOf: NameOf,
 ): PageUpstream[] {
-  const waits = inventory.upstreams.length === 0 ? new Set<string>() : waitingIn(hosts);
+  const waits = inventory.upstreams.length === 0 ? new Set<string>() : pendingReferences(hosts);
   return inventory.upstreams.map((upstream) => {
     const read = states?.get(upstream.name);
     const applied = read?.kind === 'present' ? [...read.state.exports.values()] : [];
     return {
       name: upstream.name,
       source: escapeControls(upstream.directory?.value ?? ''),
-      place: ledger.place(upstream),
+      location: ledger.location(upstream),
       state: pageState(read, nameOf),
-      exports: applied.map((each) => pageValue(each.name, each.type, each.sensitive, each.value)),
+      exports: applied.map((entry) =>
+        pageValue(entry.name, entry.type, entry.sensitive, entry.value),
+      ),
       waits: [...waits]
         .filter((name) => name.startsWith(`${upstream.name}.`))
         .sort(byCodePoint)
@@ -56,13 +58,13 @@ export function pageUpstreams(
   });
 }
 
-/** References whose values are not known yet and that hosts use. */
-function waitingIn(hosts: readonly ResolvedHost[]): Set<string> {
+/** Collects the references in host variables whose values are not known yet. */
+function pendingReferences(hosts: readonly ResolvedHost[]): Set<string> {
   const names = new Set<string>();
-  const seen = new Set<Node>();
+  const visited = new Set<Node>();
   const visit = (node: Node): void => {
-    if (seen.has(node)) return;
-    seen.add(node);
+    if (visited.has(node)) return;
+    visited.add(node);
     if (node.kind === 'unknown' && !node.isFailed)
       for (const reference of node.references) names.add(reference.name);
     if (node.kind === 'map') for (const { value } of node.entries) visit(value);
@@ -74,7 +76,7 @@ function waitingIn(hosts: readonly ResolvedHost[]): Set<string> {
 
 export function pageExports(
   exports: readonly OwnExport[],
-  ownState: OwnApplied | undefined,
+  ownState: AppliedState | undefined,
   ledger: Ledger,
 ): PageExport[] {
   const state = ownState?.read.kind === 'present' ? ownState.read.state : undefined;
@@ -90,7 +92,7 @@ export function pageExports(
       return {
         ...declared,
         value,
-        place: ledger.place(ownExport),
+        location: ledger.location(ownExport),
         ...(value === before && state !== undefined ? {} : { applied: before }),
       };
     });
@@ -101,14 +103,14 @@ export function pageState(read: StateRead | undefined, nameOf: NameOf): PageStat
   const location = escapeControls(isAbsolute(read.place) ? nameOf(read.place) : read.place);
   switch (read.kind) {
     case 'absent':
-      return { kind: 'absent', place: location };
+      return { kind: 'absent', location };
     case 'broken':
-      return { kind: 'broken', place: location, message: escapeControls(read.diagnostic.message) };
+      return { kind: 'broken', location, message: escapeControls(read.diagnostic.message) };
     case 'present': {
       const { serial, time, tool } = read.state;
       return {
         kind: 'present',
-        place: location,
+        location,
         serial,
         time: time ?? null,
         tool: escapeControls(tool),

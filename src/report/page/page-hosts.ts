@@ -13,7 +13,7 @@ import type { Ledger } from './page-ledger.js';
 import type { PageHost, PageKind } from '@inventory-script/report-page/shape';
 
 /** The indexes that the page uses for names. */
-export interface Numbers {
+export interface NameIndexes {
   readonly tags: ReadonlyMap<string, number>;
   readonly services: ReadonlyMap<string, number>;
 }
@@ -25,10 +25,10 @@ type Setters = ReadonlyMap<string, readonly Layer[]>;
 export function pageHosts(
   { hosts, inventory }: ResolvedInventory,
   ledger: Ledger,
-  numbers: Numbers,
+  numbers: NameIndexes,
 ): { readonly kinds: readonly PageKind[]; readonly hosts: readonly PageHost[] } {
   const explained = explainer(ledger);
-  const kinds = new Map<string, { readonly at: number; readonly setters: Setters }>();
+  const kinds = new Map<string, { readonly index: number; readonly setters: Setters }>();
   const pageKinds: PageKind[] = [];
   const keyOf = kindKeys();
   const pages = hosts.map((host): PageHost => {
@@ -41,27 +41,30 @@ export function pageHosts(
       const table = ledger.table(names.flatMap((name) => explained(name, setters.get(name) ?? [])));
       kinds.set(
         key,
-        (kind = { at: pageKinds.push(pageKind(host, table, ledger, numbers)) - 1, setters }),
+        (kind = { index: pageKinds.push(pageKind(host, table, ledger, numbers)) - 1, setters }),
       );
     }
     const ownSetters = settersIn(layers.filter((layer) => !isShared(layer)));
     const variables = [...ownSetters].flatMap(([name, ownLayers]) =>
       explained(name, [...(kind.setters.get(name) ?? []), ...ownLayers]),
     );
-    const placeIndex = ledger.place(host.host.definition.name);
+    const locationIndex = ledger.location(host.host.definition.name);
     return variables.length === 0
-      ? [host.host.name, kind.at, placeIndex]
-      : [host.host.name, kind.at, placeIndex, variables];
+      ? [host.host.name, kind.index, locationIndex]
+      : [host.host.name, kind.index, locationIndex, variables];
   });
   return { kinds: pageKinds, hosts: pages };
 }
 
-/** Data that all hosts with the same tags share. */
+/** Whether a layer is shared by all hosts with the same tags. */
 function isShared({ kind }: Layer): boolean {
   return kind === 'inventory' || kind === 'tag';
 }
 
-/** A key that is equal for hosts that list the same tags, because they share one list of all their tags. */
+/**
+ * Returns a function that gives equal keys to hosts that list the same tags. It relies on such
+ * hosts sharing one `tags` array.
+ */
 function kindKeys(): (host: ResolvedHost) => string {
   const sets = new Map<unknown, number>();
   return ({ tags, host }) => {
@@ -81,7 +84,8 @@ function settersIn(layers: readonly Layer[]): Setters {
 }
 
 /**
- * Explains a variable, once for the same layers. Returns no number or one, because a variable that no layer sets has no leaves.
+ * Returns a memoized function that explains a variable. Its result is a list with the variable's
+ * index, or an empty list if the variable has no leaves.
  */
 function explainer(ledger: Ledger): (name: string, layers: readonly Layer[]) => readonly number[] {
   const cache = new Map<string, readonly number[]>();
@@ -91,14 +95,18 @@ function explainer(ledger: Ledger): (name: string, layers: readonly Layer[]) => 
     const leaves = explainLeaves(layers, [name]).map((leaf) => ledger.leaf(leaf));
     return leaves.length === 0 ? [] : [ledger.variable(name, leaves)];
   };
-  const alone = new Map<MapNode, Map<string, readonly number[]>>();
-  const explainAlone = (name: string, layer: Layer): readonly number[] => {
-    const ofLayer = memo(alone, layer.vars, () => new Map<string, readonly number[]>());
-    return memo(ofLayer, name, () => explain(name, [layer]));
+  const singleLayerCache = new Map<MapNode, Map<string, readonly number[]>>();
+  const explainSingleLayer = (name: string, layer: Layer): readonly number[] => {
+    const layerCache = memo(
+      singleLayerCache,
+      layer.vars,
+      () => new Map<string, readonly number[]>(),
+    );
+    return memo(layerCache, name, () => explain(name, [layer]));
   };
   return (name, layers) => {
     const [first] = layers;
-    if (first !== undefined && layers.length === 1) return explainAlone(name, first);
+    if (first !== undefined && layers.length === 1) return explainSingleLayer(name, first);
     let key = name;
     for (const layer of layers) key += ` ${idOf(layer)}`;
     return memo(cache, key, () => explain(name, layers));
@@ -109,10 +117,10 @@ function pageKind(
   { host, tags, services }: ResolvedHost,
   table: number,
   ledger: Ledger,
-  numbers: Numbers,
+  numbers: NameIndexes,
 ): PageKind {
   const numberOf = (name: string): number[] =>
-    [numbers.tags.get(name) ?? -1].filter((at) => at >= 0);
+    [numbers.tags.get(name) ?? -1].filter((index) => index >= 0);
   return {
     tags: tags.flatMap((tag) => numberOf(tag.name)),
     listed: host.definition.tags.names.flatMap(numberOf),
@@ -120,14 +128,16 @@ function pageKind(
       numbers.services.get(service.name) ?? -1,
       tagService.state === 'present' ? 0 : 1,
       numbers.tags.get(tag.name) ?? -1,
-      ledger.place(tagService),
+      ledger.location(tagService),
     ]),
     table,
   };
 }
 
-/** The names of tags and services by order, then by name, as the page lists them. */
-export function numbersOf({ tags, services }: Inventory): Numbers {
+/**
+ * Assigns indexes to tags and services, sorted by order and then by name, as the page lists them.
+ */
+export function numbersOf({ tags, services }: Inventory): NameIndexes {
   const ranked = (
     items: Iterable<{ readonly name: string; readonly order: number | undefined }>,
   ): ReadonlyMap<string, number> =>

@@ -17,11 +17,11 @@ import type { PageData, PageLayer } from '@inventory-script/report-page/shape';
 export interface Ledger {
   readonly tables: Pick<
     PageData,
-    'texts' | 'places' | 'layers' | 'parts' | 'origins' | 'leaves' | 'variables' | 'tables'
+    'texts' | 'locations' | 'layers' | 'parts' | 'origins' | 'leaves' | 'variables' | 'tables'
   >;
-  /** A text in which characters that can reorder or hide text are escaped. */
+  /** Adds a string, escaping characters that can reorder or hide text, and returns its index. */
   text(text: string): number;
-  place(span: Span): number;
+  location(span: Span): number;
   leaf(leaf: Leaf): number;
   variable(name: string, leaves: readonly number[]): number;
   table(variables: readonly number[]): number;
@@ -35,8 +35,8 @@ const reasons: Readonly<Record<LossReason, number>> = {
   conflict: 3,
 };
 
-/** `originsAt` describes the upstream sources of the values at a place. */
-export function openLedger(originsAt: (index: Span) => readonly string[] = () => []): Ledger {
+/** Creates empty tables. `originsAt` describes the upstream origins of the value at a location. */
+export function openLedger(originsAt: (span: Span) => readonly string[] = () => []): Ledger {
   const texts = escapedTexts();
   const layers = register(
     ({ kind, name, order }: Layer): PageLayer => [kind, name ?? null, order ?? null],
@@ -48,19 +48,19 @@ export function openLedger(originsAt: (index: Span) => readonly string[] = () =>
       (list) => list.join(),
     );
   const [leaves, variables, tables] = [lists(), lists(), lists()];
-  const [places, parts] = [triples(), triples()];
+  const [locations, parts] = [triples(), triples()];
   const text = texts.add;
   const locationIndex = ({ source, start }: Span): number => {
     const { line, column } = positionAt(source, start);
-    return places.add(text(source.name), line, column);
+    return locations.add(text(source.name), line, column);
   };
   const origins = originTable(locationIndex, (span) => originsAt(span).map(text));
   /** Cached, because hosts share layers. */
   const partsByLayer = new Map<MapNode, Map<Node, number>>();
   const part = ({ layer, node, span }: Contribution): number => {
-    const ofLayer = memo(partsByLayer, layer.vars, () => new Map<Node, number>());
-    return memo(ofLayer, node, () =>
-      parts.add(layers.add(layer), origins.place(span), text(nodeText(node, true))),
+    const layerCache = memo(partsByLayer, layer.vars, () => new Map<Node, number>());
+    return memo(layerCache, node, () =>
+      parts.add(layers.add(layer), origins.location(span), text(nodeText(node, true))),
     );
   };
   const value = (leaf: Leaf, winners: readonly number[]): number => {
@@ -72,18 +72,18 @@ export function openLedger(originsAt: (index: Span) => readonly string[] = () =>
   return {
     get tables() {
       return {
-        texts: texts.all,
-        places: places.flat,
-        layers: layers.all,
+        texts: texts.rows,
+        locations: locations.flat,
+        layers: layers.rows,
         parts: parts.flat,
         origins: origins.flat,
-        leaves: leaves.all,
-        variables: variables.all,
-        tables: tables.all,
+        leaves: leaves.rows,
+        variables: variables.rows,
+        tables: tables.rows,
       };
     },
     text,
-    place: locationIndex,
+    location: locationIndex,
     leaf: (leaf) => leaves.add(leafRow(leaf, { text, part, value })),
     variable: (name, leafNumbers) => variables.add([text(name), ...leafNumbers]),
     table: (list) => tables.add(list),
@@ -91,18 +91,18 @@ export function openLedger(originsAt: (index: Span) => readonly string[] = () =>
 }
 
 /**
- * Two numbers for each export that the value at a location comes from. `place` returns the index of a location and records its
- * exports.
+ * Builds `PageData.origins`. Its method returns the index of a location and records the exports
+ * that the value there comes from.
  */
 function originTable(
   numberOf: (span: Span) => number,
   originsAt: (span: Span) => readonly number[],
-): { readonly flat: readonly number[]; place(span: Span): number } {
+): { readonly flat: readonly number[]; location(span: Span): number } {
   const flat: number[] = [];
   const visited = new Set<number>();
   return {
     flat,
-    place(span) {
+    location(span) {
       const index = numberOf(span);
       if (!visited.has(index)) for (const origin of originsAt(span)) flat.push(index, origin);
       visited.add(index);
@@ -112,14 +112,16 @@ function originTable(
 }
 
 /** Strings by index. Each is escaped only once. */
-function escapedTexts(): Pick<Register<string, string>, 'all'> & { add: (text: string) => number } {
+function escapedTexts(): Pick<Register<string, string>, 'rows'> & {
+  add: (text: string) => number;
+} {
   const texts = register(
     (text: string) => text,
     (text) => text,
   );
   const numbersByText = new Map<string, number>();
   return {
-    all: texts.all,
+    rows: texts.rows,
     add: (text) => memo(numbersByText, text, () => texts.add(escapeControls(text))),
   };
 }
@@ -131,7 +133,7 @@ interface LeafNumbers {
   readonly value: (leaf: Leaf, winners: readonly number[]) => number;
 }
 
-/** Path, flags, value, number of winners, the winners, what removes it, and each overridden value after its reason. */
+/** Encodes a leaf as described for `PageLeaf`. */
 function leafRow(leaf: Leaf, { text, part, value }: LeafNumbers): readonly number[] {
   const winners = leaf.winners.map(part);
   return [
@@ -152,38 +154,38 @@ function flagsOf(leaf: Leaf): number {
   return flags;
 }
 
-/** Groups of three numbers with one index, in a single list. */
+/** Creates a table of distinct number triples, stored in one flat list. */
 function triples(): {
   readonly flat: readonly number[];
-  add(first: number, two: number, three: number): number;
+  add(first: number, second: number, third: number): number;
 } {
   const flat: number[] = [];
   const indexByKey = new Map<string, number>();
   return {
     flat,
-    add(first, two, three) {
-      const key = `${first} ${two} ${three}`;
-      return memo(indexByKey, key, () => flat.push(first, two, three) / 3 - 1);
+    add(first, second, third) {
+      const key = `${first} ${second} ${third}`;
+      return memo(indexByKey, key, () => flat.push(first, second, third) / 3 - 1);
     },
   };
 }
 
 interface Register<In, Out> {
-  readonly all: readonly Out[];
+  readonly rows: readonly Out[];
   add(item: In): number;
 }
 
 function register<In, Out>(
-  kept: (item: In) => Out,
+  convert: (item: In) => Out,
   keyOf: (item: In) => string,
 ): Register<In, Out> {
-  const all: Out[] = [];
+  const rows: Out[] = [];
   const indexByKey = new Map<string, number>();
   return {
-    all,
+    rows,
     add(item) {
       const key = keyOf(item);
-      return memo(indexByKey, key, () => all.push(kept(item)) - 1);
+      return memo(indexByKey, key, () => rows.push(convert(item)) - 1);
     },
   };
 }

@@ -11,7 +11,7 @@ import type { Document, Entry, Node } from '../../syntax/node.js';
 import type { Span } from '../../text/source.js';
 
 /** The fields of a sensitive file or export that are not secret. */
-const shown: ReadonlySet<string> = new Set([
+const publicFields: ReadonlySet<string> = new Set([
   'type',
   'path',
   'owner',
@@ -23,7 +23,7 @@ const shown: ReadonlySet<string> = new Set([
   'file',
 ]);
 
-export function withoutKept(
+export function redactForPage(
   diagnostics: readonly Diagnostic[],
   documents: readonly Document[],
 ): readonly Diagnostic[] {
@@ -35,7 +35,7 @@ export function withoutKept(
         spans.push({ source, start: 0, end: source.text.length });
       continue;
     }
-    for (const node of keptIn(root)) {
+    for (const node of secretNodesIn(root)) {
       spans.push(node);
       for (const text of [...textsIn(node), ...quotedIn(describeNode(node))]) texts.add(text);
     }
@@ -43,22 +43,28 @@ export function withoutKept(
   return forExcerpts(withoutSecrets(diagnostics, { spans, texts }));
 }
 
-/** The text of a value in a message, which may be shortened. */
+/** Extracts the quoted, possibly truncated, values from a message. */
 function quotedIn(text: string): string[] {
   return [...text.matchAll(/`([^`]+)`/g)].map(([, quoted = '']) => quoted);
 }
 
-/** The scalars that the page must not show. Variables are checked by value. */
-function keptIn(root: Node): Node[] {
-  const keptNodes: Node[] = [];
-  const seen = new Set<Node>();
-  const visit = (node: Node, isKept: boolean): void => {
+/**
+ * Collects the scalars that the page must not show. Skips `vars`, whose secrets are recognised by
+ * their values.
+ */
+function secretNodesIn(root: Node): Node[] {
+  const secretNodes: Node[] = [];
+  const visited = new Set<Node>();
+  const visit = (node: Node, isSecret: boolean): void => {
     if (node.kind === 'map')
       for (const entry of node.entries)
-        visit(entry.value, isKept || (isMarkedSensitive(node.entries) && !shown.has(entry.key)));
-    else if (node.kind === 'list') for (const item of node.items) visit(item, isKept);
-    else if (isKept && !seen.has(node)) keptNodes.push(node);
-    seen.add(node);
+        visit(
+          entry.value,
+          isSecret || (isMarkedSensitive(node.entries) && !publicFields.has(entry.key)),
+        );
+    else if (node.kind === 'list') for (const item of node.items) visit(item, isSecret);
+    else if (isSecret && !visited.has(node)) secretNodes.push(node);
+    visited.add(node);
   };
   for (const { key, value } of root.kind === 'map' ? root.entries : []) {
     if (/secret/i.test(key))
@@ -67,7 +73,7 @@ function keptIn(root: Node): Node[] {
           visit(field.value, field.key !== 'type');
     else if (key !== 'vars') visit(value, false);
   }
-  return keptNodes;
+  return secretNodes;
 }
 
 function isMarkedSensitive(entries: readonly Entry[]): boolean {

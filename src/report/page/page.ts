@@ -5,26 +5,26 @@
  * Loads late: only `report` needs it.
  */
 import type { IndexData, PageData } from '@inventory-script/report-page/shape';
-import { pageData, type Reported } from './page-data.js';
+import { pageData, type ReportInput } from './page-data.js';
 import { script, style } from './page.generated.js';
 
-export type { Reported } from './page-data.js';
+export type { ReportInput } from './page-data.js';
 
 /** The mark near the start of a page that identifies it as a report. */
 const mark = '<meta name="generator" content="inventory-script report">';
 
-/** Returns the page; `digestOf` returns the SHA-256 digest of a text in base64. */
-export function renderPage(reported: Reported, digestOf: (text: string) => string): string {
+/** Renders the page. `digestOf` returns the SHA-256 digest of a string in base64. */
+export function renderPage(reported: ReportInput, digestOf: (text: string) => string): string {
   const data = pageData(reported);
   return htmlOf(data.name, data, digestOf);
 }
 
 /**
- * A page for each inventory in the same order, followed by their index. The `path` of an inventory
- * is relative to a folder that contains them all, and that of a page to the folder of the index.
+ * Renders a page for each inventory, in order, followed by the index page. Inventory paths are
+ * relative to a common parent folder; the returned paths are relative to the index.
  */
 export function renderSite(
-  inventories: readonly { readonly reported: Reported; readonly path: string }[],
+  inventories: readonly { readonly reported: ReportInput; readonly path: string }[],
   digestOf: (text: string) => string,
 ): readonly { readonly path: string; readonly text: string }[] {
   const reports = inventories.map(({ reported, path }) => {
@@ -67,7 +67,7 @@ ${mark}
 <style>${style}</style>
 </head>
 <body>
-<noscript>This page shows its data with JavaScript, which is switched off. Nothing is loaded from anywhere: it is safe to switch it on.</noscript>
+<noscript>This report needs JavaScript. It is safe to enable: the page loads nothing from the network.</noscript>
 <div id="page"></div>
 <script type="application/json" id="data">${inScript(data)}</script>
 <script>${script}</script>

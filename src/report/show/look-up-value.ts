@@ -61,7 +61,10 @@ export function lookUpValue(
   return value;
 }
 
-/** Text as it is unless `asJson` is true, anything else as JSON on one line; ends with a line break. */
+/**
+ * Formats a value as one line of JSON, with a final line break. Strings are printed verbatim unless
+ * `asJson` is true.
+ */
 export function plainText(value: Node, asJson: boolean): string {
   const plain = withoutUnsafeMarks(value);
   const text =
@@ -80,7 +83,7 @@ function keysOf(path: string): string[] | undefined {
   );
 }
 
-/** By the names that Ansible receives. */
+/** Returns a host's variables under the names that Ansible receives. */
 function variablesOf(host: ResolvedHost, inventory: Inventory): ReadonlyMap<string, Node> {
   const added = layersOf(host, inventory)
     .filter(({ kind }) => kind === 'tool')
@@ -103,7 +106,7 @@ function findUnknown(node: Node): UnknownNode | undefined {
   return [...childrenOf(node).values()].map(findUnknown).find((unknown) => unknown !== undefined);
 }
 
-/** The mark only matters to Ansible. */
+/** Removes `!unsafe` marks, which only matter to Ansible. */
 function withoutUnsafeMarks(node: Node): Node {
   if (node.kind === 'unsafe') return { ...node, kind: 'string' };
   if (node.kind === 'list') return { ...node, items: node.items.map(withoutUnsafeMarks) };

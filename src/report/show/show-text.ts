@@ -9,7 +9,7 @@ import { byCodePoint } from '../../text/order.js';
 import { pathText } from '../../text/path-text.js';
 import { escapeControls } from '../../text/terminal.js';
 import type { UpstreamStates } from '../../upstream/resolve-reference.js';
-import { shownVariables } from './shown-variables.js';
+import { displayVariables } from './display-variables.js';
 
 /**
  * The state of each upstream, if there are any; then hosts by name, with tags, transport, one line for each leaf of the
@@ -44,7 +44,7 @@ function freshnessText(read: StateRead | undefined): string {
 }
 
 function hostBlock(host: ResolvedHost): string {
-  const variables = shownVariables(host);
+  const variables = displayVariables(host);
   const transport = transportFields(host.host)?.map(
     ({ name, value }) => `${name} ${valueText(value)}`,
   );

@@ -1,6 +1,7 @@
 /**
- * `show`: the resolved inventory as JSON (format reference, section 12). Hosts by name, services by order, original names,
- * defaults included, absolute paths, vault text redacted.
+ * `show`: prints the resolved inventory as JSON (format reference, section 12). Hosts are sorted by
+ * name and services by order. The output has original names, explicit defaults and absolute paths;
+ * vault text is redacted.
  */
 import { componentData, type Data } from '../../model/component-data.js';
 import { dataToJson, jsonList, jsonObject, nodeToJson, type JsonStyle } from '../../model/json.js';
@@ -9,7 +10,7 @@ import type { ResolvedHost, ResolvedInventory } from '../../resolve/resolve.js';
 import type { Assignment } from '../../resolve/services.js';
 import { transportFields } from '../../resolve/transport.js';
 import { byCodePoint } from '../../text/order.js';
-import { shownVariables } from './shown-variables.js';
+import { displayVariables } from './display-variables.js';
 
 const style: JsonStyle = { unit: '  ', redact: true, markTemplates: false };
 
@@ -46,7 +47,7 @@ export function showJson({ inventory, hosts }: ResolvedInventory): string {
 function hostJson(host: ResolvedHost, indent: string): string {
   const inner = `${indent}  `;
   const transport = transportFields(host.host);
-  const variables = shownVariables(host);
+  const variables = displayVariables(host);
   return jsonObject(
     [
       ['name', JSON.stringify(host.host.name)],

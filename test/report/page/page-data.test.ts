@@ -32,8 +32,8 @@ function dataIn(page: string): PageData {
 
 /** A leaf with all its parts, as the page knows it. */
 function told({ path, outcome, value, winners, remover, losers }: Leaf): object {
-  const part = ({ kind, name, order, place, text }: Leaf['winners'][number]): string =>
-    [kind, name, order, place, text].join(' ');
+  const part = ({ kind, name, order, location, text }: Leaf['winners'][number]): string =>
+    [kind, name, order, location, text].join(' ');
   return {
     path,
     outcome,
@@ -177,7 +177,7 @@ services:
       waits: ['network.subnet'],
       state: {
         kind: 'present',
-        place: 'network/.inventory.state.json',
+        location: 'network/.inventory.state.json',
         serial: 1,
         time: '2026-11-01T12:00:00Z',
         tool: before.tool,
@@ -197,7 +197,7 @@ services:
     expect(parts).to.include(
       'network.vpc_id  network/inventory.yaml:6:3  state network/.inventory.state.json, serial 1, applied 2026-11-01T12:00:00Z, by anna@build1',
     );
-    expect(before.state).to.deep.equal({ kind: 'absent', place: '.inventory.state.json' });
+    expect(before.state).to.deep.equal({ kind: 'absent', location: '.inventory.state.json' });
     await runCommandLine(system, ['apply', '--set', 'password=hunter3', '--allow-sensitive']);
     const applied = dataIn(await pageOf(system));
     expect(applied.state)

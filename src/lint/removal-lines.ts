@@ -26,13 +26,13 @@ export interface RangeEdit {
   readonly text: string;
 }
 
-/** A key of a block map, where its value ends, and the key of the map that follows. */
+/** A key of a block map, with the end of its value and the next key in the same map. */
 export interface BlockKey {
   readonly key: Span;
   readonly valueEnd: number;
   readonly nextKey: Span | undefined;
   /** True if the next key and all keys that directly follow it are also removed. */
-  readonly isNextGone: boolean;
+  readonly isNextRemoved: boolean;
 }
 
 /** Lines to remove; `isFollowed` is true if a remaining line is directly below. */
@@ -41,7 +41,7 @@ export type BlockRange = RangeEdit & { readonly isFollowed: boolean };
 /** The lines to remove with a key; undefined if they contain anything else. */
 export function blockRange(
   text: string,
-  { key, valueEnd, nextKey, isNextGone }: BlockKey,
+  { key, valueEnd, nextKey, isNextRemoved }: BlockKey,
 ): BlockRange | undefined {
   const line = lineAt(text, key.start);
   const column = key.start - line.start;
@@ -61,19 +61,19 @@ export function blockRange(
     (below) => isCommentLine(below) && columnOf(below) > column,
   );
   const nextLine = readLine(text, end);
-  const isFollowed = !isNextGone && !nextLine.isBlank && columnOf(nextLine) === column;
+  const isFollowed = !isNextRemoved && !nextLine.isBlank && columnOf(nextLine) === column;
   const heading = skipUp(
     text,
     line.start,
     (above) => isCommentLine(above) && columnOf(above) === column,
   );
-  // Comments at the start of a file are about all of it.
+  // Comments at the start of a file describe the whole file.
   return { start: isFollowed || heading === 0 ? line.start : heading, end, text: '', isFollowed };
 }
 
 /**
- * Removes duplicate blank lines: on both sides, at the end of the file, or after the first key of a
- * map.
+ * Extends a removal so that it leaves no stray blank lines: two in a row, at the end of the file,
+ * or at the start of a map.
  */
 export function withoutDoubleBlanks(
   text: string,

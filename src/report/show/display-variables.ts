@@ -3,8 +3,8 @@ import type { ResolvedHost } from '../../resolve/resolve.js';
 import type { Node } from '../../syntax/node.js';
 import { byCodePoint } from '../../text/order.js';
 
-/** Original names, by code point. */
-export function shownVariables(
+/** Returns the variables under their original names, sorted by code point. */
+export function displayVariables(
   host: ResolvedHost,
 ): readonly { readonly name: string; readonly value: Node }[] {
   const { composed } = host;

@@ -1,6 +1,7 @@
 /**
- * Finds names and values that the inventory format cannot represent. Each is reported once, with the reason and the hosts or
- * groups that have it. Checks what Ansible reports, before the conversion.
+ * Finds names and values that the inventory format cannot represent. Each is reported once, with
+ * the reason and the hosts or groups that have it. The checks run on Ansible's output, before the
+ * conversion.
  */
 import { isHostName } from '../model/build-hosts.js';
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
@@ -18,10 +19,10 @@ import { spanIn } from './source-spans.js';
 /** All readers of the format reject values that are nested deeper. */
 const maxDepth = 95;
 const tagName = /^[A-Za-z0-9][A-Za-z0-9_-]*(?:\.[A-Za-z0-9_-]+)*$/;
-const ofAnsible = new Set(['all', 'ungrouped', '_meta']);
+const reservedNames = new Set(['all', 'ungrouped', '_meta']);
 
-/** All problems, in the order groups, hosts, variables, values. */
-export function checkHeld(sources: Sources, renames: boolean): Diagnostic[] {
+/** Returns all problems: first in groups, then in hosts, variable names and values. */
+export function checkRepresentable(sources: Sources, renames: boolean): Diagnostic[] {
   return [...checkGroups(sources), ...checkHosts(sources), ...checkVariables(sources, renames)];
 }
 
@@ -38,7 +39,7 @@ function checkGroups(sources: Sources): Diagnostic[] {
           'move the child group to `all`: a host with a tag is not ungrouped',
         ),
       ];
-    if (ofAnsible.has(name)) return [];
+    if (reservedNames.has(name)) return [];
     if (!tagName.test(name))
       return [
         nameFault(
@@ -63,7 +64,7 @@ function checkGroups(sources: Sources): Diagnostic[] {
 function checkHosts(sources: Sources): Diagnostic[] {
   return sources.inventory.hosts.flatMap((name) => {
     const span = spanIn(sources, { kind: 'host', name });
-    if (ofAnsible.has(name))
+    if (reservedNames.has(name))
       return [
         nameFault(
           span,
@@ -127,9 +128,9 @@ function checkVariableNames(
   users: ReadonlyMap<string, SourceSetter>,
   renames: boolean,
 ): Diagnostic[] {
-  const bySafe = groupedBy(users, ([name]) => (renames ? safeName(name) : name));
-  return [...bySafe]
-    .sort(([left], [other]) => byCodePoint(left, other))
+  const bySafeName = groupedBy(users, ([name]) => (renames ? safeName(name) : name));
+  return [...bySafeName]
+    .sort(([left], [right]) => byCodePoint(left, right))
     .flatMap(([safe, setters]) => {
       const [[name, { label, span }]] = setters;
       const names = setters.map(([original]) => original);
@@ -165,7 +166,7 @@ function checkVariableNames(
     });
 }
 
-/** Why a value cannot be represented; undefined if it can. */
+/** Returns the reason why a value cannot be represented, or undefined if it can be. */
 function valueFault(node: Node, path: string, depth: number): string | undefined {
   if (depth > maxDepth)
     return `\`${path.slice(0, 60)}…\` is nested more than ${maxDepth} levels deep`;
@@ -181,9 +182,11 @@ function valueFault(node: Node, path: string, depth: number): string | undefined
         ? `\`${path}\` contains half of a surrogate pair`
         : undefined;
     case 'list':
-      return first(node.items, (item, index) => valueFault(item, `${path}[${index}]`, depth + 1));
+      return firstFault(node.items, (item, index) =>
+        valueFault(item, `${path}[${index}]`, depth + 1),
+      );
     case 'map':
-      return first(
+      return firstFault(
         node.entries,
         ({ key, value }) => keyFault(key, path) ?? valueFault(value, `${path}.${key}`, depth + 1),
       );
@@ -200,7 +203,7 @@ function keyFault(key: string, path: string): string | undefined {
     : undefined;
 }
 
-function first<T>(
+function firstFault<T>(
   items: readonly T[],
   find: (item: T, index: number) => string | undefined,
 ): string | undefined {

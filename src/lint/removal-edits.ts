@@ -1,8 +1,8 @@
 /**
- * Converts removals to text edits that keep everything else as written: comments, blank lines,
- * quotes and order. All removals in one map are planned together, so that they do not overlap. A
- * comment directly above a key is removed with it, unless more keys follow directly, because it may
- * be their heading. What cannot be removed cleanly is kept.
+ * Converts removals to text edits that preserve everything else: comments, blank lines, quotes and
+ * order. All removals in one map are planned together, so that they do not overlap. A comment
+ * directly above a key is removed with it, unless more keys follow directly, because it may be
+ * their heading. Anything that cannot be removed cleanly is kept.
  */
 import type { Document, Entry, MapNode } from '../syntax/node.js';
 import { pathAt } from '../syntax/path-at.js';
@@ -24,7 +24,7 @@ import {
   withoutDoubleBlanks,
   type BlockRange,
   type RangeEdit,
-} from './take-out-lines.js';
+} from './removal-lines.js';
 
 /** The edits for all `removals`, sorted and without overlaps; undefined if one is not possible. */
 export function editsFor(
@@ -57,7 +57,10 @@ function rangesIn(
     if (removal.kind === 'key') keys.add(removal.key.start);
     else ranges.push(textRange(source, removal.span));
   }
-  const maps = new Map<MapNode, { readonly owner: Entry | undefined; readonly gone: Set<Entry> }>();
+  const maps = new Map<
+    MapNode,
+    { readonly owner: Entry | undefined; readonly removed: Set<Entry> }
+  >();
   for (const start of keys) {
     const steps = pathAt(root, start);
     const entry = steps.at(-1)?.entry;
@@ -69,18 +72,19 @@ function rangesIn(
     const map = parent === undefined ? root : parent.node;
     if (map.kind !== 'map') return undefined;
     const mapRemoval = maps.get(map);
-    if (mapRemoval === undefined) maps.set(map, { owner: parent?.entry, gone: new Set([entry]) });
-    else mapRemoval.gone.add(entry);
+    if (mapRemoval === undefined)
+      maps.set(map, { owner: parent?.entry, removed: new Set([entry]) });
+    else mapRemoval.removed.add(entry);
   }
-  for (const [map, { owner, gone }] of maps) {
-    const mapRanges = rangesOfMap(source, map, owner, gone);
+  for (const [map, { owner, removed }] of maps) {
+    const mapRanges = rangesOfMap(source, map, owner, removed);
     if (mapRanges === undefined) return undefined;
     ranges.push(...mapRanges);
   }
   return ranges;
 }
 
-/** True if an alias elsewhere may need this text. */
+/** Whether the entry defines an anchor that may be used outside of it. */
 export function holdsAnchor(entry: Entry): boolean {
   const { source, start } = entry;
   const { text } = source;
@@ -101,7 +105,10 @@ function findTokens(span: Span, prefix: string): string[] {
     .map(({ start, end }) => text.slice(start, end));
 }
 
-/** The whole line if there is nothing else on it, or else the text with the blanks before it. */
+/**
+ * Returns the range to delete for a span. At the end of a line, it includes the preceding blanks,
+ * or the whole line if nothing else is on it.
+ */
 function textRange({ text }: Source, { start, end }: Span): RangeEdit {
   if (!isLineBreak(text, skipBlanks(text, end))) return { start, end, text: '' };
   const lineStart = startOfLine(text, start);
@@ -113,21 +120,23 @@ function rangesOfMap(
   source: Source,
   map: MapNode,
   owner: Entry | undefined,
-  gone: ReadonlySet<Entry>,
+  removed: ReadonlySet<Entry>,
 ): RangeEdit[] | undefined {
   const { text } = source;
   const shape = shapeOf(map);
-  const isEmptied = gone.size === shape.entries.length && !shape.hasMerge;
-  const places = [...gone].map((entry) => shape.positions.get(entry) ?? -1).sort((a, b) => a - b);
-  if (text[map.start] === '{') return flowRanges(map, shape, places, isEmptied);
-  const ranges = blockRanges(text, shape.entries, places);
+  const isEmptied = removed.size === shape.entries.length && !shape.hasMerge;
+  const positions = [...removed]
+    .map((entry) => shape.positions.get(entry) ?? -1)
+    .sort((a, b) => a - b);
+  if (text[map.start] === '{') return flowRanges(map, shape, positions, isEmptied);
+  const ranges = blockRanges(text, shape.entries, positions);
   if (!isEmptied) return ranges;
   return owner === undefined || ranges === undefined
     ? undefined
     : emptied(text, map, owner, ranges);
 }
 
-/** What a map itself has, in the order of the text. */
+/** The entries of a map in source order, without those from merge keys. */
 interface MapShape {
   readonly entries: readonly Entry[];
   readonly positions: ReadonlyMap<Entry, number>;
@@ -145,13 +154,13 @@ function shapeOf(map: MapNode): MapShape {
       )
       .sort((a, b) => a.start - b.start);
     const hasMerge = findTokens(map, '<<').includes('<<');
-    const places = new Map(entries.map((entry, position) => [entry, position]));
-    shapes.set(map, (shape = { entries, positions: places, hasMerge }));
+    const positions = new Map(entries.map((entry, position) => [entry, position]));
+    shapes.set(map, (shape = { entries, positions, hasMerge }));
   }
   return shape;
 }
 
-/** Nothing is left below a key: an empty map is. */
+/** Inserts `{}` after a key whose entries are all removed, so that its value stays a map. */
 function emptied(
   text: string,
   map: MapNode,
@@ -165,27 +174,28 @@ function emptied(
 }
 
 /**
- * From last to first, because a comment is removed only if all keys directly below it are removed.
+ * Computes the ranges to delete from a block map. Works backwards, because a comment is removed
+ * only if all keys directly below it are removed.
  */
 function blockRanges(
   text: string,
   entries: readonly Entry[],
-  gone: readonly number[],
+  removed: readonly number[],
 ): RangeEdit[] | undefined {
   const ranges: (RangeEdit & { readonly isFirst: boolean })[] = [];
-  let isNextGone = false;
+  let isNextRemoved = false;
   let nextPosition = -1;
-  for (const position of [...gone].reverse()) {
+  for (const position of [...removed].reverse()) {
     const key = entries[position];
     if (key === undefined) return undefined;
     const range: BlockRange | undefined = blockRange(text, {
       key,
       valueEnd: endOf(key),
       nextKey: entries[position + 1],
-      isNextGone: isNextGone && nextPosition === position + 1,
+      isNextRemoved: isNextRemoved && nextPosition === position + 1,
     });
     if (range === undefined) return undefined;
-    isNextGone = !range.isFollowed;
+    isNextRemoved = !range.isFollowed;
     nextPosition = position;
     const lowerRange = ranges.at(-1);
     const isFirst = position === 0 && ![...linesBefore(text, range.start, 1)].some(isCommentLine);
@@ -205,25 +215,25 @@ function blockRanges(
 function flowRanges(
   map: MapNode,
   { entries, hasMerge }: MapShape,
-  gone: readonly number[],
+  removed: readonly number[],
   isEmptied: boolean,
 ): RangeEdit[] | undefined {
   const { source } = map;
   if (hasMerge) return undefined;
   if (isEmptied)
     return withoutComments(source, [{ start: map.start + 1, end: map.end - 1, text: '' }]);
-  const isGone = new Set(gone);
+  const isRemoved = new Set(removed);
   const ranges: RangeEdit[] = [];
-  for (const position of gone) {
+  for (const position of removed) {
     const entry = entries[position];
     if (entry === undefined) return undefined;
     const nextEntry = entries[position + 1];
     if (nextEntry !== undefined)
       ranges.push({ start: entry.start, end: nextEntry.start, text: '' });
     else {
-      const kept = entries.findLast((_, index) => !isGone.has(index));
+      const lastRemaining = entries.findLast((_, index) => !isRemoved.has(index));
       ranges.push({
-        start: kept === undefined ? entry.start : endOf(kept),
+        start: lastRemaining === undefined ? entry.start : endOf(lastRemaining),
         end: endOf(entry),
         text: '',
       });
@@ -232,18 +242,18 @@ function flowRanges(
   return withoutComments(source, ranges);
 }
 
-/** A comment in braces ends a line, and it is unknown what it refers to. */
+/** Rejects ranges in a flow map that contain a comment, because it is unclear what it refers to. */
 function withoutComments(source: Source, ranges: RangeEdit[]): RangeEdit[] | undefined {
   return ranges.some((range) => findTokens({ source, ...range }, '#').length > 0)
     ? undefined
     : ranges;
 }
 
-/** The end of the text after a key. */
+/** Returns the offset at which an entry's source text ends. */
 function endOf(entry: Entry): number {
   const { value, source, end } = entry;
-  const isWrittenHere = value.source === source && value.start >= end && value.end > value.start;
-  return isWrittenHere ? value.end : endOfHead(entry);
+  const hasInlineValue = value.source === source && value.start >= end && value.end > value.start;
+  return hasInlineValue ? value.end : endOfHead(entry);
 }
 
 /** The end of the colon after a key, and of the tag, anchor or alias on the same line. */
@@ -257,7 +267,7 @@ function endOfHead({ source, end }: Entry): number {
   return headEnd;
 }
 
-/** Ranges in order; those that touch or overlap as one. */
+/** Sorts ranges and merges those that touch or overlap. */
 function merged(ranges: readonly RangeEdit[]): RangeEdit[] {
   const sorted = [...ranges].sort((a, b) => a.start - b.start || a.end - b.end);
   const mergedRanges: RangeEdit[] = [];

@@ -1,7 +1,7 @@
 /**
- * Finds other inventories that read files of this one or use its exports: those next to it and
- * below it, if it includes files that they may read too, and those in the folders named with
- * `--consumers`. Reads through the `System`.
+ * Finds other inventories that share files with this one or use its exports. Searches the folders
+ * named with `--consumers` and, if this inventory includes other files, its own folder and
+ * subfolders. Reads through the `System`.
  */
 import { dirname, join } from 'node:path';
 import { resolvePath, type Resolution } from '../pipeline.js';
@@ -13,11 +13,11 @@ import { isPathWithin } from '../text/path-within.js';
 import { runSteps } from '../text/steps.js';
 import type { Neighbours, LintedOptions } from './linted.js';
 
-/** How deep folders are looked into, and how many files there are looked at. */
+/** The maximum folder depth and number of files for each search. */
 const nearbyLimits = { depth: 3, files: 300 };
 const consumerLimits = { depth: 8, files: 5000 };
 
-/** What finding the others needs; `parse` keeps the trees of texts that stay. */
+/** Options for finding neighbours. `parse` lets the caller reuse the trees of unchanged files. */
 export interface NeighbourOptions {
   /** Absolute paths of folders; empty if the consumers were not specified. */
   readonly consumers: readonly string[];
@@ -29,12 +29,12 @@ export interface NeighbourOptions {
 export interface RelatedInventories {
   /** Absolute paths. */
   readonly paths: readonly string[];
-  /** Resolves any inventory once, with the files of `system`. */
+  /** Resolves an inventory from the files of `system`, and caches the result. */
   readonly resolve: (path: string) => Resolution;
   readonly system: System;
 }
 
-/** In steps, one for each inventory that is read. */
+/** Finds and resolves the neighbours. Yields after each inventory, so that the caller can pause. */
 function* findNeighbours(
   system: System,
   { loaded }: Resolution,
@@ -44,14 +44,14 @@ function* findNeighbours(
     loaded.workspace.documents.map(({ source }) => system.realPath(source.path)),
   );
   const entry = system.realPath(loaded.inventory.path);
-  const home = dirname(entry);
+  const inventoryFolder = dirname(entry);
   const included = new Set([...ownPaths].filter((path) => path !== entry));
   const paths = new Set<string>();
   if (loaded.workspace.files.some(({ path }) => system.realPath(path) !== entry))
-    collect(system, home, nearbyLimits, paths);
+    collect(system, inventoryFolder, nearbyLimits, paths);
   for (const folder of consumers) collect(system, folder, consumerLimits, paths);
-  const filesAtHome = new Set([...included].filter((path) => isPathWithin(home, path)));
-  for (const path of peersReading(filesAtHome, peers)) paths.add(path);
+  const localFiles = new Set([...included].filter((path) => isPathWithin(inventoryFolder, path)));
+  for (const path of peersReading(localFiles, peers)) paths.add(path);
   const resolutions: Resolution[] = [];
   const broken: string[] = [];
   const shared = new Set<string>();
@@ -64,8 +64,8 @@ function* findNeighbours(
     yield undefined;
     const common = resolution.loaded.workspace.documents
       .map(({ source }) => system.realPath(source.path))
-      .filter((each) => included.has(each));
-    if (common.length === 0 && !takesFrom(system, resolution, home)) continue;
+      .filter((realPath) => included.has(realPath));
+    if (common.length === 0 && !hasUpstreamAt(system, resolution, inventoryFolder)) continue;
     if (resolution.valid) resolutions.push(resolution);
     else {
       broken.push(path);
@@ -76,7 +76,7 @@ function* findNeighbours(
   return { resolutions, isComplete: consumers.length > 0, broken, shared };
 }
 
-/** The peers that read one of `files`, which are paths without links. */
+/** Returns the peers that read one of `files`, which must be real paths. */
 function peersReading(
   files: ReadonlySet<string>,
   peers: RelatedInventories | undefined,
@@ -91,7 +91,7 @@ function peersReading(
   );
 }
 
-/** The options of lint in addition to the inventory. */
+/** Collects what lint needs besides the inventory: its neighbours and file access. */
 export function lintOptionsFor(
   system: System,
   resolution: Resolution,
@@ -101,7 +101,7 @@ export function lintOptionsFor(
   return runSteps(lintOptionSteps(system, resolution, { consumers, peers }));
 }
 
-/** The same in steps. */
+/** Like `lintOptionsFor`, but yields so that the caller can pause. */
 export function* lintOptionSteps(
   system: System,
   resolution: Resolution,
@@ -118,30 +118,30 @@ export function* lintOptionSteps(
   };
 }
 
-function takesFrom(system: System, { loaded }: Resolution, home: string): boolean {
+function hasUpstreamAt(system: System, { loaded }: Resolution, folder: string): boolean {
   return loaded.inventory.upstreams.some(
     ({ directory }) =>
       directory !== undefined &&
-      system.realPath(pathFrom(directory.span.source, directory.value)) === home,
+      system.realPath(pathFrom(directory.span.source, directory.value)) === folder,
   );
 }
 
-/** The YAML files below a folder, hidden folders and those of packages left out. */
+/** Collects the YAML files below a folder, skipping hidden folders and `node_modules`. */
 function collect(
   system: System,
   folder: string,
   limits: typeof nearbyLimits,
-  into: Set<string>,
+  paths: Set<string>,
 ): void {
-  let left = limits.files;
+  let remaining = limits.files;
   const visit = (path: string, depth: number): void => {
     for (const name of system.listFolder(path) ?? []) {
-      if (left <= 0) return;
+      if (remaining <= 0) return;
       if (name.startsWith('.') || name === 'node_modules') continue;
       const childPath = join(path, name);
       if (/\.ya?ml$/.test(name)) {
-        left--;
-        if (system.kindOf(childPath) === 'file') into.add(childPath);
+        remaining--;
+        if (system.kindOf(childPath) === 'file') paths.add(childPath);
       } else if (depth > 0 && !/\.[a-z0-9]+$/i.test(name) && system.kindOf(childPath) === 'folder')
         visit(childPath, depth - 1);
     }
@@ -149,9 +149,9 @@ function collect(
   visit(folder, limits.depth);
 }
 
-const inLines =
+const blockPattern =
   /^["']?(?:plugin["']?[ \t]*:[ \t]*["']?inventory-script|include["']?[ \t]*:|upstreams["']?[ \t]*:)/m;
-const inBraces =
+const flowPattern =
   /[{,]\s*["']?(?:plugin["']?\s*:\s*["']?inventory-script|include["']?\s*:|upstreams["']?\s*:)/;
 
 /** True if a file looks like an inventory of this format, or includes or uses others. */
@@ -159,5 +159,5 @@ function looksLikeInventory(system: System, path: string): boolean {
   const read = system.readFile(path);
   if ('failure' in read) return false;
   const text = new TextDecoder().decode(read.bytes);
-  return (/^\s*\{/.test(text) ? inBraces : inLines).test(text);
+  return (/^\s*\{/.test(text) ? flowPattern : blockPattern).test(text);
 }
