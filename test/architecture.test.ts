@@ -176,6 +176,17 @@ describe('architecture', () => {
     expect(files.filter((file) => /\bconsole\./.test(code(file)))).to.deep.equal([]);
   });
 
+  it('no array is spread into a built-in function, where a large one would overflow the stack', () => {
+    const calls = [root, ...readdirSync(packages).map((name) => join(packages, name, 'src'))]
+      .filter((folder) => existsSync(folder))
+      .flatMap(sourcesIn)
+      .flatMap((file) =>
+        spreadCalls(code(relative(root, file))).map((name) => `${relative(root, file)}: ${name}`),
+      );
+    // This call runs for every host, so it must be fast. It checks the length of its array first.
+    expect(calls).to.deep.equal(['resolve/tag-sets.ts: fromCharCode']);
+  });
+
   it('the map lists the modules that load late, with the reason that each gives', () => {
     const [, section = ''] = map.split('\n## Modules that load late\n');
     const [table = ''] = section.split('\n## ');
@@ -207,6 +218,22 @@ describe('architecture', () => {
 
 function code(file: string): string {
   return readFileSync(join(root, file), 'utf8').replace(/\/\*[\s\S]*?\*\/|\/\/.*/g, '');
+}
+
+/** Returns the names of the variadic built-in functions that a source calls with a spread argument. */
+function spreadCalls(source: string): readonly string[] {
+  const tokens =
+    /'(?:[^'\\\n]|\\.)*'|\b(push|unshift|splice|Math\.max|Math\.min|fromCharCode|fromCodePoint)\(|\.{3}|[()[\]{}]/g;
+  const calls: string[] = [];
+  // One entry for each open bracket: the name of the built-in function, if the bracket starts its arguments.
+  const brackets: (string | undefined)[] = [];
+  for (const [token, name] of source.matchAll(tokens)) {
+    const callee = brackets.at(-1);
+    if (name !== undefined || '([{'.includes(token)) brackets.push(name);
+    else if (')]}'.includes(token)) brackets.pop();
+    else if (token === '...' && callee !== undefined) calls.push(callee);
+  }
+  return calls;
 }
 
 function sourcesIn(folder: string): readonly string[] {

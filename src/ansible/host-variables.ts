@@ -12,6 +12,7 @@ import { serviceData } from '../resolve/service-data.js';
 import type { Assignment } from '../resolve/services.js';
 import { transportVariables, type TransportVariable } from '../resolve/transport.js';
 import type { Variable } from '../resolve/variables.js';
+import { pushAll } from '../text/arrays.js';
 import { byCodePoint } from '../text/order.js';
 
 /** The position of a generated or host-specific variable among the merged variables. */
@@ -153,11 +154,11 @@ export function entryMakers<T>(
     entryOf: variableWriter(names, style, inner, make),
     partsOf(host, transport) {
       const parts = transport.map(variablePart);
-      parts.push(...secretSourceParts);
+      pushAll(parts, secretSourceParts);
       parts.push(servicesOf(host.services, host.isAlone));
       parts.push(tagsOf(host.tags, host.isAlone));
       if (host.composed.length > 0) {
-        parts.push(...host.composed.map(variablePart));
+        pushAll(parts, host.composed.map(variablePart));
         parts.sort((a, b) => byCodePoint(a.slot.name, b.slot.name));
       }
       return parts;

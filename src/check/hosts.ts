@@ -9,6 +9,7 @@ import type {
   NameList,
 } from '../model/inventory.js';
 import { unknownNameHelp } from '../syntax/advice.js';
+import { pushAll } from '../text/arrays.js';
 
 /** Checks the tags that hosts list themselves. */
 export function checkHostTags(
@@ -20,7 +21,7 @@ export function checkHostTags(
   for (const definition of definitions) {
     const { tags: listed } = definition.written ?? definition;
     if (!isSound(listed, tags, complete))
-      diagnostics.push(...faultsOf(describeHost(definition), listed, tags, complete));
+      pushAll(diagnostics, faultsOf(describeHost(definition), listed, tags, complete));
   }
   return diagnostics;
 }

@@ -4,6 +4,7 @@ import { jumpHostOf, jumpsThroughHost, ownJump } from '../model/default-jumps.js
 import { isWrittenBy } from '../model/host-owner.js';
 import type { Host, Inventory, Name } from '../model/inventory.js';
 import { unknownNameHelp } from '../syntax/advice.js';
+import { pushAll } from '../text/arrays.js';
 import { findCycles } from './cycles.js';
 
 /** Reports each invalid jump once. `complete` is false if a missing file may define more hosts. */
@@ -22,7 +23,7 @@ export function checkJumpHosts(
     if (jump === undefined || jumpKey === undefined || checkedJumps.has(jumpKey)) continue;
     checkedJumps.add(jumpKey);
     const host = byName.get(jump.name);
-    if (host !== undefined) diagnostics.push(...checkConnection(jump, host));
+    if (host !== undefined) pushAll(diagnostics, checkConnection(jump, host));
     else if (complete)
       diagnostics.push(
         diagnostic('check/jump-host', jump, `unknown jump host \`${jump.name}\``, {

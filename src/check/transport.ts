@@ -13,6 +13,7 @@ import { transportNames } from '../model/transport-names.js';
 import { suggestName } from '../syntax/advice.js';
 import type { Entry, MapNode } from '../syntax/node.js';
 import { isIPv6 } from '../text/address.js';
+import { pushAll } from '../text/arrays.js';
 import type { Span } from '../text/source.js';
 import { isReservedKey } from '../text/reserved-keys.js';
 import { faultOfAccount } from './accounts.js';
@@ -29,7 +30,7 @@ export function checkTransports(
   const diagnostics: Diagnostic[] = [];
   const check = (transport: Transport | undefined): void => {
     if (transport?.type === 'ssh') checkFields(transport.fields, defaults, diagnostics);
-    if (transport?.type === 'plugin') diagnostics.push(...checkOptions(transport.options));
+    if (transport?.type === 'plugin') pushAll(diagnostics, checkOptions(transport.options));
   };
   for (const definition of definitions) {
     const { transport, optOut } = definition.written ?? definition;
@@ -37,7 +38,7 @@ export function checkTransports(
       diagnostics.push(missingValue('transport', optOut.transport));
     if (transport !== undefined) check(transport);
     if (definition.vars !== undefined && definition.transport !== undefined)
-      diagnostics.push(...checkClash(definition));
+      pushAll(diagnostics, checkClash(definition));
   }
   for (const { transport } of defaults) check(transport);
   return diagnostics;
@@ -61,7 +62,7 @@ function checkFields(
       if (defaults.length === 0 && key !== 'host') diagnostics.push(missingValue(key, field));
       continue;
     }
-    if (key === 'user') diagnostics.push(...checkUser(value));
+    if (key === 'user') pushAll(diagnostics, checkUser(value));
     const address = key === 'host' || key === 'proxy_jump' ? textOf(value) : undefined;
     if (address === undefined) continue;
     // A string from an upstream is never a template, whatever it looks like.

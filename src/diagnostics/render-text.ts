@@ -6,6 +6,7 @@
  * With excerpts, for terminals, the source lines are shown and marked. User text is always escaped.
  */
 import { styleText } from 'node:util';
+import { maxOf, pushAll } from '../text/arrays.js';
 import { placeOf } from '../text/position.js';
 import { shorten } from '../text/shorten.js';
 import { isNowhere, type Span } from '../text/source.js';
@@ -115,8 +116,9 @@ function renderExcerpts(diagnostic: Diagnostic, options: TextOptions): string {
           : locationText(entry.span),
       ),
     );
-    lines.push(
-      ...source(entry.excerpt, { gutter, edge, paint, sign: '-', style: 'related', label }),
+    pushAll(
+      lines,
+      source(entry.excerpt, { gutter, edge, paint, sign: '-', style: 'related', label }),
     );
   }
   if (diagnostic.related.length > maxRelated)
@@ -151,7 +153,14 @@ function source(
 
 /** Columns before the bar: the digits of the highest line number, and a blank before them. */
 function gutterOf(excerpt: readonly ExcerptLine[]): number {
-  return String(Math.max(0, ...excerpt.map((line) => line.number))).length + 1;
+  return (
+    String(
+      maxOf(
+        excerpt.map((line) => line.number),
+        0,
+      ),
+    ).length + 1
+  );
 }
 
 function morePlaces(related: readonly Related[]): string {

@@ -7,6 +7,7 @@ import { keyIndexer } from '../resolve/overlay.js';
 import { identical } from '../resolve/unify.js';
 import { isSensitive } from '../secrecy/secrecy.js';
 import type { MapNode, Node } from '../syntax/node.js';
+import { pushAll } from '../text/arrays.js';
 
 /** A path in the compared values, with the value of each side. */
 export interface Difference {
@@ -69,7 +70,7 @@ function compareSecrets(
   );
   if (plain.length === 0 || plain.length < nested.length)
     differences.push({ keys, old, new: current });
-  differences.push(...plain);
+  pushAll(differences, plain);
 }
 
 function isSecret(node: Node | undefined): boolean {

@@ -4,6 +4,7 @@
  * interpreted as markup. The result has at most `limit` characters; lines that do not fit are
  * counted.
  */
+import { maxOf } from '../text/arrays.js';
 import { escapeControls } from '../text/terminal.js';
 import { sectionsOf, summaryOf, type Block, type ChangeLine, type DiffSection } from './lines.js';
 import type { Diff } from './model.js';
@@ -105,7 +106,10 @@ function longestTicks(blocks: readonly Block[]): number {
 /** Wraps a string in a code span, even if it contains backticks. */
 export function codeSpan(text: string): string {
   const ticks = '`'.repeat(
-    Math.max(0, ...[...text.matchAll(/`+/g)].map(([run]) => run.length)) + 1,
+    maxOf(
+      [...text.matchAll(/`+/g)].map(([run]) => run.length),
+      0,
+    ) + 1,
   );
   const pad = /^`|`$|^ .* $/.test(text) ? ' ' : '';
   return `${ticks}${pad}${text}${pad}${ticks}`;

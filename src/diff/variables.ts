@@ -3,6 +3,7 @@
  * and its cause. Merged variables are shared between hosts, and each pair of objects is compared only once. Files that
  * are the same on both sides have identical nodes, which are skipped at no cost.
  */
+import { pushAll } from '../text/arrays.js';
 import { memo } from '../text/memo.js';
 import { byCodePoint } from '../text/order.js';
 import { safeName } from '../model/safe-name.js';
@@ -221,8 +222,9 @@ function withHostValues(
     const ownDifferences = differences(valueOf(before, old), valueOf(after, current), [
       name,
     ]).filter((difference) => !isEquivalent(name, difference));
-    variableDifferences.push(
-      ...ownDifferences.map((difference) => ({
+    pushAll(
+      variableDifferences,
+      ownDifferences.map((difference) => ({
         ...difference,
         oldKeys: difference.keys,
         variable: name,
@@ -325,7 +327,7 @@ function listComparer(
         newer === position ? newVariable : undefined,
         names[position] ?? '',
       );
-      if (result.length > 0) variableDifferences.push(...result);
+      if (result.length > 0) pushAll(variableDifferences, result);
     }
     return variableDifferences.length === 0 ? noDifferences : variableDifferences;
   };

@@ -5,6 +5,7 @@
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
 import type { Node } from '../syntax/node.js';
+import { pushAll } from '../text/arrays.js';
 import { groupedBy } from '../text/grouped-by.js';
 import { asSensitive } from '../secrecy/secrecy.js';
 import { ownersOf, variablesOf, withVariables, type AnsibleInventory } from './ansible-document.js';
@@ -62,8 +63,9 @@ export async function encryptValues(
         ),
       );
     for (const [index, secret] of strings.entries()) vaultTexts.set(secret, result?.[index]);
-    diagnostics.push(
-      ...reportUnencrypted(
+    pushAll(
+      diagnostics,
+      reportUnencrypted(
         file,
         fileSecrets.filter(({ leaf }) => !canEncrypt(leaf)),
         allowDecrypted,

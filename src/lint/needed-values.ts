@@ -5,6 +5,7 @@
 import { fold, traceEntries, type Algebra, type Trace, type Write } from '../resolve/trace.js';
 import { identical } from '../resolve/unify.js';
 import type { Entry, Node } from '../syntax/node.js';
+import { pushAll } from '../text/arrays.js';
 import type { Span } from '../text/source.js';
 
 /** The effect of each source value on the hosts. A non-empty map is classified by its entries. */
@@ -56,7 +57,7 @@ export function valueMarker(marks: Marks): MarkValues {
     drop: (lower) => lower,
     write(lower, step) {
       if (lower.choice !== undefined && isLeaf(step) && identical(lower.choice.node, step.node)) {
-        lower.choice.repeaters.push(...ownEntries(step));
+        pushAll(lower.choice.repeaters, ownEntries(step));
         return lower;
       }
       if (step.keepsLower) return extended(lower, step);
@@ -104,11 +105,12 @@ function extended(lower: Survivors, step: Write<undefined>): Survivors {
   const entries = ownEntries(step).filter((entry) => !hasKeys(entry));
   const addsNothing = node.kind === 'map' || (node.kind === 'list' && node.items.length === 0);
   if (addsNothing && lowerKind !== 'unknown') {
-    lower.redundant.push(...entries);
+    pushAll(lower.redundant, entries);
     return lower;
   }
-  lower.needed.push(...(lower.choice?.writers ?? []), ...entries);
-  lower.redundant.push(...(lower.choice?.repeaters ?? []));
+  pushAll(lower.needed, lower.choice?.writers ?? []);
+  pushAll(lower.needed, entries);
+  pushAll(lower.redundant, lower.choice?.repeaters ?? []);
   lower.choice = isLeaf(step) ? { node, writers: entries, repeaters: [] } : undefined;
   lower.hides = true;
   return lower;
@@ -136,8 +138,12 @@ function replaced(lower: Survivors, step: Write<undefined>): Survivors {
   };
   if (survivors.choice !== undefined) return survivors;
   if (!entries.some(hasKeys) || (effect === 'replace' && (hasLower || node.kind !== 'map')))
-    survivors.needed.push(...entries);
-  else survivors.redundant.push(...entries.filter((entry) => !hasKeys(entry)));
+    pushAll(survivors.needed, entries);
+  else
+    pushAll(
+      survivors.redundant,
+      entries.filter((entry) => !hasKeys(entry)),
+    );
   // Twins must stay identical, or they conflict.
   for (const twin of twins) for (const leaf of leavesOf(twin.entry)) survivors.needed.push(leaf);
   return survivors;

@@ -16,6 +16,7 @@ import {
 import { isCommentLine, linesBefore } from '../syntax/scan/lines.js';
 import { isProperty } from '../syntax/scan/token.js';
 import { tokensIn } from '../syntax/scan/tokens.js';
+import { pushAll } from '../text/arrays.js';
 import type { TextEdit } from '../text/edits.js';
 import type { Source, Span } from '../text/source.js';
 import type { Removal } from './finding.js';
@@ -79,7 +80,7 @@ function rangesIn(
   for (const [map, { owner, removed }] of maps) {
     const mapRanges = rangesOfMap(source, map, owner, removed);
     if (mapRanges === undefined) return undefined;
-    ranges.push(...mapRanges);
+    pushAll(ranges, mapRanges);
   }
   return ranges;
 }

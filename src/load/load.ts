@@ -24,6 +24,7 @@ import {
 import { withoutOddBlanks } from '../syntax/odd-blanks.js';
 import type { ParseText } from '../syntax/parse.js';
 import type { System } from '../system.js';
+import { pushAll } from '../text/arrays.js';
 import { displayName } from '../text/display-name.js';
 import { memo } from '../text/memo.js';
 import { nameChain } from '../text/name-chain.js';
@@ -242,8 +243,8 @@ function readMap(
   kind: FileKind,
 ): MapNode | undefined {
   const { value: document, diagnostics } = loading.store.open(path);
-  report(
-    loading,
+  pushAll(
+    loading.diagnostics,
     diagnostics.map((fault) => inContext(loading, fault, from, kind)),
   );
   if (document === undefined) return undefined;
@@ -260,7 +261,7 @@ function readMap(
     withoutOddBlanks(document, validateShape(substituted, kind)),
   );
   if (faults.some((fault) => fault.code === 'syntax/invalid-space')) loading.complete = false;
-  report(loading, faults);
+  pushAll(loading.diagnostics, faults);
   return substituted.kind === 'map' ? substituted : undefined;
 }
 
@@ -278,11 +279,6 @@ function inContext(
   const blamed = { ...fault, span: spanOf(from ?? fault.span) };
   if (fault.code === 'load/not-found') return withLinkHelp(loading, blamed);
   return fault.code === 'load/unreadable' ? blamed : fault;
-}
-
-/** Appends one by one, because spreading a huge array into `push` overflows the stack. */
-function report(loading: Loading, diagnostics: readonly Diagnostic[]): void {
-  for (const diagnostic of diagnostics) loading.diagnostics.push(diagnostic);
 }
 
 /**
@@ -308,7 +304,7 @@ const helpForEmpty: Readonly<Record<FileKind, string>> = {
 
 function loadIncludes(loading: Loading, include: Spanned<string>, chain: readonly string[]): void {
   const faults = checkLocal(include);
-  report(loading, faults);
+  pushAll(loading.diagnostics, faults);
   if (faults.length > 0) {
     loading.complete = false;
     return;
@@ -339,7 +335,7 @@ function loadIncludes(loading: Loading, include: Spanned<string>, chain: readonl
 function withFile(loading: Loading, service: Service): Service {
   if (service.file === undefined) return service;
   const faults = checkLocal(service.file);
-  report(loading, faults);
+  pushAll(loading.diagnostics, faults);
   const path = pathFrom(service.file.span.source, service.file.value);
   const components = faults.length > 0 ? undefined : componentsIn(loading, path, service.file.span);
   const inline = service.components.kinds;

@@ -74,7 +74,11 @@ export function structureFixes(
 }
 
 /** Builds a fix, or nothing if any of its edits is impossible. */
-function fix(title: string, ...edits: readonly (Edit | undefined)[]): QuickFix[] {
+function fix(title: string, edit: Edit | undefined): QuickFix[] {
+  return fixWithEdits(title, [edit]);
+}
+
+function fixWithEdits(title: string, edits: readonly (Edit | undefined)[]): QuickFix[] {
   return edits.every((edit) => edit !== undefined) ? [{ title, edits, isPreferred: false }] : [];
 }
 
@@ -190,7 +194,7 @@ function listToMap({ draft, entry, parentPath }: LocatedField): QuickFix[] {
         )
       : undefined;
   });
-  return fix('Write the list as a map', ...edits);
+  return fixWithEdits('Write the list as a map', edits);
 }
 
 /** Moves a misplaced option into `ansible`, or a misplaced variable into `vars`. */
@@ -219,5 +223,8 @@ function moveField({ draft, entry, parent, parentPath, isFlow }: LocatedField): 
   if (removal === undefined || !fitsOwner || removal.some((edit) => /^\s*#/.test(textAt(edit))))
     return [];
   const addition = addEntries(owner, [lines.replaceAll(`\n${indent}`, '\n')]);
-  return fix(title, addition, ...removal.map((edit) => ({ span: spanOf(edit), text: edit.text })));
+  return fixWithEdits(title, [
+    addition,
+    ...removal.map((edit) => ({ span: spanOf(edit), text: edit.text })),
+  ]);
 }

@@ -1,5 +1,6 @@
 /** Formats the list of hosts in a message that is reported once for all of them. */
 import type { Host } from '../model/inventory.js';
+import { pushAll } from '../text/arrays.js';
 
 /** Names in any order → "host `a`", "hosts `a` and `b`", "hosts `a`, `b`, `c` and 5 more", in file order. */
 export type DescribeHosts = (names: readonly string[] | HostTally) => string;
@@ -25,7 +26,7 @@ export function createHostTally(): HostTally {
       return count;
     },
     add(names) {
-      first.push(...names.slice(0, maxNames));
+      pushAll(first, names.slice(0, maxNames));
       count += names.length;
     },
   };

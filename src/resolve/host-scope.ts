@@ -12,6 +12,7 @@ import { serviceGroup, tagGroup } from '../model/safe-name.js';
 import { secretSourceData } from '../model/secret-source-data.js';
 import { holdsSensitive } from '../secrecy/secrecy.js';
 import type { Node } from '../syntax/node.js';
+import { pushAll } from '../text/arrays.js';
 import { byCodePoint } from '../text/order.js';
 import type { ResolvedHost } from './resolved-host.js';
 import { servicesData } from './service-data.js';
@@ -156,8 +157,9 @@ export function groupNames(
 ): readonly string[] {
   const groups = tags.map((tag) => tagGroup(tag.name, ansible));
   if (ansible.serviceGroups)
-    groups.push(
-      ...services.map(({ service, tagService }) => serviceGroup(service.name, tagService.state)),
+    pushAll(
+      groups,
+      services.map(({ service, tagService }) => serviceGroup(service.name, tagService.state)),
     );
   return groups.length === 0 ? ['ungrouped'] : groups.sort(byCodePoint);
 }

@@ -7,6 +7,7 @@
  */
 import { diagnostic, type Diagnostic, type Related } from '../diagnostics/diagnostic.js';
 import type { Document, Entry, MergedMap } from '../syntax/node.js';
+import { pushAll } from '../text/arrays.js';
 import { identical } from './unify.js';
 
 /** A key whose value depends on the version. */
@@ -76,7 +77,7 @@ function pairsOf(
       pairs.push(pair);
     }
   }
-  pairs.push(...merged.own);
+  pushAll(pairs, merged.own);
   reading.entriesByMap.set(entries, pairs);
   return pairs;
 }

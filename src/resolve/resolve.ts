@@ -7,6 +7,7 @@ import { jumpsThroughHost } from '../model/default-jumps.js';
 import { diagnostic, hasErrors, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
 import type { Host, HostDefinition, Inventory } from '../model/inventory.js';
 import type { Node } from '../syntax/node.js';
+import { pushAll } from '../text/arrays.js';
 import { memo } from '../text/memo.js';
 import type { DeclaredVariable } from '../types/declared-variables.js';
 import type { ReferenceTypeOf } from '../upstream/as-references.js';
@@ -71,11 +72,9 @@ export function resolveInventory(
   for (const [dropped, survivor] of [...twins].reverse())
     if (effective.has(survivor)) effective.add(dropped);
   const describeHosts = hostDescriber(inventory.hosts);
-  diagnostics.push(
-    ...findVarsConflicts(inventory),
-    ...findConflicts(inventory, members, describeHosts),
-    ...checkAssignments(members, inventory, describeHosts),
-  );
+  pushAll(diagnostics, findVarsConflicts(inventory));
+  pushAll(diagnostics, findConflicts(inventory, members, describeHosts));
+  pushAll(diagnostics, checkAssignments(members, inventory, describeHosts));
   const construction = constructIfNeeded({
     inventory,
     names: merger.names,

@@ -12,6 +12,7 @@ import {
   type UnsafeNode,
   type VaultNode,
 } from '../syntax/node.js';
+import { pushAll } from '../text/arrays.js';
 import { pathText } from '../text/path-text.js';
 import { spanOf } from '../text/source.js';
 import { isCovered, pathsBelow, sensitivePaths, type PartPath } from '../types/sensitive-fields.js';
@@ -75,7 +76,7 @@ export async function encryptExports(
       previous: encryption.stored?.get(name)?.value,
     });
     exports.set(name, { ...content, value });
-    diagnostics.push(...task.diagnostics.slice(-1));
+    pushAll(diagnostics, task.diagnostics.slice(-1));
   }
   return { value: { ...published.value, exports }, diagnostics };
 }

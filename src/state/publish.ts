@@ -5,6 +5,7 @@
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
 import type { Node } from '../syntax/node.js';
 import { describeNode } from '../syntax/describe-node.js';
+import { pushAll } from '../text/arrays.js';
 import { byCodePoint } from '../text/order.js';
 import type { CommandFor } from '../text/own-command.js';
 import { isReservedKey } from '../text/reserved-keys.js';
@@ -67,7 +68,7 @@ export function publish(publication: Publication): Outcome<Published> {
         : previous?.exports.get(declaration.name),
       command,
     );
-    diagnostics.push(...contentDiagnostics);
+    pushAll(diagnostics, contentDiagnostics);
     if (content === undefined) unknown.push(declaration.name);
     else exports.set(declaration.name, { ...content, value: markSecrets(content.value, content) });
   }

@@ -4,6 +4,7 @@
  * lost.
  */
 import type { Help } from '../diagnostics/suggestion.js';
+import { pushAll } from '../text/arrays.js';
 import { quoteValue } from './advice.js';
 import { buildAlias } from './anchors.js';
 import { report, abbreviate, skipBlanks, type Builder } from './builder.js';
@@ -95,7 +96,7 @@ function readUncommonKey(builder: Builder, event: ScalarEvent): void {
     const keyErrors = builder.diagnostics
       .splice(diagnosticCount)
       .filter((error) => !valueOnlyCodes.has(error.code));
-    builder.diagnostics.push(...keyErrors);
+    pushAll(builder.diagnostics, keyErrors);
     builder.keyText = text ?? '';
     builder.keyStart = node.start;
     builder.keyEnd = node.end;

@@ -5,6 +5,7 @@
  * are fine.
  */
 import type { Advice } from '../diagnostics/suggestion.js';
+import { pushAll } from '../text/arrays.js';
 import type { Span } from '../text/source.js';
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { writeText } from './advice.js';
@@ -86,7 +87,7 @@ export function findOddBlanks({ source, root }: Document): readonly OddBlank[] {
         inPlainKey(entry).forEach(add);
         stack.push(entry.value);
       }
-    } else if (node.kind === 'list') stack.push(...node.items);
+    } else if (node.kind === 'list') pushAll(stack, node.items);
     else if (isPlain(node)) inPlainValue(node).forEach(add);
   }
   return [...blanksByStart.values()].sort((left, right) => left.start - right.start);

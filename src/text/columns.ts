@@ -1,4 +1,5 @@
 /** Measures and aligns text by its display width in a terminal. */
+import { maxOf } from './arrays.js';
 import { cellsOf } from './terminal.js';
 
 /** Returns the display width in columns. Unsafe characters are measured in their escaped form. */
@@ -30,7 +31,10 @@ export function alignColumns(
   rows: readonly (readonly string[])[],
   maxWidth: number | undefined,
 ): readonly string[] {
-  const count = Math.max(0, ...rows.map((row) => row.length));
+  const count = maxOf(
+    rows.map((row) => row.length),
+    0,
+  );
   const widths = Array.from({ length: count }, (_, column) =>
     rows.reduce((widest, row) => Math.max(widest, textWidth(row[column] ?? '')), 0),
   );
@@ -61,7 +65,7 @@ function shrinkColumns(widths: readonly number[], maxWidth: number): readonly nu
     excess > 0;
     excess--
   ) {
-    const widest = Math.max(...newWidths.slice(1));
+    const widest = maxOf(newWidths.slice(1));
     const column = widest > minColumnWidth ? newWidths.lastIndexOf(widest) : 0;
     if ((newWidths[column] ?? 0) <= minColumnWidth) break;
     newWidths[column] = (newWidths[column] ?? 0) - 1;

@@ -7,6 +7,7 @@ import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagno
 import { anyOf, nearestName, writeName } from '../syntax/advice.js';
 import { describeNode } from '../syntax/describe-node.js';
 import { findEntry, type Entry, type MapNode } from '../syntax/node.js';
+import { pushAll } from '../text/arrays.js';
 import { parsePath, pathText } from '../text/path-text.js';
 import { spanOf, type Span } from '../text/source.js';
 import { constraintEntry } from './constraints.js';
@@ -75,7 +76,7 @@ export function parseVariables(
         ),
       );
   }
-  for (const variable of variables.values()) diagnostics.push(...excludedBy(variable, variables));
+  for (const variable of variables.values()) pushAll(diagnostics, excludedBy(variable, variables));
   return { value: { variables: [...variables.values()], closedBy }, diagnostics };
 }
 

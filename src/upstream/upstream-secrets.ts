@@ -1,6 +1,7 @@
 /** Tracks the secrets in the files and states of upstreams. */
 import type { FileDefinitions } from '../model/inventory.js';
 import { withDeclaredSecrets } from '../state/protection.js';
+import { pushAll } from '../text/arrays.js';
 import type { Peer, PeerReader } from './graph.js';
 import type { Consumer, UpstreamStates } from './resolve-reference.js';
 
@@ -10,7 +11,7 @@ export function recording(reader: PeerReader, files: FileDefinitions[]): PeerRea
     ...reader,
     read(path) {
       const outcome = reader.read(path);
-      files.push(...outcome.value);
+      pushAll(files, outcome.value);
       return outcome;
     },
   };

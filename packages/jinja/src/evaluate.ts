@@ -203,7 +203,8 @@ function evaluateArguments(names: Names, args: CallArguments): Arguments {
   if (args === noCallArguments) return noArguments;
   const { run } = names;
   const positional = args.positional.map((argument) => evaluateNode(names, argument));
-  if (args.star !== undefined) positional.push(...items(run, evaluateNode(names, args.star), true));
+  if (args.star !== undefined)
+    for (const item of items(run, evaluateNode(names, args.star), true)) positional.push(item);
   const named = new Map(
     args.named.map((argument) => [argument.name, evaluateNode(names, argument.value)]),
   );

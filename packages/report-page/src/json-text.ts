@@ -10,12 +10,10 @@ const words = /("(?:[^"\\]|\\.)*")(\s*:)?|(-?\d[\d.eE+-]*)|(true|false|null)\b|(
 export function wordsOf(text: string): Word[] {
   const tokens: Word[] = [];
   for (const [fullMatch, string, colon, number, word] of text.matchAll(words)) {
-    if (string !== undefined)
-      tokens.push(
-        [colon === undefined ? 'string' : 'key', string],
-        ...(colon === undefined ? [] : [['mark', colon] as const]),
-      );
-    else if (number !== undefined) tokens.push(['number', fullMatch]);
+    if (string !== undefined) {
+      tokens.push([colon === undefined ? 'string' : 'key', string]);
+      if (colon !== undefined) tokens.push(['mark', colon]);
+    } else if (number !== undefined) tokens.push(['number', fullMatch]);
     else tokens.push([word === undefined ? 'mark' : 'word', fullMatch]);
   }
   return tokens;

@@ -64,7 +64,7 @@ function rowsOf(model: Model): readonly Row[] {
       hosts: [],
       services: new Map(services.map(([service, state]) => [service, state])),
     };
-    row.hosts.push(...(model.hostsOfKind()[index] ?? []));
+    for (const host of model.hostsOfKind()[index] ?? []) row.hosts.push(host);
     rows.set(key, row);
   }
   return [...rows.values()]
@@ -144,7 +144,7 @@ function useCells(
   services: readonly PageService[],
 ): Sizes & { readonly lines: readonly VisibleItem[]; readonly columns: readonly VisibleItem[] } {
   const nameWidth = window.innerWidth < 640 ? 170 : 280;
-  const maxNameLength = Math.max(4, ...services.map((service) => service.name.length));
+  const maxNameLength = services.reduce((max, { name }) => Math.max(max, name.length), 4);
   const headHeight = Math.min(150, 34 + 7 * maxNameLength);
   const rowVirtualizer = useElementRows({
     count: rowCount,

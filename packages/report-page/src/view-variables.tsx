@@ -152,7 +152,7 @@ function grouped(outcomes: ReturnType<Model['outcomesAt']>): readonly SharedOutc
     const group = groups.get(key);
     if (group === undefined) groups.set(key, { leaf, hosts: [...hosts], isMixed: false });
     else {
-      group.hosts.push(...hosts);
+      for (const host of hosts) group.hosts.push(host);
       group.isMixed = true;
     }
   }

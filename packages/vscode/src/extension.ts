@@ -42,7 +42,11 @@ export async function activate(context: ExtensionContext): Promise<Api> {
     views,
     reports,
     showStatus(server),
-    ...Object.entries(handlers).map(([name, handler]) =>
+    workspace.onDidGrantWorkspaceTrust(() => server.restart()),
+    workspace.onDidChangeConfiguration((change) => server.configure(change)),
+  );
+  for (const [name, handler] of Object.entries(handlers))
+    subscriptions.push(
       commands.registerCommand(name, async (...parameters: never[]) => {
         try {
           await handler(...parameters);
@@ -50,10 +54,7 @@ export async function activate(context: ExtensionContext): Promise<Api> {
           void showError(error, log);
         }
       }),
-    ),
-    workspace.onDidGrantWorkspaceTrust(() => server.restart()),
-    workspace.onDidChangeConfiguration((change) => server.configure(change)),
-  );
+    );
   activeServer = server;
   contributeSchema(extensionPath, server).catch((error: unknown) => {
     log.warn('Cannot register the schema with the YAML extension.', error);

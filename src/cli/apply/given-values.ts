@@ -9,6 +9,7 @@ import {
   type TextValue,
 } from '../../state/supplied-values.js';
 import type { System } from '../../system.js';
+import { pushAll } from '../../text/arrays.js';
 import { displayName } from '../../text/display-name.js';
 import { startOf, type Source } from '../../text/source.js';
 import { escapeControls } from '../../text/terminal.js';
@@ -52,8 +53,8 @@ export async function suppliedValues(
       continue;
     }
     const parsed = parseSetFile(source);
-    value.push(...parsed.value);
-    diagnostics.push(...parsed.diagnostics);
+    pushAll(value, parsed.value);
+    pushAll(diagnostics, parsed.diagnostics);
   }
   return { value, diagnostics };
 }

@@ -3,6 +3,7 @@
  * usage, summary, operands, flags and examples. The help of the whole program also lists commands,
  * environment variables and exit codes.
  */
+import { maxOf } from '../../text/arrays.js';
 import { plural } from '../../text/counted.js';
 import type { CommandUsage, Flag } from './define-command.js';
 import { groupedBy } from '../../text/grouped-by.js';
@@ -59,7 +60,7 @@ export function helpText(
 /** The commands by task, with all summaries in one column. */
 function taskSections(commands: readonly CommandUsage[], width: number): readonly string[] {
   const named = commands.filter(({ name }) => name !== '');
-  const nameWidth = Math.max(...named.map(({ name }) => name.length));
+  const nameWidth = maxOf(named.map(({ name }) => name.length));
   const sections = [...groupedBy(named, ({ task }) => task ?? 'Other commands')].map(
     ([task, members]) =>
       section(
@@ -159,10 +160,7 @@ function meaningOf(flag: Flag): string {
 
 function section(title: string, entries: readonly HelpEntry[], width: number): string {
   if (entries.length === 0) return '';
-  const indent = Math.min(
-    Math.max(...entries.map(({ term }) => term.length)) + 4,
-    Math.floor(width / 2),
-  );
+  const indent = Math.min(maxOf(entries.map(({ term }) => term.length)) + 4, Math.floor(width / 2));
   const lines = entries.map(({ term, text }) => {
     const body = wrap(text, width, ' '.repeat(indent));
     const head = `  ${term}`;

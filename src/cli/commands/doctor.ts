@@ -7,6 +7,7 @@ import { bySubject, examine, examineInventory, examineMachine } from '../../doct
 import type { CheckResult, CheckLevel } from '../../doctor/finding.js';
 import { jsonForTerminals } from '../../diagnostics/render-json.js';
 import type { System } from '../../system.js';
+import { pushAll } from '../../text/arrays.js';
 import { displayName } from '../../text/display-name.js';
 import { escapeControls } from '../../text/terminal.js';
 import { fileVariable } from '../inventory/find-inventory.js';
@@ -120,7 +121,10 @@ async function examineSeveral(
     for (const finding of findings) {
       if (finding.level === 'ok' || problems.has(finding.message)) continue;
       problems.set(finding.message, finding);
-      lines.push(...linesOf([finding]).map((line) => `  ${line}`));
+      pushAll(
+        lines,
+        linesOf([finding]).map((line) => `  ${line}`),
+      );
     }
   }
   const distinct = [...general, ...problems.values()];

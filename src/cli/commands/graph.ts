@@ -18,6 +18,7 @@ import {
   type Focus,
 } from '../../report/graph/graph-picture.js';
 import type { System } from '../../system.js';
+import { pushAll } from '../../text/arrays.js';
 import { nowhere } from '../../text/source.js';
 import { suggestion } from '../../text/suggest.js';
 import { decideColour } from '../terminal/colour.js';
@@ -137,7 +138,7 @@ async function draw(
   for (const focusName of options.focus) {
     const matches = findFocus(focusName, resolved, read);
     if ('fault' in matches) return unknown(matches.fault, matches.help);
-    focus.push(...matches);
+    pushAll(focus, matches);
   }
   const { format } = request;
   if (format === 'text') {

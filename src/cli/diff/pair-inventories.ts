@@ -15,6 +15,7 @@ import { openRevision } from '../../git/revision-tree.js';
 import type { ParseText } from '../../syntax/parse.js';
 import type { FileStore } from '../../load/file-store.js';
 import type { System } from '../../system.js';
+import { pushAll } from '../../text/arrays.js';
 import { displayName } from '../../text/display-name.js';
 import { byCodePoint } from '../../text/order.js';
 import { affectedInventories, type AffectingFile } from '../several/affected-inventories.js';
@@ -64,7 +65,7 @@ export async function pairInventories(
     return recursive
       ? await pairFolders(shareFiles(system, parse), oldFolder, newFolder)
       : undefined;
-  paths.push(...files);
+  pushAll(paths, files);
   // A range counts as two operands, so a path next to it selects an inventory.
   const ranges = revisions.filter((revision) => /^[^:]*\.\./.test(revision));
   if (!recursive && new Set(paths).size < 2 && operands.length + ranges.length < 3)

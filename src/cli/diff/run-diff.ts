@@ -5,6 +5,7 @@
  * Loads late: only `diff` needs it.
  */
 import { dirname, join, resolve } from 'node:path';
+import { pushAll } from '../../text/arrays.js';
 import { isWithin } from '../../text/relative-path.js';
 import type { Diagnostic } from '../../diagnostics/diagnostic.js';
 import { renderDiffJson } from '../../diff/render-json.js';
@@ -100,7 +101,7 @@ async function diffSeveral(
     const compared = pair.causes && (await compareOrigins(system, pair, settings));
     if (compared !== undefined && 'problem' in compared) return failureResult(compared);
     inventories.push({ file: pair.file, causes: pair.causes ?? [], result: compared?.result });
-    sides.push(...(compared?.sides ?? []));
+    pushAll(sides, compared?.sides ?? []);
   }
   const render = {
     text: () => renderSeveralText(inventories, painter(system, settings.colour)),

@@ -1,6 +1,7 @@
 /** Finds subfolders that contain an inventory, to suggest them if a folder has none of its own. */
 import { join } from 'node:path';
 import type { System } from '../../system.js';
+import { pushAll } from '../../text/arrays.js';
 import { inventoryNames } from '../../text/inventory-names.js';
 
 const maxDepth = 3;
@@ -14,7 +15,10 @@ export function foldersWithInventory(system: System, folder: string): readonly s
   for (let depth = 0; depth < maxDepth && remaining > 0; depth++) {
     level = level.flatMap((parent) => subfolders(system, parent)).slice(0, remaining);
     remaining -= level.length;
-    matches.push(...level.filter((path) => hasInventory(system, path)));
+    pushAll(
+      matches,
+      level.filter((path) => hasInventory(system, path)),
+    );
   }
   return matches;
 }

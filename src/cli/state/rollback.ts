@@ -12,6 +12,7 @@ import { protectionOf } from '../../state/protection.js';
 import { publish, type Published } from '../../state/publish.js';
 import { sourceDigest } from '../../state/source-digest.js';
 import type { State } from '../../state/state.js';
+import { maxOf } from '../../text/arrays.js';
 import { hasSecrets } from '../../types/sensitive-fields.js';
 import { openKeyring } from '../../vault/keyring.js';
 import { describeChange, toolName } from '../apply/apply-inventory.js';
@@ -40,7 +41,7 @@ export async function rollBack(work: StateWork): Promise<Applied> {
   if ('fault' in version) return withoutChanges(path, 'failed', [version.fault]);
   const listed = await history.list();
   // Skip the serial of the missing state, because readers may have seen it.
-  const newest = 'serials' in listed ? Math.max(serial, ...listed.serials) + 1 : serial + 1;
+  const newest = 'serials' in listed ? maxOf(listed.serials, serial) + 1 : serial + 1;
   const request = requestFor(work, ownState, version.state, newest);
   const { value, diagnostics } = await (options.isDryRun ? planChange : changeState)(
     system,

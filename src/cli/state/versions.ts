@@ -11,6 +11,7 @@ import { readState } from '../../state/read-state.js';
 import type { Backend, History } from '../../state/slot.js';
 import type { State } from '../../state/state.js';
 import { underLock } from '../../state/under-lock.js';
+import { maxOf } from '../../text/arrays.js';
 import { plural } from '../../text/counted.js';
 import { escapeControls } from '../../text/terminal.js';
 import { faultOf, type StateWork } from './state-work.js';
@@ -105,9 +106,7 @@ function historyText(location: string, versions: readonly StateVersion[]): strin
       ...(isCurrent ? ['(current)'] : []),
     ].join(' '),
   ]);
-  const widths = [0, 1, 2].map((column) =>
-    Math.max(...rows.map((row) => row[column]?.length ?? 0)),
-  );
+  const widths = [0, 1, 2].map((column) => maxOf(rows.map((row) => row[column]?.length ?? 0)));
   return rows
     .map((row) =>
       row

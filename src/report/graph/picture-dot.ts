@@ -1,4 +1,5 @@
 /** Writes a diagram in Graphviz's DOT language, with hosts on the left and services and upstreams on the right. */
+import { maxOf } from '../../text/arrays.js';
 import { textWidth } from '../../text/columns.js';
 import {
   nodeText,
@@ -26,7 +27,7 @@ export function pictureDot({ nodes, arrows, remarks }: Picture): string {
   );
   const lines = [
     'digraph inventory {',
-    `  graph [rankdir=LR, bgcolor=transparent, nodesep=0.2, ranksep=0.9, fontname="${font}", fontsize=9, fontcolor="${lineColour}"${legend.length === 0 ? '' : `, labelloc=b, label=${quoted(...legend)}`}]`,
+    `  graph [rankdir=LR, bgcolor=transparent, nodesep=0.2, ranksep=0.9, fontname="${font}", fontsize=9, fontcolor="${lineColour}"${legend.length === 0 ? '' : `, labelloc=b, label=${quoted(legend)}`}]`,
     `  node [style=filled, fontname="${font}", fontsize=12, fontcolor="${textColour}", margin="0.14,0.07", penwidth=1.2]`,
     `  edge [color="${lineColour}", arrowsize=0.7, penwidth=1.1]`,
     ...nodes.map((node) => `  ${ids.get(node.id) ?? ''} [${nodeAttributes(node)}]`),
@@ -50,10 +51,13 @@ function nodeAttributes(node: PictureNode): string {
   const rows = [about, ...wrapped(names)].filter((row) => row !== '');
   const label = `<<B>${markup(title)}</B>${rows.map(small).join('')}>`;
   const width =
-    Math.max(textWidth(title) * 0.118, ...rows.map((row) => textWidth(row) * 0.078)) + 0.28;
+    maxOf(
+      rows.map((row) => textWidth(row) * 0.078),
+      textWidth(title) * 0.118,
+    ) + 0.28;
   const round = node.kind === 'tag' ? ', style="filled,rounded"' : '';
   const thick = node.isCentre === true ? ', penwidth=3' : '';
-  return `label=${label}, shape=${shape}${round}${thick}, width=${width.toFixed(2)}, fillcolor="${fill}", color="${line}", tooltip=${quoted(title, ...rows)}`;
+  return `label=${label}, shape=${shape}${round}${thick}, width=${width.toFixed(2)}, fillcolor="${fill}", color="${line}", tooltip=${quoted([title, ...rows])}`;
 }
 
 function arrowAttributes(kind: ArrowKind): string {
@@ -114,7 +118,7 @@ function wrapped(names: string): readonly string[] {
 }
 
 /** A DOT string with several lines. */
-function quoted(...lines: readonly string[]): string {
+function quoted(lines: readonly string[]): string {
   return `"${lines.map((line) => pictureText(line).replace(/[\\"]/g, '\\$&')).join('\\n')}"`;
 }
 

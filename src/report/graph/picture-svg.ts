@@ -1,4 +1,5 @@
 /** Prepares Graphviz's SVG for web pages: adds a role and titles that describe the nodes, and removes generator comments. */
+import { maxOf, minOf } from '../../text/arrays.js';
 import { counted, nodeText, pictureText, type Picture } from './picture.js';
 
 /** `svg` must have been rendered from the output of `pictureDot` for the same diagram. */
@@ -38,7 +39,7 @@ function centred(svg: string): string {
   return svg.replace(/<g id="node\d+" class="node">[^]*?<\/g>/g, (node) => {
     const [, points = ''] = / (?:points|d)="([^"]*)"/.exec(node) ?? [];
     const xValues = [...points.matchAll(/(-?[\d.]+),-?[\d.]+/g)].map((match) => Number(match[1]));
-    const middle = ((Math.min(...xValues) + Math.max(...xValues)) / 2).toFixed(2);
+    const middle = ((minOf(xValues) + maxOf(xValues)) / 2).toFixed(2);
     return xValues.length === 0
       ? node
       : node.replace(/text-anchor="start" x="[^"]*"/g, `text-anchor="middle" x="${middle}"`);

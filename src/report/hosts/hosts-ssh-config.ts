@@ -3,6 +3,7 @@
  * use them, and those `ssh` arguments that have an equivalent in a configuration. Hosts with other connection types are
  * omitted.
  */
+import { pushAll } from '../../text/arrays.js';
 import type { HostFacts, HostList, HostOmission } from './host-facts.js';
 import { sshOptions, sshQuoted } from './ssh-arguments.js';
 
@@ -79,7 +80,7 @@ function linesOf(host: HostFacts, omissions: HostOmission[]): readonly string[] 
     if (value.kind === 'withheld') omit(`\`${name}\``, value.reason);
     if (value.kind !== 'text') continue;
     const { lines: options, rest } = sshOptions(value.text.replace(/\s*[\r\n]\s*/g, ' '));
-    lines.push(...options);
+    pushAll(lines, options);
     for (const argument of rest)
       omit(`\`${argument}\` of \`${name}\``, 'there is no equivalent in an SSH configuration');
   }

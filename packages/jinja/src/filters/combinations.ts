@@ -91,7 +91,7 @@ function concatDistinct(run: Run, a: Value, b: Value): readonly Value[] {
 function zip(run: Run, value: Value, args: BoundArguments, fill?: Value): Value {
   const lists = [value, ...args.rest].map((iterable) => items(run, iterable));
   const lengths = lists.map((list) => list.length);
-  const length = fill === undefined ? Math.min(...lengths) : Math.max(...lengths);
+  const length = lengths.reduce((a, b) => (fill === undefined ? Math.min(a, b) : Math.max(a, b)));
   return list(
     Array.from({ length }, (_, index) =>
       tuple(lists.map((list) => (index < list.length ? (list[index] ?? null) : (fill ?? null)))),
