@@ -1,7 +1,7 @@
 /**
  * Reads the names in an inventory with the regular loader, for files that `scan-names.ts` cannot
  * scan.
- * Loads late: completion needs the whole reader only for unusual texts.
+ * Loads late: completion needs the full loader only for unusual files.
  */
 import { expandRange } from '../../model/host-range.js';
 import { loadWorkspace } from '../../load/load.js';
