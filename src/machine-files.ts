@@ -25,7 +25,7 @@ export interface WriteFailure {
 }
 
 /** The ownership, permissions and link count of a file. */
-export interface FileFacts {
+export interface FileMetadata {
   /** The permissions, including the setuid, setgid and sticky bits. */
   readonly mode: number;
   /** The user ID and group ID. */
@@ -36,22 +36,22 @@ export interface FileFacts {
 }
 
 /** Returns the metadata of a file, following links; undefined if it does not exist. */
-export function factsOf(path: string): FileFacts | undefined {
-  let facts: FileFacts | undefined;
+export function metadataOf(path: string): FileMetadata | undefined {
+  let metadata: FileMetadata | undefined;
   attempt(() => {
     const { mode, uid, gid, nlink } = statSync(rawPath(path));
-    facts = { mode: mode & 0o7777, owner: uid, group: gid, links: nlink };
+    metadata = { mode: mode & 0o7777, owner: uid, group: gid, links: nlink };
   });
-  return facts;
+  return metadata;
 }
 
 /**
  * Sets the owner, group and permissions of a file. The owner is set first, because that clears the
  * setuid and setgid bits.
  */
-export function giveTo(
+export function setOwnership(
   path: string,
-  { owner, group, mode }: Omit<FileFacts, 'links'>,
+  { owner, group, mode }: Omit<FileMetadata, 'links'>,
 ): WriteFailure | undefined {
   return attempt(() => {
     const stats = statSync(rawPath(path));
@@ -72,7 +72,7 @@ export function setMode(path: string, mode: number): WriteFailure | undefined {
  * Overwrites an existing file in place. The part beyond the old length is written first, so that a
  * full disk is detected while the old content is still intact.
  */
-export function writeThrough(path: string, text: string): WriteFailure | undefined {
+export function overwrite(path: string, text: string): WriteFailure | undefined {
   let descriptor: number | undefined;
   const openFailure = attempt(() => {
     descriptor = openSync(rawPath(path), constants.O_RDWR | constants.O_NOFOLLOW);

@@ -31,18 +31,18 @@ import {
 } from './http-request.js';
 import {
   attempt,
-  factsOf,
-  giveTo,
+  metadataOf,
+  setOwnership,
   setMode,
-  writeThrough,
-  type FileFacts,
+  overwrite,
+  type FileMetadata,
   type WriteFailure,
 } from './machine-files.js';
 import { secretInput, type SecretInput } from './machine-secrets.js';
 import { textFromBytes, rawPath } from './raw-path.js';
 
 export type { HttpFailure, HttpRequest, HttpResponse } from './http-request.js';
-export { writeFailureOf, type FileFacts, type WriteFailure } from './machine-files.js';
+export { writeFailureOf, type FileMetadata, type WriteFailure } from './machine-files.js';
 export type { SecretRead } from './machine-secrets.js';
 
 export interface Machine {
@@ -64,15 +64,15 @@ export interface Machine {
   /** Returns the permissions of a file; undefined if it does not exist. */
   modeOf(path: string): number | undefined;
   /** Returns the metadata of a file, following links; undefined if it does not exist. */
-  factsOf(path: string): FileFacts | undefined;
+  metadataOf(path: string): FileMetadata | undefined;
   /** Sets the owner, group and permissions of a file. */
-  giveTo(path: string, facts: Omit<FileFacts, 'links'>): WriteFailure | undefined;
+  setOwnership(path: string, metadata: Omit<FileMetadata, 'links'>): WriteFailure | undefined;
   setMode(path: string, mode: number): WriteFailure | undefined;
   /**
    * Overwrites an existing file in place and flushes it to disk, keeping its metadata. If the disk
    * is full, the old content is kept.
    */
-  writeThrough(path: string, text: string): WriteFailure | undefined;
+  overwrite(path: string, text: string): WriteFailure | undefined;
   /** Whether this user can execute a file. The executable bit alone does not guarantee that. */
   mayExecute(path: string): boolean;
   /** The content of `/proc/self/mountinfo` on Linux; empty on other systems. */
@@ -119,10 +119,10 @@ export function nodeMachine(): Machine {
         symlinkSync(rawPath(target), rawPath(path));
       }),
     modeOf,
-    factsOf,
-    giveTo,
+    metadataOf,
+    setOwnership,
     setMode,
-    writeThrough,
+    overwrite,
     mayExecute: (path) =>
       attempt(() => {
         accessSync(rawPath(path), constants.X_OK);

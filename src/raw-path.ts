@@ -7,7 +7,7 @@ import { readFileSync, readlinkSync } from 'node:fs';
 import { relative } from 'node:path';
 
 /** The character that Node substitutes for invalid bytes. */
-export const lostBytes = '\ufffd';
+export const replacementCharacter = '\ufffd';
 
 /** Matches valid UTF-8 or a single invalid byte, in a string with one character per byte. */
 const sequence =
@@ -39,7 +39,7 @@ export function rawPath(path: string): string | Buffer {
 /** Returns the working directory. If Node's version has lost bytes, it is read from `/proc`. */
 export function workingDirectory(): string {
   const path = process.cwd();
-  return path.includes(lostBytes)
+  return path.includes(replacementCharacter)
     ? (orUndefined(() => textFromBytes(readlinkSync('/proc/self/cwd', 'buffer'))) ?? path)
     : path;
 }
@@ -47,9 +47,9 @@ export function workingDirectory(): string {
 /**
  * Returns the command-line arguments. If Node's version has lost bytes, they are read from `/proc`.
  */
-export function ownArguments(): string[] {
+export function processArguments(): string[] {
   const args = process.argv.slice(2);
-  if (!args.some((argument) => argument.includes(lostBytes))) return args;
+  if (!args.some((argument) => argument.includes(replacementCharacter))) return args;
   const bytes = orUndefined(() => readFileSync('/proc/self/cmdline')) ?? Buffer.of();
   const rawArguments = bytes.toString('latin1').split('\0').slice(0, -1).slice(-args.length);
   return rawArguments.length === args.length
@@ -61,7 +61,7 @@ export function ownArguments(): string[] {
  * Returns a `cwd` for `spawn`, which accepts only strings. A folder with invalid bytes is reached
  * through `/proc/self/cwd` if possible.
  */
-export function folderToStartIn(folder: string): string {
+export function spawnCwd(folder: string): string {
   if (typeof rawPath(folder) === 'string') return folder;
   const relativeFolder = relative(workingDirectory(), folder);
   return typeof rawPath(relativeFolder) === 'string' ? `/proc/self/cwd/${relativeFolder}` : folder;

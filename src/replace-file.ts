@@ -18,7 +18,7 @@ export interface Replacement {
 }
 
 /** A complete copy on disk. `commit` replaces the file with it, and `discard` removes it. */
-export interface Prepared {
+export interface PreparedReplacement {
   readonly commit: () => WriteFailure | undefined;
   readonly discard: () => void;
 }
@@ -34,13 +34,13 @@ export async function replaceFile(
 export async function prepareReplacement(
   system: System,
   replacement: Replacement,
-): Promise<Prepared | WriteFailure> {
+): Promise<PreparedReplacement | WriteFailure> {
   const machine = system.machine();
   const { path, text, scratch, isPrivate = false } = replacement;
-  const facts = machine.factsOf(path);
-  if (facts === undefined) return { failure: 'missing', detail: 'no such file' };
+  const metadata = machine.metadataOf(path);
+  if (metadata === undefined) return { failure: 'missing', detail: 'no such file' };
   if (isReadOnly(system, path)) return { failure: 'forbidden', detail: 'it is read-only' };
-  const mode = isPrivate ? 0o600 : facts.mode;
+  const mode = isPrivate ? 0o600 : metadata.mode;
   // The copy may start out with a different group, so keep it private unless the file is open to
   // everyone.
   const failure = machine.createDurably(
@@ -52,7 +52,8 @@ export async function prepareReplacement(
   const discard = (): void => {
     machine.remove(scratch);
   };
-  const canRename = facts.links === 1 && machine.giveTo(scratch, { ...facts, mode }) === undefined;
+  const canRename =
+    metadata.links === 1 && machine.setOwnership(scratch, { ...metadata, mode }) === undefined;
   if (canRename && !isPrivate) await copyAttributes(system, path, scratch);
   return {
     discard,
@@ -88,9 +89,9 @@ function replaceByOverwrite(
 ): WriteFailure | undefined {
   const machine = system.machine();
   const chmodFailure = isPrivate ? machine.setMode(path, mode) : undefined;
-  const failure = chmodFailure ?? machine.writeThrough(path, text);
+  const failure = chmodFailure ?? machine.overwrite(path, text);
   // Writing to a file may clear its setuid and setgid bits.
-  if (machine.factsOf(path)?.mode !== mode) machine.setMode(path, mode);
+  if (machine.metadataOf(path)?.mode !== mode) machine.setMode(path, mode);
   if (failure?.isTorn === true)
     return {
       ...failure,

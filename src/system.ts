@@ -29,8 +29,8 @@ import {
   type WriteFailure,
 } from './machine.js';
 import {
-  folderToStartIn,
-  lostBytes,
+  spawnCwd,
+  replacementCharacter,
   textFromBytes,
   rawPath,
   workingDirectory,
@@ -174,7 +174,7 @@ export const nodeSystem: System = {
     try {
       const names = readdirSync(rawPath(path));
       return (
-        names.some((name) => name.includes(lostBytes))
+        names.some((name) => name.includes(replacementCharacter))
           ? readdirSync(rawPath(path), 'buffer').map(textFromBytes)
           : names
       ).sort();
@@ -194,7 +194,7 @@ export const nodeSystem: System = {
   realPath(path) {
     try {
       const real = realpathSync.native(rawPath(path));
-      return real.includes(lostBytes)
+      return real.includes(replacementCharacter)
         ? textFromBytes(realpathSync.native(rawPath(path), 'buffer'))
         : real;
     } catch {
@@ -267,7 +267,7 @@ function run(
       return;
     }
     const child = spawn(program, args, {
-      cwd: cwd === undefined ? undefined : folderToStartIn(cwd),
+      cwd: cwd === undefined ? undefined : spawnCwd(cwd),
       env: { ...(env ?? process.env) },
       stdio: [(input ?? dialogue) === undefined ? 'ignore' : 'pipe', 'pipe', 'pipe'],
     });
@@ -304,7 +304,7 @@ function run(
 /** Decodes the output of a program, preserving invalid bytes because it may contain file names. */
 function textOf(output: Buffer): string {
   const text = output.toString();
-  return text.includes(lostBytes) ? textFromBytes(output) : text;
+  return text.includes(replacementCharacter) ? textFromBytes(output) : text;
 }
 
 /**

@@ -62,7 +62,7 @@ function difference(folder: string): string {
         name: path,
         commit: undefined,
         path: `${side}/inventory.yaml`,
-        isThere: true,
+        exists: true,
       },
     };
   });

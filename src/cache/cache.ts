@@ -38,7 +38,7 @@ import { build } from './build.js';
 import { shortDigest } from './checksum.js';
 import type { Disk } from './disk.js';
 import type { Header, ListOptions } from './layout.js';
-import { askAgain, type Observation } from './observe.js';
+import { revalidate, type Observation } from './observe.js';
 import { closeEntry, openEntry, readBody, readHost, type CacheEntry } from './read-entry.js';
 import { entryFile } from './tidy.js';
 import {
@@ -57,14 +57,14 @@ export interface CachePlan {
   readonly folder: string;
   readonly reads: boolean;
   /** True if the user enabled the cache, regardless of the inventory. */
-  readonly isAskedFor: boolean;
+  readonly isEnabledByUser: boolean;
 }
 
 /**
  * The cache setting of an inventory: enabled (`timeout` is in seconds), `none` if it has no
  * setting, or `never` if its output must not be cached even if the user enables the cache.
  */
-export type CacheWish = { readonly timeout: number | undefined } | 'none' | 'never';
+export type CacheSetting = { readonly timeout: number | undefined } | 'none' | 'never';
 
 /** The subfolder of the cache that contains compiled code. */
 export const codeFolderName = 'v8';
@@ -84,7 +84,7 @@ export function planCache(system: System, flag: CacheFlag): CachePlan | undefine
   return {
     folder,
     reads: flag === undefined,
-    isAskedFor: flag === 'refresh' || isEnabled === true,
+    isEnabledByUser: flag === 'refresh' || isEnabled === true,
   };
 }
 
@@ -143,13 +143,17 @@ export function recordList(
   { disk, plan }: CacheAccess,
   options: ListOptions,
   run: {
-    readonly wish: CacheWish;
+    readonly setting: CacheSetting;
     readonly observations: readonly Observation[] | undefined;
     readonly chunks: Iterable<Chunk>;
   },
 ): Delivery | undefined {
-  const { wish, observations, chunks } = run;
-  if (observations === undefined || wish === 'never' || (wish === 'none' && !plan.isAskedFor))
+  const { setting, observations, chunks } = run;
+  if (
+    observations === undefined ||
+    setting === 'never' ||
+    (setting === 'none' && !plan.isEnabledByUser)
+  )
     return undefined;
   if (!ensureFolder(disk, plan.folder)) return undefined;
   const key = entryKey(options);
@@ -157,21 +161,21 @@ export function recordList(
     key,
     options,
     createdAt: system.now(),
-    timeout: wish === 'none' ? null : (wish.timeout ?? null),
-    enabledBy: wish === 'none' ? 'environment' : 'inventory',
+    timeout: setting === 'none' ? null : (setting.timeout ?? null),
+    enabledBy: setting === 'none' ? 'environment' : 'inventory',
     observations,
   };
   return recordEntry(disk, entryLocation(plan, key), chunks, header);
 }
 
 /** Checks whether an entry is still up to date; `foreign` means that another version wrote it. */
-export function judgeEntry(
+export function entryStatus(
   system: System,
   { key, options, observations, timeout, createdAt }: Header,
 ): 'current' | 'outdated' | 'foreign' {
   if (key !== entryKey(options)) return 'foreign';
   return isUnexpired(timeout, createdAt, system.now()) &&
-    askAgain(system, observations) !== undefined
+    revalidate(system, observations) !== undefined
     ? 'current'
     : 'outdated';
 }
@@ -182,16 +186,16 @@ export function judgeEntry(
  */
 export function codeFolder(disk: Disk, plan: CachePlan | undefined): string | undefined {
   if (plan === undefined) return undefined;
-  const isUsable = plan.isAskedFor
+  const isUsable = plan.isEnabledByUser
     ? ensureFolder(disk, plan.folder)
-    : disk.judgeFolder(plan.folder) === 'usable';
+    : disk.folderStatus(plan.folder) === 'usable';
   return isUsable ? join(plan.folder, codeFolderName) : undefined;
 }
 
 /** Whether there is a usable folder; creates it if it is missing. */
 function ensureFolder(disk: Disk, folder: string): boolean {
-  if (disk.judgeFolder(folder) === 'missing') disk.makeFolder(folder);
-  return disk.judgeFolder(folder) === 'usable';
+  if (disk.folderStatus(folder) === 'missing') disk.makeFolder(folder);
+  return disk.folderStatus(folder) === 'usable';
 }
 
 /** A valid, open entry. Call `renew` after using it, so that later runs have less to check. */
@@ -206,7 +210,7 @@ function findEntry(
   plan: CachePlan,
   options: ListOptions,
 ): CacheHit | undefined {
-  if (!plan.reads || disk.judgeFolder(plan.folder) !== 'usable') return undefined;
+  if (!plan.reads || disk.folderStatus(plan.folder) !== 'usable') return undefined;
   const key = entryKey(options);
   const location = entryLocation(plan, key);
   const entry = openEntry(disk, location.path, system.now());
@@ -214,7 +218,7 @@ function findEntry(
   const { header } = entry;
   const observations =
     header.key === key && mayBeUsed(header, plan, system.now())
-      ? askAgain(system, header.observations)
+      ? revalidate(system, header.observations)
       : undefined;
   if (observations === undefined) {
     closeEntry(disk, entry);
@@ -232,7 +236,7 @@ function mayBeUsed(
   plan: CachePlan,
   currentTime: number,
 ): boolean {
-  if (enabledBy === 'environment' && !plan.isAskedFor) return false;
+  if (enabledBy === 'environment' && !plan.isEnabledByUser) return false;
   return isUnexpired(timeout, createdAt, currentTime);
 }
 

@@ -10,14 +10,14 @@ import type { System } from '../system.js';
 import { build } from './build.js';
 import { crc32, shortDigest } from './checksum.js';
 import type { Disk } from './disk.js';
-import { append, putInPlace, startDraft } from './draft.js';
+import { append, commitDraft, startDraft } from './draft.js';
 import { isSealed } from './seal.js';
 import { codeFile, tidyCode } from './tidy.js';
 
 export interface LoadedPart {
   readonly exports: unknown;
   /** Saves the code that has been compiled so far. Call it when the work is done. */
-  readonly keep: () => void;
+  readonly saveCode: () => void;
 }
 
 /** The header before the code: when it was written (double), and its CRC-32. */
@@ -35,12 +35,12 @@ export function loadPart(
   folder: string | undefined,
 ): LoadedPart {
   const requirePart = requireCompiled(system, require, dirname(path));
-  if (folder === undefined) return { exports: requirePart(path), keep: () => undefined };
+  if (folder === undefined) return { exports: requirePart(path), saveCode: () => undefined };
   const { enableCompileCache } = process.getBuiltinModule('node:module') as NodeModule;
   if (enableCompileCache === undefined)
     return loadWithCode(system, disk, { path, requirePart }, folder);
   enableCompileCache(folder);
-  return { exports: require(path), keep: () => undefined };
+  return { exports: require(path), saveCode: () => undefined };
 }
 
 /** Adds `enableCompileCache`, which the types of the oldest supported Node version lack. */
@@ -102,7 +102,7 @@ function loadWithCode(
   folder: string,
 ): LoadedPart {
   const read = system.readFile(path);
-  if ('failure' in read) return { exports: requirePart(path), keep: () => undefined };
+  if ('failure' in read) return { exports: requirePart(path), saveCode: () => undefined };
   const file = join(
     folder,
     codeFile(shortDigest([path, read.stamp.id, process.version, process.arch].join('\n'))),
@@ -111,7 +111,7 @@ function loadWithCode(
   const { exports, script } = evaluate({ path, requirePart }, read.bytes, cachedData);
   return {
     exports,
-    keep() {
+    saveCode() {
       if (cachedData !== undefined && script.cachedDataRejected !== true) return;
       disk.makeFolder(folder);
       writeCode(disk, file, script.createCachedData(), system.now());
@@ -142,5 +142,5 @@ function writeCode(disk: Disk, path: string, code: Buffer, currentTime: number):
   head.writeUInt32LE(crc32(code), 8);
   append(draft, head);
   append(draft, code);
-  putInPlace(draft, path);
+  commitDraft(draft, path);
 }

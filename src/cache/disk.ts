@@ -44,7 +44,7 @@ export interface Disk {
    * Checks that a folder exists and that only the user can access it; `unusable` gives the reason
    * if not.
    */
-  judgeFolder(path: string): 'usable' | 'missing' | { readonly unusable: string };
+  folderStatus(path: string): 'usable' | 'missing' | { readonly unusable: string };
   /** Creates a folder that only the user can access, and its parents. */
   makeFolder(path: string): void;
   /** Opens a file that only the user can access; never follows a link. */
@@ -74,7 +74,7 @@ export interface Disk {
 
 /** The disk of this machine. */
 export const nodeDisk: Disk = {
-  judgeFolder(path) {
+  folderStatus(path) {
     return attempt(() => statusFromStats(statSync(path))) ?? 'missing';
   },
   makeFolder(path) {
@@ -158,7 +158,7 @@ export const nodeDisk: Disk = {
   isRunning,
 };
 
-function statusFromStats(stats: Stats): ReturnType<Disk['judgeFolder']> {
+function statusFromStats(stats: Stats): ReturnType<Disk['folderStatus']> {
   if (!stats.isDirectory()) return { unusable: 'it is not a folder' };
   if (stats.uid !== process.geteuid?.()) return { unusable: 'it belongs to another user' };
   return isPrivate(stats)

@@ -21,15 +21,16 @@ export function startDraft(disk: Disk, target: string): CacheDraft | undefined {
 }
 
 export function append(draft: CacheDraft, bytes: Uint8Array): void {
-  if (draft.descriptor !== undefined && !draft.disk.write(draft.descriptor, bytes)) giveUp(draft);
+  if (draft.descriptor !== undefined && !draft.disk.write(draft.descriptor, bytes))
+    discardDraft(draft);
 }
 
 /** Seals the draft and moves it to `target`; false if it was discarded. */
-export function putInPlace(draft: CacheDraft, target: string): boolean {
+export function commitDraft(draft: CacheDraft, target: string): boolean {
   const { disk, path, descriptor } = draft;
   if (descriptor === undefined) return false;
   if (!seal(disk, descriptor)) {
-    giveUp(draft);
+    discardDraft(draft);
     return false;
   }
   disk.close(descriptor);
@@ -39,7 +40,7 @@ export function putInPlace(draft: CacheDraft, target: string): boolean {
   return false;
 }
 
-export function giveUp(draft: CacheDraft): void {
+export function discardDraft(draft: CacheDraft): void {
   if (draft.descriptor === undefined) return;
   draft.disk.close(draft.descriptor);
   draft.descriptor = undefined;

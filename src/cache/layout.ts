@@ -78,7 +78,7 @@ export function encodeTrailer(trailer: Trailer): Uint8Array {
 }
 
 /** Whether a trailer is undamaged. */
-export function isTrailerWhole(bytes: Buffer): boolean {
+export function isTrailerIntact(bytes: Buffer): boolean {
   return bytes.readUInt32LE(40) === crc32(bytes.subarray(0, 40));
 }
 

@@ -122,7 +122,7 @@ function observedSystem(system: System, remember: Remember, unrepeatable: () => 
  * observations, minus the hashes of files whose time stamps have become reliable. If no hash was
  * dropped, this is the original array.
  */
-export function askAgain(
+export function revalidate(
   system: System,
   observations: readonly Observation[],
 ): readonly Observation[] | undefined {

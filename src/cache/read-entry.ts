@@ -9,7 +9,7 @@ import type { Disk, OpenFile } from './disk.js';
 import {
   decodeSlot,
   decodeTrailer,
-  isTrailerWhole,
+  isTrailerIntact,
   slotBytes,
   trailerBytes,
   type Header,
@@ -65,7 +65,7 @@ function readSmallBody(disk: Disk, entry: CacheEntry): readonly Uint8Array[] | u
 }
 
 /** Reads the body and the index in chunks, without verifying checksums. */
-export function readUnjudged(disk: Disk, entry: CacheEntry): Iterable<Uint8Array> {
+export function readUnchecked(disk: Disk, entry: CacheEntry): Iterable<Uint8Array> {
   return piecesOf(disk, entry, entry.trailer.bodyLength + entry.trailer.slots * slotBytes);
 }
 
@@ -95,7 +95,7 @@ function readEntry(disk: Disk, file: OpenFile, currentTime: number): CacheEntry 
       ? decodeTrailer(bytes, size)
       : undefined;
   if (trailer === undefined) return undefined;
-  if (!isTrailerWhole(bytes)) return undefined;
+  if (!isTrailerIntact(bytes)) return undefined;
   const header = Buffer.alloc(trailer.headerLength);
   if (!disk.readAt(descriptor, header, size - trailerBytes - header.length)) return undefined;
   if (crc32(header) !== trailer.headerCrc) return undefined;

@@ -2,10 +2,10 @@
 import type { Disk, FileInFolder } from './disk.js';
 
 /** The maximum size of all entries together, in bytes. */
-export const folderLimit = 1024 ** 3;
+export const maxFolderBytes = 1024 ** 3;
 
 /** The maximum size of an entry; larger output is not cached. */
-export const entryLimit = folderLimit / 2;
+export const maxEntryBytes = maxFolderBytes / 2;
 
 /** Several parts of several versions may be in use. */
 const maxCodeFiles = 8;
@@ -43,7 +43,7 @@ export function tidyFolder(
   disk: Disk,
   folder: string,
   currentTime: number,
-  limit = folderLimit,
+  limit = maxFolderBytes,
 ): void {
   for (const file of disk.list(folder))
     if (isAbandoned(disk, file, currentTime)) disk.remove(file.path);

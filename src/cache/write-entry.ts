@@ -5,7 +5,7 @@
 import { crc32 } from './checksum.js';
 import { shortHash } from '../text/short-hash.js';
 import type { Disk } from './disk.js';
-import { append, giveUp, putInPlace, startDraft, type CacheDraft } from './draft.js';
+import { append, discardDraft, commitDraft, startDraft, type CacheDraft } from './draft.js';
 import {
   encodeIndex,
   encodeTrailer,
@@ -14,8 +14,8 @@ import {
   type HostRecord,
   type Trailer,
 } from './layout.js';
-import { closeEntry, openEntry, readUnjudged } from './read-entry.js';
-import { entryLimit, tidyFolder } from './tidy.js';
+import { closeEntry, openEntry, readUnchecked } from './read-entry.js';
+import { maxEntryBytes, tidyFolder } from './tidy.js';
 
 /** A chunk of the output. `host` is set if the chunk is exactly the `"name": {…}` of one host. */
 export interface Chunk {
@@ -60,7 +60,7 @@ export function recordEntry(
   return {
     output: bytesOf(body, chunks),
     finish(isDelivered) {
-      if (!isDelivered) giveUp(draft);
+      if (!isDelivered) discardDraft(draft);
       const index = encodeIndex(body.hosts);
       append(draft, index);
       appendTail(
@@ -73,7 +73,7 @@ export function recordEntry(
           slots: index.length / slotBytes,
         },
       );
-      if (putInPlace(draft, location.path)) tidyFolder(disk, location.folder, header.createdAt);
+      if (commitDraft(draft, location.path)) tidyFolder(disk, location.folder, header.createdAt);
     },
   };
 }
@@ -94,9 +94,9 @@ export function renewEntry(
       ? startDraft(disk, location.path)
       : undefined;
   if (draft !== undefined) {
-    for (const piece of readUnjudged(disk, entry)) append(draft, piece);
+    for (const piece of readUnchecked(disk, entry)) append(draft, piece);
     appendTail(draft, { ...entry.header, observations }, entry.trailer);
-    putInPlace(draft, location.path);
+    commitDraft(draft, location.path);
   }
   closeEntry(disk, entry);
 }
@@ -131,7 +131,7 @@ function* bytesOf(body: Body, chunks: Iterable<Chunk>): Generator<Uint8Array> {
     if (filled > 0) yield appendToBody(body, batch.subarray(0, filled));
     isComplete = true;
   } finally {
-    if (!isComplete) giveUp(body.draft);
+    if (!isComplete) discardDraft(body.draft);
   }
 }
 
@@ -139,7 +139,7 @@ function* bytesOf(body: Body, chunks: Iterable<Chunk>): Generator<Uint8Array> {
 function appendToBody(body: Body, bytes: Uint8Array): Uint8Array {
   body.crc = crc32(bytes, body.crc);
   body.length += bytes.length;
-  if (body.length > entryLimit) giveUp(body.draft);
+  if (body.length > maxEntryBytes) discardDraft(body.draft);
   append(body.draft, bytes);
   return bytes;
 }

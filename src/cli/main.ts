@@ -3,13 +3,13 @@
  * code that computes an answer and the full command line are separate parts that are loaded only
  * when needed. An internal error exits with code 70 and a report.
  */
-import { ownArguments } from '../raw-path.js';
+import { processArguments } from '../raw-path.js';
 import { crashText } from '../secrecy/crash-text.js';
 import { nodeSystem } from '../system.js';
 import { mayBeCommand, parseHotArguments, type HotRequest } from './ansible/hot-arguments.js';
 import { deliver, writeErr, type CommandResult } from './terminal/output.js';
 import {
-  keepCode,
+  saveCompiledCode,
   loadCompletion,
   loadHot,
   loadProgram,
@@ -29,7 +29,7 @@ async function run(args: readonly string[], scriptPath: string): Promise<Command
   const request = await readRequest(args);
   // A run that shows or clears the cache does not write to it.
   if (request === undefined)
-    return (await loadProgram(args.includes('cache') ? 'avoid' : undefined)).runForPerson(
+    return (await loadProgram(args.includes('cache') ? 'avoid' : undefined)).runWithProgress(
       nodeSystem,
       args,
       scriptPath,
@@ -63,9 +63,11 @@ async function main(): Promise<void> {
   // Node.js would print the whole message of an exception in a timer or listener, as in `--watch`.
   process.on('uncaughtException', (error) => process.exit(reportBug(error)));
   try {
-    const exitCode = deliver(await run(ownArguments(), scriptPathOf(process.argv, process.env)));
+    const exitCode = deliver(
+      await run(processArguments(), scriptPathOf(process.argv, process.env)),
+    );
     process.exitCode = exitCode;
-    if (exitCode === 0) keepCode();
+    if (exitCode === 0) saveCompiledCode();
   } catch (error) {
     process.exitCode = reportBug(error);
   }

@@ -58,8 +58,8 @@ export async function loadCompletion(): Promise<typeof import('./completion/comp
 }
 
 /** Caches the compiled code of the loaded parts, after all work is done. */
-export function keepCode(): void {
-  for (const part of loaded) part.keep();
+export function saveCompiledCode(): void {
+  for (const part of loaded) part.saveCode();
 }
 
 function load(name: string, flag: CacheFlag): unknown {

@@ -18,7 +18,7 @@ import { withProgress } from './terminal/progress.js';
 import { versionText } from './version.js';
 
 /** Like `runProgram`, but shows progress during long runs. */
-export async function runForPerson(
+export async function runWithProgress(
   system: System,
   args: readonly string[],
   scriptPath: string,

@@ -10,7 +10,7 @@ import { matchHosts, movedHosts, type HostMatches } from './match-hosts.js';
 import { findTagRenames } from './match-tags.js';
 import type { Change, Diff, Side } from './model.js';
 import { compareSecretSources, compareServices } from './services.js';
-import { shownText } from './shown.js';
+import { displayText } from './display.js';
 import { compareTags } from './tags.js';
 import { compareUpstreams } from './upstreams.js';
 import { compareVariables } from './variables.js';
@@ -51,7 +51,7 @@ function compareHosts({ pairs, added, removed, renamed }: HostMatches, old: Side
       action: 'added',
       name: resolvedHost.host.name,
       old: undefined,
-      new: { place: resolvedHost.host.definition.name },
+      new: { span: resolvedHost.host.definition.name },
       hosts: [resolvedHost.host.name],
       tags: tagsOf(resolvedHost),
     })),
@@ -59,7 +59,7 @@ function compareHosts({ pairs, added, removed, renamed }: HostMatches, old: Side
       ...base,
       action: 'removed',
       name: resolvedHost.host.name,
-      old: { place: resolvedHost.host.definition.name },
+      old: { span: resolvedHost.host.definition.name },
       new: undefined,
       hosts: undefined,
       tags: tagsOf(resolvedHost),
@@ -70,10 +70,10 @@ function compareHosts({ pairs, added, removed, renamed }: HostMatches, old: Side
       name: newHost.host.name,
       old: {
         name: oldHost.host.name,
-        value: shownText(address),
-        place: oldHost.host.definition.name,
+        value: displayText(address),
+        span: oldHost.host.definition.name,
       },
-      new: { value: shownText(address), place: newHost.host.definition.name },
+      new: { value: displayText(address), span: newHost.host.definition.name },
       hosts: [newHost.host.name],
     })),
     ...(moved.length === 0
@@ -84,7 +84,7 @@ function compareHosts({ pairs, added, removed, renamed }: HostMatches, old: Side
             action: 'moved' as const,
             name: '',
             old: undefined,
-            new: { place: moved[0]?.new.host.definition.name },
+            new: { span: moved[0]?.new.host.definition.name },
             hosts: moved.map(({ new: newHost }) => newHost.host.name),
           },
         ]),

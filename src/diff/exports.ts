@@ -7,8 +7,8 @@ import { typeText } from '../types/type.js';
 import type { Node } from '../syntax/node.js';
 import type { OwnExport } from '../upstream/own-exports.js';
 import { mirrorSecrets } from './mirror-secrets.js';
-import type { Aspect, Change, ConsumerReference, Shown, Side } from './model.js';
-import { shownJson, shownNode, shownSecret, shownText } from './shown.js';
+import type { Aspect, Change, ConsumerReference, DisplayValue, Side } from './model.js';
+import { displayJson, displayNode, redactedDisplay, displayText } from './display.js';
 
 /** A reference from another inventory to an export of this one. */
 export interface ExportUse extends ConsumerReference {
@@ -34,7 +34,7 @@ export function compareExports(
           ? undefined
           : uses
               ?.filter(({ exported }) => exported === name)
-              .map(({ reference, place }) => ({ reference, place }));
+              .map(({ reference, span }) => ({ reference, span }));
       const base = {
         subject: 'export' as const,
         name,
@@ -65,9 +65,9 @@ export function compareExports(
 function wholeExport(exported: OwnExport): Aspect {
   const { type, value, sensitive } = exported;
   return {
-    type: shownText(typeText(type)),
+    type: displayText(typeText(type)),
     value: value && displayValue(value, sensitive),
-    place: exported,
+    span: exported,
   };
 }
 
@@ -80,14 +80,14 @@ function compareOne(
   if (typeKey(oldExport.type) !== typeKey(newExport.type))
     changes.push({
       keys: ['type'],
-      old: { value: displayType(oldExport, newExport), place: oldExport.typeSpan ?? oldExport },
-      new: { value: displayType(newExport, oldExport), place: newExport.typeSpan ?? newExport },
+      old: { value: displayType(oldExport, newExport), span: oldExport.typeSpan ?? oldExport },
+      new: { value: displayType(newExport, oldExport), span: newExport.typeSpan ?? newExport },
     });
   if (oldExport.sensitive !== newExport.sensitive)
     changes.push({
       keys: ['sensitive'],
-      old: { value: shownJson(oldExport.sensitive), place: oldExport },
-      new: { value: shownJson(newExport.sensitive), place: newExport },
+      old: { value: displayJson(oldExport.sensitive), span: oldExport },
+      new: { value: displayJson(newExport.sensitive), span: newExport },
     });
   const isUnchanged =
     oldExport.value === undefined || newExport.value === undefined
@@ -95,7 +95,7 @@ function compareOne(
       : isSame(oldExport.value, newExport.value);
   if (!isUnchanged) {
     // Anything that is secret on either side is redacted on both.
-    const show = (value: Node, counterpart: Node | undefined): Shown =>
+    const show = (value: Node, counterpart: Node | undefined): DisplayValue =>
       displayValue(
         markSecrets(markSecrets(mirrorSecrets(value, counterpart), oldExport), newExport),
         oldExport.sensitive || newExport.sensitive,
@@ -104,11 +104,11 @@ function compareOne(
       keys: ['value'],
       old: oldExport.value && {
         value: show(oldExport.value, newExport.value),
-        place: oldExport.value,
+        span: oldExport.value,
       },
       new: newExport.value && {
         value: show(newExport.value, oldExport.value),
-        place: newExport.value,
+        span: newExport.value,
       },
     });
   }
@@ -116,15 +116,15 @@ function compareOne(
 }
 
 /** Shows a type by name, and adds its definition if both sides use the same name. */
-function displayType({ type }: OwnExport, otherExport: OwnExport): Shown {
+function displayType({ type }: OwnExport, otherExport: OwnExport): DisplayValue {
   const name = typeText(type);
-  return shownText(
+  return displayText(
     name === typeText(otherExport.type)
       ? `${name} = ${JSON.stringify(typeToData(type.kind === 'named' ? type.type : type))}`
       : name,
   );
 }
 
-function displayValue(value: Node, isSecret: boolean): Shown {
-  return isSecret ? shownSecret : shownNode(value);
+function displayValue(value: Node, isSecret: boolean): DisplayValue {
+  return isSecret ? redactedDisplay : displayNode(value);
 }

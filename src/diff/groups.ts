@@ -7,12 +7,12 @@ import { tagGroup } from '../model/safe-name.js';
 import type { ConstructedGroup, GroupOrigin } from '../resolve/constructed-groups.js';
 import type { ResolvedHost } from '../resolve/resolve.js';
 import { byCodePoint } from '../text/order.js';
-import { gather, namesOf } from './host-sets.js';
+import { hostCollector, namesOf } from './host-sets.js';
 import type { HostPair } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';
 import type { Cause, Change, Side } from './model.js';
-import { placeOfKeys } from './places.js';
-import { shownJson, shownText } from './shown.js';
+import { spanAtKeys } from './span-at-keys.js';
+import { displayJson, displayText } from './display.js';
 
 export function compareGroups(
   old: Side,
@@ -41,7 +41,7 @@ export function compareGroups(
         {
           ...base,
           action: 'removed',
-          old: { place: originOf(oldGroup)?.span },
+          old: { span: originOf(oldGroup)?.span },
           new: undefined,
           hosts: namesOf(
             pairs.filter((pair) => oldGroup.hosts.has(pair.old.host.name)).map((pair) => pair.new),
@@ -54,7 +54,7 @@ export function compareGroups(
           ...base,
           action: 'added',
           old: undefined,
-          new: { place: originOf(newGroup)?.span },
+          new: { span: originOf(newGroup)?.span },
           cause: causeOf(originOf(newGroup)),
           hosts: [...newGroup.hosts.keys()],
         },
@@ -94,7 +94,7 @@ function causeOf(origin: GroupOrigin | undefined): Cause | undefined {
       kind: origin.section,
       name: origin.text,
       order: undefined,
-      how: 'edited',
+      reason: 'edited',
       over: undefined,
     }
   );
@@ -107,7 +107,10 @@ function compareHosts(
   pairs: readonly HostPair[],
 ): Change[] {
   if ((oldGroup?.hosts.size ?? 0) + (newGroup?.hosts.size ?? 0) === 0) return [];
-  const collector = gather<{ readonly action: 'joined' | 'left'; readonly origin: GroupOrigin }>();
+  const collector = hostCollector<{
+    readonly action: 'joined' | 'left';
+    readonly origin: GroupOrigin;
+  }>();
   const add = (action: 'joined' | 'left', origin: GroupOrigin, host: ResolvedHost): void => {
     collector.add(`${action} ${origin.section} ${origin.text}`, host, () => ({ action, origin }));
   };
@@ -119,13 +122,13 @@ function compareHosts(
     if (before === undefined && after !== undefined) add('joined', after, pair.new);
     if (before !== undefined && after === undefined) add('left', before, pair.new);
   }
-  return [...collector.all.values()].map(({ what: { action, origin }, hosts }) => ({
+  return [...collector.entries.values()].map(({ change: { action, origin }, hosts }) => ({
     subject: 'group',
     action,
     name,
     keys: [],
-    old: action === 'left' ? { place: origin.span } : undefined,
-    new: action === 'joined' ? { place: origin.span } : undefined,
+    old: action === 'left' ? { span: origin.span } : undefined,
+    new: action === 'joined' ? { span: origin.span } : undefined,
     hosts: namesOf(hosts),
     cause: causeOf(origin),
   }));
@@ -149,8 +152,8 @@ function compareChildren(
       action: 'changed',
       name,
       keys: ['children'],
-      old: { value: shownJson(before ?? []), place: spanOf(oldGroup) },
-      new: { value: shownJson(after ?? []), place: spanOf(newGroup) },
+      old: { value: displayJson(before ?? []), span: spanOf(oldGroup) },
+      new: { value: displayJson(after ?? []), span: spanOf(newGroup) },
       hosts: undefined,
       cause: undefined,
     },
@@ -169,8 +172,8 @@ export function compareOptions(old: Side, current: Side): Change[] {
     );
     if (before === undefined || after === undefined || before === after) return [];
     const aspect = (side: Side, value: string | boolean): Change['old'] => ({
-      value: typeof value === 'string' ? shownText(value) : shownJson(value),
-      place: placeOfKeys(side.documents, side.resolved.inventory.path, ['ansible', key]),
+      value: typeof value === 'string' ? displayText(value) : displayJson(value),
+      span: spanAtKeys(side.documents, side.resolved.inventory.path, ['ansible', key]),
     });
     return [
       {

@@ -4,28 +4,28 @@ import { memo } from '../text/memo.js';
 
 /** A change, and the hosts that share it. */
 export interface SharedChange<T> {
-  readonly what: T;
+  readonly change: T;
   readonly hosts: ResolvedHost[];
 }
 
 /** Collects hosts by key, in insertion order. `make` is called once per key. */
-export function gather<T>(): {
-  readonly all: ReadonlyMap<string, SharedChange<T>>;
+export function hostCollector<T>(): {
+  readonly entries: ReadonlyMap<string, SharedChange<T>>;
   readonly add: (key: string, host: ResolvedHost, make: () => T) => void;
 } {
   const entries = new Map<string, SharedChange<T>>();
   return {
-    all: entries,
+    entries,
     add: (key, host, make) => {
       const entry = entries.get(key);
-      if (entry === undefined) entries.set(key, { what: make(), hosts: [host] });
+      if (entry === undefined) entries.set(key, { change: make(), hosts: [host] });
       else entry.hosts.push(host);
     },
   };
 }
 
 /** Memoizes a function of two objects. */
-export function forPairs<A extends object, B extends object, V>(
+export function memoizePairs<A extends object, B extends object, V>(
   make: (left: A, right: B) => V,
 ): (left: A, right: B) => V {
   const cache = new Map<A, Map<B, V>>();

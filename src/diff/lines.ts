@@ -246,15 +246,15 @@ function valueLines(
 /** The maximum number of items or lines shown for one change. */
 const maxParts = 20;
 
-function partLines({ what, counts: [before, after], removed, added }: PartDifference): Block {
+function partLines({ unit, counts: [before, after], removed, added }: PartDifference): Block {
   if (removed.length + added.length === 0)
-    return [line(' ', [`  same ${before} ${what} in a different order`])];
+    return [line(' ', [`  same ${before} ${unit} in a different order`])];
   const rest = Math.max(0, removed.length - maxParts) + Math.max(0, added.length - maxParts);
   return [
     ...removed.slice(0, maxParts).map((text) => line('-', [`  ${shorten(text, maxValueLength)}`])),
     ...added.slice(0, maxParts).map((text) => line('+', [`  ${shorten(text, maxValueLength)}`])),
     line(' ', [
-      `  ${rest === 0 ? '' : `and ${rest} more; `}${before === after ? `of ${before} ${what}` : `${before} → ${after} ${what}`}`,
+      `  ${rest === 0 ? '' : `and ${rest} more; `}${before === after ? `of ${before} ${unit}` : `${before} → ${after} ${unit}`}`,
     ]),
   ];
 }
@@ -267,8 +267,8 @@ function originLines({ origins = [] }: Change): Block {
 function consumerLines({ consumers }: Change): Block {
   if (consumers === undefined) return [];
   if (consumers.length === 0) return [line(' ', ['  no inventory uses it'])];
-  return consumers.map(({ reference, place }) =>
-    line(' ', [`  used as ${reference}`, placeOf(place)]),
+  return consumers.map(({ reference, span }) =>
+    line(' ', [`  used as ${reference}`, placeOf(span)]),
   );
 }
 
@@ -293,11 +293,11 @@ function variableBlock({ hosts, cause, changes, differ }: HostGroup, hostCount: 
 
 /** The reason in words: "tag web (order 20), which they now have". */
 function causeText(
-  { kind, name, order, how, over }: Cause,
+  { kind, name, order, reason, over }: Cause,
   sets: 'sets' | 'gives' = 'sets',
 ): string {
   const subject = causeSubject(kind, name, order);
-  switch (how) {
+  switch (reason) {
     case 'edited':
       return subject;
     case 'joined':
@@ -355,7 +355,7 @@ function positionsText({ old, new: current }: Pick<Change, 'old' | 'new'>): stri
 }
 
 function positionText(aspect: Aspect | undefined): string {
-  return aspect?.place === undefined ? '' : placeOf(aspect.place);
+  return aspect?.span === undefined ? '' : placeOf(aspect.span);
 }
 
 function line(sign: ChangeLine['sign'], parts: readonly string[]): ChangeLine {

@@ -7,7 +7,7 @@ import type { ResolvedInventory } from '../resolve/resolve.js';
 import { identical } from '../resolve/unify.js';
 import { findEntry } from '../syntax/node.js';
 import { groupedBy } from '../text/grouped-by.js';
-import { shownNode } from './shown.js';
+import { displayNode } from './display.js';
 
 /** The renamed tags, old name → new name. */
 export type TagRenames = ReadonlyMap<string, string>;
@@ -95,7 +95,7 @@ function pairsAmong(
 /** The variables of a tag, independent of its name. */
 function variablesText({ tag: { name, vars } }: RenameCandidate): string {
   return (vars?.entries ?? [])
-    .map(({ key, value }) => `${key} ${shownNode(value).json.replaceAll(name, '\0')}`)
+    .map(({ key, value }) => `${key} ${displayNode(value).json.replaceAll(name, '\0')}`)
     .sort()
     .join('\n');
 }
@@ -155,7 +155,7 @@ function sameVars({ name, vars: left }: Tag, { name: newName, vars: right }: Tag
     return (
       rightValue !== undefined &&
       (identical(value, rightValue) ||
-        shownNode(value).json.replaceAll(name, newName) === shownNode(rightValue).json)
+        displayNode(value).json.replaceAll(name, newName) === displayNode(rightValue).json)
     );
   });
   return sameEntries.length / size;

@@ -42,7 +42,7 @@ export type Subject =
 export type Action = 'added' | 'removed' | 'changed' | 'renamed' | 'joined' | 'left' | 'moved';
 
 /** A value formatted for display. */
-export interface Shown {
+export interface DisplayValue {
   /** JSON on one line; secrets are `"<redacted>"`. */
   readonly json: string;
   /** The value as text for people. */
@@ -55,7 +55,7 @@ export interface Shown {
 
 /** The parts of a value in order, computed on demand. */
 export interface Parts {
-  readonly what: 'items' | 'lines';
+  readonly unit: 'items' | 'lines';
   readonly texts: () => readonly string[];
 }
 
@@ -64,9 +64,9 @@ export interface Aspect {
   /** The name on this side, if it differs from that on the other side. */
   readonly name?: string | undefined;
   /** For an export that was added or removed. */
-  readonly type?: Shown | undefined;
-  readonly value?: Shown | undefined;
-  readonly place: Span | undefined;
+  readonly type?: DisplayValue | undefined;
+  readonly value?: DisplayValue | undefined;
+  readonly span: Span | undefined;
 }
 
 /** The reason why a value changed for some hosts. */
@@ -80,7 +80,7 @@ export interface Cause {
    * `silent`: the layer no longer sets the value. `wins`: the layer now takes precedence over the
    * previous winner (`over`).
    */
-  readonly how: 'edited' | 'joined' | 'left' | 'silent' | 'wins';
+  readonly reason: 'edited' | 'joined' | 'left' | 'silent' | 'wins';
   readonly over: string | undefined;
 }
 
@@ -88,7 +88,7 @@ export interface Cause {
 export interface ConsumerReference {
   /** The reference, e.g. `network.vpc_id`. */
   readonly reference: string;
-  readonly place: Span;
+  readonly span: Span;
 }
 
 /** Classifies a change by the sides on which its subject exists. */
@@ -123,7 +123,7 @@ export interface Change {
 }
 
 /** Creates the change for a definition that exists on one side only. */
-export function definedOnce(
+export function addedOrRemoved(
   subject: Change['subject'],
   name: string,
   oldSpan: Span | undefined,
@@ -134,8 +134,8 @@ export function definedOnce(
     action: actionOf(oldSpan, newSpan),
     name,
     keys: [],
-    old: oldSpan && { place: oldSpan },
-    new: newSpan && { place: newSpan },
+    old: oldSpan && { span: oldSpan },
+    new: newSpan && { span: newSpan },
     hosts: undefined,
     cause: undefined,
   };

@@ -12,7 +12,7 @@ import type { ReferenceUse } from '../upstream/upstreams.js';
 import type { HostPair } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';
 import type { Cause, Side } from './model.js';
-import { sameFound } from './upstreams.js';
+import { sameResult } from './upstreams.js';
 
 /** The cause, and the positions on both sides. */
 export interface Origin {
@@ -102,7 +102,7 @@ function causeOf({
           kind: 'upstream',
           name: references.join(', '),
           order: undefined,
-          how: 'edited',
+          reason: 'edited',
           over: undefined,
         };
   }
@@ -151,8 +151,8 @@ function sameLayer(left: Layer, right: Layer): boolean {
   return left.kind === right.kind && left.name === right.name;
 }
 
-function cause({ kind, name, order }: Layer, reason: Cause['how']): Cause {
-  return { kind: kind === 'tool' ? 'host' : kind, name, order, how: reason, over: undefined };
+function cause({ kind, name, order }: Layer, reason: Cause['reason']): Cause {
+  return { kind: kind === 'tool' ? 'host' : kind, name, order, reason, over: undefined };
 }
 
 function leafAt(layers: readonly Layer[], keys: readonly string[]): Leaf | undefined {
@@ -194,7 +194,7 @@ function referenceChanges(
       return [
         ...new Set(
           after(newSpan).flatMap(({ name, result }) =>
-            oldResults.has(name) && !sameFound(oldResults.get(name), result) ? [name] : [],
+            oldResults.has(name) && !sameResult(oldResults.get(name), result) ? [name] : [],
           ),
         ),
       ];

@@ -2,10 +2,10 @@
  * Compares two lists, or the lines of two strings, and returns the parts that only one of them has.
  * If there are none, only the order differs.
  */
-import type { Shown } from './model.js';
+import type { DisplayValue } from './model.js';
 
 export interface PartDifference {
-  readonly what: 'items' | 'lines';
+  readonly unit: 'items' | 'lines';
   readonly counts: readonly [number, number];
   readonly removed: readonly string[];
   readonly added: readonly string[];
@@ -13,19 +13,19 @@ export interface PartDifference {
 
 /** Undefined for values of different kinds, and for those that have too little in common. */
 export function partDifference(
-  old: Shown | undefined,
-  current: Shown | undefined,
+  old: DisplayValue | undefined,
+  current: DisplayValue | undefined,
 ): PartDifference | undefined {
   const [oldParts, newParts] = [old?.parts, current?.parts];
   if (oldParts === undefined || newParts === undefined) return undefined;
-  if (oldParts.what !== newParts.what) return undefined;
+  if (oldParts.unit !== newParts.unit) return undefined;
   const [before, after] = [oldParts.texts(), newParts.texts()];
   if (before.length === after.length && before.every((text, index) => text === after[index]))
     return undefined;
   const [removed, added] = [without(before, after), without(after, before)];
   const isAlike = removed.length + added.length <= (before.length + after.length) / 2;
   return isAlike
-    ? { what: oldParts.what, counts: [before.length, after.length], removed, added }
+    ? { unit: oldParts.unit, counts: [before.length, after.length], removed, added }
     : undefined;
 }
 

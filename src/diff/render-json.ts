@@ -53,13 +53,13 @@ export function renderDiffJson({ changes, hosts }: Diff, { old, new: current }: 
   return `${text}\n`;
 }
 
-function sideJson({ kind, name, commit, path, isThere }: SideName): string {
+function sideJson({ kind, name, commit, path, exists }: SideName): string {
   return object([
     ['kind', string(kind.replace(' ', '_'))],
     ['name', string(name)],
     ...(commit === undefined ? [] : [['commit', string(commit)] as const]),
     ['path', string(path)],
-    ['exists', String(isThere)],
+    ['exists', String(exists)],
   ]);
 }
 
@@ -95,10 +95,10 @@ export function changeJson(
       consumers,
       (references) =>
         `[${references
-          .map(({ reference, place }) =>
+          .map(({ reference, span }) =>
             object([
               ['reference', string(reference)],
-              ['place', positionJson(place)],
+              ['place', positionJson(span)],
             ]),
           )
           .join(', ')}]`,
@@ -108,22 +108,22 @@ export function changeJson(
   ]);
 }
 
-function aspectJson({ name, type, value, place }: Aspect): string {
+function aspectJson({ name, type, value, span }: Aspect): string {
   return object([
     ...optional('name', name, string),
     ...optional('type', type, ({ json }) => json),
     ...optional('value', value, ({ json }) => json),
     ...(value?.isSecret === true ? [['redacted', 'true'] as const] : []),
-    ...optional('place', place, positionJson),
+    ...optional('place', span, positionJson),
   ]);
 }
 
-function causeJson({ kind, name, order, how, over }: Cause): string {
+function causeJson({ kind, name, order, reason, over }: Cause): string {
   return object([
     ['kind', string(kind)],
     ...optional('name', name, string),
     ...optional('order', order, String),
-    ['how', string(how)],
+    ['how', string(reason)],
     ...optional('over', over, string),
   ]);
 }

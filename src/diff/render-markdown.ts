@@ -12,7 +12,7 @@ import { lineText, sideText, type SideNames } from './render-text.js';
 import { counted } from '../text/counted.js';
 
 /** GitHub accepts 65,536 characters; this leaves room for other text in the comment. */
-export const markdownLimit = 60_000;
+export const maxMarkdownLength = 60_000;
 
 /** Sections with more lines than this are collapsed at first. */
 const maxOpenLines = 40;
@@ -30,7 +30,7 @@ export interface MarkdownOptions {
 export function renderDiffMarkdown(
   diff: Diff,
   { old, new: current }: SideNames,
-  { limit = markdownLimit, command = 'inventory-script diff' }: MarkdownOptions = {},
+  { limit = maxMarkdownLength, command = 'inventory-script diff' }: MarkdownOptions = {},
 ): string {
   const title = `**Inventory:** ${codeSpan(sideText(old))} → ${codeSpan(sideText(current))}`;
   if (diff.changes.length === 0) return `${title}\n\nNo changes for Ansible.\n`;

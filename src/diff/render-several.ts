@@ -8,7 +8,7 @@ import { escapeControls } from '../text/terminal.js';
 import { sectionsOf, summaryOf } from './lines.js';
 import type { Diff } from './model.js';
 import { renderDiffJson } from './render-json.js';
-import { codeSpan, markdownLimit, renderDiffMarkdown, sharesOf } from './render-markdown.js';
+import { codeSpan, maxMarkdownLength, renderDiffMarkdown, sharesOf } from './render-markdown.js';
 import { renderDiffText, type DiffPaint, type SideNames } from './render-text.js';
 
 export interface InventoryDiff {
@@ -63,7 +63,7 @@ export function renderSeveralJson(inventories: readonly InventoryDiff[]): string
   return `${jsonObject(Object.entries(fields), style, '')}\n`;
 }
 
-/** One comment of at most `markdownLimit` characters. `command` prints everything. */
+/** One comment of at most `maxMarkdownLength` characters. `command` prints everything. */
 export function renderSeveralMarkdown(
   inventories: readonly InventoryDiff[],
   command: string,
@@ -72,14 +72,14 @@ export function renderSeveralMarkdown(
   const items = (['errors', 'changed', 'equal'] as const)
     .flatMap((status) => inventories.filter((inventory) => statusOf(inventory) === status))
     .map((inventory) => `- ${summaryLine(inventory, code)}\n`);
-  const listed = leadingWithin(items, markdownLimit / 3);
+  const listed = leadingWithin(items, maxMarkdownLength / 3);
   const unlisted =
     listed.length < items.length ? `- … and ${items.length - listed.length} more\n` : '';
   const head = `**${totalOf(inventories)}**\n\n${listed.join('')}${unlisted}`;
   const note = (count: number): string =>
     `\n… and the changes of ${counted(count, 'more inventory', 'more inventories')}. To see all changes, run ${code(command)}.\n`;
   const changed = withChanges(inventories);
-  const room = markdownLimit - head.length - note(inventories.length).length;
+  const room = maxMarkdownLength - head.length - note(inventories.length).length;
   const section = ({ diff, names }: Compared, limit: number): string =>
     `\n${renderDiffMarkdown(diff, names, { limit, command })}`;
   const fullTexts = changed.map((compared) => section(compared, Infinity));
@@ -140,8 +140,8 @@ function resultText(result: InventoryDiff['result']): string {
   if (result === undefined) return 'not affected';
   if (result === 'errors') return 'has errors, not compared';
   const { diff, names } = result;
-  if (!names.old.isThere) return `added with ${counted(diff.hosts.new, 'host')}`;
-  if (!names.new.isThere) return `removed with ${counted(diff.hosts.old, 'host')}`;
+  if (!names.old.exists) return `added with ${counted(diff.hosts.new, 'host')}`;
+  if (!names.new.exists) return `removed with ${counted(diff.hosts.old, 'host')}`;
   return diff.changes.length === 0 ? 'no differences' : summaryOf(diff, sectionsOf(diff));
 }
 

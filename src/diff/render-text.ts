@@ -15,7 +15,7 @@ export interface SideName {
   /** The path of the inventory in messages. */
   readonly path: string;
   /** False if there is no inventory on this side; everything is then reported as added or removed. */
-  readonly isThere: boolean;
+  readonly exists: boolean;
 }
 
 export interface SideNames {
@@ -51,12 +51,12 @@ export function lineText(sign: ChangeLine['sign'], text: string): string {
 }
 
 /** "HEAD~1 (3f2a9c1)  fleet/inventory.yaml". */
-export function sideText({ kind, name, commit, path, isThere }: SideName): string {
+export function sideText({ kind, name, commit, path, exists }: SideName): string {
   const labels = {
     revision: `${name} (${commit?.slice(0, 10) ?? ''})  ${path}`,
     'working tree': `working tree  ${path}`,
     path,
   };
   const label = labels[kind];
-  return escapeControls(isThere ? label : `${label} (does not exist)`);
+  return escapeControls(exists ? label : `${label} (does not exist)`);
 }

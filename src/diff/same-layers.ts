@@ -5,7 +5,7 @@
 import type { Inventory, Tag } from '../model/inventory.js';
 import { identical } from '../resolve/unify.js';
 import type { MapNode } from '../syntax/node.js';
-import { forPairs } from './host-sets.js';
+import { memoizePairs } from './host-sets.js';
 import type { HostPair } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';
 import type { Side } from './model.js';
@@ -25,7 +25,7 @@ export function sameLayers(
   const compare = (before: readonly Tag[], after: readonly Tag[]): boolean =>
     before.length === after.length &&
     before.every((tag, index) => tagPairs.get(tag) === after[index]);
-  const cachedCompare = forPairs(compare);
+  const cachedCompare = memoizePairs(compare);
   return ({ old: oldHost, new: newHost }) =>
     (oldHost.isAlone ? compare : cachedCompare)(oldHost.tags, newHost.tags) &&
     sameVars(oldHost.host.definition.vars, newHost.host.definition.vars);

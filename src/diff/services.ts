@@ -7,13 +7,20 @@ import type { ResolvedHost } from '../resolve/resolve.js';
 import { byCodePoint } from '../text/order.js';
 import type { Span } from '../text/source.js';
 import { dataDifferences } from './data-differences.js';
-import { forPairs, gather, namesOf } from './host-sets.js';
+import { memoizePairs, hostCollector, namesOf } from './host-sets.js';
 import type { HostPair } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';
-import { definedOnce, actionOf, type Cause, type Change, type Shown, type Side } from './model.js';
-import { placeOfKeys } from './places.js';
+import {
+  addedOrRemoved,
+  actionOf,
+  type Cause,
+  type Change,
+  type DisplayValue,
+  type Side,
+} from './model.js';
+import { spanAtKeys } from './span-at-keys.js';
 import { samePath } from './same-path.js';
-import { shownData, shownJson, shownSecret, shownText } from './shown.js';
+import { displayData, displayJson, redactedDisplay, displayText } from './display.js';
 
 export function compareServices(
   old: Side,
@@ -29,7 +36,7 @@ function compareDefinitions(old: Side, current: Side): Change[] {
   return namesOfBoth(before, after).flatMap((name): Change[] => {
     const [oldService, newService] = [before.get(name), after.get(name)];
     if (oldService === undefined || newService === undefined)
-      return [definedOnce('service', name, oldService, newService)];
+      return [addedOrRemoved('service', name, oldService, newService)];
     const changes = [
       ...compareOrder(oldService, newService),
       ...compareComponents(old, current, oldService, newService),
@@ -55,8 +62,8 @@ function namesOfBoth(
 
 function compareOrder(oldService: Service, newService: Service): Change[] {
   const aspect = ({ order, orderSpan, ...span }: Service): Change['old'] => ({
-    value: shownJson(order ?? 0),
-    place: orderSpan ?? span,
+    value: displayJson(order ?? 0),
+    span: orderSpan ?? span,
   });
   return oldService.order === newService.order
     ? []
@@ -99,13 +106,13 @@ function compareComponents(
     old:
       before === undefined
         ? undefined
-        : { value: displayPart(before, keys, secret), place: spanInService(old, oldService, keys) },
+        : { value: displayPart(before, keys, secret), span: spanInService(old, oldService, keys) },
     new:
       after === undefined
         ? undefined
         : {
             value: displayPart(after, keys, secret),
-            place: spanInService(current, newService, keys),
+            span: spanInService(current, newService, keys),
           },
     hosts: undefined,
     cause: undefined,
@@ -117,11 +124,11 @@ function displayPart(
   data: Data,
   [section, name = '', ...field]: readonly string[],
   secret: ReadonlySet<string>,
-): Shown {
-  if (section !== 'configs' || !secret.has(name)) return shownData(data);
+): DisplayValue {
+  if (section !== 'configs' || !secret.has(name)) return displayData(data);
   const path = field.join('.');
-  if (path === 'template.inline') return shownSecret;
-  return shownData(path === '' ? withoutText(data as ConfigData) : data);
+  if (path === 'template.inline') return redactedDisplay;
+  return displayData(path === '' ? withoutText(data as ConfigData) : data);
 }
 
 type ConfigData = Readonly<Record<string, Data>> & {
@@ -131,7 +138,8 @@ type ConfigData = Readonly<Record<string, Data>> & {
 function withoutText({ template, ...rest }: ConfigData): Data {
   return {
     ...rest,
-    template: template.inline === undefined ? template : { ...template, inline: shownSecret.words },
+    template:
+      template.inline === undefined ? template : { ...template, inline: redactedDisplay.words },
   };
 }
 
@@ -143,7 +151,7 @@ function pathComparer(old: Side, current: Side): (oldPath: string, newPath: stri
 
 function spanInService({ documents }: Side, service: Service, keys: readonly string[]): Span {
   const base = service.file === undefined ? ['services', service.name] : [];
-  return placeOfKeys(documents, service.components.path, [...base, ...keys]) ?? service;
+  return spanAtKeys(documents, service.components.path, [...base, ...keys]) ?? service;
 }
 
 interface AssignmentChange {
@@ -155,8 +163,8 @@ interface AssignmentChange {
 
 /** The hosts that gained or lost a service, or have it in another state. */
 function compareMembers(pairs: readonly HostPair[], renames: TagRenames): Change[] {
-  const changesOf = forPairs(changedServices);
-  const collector = gather<AssignmentChange>();
+  const changesOf = memoizePairs(changedServices);
+  const collector = hostCollector<AssignmentChange>();
   for (const pair of pairs) {
     for (const { name, oldAssignment, newAssignment } of changesOf(
       pair.old.services,
@@ -169,13 +177,13 @@ function compareMembers(pairs: readonly HostPair[], renames: TagRenames): Change
         oldAssignment?.tag.name,
         newAssignment?.tagService.state,
         newAssignment?.tag.name,
-        cause?.how,
+        cause?.reason,
       ].join(' ');
       collector.add(key, pair.new, () => ({ name, oldAssignment, newAssignment, cause }));
     }
   }
-  return [...collector.all.values()]
-    .map(({ what, hosts }) => memberChange(what, hosts))
+  return [...collector.entries.values()]
+    .map(({ change, hosts }) => memberChange(change, hosts))
     .sort((a, b) => byCodePoint(a.name, b.name));
 }
 
@@ -186,7 +194,7 @@ function memberChange(
   hosts: readonly ResolvedHost[],
 ): Change {
   const aspect = (assignment: Assignment | undefined): Change['old'] =>
-    assignment && { value: shownText(assignment.tagService.state), place: assignment.tagService };
+    assignment && { value: displayText(assignment.tagService.state), span: assignment.tagService };
   const action = actionOf(oldAssignment, newAssignment);
   return {
     subject: 'service',
@@ -232,7 +240,7 @@ function causeOf(
       ...base,
       name: newAssignment.tag.name,
       order: newAssignment.tag.order,
-      how: isNew ? 'joined' : 'edited',
+      reason: isNew ? 'joined' : 'edited',
     };
   }
   if (oldAssignment === undefined) return undefined;
@@ -241,7 +249,7 @@ function causeOf(
     ...base,
     name,
     order: oldAssignment.tag.order,
-    how: current.tags.some((tag) => tag.name === name) ? 'silent' : 'left',
+    reason: current.tags.some((tag) => tag.name === name) ? 'silent' : 'left',
   };
 }
 
@@ -255,7 +263,7 @@ export function compareSecretSources(old: Side, current: Side): Change[] {
     const [oldSource, newSource] = [before.get(name), after.get(name)];
     const base = { subject: 'secret_source' as const, name, hosts: undefined, cause: undefined };
     if (oldSource === undefined || newSource === undefined)
-      return [definedOnce('secret_source', name, oldSource, newSource)];
+      return [addedOrRemoved('secret_source', name, oldSource, newSource)];
     const isSame =
       dataDifferences(
         secretSourceData([oldSource]),
@@ -264,8 +272,8 @@ export function compareSecretSources(old: Side, current: Side): Change[] {
         pathComparer(old, current),
       ).length === 0;
     const aspect = ({ file, ...span }: typeof oldSource): Change['old'] => ({
-      value: shownText(file?.value ?? ''),
-      place: file?.span ?? span,
+      value: displayText(file?.value ?? ''),
+      span: file?.span ?? span,
     });
     return isSame
       ? []

@@ -5,12 +5,12 @@ import type { ResolvedHost } from '../resolve/resolve.js';
 import { memo } from '../text/memo.js';
 import { byCodePoint } from '../text/order.js';
 import type { Span } from '../text/source.js';
-import { forPairs, gather, namesOf } from './host-sets.js';
+import { memoizePairs, hostCollector, namesOf } from './host-sets.js';
 import type { HostPair } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';
-import { definedOnce, type Change, type Side } from './model.js';
-import { placeOfKeys } from './places.js';
-import { shownJson } from './shown.js';
+import { addedOrRemoved, type Change, type Side } from './model.js';
+import { spanAtKeys } from './span-at-keys.js';
+import { displayJson } from './display.js';
 
 /** Definitions first, by name, then the hosts that gained or lost them. */
 export function compareTags(
@@ -34,7 +34,7 @@ function compareDefinitions(old: Side, current: Side, renames: TagRenames): Chan
     const [oldTag, newTag] = [before.get(oldNames.get(name) ?? name), after.get(name)];
     const base = { subject: 'tag' as const, name, keys: [], hosts: undefined, cause: undefined };
     if (oldTag === undefined || newTag === undefined)
-      return [definedOnce('tag', name, oldTag, newTag)];
+      return [addedOrRemoved('tag', name, oldTag, newTag)];
     const changes = compareFields(
       { side: old, tag: oldTag },
       { side: current, tag: newTag },
@@ -44,8 +44,8 @@ function compareDefinitions(old: Side, current: Side, renames: TagRenames): Chan
     const renamed: Change = {
       ...base,
       action: 'renamed',
-      old: { name: oldTag.name, place: oldTag },
-      new: { place: newTag },
+      old: { name: oldTag.name, span: oldTag },
+      new: { span: newTag },
       hosts: hostsWith(name),
     };
     return [renamed, ...changes];
@@ -86,8 +86,8 @@ function compareFields(
     action: 'changed',
     name: newTag.name,
     keys: [key],
-    old: { value: shownJson(before), place: spanOfField(old, oldTag, key) },
-    new: { value: shownJson(after), place: spanOfField(current, newTag, key) },
+    old: { value: displayJson(before), span: spanOfField(old, oldTag, key) },
+    new: { value: displayJson(after), span: spanOfField(current, newTag, key) },
     hosts: undefined,
     cause: undefined,
   });
@@ -102,14 +102,14 @@ function compareFields(
 }
 
 function spanOfField({ documents }: Side, tag: Tag, key: string): Span {
-  return placeOfKeys(documents, tag.source.path, ['tags', tag.name, key]) ?? tag;
+  return spanAtKeys(documents, tag.source.path, ['tags', tag.name, key]) ?? tag;
 }
 
 interface MembershipChange {
   readonly action: 'joined' | 'left' | 'changed';
   readonly tag: Tag;
   readonly through: readonly string[];
-  readonly place: Span;
+  readonly span: Span;
 }
 
 function compareMembers(
@@ -119,10 +119,10 @@ function compareMembers(
   renames: TagRenames,
 ): Change[] {
   const newName = (name: string): string => renames.get(name) ?? name;
-  const changesOf = forPairs((before: readonly Tag[], after: readonly Tag[]) =>
+  const changesOf = memoizePairs((before: readonly Tag[], after: readonly Tag[]) =>
     changedTags(before, after, newName),
   );
-  const collector = gather<MembershipChange>();
+  const collector = hostCollector<MembershipChange>();
   for (const pair of pairs) {
     const { joined, left } = changesOf(pair.old.tags, pair.new.tags);
     const chains = {
@@ -135,7 +135,7 @@ function compareMembers(
         action,
         tag,
         through: chain.slice(0, -1),
-        place: spanOfListedTag(host, chain[0]),
+        span: spanOfListedTag(host, chain[0]),
       }));
     };
     for (const tag of joined) add('joined', tag, pair.new);
@@ -149,12 +149,12 @@ function compareMembers(
           action: 'changed',
           tag,
           through: isListed ? [] : chains.joined(tag).slice(0, -1),
-          place: pair.new.host.definition.name,
+          span: pair.new.host.definition.name,
         }));
     }
   }
-  return [...collector.all.values()]
-    .map(({ what, hosts }) => memberChange(what, hosts, newName))
+  return [...collector.entries.values()]
+    .map(({ change, hosts }) => memberChange(change, hosts, newName))
     .sort((a, b) => byCodePoint(a.name, b.name));
 }
 
@@ -165,7 +165,7 @@ function chainsOf({ host }: ResolvedHost, { tags }: Inventory): (tag: Tag) => re
 }
 
 function memberChange(
-  { action, tag, through, place }: MembershipChange,
+  { action, tag, through, span }: MembershipChange,
   hosts: readonly ResolvedHost[],
   newName: (name: string) => string,
 ): Change {
@@ -181,15 +181,15 @@ function memberChange(
     return {
       ...base,
       keys: [],
-      old: action === 'left' ? { place } : undefined,
-      new: action === 'joined' ? { place } : undefined,
+      old: action === 'left' ? { span } : undefined,
+      new: action === 'joined' ? { span } : undefined,
     };
   const isListed = through.length === 0;
   return {
     ...base,
     keys: ['listed'],
-    old: { value: shownJson(!isListed), place: undefined },
-    new: { value: shownJson(isListed), place },
+    old: { value: displayJson(!isListed), span: undefined },
+    new: { value: displayJson(isListed), span },
   };
 }
 

@@ -7,14 +7,14 @@ import { relativePath } from '../text/relative-path.js';
 import { pathFrom } from '../text/path-from.js';
 import type { Span } from '../text/source.js';
 import type { ReferenceUse } from '../upstream/upstreams.js';
-import { definedOnce, type Change, type Shown, type Side } from './model.js';
-import { shownSecret, shownSide, shownText } from './shown.js';
+import { addedOrRemoved, type Change, type DisplayValue, type Side } from './model.js';
+import { redactedDisplay, displaySide, displayText } from './display.js';
 
 type UseResult = ReferenceUse['result'];
 type UsableResult = Exclude<UseResult, { kind: 'failed' }>;
 
 /** Whether two references have the same value and type. */
-export function sameFound(old: UseResult | undefined, current: UseResult | undefined): boolean {
+export function sameResult(old: UseResult | undefined, current: UseResult | undefined): boolean {
   if (
     old === undefined ||
     current === undefined ||
@@ -62,12 +62,12 @@ function compareDeclared(old: Side, current: Side): Change[] {
       const [oldUpstream, newUpstream] = [before?.get(name), after?.get(name)];
       const base = { subject: 'upstream' as const, name, hosts: undefined, cause: undefined };
       if (oldUpstream === undefined || newUpstream === undefined)
-        return [definedOnce('upstream', name, oldUpstream, newUpstream)];
+        return [addedOrRemoved('upstream', name, oldUpstream, newUpstream)];
       if (sourceOf(old, oldUpstream.directory) === sourceOf(current, newUpstream.directory))
         return [];
       const aspect = ({ directory }: typeof oldUpstream): Change['old'] => ({
-        value: shownText(directory?.value ?? ''),
-        place: directory?.span,
+        value: displayText(directory?.value ?? ''),
+        span: directory?.span,
       });
       return [
         {
@@ -86,7 +86,7 @@ function compareValues(old: readonly ReferenceUse[], current: readonly Reference
   const [before, after] = [byName(old), byName(current)];
   return [...after.keys()].sort(byCodePoint).flatMap((name): Change[] => {
     const [oldUse, newUse] = [before.get(name), after.get(name)];
-    if (oldUse === undefined || newUse === undefined || sameFound(oldUse.result, newUse.result))
+    if (oldUse === undefined || newUse === undefined || sameResult(oldUse.result, newUse.result))
       return [];
     const change = (keys: readonly string[], display: typeof displayResult): Change => ({
       subject: 'upstream',
@@ -118,19 +118,19 @@ function aspectOf(
   display: typeof displayResult,
 ): Change['old'] {
   return lookup.kind === 'failed'
-    ? { value: undefined, place: locate() }
-    : { value: display(name, lookup, counterpart.result), place: lookup.exported ?? locate() };
+    ? { value: undefined, span: locate() }
+    : { value: display(name, lookup, counterpart.result), span: lookup.exported ?? locate() };
 }
 
-function displayType(_: string, { type }: UsableResult): Shown {
-  return shownText(typeText(type));
+function displayType(_: string, { type }: UsableResult): DisplayValue {
+  return displayText(typeText(type));
 }
 
 function displayResult(
   name: string,
   result: UsableResult,
   counterpart: ReferenceUse['result'],
-): Shown {
+): DisplayValue {
   if (result.kind === 'unknown') {
     const text = `(known after upstream apply: ${name})`;
     return {
@@ -142,6 +142,6 @@ function displayResult(
     };
   }
   return result.sensitive
-    ? shownSecret
-    : shownSide(result.value, 'value' in counterpart ? counterpart.value : undefined);
+    ? redactedDisplay
+    : displaySide(result.value, 'value' in counterpart ? counterpart.value : undefined);
 }

@@ -12,7 +12,7 @@ import type { MapNode, Node } from '../syntax/node.js';
 import type { ResolvedHost } from '../resolve/resolve.js';
 import { ownValues } from '../resolve/received-values.js';
 import type { Variable } from '../resolve/variables.js';
-import { forPairs, namesOf } from './host-sets.js';
+import { memoizePairs, namesOf } from './host-sets.js';
 import type { HostPair } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';
 import { actionOf, type Cause, type Change, type Side } from './model.js';
@@ -22,7 +22,7 @@ import { definitionComparer } from './same-definition.js';
 import { samePath } from './same-path.js';
 import { sameLayers } from './same-layers.js';
 import { sameTransport } from './same-transport.js';
-import { shownNode, shownSide } from './shown.js';
+import { displayNode, displaySide } from './display.js';
 
 /** A difference of one variable, with its name on both sides. */
 interface VariableDifference extends Difference {
@@ -81,10 +81,10 @@ function changeOf({ difference, origin, hosts }: SharedDifference): Change {
     keys,
     old: old && {
       ...(before === name ? {} : { name: before }),
-      value: shownSide(old, current),
-      place: origin.old,
+      value: displaySide(old, current),
+      span: origin.old,
     },
-    new: current && { value: shownSide(current, old), place: origin.new },
+    new: current && { value: displaySide(current, old), span: origin.new },
     hosts: namesOf(hosts),
     cause: origin.cause,
   };
@@ -98,7 +98,7 @@ function keyOf(
   const spanKey = (span: Origin['old']): string =>
     span === undefined ? '' : `${span.source.path}:${span.start}`;
   const value = (node: Node | undefined): string =>
-    node === undefined ? '' : `${node.kind} ${shownNode(node).json}`;
+    node === undefined ? '' : `${node.kind} ${displayNode(node).json}`;
   return [
     pathText(keys),
     value(old),
@@ -110,7 +110,7 @@ function keyOf(
 }
 
 export function causeKey(cause: Cause | undefined): string {
-  return cause === undefined ? '' : [cause.kind, cause.how, cause.name, cause.over].join(' ');
+  return cause === undefined ? '' : [cause.kind, cause.reason, cause.name, cause.over].join(' ');
 }
 
 /** The origin of a difference, computed once for hosts with the same tags unless their own variables are involved. */
@@ -331,7 +331,7 @@ function listComparer(
     }
     return variableDifferences.length === 0 ? noDifferences : variableDifferences;
   };
-  const shared = forPairs(compute);
+  const shared = memoizePairs(compute);
   const hasOwnList = ({ isAlone, host }: ResolvedHost): boolean =>
     isAlone || host.definition.vars !== undefined;
   return (pair) =>

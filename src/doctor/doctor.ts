@@ -213,7 +213,7 @@ function valuesOf({
 function inspectCache(system: System, disk: Disk): readonly CheckResult[] {
   const folder = cacheFolder(system);
   if (folder === undefined || planCache(system, undefined) === undefined) return [];
-  const state = disk.judgeFolder(folder);
+  const state = disk.folderStatus(folder);
   if (typeof state === 'string')
     return [
       ok(

@@ -14,7 +14,7 @@ export interface VarsEntry {
   /** Absolute path of the file. */
   readonly file: string;
   /** The position for messages, as `file:line`. */
-  readonly place: string;
+  readonly position: string;
 }
 
 export interface VarsFolder {
@@ -82,6 +82,6 @@ function variablesIn(system: System, path: string, unreadable: string[]): readon
     name: entry.key,
     value: entry.value,
     file: path,
-    place: `${displayName(system.cwd, path)}:${positionAt(entry.source, entry.start).line}`,
+    position: `${displayName(system.cwd, path)}:${positionAt(entry.source, entry.start).line}`,
   }));
 }

@@ -97,28 +97,28 @@ function inspectGroups(
 }
 
 function overriddenFinding(
-  { name, place }: VarsEntry,
+  { name, position }: VarsEntry,
   hosts: readonly string[],
   groupHosts: readonly string[],
 ): CheckResult {
   return {
     subject: 'group-vars',
     level: 'warning',
-    message: `\`${name}\` at ${place} is overridden by the inventory for ${hostsText(hosts, groupHosts)}`,
+    message: `\`${name}\` at ${position} is overridden by the inventory for ${hostsText(hosts, groupHosts)}`,
     remedy:
       'move it to a tag in the inventory or to `host_vars`, which has precedence, or remove it',
   };
 }
 
 function overridingFinding(
-  { name, place }: VarsEntry,
+  { name, position }: VarsEntry,
   hosts: readonly string[],
   groupHosts: readonly string[],
 ): CheckResult {
   return {
     subject: 'group-vars',
     level: 'warning',
-    message: `\`${name}\` at ${place} overrides the inventory for ${hostsText(hosts, groupHosts)}, because the value is stored in a group (\`variables: groups\`)`,
+    message: `\`${name}\` at ${position} overrides the inventory for ${hostsText(hosts, groupHosts)}, because the value is stored in a group (\`variables: groups\`)`,
     remedy: 'move it to a tag in the inventory, or remove it',
   };
 }
@@ -150,12 +150,12 @@ function inspectHosts(
       });
     }
     for (const variable of variables) {
-      const { name, place } = variable;
+      const { name, position } = variable;
       if (merged?.has(name) === true && !repeated.has(variable))
         findings.push({
           subject: 'host-vars',
           level: 'note',
-          message: `\`${name}\` at ${place} overrides the inventory for \`${host}\``,
+          message: `\`${name}\` at ${position} overrides the inventory for \`${host}\``,
         });
     }
   }

@@ -21,7 +21,7 @@ import { safeSubset } from './safe-subset.js';
 export interface AppliedFix {
   readonly suggestion: Suggestion;
   /** The start of the edit in the original text. */
-  readonly place: Span;
+  readonly originalSpan: Span;
   /** Its file, with links resolved. */
   readonly path: string;
 }
@@ -107,7 +107,7 @@ export function applySuggestions(
   return {
     files: version.files.changed(),
     applied: version.applied.toSorted(
-      (a, b) => byCodePoint(a.path, b.path) || a.place.start - b.place.start,
+      (a, b) => byCodePoint(a.path, b.path) || a.originalSpan.start - b.originalSpan.start,
     ),
     skipped: skippedIn(search, version),
     system: version.files.system,
@@ -233,7 +233,7 @@ function candidatesIn(
     const path = files.system.realPath(suggestion.span.source.path);
     return fixed.has(key) || path !== (onlyFile ?? path)
       ? []
-      : [{ key, path, suggestion, place: files.originalPlace(suggestion.span) }];
+      : [{ key, path, suggestion, originalSpan: files.originalSpan(suggestion.span) }];
   });
 }
 
@@ -263,7 +263,7 @@ function skippedIn({ rejected, onlyFile }: FixSearch, version: EditedVersion): S
 
 /** The message is not a part of the key, because it can contain a name that was fixed. */
 function keyOf({ files }: EditedVersion, { code, span }: Diagnostic): string {
-  return `${code} ${files.originalPlace(span).start} ${files.system.realPath(span.source.path)}`;
+  return `${code} ${files.originalSpan(span).start} ${files.system.realPath(span.source.path)}`;
 }
 
 /** Maps the files of the inventories to whether they may be edited. `onlyFile` is the user's own choice, wherever it is. */

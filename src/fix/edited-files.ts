@@ -27,7 +27,7 @@ export interface EditedFiles {
    */
   withEdits(edits: readonly TextEdit[]): EditedFiles;
   /** Maps the start of a span in an edited file back to the original file, as an empty span. */
-  originalPlace(span: Span): Span;
+  originalSpan(span: Span): Span;
   /** The files whose text differs from the original, in the order of their first edits. */
   changed(): FixedFile[];
 }
@@ -68,7 +68,7 @@ function withTexts(disk: System, texts: ReadonlyMap<string, EditedText>): Edited
       }
       return withTexts(disk, newTexts);
     },
-    originalPlace(span) {
+    originalSpan(span) {
       const { original = span.source, rounds = [] } =
         texts.get(disk.realPath(span.source.path)) ?? {};
       const start = rounds.reduceRight((offset, round) => offsetBefore(round, offset), span.start);

@@ -8,7 +8,14 @@ import { join } from 'node:path';
 import type { System } from '../system.js';
 import { memo } from '../text/memo.js';
 import { openRepository, type Commit, type GitFailure, type Repository } from './repository.js';
-import { isLink, isModule, systemOf, want, type TreeEntry, type Tree } from './tree-system.js';
+import {
+  isLink,
+  isModule,
+  systemOf,
+  requestContent,
+  type TreeEntry,
+  type Tree,
+} from './tree-system.js';
 
 export interface RevisionTree {
   /** Reads files as they are in the commit. */
@@ -33,7 +40,7 @@ export async function openRevision(
     entries: new Map(),
     folders: new Map([['', new Set()]]),
     contents: new Map(),
-    wanted: new Map(),
+    pendingBlobs: new Map(),
     modules: new Set(),
     failedModules: new Map(),
   };
@@ -48,7 +55,7 @@ export async function openRevision(
       const files = [...tree.entries].filter(
         ([path, entry]) => isFile(entry) && matches(join(tree.root, path)),
       );
-      if (files.length <= maxFiles) for (const [, entry] of files) want(tree, entry);
+      if (files.length <= maxFiles) for (const [, entry] of files) requestContent(tree, entry);
       await fetchContents(tree);
     },
   };
@@ -90,7 +97,7 @@ function addToFolders(folders: Map<string, Set<string>>, path: string): void {
 }
 
 async function fetchLinks(tree: Tree): Promise<void> {
-  for (const entry of tree.entries.values()) if (isLink(entry)) want(tree, entry);
+  for (const entry of tree.entries.values()) if (isLink(entry)) requestContent(tree, entry);
   await fetchContents(tree);
 }
 
@@ -102,7 +109,7 @@ async function fetchMissing(tree: Tree): Promise<boolean> {
   const modules = [...tree.modules].filter(
     (path) => tree.entries.has(path) && !tree.failedModules.has(path),
   );
-  const hadRequests = tree.wanted.size + modules.length > 0;
+  const hadRequests = tree.pendingBlobs.size + modules.length > 0;
   await fetchContents(tree);
   for (const path of modules) await openModule(tree, path);
   tree.modules.clear();
@@ -112,10 +119,10 @@ async function fetchMissing(tree: Tree): Promise<boolean> {
 /** Loads all missing contents, with one run of git for each repository. */
 async function fetchContents(tree: Tree): Promise<void> {
   const byRepository = new Map<Repository, string[]>();
-  for (const [id, repository] of tree.wanted) {
+  for (const [id, repository] of tree.pendingBlobs) {
     memo(byRepository, repository, () => []).push(id);
   }
-  tree.wanted.clear();
+  tree.pendingBlobs.clear();
   for (const [repository, ids] of byRepository) {
     const read = await repository.run(['cat-file', '--batch'], {
       input: ids.map((id) => `${id}\n`).join(''),

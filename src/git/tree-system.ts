@@ -27,7 +27,7 @@ export interface Tree {
    * The blob IDs that were requested but are not loaded yet. `modules` does the same for submodule
    * paths.
    */
-  readonly wanted: Map<string, Repository>;
+  readonly pendingBlobs: Map<string, Repository>;
   readonly modules: Set<string>;
   readonly failedModules: Map<string, string>;
 }
@@ -41,8 +41,8 @@ export function isModule({ mode }: TreeEntry): boolean {
 }
 
 /** Queues the content of an entry for the next fetch. */
-export function want(tree: Tree, { id, repository }: TreeEntry): void {
-  if (!tree.contents.has(id)) tree.wanted.set(id, repository);
+export function requestContent(tree: Tree, { id, repository }: TreeEntry): void {
+  if (!tree.contents.has(id)) tree.pendingBlobs.set(id, repository);
 }
 
 /** What exists at a path, with links followed inside the repository. */
@@ -157,7 +157,7 @@ function read(tree: Tree, location: Location): FileRead {
       return failed('missing', 'no such file');
     case 'file': {
       const bytes = tree.contents.get(location.entry.id);
-      if (bytes === undefined) want(tree, location.entry);
+      if (bytes === undefined) requestContent(tree, location.entry);
       if (bytes === undefined || bytes === 'missing')
         return failed('io-error', `the git object ${location.entry.id} is missing`);
       return bytes.length > maxFileBytes

@@ -53,7 +53,7 @@ export function fixInventory(
   run?: FixRun,
 ): Fixed {
   let files = run?.edited ?? editedFiles(system);
-  const originalSpanOf = ({ diagnostic }: Finding): Span => files.originalPlace(diagnostic.span);
+  const originalSpanOf = ({ diagnostic }: Finding): Span => files.originalSpan(diagnostic.span);
   const done: Fixed['done'][number][] = [];
   const refused = new Set<string>();
   let before: readonly Resolution[] | undefined;

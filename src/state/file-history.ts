@@ -58,17 +58,22 @@ function keep(system: System, state: string, path: string, text: string): StateF
   if (existing.kind === 'present' && existing.text === text) return undefined;
   const machine = system.machine();
   const folder = dirname(path);
-  const facts = machine.factsOf(state);
+  const facts = machine.metadataOf(state);
   const mode = facts?.mode ?? 0o600;
   const isNew = system.kindOf(folder) === undefined;
   let failure = system.makeFolder(folder);
   // The owner of the state may write its history, regardless of which user applied first.
-  const parentFacts = isNew && failure === undefined ? machine.factsOf(dirname(folder)) : undefined;
-  if (parentFacts !== undefined) machine.giveTo(folder, parentFacts);
+  const parentFacts =
+    isNew && failure === undefined ? machine.metadataOf(dirname(folder)) : undefined;
+  if (parentFacts !== undefined) machine.setOwnership(folder, parentFacts);
   removeLeftovers(system, folder);
   const scratch = `${path}.${machine.randomId()}.new`;
   failure ??= machine.createDurably(scratch, text, mode & 0o700);
-  if (failure === undefined && facts !== undefined && machine.giveTo(scratch, facts) !== undefined)
+  if (
+    failure === undefined &&
+    facts !== undefined &&
+    machine.setOwnership(scratch, facts) !== undefined
+  )
     machine.setMode(scratch, mode & 0o700);
   failure ??= machine.rename(scratch, path);
   if (failure === undefined) {

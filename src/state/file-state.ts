@@ -95,7 +95,7 @@ async function write(
   tidyLock(system, `${path}.lock`);
   const scratch = `${path}.${machine.randomId()}${scratchEnd}`;
   const failure =
-    machine.factsOf(path) === undefined
+    machine.metadataOf(path) === undefined
       ? create(system, path, text, { scratch, mode: isPrivate ? 0o600 : 0o644 })
       : await replaceFile(system, { path, text, scratch, isPrivate });
   if (failure !== undefined) return { fault: cannotWrite(system, path, failure) };

@@ -35,7 +35,7 @@ export interface Identity {
 
 export interface Identities {
   /** In Ansible's order, without duplicates. */
-  readonly all: readonly Identity[];
+  readonly candidates: readonly Identity[];
   /** The label that was chosen for encrypting, if any. */
   readonly encryptLabel: string | undefined;
 }
@@ -86,23 +86,26 @@ export function findIdentities(system: System, options: VaultOptions): Identitie
   );
   if (options.newVaultId !== undefined) {
     const successor: Identity = { ...parse(options.newVaultId, '--new-vault-id'), isNew: true };
-    return { all: [successor, ...distinct.values()], encryptLabel: successor.label };
+    return { candidates: [successor, ...distinct.values()], encryptLabel: successor.label };
   }
   return {
-    all: [...distinct.values()],
+    candidates: [...distinct.values()],
     encryptLabel: options.encryptVaultId ?? setting('vault_encrypt_identity')?.value,
   };
 }
 
 /** The identity that `ansible-vault encrypt` would use: the chosen one, or the only one. */
-export function encryptingIdentity({ all, encryptLabel }: Identities): Identity | VaultFault {
-  const labels = all.map(({ label }) => `\`${label}\``).join(', ');
-  if (encryptLabel === undefined && all.length > 1)
+export function encryptingIdentity({
+  candidates,
+  encryptLabel,
+}: Identities): Identity | VaultFault {
+  const labels = candidates.map(({ label }) => `\`${label}\``).join(', ');
+  if (encryptLabel === undefined && candidates.length > 1)
     return {
       message: `several vault IDs could encrypt: ${labels}`,
       help: 'choose one with `--encrypt-vault-id LABEL`, or set `vault_encrypt_identity` in ansible.cfg',
     };
-  const identity = all.find(({ label }) => label === (encryptLabel ?? label));
+  const identity = candidates.find(({ label }) => label === (encryptLabel ?? label));
   if (identity === undefined)
     return {
       message:

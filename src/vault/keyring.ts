@@ -50,12 +50,12 @@ export function openKeyring(system: System, options: VaultOptions): Keyring {
   const identities = findIdentities(system, options);
   const session: KeyringState = { system, identities, passwords: new Map(), verified: new Set() };
   return {
-    isConfigured: identities.all.length > 0 || identities.encryptLabel !== undefined,
+    isConfigured: identities.candidates.length > 0 || identities.encryptLabel !== undefined,
     async encrypt(plaintext) {
       const password = await encryptingPassword(session);
       return 'message' in password ? password : { text: encrypt(plaintext, password) };
     },
-    decrypt: (text) => decryptWith(session, identities.all, text),
+    decrypt: (text) => decryptWith(session, identities.candidates, text),
   };
 }
 
@@ -96,9 +96,9 @@ async function loadPassword(
   const password = await readPassword(session.system, identity);
   const text = 'message' in password ? '' : Buffer.from(password.bytes).toString();
   if (!looksEncrypted(text)) return password;
-  const { all } = session.identities;
+  const { candidates } = session.identities;
   const { label } = identity;
-  const inner = await decryptWith(session, all.slice(0, all.indexOf(identity)), text);
+  const inner = await decryptWith(session, candidates.slice(0, candidates.indexOf(identity)), text);
   return 'message' in inner
     ? {
         ...inner,

@@ -12,7 +12,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { expect } from 'chai';
-import { askAgain, observe } from '../../src/cache/observe.js';
+import { revalidate, observe } from '../../src/cache/observe.js';
 import { resolvePath } from '../../src/pipeline.js';
 import { entryOf, fresh, list, run, createSandbox, type Sandbox } from '../support/cached.js';
 import { memorySystem } from '../support/memory-system.js';
@@ -236,10 +236,10 @@ describe('a second run', () => {
       stampOf: world1.stampOf.bind(world1),
       readFile: (path: string) => ({ ...edited.readFile(path), stamp: world1.stampOf(path) }),
     };
-    expect(askAgain(disguised as typeof edited, observations)).to.equal(undefined);
-    expect(askAgain(world1, observations)).to.equal(observations);
+    expect(revalidate(disguised as typeof edited, observations)).to.equal(undefined);
+    expect(revalidate(world1, observations)).to.equal(observations);
     const later = { ...world1, now: () => 6001 };
-    expect(askAgain(later, observations)?.map((each) => each.sha256)).to.deep.equal(
+    expect(revalidate(later, observations)?.map((each) => each.sha256)).to.deep.equal(
       observations.map(() => undefined),
     );
   });

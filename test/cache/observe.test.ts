@@ -1,7 +1,7 @@
 /** The answers that a list was made from: asked again, they are the same until something changes. */
 import { expect } from 'chai';
 import fc from 'fast-check';
-import { askAgain, observe } from '../../src/cache/observe.js';
+import { revalidate, observe } from '../../src/cache/observe.js';
 import { resolvePath } from '../../src/pipeline.js';
 import { emitList } from '../../src/ansible/list.js';
 import { memorySystem } from '../support/memory-system.js';
@@ -39,8 +39,8 @@ describe('the recorded answers of a list', () => {
         const observer = observe(systemFrom(before));
         const first = resolvePath(observer.system, '/w/inventory.yaml');
         const observations = observer.observations() ?? [];
-        expect(askAgain(systemFrom(before), observations)).to.equal(observations);
-        if (askAgain(systemFrom(after), observations) === undefined) return;
+        expect(revalidate(systemFrom(before), observations)).to.equal(observations);
+        if (revalidate(systemFrom(after), observations) === undefined) return;
         held++;
         const second = resolvePath(systemFrom(after), '/w/inventory.yaml');
         expect(second.valid).to.equal(first.valid);

@@ -24,7 +24,7 @@ async function ask(
       : [...result.stdout]
           .map((each) => (typeof each === 'string' ? each : Buffer.from(each).toString()))
           .join('');
-  result.delivered?.(true);
+  result.onDelivered?.(true);
   return { from: stored === undefined ? 'computed' : 'cache', text, stderr: result.stderr };
 }
 

@@ -46,14 +46,14 @@ describe('using the cache', () => {
   const plans: [flag: CacheFlag, variable: string | undefined, plan: object | undefined][] = [
     ['avoid', '1', undefined],
     ['avoid', undefined, undefined],
-    ['refresh', '0', { reads: false, isAskedFor: true }],
-    ['refresh', undefined, { reads: false, isAskedFor: true }],
-    [undefined, '1', { reads: true, isAskedFor: true }],
-    [undefined, 'true', { reads: true, isAskedFor: true }],
+    ['refresh', '0', { reads: false, isEnabledByUser: true }],
+    ['refresh', undefined, { reads: false, isEnabledByUser: true }],
+    [undefined, '1', { reads: true, isEnabledByUser: true }],
+    [undefined, 'true', { reads: true, isEnabledByUser: true }],
     [undefined, '0', undefined],
     [undefined, 'no', undefined],
-    [undefined, '', { reads: true, isAskedFor: false }],
-    [undefined, undefined, { reads: true, isAskedFor: false }],
+    [undefined, '', { reads: true, isEnabledByUser: false }],
+    [undefined, undefined, { reads: true, isEnabledByUser: false }],
   ];
   for (const [flag, variable, plan] of plans) {
     it(`depends on the option, then on the environment: ${flag ?? 'none'}, ${variable ?? 'unset'}`, () => {

@@ -15,10 +15,10 @@ const program = join(folder, 'program.cjs');
 function build(): void {
   const contents = `
     import { deliver } from './src/cli/terminal/output.ts';
-    const [lines, exitCode, blocking, exitCodeOfLoss] = process.argv.slice(2).map(Number);
+    const [lines, exitCode, blocking, exitCodeOnWriteError] = process.argv.slice(2).map(Number);
     if (blocking === 0) process.stdout;
     function* pieces() { for (let n = 1; n <= lines; n++) yield String(n).padEnd(63, '\u00e9') + '\\n'; }
-    process.exit(deliver({ exitCode, exitCodeOfLoss, stdout: pieces(), stderr: exitCode === 0 ? '' : 'told\\n' }));
+    process.exit(deliver({ exitCode, exitCodeOnWriteError, stdout: pieces(), stderr: exitCode === 0 ? '' : 'told\\n' }));
   `;
   buildSync({
     stdin: { contents, resolveDir: projectRoot },

@@ -198,7 +198,7 @@ describe('replacing a file', () => {
   const powerless = (system: System, more: Partial<Machine> = {}): System => {
     const machine = {
       ...system.machine(),
-      giveTo: () => ({ failure: 'forbidden', detail: 'permission denied' }) as const,
+      setOwnership: () => ({ failure: 'forbidden', detail: 'permission denied' }) as const,
       ...more,
     };
     return { ...system, machine: () => machine };
@@ -222,13 +222,13 @@ describe('replacing a file', () => {
     const files = { '/file': 'old' };
     const request = { path: '/file', text: 'new', scratch: '/file.new' };
     const whole = memorySystem(files);
-    expect(
-      await replaceFile(powerless(whole, { writeThrough: () => full }), request),
-    ).to.deep.equal(full);
+    expect(await replaceFile(powerless(whole, { overwrite: () => full }), request)).to.deep.equal(
+      full,
+    );
     expect(Object.fromEntries(whole.files)).to.deep.equal(files);
     const torn = memorySystem(files);
     const failure = await replaceFile(
-      powerless(torn, { writeThrough: () => ({ ...full, isTorn: true }) }),
+      powerless(torn, { overwrite: () => ({ ...full, isTorn: true }) }),
       request,
     );
     expect(failure?.detail).to.equal(
@@ -275,11 +275,11 @@ describe('a new file', function () {
       cwd: folder,
       machine: () => ({
         ...nodeMachine(),
-        factsOf: (path) => {
-          const facts = nodeMachine().factsOf(path);
+        metadataOf: (path) => {
+          const facts = nodeMachine().metadataOf(path);
           return facts && path.endsWith('.yaml') ? { ...facts, group: 54_321 } : facts;
         },
-        giveTo: () => ({ failure: 'forbidden', detail: 'permission denied' }),
+        setOwnership: () => ({ failure: 'forbidden', detail: 'permission denied' }),
       }),
     };
     const { runCommandLine } = await import('../support/command-line.js');

@@ -1,6 +1,6 @@
 /** `diff` of two files or folders: formats, redaction, consumers of exports, and subtle changes. */
 import { expect } from 'chai';
-import { markdownLimit, renderDiffMarkdown } from '../../src/diff/render-markdown.js';
+import { maxMarkdownLength, renderDiffMarkdown } from '../../src/diff/render-markdown.js';
 import type { SideNames } from '../../src/diff/render-text.js';
 import { runCommandLine, type CommandOutput } from '../support/command-line.js';
 import { diffOf, linesOf } from '../support/diff-sides.js';
@@ -142,9 +142,9 @@ describe('diff: output formats', () => {
     const many = (value: string): string =>
       `hosts:\n${Array.from({ length: 3000 }, (_, index) => `  - {name: h${index}, vars: {v${index}: ${value}}}\n`).join('')}`;
     const diff = diffOf(many('1'), many('2'));
-    const side = { kind: 'path', name: 'x', commit: undefined, path: 'x', isThere: true } as const;
+    const side = { kind: 'path', name: 'x', commit: undefined, path: 'x', exists: true } as const;
     const names: SideNames = { old: side, new: side };
-    for (const limit of [markdownLimit, 5000, 1200]) {
+    for (const limit of [maxMarkdownLength, 5000, 1200]) {
       const text = renderDiffMarkdown(diff, names, { limit });
       expect(text.length).to.be.lessThanOrEqual(limit);
       const shown = [...text.matchAll(/^(?:@@| {4}h|! v)/gm)].length;
@@ -164,9 +164,9 @@ describe('diff: output formats', () => {
 it('diff: --markdown shows something of every section, however long the others are', () => {
   const many = (from: number, value: string): string =>
     `tags:\n${Array.from({ length: 900 }, (_, index) => `  t${from + index}: {}\n`).join('')}vars:\n${Array.from({ length: 900 }, (_, index) => `  v${index}: ${value.repeat(90)}\n`).join('')}hosts: [{name: h}]\n`;
-  const side = { kind: 'path', name: 'x', commit: undefined, path: 'x', isThere: true } as const;
+  const side = { kind: 'path', name: 'x', commit: undefined, path: 'x', exists: true } as const;
   const text = renderDiffMarkdown(diffOf(many(0, 'a'), many(1000, 'b')), { old: side, new: side });
-  expect(text.length).to.be.within(markdownLimit - 1000, markdownLimit);
+  expect(text.length).to.be.within(maxMarkdownLength - 1000, maxMarkdownLength);
   for (const [what, least] of [
     [/^[-+] tag t/gm, 300],
     [/^! v\d/gm, 100],

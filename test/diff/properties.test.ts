@@ -158,7 +158,7 @@ function wrongCauses(old: Resolution, now: Resolution, { changes }: Diff): strin
     const tag = cause.name ?? '';
     const had = (host: string): boolean => before.get(host)?.has(tag) === true;
     const has = (host: string): boolean => after.get(host)?.has(tag) === true;
-    const fits: Readonly<Record<typeof cause.how, (host: string) => boolean>> = {
+    const fits: Readonly<Record<typeof cause.reason, (host: string) => boolean>> = {
       edited: (host) => had(host) && has(host),
       joined: (host) => !had(host) && has(host),
       left: (host) => had(host) && !has(host),
@@ -166,8 +166,8 @@ function wrongCauses(old: Resolution, now: Resolution, { changes }: Diff): strin
       wins: (host) => had(host) && has(host),
     };
     return hosts
-      .filter((host) => !fits[cause.how](host))
-      .map((host) => `${host} ${name} ${cause.how} ${tag}`);
+      .filter((host) => !fits[cause.reason](host))
+      .map((host) => `${host} ${name} ${cause.reason} ${tag}`);
   });
 }
 
@@ -219,7 +219,7 @@ describe('laws of diff', () => {
           if (subject !== 'variable') continue;
           expect(was?.value?.json).to.not.equal(is?.value?.json);
           expect(hosts.length, name).to.be.greaterThan(0);
-          expect(was?.place !== undefined || is?.place !== undefined, name).to.equal(true);
+          expect(was?.span !== undefined || is?.span !== undefined, name).to.equal(true);
         }
         expect(wrongCauses(old, now, found)).to.deep.equal([]);
         expect(entries(found, false)).to.deep.equal(entries(diff(now, old), true));

@@ -107,7 +107,7 @@ export function age(path: string): void {
   utimesSync(path, 1_000_000, 1_000_000);
 }
 
-function deliverTo({ stdout, delivered }: CommandResult, takes: number): string {
+function deliverTo({ stdout, onDelivered: delivered }: CommandResult, takes: number): string {
   const pieces: Buffer[] = [];
   let length = 0;
   let isComplete = true;

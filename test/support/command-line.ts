@@ -15,7 +15,12 @@ export async function runCommandLine(
   args: readonly string[],
   executable = join(system.cwd, 'inventory-script'),
 ): Promise<CommandOutput> {
-  const { exitCode, stdout, stderr, delivered } = await runProgram(system, args, executable);
+  const {
+    exitCode,
+    stdout,
+    stderr,
+    onDelivered: delivered,
+  } = await runProgram(system, args, executable);
   const pieces: Iterable<string | Uint8Array> = typeof stdout === 'string' ? [stdout] : stdout;
   const text = Buffer.concat(Array.from(pieces, (piece) => Buffer.from(piece))).toString('utf8');
   delivered?.(true);

@@ -140,11 +140,11 @@ function memoryMachine(
     },
     modeOf: (path) =>
       lookUp(path).entry === undefined ? undefined : (modes.get(lookUp(path).path) ?? 0o644),
-    factsOf: (path) =>
+    metadataOf: (path) =>
       lookUp(path).entry === undefined
         ? undefined
         : { mode: modes.get(lookUp(path).path) ?? 0o644, owner: 1000, group: 1000, links: 1 },
-    giveTo: (path, { mode }) => {
+    setOwnership: (path, { mode }) => {
       modes.set(lookUp(path).path, mode);
       return undefined;
     },
@@ -152,7 +152,7 @@ function memoryMachine(
       modes.set(lookUp(path).path, mode);
       return undefined;
     },
-    writeThrough: (path, text) => {
+    overwrite: (path, text) => {
       files.set(lookUp(path).path, text);
       return undefined;
     },

@@ -4,7 +4,7 @@
  * Does not load a command-line library.
  */
 import { emitHost, emitListChunks } from '../../ansible/list.js';
-import { planCache, recordList, type CacheWish } from '../../cache/cache.js';
+import { planCache, recordList, type CacheSetting } from '../../cache/cache.js';
 import { nodeDisk, type Disk } from '../../cache/disk.js';
 import { observe } from '../../cache/observe.js';
 import { hasErrors, type Diagnostic, type Outcome } from '../../diagnostics/diagnostic.js';
@@ -64,14 +64,14 @@ function list(
     const { compact } = request;
     const chunks = emitListChunks(resolved, compact);
     const run = {
-      wish: cacheSettingOf(resolution),
+      setting: cacheSettingOf(resolution),
       observations: observer?.observations(),
       chunks,
     };
     const recording =
       plan && recordList(system, { disk, plan }, { path, compact, tags, services }, run);
     if (recording === undefined) return { exitCode: 0, stdout: textsOf(chunks), stderr: '' };
-    return { exitCode: 0, stdout: recording.output, stderr: '', delivered: recording.finish };
+    return { exitCode: 0, stdout: recording.output, stderr: '', onDelivered: recording.finish };
   };
   const resolution = resolveApplied(
     observer?.system ?? system,
@@ -93,12 +93,12 @@ function unknownValueErrors(resolved: ResolvedInventory): readonly Diagnostic[] 
  * environment, if the output contains a sensitive export, or if it depends on the network and has
  * no timeout.
  */
-function cacheSettingOf({ resolved, loaded }: Resolution): CacheWish {
+function cacheSettingOf({ resolved, loaded }: Resolution): CacheSetting {
   const { upstreams } = loaded.workspace;
-  const wish = resolved.inventory.ansible.cache ?? 'none';
-  if (upstreams === undefined) return wish;
-  const isTimed = wish !== 'none' && wish.timeout !== undefined;
-  return upstreams.holdsSecrets() || (upstreams.isRemote && !isTimed) ? 'never' : wish;
+  const setting = resolved.inventory.ansible.cache ?? 'none';
+  if (upstreams === undefined) return setting;
+  const isTimed = setting !== 'none' && setting.timeout !== undefined;
+  return upstreams.holdsSecrets() || (upstreams.isRemote && !isTimed) ? 'never' : setting;
 }
 
 function* textsOf(chunks: Iterable<{ readonly text: string }>): Generator<string> {

@@ -43,5 +43,5 @@ export function answerFromCache(
 }
 
 function success(stored: Delivery | undefined): CommandResult | undefined {
-  return stored && { exitCode: 0, stdout: stored.output, stderr: '', delivered: stored.finish };
+  return stored && { exitCode: 0, stdout: stored.output, stderr: '', onDelivered: stored.finish };
 }

@@ -19,14 +19,14 @@ export interface Applied {
   readonly path: string;
   readonly result: Result;
   /** The location of its state for messages; undefined if it failed or was skipped. */
-  readonly place: string | undefined;
+  readonly location: string | undefined;
   /** Undefined if there is no state. */
   readonly serial: number | undefined;
   readonly changes: readonly Change[];
   /** Exports without a value so far. */
   readonly unknown: readonly string[];
   /** Terraform outputs that are not declared as exports. */
-  readonly leftOut: readonly string[];
+  readonly ignoredOutputs: readonly string[];
   /** Exports whose values do not belong on a command line. */
   readonly sensitive?: readonly string[];
   /** Further notes, one line each. */
@@ -43,11 +43,11 @@ export function withoutChanges(
   return {
     path,
     result,
-    place: undefined,
+    location: undefined,
     serial: undefined,
     changes: [],
     unknown: [],
-    leftOut: [],
+    ignoredOutputs: [],
     diagnostics,
   };
 }
@@ -62,7 +62,7 @@ export function appliedText(
   isDryRun: boolean,
   paint: DiffPaint,
 ): string {
-  const { path, result, changes, unknown, leftOut, notes: extraNotes = [] } = applied;
+  const { path, result, changes, unknown, ignoredOutputs, notes: extraNotes = [] } = applied;
   const name = displayName(system.cwd, path);
   if (result === 'failed' || result === 'skipped') return '';
   if (result === 'read_only')
@@ -74,9 +74,9 @@ export function appliedText(
       (exportName) =>
         `not known yet: ${exportName} (set it with --set ${exportName}=${sensitive.has(exportName) ? '-' : '…'})`,
     ),
-    ...(leftOut.length === 0
+    ...(ignoredOutputs.length === 0
       ? []
-      : [`ignored, because they are not declared as exports: ${leftOut.join(', ')}`]),
+      : [`ignored, because they are not declared as exports: ${ignoredOutputs.join(', ')}`]),
   ];
   return [
     escapeControls(`${name}: ${headText(system, applied, isDryRun)}`),
@@ -96,10 +96,10 @@ export function changeLines(changes: readonly Change[], paint: DiffPaint): reado
 
 function headText(
   system: System,
-  { result, place = '', serial, changes, unknown }: Applied,
+  { result, location = '', serial, changes, unknown }: Applied,
   isDryRun: boolean,
 ): string {
-  const stateName = place.startsWith('/') ? displayName(system.cwd, place) : place;
+  const stateName = location.startsWith('/') ? displayName(system.cwd, location) : location;
   const isChanged = result === 'changed';
   const state =
     serial === undefined
@@ -141,7 +141,7 @@ export function appliedJson(results: readonly Applied[], isDryRun: boolean): str
       [
         ['path', JSON.stringify(applied.path)],
         ['result', JSON.stringify(applied.result)],
-        ['state', JSON.stringify(applied.place ?? null)],
+        ['state', JSON.stringify(applied.location ?? null)],
         ['serial', JSON.stringify(applied.serial ?? null)],
         [
           'changes',
@@ -152,7 +152,7 @@ export function appliedJson(results: readonly Applied[], isDryRun: boolean): str
           ),
         ],
         ['unknown', JSON.stringify(applied.unknown)],
-        ['ignored', JSON.stringify(applied.leftOut)],
+        ['ignored', JSON.stringify(applied.ignoredOutputs)],
       ],
       style,
       '    ',

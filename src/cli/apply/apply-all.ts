@@ -16,16 +16,16 @@ interface ApplyStep {
 }
 
 /** If an inventory was skipped, `cause` is the path of the upstream that was not applied. */
-export type AppliedStop = Applied & { readonly cause?: string };
+export type AppliedStep = Applied & { readonly cause?: string };
 
 /** The result for each inventory, in the order in which they were applied. */
 export async function applyAll(
   store: FileStore,
   path: string,
   apply: (path: string) => Promise<Applied>,
-): Promise<readonly AppliedStop[]> {
+): Promise<readonly AppliedStep[]> {
   const failed = new Set<string>();
-  const results: AppliedStop[] = [];
+  const results: AppliedStep[] = [];
   for (const { path: inventoryPath, needs, isReadOnly } of inDependencyOrder(store, path)) {
     const cause = needs.find((need) => failed.has(need));
     const applied = isReadOnly ? withoutChanges(inventoryPath, 'read_only') : undefined;

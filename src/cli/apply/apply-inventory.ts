@@ -79,7 +79,7 @@ export async function applyInventory(
     path,
     ...describeChange(value, state, request.uses),
     unknown: value.plan.unknown,
-    leftOut: value.plan.leftOut,
+    ignoredOutputs: value.plan.leftOut,
     sensitive: state.declared.filter(hasSecrets).map(({ name }) => name),
     notes: secretNotes(value.changes, state, request),
     diagnostics: withoutSecrets([...diagnostics, ...exposed], state.secrets),
@@ -91,10 +91,10 @@ export function describeChange(
   { place, serial, changes, content }: StateChange<unknown>,
   { declared }: Pick<OwnState, 'declared'>,
   uses: readonly ExportUse[] | undefined,
-): Pick<Applied, 'result' | 'place' | 'serial' | 'changes'> {
+): Pick<Applied, 'result' | 'location' | 'serial' | 'changes'> {
   return {
     result: content === undefined ? 'unchanged' : 'changed',
-    place,
+    location: place,
     serial,
     changes: stateDifferences(changes, { declared, uses }),
   };

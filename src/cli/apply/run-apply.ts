@@ -22,9 +22,9 @@ import type { CommandResult } from '../terminal/output.js';
 import { painter } from '../terminal/painter.js';
 import { diagnosticsText } from '../terminal/report-failure.js';
 import { appliedJson, appliedText, summaryText } from './applied.js';
-import { applyAll, type AppliedStop } from './apply-all.js';
+import { applyAll, type AppliedStep } from './apply-all.js';
 import { applyInventory } from './apply-inventory.js';
-import { suppliedValues, type ValueFlags } from './given-values.js';
+import { readSuppliedValues, type ValueFlags } from './supplied-values.js';
 
 /** The options of `apply` in addition to the inventory. */
 export interface ApplyOptions extends ValueFlags {
@@ -50,7 +50,7 @@ export async function runApply(
 ): Promise<CommandResult> {
   const located = locateInventory(system, commandRequest);
   if ('error' in located) return failed(system, commandRequest, [located.error]);
-  const values = await suppliedValues(system, options);
+  const values = await readSuppliedValues(system, options);
   if (hasErrors(values.diagnostics)) return failed(system, commandRequest, values.diagnostics);
   const drafts = options.isDryRun ? new Map<string, string>() : undefined;
   const usesOf = await consumersBelow(system, options.consumers);
@@ -58,7 +58,7 @@ export async function runApply(
     return { exitCode: 1, stdout: '', stderr: `inventory-script: ${escapeControls(usesOf)}\n` };
   const store = createFileStore(system);
   const keyring = openKeyring(system, options.vault);
-  const apply = async (path: string): Promise<AppliedStop> => {
+  const apply = async (path: string): Promise<AppliedStep> => {
     const isNamed = path === located.path;
     return await applyInventory(system, path, {
       store,
@@ -105,7 +105,7 @@ function resultOf(
   system: System,
   commandRequest: CommandRequest,
   { isDryRun, all: isAll, format }: ApplyOptions,
-  results: readonly AppliedStop[],
+  results: readonly AppliedStep[],
 ): CommandResult {
   const paint = painter(system, commandRequest.colour);
   const isFailed = results.some(({ result }) => result === 'failed' || result === 'skipped');

@@ -1,7 +1,7 @@
 /** Converts the changes of a state to the form in which `diff` prints changes of exports. */
 import { compareExports, type ExportUse } from '../../diff/exports.js';
 import type { Change } from '../../diff/model.js';
-import { shownText } from '../../diff/shown.js';
+import { displayText } from '../../diff/display.js';
 import { isSameValue, type ExportChange as StateChange } from '../../state/changes.js';
 import type { ExportContent } from '../../state/envelope.js';
 import { withoutUnsafe } from '../../state/nodes.js';
@@ -9,7 +9,7 @@ import { nowhere, type Span } from '../../text/source.js';
 import type { OwnExport } from '../../upstream/own-exports.js';
 
 /** The declarations of exports, and the references to them. */
-export interface ExportPlaces {
+export interface ExportContext {
   readonly declared: readonly (Span & { readonly name: string })[];
   /** Undefined if consumers were not searched. */
   readonly uses: readonly ExportUse[] | undefined;
@@ -21,7 +21,7 @@ export interface ExportPlaces {
  */
 export function stateDifferences(
   changes: readonly StateChange[],
-  { declared, uses }: ExportPlaces,
+  { declared, uses }: ExportContext,
 ): readonly Change[] {
   return changes.flatMap((change) => {
     const { name, before, after } = change;
@@ -32,19 +32,19 @@ export function stateDifferences(
     if (old === undefined || current === undefined) return [];
     const consumers = uses
       ?.filter(({ exported }) => exported === name)
-      .map((use) => ({ reference: use.reference, place: use.place }));
+      .map((use) => ({ reference: use.reference, span: use.span }));
     const differences = [
       ...compareExports(old, current, undefined, isSameValue),
       ...originChange(change, declaration),
     ];
     return differences.map((difference) => ({
       ...difference,
-      old: difference.old && { ...difference.old, place: undefined },
+      old: difference.old && { ...difference.old, span: undefined },
       new: difference.new && {
         ...difference.new,
-        place:
+        span:
           after?.origin === 'declared' && declaration !== undefined
-            ? difference.new.place
+            ? difference.new.span
             : declaration,
       },
       consumers,
@@ -79,8 +79,8 @@ function originChange({ name, before, after }: StateChange, span: Span | undefin
       action: 'changed',
       name,
       keys: ['origin'],
-      old: { value: shownText(before.origin), place: undefined },
-      new: { value: shownText(after.origin), place: span },
+      old: { value: displayText(before.origin), span: undefined },
+      new: { value: displayText(after.origin), span },
       hosts: undefined,
       cause: undefined,
     },

@@ -3,11 +3,11 @@
  * one.
  */
 import { join } from 'node:path';
-import { cacheFolder, codeFolderName, judgeEntry } from '../../cache/cache.js';
+import { cacheFolder, codeFolderName, entryStatus } from '../../cache/cache.js';
 import { nodeDisk, type Disk, type FileInFolder } from '../../cache/disk.js';
 import type { Header } from '../../cache/layout.js';
 import { closeEntry, openEntry } from '../../cache/read-entry.js';
-import { clearFolder, entriesIn, folderLimit } from '../../cache/tidy.js';
+import { clearFolder, entriesIn, maxFolderBytes } from '../../cache/tidy.js';
 import type { System } from '../../system.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { locateInventory } from '../inventory/locate.js';
@@ -67,14 +67,14 @@ function runCache(
     };
   const files = listCacheFiles(system, disk, folder, located?.path);
   if (action === 'clear') return clear(disk, folder, files, located?.path);
-  const contents: Contents = { folder, state: disk.judgeFolder(folder), files };
+  const contents: Contents = { folder, state: disk.folderStatus(folder), files };
   return success(request.format === 'json' ? asJson(system, contents) : asText(system, contents));
 }
 
 /** The cache folder, whether it can be used, and its entries. */
 interface Contents {
   readonly folder: string;
-  readonly state: ReturnType<Disk['judgeFolder']>;
+  readonly state: ReturnType<Disk['folderStatus']>;
   readonly files: readonly CacheFile[];
 }
 
@@ -84,7 +84,7 @@ function listCacheFiles(
   folder: string,
   inventory: string | undefined,
 ): readonly CacheFile[] {
-  if (disk.judgeFolder(folder) !== 'usable') return [];
+  if (disk.folderStatus(folder) !== 'usable') return [];
   const entries = entriesIn(disk, folder).map((file): CacheFile => {
     const entry = openEntry(disk, file.path, system.now());
     if (entry !== undefined) closeEntry(disk, entry);
@@ -101,7 +101,7 @@ function asJson(system: System, { folder, state, files }: Contents): string {
     state: stateText(state),
     entries: files.map((entry) => entryJson(system, entry)),
     total: totalSize(files),
-    limit: folderLimit,
+    limit: maxFolderBytes,
   };
   return `${escapeJson(JSON.stringify(document, undefined, 2))}\n`;
 }
@@ -110,7 +110,7 @@ function asText(system: System, { folder, state, files }: Contents): string {
   const lines = files.map((entry) => `  ${escapeControls(entryText(system, entry))}\n`).join('');
   const note = state === 'usable' ? '' : ` (${stateText(state)})`;
   const count = counted(files.length, 'entry', 'entries');
-  return `${escapeControls(`${folder}${note}`)}\n${lines}${count}, ${sizeText(totalSize(files))} of at most ${sizeText(folderLimit)}\n`;
+  return `${escapeControls(`${folder}${note}`)}\n${lines}${count}, ${sizeText(totalSize(files))} of at most ${sizeText(maxFolderBytes)}\n`;
 }
 
 function stateText(state: Contents['state']): string {
@@ -139,7 +139,7 @@ function clear(
 
 /** Removes every entry, and compiled code; returns the entries. */
 function clearAll(disk: Disk, folder: string): readonly FileInFolder[] {
-  if (disk.judgeFolder(folder) !== 'usable') return [];
+  if (disk.folderStatus(folder) !== 'usable') return [];
   disk.removeTree(join(folder, codeFolderName));
   return clearFolder(disk, folder);
 }
@@ -148,7 +148,7 @@ function entryJson(system: System, { file, header }: CacheFile): object {
   if (header === undefined) return { file: file.path, size: file.size, state: 'damaged' };
   const { options, createdAt, timeout, enabledBy, hosts } = header;
   const { path: inventory, compact, tags, services } = options;
-  const state = judgeEntry(system, header);
+  const state = entryStatus(system, header);
   return {
     inventory,
     compact,
@@ -175,7 +175,7 @@ function entryText(system: System, { file, header }: CacheFile): string {
   ].join('');
   const until = header.timeout === null ? '' : `, for ${header.timeout} s`;
   const age = durationText(ageOf(system, header));
-  return `${path}${options}: ${counted(header.hosts, 'host')}, ${sizeText(file.size)}, ${age} old, enabled by the ${header.enabledBy}${until}, ${judgeEntry(system, header)}`;
+  return `${path}${options}: ${counted(header.hosts, 'host')}, ${sizeText(file.size)}, ${age} old, enabled by the ${header.enabledBy}${until}, ${entryStatus(system, header)}`;
 }
 
 /** In whole seconds. */

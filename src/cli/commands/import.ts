@@ -57,7 +57,7 @@ export const importCommand = defineCommand({
     check: {
       kind: 'switch',
       description:
-        'compare the file of --output (default: inventory.yaml) with the sources instead of writing it',
+        'compare the --output file (default: inventory.yaml) with the sources instead of writing it',
     },
     report: {
       kind: 'text',

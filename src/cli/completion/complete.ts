@@ -14,7 +14,7 @@ import { flagsOf, knownFlags } from '../arguments/known-flags.js';
 import { usages as allUsages } from '../usage.js';
 import { revisionsAround } from './revisions.js';
 import { namesIn } from './names.js';
-import type { KnownNames } from './scan-names.js';
+import type { InventoryNames } from './scan-names.js';
 import { isUnsafe } from '../../text/terminal.js';
 
 interface ShellWord {
@@ -254,7 +254,7 @@ function offerWords(words: readonly string[], current: string, prefix: string): 
 }
 
 /** The groups of all tags and services, plus Ansible's built-in groups. */
-function groupsOf({ tags, services }: KnownNames): readonly string[] {
+function groupsOf({ tags, services }: InventoryNames): readonly string[] {
   return ['all', 'ungrouped', ...tags.map(safeName), ...services.map((name) => serviceGroup(name))];
 }
 
@@ -268,9 +268,9 @@ function operandAt(
   return name === undefined || operand === undefined ? undefined : { ...operand, name };
 }
 
-const noNames: KnownNames = { hosts: [], tags: [], services: [], exports: [] };
+const noNames: InventoryNames = { hosts: [], tags: [], services: [], exports: [] };
 
-function namesFor({ system, file, scriptPath }: ShellContext): KnownNames {
+function namesFor({ system, file, scriptPath }: ShellContext): InventoryNames {
   const home = system.env.HOME ?? '';
   const located = findInventory(system, { file: file?.replace(/^~(?=\/)/, home), scriptPath });
   return 'path' in located ? namesIn(system, resolve(system.cwd, located.path)) : noNames;

@@ -6,10 +6,10 @@
 import { expandRange } from '../../model/host-range.js';
 import { loadWorkspace } from '../../load/load.js';
 import type { System } from '../../system.js';
-import type { KnownNames } from './scan-names.js';
+import type { InventoryNames } from './scan-names.js';
 
 /** The names that could be read; none if the file is not YAML. */
-export function loadNames(system: System, path: string): KnownNames {
+export function loadNames(system: System, path: string): InventoryNames {
   const { files } = loadWorkspace(system, path).value;
   const hosts = files.flatMap((file) =>
     file.hosts.flatMap(({ name }) => {

@@ -7,10 +7,10 @@ import { expandRange } from '../../model/host-range.js';
 import { expandFrom, isGlob, resolveFrom } from '../../load/paths.js';
 import type { System } from '../../system.js';
 import { loadNames } from './load-names.js';
-import { scanNames, type KnownNames, type ScannedNames } from './scan-names.js';
+import { scanNames, type InventoryNames, type ScannedNames } from './scan-names.js';
 
 /** The names in the inventory at `path` (absolute). */
-export function namesIn(system: System, path: string): KnownNames {
+export function namesIn(system: System, path: string): InventoryNames {
   const scanned = scanAll(system, path, new Set());
   if (scanned === undefined) return loadNames(system, path);
   return {

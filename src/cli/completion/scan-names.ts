@@ -8,12 +8,12 @@ import { sketchRange } from '../../syntax/sketch.js';
 import { textAt, type Source } from '../../text/source.js';
 
 /** Names by kind. */
-export type KnownNames = Readonly<
+export type InventoryNames = Readonly<
   Record<'hosts' | 'tags' | 'services' | 'exports', readonly string[]>
 >;
 
 /** The names in one file. */
-export interface ScannedNames extends KnownNames {
+export interface ScannedNames extends InventoryNames {
   /** Host names, which may contain ranges. */
   readonly hosts: readonly string[];
   /** The unresolved paths and globs of `include`. */

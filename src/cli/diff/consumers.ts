@@ -46,7 +46,7 @@ export async function findUses(
       .flatMap((inventory) => usesIn(files, inventory, path, parse));
   } while ((await tree?.fetchMissing()) === true);
   // Remove duplicates: an included file that declares upstreams is also found as an inventory.
-  return [...new Map(uses.map((use) => [placeOf(use.place), use])).values()];
+  return [...new Map(uses.map((use) => [placeOf(use.span), use])).values()];
 }
 
 /**
@@ -90,5 +90,5 @@ function usesIn(files: System, consumer: string, path: string, parse: ParseText)
   );
   return (upstreams?.uses ?? [])
     .filter(({ upstream }) => names.has(upstream))
-    .map(({ name, exported, locate }) => ({ exported, reference: name, place: locate() }));
+    .map(({ name, exported, locate }) => ({ exported, reference: name, span: locate() }));
 }

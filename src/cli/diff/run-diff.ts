@@ -40,7 +40,7 @@ import {
 import { comparisonOf, type Comparison, type DiffOperand } from './operands.js';
 import { pairInventories, type InventoryPair, type PairOptions } from './pair-inventories.js';
 import { commitsOf, failureText } from './revision-range.js';
-import { rememberingParser, type SideOrigin } from './side.js';
+import { cachingParser, type SideOrigin } from './side.js';
 import { fileVariable } from '../inventory/find-inventory.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { locateInventory } from '../inventory/locate.js';
@@ -59,7 +59,7 @@ export async function runDiff(
   request: CommandRequest,
   options: DiffOptions,
 ): Promise<CommandResult> {
-  const parse = rememberingParser();
+  const parse = cachingParser();
   const settings = { parse, consumers: options.consumers, colour: request.colour };
   const pairs = await pairInventories(system, options, parse);
   if (pairs !== undefined)
@@ -85,7 +85,7 @@ export async function runDiff(
     markdown: () => renderDiffMarkdown(diff, names, { command: textCommandLine(options) }),
   };
   const exitCode = diff.changes.length === 0 ? 0 : 1;
-  return { exitCode, exitCodeOfLoss: 2, stdout: render[options.format](), stderr };
+  return { exitCode, exitCodeOnWriteError: 2, stdout: render[options.format](), stderr };
 }
 
 /** An inventory with errors does not prevent the comparison of the others. */
@@ -111,7 +111,7 @@ async function diffSeveral(
   const stderr = sideMessages(system, sides, settings.colour);
   return {
     exitCode: exitCodeOf(inventories),
-    exitCodeOfLoss: 2,
+    exitCodeOnWriteError: 2,
     stdout: render[options.format](),
     stderr,
   };

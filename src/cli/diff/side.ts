@@ -83,7 +83,7 @@ export async function loadSide(
     name,
     commit,
     path: displayName(system.cwd, path ?? target),
-    isThere: path !== undefined,
+    exists: path !== undefined,
   };
   if (path === undefined)
     return { name: sideName, side: emptySide(target), diagnostics: [], valid: true, path };
@@ -127,7 +127,7 @@ export async function loadSide(
 }
 
 /** Returns a parser that caches its results, so that each version of a file is parsed only once. */
-export function rememberingParser(): ParseText {
+export function cachingParser(): ParseText {
   const outcomesByPath = new Map<string, Outcome<Document>[]>();
   return (source) => {
     // Relative paths in a linked file may resolve differently on each side.

@@ -51,7 +51,7 @@ export function consumersText({ name, declaration, uses }: ExportConsumers): str
   const count = `${counted(uses.length, 'reference')} below the working directory`;
   return [
     `${placeOf(declaration)}  export ${name}: ${count}`,
-    ...uses.map(({ reference, place }) => `${placeOf(place)}  ${reference}`),
+    ...uses.map(({ reference, span }) => `${placeOf(span)}  ${reference}`),
   ]
     .map((line) => `${escapeControls(line)}\n`)
     .join('');
@@ -67,7 +67,7 @@ export function consumersJson({ name, declaration, uses }: ExportConsumers): str
     place: positionData(declaration),
     kind: 'export',
     name,
-    consumers: uses.map(({ reference, place }) => ({ reference, place: positionData(place) })),
+    consumers: uses.map(({ reference, span }) => ({ reference, place: positionData(span) })),
   };
   return `${JSON.stringify(data, null, 2)}\n`;
 }

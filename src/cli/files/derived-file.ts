@@ -47,7 +47,7 @@ export function createDerived(
   const machine = system.machine();
   const failure = system.createFile(path, '', permissions.mode);
   if (failure !== undefined) return failure;
-  const writeFailure = restrictToGroup(system, path, group) ?? machine.writeThrough(path, text);
+  const writeFailure = restrictToGroup(system, path, group) ?? machine.overwrite(path, text);
   if (writeFailure !== undefined) machine.remove(path);
   return writeFailure;
 }
@@ -55,11 +55,11 @@ export function createDerived(
 /** Assigns the file to `group`. If that fails, removes the file's group permissions. */
 function restrictToGroup(system: System, path: string, group: number): WriteFailure | undefined {
   const machine = system.machine();
-  const facts = machine.factsOf(path);
-  if (facts === undefined || facts.group === group) return undefined;
-  return machine.giveTo(path, { ...facts, group }) === undefined
+  const metadata = machine.metadataOf(path);
+  if (metadata === undefined || metadata.group === group) return undefined;
+  return machine.setOwnership(path, { ...metadata, group }) === undefined
     ? undefined
-    : machine.setMode(path, facts.mode & ~groupBits);
+    : machine.setMode(path, metadata.mode & ~groupBits);
 }
 
 function permissionsFrom(system: System, mode: number, origin: FileOrigin): Permissions {
@@ -93,12 +93,12 @@ function accessTo(
   | undefined {
   return (path) => {
     const isOther = system.kindOf(path) === 'other';
-    const facts = isOther ? undefined : system.machine().factsOf(path);
+    const metadata = isOther ? undefined : system.machine().metadataOf(path);
     return (
-      facts && {
-        allowsGroup: (facts.mode & (bit << 3)) !== 0,
-        allowsOthers: (facts.mode & bit) !== 0,
-        group: facts.group,
+      metadata && {
+        allowsGroup: (metadata.mode & (bit << 3)) !== 0,
+        allowsOthers: (metadata.mode & bit) !== 0,
+        group: metadata.group,
       }
     );
   };

@@ -8,14 +8,14 @@ import { diagnostic, type Diagnostic } from '../../diagnostics/diagnostic.js';
 import type { FixedFile } from '../../fix/edited-files.js';
 import type { FileRead, System } from '../../system.js';
 import { startOf } from '../../text/source.js';
-import { prepareReplacement, replaceFile, type Prepared } from '../../replace-file.js';
+import { prepareReplacement, replaceFile, type PreparedReplacement } from '../../replace-file.js';
 
 /** A changed file, and the copy that will replace it. */
 interface PreparedFile {
   readonly file: FixedFile;
   readonly target: string;
   readonly byteOrderMark: string;
-  readonly copy: Prepared;
+  readonly copy: PreparedReplacement;
 }
 
 /**

@@ -15,15 +15,15 @@ import { displayName } from '../../text/display-name.js';
 import { escapeControls, escapeJson } from '../../text/terminal.js';
 import { describeChange, toolName } from '../apply/apply-inventory.js';
 import { withoutChanges, type Applied } from '../apply/applied.js';
-import { readGivenFile } from '../apply/given-values.js';
+import { readInputFile } from '../apply/supplied-values.js';
 import { Misuse } from '../arguments/misuse.js';
 import { notApplied } from '../inventory/own-state.js';
 import { isTerminal } from '../terminal/output.js';
-import { faultOf, type StateWork } from './state-work.js';
+import { faultOf, type StateContext } from './state-context.js';
 
 /** Prints the state, or writes it to a new file that only this user can read. */
-export async function pullState(work: StateWork): Promise<string | Diagnostic> {
-  const { system, path, declaration, command, options } = work;
+export async function pullState(context: StateContext): Promise<string | Diagnostic> {
+  const { system, path, declaration, command, options } = context;
   const { argument: file = '-' } = options;
   const read = await readState(system, declaration);
   if (read.kind === 'broken') return read.diagnostic;
@@ -51,11 +51,11 @@ export async function pullState(work: StateWork): Promise<string | Diagnostic> {
 }
 
 /** Replaces the current state with one written by `pull`. */
-export async function pushState(work: StateWork): Promise<Applied> {
-  const { system, path, declaration, command, options } = work;
+export async function pushState(context: StateContext): Promise<Applied> {
+  const { system, path, declaration, command, options } = context;
   if (options.argument === undefined)
     throw new Misuse('state push requires the FILE of a state, or - for standard input');
-  const source = readGivenFile(system, options.argument, 'state/unreadable');
+  const source = readInputFile(system, options.argument, 'state/unreadable');
   if ('severity' in source) return withoutChanges(path, 'failed', [source]);
   const pushed = readEnvelope(source);
   if ('fault' in pushed) return withoutChanges(path, 'failed', [pushed.fault]);
@@ -71,7 +71,7 @@ export async function pushState(work: StateWork): Promise<Applied> {
     plan: (previous) => {
       lost.clear();
       for (const name of lostBy(previous, pushed.state)) lost.add(name);
-      return planPush(work, previous, pushed.state);
+      return planPush(context, previous, pushed.state);
     },
   });
   if (value === undefined) return withoutChanges(path, 'failed', diagnostics);
@@ -79,7 +79,7 @@ export async function pushState(work: StateWork): Promise<Applied> {
     path,
     ...describeChange(value, { declared: [] }, undefined),
     unknown: [],
-    leftOut: [],
+    ignoredOutputs: [],
     notes: options.force && lost.size > 0 ? [`lost: ${[...lost].join(', ')}`] : [],
     diagnostics,
   };
@@ -94,7 +94,7 @@ function lostBy(previous: State | undefined, pushed: State): readonly string[] {
 }
 
 function planPush(
-  { declaration, options }: StateWork,
+  { declaration, options }: StateContext,
   previous: State | undefined,
   pushed: State,
 ): Outcome<StatePlan> {

@@ -20,11 +20,11 @@ import { withoutChanges, type Applied } from '../apply/applied.js';
 import { secretNotes } from '../apply/secret-notes.js';
 import { Misuse } from '../arguments/misuse.js';
 import { openOwnState, type OwnState } from '../inventory/own-state.js';
-import { faultOf, type StateWork } from './state-work.js';
+import { faultOf, type StateContext } from './state-context.js';
 import { readVersion } from './versions.js';
 
-export async function rollBack(work: StateWork): Promise<Applied> {
-  const { system, path, command, options } = work;
+export async function rollBack(context: StateContext): Promise<Applied> {
+  const { system, path, command, options } = context;
   const serial = serialOf(options.argument);
   const ownState = await openOwnState(system, path, 'applied', command);
   if ('diagnostics' in ownState)
@@ -37,12 +37,12 @@ export async function rollBack(work: StateWork): Promise<Applied> {
   if ('fault' in opened)
     return withoutChanges(path, 'failed', [faultOf(ownState.declaration, opened.fault)]);
   const { history } = opened.backend;
-  const version = await readVersion(work, history, serial);
+  const version = await readVersion(context, history, serial);
   if ('fault' in version) return withoutChanges(path, 'failed', [version.fault]);
   const listed = await history.list();
   // Skip the serial of the missing state, because readers may have seen it.
   const newest = 'serials' in listed ? maxOf(listed.serials, serial) + 1 : serial + 1;
-  const request = requestFor(work, ownState, version.state, newest);
+  const request = requestFor(context, ownState, version.state, newest);
   const { value, diagnostics } = await (options.isDryRun ? planChange : changeState)(
     system,
     request,
@@ -57,7 +57,7 @@ export async function rollBack(work: StateWork): Promise<Applied> {
     path,
     ...describeChange(value, ownState, undefined),
     unknown: value.plan.unknown,
-    leftOut: [],
+    ignoredOutputs: [],
     sensitive: ownState.declared.filter(hasSecrets).map(({ name }) => name),
     notes: [
       ...notesOn(ownState, version.state),
@@ -76,7 +76,7 @@ function serialOf(argument: string | undefined): number {
 }
 
 function requestFor(
-  { system, command, options }: StateWork,
+  { system, command, options }: StateContext,
   { declared, declaration }: OwnState,
   version: State,
   newest: number,

@@ -17,7 +17,7 @@ import { diagnosticsText, failure } from '../terminal/report-failure.js';
 import { pullState, pushState } from './move-state.js';
 import { rollBack } from './rollback.js';
 import { showState } from './show-state.js';
-import type { StateOptions, StateWork } from './state-work.js';
+import type { StateOptions, StateContext } from './state-context.js';
 import { unlockState } from './unlock-state.js';
 import { purgeHistory, showHistory } from './versions.js';
 
@@ -37,20 +37,20 @@ export async function runState(
   if ('diagnostics' in declaration)
     return failure(system, declaration.diagnostics, commandRequest.colour);
   const command = ownCommand(system, commandRequest, path);
-  const work: StateWork = { system, path, declaration, command, options };
+  const context: StateContext = { system, path, declaration, command, options };
   switch (action) {
     case 'rollback':
-      return appliedResult(work, commandRequest, await rollBack(work));
+      return appliedResult(context, commandRequest, await rollBack(context));
     case 'push':
-      return appliedResult(work, commandRequest, await pushState(work));
+      return appliedResult(context, commandRequest, await pushState(context));
     case 'purge':
-      return outcomeResult(work, commandRequest, await purgeHistory(work));
+      return outcomeResult(context, commandRequest, await purgeHistory(context));
     case 'show':
     case 'history':
     case 'pull':
     case 'unlock': {
       const run = { show: showState, history: showHistory, pull: pullState, unlock: unlockState };
-      const result = await run[action](work);
+      const result = await run[action](context);
       return typeof result === 'string'
         ? { exitCode: 0, stdout: result, stderr: '' }
         : failure(system, [result], commandRequest.colour);
@@ -59,7 +59,7 @@ export async function runState(
 }
 
 function appliedResult(
-  { system, options }: StateWork,
+  { system, options }: StateContext,
   { colour }: CommandRequest,
   applied: Applied,
 ): CommandResult {
@@ -76,7 +76,7 @@ function appliedResult(
 }
 
 function outcomeResult(
-  { system }: StateWork,
+  { system }: StateContext,
   { colour }: CommandRequest,
   { value, diagnostics }: Outcome<string | undefined>,
 ): CommandResult {

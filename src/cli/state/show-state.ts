@@ -17,11 +17,11 @@ import { escapeControls } from '../../text/terminal.js';
 import { typeToData } from '../../types/data.js';
 import { typeText } from '../../types/type.js';
 import { notApplied } from '../inventory/own-state.js';
-import { faultOf, type StateWork } from './state-work.js';
+import { faultOf, type StateContext } from './state-context.js';
 
-export async function showState(work: StateWork): Promise<string | Diagnostic> {
-  const { system, path, declaration, command } = work;
-  const asJson = work.options.json;
+export async function showState(context: StateContext): Promise<string | Diagnostic> {
+  const { system, path, declaration, command } = context;
+  const asJson = context.options.json;
   const read = await readState(system, declaration);
   if (read.kind === 'broken') return read.diagnostic;
   const lock = await readLock(system, declaration);

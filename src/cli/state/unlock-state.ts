@@ -3,12 +3,12 @@ import type { Diagnostic } from '../../diagnostics/diagnostic.js';
 import { backendOf, lockTime } from '../../state/backend.js';
 import { describeHolder, staleness } from '../../state/lock-record.js';
 import { escapeControls } from '../../text/terminal.js';
-import { faultOf, type StateWork } from './state-work.js';
+import { faultOf, type StateContext } from './state-context.js';
 
 /** Removes a stale lock; with `force`, any lock. */
-export async function unlockState(work: StateWork): Promise<string | Diagnostic> {
-  const { system, declaration, command } = work;
-  const { force, isDryRun } = work.options;
+export async function unlockState(context: StateContext): Promise<string | Diagnostic> {
+  const { system, declaration, command } = context;
+  const { force, isDryRun } = context.options;
   const opened = backendOf(system, declaration);
   if ('fault' in opened) return faultOf(declaration, opened.fault);
   const { backend } = opened;

@@ -14,11 +14,11 @@ import { underLock } from '../../state/under-lock.js';
 import { maxOf } from '../../text/arrays.js';
 import { plural } from '../../text/counted.js';
 import { escapeControls } from '../../text/terminal.js';
-import { faultOf, type StateWork } from './state-work.js';
+import { faultOf, type StateContext } from './state-context.js';
 
 /** The version with this serial, or the reason why it cannot be read. */
 export async function readVersion(
-  { declaration }: StateWork,
+  { declaration }: StateContext,
   history: History,
   serial: number,
 ): Promise<{ readonly state: State } | { readonly fault: Diagnostic }> {
@@ -53,8 +53,8 @@ type ExportAction = 'added' | 'removed' | 'changed';
 
 const signs: Readonly<Record<ExportAction, string>> = { added: '+', removed: '-', changed: '~' };
 
-export async function showHistory(work: StateWork): Promise<string | Diagnostic> {
-  const { system, declaration, options } = work;
+export async function showHistory(context: StateContext): Promise<string | Diagnostic> {
+  const { system, declaration, options } = context;
   const opened = backendOf(system, declaration);
   if ('fault' in opened) return faultOf(declaration, opened.fault);
   const { history, place } = opened.backend;
@@ -67,7 +67,7 @@ export async function showHistory(work: StateWork): Promise<string | Diagnostic>
     current === undefined ? [] : [{ serial: current.serial, state: current }];
   for (const serial of listed.serials) {
     if (serial === current?.serial) continue;
-    const version = await readVersion(work, history, serial);
+    const version = await readVersion(context, history, serial);
     states.push({ serial, state: 'state' in version ? version.state : undefined });
   }
   const versions = states.map(({ serial, state }, index): StateVersion => ({
@@ -133,23 +133,23 @@ function historyJson(location: string, versions: readonly StateVersion[]): strin
 }
 
 /** Removes all earlier versions, e.g. after a secret has leaked. The current version is kept. */
-export async function purgeHistory(work: StateWork): Promise<Outcome<string | undefined>> {
-  const { system, declaration, command, options } = work;
+export async function purgeHistory(context: StateContext): Promise<Outcome<string | undefined>> {
+  const { system, declaration, command, options } = context;
   const opened = backendOf(system, declaration);
   if ('fault' in opened)
     return { value: undefined, diagnostics: [faultOf(declaration, opened.fault)] };
   const { backend } = opened;
-  if (options.isDryRun) return await removeVersions(work, backend);
+  if (options.isDryRun) return await removeVersions(context, backend);
   return await underLock(
     system,
     { declaration, operation: 'state purge', patience: options.lockTimeout * 1000, command },
     backend,
-    () => removeVersions(work, backend),
+    () => removeVersions(context, backend),
   );
 }
 
 async function removeVersions(
-  { declaration, options: { isDryRun } }: StateWork,
+  { declaration, options: { isDryRun } }: StateContext,
   { history, place }: Backend,
 ): Promise<Outcome<string | undefined>> {
   const listed = await history.list();

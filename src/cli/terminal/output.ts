@@ -24,9 +24,9 @@ export interface CommandResult {
   /** True if `stdout` may contain colours added by this program. */
   readonly isColoured?: boolean;
   /** The exit code if writing to standard output fails; default 1. */
-  readonly exitCodeOfLoss?: 2;
+  readonly exitCodeOnWriteError?: 2;
   /** Called once after writing. `isComplete` is true if all of `stdout` was written. */
-  readonly delivered?: (isComplete: boolean) => void;
+  readonly onDelivered?: (isComplete: boolean) => void;
 }
 
 /** The result of a command whose output is a single string. */
@@ -51,11 +51,11 @@ export function deliver(result: CommandResult): CommandResult['exitCode'] {
   const outcome = writeOut(
     isTerminal('stdout') ? forTerminal(pieces, result.isColoured === true) : pieces,
   );
-  result.delivered?.(outcome === 'written');
+  result.onDelivered?.(outcome === 'written');
   writeErr(escapeLines(result.stderr, true));
   if (typeof outcome === 'string') return result.exitCode;
   writeErr(`inventory-script: the output cannot be written: ${outcome.failure}\n`);
-  return result.exitCodeOfLoss ?? (result.exitCode === 0 ? 1 : result.exitCode);
+  return result.exitCodeOnWriteError ?? (result.exitCode === 0 ? 1 : result.exitCode);
 }
 
 /** Escapes the control characters in each piece. */

@@ -115,14 +115,15 @@ async function inventoriesOf(
 
 function appliedLines(outcome: FixOutcome, isDryRun: boolean): string[] {
   const changes = new Map(outcome.files.map((file) => [file.path, changeOf(file, outcome)]));
-  return outcome.applied.map(({ place, path, suggestion: { span, replacement } }) => {
+  return outcome.applied.map(({ originalSpan, path, suggestion: { span, replacement } }) => {
     const change = changes.get(path);
     const isSecret =
-      change === undefined || hasSecret(change, positionAt(place.source, place.start).line);
+      change === undefined ||
+      hasSecret(change, positionAt(originalSpan.source, originalSpan.start).line);
     const edit = isSecret
       ? 'text in a line with a secret'
       : `\`${textAt(span)}\` with \`${replacement}\``;
-    return `${placeOf(place)}: ${isDryRun ? 'would replace' : 'replaced'} ${edit}`;
+    return `${placeOf(originalSpan)}: ${isDryRun ? 'would replace' : 'replaced'} ${edit}`;
   });
 }
 

@@ -4,7 +4,7 @@
  * run are recorded and repeated after every event, so that only a real difference causes a new run.
  * Ctrl-C stops it.
  */
-import { askAgain, observe, type Observation } from '../../cache/observe.js';
+import { revalidate, observe, type Observation } from '../../cache/observe.js';
 import { overlay, type System } from '../../system.js';
 import { displayName } from '../../text/display-name.js';
 import { escapeControls } from '../../text/terminal.js';
@@ -98,7 +98,7 @@ function differences(system: System, observations: readonly Observation[]): read
   return [
     ...new Set(
       observations
-        .filter((observation) => askAgain(system, [observation]) === undefined)
+        .filter((observation) => revalidate(system, [observation]) === undefined)
         .map(({ path }) => path),
     ),
   ];

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import fc from 'fast-check';
-import { markdownLimit } from '../../../src/diff/render-markdown.js';
+import { maxMarkdownLength } from '../../../src/diff/render-markdown.js';
 import { overlay, type System } from '../../../src/system.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { memorySystem, type MemoryEntry } from '../../support/memory-system.js';
@@ -275,7 +275,7 @@ describe('diff with several inventories', () => {
       ...numbered(50, (number) => [`/new/${number}.yaml`, `hosts: [{name: a, vars: ${vars}}]\n`]),
     });
     const { stdout } = await run(folders, 'diff -r old new --markdown');
-    expect(stdout.length).to.be.within(markdownLimit * 0.9, markdownLimit);
+    expect(stdout.length).to.be.within(maxMarkdownLength * 0.9, maxMarkdownLength);
     expect(stdout.match(/^- `\d+\.yaml`/gm)).to.have.length(50);
     expect(stdout).to.match(
       /<\/details>[^<]*more inventories\. To see all changes, run `inventory-script diff --recursive old new`\.\n$/,

@@ -21,7 +21,7 @@ export interface StateOptions {
   readonly lockTimeout: number;
 }
 
-export interface StateWork {
+export interface StateContext {
   readonly system: System;
   /** The absolute path of the inventory. */
   readonly path: string;

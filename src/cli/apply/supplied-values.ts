@@ -26,7 +26,7 @@ export interface ValueFlags {
   readonly setFiles: readonly string[];
 }
 
-export async function suppliedValues(
+export async function readSuppliedValues(
   system: System,
   { sets, setEnvs, setFiles }: ValueFlags,
 ): Promise<Outcome<readonly SuppliedValue[]>> {
@@ -47,7 +47,7 @@ export async function suppliedValues(
   const diagnostics = results.filter((result) => 'severity' in result);
   const value = results.filter((result) => 'name' in result);
   for (const file of setFiles) {
-    const source = readGivenFile(system, file, 'state/set-file');
+    const source = readInputFile(system, file, 'state/set-file');
     if ('severity' in source) {
       diagnostics.push(source);
       continue;
@@ -120,7 +120,7 @@ async function readValue(
 }
 
 /** The text of a file, or of standard input for `-`; errors use `code`. */
-export function readGivenFile(
+export function readInputFile(
   system: System,
   file: string,
   code: 'state/set-file' | 'state/unreadable',

@@ -6,7 +6,7 @@ import type { Span } from '../text/source.js';
  * Returns the span of the value at `keys` in the file `path`, or else of the innermost key that
  * exists.
  */
-export function placeOfKeys(
+export function spanAtKeys(
   documents: readonly Document[],
   path: string,
   keys: readonly string[],

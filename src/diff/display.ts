@@ -14,20 +14,20 @@ import {
 } from '../secrecy/secrecy.js';
 import type { Node } from '../syntax/node.js';
 import { mirrorSecrets } from './mirror-secrets.js';
-import type { Parts, Shown } from './model.js';
+import type { Parts, DisplayValue } from './model.js';
 
 const json: JsonStyle = { unit: '', redact: true, markTemplates: false };
 const words: JsonStyle = { ...json, inWords: true };
 
 /** The text for redacted values. */
-export const shownSecret: Shown = {
+export const redactedDisplay: DisplayValue = {
   json: JSON.stringify(redacted),
   words: redacted,
   isSecret: true,
 };
 
 /** Formats a merged value. */
-export function shownNode(node: Node): Shown {
+export function displayNode(node: Node): DisplayValue {
   const isSecret = holdsRedacted(node);
   return {
     json: nodeToJson(node, json, ''),
@@ -38,13 +38,13 @@ export function shownNode(node: Node): Shown {
 }
 
 /** Formats one side of a change. A value that is encrypted or sensitive on the other side is redacted here too. */
-export function shownSide(node: Node, counterpart: Node | undefined): Shown {
+export function displaySide(node: Node, counterpart: Node | undefined): DisplayValue {
   const mayBeSecret =
     counterpart !== undefined &&
     holdsSensitive(counterpart) &&
     node.kind !== 'unknown' &&
     !holdsRedacted(node);
-  return mayBeSecret ? shownSecret : shownNode(mirrorSecrets(node, counterpart));
+  return mayBeSecret ? redactedDisplay : displayNode(mirrorSecrets(node, counterpart));
 }
 
 function wordsOf(node: Node): string {
@@ -57,20 +57,20 @@ function wordsOf(node: Node): string {
 }
 
 function partsOf(node: Node): Parts | undefined {
-  if (node.kind === 'list') return { what: 'items', texts: () => node.items.map(wordsOf) };
+  if (node.kind === 'list') return { unit: 'items', texts: () => node.items.map(wordsOf) };
   return node.kind === 'string' || node.kind === 'unsafe' ? linesOf(node.value) : undefined;
 }
 
 /** Splits a multi-line string into parts; undefined for a single line. */
 function linesOf(text: string): Parts | undefined {
   return text.trimEnd().includes('\n')
-    ? { what: 'lines', texts: () => text.replace(/\n$/, '').split('\n') }
+    ? { unit: 'lines', texts: () => text.replace(/\n$/, '').split('\n') }
     : undefined;
 }
 
 /** Formats a field of a component. */
-export function shownData(data: Data): Shown {
-  if (isSpecial(data)) return shownNode(data.special);
+export function displayData(data: Data): DisplayValue {
+  if (isSpecial(data)) return displayNode(data.special);
   return {
     json: dataToJson(data, json, ''),
     words: dataToJson(data, words, ''),
@@ -80,12 +80,12 @@ export function shownData(data: Data): Shown {
 }
 
 /** Formats text unchanged. */
-export function shownText(text: string): Shown {
+export function displayText(text: string): DisplayValue {
   return { json: JSON.stringify(text), words: text, isSecret: false };
 }
 
 /** Formats JSON for people. */
-export function shownJson(value: number | boolean | readonly string[]): Shown {
+export function displayJson(value: number | boolean | readonly string[]): DisplayValue {
   const text = Array.isArray(value)
     ? `[${value.map((item) => JSON.stringify(item)).join(', ')}]`
     : JSON.stringify(value);
