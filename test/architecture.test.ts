@@ -1,4 +1,7 @@
-/** The layers of `src/README.md`, no import cycles, and one door for each thing outside. Reads imports as text. */
+/**
+ * Enforces the layers of `src/README.md`, forbids import cycles, and restricts which files may
+ * import each external module. Imports are read as text.
+ */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -8,7 +11,7 @@ const root = fileURLToPath(new URL('../src/', import.meta.url));
 const map = readFileSync(join(root, 'README.md'), 'utf8');
 const packages = fileURLToPath(new URL('../packages/', import.meta.url));
 
-/** Lowest first; the names on one line ignore each other. */
+/** Lowest layer first. Modules in the same layer may not import each other. */
 const layers: readonly (readonly string[])[] = readLayers();
 
 function readLayers(): string[][] {
@@ -19,8 +22,8 @@ function readLayers(): string[][] {
   );
 }
 
-/** Who may import what comes from outside: a folder, or a file. */
-const doors: Readonly<Record<string, readonly string[]>> = {
+/** The folders and files that may import each external module. */
+const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   yaml: ['syntax'],
   'js-yaml': ['syntax'],
   '@inventory-script/report-page/shape': ['report'],
@@ -88,7 +91,7 @@ function moduleOf(file: string): string {
   return layers.flat().includes(`${top}/${subfolder}`) ? `${top}/${subfolder}` : top;
 }
 
-describe('architecture', () => {
+describe('in the sources,', () => {
   it('every file belongs to a layer, and every layer has files', () => {
     const empty = layers
       .flat()
@@ -109,13 +112,13 @@ describe('architecture', () => {
     expect(wrong).to.deep.equal([]);
   });
 
-  it('no file imports itself by way of others, not even its types', () => {
+  it('there are no import cycles, not even between types', () => {
     for (const folder of [root, join(packages, 'jinja/src'), join(packages, 'report-page/src')]) {
       expect(importCycles(folder)).to.deep.equal([]);
     }
   });
 
-  it('the Jinja engine takes nothing from the program, and from outside only digests and addresses', () => {
+  it('the Jinja engine imports nothing from the program, and external modules only for digests and addresses', () => {
     const folder = join(packages, 'jinja/src');
     const taken = sourcesIn(folder).flatMap((file) =>
       importsOf(readFileSync(file, 'utf8')).filter(
@@ -125,15 +128,17 @@ describe('architecture', () => {
     expect(new Set(taken)).to.deep.equal(new Set(['node:crypto', 'node:net']));
   });
 
-  it('whatever is outside has one door', () => {
+  it('each external module is imported only by its designated files', () => {
     const wrong = imports.filter(({ from, to }) => {
       if (to.startsWith('.') || free.has(to)) return false;
-      return !(doors[to] ?? []).some((door) => from === door || from.startsWith(`${door}/`));
+      return !(allowedImporters[to] ?? []).some(
+        (door) => from === door || from.startsWith(`${door}/`),
+      );
     });
     expect(wrong).to.deep.equal([]);
   });
 
-  it('the page of report takes of all this nothing but the shape of its data, and knows no disk and no network', () => {
+  it('the report page shares only the shape of its data, and uses neither the disk nor the network', () => {
     const page = fileURLToPath(new URL('../packages/report-page/src/', import.meta.url));
     const packages: Readonly<Record<string, readonly string[]>> = {
       '@tanstack/virtual-core': ['virtual.ts', 'list.tsx'],
@@ -162,7 +167,7 @@ describe('architecture', () => {
     ).to.deep.equal([]);
   });
 
-  it('the process is touched only by the program and by the system', () => {
+  it('only the entry point and the system access `process`', () => {
     const touches =
       /\bprocess\.(?:argv|env|exit|exitCode|cwd|std\w+|platform|arch|version|versions|pid|hrtime|getuid|kill|on)\b/;
     const allowed =
@@ -172,7 +177,7 @@ describe('architecture', () => {
     );
   });
 
-  it('nothing prints by itself', () => {
+  it('no module prints directly', () => {
     expect(files.filter((file) => /\bconsole\./.test(code(file)))).to.deep.equal([]);
   });
 
@@ -187,17 +192,17 @@ describe('architecture', () => {
     expect(calls).to.deep.equal(['resolve/tag-sets.ts: fromCharCode']);
   });
 
-  it('the map lists the modules that load late, with the reason that each gives', () => {
+  it('the map lists the modules that load late, with their reasons', () => {
     const [, section = ''] = map.split('\n## Modules that load late\n');
     const [table = ''] = section.split('\n## ');
-    const listed = [...table.matchAll(/^\| `([^`]+)` \| (.+) \|$/gm)].map(([, file, why]) => [
+    const listed = [...table.matchAll(/^\| `([^`]+)` \| (.+) \|$/gm)].map(([, file, reason]) => [
       file,
-      why,
+      reason,
     ]);
     const marked = files.flatMap((file) => {
       const [head = ''] = /^\/\*\*[^]*?\*\//.exec(readFileSync(join(root, file), 'utf8')) ?? [];
-      const why = /Loads late: (.+)\.\s/.exec(head)?.[1];
-      return why === undefined ? [] : [[file, why]];
+      const reason = /Loads late: (.+)\.\s/.exec(head)?.[1];
+      return reason === undefined ? [] : [[file, reason]];
     });
     expect(marked).to.have.deep.members(listed);
     expect(marked.length).to.be.greaterThan(10);
@@ -205,12 +210,12 @@ describe('architecture', () => {
 
   it('the map names folders and files that exist', () => {
     const named = [...map.matchAll(/`([a-z][\w./-]*(?:\/|\.ts|\.json))`/g)]
-      .map((found) => found[1] ?? '')
+      .map((match) => match[1] ?? '')
       .filter((name) => !/^(?:test|packages|scripts)\//.test(name));
-    const known = [...files, 'schema/inventory.schema.json'];
+    const existing = [...files, 'schema/inventory.schema.json'];
     expect(
       named.filter(
-        (name) => !known.some((file) => file.startsWith(name) || file.endsWith(`/${name}`)),
+        (name) => !existing.some((file) => file.startsWith(name) || file.endsWith(`/${name}`)),
       ),
     ).to.deep.equal([]);
   });
@@ -242,7 +247,7 @@ function sourcesIn(folder: string): readonly string[] {
     .map((name) => join(folder, name));
 }
 
-/** What a source imports, loads late or takes from Node. */
+/** Lists the static imports, late imports and Node built-ins of a source file. */
 function importsOf(text: string): readonly string[] {
   const uses = text
     .replace(/\/\*[\s\S]*?\*\/|\/\/.*/g, '')
@@ -252,7 +257,7 @@ function importsOf(text: string): readonly string[] {
   return Array.from(uses, ([, imported, required, late]) => imported ?? required ?? late ?? '');
 }
 
-/** The imports that lead back to a file that is still being visited, each as the way round. */
+/** Finds the import cycles in a folder, and returns the path of each. */
 function importCycles(folder: string): readonly string[] {
   const sources = new Set(sourcesIn(folder));
   const cycles: string[] = [];

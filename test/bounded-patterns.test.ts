@@ -1,4 +1,4 @@
-/** Regular expressions and globs that users write, wherever they run: each ends soon, on any text. */
+/** User-written regular expressions and globs finish quickly on any input, wherever they run. */
 import { expect } from 'chai';
 import { compileGlob } from '../src/ansible/glob.js';
 import { regexMatcher } from '../src/expr/expressions.js';
@@ -13,14 +13,14 @@ import { memorySystem } from './support/memory-system.js';
 
 const long = 'a'.repeat(250);
 
-/** What a run takes at most, in milliseconds of this process. */
-function expectSoon(action: () => void, most = 8_000): void {
+/** Asserts that an action uses at most `maxMilliseconds` of this process's time. */
+function expectSoon(action: () => void, maxMilliseconds = 8_000): void {
   const before = process.cpuUsage();
   action();
-  expect(process.cpuUsage(before).user / 1_000).to.be.lessThan(most);
+  expect(process.cpuUsage(before).user / 1_000).to.be.lessThan(maxMilliseconds);
 }
 
-describe('regular expressions of Jinja', () => {
+describe('regular expressions in Jinja', () => {
   const scope = scopeOf({ dict: [['text', 'a'.repeat(100_000)]] });
   for (const expression of [
     "text is match('(a+)+b')",
@@ -33,7 +33,7 @@ describe('regular expressions of Jinja', () => {
     "text | regex_replace('a*?b|a', 'c') | length",
     "([text] * 1000) | select('match', 'a*b') | list | length",
   ]) {
-    it(`${expression} ends at a limit`, () => {
+    it(`stop at a limit: ${expression}`, () => {
       expectSoon(() => {
         const outcome = evaluateLine(expression, scope);
         expect('error' in outcome && outcome.error).to.equal('limit');
@@ -42,7 +42,7 @@ describe('regular expressions of Jinja', () => {
   }
 });
 
-describe('filters of Jinja', () => {
+describe('Jinja filters', () => {
   const scope = scopeOf({
     dict: [
       ['word', 'a'.repeat(200_000)],
@@ -50,14 +50,14 @@ describe('filters of Jinja', () => {
     ],
   });
   for (const expression of ['word | wordwrap(5)', 'digits | float', 'digits | human_to_bytes']) {
-    it(`${expression} takes time in proportion to the text`, () => {
+    it(`run in linear time: ${expression}`, () => {
       expectSoon(() => evaluateLine(expression, scope));
     });
   }
 });
 
 describe('regular expressions that are slow on every host', () => {
-  it('take a bounded number of steps in all, and leave enough to others', () => {
+  it('take a bounded total number of steps, and leave enough for other expressions', () => {
     const work = sharedWork();
     const budget = { steps: 0, regexSteps: 0 };
     const hosts = 10_000;
@@ -82,7 +82,7 @@ describe('regular expressions that are slow on every host', () => {
   });
 });
 
-describe('globs and regular expressions of hosts', () => {
+describe('globs and regular expressions in host patterns', () => {
   it('take time in proportion to the names', () => {
     expectSoon(() => {
       expect(compileGlob(`${'*a'.repeat(60)}b`)(long)).to.equal(false);
@@ -91,7 +91,7 @@ describe('globs and regular expressions of hosts', () => {
     });
   });
 
-  it('stop where an expression takes too long on the names together', () => {
+  it('stop if an expression takes too long across all names', () => {
     const matches = regexMatcher('(a+)+b');
     expectSoon(() => {
       if (typeof matches !== 'function') throw new Error(matches.fault);
@@ -99,7 +99,7 @@ describe('globs and regular expressions of hosts', () => {
     });
   });
 
-  it('are reported once where they take too long', async () => {
+  it('are reported once if they take too long', async () => {
     const names = Array.from(
       { length: 200 },
       (_, number) => `- name: ${'a'.repeat(60)}-${number}\n`,
@@ -113,7 +113,7 @@ describe('globs and regular expressions of hosts', () => {
   });
 });
 
-describe('globs of include', () => {
+describe('globs in `include`', () => {
   const files = { [`/${long}.yaml`]: '', [`/${long}b`]: '', '/b/a/b.yaml': '' };
   for (const [glob, matches] of [
     [`${'*a'.repeat(20)}b`, [`/${long}b`]],
@@ -122,7 +122,7 @@ describe('globs of include', () => {
     ['{*a*a,*b*}*/*a/b*.y*ml', ['/b/a/b.yaml']],
     ['!(*a*b)', [`/${long}.yaml`]],
   ] as const) {
-    it(`${glob} ends soon`, () => {
+    it(`finish quickly: ${glob}`, () => {
       expectSoon(() => {
         expect(expandGlob(memorySystem(files), '/', glob)).to.deep.equal(matches);
       });

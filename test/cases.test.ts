@@ -1,7 +1,8 @@
 /**
- * Situations that users of inventories ran into, each a folder of `fixtures/cases` with what must come out of it:
- * `case.json` holds steps, each a run of the command line in that folder. `-i inventory.yaml` is added where a step
- * names no file. Wording is not fixed here, only names, places and values; what is printed in full is golden elsewhere.
+ * Situations that inventory users have run into, each in a folder of `fixtures/cases`. `case.json`
+ * lists the steps: command lines to run in that folder, with their expected results.
+ * `-i inventory.yaml` is added if a step names no file. These tests check names, locations and
+ * values, while golden tests check the wording.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -18,14 +19,14 @@ interface Case {
 interface Step {
   readonly args: readonly string[];
   readonly exit: number;
-  /** Texts that standard output, or standard error, holds. */
+  /** Strings that standard output or standard error must contain. */
   readonly stdout?: readonly string[];
   readonly stderr?: readonly string[];
-  /** Texts that neither holds. */
+  /** Strings that neither stream may contain. */
   readonly without?: readonly string[];
   /** Streams that are empty. */
   readonly silent?: readonly ('stdout' | 'stderr')[];
-  /** `file:line` of every place that is cited. */
+  /** Locations that the output must cite, as `file:line`. */
   readonly places?: readonly string[];
   /** JSON pointer into standard output → the value there. */
   readonly json?: Readonly<Record<string, unknown>>;
@@ -45,8 +46,8 @@ describe('cases', () => {
 async function check(folder: string, step: Step): Promise<void> {
   const args = step.args.includes('-i') ? step.args : [...step.args, '-i', 'inventory.yaml'];
   const { exitCode, stdout, stderr } = await runCommandLine(systemIn(folder), args);
-  const told = `${args.join(' ')}:\n${stdout.slice(0, 2000)}${stderr.slice(0, 2000)}`;
-  expect(exitCode, told).to.equal(step.exit);
+  const transcript = `${args.join(' ')}:\n${stdout.slice(0, 2000)}${stderr.slice(0, 2000)}`;
+  expect(exitCode, transcript).to.equal(step.exit);
   for (const text of step.stdout ?? []) expect(stdout, args.join(' ')).to.include(text);
   for (const text of step.stderr ?? []) expect(stderr, args.join(' ')).to.include(text);
   for (const text of step.without ?? [])
@@ -54,9 +55,9 @@ async function check(folder: string, step: Step): Promise<void> {
   for (const stream of step.silent ?? [])
     expect({ stdout, stderr }[stream], args.join(' ')).to.equal('');
   const cited = [...stderr.matchAll(/([\w.-]+:[0-9]+):[0-9]+/g)].map((match) => match[1]);
-  for (const place of step.places ?? []) expect(cited, told).to.include(place);
+  for (const location of step.places ?? []) expect(cited, transcript).to.include(location);
   for (const [pointer, value] of Object.entries(step.json ?? {}))
-    expect(valueAt(JSON.parse(stdout), pointer), `${told}\n${pointer}`).to.deep.equal(value);
+    expect(valueAt(JSON.parse(stdout), pointer), `${transcript}\n${pointer}`).to.deep.equal(value);
 }
 
 function valueAt(data: unknown, pointer: string): unknown {

@@ -1,6 +1,7 @@
 /**
- * The wording of what users and maintainers read: the phrases of `glossary` fail, and the message has the better words. Checked
- * are pages without their transcripts, examples, and the texts in sources: messages, help, and tables of the documentation.
+ * Checks the wording that users and maintainers read. A phrase from `glossary` fails the test,
+ * which suggests a replacement. This covers pages (without transcripts), examples, and strings in
+ * the sources: messages, help and documentation tables.
  */
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -74,7 +75,7 @@ describe('the wording', () => {
     expect(files.flatMap((file) => faultsIn(file, read(file))).join('\n')).to.equal('');
   });
 
-  it('is checked in pages and in the texts of sources, but neither in transcripts nor in code', () => {
+  it('is checked in pages and string literals, but not in transcripts or code', () => {
     const page = 'A tag is no group.\n\n```\nThis is no page.\n```\n\n```yaml\n# in clear\n```\n';
     expect(faultsIn('a.md', page)).to.deep.equal([
       'a.md:1: "is no group" → is not a …, does not have a …',
@@ -97,7 +98,7 @@ function read(file: string): string {
   return readFileSync(join(projectRoot, file), 'utf8');
 }
 
-/** What is written for people, at its place: the rest is blank. */
+/** Blanks out everything except prose, preserving positions. */
 function proseOf(file: string, content: string): string {
   if (file.endsWith('.md')) return content.replace(/^```\n[^]*?^```$/gm, blank);
   if (/\.tsx?$/.test(file)) return textsOf(content);
@@ -121,7 +122,9 @@ function blank(text: string): string {
   return text.replace(/[^\n]/g, ' ');
 }
 
-/** A source of which only string literals and the texts of templates and elements are left, each at its place. */
+/**
+ * Blanks out everything except string literals, template text and JSX text, preserving positions.
+ */
 function textsOf(source: string): string {
   let texts = '';
   const keep = (start: number, end: number): void => {

@@ -24,7 +24,7 @@ import {
   formatDiagnostics,
 } from './support/golden.js';
 
-/** What a kind of fixture shows, as text; `{here}` stands for the fixture's own folder. */
+/** Produces the output for each kind of fixture. `{here}` replaces the fixture's folder. */
 const kinds: Readonly<Record<string, (folder: string) => string>> = {
   diagnostics: (folder) => formatDiagnostics(validated(folder)),
   list: (folder) => [...emitList(resolved(folder), false)].join(''),
@@ -74,7 +74,7 @@ function difference(folder: string): string {
   );
 }
 
-/** What `validate` finds; the inventory is looked for as the command line does it. */
+/** Returns the diagnostics of `validate`. The inventory is located as on the command line. */
 function validated(folder: string): readonly Diagnostic[] {
   const system = systemIn(folder);
   const request = readRequest(folder);

@@ -1,4 +1,4 @@
-/** Requests over HTTP: answers as they are, and every way not to get one. */
+/** HTTP requests: responses are returned unchanged, and every kind of failure is reported. */
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { createServer as createTcpServer, type AddressInfo, type Server } from 'node:net';
 import { gzipSync } from 'node:zlib';
@@ -22,12 +22,12 @@ function get(url: string, timeoutMilliseconds = 20_000): Promise<HttpResponse | 
   return requestOverHttp({ method: 'GET', url, headers: {}, timeoutMilliseconds });
 }
 
-describe('a request over HTTP', () => {
+describe('an HTTP request', () => {
   afterEach(() => {
     for (const server of servers.splice(0)) server.close();
   });
 
-  it('sends method, headers and text, and gives status, headers and text', async () => {
+  it('sends method, headers and body, and returns status, headers and body', async () => {
     const url = await serve((request, response) => {
       const chunks: Buffer[] = [];
       request.on('data', (chunk: Buffer) => chunks.push(chunk));
@@ -56,7 +56,7 @@ describe('a request over HTTP', () => {
     ]);
   });
 
-  it('gives a redirect, and an error, as they are', async () => {
+  it('returns redirects and error responses unchanged', async () => {
     const url = await serve((request, response) => {
       response.writeHead(request.url === '/' ? 301 : 503, { Location: '/there' }).end('elsewhere');
     });
@@ -64,7 +64,7 @@ describe('a request over HTTP', () => {
     expect(await get(`${url}there`)).to.include({ status: 503, body: 'elsewhere' });
   });
 
-  it('reads what is kept compressed, within the limit', async () => {
+  it('decompresses a response, up to the size limit', async () => {
     const url = await serve((request, response) => {
       response.setHeader('Content-Encoding', 'gzip');
       if (request.url === '/') response.end(gzipSync('text'));
@@ -82,7 +82,7 @@ describe('a request over HTTP', () => {
     });
   });
 
-  it('refuses an answer that is too large', async () => {
+  it('rejects a response that is too large', async () => {
     const piece = Buffer.alloc(1024 * 1024);
     const url = await serve((_, response) => {
       const write = (): void => {
@@ -97,18 +97,18 @@ describe('a request over HTTP', () => {
     });
   });
 
-  it('says that there was no answer in time, before it and within it', async () => {
+  it('reports a timeout before or during the response', async () => {
     const url = await serve((request, response) => {
       if (request.url !== '/') response.write('begun');
     });
-    for (const each of [url, `${url}begun`])
-      expect(await get(each, 200)).to.deep.equal({
+    for (const target of [url, `${url}begun`])
+      expect(await get(target, 200)).to.deep.equal({
         failure: 'timeout',
         detail: 'no response within 0.2 seconds',
       });
   });
 
-  it('says why there is none', async () => {
+  it('reports why there is no response', async () => {
     const closing = await serve((request, response) => {
       if (request.url === '/') request.socket.destroy();
       else {
@@ -116,13 +116,13 @@ describe('a request over HTTP', () => {
         setTimeout(() => request.socket.destroy(), 20);
       }
     });
-    const other = await listening(createTcpServer((socket) => socket.end('220 mail\r\n')));
+    const mailServer = await listening(createTcpServer((socket) => socket.end('220 mail\r\n')));
     const gone = await serve(() => undefined);
     await new Promise((resolve) => servers.pop()?.close(resolve));
     const reasons: [url: string, detail: RegExp][] = [
       [closing, /^the connection was closed before the response was complete$/],
       [`${closing}part`, /^the connection was closed before the response was complete$/],
-      [other, /^the server does not speak HTTP$/],
+      [mailServer, /^the server does not speak HTTP$/],
       [closing.replace('http:', 'https:'), /^the server does not speak HTTPS$/],
       [gone, /^connect ECONNREFUSED 127\.0\.0\.1:\d+$/],
     ];

@@ -47,7 +47,7 @@ function leadsSomewhere(page: string, link: string): boolean {
   return statSync(path).isFile() && headingsIn(path).includes(heading);
 }
 
-/** The names by which GitHub links to the headings of a page. */
+/** Returns the anchors that GitHub generates for the headings of a page. */
 function headingsIn(path: string): readonly string[] {
   const text = withoutCode(readFileSync(path, 'utf8'));
   return Array.from(text.matchAll(/^#+ (.+)$/gm), ([, title = '']) =>

@@ -1,4 +1,6 @@
-/** Laws of whole inventories, made at random and run through the command line. A failure prints its seed. */
+/**
+ * Property tests that run random inventories through the command line. A failure prints its seed.
+ */
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { emitHost, emitList } from '../src/ansible/list.js';
@@ -30,12 +32,12 @@ function listOf(resolution: Resolution): string {
   ).join('');
 }
 
-/** A property of the inventories that are valid, with what `--list` prints for them. */
-function forValid(check: (given: Draft, resolution: Resolution, list: string) => void): void {
+/** Checks a property for valid inventories and their `--list` output. */
+function forValid(check: (sample: Draft, resolution: Resolution, list: string) => void): void {
   let valid = 0;
   fc.assert(
-    fc.property(draft, (given) => {
-      const resolution = resolve(draftText(given));
+    fc.property(draft, (sample) => {
+      const resolution = resolve(draftText(sample));
       const codes = new Set(
         resolution.diagnostics
           .filter((diagnostic) => diagnostic.severity === 'error')
@@ -44,31 +46,34 @@ function forValid(check: (given: Draft, resolution: Resolution, list: string) =>
       expect([...codes].filter((code) => code !== 'resolve/append-to-non-list')).to.deep.equal([]);
       if (!resolution.valid) return;
       valid++;
-      check(given, resolution, listOf(resolution));
+      check(sample, resolution, listOf(resolution));
     }),
     runs,
   );
   expect(valid).to.be.greaterThan(runs.numRuns / 2);
 }
 
-/** The same inventory with everything listed the other way round, hosts aside. */
-function turned({ tags, services, hosts, ...rest }: Draft): Draft {
-  const place = (tag: number): number => tags.length - 1 - tag;
+/** Reverses every list of an inventory except the hosts. */
+function reversed({ tags, services, hosts, ...rest }: Draft): Draft {
+  const reversedIndex = (tag: number): number => tags.length - 1 - tag;
   return {
     ...rest,
     tags: [...tags]
       .reverse()
-      .map((tag) => ({ ...tag, includes: [...tag.includes].reverse().map(place) })),
-    services: services.map((service) => ({ ...service, tag: place(service.tag) })),
-    hosts: hosts.map((host) => ({ ...host, tags: [...host.tags].reverse().map(place) })),
+      .map((tag) => ({ ...tag, includes: [...tag.includes].reverse().map(reversedIndex) })),
+    services: services.map((service) => ({ ...service, tag: reversedIndex(service.tag) })),
+    hosts: hosts.map((host) => ({ ...host, tags: [...host.tags].reverse().map(reversedIndex) })),
   };
 }
 
-/** The same inventory with other names for tags, in another order among themselves. */
-function renamed(given: Draft): Draft {
+/** Renames the tags so that they sort differently. */
+function renamed(sample: Draft): Draft {
   return {
-    ...given,
-    tags: given.tags.map((tag, index) => ({ ...tag, name: `renamed${given.tags.length - index}` })),
+    ...sample,
+    tags: sample.tags.map((tag, index) => ({
+      ...tag,
+      name: `renamed${sample.tags.length - index}`,
+    })),
   };
 }
 
@@ -101,22 +106,24 @@ function leavesOf(
 
 describe('inventories', () => {
   it('give the same bytes twice', () => {
-    forValid((given, _, list) => {
-      expect(listOf(resolve(draftText(given)))).to.equal(list);
+    forValid((sample, _, list) => {
+      expect(listOf(resolve(draftText(sample)))).to.equal(list);
     });
   });
   it('give the same bytes in whatever order tags are defined and listed', () => {
-    forValid((given, _, list) => {
-      expect(listOf(resolve(draftText(turned(given))))).to.equal(list);
+    forValid((sample, _, list) => {
+      expect(listOf(resolve(draftText(reversed(sample))))).to.equal(list);
     });
   });
   it('give the same values whatever tags are called', () => {
-    forValid((given, _, list) => {
-      const other = parseInventory(listOf(resolve(draftText(renamed(given)))));
-      expect(withoutTags(other.hostvars)).to.deep.equal(withoutTags(parseInventory(list).hostvars));
+    forValid((sample, _, list) => {
+      const renamedList = parseInventory(listOf(resolve(draftText(renamed(sample)))));
+      expect(withoutTags(renamedList.hostvars)).to.deep.equal(
+        withoutTags(parseInventory(list).hostvars),
+      );
     });
   });
-  it('give one host what they give it among all', () => {
+  it('give a single host the same values as in the full list', () => {
     forValid((_, { resolved }, list) => {
       const { hostvars } = parseInventory(list);
       for (const host of resolved.hosts)
@@ -125,12 +132,13 @@ describe('inventories', () => {
         );
     });
   });
-  it('give selected hosts what they give them among all', () => {
-    forValid((given, _, list) => {
-      const all = parseInventory(list).hostvars;
-      for (const tag of given.tags) {
-        const { hostvars } = parseInventory(listOf(resolve(draftText(given), [tag.name])));
-        for (const [host, vars] of Object.entries(hostvars)) expect(vars).to.deep.equal(all[host]);
+  it('give selected hosts the same values as in the full list', () => {
+    forValid((sample, _, list) => {
+      const allHosts = parseInventory(list).hostvars;
+      for (const tag of sample.tags) {
+        const { hostvars } = parseInventory(listOf(resolve(draftText(sample), [tag.name])));
+        for (const [host, vars] of Object.entries(hostvars))
+          expect(vars).to.deep.equal(allHosts[host]);
       }
     });
   });
@@ -143,22 +151,22 @@ describe('inventories', () => {
         const explained = parseExactJson(explainJson(name, leaves, false)) as {
           readonly leaves: readonly { readonly path: string; readonly value: ExactJson }[];
         };
-        const told = explained.leaves.map(({ path, value }) => ({
+        const actual = explained.leaves.map(({ path, value }) => ({
           keys: parsePath(path) ?? [],
           value,
         }));
         const merged = Object.entries(hostvars[name] ?? {}).flatMap(([key, value]) =>
           leavesOf(value, [key]),
         );
-        expect(byName(told)).to.deep.equal(
+        expect(byName(actual)).to.deep.equal(
           byName(merged.map(([keys, value]) => ({ keys, value: redacted(value) }))),
         );
       }
     });
   });
   it('have the same values without the markers that are reported to have no effect', () => {
-    forValid((given, _, list) => {
-      const text = draftText(given);
+    forValid((sample, _, list) => {
+      const text = draftText(sample);
       const { diagnostics } = validatePath(
         memorySystem({ '/inventory.yaml': text }),
         '/inventory.yaml',
@@ -178,7 +186,10 @@ describe('inventories', () => {
   });
 });
 
-/** As Ansible gets them: top-level names in their safe form, in the order of these; below them as they come. */
+/**
+ * Sorts as in the output for Ansible: top-level names by their safe form, nested keys in their
+ * original order.
+ */
 function byName(
   leaves: readonly { readonly keys: readonly string[]; readonly value: unknown }[],
 ): unknown {
@@ -187,7 +198,7 @@ function byName(
     rest,
     value,
   }));
-  return named.sort((one, other) => byCodePoint(one.name, other.name));
+  return named.sort((left, right) => byCodePoint(left.name, right.name));
 }
 
 function redacted(value: ExactJson | undefined): unknown {

@@ -10,7 +10,7 @@ import { ansibleVersions, temporaryFolder, tool, toolPath } from './support/ansi
 import { runCommandLine } from './support/command-line.js';
 
 describe('a path whose bytes are not UTF-8', () => {
-  it('as a text leads back to its bytes', () => {
+  it('survives conversion to a string and back', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 40 }), (array) => {
         const bytes = Buffer.from(array);
@@ -28,7 +28,7 @@ describe('a path whose bytes are not UTF-8', () => {
   });
 });
 
-describe('a working directory whose name is not UTF-8', () => {
+describe('in a working directory whose name is not UTF-8,', () => {
   const parent = temporaryFolder('latin');
   const name = Buffer.from('w\xe9rk', 'latin1');
   const folder = Buffer.concat([Buffer.from(`${parent}/`), name]);
@@ -48,7 +48,10 @@ describe('a working directory whose name is not UTF-8', () => {
     writeFileSync(inFolder('sub/more.yaml'), 'hosts: [{name: lanst}]\n');
   });
 
-  /** Runs a line of a shell there; the name of the folder is written by `printf`, since no argument can hold it. */
+  /**
+   * Runs a shell command in that folder. `printf` produces its name, because no argument can
+   * contain it.
+   */
   function shell(line: string): { code: number | null; stdout: string; stderr: string } {
     const { status, stdout, stderr } = spawnSync(
       '/bin/sh',
@@ -58,19 +61,19 @@ describe('a working directory whose name is not UTF-8', () => {
     return { code: status, stdout, stderr };
   }
 
-  for (const [what, line] of [
+  for (const [title, line] of [
     ['found in it', '"$TOOL" hosts'],
     ['named from it', '"$TOOL" -i ./inventory.yaml hosts'],
-    ['named from a folder in it', 'cd sub && "$TOOL" -i .. hosts'],
-    ['named by its whole path', 'here=$(pwd) && cd / && "$TOOL" -i "$here" hosts'],
-    ['run by its first line', './inventory.yaml hosts'],
-    ['run by its first line and whole path', 'here=$(pwd) && cd / && "$here/inventory.yaml" hosts'],
+    ['named from a subfolder', 'cd sub && "$TOOL" -i .. hosts'],
+    ['named by its absolute path', 'here=$(pwd) && cd / && "$TOOL" -i "$here" hosts'],
+    ['run by its shebang', './inventory.yaml hosts'],
+    ['run by its shebang and absolute path', 'here=$(pwd) && cd / && "$here/inventory.yaml" hosts'],
   ] as const)
-    it(`an inventory ${what} is read, with what it includes`, () => {
+    it(`an inventory ${title} is read with its includes`, () => {
       expect(shell(line)).to.deep.equal({ code: 0, stdout: 'gena\nlanst\n', stderr: '' });
     });
 
-  it('files are written there, and nowhere else', () => {
+  it('files are written to that directory only', () => {
     expect(shell('"$TOOL" init new').code).to.equal(0);
     expect(shell('"$TOOL" report -o page.html').code).to.equal(0);
     expect(shell('"$TOOL" -i new apply')).to.include({ code: 0 });
@@ -79,7 +82,7 @@ describe('a working directory whose name is not UTF-8', () => {
     expect(readFileSync(inFolder('page.html'), 'utf8')).to.include('lanst');
   });
 
-  it('compares with a revision of git', () => {
+  it('diff compares with a Git revision', () => {
     const git = 'git -c user.email=a@example.org -c user.name=a';
     expect(
       shell(`git init -q && git add . && ${git} commit -q -m one && "$TOOL" diff HEAD`),
@@ -90,12 +93,12 @@ describe('a working directory whose name is not UTF-8', () => {
     shell('git checkout -q sub/more.yaml && rm -rf .git');
   });
 
-  it('names it to a person with escapes, and to programs as Ansible does', () => {
+  it('the name is escaped for people, and encoded for programs as Ansible does', () => {
     expect(shell('cd sub && "$TOOL" validate').stderr).to.include('/w\\udce9rk/sub`');
     expect(shell('"$TOOL" validate --format sarif -i ./inventory.yaml').code).to.equal(0);
   });
 
-  it('is one to Ansible', async () => {
+  it('Ansible reads the inventory', async () => {
     for (const ansible of await ansibleVersions()) {
       const python = `import os, subprocess, sys; os.chdir(os.fsencode(sys.argv[1]) + b"/w\\xe9rk"); sys.exit(subprocess.call(["ansible-inventory", "-i", "inventory.yaml", "--graph"]))`;
       const run = await ansible.run('python', ['-c', python, parent], {

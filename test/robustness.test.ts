@@ -30,7 +30,7 @@ function codesIn(stderr: string): readonly string[] {
   return Array.from(stderr.matchAll(/\[([a-z]+\/[a-z-]+)\]/g), (match) => match[1] ?? '');
 }
 
-/** Every command that reads an inventory fails alike. */
+/** Asserts that every command that reads an inventory fails with the same single message. */
 async function expectOneMessage(
   system: System,
   file: string,
@@ -52,7 +52,7 @@ async function expectOneMessage(
   }
 }
 
-/** An inventory file on disk or a failure in memory → the code and a text of the one message. */
+/** [title, a file or read error, the expected code, part of the message] */
 const unusable: readonly (readonly [string, MemoryEntry, string, string])[] = [
   ['broken YAML', 'hosts: [\n', 'syntax/invalid', '`[`'],
   ['an empty file', '', 'syntax/empty', 'does not contain a YAML document'],
@@ -204,7 +204,7 @@ describe('files of 50 megabytes', () => {
     expect({ code, stderr }).to.deep.equal({ code: 0, stderr: '' });
     expect(stdout).to.include(`${Math.floor(size / 950)} hosts`);
   });
-  it('of one fault in every line are reported with a count', async () => {
+  it('with an error on every line are reported with a count', async () => {
     const { code, stdout, stderr } = await runTool([
       write('large.yaml', 'same: 1\n'.repeat(size / 80)),
       '--list',
@@ -224,9 +224,11 @@ describe('files that change while they are read', () => {
   for (const [name, script] of Object.entries(writers)) {
     it(name, async () => {
       const path = join(folder, 'changing.yaml');
-      const [one, other] = ['# 0123456789\n', '# abcdef\n'];
-      writeFileSync(path, one.repeat(9000));
-      const writer = spawn(process.execPath, ['-e', script, path, one, other], { stdio: 'ignore' });
+      const [longer, shorter] = ['# 0123456789\n', '# abcdef\n'];
+      writeFileSync(path, longer.repeat(9000));
+      const writer = spawn(process.execPath, ['-e', script, path, longer, shorter], {
+        stdio: 'ignore',
+      });
       try {
         await new Promise((resolve) => writer.once('spawn', resolve));
         for (let n = 0; n < 400; n++) {
@@ -244,8 +246,8 @@ describe('files that change while they are read', () => {
   }
 });
 
-/** Every text file below a folder, as a world in memory. */
-function worldOf(path: string): Readonly<Record<string, string>> {
+/** Reads every text file in a folder, for use in an in-memory system. */
+function readFiles(path: string): Readonly<Record<string, string>> {
   const files = readdirSync(path, { recursive: true, withFileTypes: true }).filter(
     (each) => each.isFile() && /\.ya?ml$/.test(each.name),
   );
@@ -260,15 +262,15 @@ const examples = join(projectRoot, 'examples');
 const worlds = [
   ...readdirSync(examples, { withFileTypes: true })
     .filter((each) => each.isDirectory())
-    .map((each) => worldOf(join(examples, each.name))),
-  ...readdirSync(fixtureFolder('list')).map((name) => worldOf(fixtureFolder('list', name))),
+    .map((each) => readFiles(join(examples, each.name))),
+  ...readdirSync(fixtureFolder('list')).map((name) => readFiles(fixtureFolder('list', name))),
 ];
 const seeds = worlds.flatMap((world) => Object.keys(world).map((file) => ({ world, file })));
 
 const mutation: fc.Arbitrary<(text: string) => string> = fc.oneof(
-  fc.tuple(fc.nat(), fc.integer({ min: 0, max: 255 })).map(([at, byte]) => (text: string) => {
+  fc.tuple(fc.nat(), fc.integer({ min: 0, max: 255 })).map(([position, byte]) => (text: string) => {
     const bytes = Buffer.from(text);
-    if (bytes.length > 0) bytes[at % bytes.length] = byte;
+    if (bytes.length > 0) bytes[position % bytes.length] = byte;
     return bytes.toString('latin1');
   }),
   fc
@@ -297,16 +299,16 @@ const mutation: fc.Arbitrary<(text: string) => string> = fc.oneof(
         '~',
       ),
     )
-    .map(([at, piece]) => (text: string) => {
-      const place = at % (text.length + 1);
-      return text.slice(0, place) + piece + text.slice(place);
+    .map(([position, piece]) => (text: string) => {
+      const offset = position % (text.length + 1);
+      return text.slice(0, offset) + piece + text.slice(offset);
     }),
-  fc.nat().map((at) => (text: string) => text.slice(0, at % (text.length + 1))),
+  fc.nat().map((position) => (text: string) => text.slice(0, position % (text.length + 1))),
   fc.nat().map(
-    (at) => (text: string) =>
+    (position) => (text: string) =>
       text
         .split('\n')
-        .filter((_, line, all) => line !== at % all.length)
+        .filter((_, line, lines) => line !== position % lines.length)
         .join('\n'),
   ),
   fc.tuple(fc.nat(), fc.nat()).map(([from, to]) => (text: string) => {
@@ -316,8 +318,8 @@ const mutation: fc.Arbitrary<(text: string) => string> = fc.oneof(
   }),
 );
 
-describe('broken texts', () => {
-  it('never crash the stages of a command, and failures are reported', () => {
+describe('broken documents', () => {
+  it('never crash any stage of a command, and are reported', () => {
     fc.assert(
       fc.property(
         fc.constantFrom(...seeds),

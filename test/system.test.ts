@@ -45,49 +45,51 @@ describe('System', () => {
   for (const world of worlds()) {
     describe(world.name, () => {
       const { system } = world;
-      const at = (path: string): string => `${world.root}/${path}`;
+      const pathOf = (path: string): string => `${world.root}/${path}`;
       after(world.close);
 
       it('reads a file through a link, or reports why it cannot', () => {
-        const read = system.readFile(at('link.yaml'));
+        const read = system.readFile(pathOf('link.yaml'));
         expect('bytes' in read && new TextDecoder().decode(read.bytes)).to.equal('hosts: []\n');
-        expect(system.readFile(at('none.yaml'))).to.include({ failure: 'missing' });
-        expect(system.readFile(at('home'))).to.include({ failure: 'folder' });
-        expect(system.readFile(at('dangling'))).to.include({ failure: 'missing' });
-        expect(system.readFile(at('loop'))).to.include({ failure: 'io-error' });
+        expect(system.readFile(pathOf('none.yaml'))).to.include({ failure: 'missing' });
+        expect(system.readFile(pathOf('home'))).to.include({ failure: 'folder' });
+        expect(system.readFile(pathOf('dangling'))).to.include({ failure: 'missing' });
+        expect(system.readFile(pathOf('loop'))).to.include({ failure: 'io-error' });
       });
 
-      it('stamps a file by its content through any path, and fails like a read if it is unreadable', () => {
-        const read = system.readFile(at('gena.yaml'));
-        const stamp = system.stampOf(at('link.yaml'));
+      it('gives a file the same stamp through any path, and fails like a read if it is unreadable', () => {
+        const read = system.readFile(pathOf('gena.yaml'));
+        const stamp = system.stampOf(pathOf('link.yaml'));
         expect('stamp' in read && read.stamp).to.deep.equal(stamp);
         for (const path of ['none.yaml', 'home', 'dangling', 'loop']) {
-          expect(system.stampOf(at(path)), path).to.deep.equal(system.readFile(at(path)));
+          expect(system.stampOf(pathOf(path)), path).to.deep.equal(system.readFile(pathOf(path)));
         }
       });
 
       it('knows what is at a path and never throws', () => {
-        expect(system.kindOf(at('link.yaml'))).to.equal('file');
-        expect(system.kindOf(at('home'))).to.equal('folder');
-        expect(system.kindOf(at('none'))).to.equal(undefined);
-        expect(system.kindOf(at('dangling'))).to.equal(undefined);
-        expect(system.kindOf(at('gena.yaml/below'))).to.equal(undefined);
-        expect(system.listFolder(at('home'))).to.deep.equal(['deep']);
-        expect(system.listFolder(at('gena.yaml'))).to.equal(undefined);
-        expect(system.realPath(at('link.yaml')).endsWith('/gena.yaml')).to.equal(true);
-        expect(system.realPath(at('none'))).to.equal(at('none'));
+        expect(system.kindOf(pathOf('link.yaml'))).to.equal('file');
+        expect(system.kindOf(pathOf('home'))).to.equal('folder');
+        expect(system.kindOf(pathOf('none'))).to.equal(undefined);
+        expect(system.kindOf(pathOf('dangling'))).to.equal(undefined);
+        expect(system.kindOf(pathOf('gena.yaml/below'))).to.equal(undefined);
+        expect(system.listFolder(pathOf('home'))).to.deep.equal(['deep']);
+        expect(system.listFolder(pathOf('gena.yaml'))).to.equal(undefined);
+        expect(system.realPath(pathOf('link.yaml')).endsWith('/gena.yaml')).to.equal(true);
+        expect(system.realPath(pathOf('none'))).to.equal(pathOf('none'));
       });
 
-      it('makes new files and folders only', () => {
-        expect(system.makeFolder(at('made/below'))).to.equal(undefined);
-        expect(system.makeFolder(at('made'))).to.equal(undefined);
-        expect(system.createFile(at('made/a'), 'one', 0o755)).to.equal(undefined);
-        expect(system.createFile(at('made/a'), 'two', 0o755)).to.include({ failure: 'exists' });
-        expect(system.createFile(at('absent/a'), 'one', 0o755)).to.include({ failure: 'missing' });
-        expect(system.makeFolder(at('made/one/two/three'))).to.equal(undefined);
-        expect(system.kindOf(at('made/one/two/three'))).to.equal('folder');
-        expect(system.makeFolder(at('gena.yaml'))).to.include({ failure: 'exists' });
-        const read = system.readFile(at('made/a'));
+      it('creates files and folders only if they do not exist', () => {
+        expect(system.makeFolder(pathOf('made/below'))).to.equal(undefined);
+        expect(system.makeFolder(pathOf('made'))).to.equal(undefined);
+        expect(system.createFile(pathOf('made/a'), 'one', 0o755)).to.equal(undefined);
+        expect(system.createFile(pathOf('made/a'), 'two', 0o755)).to.include({ failure: 'exists' });
+        expect(system.createFile(pathOf('absent/a'), 'one', 0o755)).to.include({
+          failure: 'missing',
+        });
+        expect(system.makeFolder(pathOf('made/one/two/three'))).to.equal(undefined);
+        expect(system.kindOf(pathOf('made/one/two/three'))).to.equal('folder');
+        expect(system.makeFolder(pathOf('gena.yaml'))).to.include({ failure: 'exists' });
+        const read = system.readFile(pathOf('made/a'));
         expect('bytes' in read && new TextDecoder().decode(read.bytes)).to.equal('one');
       });
     });
@@ -139,7 +141,7 @@ describe('System', () => {
     }
   });
 
-  it('gives a new file the permissions asked for, and leaves none behind where writing fails', () => {
+  it('gives a new file the requested permissions, and leaves no file behind if writing fails', () => {
     const root = mkdtempSync(join(tmpdir(), 'system-'));
     try {
       expect(nodeSystem.createFile(join(root, 'x'), 'text', 0o700)).to.equal(undefined);
@@ -158,7 +160,7 @@ describe('System', () => {
   });
 });
 
-describe('programs and temporary folders', () => {
+describe('the real system', () => {
   it('returns the output of a program and how it ended', async () => {
     const script =
       'process.stdout.write(process.env.NAME + process.cwd()); process.stderr.write("é"); process.exitCode = 3';
@@ -172,7 +174,7 @@ describe('programs and temporary folders', () => {
     });
   });
 
-  it('gives a program its input, and takes its output as bytes', async () => {
+  it('passes input to a program, and returns its output as bytes', async () => {
     const echo = 'process.stdin.pipe(process.stdout)';
     expect(await nodeSystem.run(process.execPath, ['-e', echo], { input: 'größe\n' })).to.include({
       exitCode: 0,
@@ -187,7 +189,7 @@ describe('programs and temporary folders', () => {
     expect(read).to.include({ exitCode: 0, stdout: '' });
   });
 
-  it('finds programs on the PATH that they are given, and reports what is missing', async () => {
+  it('finds programs on the specified PATH, and reports missing ones', async () => {
     expect(await nodeSystem.run('no-such-program', [])).to.deep.equal({
       failure: 'missing',
       detail: 'no such program',
@@ -197,18 +199,18 @@ describe('programs and temporary folders', () => {
     ).to.have.property('failure', 'missing');
   });
 
-  it('makes folders that go away with what is in them', () => {
-    const made = nodeSystem.makeTemporaryFolder();
-    if (!('path' in made)) throw new Error(made.detail);
-    expect(statSync(made.path).mode & 0o777).to.equal(0o700);
-    nodeSystem.createFile(join(made.path, 'gena'), 'x', 0o644);
-    nodeSystem.removeFolder(made.path);
-    expect(existsSync(made.path)).to.equal(false);
+  it('creates temporary folders, and removes them with their contents', () => {
+    const temporary = nodeSystem.makeTemporaryFolder();
+    if (!('path' in temporary)) throw new Error(temporary.detail);
+    expect(statSync(temporary.path).mode & 0o777).to.equal(0o700);
+    nodeSystem.createFile(join(temporary.path, 'gena'), 'x', 0o644);
+    nodeSystem.removeFolder(temporary.path);
+    expect(existsSync(temporary.path)).to.equal(false);
   });
 });
 
-describe('folders on the disk', () => {
-  it('come to an end where the system lets no folder be made', () => {
+describe('creating folders on disk', () => {
+  it('terminates if the system does not allow any folder to be created', () => {
     const failure = nodeSystem.makeFolder('/proc/none/below');
     expect(failure?.failure).to.be.oneOf(['missing', 'forbidden']);
   });

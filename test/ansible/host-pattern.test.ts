@@ -319,7 +319,7 @@ describe('any pattern of names and signs', () => {
     .filter((each) => !each.includes(':'));
   const signed = fc
     .tuple(fc.constantFrom('', '', '!', '&'), name)
-    .map(([sign, each]) => sign + each);
+    .map(([sign, term]) => sign + term);
   const chosenBy = (names: readonly string[], separator = ','): readonly string[] =>
     matchHosts(read, splitPattern(spanned(names.join(separator)))).value;
 

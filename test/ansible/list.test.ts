@@ -165,20 +165,20 @@ describe('--host', () => {
 describe('names that are ambiguous in Ansible', () => {
   const confusing: readonly (readonly [string, string, readonly string[]])[] = [
     [
-      'two tags with one safe name',
+      'two tags with the same safe name',
       'tags: {web-eu: {}, web_eu: {}}\nhosts: [{name: gena}]\n',
       ['web-eu', 'web_eu'],
     ],
     [
-      'a tag and a service with one group',
+      'a tag and a service with the same group',
       'tags: {service_vmango: {}}\nservices: {vmango: {order: 1, binaries: {it: {type: deb, package: it}}}}\nhosts: []\n',
       ['service_vmango'],
     ],
-    ['a host called like a group', 'tags: {home: {}}\nhosts: [{name: home}]\n', ['home']],
-    ['a tag called like a group of Ansible', 'tags: {ungrouped: {}}\nhosts: []\n', ['ungrouped']],
-    ['a host called like a group of Ansible', 'hosts: [{name: all}]\n', ['all']],
+    ['a host named like a group', 'tags: {home: {}}\nhosts: [{name: home}]\n', ['home']],
+    ['a tag named like a built-in group', 'tags: {ungrouped: {}}\nhosts: []\n', ['ungrouped']],
+    ['a host named like a built-in group', 'hosts: [{name: all}]\n', ['all']],
     [
-      'two variables with one safe name',
+      'two variables with the same safe name',
       'vars: {a-b: 1, a_b: 2}\nhosts: [{name: gena}]\n',
       ['a-b', 'a_b'],
     ],

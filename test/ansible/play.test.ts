@@ -203,7 +203,7 @@ for (const ansible of versions) {
         expect(messages.sort()).to.deep.equal(expected);
         const { hostvars } = await list(...stacked);
         const definitionsOf = (host: string): readonly string[] =>
-          (hostvars[host]?.inventory_services as readonly { definition: string }[]).map(
+          ((hostvars[host]?.inventory_services ?? []) as readonly { definition: string }[]).map(
             ({ definition }) => definition,
           );
         const [[app, same], [otherApp, sameToo]] = [

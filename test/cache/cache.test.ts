@@ -19,204 +19,204 @@ import { memorySystem } from '../support/memory-system.js';
 import { files, warm } from '../support/cached-fleet.js';
 
 describe('a second run', () => {
-  const kept: [what: string, act: (within: Sandbox) => void][] = [
+  const harmlessChanges: [what: string, act: (sandbox: Sandbox) => void][] = [
     ['nothing changed', () => undefined],
     [
-      'a file that nothing names appeared',
-      ({ at }) => {
-        writeFileSync(at('note.txt'), 'x');
+      'an unreferenced file appeared',
+      ({ pathOf }) => {
+        writeFileSync(pathOf('note.txt'), 'x');
       },
     ],
     [
       'the template of a config appeared',
-      ({ at }) => {
-        writeFileSync(at('x'), 'x');
+      ({ pathOf }) => {
+        writeFileSync(pathOf('x'), 'x');
       },
     ],
     [
-      'a service file that is not named changed',
-      ({ at }) => {
-        writeFileSync(at('other.yaml'), 'x');
+      'an unreferenced service file changed',
+      ({ pathOf }) => {
+        writeFileSync(pathOf('other.yaml'), 'x');
       },
     ],
   ];
-  for (const [what, act] of kept) {
-    it(`is answered from the cache if ${what}`, () => {
-      const made = warm();
-      act(made);
-      const second = run(made);
+  for (const [title, act] of harmlessChanges) {
+    it(`is answered from the cache if ${title}`, () => {
+      const sandbox = warm();
+      act(sandbox);
+      const second = run(sandbox);
       expect(second.from).to.equal('cache');
-      expect(second.text).to.equal(fresh(made));
+      expect(second.text).to.equal(fresh(sandbox));
     });
   }
 
-  const changes: [what: string, act: (within: Sandbox) => void][] = [
+  const changes: [what: string, act: (sandbox: Sandbox) => void][] = [
     [
       'the inventory was edited',
-      ({ at }) => {
-        writeFileSync(at('inventory.yaml'), files['inventory.yaml'].replace('a: 1', 'a: 12'));
+      ({ pathOf }) => {
+        writeFileSync(pathOf('inventory.yaml'), files['inventory.yaml'].replace('a: 1', 'a: 12'));
       },
     ],
     [
       'it was edited to the same size',
-      ({ at }) => {
-        writeFileSync(at('inventory.yaml'), files['inventory.yaml'].replace('a: 1', 'a: 2'));
+      ({ pathOf }) => {
+        writeFileSync(pathOf('inventory.yaml'), files['inventory.yaml'].replace('a: 1', 'a: 2'));
       },
     ],
     [
       'a file was edited to the same size and given its old time',
-      ({ at }) => {
-        utimesSync(at('app.yaml'), 1000, 1000);
-        writeFileSync(at('app.yaml'), files['other.yaml']);
-        utimesSync(at('app.yaml'), 1000, 1000);
+      ({ pathOf }) => {
+        utimesSync(pathOf('app.yaml'), 1000, 1000);
+        writeFileSync(pathOf('app.yaml'), files['other.yaml']);
+        utimesSync(pathOf('app.yaml'), 1000, 1000);
       },
     ],
     [
       'another file was renamed over it',
-      ({ at }) => {
-        renameSync(at('other.yaml'), at('app.yaml'));
+      ({ pathOf }) => {
+        renameSync(pathOf('other.yaml'), pathOf('app.yaml'));
       },
     ],
     [
       'a new file matches a glob',
-      ({ at }) => {
-        writeFileSync(at('conf.d/two.yaml'), 'tags: {two: {}}\n');
+      ({ pathOf }) => {
+        writeFileSync(pathOf('conf.d/two.yaml'), 'tags: {two: {}}\n');
       },
     ],
     [
       'a file that matched a glob is gone',
-      ({ at }) => {
-        unlinkSync(at('conf.d/one.yaml'));
+      ({ pathOf }) => {
+        unlinkSync(pathOf('conf.d/one.yaml'));
       },
     ],
     [
       'a file that matched a glob is a folder',
-      ({ at }) => {
-        unlinkSync(at('conf.d/one.yaml'));
-        mkdirSync(at('conf.d/one.yaml'));
+      ({ pathOf }) => {
+        unlinkSync(pathOf('conf.d/one.yaml'));
+        mkdirSync(pathOf('conf.d/one.yaml'));
       },
     ],
     [
       'the folder of a glob is gone',
-      ({ at }) => {
-        rmSync(at('conf.d'), { recursive: true });
+      ({ pathOf }) => {
+        rmSync(pathOf('conf.d'), { recursive: true });
       },
     ],
     [
       'a link leads to another file',
-      ({ at }) => {
-        unlinkSync(at('link.yaml'));
-        symlinkSync('link-b.yaml', at('link.yaml'));
+      ({ pathOf }) => {
+        unlinkSync(pathOf('link.yaml'));
+        symlinkSync('link-b.yaml', pathOf('link.yaml'));
       },
     ],
     [
-      'the folder is another one with the same files',
-      ({ folder, at }) => {
+      'the folder was replaced by a copy',
+      ({ folder, pathOf }) => {
         cpSync(folder, `${folder}-new`, { recursive: true });
         renameSync(folder, `${folder}-old`);
         renameSync(`${folder}-new`, folder);
-        writeFileSync(at('link-a.yaml'), 'tags: {link-c: {}}\n');
+        writeFileSync(pathOf('link-a.yaml'), 'tags: {link-c: {}}\n');
       },
     ],
     [
       'permissions changed',
-      ({ at }) => {
-        chmodSync(at('app.yaml'), 0o600);
+      ({ pathOf }) => {
+        chmodSync(pathOf('app.yaml'), 0o600);
       },
     ],
   ];
-  for (const [what, act] of changes) {
-    it(`is computed if ${what}, and cached again`, () => {
-      const made = warm();
-      act(made);
-      const second = run(made);
+  for (const [title, act] of changes) {
+    it(`is computed if ${title}, and cached again`, () => {
+      const sandbox = warm();
+      act(sandbox);
+      const second = run(sandbox);
       expect(second).to.include({ from: 'computed', exitCode: 0 });
-      expect(second.text).to.equal(fresh(made));
-      expect(run(made)).to.deep.equal({ ...second, from: 'cache' });
+      expect(second.text).to.equal(fresh(sandbox));
+      expect(run(sandbox)).to.deep.equal({ ...second, from: 'cache' });
     });
   }
 
-  const faults: [what: string, act: (within: Sandbox) => void, told: string][] = [
+  const faults: [what: string, act: (sandbox: Sandbox) => void, told: string][] = [
     [
       'a service file is gone',
-      ({ at }) => {
-        unlinkSync(at('app.yaml'));
+      ({ pathOf }) => {
+        unlinkSync(pathOf('app.yaml'));
       },
       'app.yaml',
     ],
     [
       'the inventory is no longer valid YAML',
-      ({ at }) => {
-        writeFileSync(at('inventory.yaml'), '{');
+      ({ pathOf }) => {
+        writeFileSync(pathOf('inventory.yaml'), '{');
       },
       'inventory.yaml',
     ],
     [
-      'a second inventory stands beside it',
-      ({ at }) => {
-        writeFileSync(at('inventory.yml'), 'hosts: []\n');
+      'a second inventory appeared next to it',
+      ({ pathOf }) => {
+        writeFileSync(pathOf('inventory.yml'), 'hosts: []\n');
       },
       'contains both',
     ],
     [
       'a link leads nowhere',
-      ({ at }) => {
-        unlinkSync(at('link-a.yaml'));
+      ({ pathOf }) => {
+        unlinkSync(pathOf('link-a.yaml'));
       },
       'link.yaml',
     ],
   ];
-  for (const [what, act, told] of faults) {
-    it(`fails as without a cache if ${what}, and caches no failure`, () => {
-      const made = warm();
-      act(made);
+  for (const [title, act, message] of faults) {
+    it(`fails as without a cache if ${title}, and caches no failure`, () => {
+      const sandbox = warm();
+      act(sandbox);
       const inFolder = { ...list, file: '.' };
       for (let round = 0; round < 2; round++) {
-        const answer = run(made, inFolder);
+        const answer = run(sandbox, inFolder);
         expect(answer).to.include({ from: 'computed', exitCode: 1, text: '' });
-        expect(answer.stderr).to.include(told);
+        expect(answer.stderr).to.include(message);
       }
     });
   }
 
   it('detects a file that did not exist before', () => {
-    const made = warm({ 'conf.d/two.yaml': 'include: ["more/*.yaml"]\n' });
-    mkdirSync(made.at('conf.d/more'));
-    writeFileSync(made.at('conf.d/more/three.yaml'), 'tags: {three: {}}\n');
-    const second = run(made);
+    const sandbox = warm({ 'conf.d/two.yaml': 'include: ["more/*.yaml"]\n' });
+    mkdirSync(sandbox.pathOf('conf.d/more'));
+    writeFileSync(sandbox.pathOf('conf.d/more/three.yaml'), 'tags: {three: {}}\n');
+    const second = run(sandbox);
     expect(second.from).to.equal('computed');
-    expect(second.text).to.include('"three"').and.to.equal(fresh(made));
+    expect(second.text).to.include('"three"').and.to.equal(fresh(sandbox));
   });
 
   it('detects that a broken link now leads to a file that a glob matches', () => {
-    const made = createSandbox(files);
-    symlinkSync('link-a.yaml', made.at('link.yaml'));
-    symlinkSync('../late', made.at('conf.d/late.yaml'));
-    run(made);
-    expect(run(made).from).to.equal('cache');
-    writeFileSync(made.at('late'), 'tags: {late: {}}\n');
-    const second = run(made);
+    const sandbox = createSandbox(files);
+    symlinkSync('link-a.yaml', sandbox.pathOf('link.yaml'));
+    symlinkSync('../late', sandbox.pathOf('conf.d/late.yaml'));
+    run(sandbox);
+    expect(run(sandbox).from).to.equal('cache');
+    writeFileSync(sandbox.pathOf('late'), 'tags: {late: {}}\n');
+    const second = run(sandbox);
     expect(second.from).to.equal('computed');
-    expect(second.text).to.include('"late"').and.to.equal(fresh(made));
+    expect(second.text).to.include('"late"').and.to.equal(fresh(sandbox));
   });
 
   it('detects that a link to an included file now leads to another one', () => {
-    const made = createSandbox({
+    const sandbox = createSandbox({
       ...files,
       'inventory.yaml': 'include: [link-a.yaml, link.yaml]\nhosts: []\n',
     });
-    symlinkSync('link-a.yaml', made.at('link.yaml'));
-    run(made);
-    expect(run(made).from).to.equal('cache');
-    unlinkSync(made.at('link.yaml'));
-    symlinkSync('link-b.yaml', made.at('link.yaml'));
-    const second = run(made);
+    symlinkSync('link-a.yaml', sandbox.pathOf('link.yaml'));
+    run(sandbox);
+    expect(run(sandbox).from).to.equal('cache');
+    unlinkSync(sandbox.pathOf('link.yaml'));
+    symlinkSync('link-b.yaml', sandbox.pathOf('link.yaml'));
+    const second = run(sandbox);
     expect(second.from).to.equal('computed');
-    expect(second.text).to.include('"link_b"').and.to.equal(fresh(made));
+    expect(second.text).to.include('"link_b"').and.to.equal(fresh(sandbox));
   });
 
   it('does not trust recent time stamps: an edit that changes none of them is detected by the content', () => {
-    // What the disk cannot be made to do, a system can be: all stamps of a file are equal.
+    // Fakes a system whose time stamps never change, which a real disk cannot be made to do.
     const world1 = memorySystem(
       { '/inventory.yaml': 'hosts: [{name: gena}]\n' },
       { now: () => 5000, changedAt: 4000 },
@@ -245,18 +245,19 @@ describe('a second run', () => {
   });
 
   it('needs no hash of a file once its time stamp is reliable', () => {
-    const made = warm();
-    const hashes = (): number => readFileSync(entryOf(made), 'latin1').split('sha256').length - 1;
+    const sandbox = warm();
+    const hashes = (): number =>
+      readFileSync(entryOf(sandbox), 'latin1').split('sha256').length - 1;
     expect(hashes()).to.be.greaterThan(0);
-    expect(run(made, list, { later: 10_000 }).from).to.equal('cache');
+    expect(run(sandbox, list, { later: 10_000 }).from).to.equal('cache');
     expect(hashes()).to.equal(0);
-    expect(run(made)).to.deep.include({ from: 'cache', text: fresh(made) });
+    expect(run(sandbox)).to.deep.include({ from: 'cache', text: fresh(sandbox) });
   });
 
   it('is the same from every working directory', () => {
-    const made = warm();
-    const elsewhere = { ...made, folder: '/' };
-    const answer = run(elsewhere, { ...list, file: made.at('inventory.yaml') });
-    expect(answer).to.deep.include({ from: 'cache', text: fresh(made) });
+    const sandbox = warm();
+    const elsewhere = { ...sandbox, folder: '/' };
+    const answer = run(elsewhere, { ...list, file: sandbox.pathOf('inventory.yaml') });
+    expect(answer).to.deep.include({ from: 'cache', text: fresh(sandbox) });
   });
 });

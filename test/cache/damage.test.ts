@@ -1,4 +1,7 @@
-/** Entries of the cache that are damaged while nothing shows it: their times stay, or the disk itself reads other bytes. */
+/**
+ * Cache entries with silent corruption: their time stamps are unchanged, or the disk returns
+ * different bytes.
+ */
 import { readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { crc32 as zlibCrc32 } from 'node:zlib';
 import { expect } from 'chai';
@@ -11,10 +14,10 @@ const names = Array.from({ length: 30 }, (_, index) => `host${index}`);
 const inventory = `hosts: [${names.map((name, index) => `{name: ${name}, vars: {at: ${index}}}`).join(', ')}]\n`;
 
 function warm(): Sandbox {
-  const made = createSandbox({ 'inventory.yaml': inventory });
-  run(made);
-  expect(run(made).from).to.equal('cache');
-  return made;
+  const sandbox = createSandbox({ 'inventory.yaml': inventory });
+  run(sandbox);
+  expect(run(sandbox).from).to.equal('cache');
+  return sandbox;
 }
 
 function flipped(bytes: Buffer, index: number, bits: number): Buffer {
@@ -25,11 +28,11 @@ function flipped(bytes: Buffer, index: number, bits: number): Buffer {
 
 describe('an entry with damage that its time stamps do not show', () => {
   it('returns the correct output or none, whichever byte is damaged', () => {
-    const made = warm();
-    const path = entryOf(made);
+    const sandbox = warm();
+    const path = entryOf(sandbox);
     const whole = readFileSync(path);
     const { atimeMs, mtimeMs } = statSync(path);
-    const expected = fresh(made);
+    const expected = fresh(sandbox);
     const places = fc.oneof(
       fc.nat(whole.length - 1),
       fc.integer({ min: whole.length - 1200, max: whole.length - 1 }),
@@ -39,11 +42,11 @@ describe('an entry with damage that its time stamps do not show', () => {
         places,
         fc.integer({ min: 1, max: 255 }),
         fc.constantFrom(...names),
-        (at, bits, name) => {
-          writeFileSync(path, flipped(whole, at, bits));
+        (offset, bits, name) => {
+          writeFileSync(path, flipped(whole, offset, bits));
           utimesSync(path, atimeMs / 1000, mtimeMs / 1000);
-          expect(run(made, host(name)).text).to.equal(fresh(made, host(name)));
-          expect(run(made).text).to.equal(expected);
+          expect(run(sandbox, host(name)).text).to.equal(fresh(sandbox, host(name)));
+          expect(run(sandbox).text).to.equal(expected);
         },
       ),
       { numRuns: 150 },
@@ -51,23 +54,23 @@ describe('an entry with damage that its time stamps do not show', () => {
   });
 
   it('returns the correct output or none if the disk itself reads different bytes', () => {
-    const made = warm();
-    const size = statSync(entryOf(made)).size;
-    const expected = fresh(made);
+    const sandbox = warm();
+    const size = statSync(entryOf(sandbox)).size;
+    const expected = fresh(sandbox);
     fc.assert(
-      fc.property(fc.nat(size - 1), fc.integer({ min: 1, max: 255 }), (place, bits) => {
+      fc.property(fc.nat(size - 1), fc.integer({ min: 1, max: 255 }), (damagedOffset, bits) => {
         const disk: Disk = {
           ...nodeDisk,
           readAt(descriptor, target, position) {
             const isRead = nodeDisk.readAt(descriptor, target, position);
-            const at = place - position;
-            const byte = target[at];
-            if (byte !== undefined) target[at] = byte ^ bits;
+            const offset = damagedOffset - position;
+            const byte = target[offset];
+            if (byte !== undefined) target[offset] = byte ^ bits;
             return isRead;
           },
         };
-        expect(run(made, list, { disk }).text).to.equal(expected);
-        expect(run(made, host('host7'), { disk }).text).to.equal(fresh(made, host('host7')));
+        expect(run(sandbox, list, { disk }).text).to.equal(expected);
+        expect(run(sandbox, host('host7'), { disk }).text).to.equal(fresh(sandbox, host('host7')));
       }),
       { numRuns: 150 },
     );
@@ -75,36 +78,38 @@ describe('an entry with damage that its time stamps do not show', () => {
       let reads = 0;
       const disk: Disk = {
         ...nodeDisk,
-        readAt: (...place) => reads++ < allowed && nodeDisk.readAt(...place),
+        readAt: (...args) => reads++ < allowed && nodeDisk.readAt(...args),
       };
-      expect(run(made, list, { disk }).text).to.equal(expected);
+      expect(run(sandbox, list, { disk }).text).to.equal(expected);
     }
   });
 
-  it('detects damage in a large body by the time of the inode', async () => {
-    const made = createSandbox({
+  it('is detected by its ctime if the body is large', async () => {
+    const sandbox = createSandbox({
       'inventory.yaml': `vars: {text: "${'x'.repeat(1000)}"}\nhosts: [{name: "web[001:200]"}]\n`,
     });
-    run(made);
-    expect(run(made).from).to.equal('cache');
-    const path = entryOf(made);
+    run(sandbox);
+    expect(run(sandbox).from).to.equal('cache');
+    const path = entryOf(sandbox);
     const { atimeMs, mtimeMs } = statSync(path);
-    const expected = fresh(made);
+    const expected = fresh(sandbox);
     // Within one clock tick, a change is indistinguishable from the one that created the entry.
     await new Promise((resolve) => setTimeout(resolve, 20));
     writeFileSync(path, flipped(readFileSync(path), 100_000, 1));
     utimesSync(path, atimeMs / 1000, mtimeMs / 1000);
-    expect(run(made)).to.include({ from: 'computed', text: expected });
-    expect(run(made)).to.include({ from: 'cache', text: expected });
+    expect(run(sandbox)).to.include({ from: 'computed', text: expected });
+    expect(run(sandbox)).to.include({ from: 'cache', text: expected });
   });
 
-  it('has the same checksums as zlib', () => {
+  it('is verified with the same checksums as zlib computes', () => {
     fc.assert(
       fc.property(
         fc.uint8Array({ maxLength: 500 }),
         fc.uint8Array({ maxLength: 500 }),
-        (one, two) => {
-          expect(plainCrc32(two, plainCrc32(one))).to.equal(zlibCrc32(two, zlibCrc32(one)));
+        (first, second) => {
+          expect(plainCrc32(second, plainCrc32(first))).to.equal(
+            zlibCrc32(second, zlibCrc32(first)),
+          );
         },
       ),
     );

@@ -1,4 +1,7 @@
-/** Entries on the disk: damaged, cut off, foreign, too many, in the wrong hands, on a disk that is full. */
+/**
+ * Cache entries that are damaged, truncated, foreign, too numerous, owned by another user, or
+ * written to a full disk.
+ */
 import {
   copyFileSync,
   readdirSync,
@@ -28,48 +31,54 @@ const header = {
 
 describe('an entry', () => {
   it('is accessible only to the user, like its folder', () => {
-    const made = warm();
-    expect(statSync(entryOf(made)).mode & 0o777).to.equal(0o600);
-    expect(statSync(made.cache).mode & 0o777).to.equal(0o700);
+    const sandbox = warm();
+    expect(statSync(entryOf(sandbox)).mode & 0o777).to.equal(0o600);
+    expect(statSync(sandbox.cache).mode & 0o777).to.equal(0o700);
   });
 
   it('returns the correct output or none, whichever byte of it is damaged', () => {
-    const made = warm();
-    const path = entryOf(made);
+    const sandbox = warm();
+    const path = entryOf(sandbox);
     const whole = readFileSync(path);
-    const expected = fresh(made);
+    const expected = fresh(sandbox);
     const damage = fc.oneof(
       fc
-        .record({ at: fc.nat(whole.length - 1), bits: fc.integer({ min: 1, max: 255 }) })
-        .map(({ at, bits }) => flipped(whole, at, bits)),
-      // The tail is small beside the body, and holds what everything hangs on.
+        .record({ offset: fc.nat(whole.length - 1), bits: fc.integer({ min: 1, max: 255 }) })
+        .map(({ offset, bits }) => flipped(whole, offset, bits)),
+      // The tail is much smaller than the body, but everything depends on it.
       fc
         .record({
-          at: fc.integer({ min: whole.length - 600, max: whole.length - 1 }),
+          offset: fc.integer({ min: whole.length - 600, max: whole.length - 1 }),
           bits: fc.integer({ min: 1, max: 255 }),
         })
-        .map(({ at, bits }) => flipped(whole, at, bits)),
+        .map(({ offset, bits }) => flipped(whole, offset, bits)),
       fc.nat(whole.length - 1).map((length) => whole.subarray(0, length)),
       fc
         .record({ from: fc.nat(whole.length - 1), length: fc.integer({ min: 1, max: 5000 }) })
         .map(({ from, length }) =>
           Buffer.from(whole).fill(0, from, Math.min(whole.length, from + length)),
         ),
-      fc.uint8Array({ minLength: 1, maxLength: 50 }).map((more) => Buffer.concat([whole, more])),
-      fc.uint8Array({ minLength: 1, maxLength: 50 }).map((more) => Buffer.concat([more, whole])),
+      fc
+        .uint8Array({ minLength: 1, maxLength: 50 })
+        .map((extraBytes) => Buffer.concat([whole, extraBytes])),
+      fc
+        .uint8Array({ minLength: 1, maxLength: 50 })
+        .map((extraBytes) => Buffer.concat([extraBytes, whole])),
       fc.constant(Buffer.alloc(0)),
     );
     let used = 0;
     fc.assert(
       fc.property(damage, fc.constantFrom(...names), (bytes, name) => {
         writeFileSync(path, bytes);
-        const one = run(made, host(name));
-        expect(one.text).to.equal(fresh(made, host(name)));
-        used += one.from === 'cache' ? 1 : 0;
-        const all = run(made);
-        expect(all.text).to.equal(expected);
-        expect(all.from === 'cache').to.equal(bytes.equals(whole) || isIndexOnly(bytes, whole));
-        expect(run(made)).to.deep.equal({ ...all, from: 'cache' });
+        const hostAnswer = run(sandbox, host(name));
+        expect(hostAnswer.text).to.equal(fresh(sandbox, host(name)));
+        used += hostAnswer.from === 'cache' ? 1 : 0;
+        const listAnswer = run(sandbox);
+        expect(listAnswer.text).to.equal(expected);
+        expect(listAnswer.from === 'cache').to.equal(
+          bytes.equals(whole) || isIndexOnly(bytes, whole),
+        );
+        expect(run(sandbox)).to.deep.equal({ ...listAnswer, from: 'cache' });
       }),
       { numRuns: 150 },
     );
@@ -77,50 +86,56 @@ describe('an entry', () => {
   });
 
   it('is not used if its key differs, even if its name is the same', () => {
-    const made = warm();
-    const path = entryOf(made);
-    const other = { ...list, tags: [], compact: true };
-    run(made, other);
+    const sandbox = warm();
+    const path = entryOf(sandbox);
+    const otherRequest = { ...list, tags: [], compact: true };
+    run(sandbox, otherRequest);
     const second =
-      filesOf(made)
-        .map((name) => join(made.cache, name))
+      filesOf(sandbox)
+        .map((name) => join(sandbox.cache, name))
         .find((each) => each !== path) ?? '';
     copyFileSync(path, second);
-    expect(run(made, other)).to.include({ from: 'computed', text: fresh(made, other) });
-    expect(run(made, other).from).to.equal('cache');
+    expect(run(sandbox, otherRequest)).to.include({
+      from: 'computed',
+      text: fresh(sandbox, otherRequest),
+    });
+    expect(run(sandbox, otherRequest).from).to.equal('cache');
   });
 
   it('is checked completely after a restart of the machine, and if it was copied', () => {
-    const made = warm();
-    const path = entryOf(made);
+    const sandbox = warm();
+    const path = entryOf(sandbox);
     const bytes = readFileSync(path);
     const rebooted: Disk = { ...nodeDisk, uptime: () => 0 };
-    expect(run(made, list, { disk: rebooted }).from).to.equal('cache');
+    expect(run(sandbox, list, { disk: rebooted }).from).to.equal('cache');
     const { atimeMs, mtimeMs } = statSync(path);
     writeFileSync(path, flipped(bytes, 100, 1));
     utimesSync(path, atimeMs / 1000, mtimeMs / 1000);
-    expect(run(made, list, { disk: rebooted })).to.include({ from: 'computed', text: fresh(made) });
+    expect(run(sandbox, list, { disk: rebooted })).to.include({
+      from: 'computed',
+      text: fresh(sandbox),
+    });
     writeFileSync(path, bytes);
-    expect(run(made).from).to.equal('cache');
+    expect(run(sandbox).from).to.equal('cache');
   });
 
   it('is not renewed if it may be damaged', () => {
-    const made = warm();
-    const path = entryOf(made);
+    const sandbox = warm();
+    const path = entryOf(sandbox);
     const bytes = readFileSync(path);
     writeFileSync(path, flipped(bytes, 100, 1));
-    run(made, host('host29'), { later: 10_000 });
+    run(sandbox, host('host29'), { later: 10_000 });
     expect(readFileSync(path).equals(flipped(bytes, 100, 1))).to.equal(true);
-    expect(run(made)).to.include({ from: 'computed', text: fresh(made) });
+    expect(run(sandbox)).to.include({ from: 'computed', text: fresh(sandbox) });
   });
 
   it('is not cached if the reader disconnects at any point', () => {
     const length = fresh(warm()).length;
     fc.assert(
       fc.property(fc.nat(length - 1), (takes) => {
-        const made = createSandbox({ 'inventory.yaml': inventory });
-        run(made, list, { takes });
-        expect(filesOf(made)).to.deep.equal([]);
+        const sandbox = createSandbox({ 'inventory.yaml': inventory });
+        run(sandbox, list, { takes });
+        expect(filesOf(sandbox)).to.deep.equal([]);
       }),
       { numRuns: 10 },
     );
@@ -146,14 +161,14 @@ describe('an entry', () => {
     const size = statSync(entryOf(reference)).size;
     fc.assert(
       fc.property(fc.nat(size - 1), (room) => {
-        const made = createSandbox({ 'inventory.yaml': inventory });
-        expect(run(made, list, { disk: diskWith(room) })).to.deep.equal({
+        const sandbox = createSandbox({ 'inventory.yaml': inventory });
+        expect(run(sandbox, list, { disk: diskWith(room) })).to.deep.equal({
           from: 'computed',
-          text: fresh(made),
+          text: fresh(sandbox),
           exitCode: 0,
           stderr: '',
         });
-        expect(filesOf(made)).to.deep.equal([]);
+        expect(filesOf(sandbox)).to.deep.equal([]);
       }),
       { numRuns: 20 },
     );
@@ -165,13 +180,13 @@ describe('an entry', () => {
 
   for (const refused of ['create', 'setTime', 'rename'] as const) {
     it(`is not cached if the disk fails to ${refused}`, () => {
-      const made = createSandbox({ 'inventory.yaml': inventory });
+      const sandbox = createSandbox({ 'inventory.yaml': inventory });
       const disk: Disk = {
         ...nodeDisk,
         [refused]: refused === 'create' ? (): undefined => undefined : (): boolean => false,
       };
-      expect(run(made, list, { disk }).text).to.equal(fresh(made));
-      expect(filesOf(made)).to.deep.equal([]);
+      expect(run(sandbox, list, { disk }).text).to.equal(fresh(sandbox));
+      expect(filesOf(sandbox)).to.deep.equal([]);
     });
   }
 
@@ -182,7 +197,7 @@ describe('an entry', () => {
       fc.property(
         fc.uniqueArray(fc.stringMatching(/^[a-z0-9.]{1,4}$/), { maxLength: 400 }),
         fc.stringMatching(/^[a-z0-9.]{1,4}$/),
-        (hosts, other) => {
+        (hosts, otherName) => {
           const chunks = hosts.flatMap((name): Chunk[] => [
             { text: ',\n' },
             { text: `"${name}": {é: ${name}}`, host: name },
@@ -194,7 +209,8 @@ describe('an entry', () => {
           if (entry === undefined) throw new Error('no entry');
           for (const name of hosts)
             expect(readHost(nodeDisk, entry, name)?.toString()).to.equal(`{é: ${name}}`);
-          if (!hosts.includes(other)) expect(readHost(nodeDisk, entry, other)).to.equal(undefined);
+          if (!hosts.includes(otherName))
+            expect(readHost(nodeDisk, entry, otherName)).to.equal(undefined);
           closeEntry(nodeDisk, entry);
         },
       ),
@@ -227,7 +243,10 @@ function flipped(bytes: Buffer, index: number, bits: number): Buffer {
   return copy;
 }
 
-/** Whether two entries differ only between body and header: a list has no need of what is there. */
+/**
+ * Whether two entries differ only in the index between body and header, which `--list` does not
+ * need.
+ */
 function isIndexOnly(bytes: Buffer, whole: Buffer): boolean {
   const bodyLength = whole.readDoubleLE(whole.length - 36);
   const headerLength = whole.readUInt32LE(whole.length - 12);
@@ -239,7 +258,7 @@ function isIndexOnly(bytes: Buffer, whole: Buffer): boolean {
   );
 }
 
-/** A disk with room for so many bytes. */
+/** A disk with `room` bytes of free space. */
 function diskWith(room: number): Disk {
   let left = room;
   return {

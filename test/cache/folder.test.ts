@@ -1,4 +1,4 @@
-/** The folder of the cache: whose it must be, what is tidied away, and disks that are full. */
+/** The cache folder: ownership, cleanup and full disks. */
 import {
   chmodSync,
   chownSync,
@@ -19,7 +19,7 @@ import { temporaryFolder } from '../support/ansible.js';
 import { entryOf, fresh, run, createSandbox } from '../support/cached.js';
 import { inventory, warm } from '../support/cache-entries.js';
 
-describe('the folder of the cache', () => {
+describe('the cache folder', () => {
   const states: [what: string, act: (path: string) => void][] = [
     [
       'a file',
@@ -52,7 +52,7 @@ describe('the folder of the cache', () => {
         symlinkSync(`${path}-open`, path);
       },
     ],
-    // Only root can make one; other users meet it as a folder that they cannot read.
+    // Only root can create one. For other users, it appears as an unreadable folder.
     [
       'of another user',
       (path) => {
@@ -61,39 +61,43 @@ describe('the folder of the cache', () => {
       },
     ],
   ];
-  for (const [what, act] of states) {
-    it(`is silently ignored if it is ${what}`, () => {
-      const made = createSandbox({ 'inventory.yaml': inventory });
-      act(made.cache);
+  for (const [title, act] of states) {
+    it(`is silently ignored if it is ${title}`, () => {
+      const sandbox = createSandbox({ 'inventory.yaml': inventory });
+      act(sandbox.cache);
       for (let round = 0; round < 2; round++)
-        expect(run(made)).to.deep.equal({
+        expect(run(sandbox)).to.deep.equal({
           from: 'computed',
-          text: fresh(made),
+          text: fresh(sandbox),
           exitCode: 0,
           stderr: '',
         });
-      const stats = statSync(made.cache, { throwIfNoEntry: false });
+      const stats = statSync(sandbox.cache, { throwIfNoEntry: false });
       if (stats?.isDirectory() === true && (stats.mode & 0o700) !== 0)
-        expect(readdirSync(made.cache)).to.deep.equal([]);
+        expect(readdirSync(sandbox.cache)).to.deep.equal([]);
     });
   }
 
   it('is not created if this is impossible', () => {
-    const made = createSandbox({ 'inventory.yaml': inventory, file: '' });
-    const env = { ...made.env, INVENTORY_SCRIPT_CACHE_DIR: made.at('file/cache') };
+    const sandbox = createSandbox({ 'inventory.yaml': inventory, file: '' });
+    const env = { ...sandbox.env, INVENTORY_SCRIPT_CACHE_DIR: sandbox.pathOf('file/cache') };
     for (let round = 0; round < 2; round++)
-      expect(run({ ...made, env })).to.include({ from: 'computed', text: fresh(made), stderr: '' });
+      expect(run({ ...sandbox, env })).to.include({
+        from: 'computed',
+        text: fresh(sandbox),
+        stderr: '',
+      });
   });
 
-  it('can be a link to a folder of the user', () => {
-    const made = createSandbox({ 'inventory.yaml': inventory });
-    mkdirSync(`${made.cache}-real`, { mode: 0o700 });
-    symlinkSync(`${made.cache}-real`, made.cache);
-    run(made);
-    expect(run(made).from).to.equal('cache');
+  it('can be a link to a folder that the user owns', () => {
+    const sandbox = createSandbox({ 'inventory.yaml': inventory });
+    mkdirSync(`${sandbox.cache}-real`, { mode: 0o700 });
+    symlinkSync(`${sandbox.cache}-real`, sandbox.cache);
+    run(sandbox);
+    expect(run(sandbox).from).to.equal('cache');
   });
 
-  const hands: [what: string, act: (path: string) => void][] = [
+  const unsafeEntries: [what: string, act: (path: string) => void][] = [
     [
       'others may read',
       (path) => {
@@ -117,20 +121,20 @@ describe('the folder of the cache', () => {
       },
     ],
   ];
-  for (const [what, act] of hands) {
-    it(`ignores an entry that ${what}`, () => {
-      const made = warm();
-      act(entryOf(made));
-      expect(run(made)).to.deep.equal({
+  for (const [title, act] of unsafeEntries) {
+    it(`ignores an entry that ${title}`, () => {
+      const sandbox = warm();
+      act(entryOf(sandbox));
+      expect(run(sandbox)).to.deep.equal({
         from: 'computed',
-        text: fresh(made),
+        text: fresh(sandbox),
         exitCode: 0,
         stderr: '',
       });
     });
   }
 
-  it('loses its oldest entries if it is too large, and leftovers of runs that died', () => {
+  it('is cleared of leftovers from crashed runs, and of its oldest entries if it is too large', () => {
     const folder = temporaryFolder('tidy');
     const now = 10_000_000;
     const put = (name: string, bytes: number, modifiedAt: number): void => {

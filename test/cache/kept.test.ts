@@ -1,4 +1,4 @@
-/** What is kept is what a run prints, whatever the inventory. */
+/** For any inventory, the cached output equals the computed output. */
 import { cpSync, readdirSync } from 'node:fs';
 import { expect } from 'chai';
 import fc from 'fast-check';
@@ -9,16 +9,16 @@ import { warm } from '../support/cached-fleet.js';
 describe('cached output', () => {
   for (const name of readdirSync(fixtureFolder('list'))) {
     it(`equals what was printed, for the list and every host: fixture ${name}`, () => {
-      const made = createSandbox({});
-      cpSync(fixtureFolder('list', name), made.folder, { recursive: true });
-      const { tags, services } = readRequest(made.folder);
+      const sandbox = createSandbox({});
+      cpSync(fixtureFolder('list', name), sandbox.folder, { recursive: true });
+      const { tags, services } = readRequest(sandbox.folder);
       for (const request of [list, { ...list, compact: true }, { ...list, tags, services }]) {
-        const first = run(made, request);
+        const first = run(sandbox, request);
         expect(first.exitCode).to.equal(0);
-        expect(run(made, request)).to.deep.equal({ ...first, from: 'cache' });
-        expect(first.text).to.equal(fresh(made, request));
+        expect(run(sandbox, request)).to.deep.equal({ ...first, from: 'cache' });
+        expect(first.text).to.equal(fresh(sandbox, request));
       }
-      expectEveryHost(made);
+      expectEveryHost(sandbox);
     });
   }
 
@@ -62,44 +62,44 @@ describe('cached output', () => {
           tags: index % 2 === 0 ? ['Tag'] : [],
           vars: { at: index },
         }));
-        const made = createSandbox({
+        const sandbox = createSandbox({
           'inventory.yaml': JSON.stringify({ hosts, vars, tags: { Tag: { vars: tagged } } }),
         });
-        const first = run(made);
+        const first = run(sandbox);
         expect(first.exitCode, first.stderr).to.equal(0);
-        expect(run(made)).to.deep.equal({ ...first, from: 'cache' });
-        run(made, { ...list, compact: true });
-        expectEveryHost(made);
+        expect(run(sandbox)).to.deep.equal({ ...first, from: 'cache' });
+        run(sandbox, { ...list, compact: true });
+        expectEveryHost(sandbox);
       }),
       { numRuns: 60 },
     );
   });
 
   it('does not answer for unknown hosts', () => {
-    const made = warm();
-    expect(run(made, host('gen'))).to.deep.include({ from: 'computed', text: '{}\n' });
-    expect(run(made, host('gena')).from).to.equal('cache');
-    expect(run(made, host('gena', true)).from).to.equal('computed');
+    const sandbox = warm();
+    expect(run(sandbox, host('gen'))).to.deep.include({ from: 'computed', text: '{}\n' });
+    expect(run(sandbox, host('gena')).from).to.equal('cache');
+    expect(run(sandbox, host('gena', true)).from).to.equal('computed');
   });
 
   it('is neither used nor written for a selection', () => {
-    const made = warm();
+    const sandbox = warm();
     const tagged = { ...list, tags: ['home'] };
-    expect(run(made, tagged).from).to.equal('computed');
-    expect(run(made, tagged).from).to.equal('cache');
-    expect(run(made, { ...list, services: ['app'] }).from).to.equal('computed');
-    expect(filesOf(made)).to.have.length(3);
+    expect(run(sandbox, tagged).from).to.equal('computed');
+    expect(run(sandbox, tagged).from).to.equal('cache');
+    expect(run(sandbox, { ...list, services: ['app'] }).from).to.equal('computed');
+    expect(filesOf(sandbox)).to.have.length(3);
   });
 });
 
-/** Every host out of the cache, where there is a list, is what `--host` computes. */
-function expectEveryHost(within: Sandbox): void {
-  const { _meta } = JSON.parse(fresh(within)) as { _meta: { hostvars: Record<string, unknown> } };
+/** Asserts that the cached list gives the same variables for every host as an uncached `--host`. */
+function expectEveryHost(sandbox: Sandbox): void {
+  const { _meta } = JSON.parse(fresh(sandbox)) as { _meta: { hostvars: Record<string, unknown> } };
   for (const name of Object.keys(_meta.hostvars)) {
     for (const compact of [false, true]) {
-      const answer = run(within, host(name, compact));
+      const answer = run(sandbox, host(name, compact));
       expect(answer.from, name).to.equal('cache');
-      expect(answer.text).to.equal(fresh(within, host(name, compact)));
+      expect(answer.text).to.equal(fresh(sandbox, host(name, compact)));
     }
   }
 }

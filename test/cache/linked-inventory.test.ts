@@ -13,61 +13,61 @@ describe('the cache of an inventory that is a symbolic link', () => {
     };
     const copies = (folder: string): Record<string, string> =>
       Object.fromEntries(Object.entries(texts).map(([name, text]) => [`${folder}/${name}`, text]));
-    const made = createSandbox({ ...copies('real'), ...copies('next') });
-    symlinkSync('real/inventory.yaml', made.at('inventory.yaml'));
-    expect(run(made).from).to.equal('computed');
-    expect(run(made).from).to.equal('cache');
-    expect(run(made, host('web1')).from).to.equal('cache');
-    return made;
+    const sandbox = createSandbox({ ...copies('real'), ...copies('next') });
+    symlinkSync('real/inventory.yaml', sandbox.pathOf('inventory.yaml'));
+    expect(run(sandbox).from).to.equal('computed');
+    expect(run(sandbox).from).to.equal('cache');
+    expect(run(sandbox, host('web1')).from).to.equal('cache');
+    return sandbox;
   }
 
   const changes: readonly (readonly [
     what: string,
-    change: (at: (name: string) => string) => void,
+    change: (pathOf: (name: string) => string) => void,
   ])[] = [
     [
-      'the link leads to another file of the same text',
-      (at) => {
-        unlinkSync(at('inventory.yaml'));
-        symlinkSync('next/inventory.yaml', at('inventory.yaml'));
+      'the link leads to another file with the same content',
+      (pathOf) => {
+        unlinkSync(pathOf('inventory.yaml'));
+        symlinkSync('next/inventory.yaml', pathOf('inventory.yaml'));
       },
     ],
     [
       'an included file appears beside the link',
-      (at) => {
-        writeFileSync(at('common.yaml'), 'tags: {base: {order: 1, vars: {id: mine}}}\n');
+      (pathOf) => {
+        writeFileSync(pathOf('common.yaml'), 'tags: {base: {order: 1, vars: {id: mine}}}\n');
       },
     ],
     [
       'a template appears beside the link',
-      (at) => {
-        mkdirSync(at('templates'));
-        writeFileSync(at('templates/inline.j2'), '');
+      (pathOf) => {
+        mkdirSync(pathOf('templates'));
+        writeFileSync(pathOf('templates/inline.j2'), '');
       },
     ],
     [
       'a secret source appears beside the link',
-      (at) => {
-        writeFileSync(at('secrets.yaml'), '');
+      (pathOf) => {
+        writeFileSync(pathOf('secrets.yaml'), '');
       },
     ],
     [
-      'a template beside the real file goes away',
-      (at) => {
-        unlinkSync(at('real/templates/inline.j2'));
+      'a template beside the real file is removed',
+      (pathOf) => {
+        unlinkSync(pathOf('real/templates/inline.j2'));
       },
     ],
   ];
-  for (const [what, change] of changes) {
-    it(`is not used once ${what}`, () => {
-      const made = cachedLink();
-      const before = run(made).text;
-      change(made.at);
-      const after = run(made);
+  for (const [title, change] of changes) {
+    it(`is not used once ${title}`, () => {
+      const sandbox = cachedLink();
+      const before = run(sandbox).text;
+      change(sandbox.pathOf);
+      const after = run(sandbox);
       expect(after.from).to.equal('computed');
-      expect(after.text).to.equal(fresh(made));
+      expect(after.text).to.equal(fresh(sandbox));
       expect(after.text).to.not.equal(before);
-      expect(run(made).from).to.equal('cache');
+      expect(run(sandbox).from).to.equal('cache');
     });
   }
 });

@@ -1,4 +1,4 @@
-/** The answers that a list was made from: asked again, they are the same until something changes. */
+/** The recorded system calls behind a list return the same results until something changes. */
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { revalidate, observe } from '../../src/cache/observe.js';
@@ -6,7 +6,7 @@ import { resolvePath } from '../../src/pipeline.js';
 import { emitList } from '../../src/ansible/list.js';
 import { memorySystem } from '../support/memory-system.js';
 
-describe('the recorded answers of a list', () => {
+describe('the recorded system calls of a list', () => {
   const texts: Readonly<Record<string, readonly string[]>> = {
     '/w/inventory.yaml': [
       'include: ["d/*.yaml", x.yaml]\nhosts: [{name: gena, tags: [t]}]\n',
@@ -20,7 +20,10 @@ describe('the recorded answers of a list', () => {
   };
   const anyWorld = fc.record(
     Object.fromEntries(
-      Object.entries(texts).map(([path, each]) => [path, fc.constantFrom(undefined, ...each)]),
+      Object.entries(texts).map(([path, versions]) => [
+        path,
+        fc.constantFrom(undefined, ...versions),
+      ]),
     ),
   );
   const systemFrom = (
@@ -28,12 +31,14 @@ describe('the recorded answers of a list', () => {
   ): ReturnType<typeof memorySystem> =>
     memorySystem(
       Object.fromEntries(
-        Object.entries(entries).filter((each): each is [string, string] => each[1] !== undefined),
+        Object.entries(entries).filter(
+          (versions): versions is [string, string] => versions[1] !== undefined,
+        ),
       ),
     );
 
-  it('are the same only if the list is the same, whatever else changed', () => {
-    let held = 0;
+  it('give the same results only if the list is the same, whatever else changed', () => {
+    let unchangedCount = 0;
     fc.assert(
       fc.property(anyWorld, anyWorld, (before, after) => {
         const observer = observe(systemFrom(before));
@@ -41,7 +46,7 @@ describe('the recorded answers of a list', () => {
         const observations = observer.observations() ?? [];
         expect(revalidate(systemFrom(before), observations)).to.equal(observations);
         if (revalidate(systemFrom(after), observations) === undefined) return;
-        held++;
+        unchangedCount++;
         const second = resolvePath(systemFrom(after), '/w/inventory.yaml');
         expect(second.valid).to.equal(first.valid);
         if (first.valid)
@@ -51,15 +56,15 @@ describe('the recorded answers of a list', () => {
       }),
       { numRuns: 1500 },
     );
-    expect(held).to.be.greaterThan(10);
+    expect(unchangedCount).to.be.greaterThan(10);
   });
 
-  it('are not cached if a question cannot be repeated, or had two different answers', () => {
+  it('are not cached if a call cannot be repeated, or had two different results', () => {
     const system = memorySystem({ '/a': '1' });
     for (const ask of [
-      (each: typeof system) => each.env,
-      (each: typeof system) => each.now(),
-      (each: typeof system) => each.makeFolder('/b'),
+      (versions: typeof system) => versions.env,
+      (versions: typeof system) => versions.now(),
+      (versions: typeof system) => versions.makeFolder('/b'),
     ]) {
       const observer = observe(system);
       ask(observer.system as typeof system);

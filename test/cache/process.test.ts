@@ -6,16 +6,16 @@ import { join } from 'node:path';
 import { expect } from 'chai';
 import { projectRoot, temporaryFolder, tool } from '../support/ansible.js';
 
-/** Some 300 kB of output: more than a pipe takes at once. */
+/** About 300 kB of output, which is more than a pipe buffers. */
 const large = `hosts: [${Array.from({ length: 1500 }, (_, index) => `{name: "host${index}"}`).join(', ')}]\nvars: {text: "${'x'.repeat(100)}"}\n`;
 
-interface Place {
+interface Sandbox {
   readonly folder: string;
   readonly home: string;
   readonly cache: string;
 }
 
-function place(inventory: string): Place {
+function createSandbox(inventory: string): Sandbox {
   const folder = temporaryFolder('inventory');
   writeFileSync(join(folder, 'inventory.yaml'), inventory);
   const home = temporaryFolder('home');
@@ -23,10 +23,10 @@ function place(inventory: string): Place {
 }
 
 function environment(
-  { home }: Place,
-  more: Readonly<Record<string, string>>,
+  { home }: Sandbox,
+  extraEnv: Readonly<Record<string, string>>,
 ): Record<string, string> {
-  return { PATH: process.env.PATH ?? '', HOME: home, ...more };
+  return { PATH: process.env.PATH ?? '', HOME: home, ...extraEnv };
 }
 
 interface Run {
@@ -38,13 +38,13 @@ interface Run {
 const on = { INVENTORY_SCRIPT_CACHE: '1' };
 
 function start(
-  at: Place,
+  sandbox: Sandbox,
   args: readonly string[],
   env: Readonly<Record<string, string>> = on,
 ): Run {
   const { status, stdout, stderr } = spawnSync(process.execPath, [tool, ...args], {
-    cwd: at.folder,
-    env: environment(at, env),
+    cwd: sandbox.folder,
+    env: environment(sandbox, env),
     encoding: 'utf8',
     maxBuffer: 1e8,
   });
@@ -58,13 +58,13 @@ function filesIn(folder: string): string[] {
     : [];
 }
 
-function entriesIn({ cache }: Place): string[] {
+function entriesIn({ cache }: Sandbox): string[] {
   return filesIn(cache).filter((name) => !name.startsWith('v8'));
 }
 
 describe('the cache between processes', () => {
   it('writes nothing to the disk of a user who never enabled it', () => {
-    const at = place('hosts: [{name: gena}]\n');
+    const sandbox = createSandbox('hosts: [{name: gena}]\n');
     for (const args of [
       ['--list'],
       ['--host', 'gena'],
@@ -73,14 +73,14 @@ describe('the cache between processes', () => {
       ['cache', 'show'],
       ['cache', 'clear'],
     ]) {
-      expect(start(at, args, {}).status, args.join(' ')).to.equal(0);
+      expect(start(sandbox, args, {}).status, args.join(' ')).to.equal(0);
     }
-    expect(filesIn(at.home)).to.deep.equal([]);
+    expect(filesIn(sandbox.home)).to.deep.equal([]);
   });
 
   it('prints the same from the cache with every command', () => {
-    const at = place(large);
-    const cold = start(at, ['--list', '--no-cache']);
+    const sandbox = createSandbox(large);
+    const cold = start(sandbox, ['--list', '--no-cache']);
     expect(cold.status).to.equal(0);
     for (const args of [
       ['--list'],
@@ -89,22 +89,22 @@ describe('the cache between processes', () => {
       ['--list', '--refresh-cache'],
       ['inventory.yaml', '--list'],
     ]) {
-      expect(start(at, args), args.join(' ')).to.deep.equal(cold);
+      expect(start(sandbox, args), args.join(' ')).to.deep.equal(cold);
     }
-    expect(entriesIn(at)).to.have.length(1);
-    expect(start(at, ['--host', 'host7'])).to.deep.equal(
-      start(at, ['--host', 'host7', '--no-cache']),
+    expect(entriesIn(sandbox)).to.have.length(1);
+    expect(start(sandbox, ['--host', 'host7'])).to.deep.equal(
+      start(sandbox, ['--host', 'host7', '--no-cache']),
     );
   });
 
   it('serves many runs at once, and leaves one complete entry', async () => {
-    const at = place(large);
-    const expected = start(at, ['--list', '--no-cache']).stdout;
+    const sandbox = createSandbox(large);
+    const expected = start(sandbox, ['--list', '--no-cache']).stdout;
     const runs = Array.from({ length: 6 }, async (_, run) => {
       const args = run % 2 === 0 ? ['--list'] : ['--list', '--refresh-cache'];
       const child = spawn(process.execPath, [tool, ...args], {
-        cwd: at.folder,
-        env: environment(at, on),
+        cwd: sandbox.folder,
+        env: environment(sandbox, on),
         stdio: ['ignore', 'pipe', 'inherit'],
       });
       const pieces: Buffer[] = [];
@@ -116,36 +116,36 @@ describe('the cache between processes', () => {
       expect(code).to.equal(0);
       expect(text === expected).to.equal(true);
     }
-    expect(entriesIn(at)).to.have.length(1);
-    expect(start(at, ['--list']).stdout).to.equal(expected);
-    expect(start(at, ['cache', 'show']).stdout).to.match(/current\n1 entry, /);
+    expect(entriesIn(sandbox)).to.have.length(1);
+    expect(start(sandbox, ['--list']).stdout).to.equal(expected);
+    expect(start(sandbox, ['cache', 'show']).stdout).to.match(/current\n1 entry, /);
   });
 
   it('caches nothing if the reader disconnects, which is not an error', () => {
-    const at = place(large);
+    const sandbox = createSandbox(large);
     const script = '{ "$NODE" "$TOOL" --list; echo "exit $?" >&2; } | head -n 1';
     const run = spawnSync('/bin/sh', ['-c', script], {
-      cwd: at.folder,
-      env: environment(at, { ...on, NODE: process.execPath, TOOL: tool }),
+      cwd: sandbox.folder,
+      env: environment(sandbox, { ...on, NODE: process.execPath, TOOL: tool }),
       encoding: 'utf8',
     });
     expect(run).to.include({ stdout: '{\n', stderr: 'exit 0\n' });
-    expect(entriesIn(at)).to.deep.equal([]);
+    expect(entriesIn(sandbox)).to.deep.equal([]);
   });
 
   it('caches nothing if the run fails', () => {
-    const at = place('hosts: [{name: gena, tags: [none]}]\n');
+    const sandbox = createSandbox('hosts: [{name: gena, tags: [none]}]\n');
     for (let round = 0; round < 2; round++)
-      expect(start(at, ['--list'])).to.include({ status: 1, stdout: '' });
-    expect(entriesIn(at)).to.deep.equal([]);
+      expect(start(sandbox, ['--list'])).to.include({ status: 1, stdout: '' });
+    expect(entriesIn(sandbox)).to.deep.equal([]);
   });
 
   it('continues if the cached compiled code is damaged', () => {
-    const at = place('hosts: [{name: gena}]\n');
+    const sandbox = createSandbox('hosts: [{name: gena}]\n');
     const args = ['--list', '--refresh-cache'];
-    const first = start(at, args);
-    const files = filesIn(join(at.cache, 'v8'))
-      .map((name) => join(at.cache, 'v8', name))
+    const first = start(sandbox, args);
+    const files = filesIn(join(sandbox.cache, 'v8'))
+      .map((name) => join(sandbox.cache, 'v8', name))
       .filter((path) => !isFolder(path));
     expect(files).to.not.be.empty;
     for (const damage of [
@@ -155,8 +155,8 @@ describe('the cache between processes', () => {
       (bytes: Buffer) => bytes.fill(255, 0, 12),
     ]) {
       for (const path of files) writeFileSync(path, damage(readFileSync(path)));
-      expect(start(at, args)).to.deep.equal(first);
-      expect(start(at, args)).to.deep.equal(first);
+      expect(start(sandbox, args)).to.deep.equal(first);
+      expect(start(sandbox, args)).to.deep.equal(first);
     }
   });
 });
@@ -167,23 +167,23 @@ describe('the parts of the program', () => {
     expect(entry.length).to.be.lessThan(40_000);
     for (const name of ['yargs', 'js-yaml', 'picomatch', 'ajv', 'levenshtein'])
       expect(entry, name).to.not.include(name);
-    const wanted = [...entry.matchAll(/\brequire\("([^"]+)"\)/g)].map((found) => found[1]);
-    // The machine is a part of its own, which the next test sees not to be loaded.
-    expect([...new Set(wanted)].sort()).to.deep.equal(['./machine.cjs', 'node:fs', 'node:path']);
+    const required = [...entry.matchAll(/\brequire\("([^"]+)"\)/g)].map((match) => match[1]);
+    // The machine is a separate part. The next test checks that it is not loaded.
+    expect([...new Set(required)].sort()).to.deep.equal(['./machine.cjs', 'node:fs', 'node:path']);
   });
 
   it('are not loaded if an answer comes from the cache', () => {
-    const at = place('hosts: [{name: gena}]\n');
-    start(at, ['--list']);
-    const spy = join(at.folder, 'spy.cjs');
+    const sandbox = createSandbox('hosts: [{name: gena}]\n');
+    start(sandbox, ['--list']);
+    const spy = join(sandbox.folder, 'spy.cjs');
     writeFileSync(
       spy,
       'process.on("exit", () => console.error(Object.keys(require.cache).filter((path) => /\\/dist\\//.test(path)).join(" ")));\n',
     );
     const loaded = (args: readonly string[]): string =>
       spawnSync(process.execPath, ['-r', spy, tool, ...args], {
-        cwd: at.folder,
-        env: environment(at, on),
+        cwd: sandbox.folder,
+        env: environment(sandbox, on),
         encoding: 'utf8',
       }).stderr.trim();
     for (const args of [['--list'], ['--host', 'gena']])
@@ -193,60 +193,60 @@ describe('the parts of the program', () => {
 
 describe('inventory-script cache', () => {
   it('shows the entries and whether they are valid, and clears the cache', () => {
-    const at = place('hosts: [{name: gena}]\nansible: {cache: {timeout: 300}}\n');
-    start(at, ['--list'], {});
-    start(at, ['--list', '--compact', '--tag', 'none']);
-    const other = { ...at, folder: temporaryFolder('other') };
-    writeFileSync(join(other.folder, 'inventory.yaml'), 'hosts: []\n');
-    start(other, ['--list', '--compact']);
-    writeFileSync(join(other.folder, 'inventory.yaml'), 'hosts: [{name: lanst}]\n');
-    writeFileSync(join(at.cache, 'x.entry'), 'damaged', { mode: 0o600 });
-    const text = start(at, ['cache', 'show'])
+    const sandbox = createSandbox('hosts: [{name: gena}]\nansible: {cache: {timeout: 300}}\n');
+    start(sandbox, ['--list'], {});
+    start(sandbox, ['--list', '--compact', '--tag', 'none']);
+    const otherSandbox = { ...sandbox, folder: temporaryFolder('other') };
+    writeFileSync(join(otherSandbox.folder, 'inventory.yaml'), 'hosts: []\n');
+    start(otherSandbox, ['--list', '--compact']);
+    writeFileSync(join(otherSandbox.folder, 'inventory.yaml'), 'hosts: [{name: lanst}]\n');
+    writeFileSync(join(sandbox.cache, 'x.entry'), 'damaged', { mode: 0o600 });
+    const text = start(sandbox, ['cache', 'show'])
       .stdout.replaceAll(/[\d.]+ (?:B|KiB|s old)/g, 'N')
       .split('\n')
       .sort();
     expect(text).to.deep.equal(
       [
         '',
-        `  ${at.folder}/inventory.yaml: 1 host, N, N, enabled by the inventory, for 300 s, current`,
-        `  ${other.folder}/inventory.yaml --compact: 0 hosts, N, N, enabled by the environment, outdated`,
+        `  ${sandbox.folder}/inventory.yaml: 1 host, N, N, enabled by the inventory, for 300 s, current`,
+        `  ${otherSandbox.folder}/inventory.yaml --compact: 0 hosts, N, N, enabled by the environment, outdated`,
         '  x.entry: N, damaged',
-        at.cache,
+        sandbox.cache,
         '3 entries, N of at most 1 GiB',
       ].sort(),
     );
     const json = JSON.parse(
-      start(at, ['cache', 'show', '--format', 'json', '-i', 'inventory.yaml']).stdout,
+      start(sandbox, ['cache', 'show', '--format', 'json', '-i', 'inventory.yaml']).stdout,
     ) as { entries: object[] };
-    expect(json).to.include({ folder: at.cache, state: 'usable' });
+    expect(json).to.include({ folder: sandbox.cache, state: 'usable' });
     expect(json.entries).to.have.length(1);
     expect(json.entries[0]).to.include({
-      inventory: join(at.folder, 'inventory.yaml'),
+      inventory: join(sandbox.folder, 'inventory.yaml'),
       hosts: 1,
       timeout: 300,
       enabled_by: 'inventory',
       state: 'current',
     });
-    expect(start(at, ['cache', 'clear', '-i', 'inventory.yaml']).stdout).to.match(
+    expect(start(sandbox, ['cache', 'clear', '-i', 'inventory.yaml']).stdout).to.match(
       /^removed 1 entry, /,
     );
-    expect(entriesIn(at)).to.have.length(2);
-    expect(start(at, ['cache', 'clear']).status).to.equal(0);
-    expect(filesIn(at.cache)).to.deep.equal([]);
+    expect(entriesIn(sandbox)).to.have.length(2);
+    expect(start(sandbox, ['cache', 'clear']).status).to.equal(0);
+    expect(filesIn(sandbox.cache)).to.deep.equal([]);
   });
 
   it('reports why a folder is not used', () => {
-    const at = place('hosts: []\n');
-    mkdirSync(at.cache, { recursive: true, mode: 0o755 });
-    expect(start(at, ['cache', 'show']).stdout).to.equal(
-      `${at.cache} (not used: other users can access it; run \`chmod 700\` on it, or remove it)\n0 entries, 0 B of at most 1 GiB\n`,
+    const sandbox = createSandbox('hosts: []\n');
+    mkdirSync(sandbox.cache, { recursive: true, mode: 0o755 });
+    expect(start(sandbox, ['cache', 'show']).stdout).to.equal(
+      `${sandbox.cache} (not used: other users can access it; run \`chmod 700\` on it, or remove it)\n0 entries, 0 B of at most 1 GiB\n`,
     );
   });
 
   it('requires an action', () => {
-    const at = place('hosts: []\n');
-    expect(start(at, ['cache', 'shw'])).to.deep.include({ status: 2, stdout: '' });
-    expect(start(at, ['cache'])).to.deep.include({ status: 2, stdout: '' });
+    const sandbox = createSandbox('hosts: []\n');
+    expect(start(sandbox, ['cache', 'shw'])).to.deep.include({ status: 2, stdout: '' });
+    expect(start(sandbox, ['cache'])).to.deep.include({ status: 2, stdout: '' });
   });
 });
 

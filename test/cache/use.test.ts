@@ -1,4 +1,4 @@
-/** Who decides about the cache: the flag, the environment, the inventory. */
+/** How the flag, the environment and the inventory enable or disable the cache. */
 import { rmSync, writeFileSync } from 'node:fs';
 import { expect } from 'chai';
 import { cacheFolder, planCache, type CacheFlag } from '../../src/cache/cache.js';
@@ -13,25 +13,30 @@ import {
 } from '../support/cached.js';
 import { memorySystem } from '../support/memory-system.js';
 
-/** A world whose list is in the cache, since the environment asks for it. */
-function asked(): Sandbox {
-  const made = createSandbox({ 'inventory.yaml': 'hosts: [{name: gena}]\n' });
-  run(made);
-  return made;
+/** Creates a sandbox whose list is cached because the environment enables the cache. */
+function enabledByEnvironment(): Sandbox {
+  const sandbox = createSandbox({ 'inventory.yaml': 'hosts: [{name: gena}]\n' });
+  run(sandbox);
+  return sandbox;
 }
 
-/** A world with an inventory of its own `ansible` section, and no word from the environment. */
-function silent(ansible: string): Sandbox {
-  const made = createSandbox({ 'inventory.yaml': `hosts: [{name: gena}]\nansible: ${ansible}\n` });
-  delete made.env.INVENTORY_SCRIPT_CACHE;
-  return made;
+/**
+ * Creates a sandbox with this `ansible` section, whose environment neither enables nor disables the
+ * cache.
+ */
+function configuredByInventory(ansible: string): Sandbox {
+  const sandbox = createSandbox({
+    'inventory.yaml': `hosts: [{name: gena}]\nansible: ${ansible}\n`,
+  });
+  delete sandbox.env.INVENTORY_SCRIPT_CACHE;
+  return sandbox;
 }
 
-describe('using the cache', () => {
-  const both = { HOME: '/h', XDG_CACHE_HOME: '/x', INVENTORY_SCRIPT_CACHE_DIR: 'c' };
+describe('the cache', () => {
+  const allVariables = { HOME: '/h', XDG_CACHE_HOME: '/x', INVENTORY_SCRIPT_CACHE_DIR: 'c' };
   const folders: [env: Record<string, string>, folder: string | undefined][] = [
-    [both, '/w/c'],
-    [{ ...both, INVENTORY_SCRIPT_CACHE_DIR: '' }, '/x/inventory-script'],
+    [allVariables, '/w/c'],
+    [{ ...allVariables, INVENTORY_SCRIPT_CACHE_DIR: '' }, '/x/inventory-script'],
     [{ HOME: '/h', XDG_CACHE_HOME: 'relative' }, '/h/.cache/inventory-script'],
     [{ HOME: '/h', XDG_CACHE_HOME: '' }, '/h/.cache/inventory-script'],
     [{ HOME: '' }, undefined],
@@ -64,69 +69,69 @@ describe('using the cache', () => {
     });
   }
 
-  it('creates nothing unless the cache is enabled', () => {
+  it('creates nothing unless it is enabled', () => {
     for (const ansible of ['{}', '{cache: false}']) {
-      const made = silent(ansible);
-      expect([run(made).from, run(made).from]).to.deep.equal(['computed', 'computed']);
-      run(made, host('gena'));
-      expect(filesOf(made)).to.deep.equal([]);
+      const sandbox = configuredByInventory(ansible);
+      expect([run(sandbox).from, run(sandbox).from]).to.deep.equal(['computed', 'computed']);
+      run(sandbox, host('gena'));
+      expect(filesOf(sandbox)).to.deep.equal([]);
     }
-    const forbidden = asked();
+    const forbidden = enabledByEnvironment();
     rmSync(forbidden.cache, { recursive: true });
     run(forbidden, { ...list, cache: 'avoid' });
     run({ ...forbidden, env: { ...forbidden.env, INVENTORY_SCRIPT_CACHE: '0' } });
     expect(filesOf(forbidden)).to.deep.equal([]);
   });
 
-  it('is possible if the inventory enables it, unless the user disables it', () => {
-    const made = silent('{cache: true}');
-    run(made);
-    expect(run(made).from).to.equal('cache');
-    expect(run(made, host('gena')).from).to.equal('cache');
-    expect(run(made, { ...list, cache: 'avoid' }).from).to.equal('computed');
-    made.env.INVENTORY_SCRIPT_CACHE = '0';
-    expect(run(made).from).to.equal('computed');
+  it('is used if the inventory enables it, unless the user disables it', () => {
+    const sandbox = configuredByInventory('{cache: true}');
+    run(sandbox);
+    expect(run(sandbox).from).to.equal('cache');
+    expect(run(sandbox, host('gena')).from).to.equal('cache');
+    expect(run(sandbox, { ...list, cache: 'avoid' }).from).to.equal('computed');
+    sandbox.env.INVENTORY_SCRIPT_CACHE = '0';
+    expect(run(sandbox).from).to.equal('computed');
   });
 
-  it('requires the environment to enable it, if only that did', () => {
-    const made = silent('{}');
-    made.env.INVENTORY_SCRIPT_CACHE = '1';
-    run(made);
-    expect(run(made).from).to.equal('cache');
-    delete made.env.INVENTORY_SCRIPT_CACHE;
-    expect(run(made).from).to.equal('computed');
-    expect(run(made, host('gena')).from).to.equal('computed');
-    made.env.INVENTORY_SCRIPT_CACHE = '1';
-    expect(run(made).from).to.equal('cache');
+  it('is no longer used once the environment stops enabling it', () => {
+    const sandbox = configuredByInventory('{}');
+    sandbox.env.INVENTORY_SCRIPT_CACHE = '1';
+    run(sandbox);
+    expect(run(sandbox).from).to.equal('cache');
+    delete sandbox.env.INVENTORY_SCRIPT_CACHE;
+    expect(run(sandbox).from).to.equal('computed');
+    expect(run(sandbox, host('gena')).from).to.equal('computed');
+    sandbox.env.INVENTORY_SCRIPT_CACHE = '1';
+    expect(run(sandbox).from).to.equal('cache');
   });
 
   it('is skipped by --refresh-cache, which writes a new entry regardless of the environment', () => {
-    const made = asked();
-    const before = entryOf(made);
+    const sandbox = enabledByEnvironment();
+    const before = entryOf(sandbox);
     writeFileSync(before, 'damaged');
-    made.env.INVENTORY_SCRIPT_CACHE = '0';
-    expect(run(made, { ...list, cache: 'refresh' }).from).to.equal('computed');
-    made.env.INVENTORY_SCRIPT_CACHE = '1';
-    expect(run(made).from).to.equal('cache');
+    sandbox.env.INVENTORY_SCRIPT_CACHE = '0';
+    expect(run(sandbox, { ...list, cache: 'refresh' }).from).to.equal('computed');
+    sandbox.env.INVENTORY_SCRIPT_CACHE = '1';
+    expect(run(sandbox).from).to.equal('cache');
   });
 
-  it('ends after the timeout', () => {
-    const made = silent('{cache: {timeout: 300}}');
-    run(made);
-    expect(run(made, list, { later: 299_000 }).from).to.equal('cache');
-    expect(run(made, host('gena'), { later: 302_000 }).from).to.equal('computed');
-    expect(run(made, list, { later: -60_000 }).from).to.equal('computed');
-    expect(run(made, list, { later: 302_000 }).from).to.equal('computed');
+  it('expires after the timeout', () => {
+    const sandbox = configuredByInventory('{cache: {timeout: 300}}');
+    run(sandbox);
+    expect(run(sandbox, list, { later: 299_000 }).from).to.equal('cache');
+    expect(run(sandbox, host('gena'), { later: 302_000 }).from).to.equal('computed');
+    expect(run(sandbox, list, { later: -60_000 }).from).to.equal('computed');
+    expect(run(sandbox, list, { later: 302_000 }).from).to.equal('computed');
   });
 
   it('returns the whole list with `variables: groups`, and never a host without the values of its groups', () => {
-    const made = createSandbox({
+    const sandbox = createSandbox({
       'inventory.yaml':
         'tags: {web: {vars: {a: {b: 1}}}}\nhosts: [{name: x, tags: [web]}, {name: y, tags: [web]}]\nansible: {variables: groups}\n',
     });
-    const computed = run(made);
-    expect(run(made)).to.deep.equal({ ...computed, from: 'cache' });
+    const computed = run(sandbox);
+    expect(run(sandbox)).to.deep.equal({ ...computed, from: 'cache' });
     expect(computed.text).to.include('inventory_values_');
-    expect(JSON.parse(run(made, host('x')).text)).to.have.property('a');
+    expect(JSON.parse(run(sandbox, host('x')).text)).to.have.property('a');
   });
 });

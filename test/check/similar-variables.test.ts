@@ -1,4 +1,4 @@
-/** Which names of variables are taken for slips of the keyboard, and which come in pairs on purpose. */
+/** Which similar variable names count as typos, and which are intentional pairs. */
 import { expect } from 'chai';
 import { validatePath } from '../../src/pipeline.js';
 import { memorySystem } from '../support/memory-system.js';
@@ -9,11 +9,11 @@ const warnings = (yaml: string): string[] =>
     .map(({ span }) => span.source.text.slice(span.start, span.end));
 
 /** Two tags that set one variable each. */
-const pair = (one: string, other: string): string =>
-  `tags:\n  home: {vars: {${one}: 1}}\n  net: {vars: {${other}: 2}}\nhosts: []\n`;
+const pair = (first: string, second: string): string =>
+  `tags:\n  home: {vars: {${first}: 1}}\n  net: {vars: {${second}: 2}}\nhosts: []\n`;
 
-describe('similar names of variables', () => {
-  const slips: readonly (readonly [string, string])[] = [
+describe('the check for similar variable names', () => {
+  const typos: readonly (readonly [string, string])[] = [
     ['cloud_name', 'cluod_name'],
     ['cluod_name', 'cloud_name'],
     ['replicas', 'repilcas'],
@@ -24,7 +24,7 @@ describe('similar names of variables', () => {
     ['timeout_seconds', 'time_out_seconds'],
     ['environment', 'enviroment'],
   ];
-  const meant: readonly (readonly [string, string])[] = [
+  const intentionalPairs: readonly (readonly [string, string])[] = [
     ['web1', 'web2'],
     ['port', 'ports'],
     ['replica', 'replicas'],
@@ -45,14 +45,14 @@ describe('similar names of variables', () => {
     ['rack', 'track'],
     ['cloud_name', 'crowd_name'],
   ];
-  for (const [one, other] of slips)
-    it(`${one} and ${other}: one of them is reported`, () =>
-      void expect(warnings(pair(one, other))).to.deep.equal([other]));
-  for (const [one, other] of meant)
-    it(`${one} and ${other}: silent`, () =>
-      void expect(warnings(pair(one, other))).to.deep.equal([]));
+  for (const [first, second] of typos)
+    it(`reports one of ${first} and ${second}`, () =>
+      void expect(warnings(pair(first, second))).to.deep.equal([second]));
+  for (const [first, second] of intentionalPairs)
+    it(`accepts ${first} and ${second}`, () =>
+      void expect(warnings(pair(first, second))).to.deep.equal([]));
 
-  it('the rarer one is reported, wherever it is', () => {
+  it('reports the rarer name, wherever it is', () => {
     expect(
       warnings(
         'vars: {cluod_name: 1}\ntags:\n  a: {vars: {cloud_name: 1}}\n  b: {vars: {cloud_name: 2}}\nhosts: []\n',
@@ -64,7 +64,7 @@ describe('similar names of variables', () => {
       ),
     ).to.deep.equal(['cluod_name']);
   });
-  it('names that are set together, often, or to other kinds of values are meant', () => {
+  it('accepts names that are set together, set often, or have different kinds of values', () => {
     expect(
       warnings(
         'tags:\n  a: {vars: {cloud_name: 1, cluod_name: 2}}\n  b: {vars: {cluod_name: 2}}\nhosts: []\n',
@@ -81,7 +81,7 @@ describe('similar names of variables', () => {
       ),
     ).to.deep.equal([]);
   });
-  it('only keys of one map are compared, and maps with many keys are data', () => {
+  it('only compares keys of the same map, and treats large maps as data', () => {
     expect(
       warnings(
         'tags:\n  a: {vars: {x: {cloud_name: 1}}}\n  b: {vars: {y: {cluod_name: 1}}}\nhosts: []\n',
@@ -99,7 +99,7 @@ describe('similar names of variables', () => {
       ),
     ).to.deep.equal([]);
   });
-  it('what is declared is meant, and the measure of what is not', () => {
+  it('accepts declared names, and compares undeclared names with them', () => {
     expect(
       warnings(
         `variables: {cloud_name: integer, cluod_name: integer}\n${pair('cloud_name', 'cluod_name')}`,

@@ -7,7 +7,7 @@ import { expect } from 'chai';
 import { run, type RunResult } from '../../scripts/ansible-core.mjs';
 import { temporaryFolder, tool } from '../support/ansible.js';
 
-/** A service that keeps objects, with conditions on writes, and looks at no signature. */
+/** An object store that supports conditional writes and ignores signatures. */
 function objectStore(): Server {
   const objects = new Map<string, { readonly text: string; readonly version: string }>();
   let writes = 0;
@@ -72,8 +72,8 @@ describe('with four gigabytes of address space', () => {
     const listed = await limited('--list');
     expect({ code: listed.code, stderr: listed.stderr }).to.deep.equal({ code: 0, stderr: '' });
     expect(JSON.parse(listed.stdout)).to.have.nested.property('_meta.hostvars.gena.vpc', 'vpc-1');
-    const shown = await limited('-i', 'network', 'state', 'show');
-    expect(shown).to.include({ code: 0, stderr: '' });
+    const result = await limited('-i', 'network', 'state', 'show');
+    expect(result).to.include({ code: 0, stderr: '' });
   });
 
   it('a diagram is drawn, or the missing resource is reported', async () => {

@@ -55,7 +55,7 @@ describe('parseHotArguments', () => {
     });
   }
 
-  const others: [why: string, args: string[]][] = [
+  const unsupported: [why: string, args: string[]][] = [
     ['nothing', []],
     ['only a file', ['inventory.yaml']],
     ['only a selection', ['--tag', 'net']],
@@ -66,7 +66,7 @@ describe('parseHotArguments', () => {
     ['a file and -i', ['-i', 'a.yaml', 'b.yaml', '--list']],
     ['two -i', ['-i', 'a.yaml', '-i', 'b.yaml', '--list']],
     ['no value at the end', ['--list', '--tag']],
-    ['a flag where a value is due', ['--list', '--tag', '--compact']],
+    ['a flag in place of a value', ['--list', '--tag', '--compact']],
     ['an empty value', ['--list', '--tag=']],
     ['an empty name', ['--list', '--tag', 'net,,home']],
     ['an empty host', ['--host', '']],
@@ -83,10 +83,10 @@ describe('parseHotArguments', () => {
     ['--help', ['--list', '--help']],
     ['the end of options', ['--list', '--', 'inventory.yaml']],
     ['standard input', ['--list', '-']],
-    ['keys of every object', ['--list', '--constructor', '__proto__']],
+    ['names of Object.prototype properties', ['--list', '--constructor', '__proto__']],
   ];
-  for (const [why, args] of others) {
-    it(`leaves to the full command line: ${why}`, () => {
+  for (const [reason, args] of unsupported) {
+    it(`defers to the full parser: ${reason}`, () => {
       expect(parseHotArguments(args)).to.equal(undefined);
     });
   }

@@ -95,24 +95,24 @@ describe('completion SHELL', () => {
     expect(await bash.end()).to.equal(0);
   });
 
-  /** `:` and `=` end a word or not; `@` is always one that does. */
+  /** Settings in which `:` and `=` do or do not end a word. `@` always does. */
   const wordBreaks: readonly (readonly [what: string, setting: string])[] = [
     ['as bash sets them', ':'],
     ['without the colon', 'COMP_WORDBREAKS=${COMP_WORDBREAKS//:/}'],
     ['without the equals sign', 'COMP_WORDBREAKS=${COMP_WORDBREAKS//=/}'],
     ['without both', 'COMP_WORDBREAKS=${COMP_WORDBREAKS//[:=]/}'],
     ['blanks alone', `COMP_WORDBREAKS=$' \\t\\n'`],
-    ['with characters that patterns know', `COMP_WORDBREAKS=$' \\t\\n"\\'^]!-[:='`],
+    ['that include glob characters', `COMP_WORDBREAKS=$' \\t\\n"\\'^]!-[:='`],
   ];
-  for (const [what, setting] of wordBreaks) {
-    it(`keeps the line in bash, with word breaks ${what}`, async () => {
+  for (const [title, setting] of wordBreaks) {
+    it(`keeps the line in bash, with word breaks ${title}`, async () => {
       const bash = startOnTerminal('bash', ['--norc', '-i'], { cwd: folder, env, columns: 200 });
-      // What a line became is printed by the program that it starts.
-      const shown = `inventory-script() { if [[ $1 == __complete ]]; then command inventory-script "$@"; else printf '<%s>' "$@"; echo; fi; }`;
+      // A stub of the program prints the completed line.
+      const stub = `inventory-script() { if [[ $1 == __complete ]]; then command inventory-script "$@"; else printf '<%s>' "$@"; echo; fi; }`;
       bash.press(
-        `PS1="> "; bind 'set enable-bracketed-paste off'; ${setting}; source script.bash; ${shown}; echo rea""dy\n`,
+        `PS1="> "; bind 'set enable-bracketed-paste off'; ${setting}; source script.bash; ${stub}; echo rea""dy\n`,
       );
-      let place = await bash.waitFor(/^ready\n/m);
+      let offset = await bash.waitFor(/^ready\n/m);
       const lines: readonly (readonly [typed: string, ended: string])[] = [
         ['show --host fe80:', '<show><--host><fe80::1>'],
         ['show --host=lan', '<show><--host=lanst>'],
@@ -125,8 +125,8 @@ describe('completion SHELL', () => {
       ];
       for (const [typed, ended] of lines) {
         bash.press(`inventory-script ${typed}\t\n`);
-        place = await bash.waitFor(/^<.*>\n/m, place);
-        expect(bash.shown().slice(0, place).trimEnd().split('\n').at(-1), typed).to.equal(ended);
+        offset = await bash.waitFor(/^<.*>\n/m, offset);
+        expect(bash.shown().slice(0, offset).trimEnd().split('\n').at(-1), typed).to.equal(ended);
       }
       bash.press('exit\n');
       expect(await bash.end()).to.equal(0);
@@ -145,20 +145,20 @@ describe('completion SHELL', () => {
     zsh.press('inventory-script explain lan\t');
     const done = await zsh.waitFor(/lan.*st/, ready);
     zsh.press('\x15inventory-script cache \t');
-    let place = await zsh.waitFor(/clear +-- remove all cached output/, done);
-    // The line as it is in the end, with nothing rewritten before the colon or the equals sign.
+    let offset = await zsh.waitFor(/clear +-- remove all cached output/, done);
+    // Checks the final line: nothing before the colon or the equals sign may be rewritten.
     zsh.press(
       '\x15inventory-script() { if [[ $1 == __complete ]]; then command inventory-script "$@"; else print -r -- "<${(j:|:)@}>"; fi }; print lis""tening\n',
     );
-    place = await zsh.waitFor(/listening\n/, place);
+    offset = await zsh.waitFor(/listening\n/, offset);
     for (const [typed, ended] of [
       ['show --host fe80:', '<show|--host|fe80::1>'],
       ['show --host=fe80:', '<show|--host=fe80::1>'],
       ['show --host=lan', '<show|--host=lanst>'],
     ] as const) {
       zsh.press(`inventory-script ${typed}\t\n`);
-      place = await zsh.waitFor(/<show\|.*>/, place);
-      expect(/<show\|.*>$/.exec(zsh.shown().slice(0, place))?.[0]).to.equal(ended);
+      offset = await zsh.waitFor(/<show\|.*>/, offset);
+      expect(/<show\|.*>$/.exec(zsh.shown().slice(0, offset))?.[0]).to.equal(ended);
     }
     zsh.press('\x15exit\n');
     await zsh.end();

@@ -189,28 +189,30 @@ describe('the names of an inventory', () => {
     });
   });
 
-  it('are found in a text with mistakes', () => {
+  it('are found in a document with errors', () => {
     const text = 'tags:\n  home: {order: 1\n  net: {}\nhosts:\n  - tags: [home\n    name: gena\n';
     expect(scanNames(text)).to.deep.include({ hosts: ['gena'], tags: ['home', 'net'] });
   });
 
-  const others: [form: string, text: string, isScanned?: true][] = [
+  const unusualForms: [form: string, text: string, isScanned?: true][] = [
     ['a flow list of hosts', 'hosts: [{name: gena}]\n', true],
     ['a flow map of tags', 'tags: {home: {}}\nhosts: []\n', true],
-    ['a flow map over lines', 'hosts:\n  - {tags: [],\n     name: gena}\n', true],
+    ['a multi-line flow map', 'hosts:\n  - {tags: [],\n     name: gena}\n', true],
     ['an alias', 'tags:\n  home: &h {}\nhosts:\n  - *h\n'],
     ['an escape', 'hosts:\n  - name: "\\x67ena"\n'],
     ['a merge key', 'tags:\n  <<: {home: {}}\nhosts: []\n'],
     ['an explicit key', '? hosts\n: []\n'],
-    ['line ends of Windows', 'hosts:\r\n  - name: gena\r\n', true],
+    ['Windows line endings', 'hosts:\r\n  - name: gena\r\n', true],
     ['another top', '{hosts: []}\n'],
-    ['a name over lines', 'hosts:\n  - name:\n      gena\n', true],
+    ['a multi-line name', 'hosts:\n  - name:\n      gena\n', true],
   ];
-  for (const [form, text, isScanned = false] of others) {
+  for (const [form, text, isScanned = false] of unusualForms) {
     it(`are ${isScanned ? 'scanned' : 'left to the loader'}: ${form}`, () => {
       expect(scanNames(text) !== undefined).to.equal(isScanned);
-      const other = memorySystem({ '/inventory.yaml': text });
-      expect(namesIn(other, '/inventory.yaml')).to.deep.equal(loadNames(other, '/inventory.yaml'));
+      const singleFile = memorySystem({ '/inventory.yaml': text });
+      expect(namesIn(singleFile, '/inventory.yaml')).to.deep.equal(
+        loadNames(singleFile, '/inventory.yaml'),
+      );
     });
   }
 
@@ -235,10 +237,10 @@ describe('the names of an inventory', () => {
 
   it('match those of the loader for any inventory', () => {
     fc.assert(
-      fc.property(draft, (made) => {
-        const other = memorySystem({ '/inventory.yaml': draftText(made) });
-        expect(namesIn(other, '/inventory.yaml')).to.deep.equal(
-          loadNames(other, '/inventory.yaml'),
+      fc.property(draft, (sample) => {
+        const singleFile = memorySystem({ '/inventory.yaml': draftText(sample) });
+        expect(namesIn(singleFile, '/inventory.yaml')).to.deep.equal(
+          loadNames(singleFile, '/inventory.yaml'),
         );
       }),
     );

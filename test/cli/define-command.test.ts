@@ -1,4 +1,7 @@
-/** A command is one definition: what one that is not in the list gets from everything that is made from the list. */
+/**
+ * A command needs only one definition: help, manual, completion and suggestions are all derived
+ * from it.
+ */
 import { expect } from 'chai';
 import { commandsPage, manPage } from '../../scripts/manual.mjs';
 import { defineCommand, type Command } from '../../src/cli/arguments/define-command.js';
@@ -38,14 +41,14 @@ const ledger = defineCommand({
     { flag: 'format', is: 'json', kind: 'json' },
   ],
   run(context, options) {
-    const what: 'history' | 'rollback' = options.WHAT;
+    const action: 'history' | 'rollback' = options.WHAT;
     const format: 'text' | 'json' = options.format;
     const serial: string | undefined = options.SERIAL;
     const hosts: readonly string[] = options.host;
     const { since, remark, dry } = options;
     const { file, colour } = context;
     const stdout = JSON.stringify({
-      what,
+      what: action,
       serial,
       format,
       hosts,
@@ -156,7 +159,7 @@ describe('a command definition', () => {
   });
 });
 
-describe('what a command prints', () => {
+describe('the output of a command', () => {
   const kinds: readonly (readonly [Readonly<Record<string, unknown>>, string])[] = [
     [{}, 'text'],
     [{ format: 'text' }, 'text'],

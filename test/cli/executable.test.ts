@@ -1,4 +1,7 @@
-/** `bin/inventory-script` as a file: what it does before the program proper is loaded, and what Ansible makes of it. */
+/**
+ * The launcher `bin/inventory-script`: what it does before it loads the program, and how Ansible
+ * handles its failures.
+ */
 import { spawnSync } from 'node:child_process';
 import { chmodSync, cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -8,7 +11,10 @@ import { ansibleVersions, projectRoot, temporaryFolder, tool } from '../support/
 
 const guard = '// not an Ansible INI inventory (this file is a program)';
 
-/** A copy of `bin/` with its `package.json`, beside a `dist/` whose program is this text; without a text it is not built. */
+/**
+ * Copies `bin/` and its `package.json`, and writes `program` to `dist/`. Without `program`, the
+ * copy is unbuilt.
+ */
 function checkout(program?: string): string {
   const root = temporaryFolder('checkout');
   cpSync(join(projectRoot, 'bin'), join(root, 'bin'), { recursive: true });
@@ -115,7 +121,7 @@ describe('bin/inventory-script', () => {
     ['100.0.0', true],
   ];
   for (const [version, runs] of versions) {
-    it(`${runs ? 'runs with' : 'names what it needs on'} Node ${version}`, () => {
+    it(`${runs ? 'runs with' : 'reports the required version on'} Node ${version}`, () => {
       const run = start(
         join(checkout('console.log("ran")'), 'bin/inventory-script'),
         nodeOf(version),
@@ -160,7 +166,7 @@ describe('bin/inventory-script', () => {
     const programs = temporaryFolder('programs');
     symlinkSync(join(installed, 'bin/inventory-script'), join(programs, 'inventory-script'));
 
-    /** A copy at this path of a new folder, which these files are in too. */
+    /** Copies the launcher to `path` in a new folder that also contains `files`. */
     function copied(path: string, files: Readonly<Record<string, string>> = {}): string {
       const folder = temporaryFolder('project');
       for (const [name, text] of Object.entries(files)) {
@@ -176,7 +182,7 @@ describe('bin/inventory-script', () => {
       ['beside an inventory', 'inventory', { 'inventory.yaml': 'hosts: []\n' }],
       ['in a `bin` of its own', 'bin/inventory-script'],
       ['in a folder whose name the shell splits', "it's here/inventory script"],
-      ['in a project of modules', 'inventory', { 'package.json': '{"type": "module"}' }],
+      ['in an ES module project', 'inventory', { 'package.json': '{"type": "module"}' }],
       [
         'in a project with a program of this name',
         'bin/inventory-script',
@@ -188,9 +194,11 @@ describe('bin/inventory-script', () => {
         const copy = copied(path, files);
         const run = start(copy, `${programs}:${thisNode}`);
         expect(run).to.include({ status: 1, stdout: '' });
-        const [, said, command = ''] =
+        const [, message, command = ''] =
           /^inventory-script: (.*); make it a link instead: (.*)\n$/.exec(run.stderr) ?? [];
-        expect(said).to.equal(`${copy} is a copy of the program without the files that it needs`);
+        expect(message).to.equal(
+          `${copy} is a copy of the program without the files that it needs`,
+        );
         expect(spawnSync('/bin/sh', ['-c', command]).status).to.equal(0);
         expect(start(copy, thisNode)).to.include({ status: 0, stdout: 'ran\n', stderr: '' });
       });
@@ -229,7 +237,7 @@ describe('bin/inventory-script', () => {
     });
   });
 
-  it('is executable, has the guard in its second line, and is syntax that the oldest Node reads', () => {
+  it('is executable, has the guard on its second line, and parses on the oldest Node', () => {
     const text = readFileSync(tool, 'utf8');
     expect(spawnSync('/bin/sh', ['-c', `test -x '${tool}'`]).status).to.equal(0);
     expect(text.split('\n')[1]).to.include(guard);
@@ -240,9 +248,14 @@ describe('bin/inventory-script', () => {
 });
 
 describe('a failing run of bin/inventory-script under Ansible', () => {
-  const failures: [how: string, program: string | undefined, path: string, says: string][] = [
+  const failures: [
+    how: string,
+    program: string | undefined,
+    path: string,
+    expectedMessage: string,
+  ][] = [
     ['no Node', '', temporaryFolder('empty'), 'no node on the PATH'],
-    ['a Node too old', '', nodeOf('18.20.8'), 'this is Node 18.20.8'],
+    ['an outdated Node', '', nodeOf('18.20.8'), 'this is Node 18.20.8'],
     ['no build', undefined, thisNode, 'it is not built'],
     [
       'an error in the inventory',
@@ -251,8 +264,8 @@ describe('a failing run of bin/inventory-script under Ansible', () => {
       'inventory.yaml:1:1: error: broken',
     ],
   ];
-  for (const [how, program, path, says] of failures) {
-    it(`does not create a phantom host and shows the cause: ${how}`, async () => {
+  for (const [title, program, path, expectedMessage] of failures) {
+    it(`does not create a phantom host and shows the cause: ${title}`, async () => {
       const versions = await ansibleVersions();
       expect(versions).to.not.be.empty;
       const executable = join(checkout(program), 'bin/inventory-script');
@@ -261,7 +274,7 @@ describe('a failing run of bin/inventory-script under Ansible', () => {
           env: { PATH: path },
         });
         expect(run.stdout, ansible.label).to.equal('@all:\n  |--@ungrouped:\n');
-        expect(run.stderr.replaceAll(/\s+/g, ' '), ansible.label).to.include(says);
+        expect(run.stderr.replaceAll(/\s+/g, ' '), ansible.label).to.include(expectedMessage);
       }
     });
   }

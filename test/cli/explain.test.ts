@@ -43,7 +43,7 @@ const explained: readonly (readonly [what: string, args: readonly string[], stdo
   ],
   ['that there is none', ['bare', 'services'], 'no services\n'],
   [
-    'a variable that is called like them',
+    'a variable that shares the name of these keywords',
     ['odd', 'tags'],
     'tags = "mine"\n  wins       "mine"  inventory.yaml:12:30  the host\'s vars\n',
   ],
@@ -77,8 +77,8 @@ const refused: readonly (readonly [args: readonly string[], exitCode: number, st
 ];
 
 describe('explain', () => {
-  for (const [what, args, expected] of explained) {
-    it(`shows ${what}`, async () => {
+  for (const [title, args, expected] of explained) {
+    it(`shows ${title}`, async () => {
       const { exitCode, stdout } = await runCommandLine(system, ['explain', ...args]);
       expect({ exitCode, stdout }).to.deep.equal({ exitCode: 0, stdout: expected });
     });
@@ -146,7 +146,7 @@ describe('explain', () => {
       .that.matches(/^inventory_values_/);
   });
 
-  it('`vars` explains all variables, including overridden values', async () => {
+  it('shows all variables for `vars`, including overridden values', async () => {
     const { exitCode, stdout } = await runCommandLine(system, ['explain', 'lanst', 'vars']);
     expect(exitCode).to.equal(0);
     expect(stdout)
@@ -155,7 +155,7 @@ describe('explain', () => {
   });
 
   for (const [args, code, message] of refused) {
-    it(`explain ${args.join(' ')} exits with ${code}`, async () => {
+    it(`${args.join(' ')} exits with ${code}`, async () => {
       const { exitCode, stdout, stderr } = await runCommandLine(system, ['explain', ...args]);
       expect({ exitCode, stdout }).to.deep.equal({ exitCode: code, stdout: '' });
       expect(stderr).to.match(message);
@@ -180,7 +180,7 @@ describe('explain', () => {
   });
 });
 
-describe('a name in place of the inventory', () => {
+describe('given a name instead of an inventory,', () => {
   for (const command of ['show', 'validate']) {
     it(`${command} suggests --host`, async () => {
       const { exitCode, stderr } = await runCommandLine(system, [command, 'gena']);

@@ -13,17 +13,17 @@ describe('fixtures: hosts', () => {
     it(name, async () => {
       const folder = fixtureFolder('hosts', name);
       const runs = JSON.parse(readFileSync(join(folder, 'runs.json'), 'utf8')) as string[][];
-      const told: string[] = [];
+      const transcript: string[] = [];
       for (const args of runs) {
         const { exitCode, stdout, stderr } = await runCommandLine(systemIn(folder), [
           'hosts',
           ...args,
         ]);
-        told.push(
+        transcript.push(
           `$ hosts ${args.map((arg) => (/^[\w,.*/@-]+$/.test(arg) ? arg : JSON.stringify(arg))).join(' ')}\n${stdout}${stderr}${exitCode === 0 ? '' : `exit code ${exitCode}\n`}`,
         );
       }
-      expectGolden(join(folder, 'expected.txt'), told.join('\n'), folder);
+      expectGolden(join(folder, 'expected.txt'), transcript.join('\n'), folder);
     });
   }
 });

@@ -17,11 +17,11 @@ describe('init --link', () => {
     );
     return { ...(await runInitWithLink(system, scriptPath)), files: system.files };
   };
-  const own = { '/fleet/inventory.yaml': 'plugin: inventory-script\n' };
+  const existingFiles = { '/fleet/inventory.yaml': 'plugin: inventory-script\n' };
   const link = '/fleet/inventory-script';
 
-  it('makes only the link where an inventory exists', async () => {
-    const { exitCode, stdout, stderr, files } = await init(own);
+  it('creates only the link if an inventory exists', async () => {
+    const { exitCode, stdout, stderr, files } = await init(existingFiles);
     expect({ exitCode, stdout, stderr }).to.deep.equal({
       exitCode: 0,
       stdout: `linked inventory-script to ${program}\n\nnext:\n  ansible-playbook -i inventory-script site.yml\n`,
@@ -33,7 +33,7 @@ describe('init --link', () => {
     );
   });
 
-  it('writes the files of `init` where there is no inventory', async () => {
+  it('writes the same files as `init` if there is no inventory', async () => {
     const { exitCode, stdout, files } = await init({});
     expect(exitCode).to.equal(0);
     expect(stdout)
@@ -45,7 +45,7 @@ describe('init --link', () => {
   });
 
   it('makes a relative link to a program that is installed in the project', async () => {
-    const { files } = await init(own, '/fleet/node_modules/.bin/inventory-script');
+    const { files } = await init(existingFiles, '/fleet/node_modules/.bin/inventory-script');
     expect(files.get(link)).to.deep.equal({ linkTo: 'node_modules/.bin/inventory-script' });
   });
 
@@ -59,9 +59,9 @@ describe('init --link', () => {
       'links to `inventory.yaml`, not to this program',
     ],
   ];
-  for (const [what, entry, description] of obstacles)
-    it(`keeps and reports what is in the way: ${what}`, async () => {
-      const { exitCode, stdout, stderr, files } = await init({ ...own, [link]: entry });
+  for (const [title, entry, description] of obstacles)
+    it(`keeps and reports what is in the way: ${title}`, async () => {
+      const { exitCode, stdout, stderr, files } = await init({ ...existingFiles, [link]: entry });
       expect({ exitCode, stdout, stderr }).to.deep.equal({
         exitCode: 1,
         stdout: '',
@@ -70,8 +70,8 @@ describe('init --link', () => {
       expect(files.get(link)).to.equal(entry);
     });
 
-  it('is done where the link exists', async () => {
-    const { exitCode, stdout } = await init({ ...own, [link]: { linkTo: program } });
+  it('does nothing if the link exists', async () => {
+    const { exitCode, stdout } = await init({ ...existingFiles, [link]: { linkTo: program } });
     expect({ exitCode, stdout }).to.deep.equal({
       exitCode: 0,
       stdout: 'inventory-script already links to the program\n',
@@ -83,7 +83,7 @@ for (const ansible of await ansibleVersions())
   describe(`init --link with ${ansible.label}`, function () {
     this.timeout(60_000);
 
-    it('has plays read the inventory beside the link, from any folder', async () => {
+    it('lets plays read the inventory next to the link, from any folder', async () => {
       const folder = temporaryFolder('project');
       const inventory = join(folder, 'inventory.yaml');
       writeFileSync(

@@ -18,7 +18,7 @@ const addSetting =
 
 interface Row {
   readonly title: string;
-  readonly there: Record<string, MemoryEntry>;
+  readonly existing: Record<string, MemoryEntry>;
   readonly exitCode: number;
   readonly stdout: string;
   readonly stderr: string;
@@ -28,22 +28,21 @@ describe('runInit', () => {
   const rows: Row[] = [
     {
       title: 'writes its files',
-      there: {},
+      existing: {},
       exitCode: 0,
       stdout: `wrote inventory.yaml\nwrote ansible.cfg\nwrote .gitignore\n${next}`,
       stderr: '',
     },
     {
       title: 'keeps an inventory',
-      there: { '/fleet/inventory.yaml': 'mine' },
+      existing: { '/fleet/inventory.yaml': 'mine' },
       exitCode: 1,
       stdout: 'wrote ansible.cfg\nwrote .gitignore\n',
       stderr: 'inventory-script: `inventory.yaml` already exists; it was not changed\n',
     },
     {
-      title:
-        'writes no second inventory beside inventory.yml, and keeps a .gitignore without a word',
-      there: {
+      title: 'writes no second inventory beside inventory.yml, and silently keeps a .gitignore',
+      existing: {
         '/fleet/inventory.yml': 'mine',
         '/fleet/ansible.cfg': starterConfig,
         '/fleet/.gitignore': 'mine',
@@ -53,8 +52,8 @@ describe('runInit', () => {
       stderr: 'inventory-script: `inventory.yml` already exists; it was not changed\n',
     },
     {
-      title: 'keeps settings, and says what is missing in them',
-      there: {
+      title: 'keeps existing settings, and reports the missing ones',
+      existing: {
         '/fleet/ansible.cfg':
           '[defaults]\nany_unparsed_is_failed = true\n[inventory]\nany_unparsed_is_failed = false\n',
       },
@@ -63,8 +62,8 @@ describe('runInit', () => {
       stderr: addSetting,
     },
     {
-      title: 'says nothing of settings that are complete',
-      there: {
+      title: 'does not mention settings that are complete',
+      existing: {
         '/fleet/ansible.cfg':
           '[defaults]\r\nforks = 5\r\n[inventory]\r\nany_unparsed_is_failed=True  ; stop\r\n',
       },
@@ -74,28 +73,28 @@ describe('runInit', () => {
     },
     {
       title: 'keeps settings that it cannot read',
-      there: { '/fleet/ansible.cfg': { failure: 'forbidden' } },
+      existing: { '/fleet/ansible.cfg': { failure: 'forbidden' } },
       exitCode: 1,
       stdout: `wrote inventory.yaml\nwrote .gitignore\n${next}`,
       stderr: addSetting,
     },
     {
-      title: 'keeps a .gitignore, and says which lines for states it lacks',
-      there: { '/fleet/.gitignore': '*.retry\n# .*.state.json*\n' },
+      title: 'keeps a .gitignore, and reports which lines for states it lacks',
+      existing: { '/fleet/.gitignore': '*.retry\n# .*.state.json*\n' },
       exitCode: 0,
       stdout: `wrote inventory.yaml\nwrote ansible.cfg\n.gitignore already exists; to keep applied values out of Git, add these lines:\n.*.state.json*\n.*.state.history/\n${next}`,
       stderr: '',
     },
     {
-      title: 'says nothing of a .gitignore that has the lines for states',
-      there: { '/fleet/.gitignore': '.*.state.history/\r\n.*.state.json*\r\n' },
+      title: 'does not mention a .gitignore that has the lines for states',
+      existing: { '/fleet/.gitignore': '.*.state.history/\r\n.*.state.json*\r\n' },
       exitCode: 0,
       stdout: `wrote inventory.yaml\nwrote ansible.cfg\n${next}`,
       stderr: '',
     },
     {
-      title: 'changes nothing where both exist',
-      there: {
+      title: 'changes nothing if both exist',
+      existing: {
         '/fleet/inventory.yaml': 'mine',
         '/fleet/ansible.cfg': 'mine',
         '/fleet/.gitignore': '',
@@ -105,11 +104,11 @@ describe('runInit', () => {
       stderr: `inventory-script: \`inventory.yaml\` already exists; it was not changed\n${addSetting}`,
     },
   ];
-  for (const { title, there, ...result } of rows) {
+  for (const { title, existing, ...result } of rows) {
     it(title, async () => {
-      const system = memorySystem({ '/fleet': { folder: true }, ...there }, { cwd: '/fleet' });
+      const system = memorySystem({ '/fleet': { folder: true }, ...existing }, { cwd: '/fleet' });
       expect(await runInit(system)).to.deep.equal(result);
-      for (const [path, entry] of Object.entries(there))
+      for (const [path, entry] of Object.entries(existing))
         expect(system.files.get(path), path).to.equal(entry);
     });
   }
@@ -166,7 +165,7 @@ describe('runInit', () => {
   });
 });
 
-describe('init with settings of ansible-lint', () => {
+describe('init with ansible-lint settings', () => {
   const init = async (
     files: Record<string, MemoryEntry>,
     directory = '.',
@@ -202,13 +201,13 @@ describe('init with settings of ansible-lint', () => {
       'exclude_paths:\n  - inventory.yaml\noffline: true\n',
     ],
     [
-      'a document that is ended',
+      'a document with an end marker',
       'offline: true\n...\n',
       'offline: true\nexclude_paths:\n  - inventory.yaml\n...\n',
     ],
   ];
-  for (const [how, text, after] of lists)
-    it(`adds the inventory to exclude_paths and keeps comments: ${how}`, async () => {
+  for (const [title, text, after] of lists)
+    it(`adds the inventory to exclude_paths and keeps comments: ${title}`, async () => {
       const system = await init({ '/fleet/.ansible-lint': text });
       expect(system.files.get('/fleet/.ansible-lint')).to.equal(after);
       const again = await runInit(system);
@@ -272,8 +271,11 @@ describe('init with settings of ansible-lint', () => {
 });
 
 describe('the starter inventory', () => {
-  /** What the comments show, written out: the range of hosts, `!append`, and the service, which a tag assigns. */
-  const shown = starterInventory
+  /**
+   * The starter inventory with its examples uncommented: the host range, `!append`, and the
+   * service, which a tag assigns.
+   */
+  const uncommented = starterInventory
     .replace('  # - name: web[01:12]', '  - name: web[01:12]')
     .replace('  #   tags: [office]', '    tags: [office]')
     .replace('servers: [192.0.2.1] ', 'servers: !append [192.0.2.1] ')
@@ -283,7 +285,7 @@ describe('the starter inventory', () => {
 
   for (const [title, text, hosts] of [
     ['is valid as it is', starterInventory, 2],
-    ['is valid with what its comments show', shown, 14],
+    ['is valid with its examples uncommented', uncommented, 14],
   ] as const) {
     it(`${title}, without a warning`, () => {
       const { diagnostics, resolved } = validatePath(

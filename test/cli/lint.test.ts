@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { runCommandLine, type CommandOutput } from '../support/command-line.js';
 import { memorySystem } from '../support/memory-system.js';
 
-const one =
+const sharedAddress =
   'hosts: [{name: gena, vars: {ansible_host: 192.0.2.7}}, {name: lanst, vars: {ansible_host: 192.0.2.7}}]\ntags:\n  net: {}\n';
 const run = async (text: string, ...args: readonly string[]): Promise<CommandOutput> =>
   await runCommandLine(memorySystem({ '/inventory.yaml': text }), ['lint', '--no-color', ...args]);
@@ -12,13 +12,14 @@ const address =
   'inventory.yaml:1:63: warning: hosts `gena` and `lanst` have the same address `192.0.2.7` (inventory.yaml:1:16: `gena` is defined here) (remove one of the hosts, or correct the address) [lint/same-address]\n';
 const tag =
   'inventory.yaml:3:3: hint: tag `net` is unused: no host has it (remove it, or add it to a host) [lint/unused-tag]\n';
-const level = (code: string, to: string): string => `${one}ansible: {lint: {${code}: ${to}}}\n`;
+const level = (code: string, to: string): string =>
+  `${sharedAddress}ansible: {lint: {${code}: ${to}}}\n`;
 
-/** [what is given, exit code, standard output, standard error] */
+/** [title, inventory, arguments, expected output] */
 const rows: readonly (readonly [string, string, readonly string[], CommandOutput])[] = [
   [
     'hints and warnings',
-    one,
+    sharedAddress,
     [],
     {
       exitCode: 0,
@@ -28,7 +29,7 @@ const rows: readonly (readonly [string, string, readonly string[], CommandOutput
   ],
   [
     '--strict: warnings are errors, hints are not',
-    one,
+    sharedAddress,
     ['--strict'],
     {
       exitCode: 1,
@@ -37,7 +38,7 @@ const rows: readonly (readonly [string, string, readonly string[], CommandOutput
     },
   ],
   [
-    'a level of error',
+    'honours the level `error`',
     level('lint/unused-tag', 'error'),
     [],
     {
@@ -47,7 +48,7 @@ const rows: readonly (readonly [string, string, readonly string[], CommandOutput
     },
   ],
   [
-    'a level of off',
+    'honours the level `off`',
     level('lint/unused-tag', 'off'),
     [],
     { exitCode: 0, stdout: 'inventory.yaml: 1 warning\n', stderr: address },
@@ -59,7 +60,7 @@ const rows: readonly (readonly [string, string, readonly string[], CommandOutput
     { exitCode: 0, stdout: 'inventory.yaml: no findings\n', stderr: '' },
   ],
   [
-    'an inventory with errors',
+    'rejects an inventory with errors',
     'hosts: [{name: gena, tags: [net]}]\nvars: {}\n',
     [],
     {
@@ -71,7 +72,7 @@ const rows: readonly (readonly [string, string, readonly string[], CommandOutput
   ],
   [
     '--format github',
-    one,
+    sharedAddress,
     ['--format', 'github'],
     {
       exitCode: 0,
@@ -82,7 +83,7 @@ const rows: readonly (readonly [string, string, readonly string[], CommandOutput
   ],
   [
     '--dry-run alone',
-    one,
+    sharedAddress,
     ['--dry-run'],
     {
       exitCode: 2,
@@ -92,7 +93,7 @@ const rows: readonly (readonly [string, string, readonly string[], CommandOutput
   ],
   [
     '--consumers without a folder',
-    one,
+    sharedAddress,
     ['--consumers', 'nowhere'],
     {
       exitCode: 2,
@@ -104,25 +105,25 @@ const rows: readonly (readonly [string, string, readonly string[], CommandOutput
 ];
 
 describe('lint', () => {
-  for (const [name, text, args, told] of rows)
-    it(name, async () => void expect(await run(text, ...args)).to.deep.equal(told));
+  for (const [name, text, args, expected] of rows)
+    it(name, async () => void expect(await run(text, ...args)).to.deep.equal(expected));
 
   it('--format json counts hints, and what --fix removed', async () => {
-    const { stdout } = await run(one, '--format', 'json');
+    const { stdout } = await run(sharedAddress, '--format', 'json');
     const { diagnostics, ...counts } = JSON.parse(stdout) as {
       readonly diagnostics: readonly { readonly severity: string }[];
     };
     expect(counts).to.deep.equal({ errors: 0, warnings: 1, hints: 1 });
     expect(diagnostics.map(({ severity }) => severity)).to.deep.equal(['warning', 'hint']);
-    expect(JSON.parse((await run(one, '--fix', '--format', 'json')).stdout)).to.include({
+    expect(JSON.parse((await run(sharedAddress, '--fix', '--format', 'json')).stdout)).to.include({
       warnings: 1,
       hints: 0,
       fixed: 2,
     });
   });
 
-  it('--format sarif calls hints notes', async () => {
-    const { runs } = JSON.parse((await run(one, '--format', 'sarif')).stdout) as {
+  it('--format sarif reports hints as notes', async () => {
+    const { runs } = JSON.parse((await run(sharedAddress, '--format', 'sarif')).stdout) as {
       readonly runs: readonly {
         readonly results: readonly { readonly level: string }[];
         readonly tool: {
@@ -159,7 +160,7 @@ describe('lint', () => {
     });
   });
 
-  it('a comment silences a warning of validate, but not an error', async () => {
+  it('lets a comment silence a warning of validate, but not an error', async () => {
     const silenced = memorySystem({
       '/inventory.yaml':
         'hosts: []\nvars:\n  a: 0644 # inventory-script: ignore syntax/reads-differently\n  b: !what 1 # inventory-script: ignore syntax/unknown-tag\n',

@@ -5,7 +5,7 @@ import { memorySystem, type MemoryEntry, type MemoryOptions } from '../support/m
 interface Row {
   readonly title: string;
   readonly files: readonly string[];
-  readonly more?: Record<string, MemoryEntry>;
+  readonly extraFiles?: Record<string, MemoryEntry>;
   readonly file?: string;
   readonly env?: MemoryOptions['env'];
   readonly script?: string;
@@ -14,7 +14,7 @@ interface Row {
 
 const global = '/usr/bin/inventory-script';
 const project = '/opt/fleet/bin/inventory-script';
-const all = [
+const allFiles = [
   '/fleet/inventory.yaml',
   '/usr/bin/inventory.yaml',
   '/opt/fleet/bin/inventory.yaml',
@@ -26,7 +26,7 @@ const linked = { [global]: { linkTo: project }, [project]: '#!/bin/sh' };
 function locate(row: Omit<Row, 'finds' | 'title'>): ReturnType<typeof locateInventory> {
   const entries = Object.fromEntries(row.files.map((path) => [path, 'hosts: []\n']));
   const system = memorySystem(
-    { '/fleet': { folder: true }, ...entries, ...row.more },
+    { '/fleet': { folder: true }, ...entries, ...row.extraFiles },
     { cwd: '/fleet', env: row.env ?? {} },
   );
   return locateInventory(system, {
@@ -37,58 +37,58 @@ function locate(row: Omit<Row, 'finds' | 'title'>): ReturnType<typeof locateInve
 }
 
 describe('locateInventory', () => {
-  const found: Row[] = [
+  const successes: Row[] = [
     {
       title: 'the file that is named',
-      files: all,
-      more: linked,
+      files: allFiles,
+      extraFiles: linked,
       file: '/srv/a.yaml',
       env: { INVENTORY_SCRIPT_FILE: '/srv/b.yaml' },
       finds: '/srv/a.yaml',
     },
     {
       title: 'a file relative to the working directory',
-      files: [...all, '/fleet/sub/x'],
+      files: [...allFiles, '/fleet/sub/x'],
       file: 'sub/x',
       finds: '/fleet/sub/x',
     },
     {
-      title: 'a file by a path that is not normal',
-      files: all,
+      title: 'a file by an unnormalized path',
+      files: allFiles,
       file: '../srv/./a.yaml',
       finds: '/srv/a.yaml',
     },
     {
       title: 'a symlink by its own path',
-      files: all,
-      more: { '/fleet/l': { linkTo: '/srv/a.yaml' } },
+      files: allFiles,
+      extraFiles: { '/fleet/l': { linkTo: '/srv/a.yaml' } },
       file: 'l',
       finds: '/fleet/l',
     },
     {
-      title: 'the file of the environment',
-      files: all,
-      more: linked,
+      title: 'the file that the environment names',
+      files: allFiles,
+      extraFiles: linked,
       env: { INVENTORY_SCRIPT_FILE: '../srv/b.yaml' },
       finds: '/srv/b.yaml',
     },
     {
-      title: 'beside the symlink before all, if the variable is empty',
-      files: all,
-      more: linked,
+      title: 'the inventory beside the symlink first, if the variable is empty',
+      files: allFiles,
+      extraFiles: linked,
       env: { INVENTORY_SCRIPT_FILE: '' },
       finds: '/usr/bin/inventory.yaml',
     },
     {
-      title: 'beside the real file',
-      files: all.filter((each) => !each.startsWith('/usr')),
-      more: linked,
+      title: 'the inventory beside the real file',
+      files: allFiles.filter((each) => !each.startsWith('/usr')),
+      extraFiles: linked,
       finds: '/opt/fleet/bin/inventory.yaml',
     },
     {
       title: 'not beside the real file in node_modules',
       files: ['/fleet/inventory.yml', '/usr/lib/node_modules/inventory-script/bin/inventory.yaml'],
-      more: {
+      extraFiles: {
         [global]: { linkTo: '../lib/node_modules/inventory-script/bin/inventory-script' },
         '/usr/lib/node_modules/inventory-script/bin/inventory-script': '',
       },
@@ -103,13 +103,13 @@ describe('locateInventory', () => {
     {
       title: 'the working directory last',
       files: ['/fleet/inventory.yaml'],
-      more: linked,
+      extraFiles: linked,
       finds: '/fleet/inventory.yaml',
     },
     {
       title: 'inventory.yml, too',
       files: ['/fleet/inventory.yml'],
-      more: linked,
+      extraFiles: linked,
       finds: '/fleet/inventory.yml',
     },
     {
@@ -119,38 +119,38 @@ describe('locateInventory', () => {
       finds: '/srv/net/inventory.yml',
     },
     {
-      title: 'the inventory in the folder of the environment',
+      title: 'the inventory in the folder that the environment names',
       files: ['/srv/net/inventory.yaml'],
       env: { INVENTORY_SCRIPT_FILE: '/srv/net' },
       finds: '/srv/net/inventory.yaml',
     },
     {
-      title: 'a folder called inventory.yaml is none',
+      title: 'the next candidate if inventory.yaml is a folder',
       files: ['/fleet/inventory.yaml/x', '/fleet/inventory.yml'],
       finds: '/fleet/inventory.yml',
     },
     {
-      title: 'a dangling link is none',
+      title: 'the next candidate after a dangling link',
       files: ['/fleet/inventory.yml'],
-      more: { '/fleet/inventory.yaml': { linkTo: 'gone' } },
+      extraFiles: { '/fleet/inventory.yaml': { linkTo: 'gone' } },
       finds: '/fleet/inventory.yml',
     },
     {
-      title: 'a file that cannot be read, for its reader to tell',
+      title: 'an unreadable file, and leaves the error to the loader',
       files: [],
-      more: { '/srv/x': { failure: 'forbidden' } },
+      extraFiles: { '/srv/x': { failure: 'forbidden' } },
       file: '/srv/x',
       finds: '/srv/x',
     },
     {
-      title: 'a path that is no file at all, for its reader to tell',
+      title: 'a path that is not a file, and leaves the error to the loader',
       files: [],
-      more: { '/srv/x': { failure: 'not-a-file' } },
+      extraFiles: { '/srv/x': { failure: 'not-a-file' } },
       file: '/srv/x',
       finds: '/srv/x',
     },
   ];
-  for (const { title, finds, ...row } of found) {
+  for (const { title, finds, ...row } of successes) {
     it(`finds ${title}`, () => {
       expect(locate(row)).to.deep.equal({ path: finds });
     });
@@ -159,53 +159,55 @@ describe('locateInventory', () => {
   const errors: {
     title: string;
     row: Omit<Row, 'finds' | 'title'>;
-    says: string;
-    at?: string;
+    expectedMessage: string;
+    location?: string;
     help?: string;
     code?: string;
   }[] = [
     {
       title: 'nothing, and lists the places',
-      row: { files: [], more: linked },
-      says: 'no inventory given, and no `inventory.yaml` or `inventory.yml` found in `/usr/bin` (next to the script), `/opt/fleet/bin` (next to the file that the script links to), `/fleet` (the working directory)',
+      row: { files: [], extraFiles: linked },
+      expectedMessage:
+        'no inventory given, and no `inventory.yaml` or `inventory.yml` found in `/usr/bin` (next to the script), `/opt/fleet/bin` (next to the file that the script links to), `/fleet` (the working directory)',
       help: 'specify one with `-i FILE` or `INVENTORY_SCRIPT_FILE`, or create one with `inventory-script init`',
     },
     {
       title: 'nothing, and lists each place once',
       row: { files: [], script: '/fleet/inventory-script' },
-      says: 'no inventory given, and no `inventory.yaml` or `inventory.yml` found in `/fleet` (next to the script)',
+      expectedMessage:
+        'no inventory given, and no `inventory.yaml` or `inventory.yml` found in `/fleet` (next to the script)',
     },
     {
       title: 'no file of that name',
-      row: { files: all, file: 'x/lost.yaml' },
-      says: '`x/lost.yaml` does not exist',
+      row: { files: allFiles, file: 'x/lost.yaml' },
+      expectedMessage: '`x/lost.yaml` does not exist',
     },
     {
-      title: 'no file of that name, but one like it',
+      title: 'no file of that name, but a similar one',
       row: { files: ['/fleet/net/inventory.yaml'], file: 'net/inventory.yml' },
-      says: '`net/inventory.yml` does not exist',
+      expectedMessage: '`net/inventory.yml` does not exist',
       help: 'did you mean `net/inventory.yaml`?',
     },
     {
-      title: 'no file, but a command like it',
+      title: 'no file, but a similar command',
       row: { files: [], file: 'validat' },
-      says: '`validat` does not exist',
+      expectedMessage: '`validat` does not exist',
       help: 'did you mean the command `validate`?',
     },
     {
       title: 'no file where the environment names one',
-      row: { files: all, env: { INVENTORY_SCRIPT_FILE: 'lost' } },
-      says: '`lost` (from `INVENTORY_SCRIPT_FILE`) does not exist',
+      row: { files: allFiles, env: { INVENTORY_SCRIPT_FILE: 'lost' } },
+      expectedMessage: '`lost` (from `INVENTORY_SCRIPT_FILE`) does not exist',
     },
     {
       title: 'a file below a file',
       row: { files: ['/fleet/a'], file: 'a/b' },
-      says: '`a/b` does not exist',
+      expectedMessage: '`a/b` does not exist',
     },
     {
       title: 'a folder without an inventory',
       row: { files: ['/fleet/net/x'], file: 'net' },
-      says: 'folder `net` does not contain `inventory.yaml` or `inventory.yml`',
+      expectedMessage: 'folder `net` does not contain `inventory.yaml` or `inventory.yml`',
       help: 'specify a file, or create an inventory with `inventory-script init net`',
     },
     {
@@ -220,7 +222,7 @@ describe('locateInventory', () => {
         ],
         file: 'net',
       },
-      says: 'folder `net` does not contain `inventory.yaml` or `inventory.yml`',
+      expectedMessage: 'folder `net` does not contain `inventory.yaml` or `inventory.yml`',
       help: "specify one of these inventories: `-i 'net/a b'`, `-i net/staging`, `-i net/eu/west`",
     },
     {
@@ -229,35 +231,38 @@ describe('locateInventory', () => {
         files: [1, 2, 3, 4, 5, 6, 7, 8].map((n) => `/fleet/site${String(n)}/inventory.yaml`),
         script: '/fleet/inventory-script',
       },
-      says: 'no inventory given, and no `inventory.yaml` or `inventory.yml` found in `/fleet` (next to the script)',
+      expectedMessage:
+        'no inventory given, and no `inventory.yaml` or `inventory.yml` found in `/fleet` (next to the script)',
       help: 'specify one of these inventories: `-i site1`, `-i site2`, `-i site3`, `-i site4`, `-i site5`, `-i site6` and 2 more',
     },
     {
-      title: 'a folder with both',
+      title: 'a folder with both file names',
       row: { files: ['/fleet/net/inventory.yaml', '/fleet/net/inventory.yml'], file: 'net' },
-      says: '`net` contains both `inventory.yaml` and `inventory.yml`',
-      at: '/fleet/net/inventory.yaml',
+      expectedMessage: '`net` contains both `inventory.yaml` and `inventory.yml`',
+      location: '/fleet/net/inventory.yaml',
       help: 'remove one of them, or specify the file',
       code: 'load/ambiguous-folder',
     },
     {
-      title: 'both next to the script, also where another place has one',
+      title: 'both file names next to the script, even if another folder has only one',
       row: {
         files: ['/usr/bin/inventory.yaml', '/usr/bin/inventory.yml', '/fleet/inventory.yaml'],
       },
-      says: '`/usr/bin` contains both `inventory.yaml` and `inventory.yml`',
-      at: '/usr/bin/inventory.yaml',
+      expectedMessage: '`/usr/bin` contains both `inventory.yaml` and `inventory.yml`',
+      location: '/usr/bin/inventory.yaml',
       code: 'load/ambiguous-folder',
     },
   ];
-  for (const { title, row, says, at, help, code } of errors) {
+  for (const { title, row, expectedMessage, location, help, code } of errors) {
     it(`finds ${title}`, () => {
       const located = locate(row);
       if (!('error' in located)) throw new Error(`found ${located.path}`);
       const { error } = located;
-      expect(error.message).to.equal(says);
+      expect(error.message).to.equal(expectedMessage);
       expect(error.code).to.equal(code ?? 'load/not-found');
-      expect(error.span.source.path, 'a file that is not there has no place').to.equal(at ?? '');
+      expect(error.span.source.path, 'a file that is not there has no place').to.equal(
+        location ?? '',
+      );
       if (help !== undefined) expect(error.help).to.equal(help);
     });
   }

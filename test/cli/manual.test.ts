@@ -53,7 +53,7 @@ describe('--help', () => {
   });
 });
 
-describe('pages made from the catalogue', () => {
+describe('the pages generated from the catalogue', () => {
   it('are up to date', () => {
     expect(read('man/inventory-script.1'), 'run `npm run docs`').to.equal(page);
     const reference = read('docs/commands.md');
@@ -63,15 +63,15 @@ describe('pages made from the catalogue', () => {
   });
 
   it('name every command, flag, variable and exit code in the man page', () => {
-    const shown = page.replaceAll('\\-', '-');
+    const unescaped = page.replaceAll('\\-', '-');
     for (const command of commands)
-      for (const name of flagsOf(command).keys()) expect(shown).to.include(`--${name}`);
-    for (const { name } of surroundings.environment) expect(shown).to.include(`.B ${name}\n`);
+      for (const name of flagsOf(command).keys()) expect(unescaped).to.include(`--${name}`);
+    for (const { name } of surroundings.environment) expect(unescaped).to.include(`.B ${name}\n`);
     for (const { name } of commands)
-      if (name !== '') expect(shown).to.include(`.SS inventory-script ${name}`);
+      if (name !== '') expect(unescaped).to.include(`.SS inventory-script ${name}`);
   });
 
-  // Each where it is installed: groff on most machines with manuals, mandoc on few.
+  // Each formatter is used if it is installed. groff is common, but mandoc is rare.
   const checkers: [command: string, args: string[], harmless: RegExp][] = [
     ['groff', ['-ww', '-man', '-Tutf8'], /^$/],
     ['mandoc', ['-Tlint'], /^mandoc: \S+ WARNING: missing date, using "": TH\n$/],
@@ -80,8 +80,8 @@ describe('pages made from the catalogue', () => {
     for (const [command, args, harmless] of checkers) {
       const { error, stdout, stderr } = spawnSync(command, args, { input: page, encoding: 'utf8' });
       if (error !== undefined) continue;
-      const said = command === 'mandoc' ? stdout + stderr : stderr;
-      expect(said, command).to.match(harmless);
+      const warnings = command === 'mandoc' ? stdout + stderr : stderr;
+      expect(warnings, command).to.match(harmless);
     }
     expect(
       page
@@ -95,7 +95,7 @@ describe('pages made from the catalogue', () => {
 });
 
 describe('incorrect usage', () => {
-  const rows: [args: string, says: string][] = [
+  const rows: [args: string, expectedMessage: string][] = [
     ['--xyzzy', 'unknown flag --xyzzy (see inventory-script --help)'],
     [
       'validate --stric',
@@ -183,13 +183,13 @@ describe('incorrect usage', () => {
     ],
     ['show -i', '--inventory requires a value: FILE (see inventory-script show --help)'],
   ];
-  for (const [args, says] of rows) {
-    it(`${args}: ${says}`, async () => {
+  for (const [args, expectedMessage] of rows) {
+    it(`${args}: ${expectedMessage}`, async () => {
       const { exitCode, stdout, stderr } = await runCommandLine(system, args.split(' '));
       expect({ exitCode, stdout }).to.deep.equal({ exitCode: 2, stdout: '' });
       expect(stderr)
         .to.match(/^inventory-script: .*\n$/)
-        .and.include(says);
+        .and.include(expectedMessage);
     });
   }
 });

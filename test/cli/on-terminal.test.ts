@@ -1,4 +1,4 @@
-/** What differs where a person reads on a terminal, with real terminals; and a reader that goes away. */
+/** Behaviour that is specific to terminals, tested on real ones, and pipes that close early. */
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -39,13 +39,13 @@ describe('on a terminal', () => {
   });
 
   it('help is as wide as the terminal, up to 100 columns', async () => {
-    for (const [columns, most] of [
+    for (const [columns, maxWidth] of [
       [70, 70],
       [200, 100],
     ] as const) {
       const { shown } = await runOnTerminal(tool, ['--help'], { columns });
       const widest = Math.max(...shown.split('\n').map((line) => line.length));
-      expect(widest).to.be.within(most - 10, most);
+      expect(widest).to.be.within(maxWidth - 10, maxWidth);
     }
   });
 

@@ -11,7 +11,7 @@ import { projectRoot, temporaryFolder } from '../support/ansible.js';
 const folder = temporaryFolder('output');
 const program = join(folder, 'program.cjs');
 
-/** A program that delivers `lines` numbered lines of 64 characters, as many pieces. */
+/** Builds a program that writes `lines` numbered lines of 64 characters, one chunk each. */
 function build(): void {
   const contents = `
     import { deliver } from './src/cli/terminal/output.ts';
@@ -47,11 +47,11 @@ function shell(script: string): ReturnType<typeof spawnSync> {
 describe('output', () => {
   before(build);
 
-  for (const [how, blocking] of [
+  for (const [title, blocking] of [
     ['an ordinary pipe', 1],
     ['a pipe that does not block', 0],
   ] as const) {
-    it(`reaches a slow reader completely, through ${how}`, async () => {
+    it(`reaches a slow reader completely, through ${title}`, async () => {
       const child = spawn(process.execPath, [program, String(lines), '0', String(blocking)], {
         stdio: ['ignore', 'pipe', 'inherit'],
       });

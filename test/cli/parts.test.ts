@@ -1,4 +1,7 @@
-/** Which parts of the built program a run loads: --list and --host loads no command line, and a TAB no command. */
+/**
+ * Which parts of the built program a run loads. `--list` and `--host` load no argument parser, and
+ * completion loads no command.
+ */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,7 +18,7 @@ interface Run {
   readonly stderr: string;
 }
 
-/** Runs the program in a folder, and names the parts that it has loaded in the end. */
+/** Runs the program in a folder, and lists the parts that it loaded. */
 function run(line: string): Run {
   const args = line.split(' ');
   const script = `
@@ -30,8 +33,8 @@ function run(line: string): Run {
     encoding: 'utf8',
     env: { PATH: process.env.PATH, INVENTORY_SCRIPT_CACHE: '0' },
   });
-  const [said = '', parts = ''] = stderr.split('parts: ');
-  return { status, parts, stderr: said };
+  const [messages = '', parts = ''] = stderr.split('parts: ');
+  return { status, parts, stderr: messages };
 }
 
 describe('the parts of the program', () => {

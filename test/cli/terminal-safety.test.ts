@@ -1,6 +1,6 @@
 /**
- * Nothing that a terminal would obey reaches a person: whatever the user's files, names and arguments hold, commands print
- * it escaped, no text of the user's begins a line, and JSON stays the same document.
+ * Control sequences in files, names and arguments never reach a terminal. Commands escape them,
+ * user text cannot start a line, and JSON output keeps its meaning.
  */
 import { expect } from 'chai';
 import { writeFileSync } from 'node:fs';
@@ -12,7 +12,10 @@ import { runCommandLine } from '../support/command-line.js';
 import { memorySystem, type MemorySystem } from '../support/memory-system.js';
 import { runOnTerminal } from '../support/terminal.js';
 
-/** Controls, also those of one byte in Latin-1, marks that turn or hide text, separators, and a line of its own. */
+/**
+ * Control characters (including C1), bidirectional and invisible marks, separators, and an injected
+ * line.
+ */
 const evil =
   'a\u001b[31mb\u009b31mc\u007fd\u202ee\u2066f\u200eg\u061ch\u2028i\u2029j\u200bk\ufeffl\nFORGED m';
 const inYaml = escapeJson(JSON.stringify(evil));
@@ -139,12 +142,12 @@ function linesOf(text: string): readonly string[] {
   return text.split('\n');
 }
 
-/** Those lines that hold what a terminal would obey, or that the user's text began. */
+/** Returns the lines that contain control characters or start with user text. */
 function badLines(text: string): readonly string[] {
   return linesOf(text).filter((line) => isUnsafe(line) || line.startsWith('FORGED'));
 }
 
-describe('user text in output for people', function () {
+describe('user text in human-readable output', function () {
   this.timeout(60_000);
   let system: MemorySystem;
 
@@ -163,8 +166,8 @@ describe('user text in output for people', function () {
 
   it('is escaped in JSON without changing its meaning', async () => {
     const { stdout } = await runCommandLine(system, ['show', '-i', 'web', '--host', 'web1']);
-    const shown = JSON.parse(stdout) as { hosts: { vars: Record<string, unknown> }[] };
-    const vars = shown.hosts[0]?.vars;
+    const parsed = JSON.parse(stdout) as { hosts: { vars: Record<string, unknown> }[] };
+    const vars = parsed.hosts[0]?.vars;
     expect(vars?.text).to.equal(evil);
     expect(vars?.[evil]).to.deep.equal({ [evil]: evil });
     expect(stdout).to.include('\\u009b').and.to.include('\\u202e');
@@ -190,7 +193,7 @@ describe('user text in output for people', function () {
 });
 
 describe('a terminal', () => {
-  const place = temporaryFolder('terminal-safety');
+  const workingFolder = temporaryFolder('terminal-safety');
   const args: readonly (readonly string[])[] = [
     ['--list'],
     ['--host', 'gena'],
@@ -202,15 +205,15 @@ describe('a terminal', () => {
 
   before(async () => {
     writeFileSync(
-      join(place, 'inventory.yaml'),
+      join(workingFolder, 'inventory.yaml'),
       `vars: {text: ${inYaml}}\nexports: {open: {type: string, value: ${inYaml}}}\nhosts: [{name: gena}]\n`,
     );
-    await runOnTerminal(tool, ['apply'], { cwd: place });
+    await runOnTerminal(tool, ['apply'], { cwd: workingFolder });
   });
 
   for (const words of args) {
     it(`is safe from \`${words.join(' ')}\``, async () => {
-      const { code, shown } = await runOnTerminal(tool, words, { cwd: place });
+      const { code, shown } = await runOnTerminal(tool, words, { cwd: workingFolder });
       expect(code).to.equal(0);
       const text = shown.replaceAll('\r', '');
       expect(text).to.include('31m');

@@ -14,9 +14,9 @@ const orders: readonly (readonly [written: string, commandFirst: string])[] = [
 ];
 
 describe('a command line', () => {
-  for (const [written, expected] of orders) {
-    it(`is reordered with the command first: ${written}`, () => {
-      expect(commandFirst(written.split(' '), commands).join(' ')).to.equal(expected);
+  for (const [line, expected] of orders) {
+    it(`is reordered with the command first: ${line}`, () => {
+      expect(commandFirst(line.split(' '), commands).join(' ')).to.equal(expected);
     });
   }
 });
@@ -50,9 +50,9 @@ describe('the definitions of the commands', () => {
         const words = example.split(' ');
         expect(words[0]).to.equal('inventory-script');
         if (command.name !== '') expect(words).to.include(command.name);
-        const known = flagsOf(command);
+        const ownFlags = flagsOf(command);
         const used = words.filter((word) => word.startsWith('--')).map((word) => word.slice(2));
-        for (const flag of used) expect(known.has(flag), flag).to.equal(true);
+        for (const flag of used) expect(ownFlags.has(flag), flag).to.equal(true);
       }
     });
   }

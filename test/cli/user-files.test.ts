@@ -41,7 +41,7 @@ function shapeOf(path: string): Shape {
   return { owner: uid, group: gid, mode: (mode & 0o7777).toString(8), links: nlink };
 }
 
-/** A file of the other user with these permissions. */
+/** Gives a file to the other user, with these permissions. */
 function give(path: string, mode: number): Shape {
   chownSync(path, owner, group);
   chmodSync(path, mode);
@@ -52,7 +52,7 @@ const idle =
   'plugin: inventory-script\nhosts: [{name: gena, tags: [home]}]\ntags:\n  home: {}\n  net: {}\n';
 const fixed = idle.replace('  net: {}\n', '');
 
-/** [what is written, the file, what is run, what is in the file before, part of what is in it after] */
+/** [title, file, arguments, content before, part of the content afterwards] */
 const writers: readonly (readonly [string, string, readonly string[], string, string])[] = [
   ['lint --fix', 'inventory.yaml', ['lint', '--fix'], idle, fixed],
   ['apply', 'state.json', ['apply', '-i', 'exporting.yaml', '--set', 'n=2'], '', '"value": 2'],
@@ -75,7 +75,7 @@ const writers: readonly (readonly [string, string, readonly string[], string, st
 const exporting =
   'hosts: [{name: gena}]\nstate: {type: file, file: state.json}\nexports: {n: {type: integer}}\n';
 
-/** A folder with the file that is to be written; a state is a real one. */
+/** Creates a folder with the file to be replaced. A state file gets a real state. */
 async function folderFor(file: string, before: string): Promise<string> {
   const folder = temporaryFolder('user-files');
   writeFileSync(join(folder, 'exporting.yaml'), exporting);
@@ -87,11 +87,11 @@ async function folderFor(file: string, before: string): Promise<string> {
   return folder;
 }
 
-for (const [what, file, args, before, after] of writers) {
-  describe(`${what} keeps for a file`, function () {
+for (const [title, file, args, before, after] of writers) {
+  describe(`${title}, when it replaces a file,`, function () {
     this.timeout(30_000);
     for (const mode of [0o640, 0o664, 0o2775, 0o600]) {
-      it(`owner, group and permissions ${mode.toString(8)}`, async () => {
+      it(`keeps its owner, group and permissions ${mode.toString(8)}`, async () => {
         const folder = await folderFor(file, before);
         const path = join(folder, file);
         const shape = give(path, mode);
@@ -102,22 +102,22 @@ for (const [what, file, args, before, after] of writers) {
       });
     }
 
-    it('its other names, and the links to it', async () => {
+    it('keeps its hard links', async () => {
       const folder = await folderFor(file, before);
       const path = join(folder, file);
       mkdirSync(join(folder, 'elsewhere'));
-      const other = join(folder, 'elsewhere', 'other');
-      linkSync(path, other);
+      const hardLink = join(folder, 'elsewhere', 'other');
+      linkSync(path, hardLink);
       const shape = give(path, 0o640);
       const { code, stderr } = await runTool(args, folder);
       expect([code, stderr]).to.deep.equal([0, '']);
       expect(readFileSync(path, 'utf8')).to.include(after);
-      expect(readFileSync(other, 'utf8')).to.equal(readFileSync(path, 'utf8'));
+      expect(readFileSync(hardLink, 'utf8')).to.equal(readFileSync(path, 'utf8'));
       expect(shapeOf(path)).to.deep.equal({ ...shape, links: 2 });
       expect(readdirSync(folder).filter((name) => name.endsWith('.new'))).to.deep.equal([]);
     });
 
-    it('a symbolic link', async () => {
+    it('keeps a symbolic link', async () => {
       const folder = await folderFor(file, before);
       mkdirSync(join(folder, 'elsewhere'));
       const target = join(folder, 'elsewhere', 'target.yaml');
@@ -135,7 +135,7 @@ for (const [what, file, args, before, after] of writers) {
       ).to.deep.equal([]);
     });
 
-    it('all of it if it is read-only, and reports that', async () => {
+    it('leaves a read-only file unchanged, and reports it', async () => {
       const folder = await folderFor(file, before);
       const path = join(folder, file);
       chmodSync(path, 0o444);
@@ -194,12 +194,12 @@ describe('replacing a file', () => {
     }
   });
 
-  /** A machine that cannot give files away, as for all but a superuser. */
-  const powerless = (system: System, more: Partial<Machine> = {}): System => {
+  /** A machine that cannot change the owner of files, like any user except root. */
+  const unprivileged = (system: System, overrides: Partial<Machine> = {}): System => {
     const machine = {
       ...system.machine(),
       setOwnership: () => ({ failure: 'forbidden', detail: 'permission denied' }) as const,
-      ...more,
+      ...overrides,
     };
     return { ...system, machine: () => machine };
   };
@@ -210,7 +210,7 @@ describe('replacing a file', () => {
     writeFileSync(path, 'old');
     const before = statSync(path);
     for (const text of [longer, 'short', '', longer]) {
-      const system = powerless(nodeSystem);
+      const system = unprivileged(nodeSystem);
       expect(await replaceFile(system, { path, text, scratch: `${path}.new` })).to.equal(undefined);
       expect(readFileSync(path, 'utf8')).to.equal(text);
       expect(statSync(path).ino).to.equal(before.ino);
@@ -222,13 +222,13 @@ describe('replacing a file', () => {
     const files = { '/file': 'old' };
     const request = { path: '/file', text: 'new', scratch: '/file.new' };
     const whole = memorySystem(files);
-    expect(await replaceFile(powerless(whole, { overwrite: () => full }), request)).to.deep.equal(
-      full,
-    );
+    expect(
+      await replaceFile(unprivileged(whole, { overwrite: () => full }), request),
+    ).to.deep.equal(full);
     expect(Object.fromEntries(whole.files)).to.deep.equal(files);
     const torn = memorySystem(files);
     const failure = await replaceFile(
-      powerless(torn, { overwrite: () => ({ ...full, isTorn: true }) }),
+      unprivileged(torn, { overwrite: () => ({ ...full, isTorn: true }) }),
       request,
     );
     expect(failure?.detail).to.equal(
@@ -264,7 +264,7 @@ describe('a new file', function () {
     });
   }
 
-  it('that only a group may read belongs to that group, or no group may read it', async () => {
+  it('gets the group of a group-readable source, or no group permissions', async () => {
     const folder = temporaryFolder('user-files');
     writeFileSync(join(folder, 'inventory.yaml'), 'hosts: [{name: gena}]\n');
     give(join(folder, 'inventory.yaml'), 0o640);

@@ -8,11 +8,11 @@ import { expect } from 'chai';
 import { temporaryFolder, tool } from '../support/ansible.js';
 import { startOnTerminal } from '../support/terminal.js';
 
-/** A run of `--watch` on pipes: waits for what it prints, in order. */
+/** A `--watch` process on pipes, whose output is consumed in order. */
 interface Watching {
-  /** Waits for the next text that matches, and forgets what stood before it. */
+  /** Waits for the next match, and discards the output before it. */
   next(text: RegExp): Promise<void>;
-  /** What was printed and not waited for. */
+  /** Returns the output that has not been consumed. */
   rest(): string;
   interrupt(signal?: NodeJS.Signals): Promise<number | null>;
 }
@@ -36,14 +36,15 @@ function start(folder: string, args: readonly string[]): Watching {
   });
   after(() => child.kill('SIGKILL'));
   return {
-    async next(wanted) {
+    async next(pattern) {
       for (;;) {
-        const found = wanted.exec(text);
-        if (found !== null) {
-          text = text.slice(found.index + found[0].length);
+        const match = pattern.exec(text);
+        if (match !== null) {
+          text = text.slice(match.index + match[0].length);
           return;
         }
-        if (child.exitCode !== null) throw new Error(`it ended without ${String(wanted)}: ${text}`);
+        if (child.exitCode !== null)
+          throw new Error(`it ended without ${String(pattern)}: ${text}`);
         await new Promise<void>((resolve) => (notify = resolve));
       }
     },
@@ -104,7 +105,7 @@ describe('validate --watch', () => {
     expect(watching.rest()).to.match(/^ \(0 errors, 0 warnings\)\n$/);
   });
 
-  it('runs again when a glob begins to match, a folder appears, and what a link leads to is changed', async () => {
+  it('runs again when a glob begins to match, a folder appears, or the target of a link changes', async () => {
     const { folder, write } = fleet();
     const elsewhere = join(temporaryFolder('elsewhere'), 'vars.yaml');
     writeFileSync(elsewhere, 'tags: {home: {ordr: 1}}\n');
@@ -130,8 +131,8 @@ describe('validate --watch', () => {
     write('notes.txt', 'one');
     write('inventory.yaml', 'hosts: [{name: gena}]\n');
     await watching.next(/: 1 host, 0 tags, 0 services: valid \(0 errors, 0 warnings\)\n/);
-    for (let each = 0; each < 5; each++) {
-      write('notes.txt', String(each));
+    for (let index = 0; index < 5; index++) {
+      write('notes.txt', String(index));
       await delay(120);
     }
     write('inventory.yaml', 'hosts: [{name: gena}, {name: lanst}]\n');
@@ -147,17 +148,19 @@ describe('show --watch', () => {
     const terminal = startOnTerminal(tool, ['show', '--format', 'text', '--watch'], {
       cwd: folder,
     });
-    let at = await terminal.waitFor(/rack = a3\n\nwatching for changes, press Ctrl-C to stop\n/);
+    let offset = await terminal.waitFor(
+      /rack = a3\n\nwatching for changes, press Ctrl-C to stop\n/,
+    );
     write('inventory.yaml', 'hosts: [{name: gena, vars: {rack: b4}}]\n');
-    at = await terminal.waitFor(
+    offset = await terminal.waitFor(
       /rack = b4\n\ninventory\.yaml changed; watching for changes, press Ctrl-C to stop\n/,
-      at,
+      offset,
     );
     terminal.press('\x03');
     expect(await terminal.end()).to.equal(0);
     const screens = terminal.shown().split('\x1b[2J\x1b[3J\x1b[H');
     expect(screens).to.have.length(3);
     expect(screens[0]).to.equal('');
-    expect(terminal.shown().slice(at)).to.match(/^(?:\^C)?\n$/);
+    expect(terminal.shown().slice(offset)).to.match(/^(?:\^C)?\n$/);
   });
 });

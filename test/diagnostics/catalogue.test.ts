@@ -1,6 +1,6 @@
 /**
- * The catalogue of codes: each example is run by the command that it names and reports its code; where there is a corrected
- * one, that reports no error and not the code.
+ * The catalogue of codes. Each example must report its code when its command runs. The corrected
+ * example, if any, must report neither that code nor any error.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -22,18 +22,18 @@ import { startAnsible, type AnsibleServer } from '../support/ansible-server.js';
 import { runCommandLine, type CommandOutput } from '../support/command-line.js';
 import { memorySystem } from '../support/memory-system.js';
 
-const all = Object.keys(codes) as Code[];
-const described = all.filter((code) => Object.hasOwn(catalogue, code));
+const allCodes = Object.keys(codes) as Code[];
+const described = allCodes.filter((code) => Object.hasOwn(catalogue, code));
 let ansible: AnsibleServer | undefined;
 
-/** The words of a command line, in which only single quotes mean something. */
+/** Splits a command line into words. Only single quotes are special. */
 function wordsOf(command: string): string[] {
   return [...command.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, word]) => quoted ?? word ?? '');
 }
 
 async function runExample({ files, command }: Example): Promise<CommandOutput> {
   const words = wordsOf(command);
-  // An import proves its result with the executable.
+  // An import verifies its result by running the executable.
   if (words[0] === 'import') return await runCommandLine(await systemForImport(files), words, tool);
   const entries = Object.entries(files).map(([name, text]) => [`/fleet/${name}`, text] as const);
   return await runCommandLine(memorySystem(Object.fromEntries(entries), { cwd: '/fleet' }), words);
@@ -60,17 +60,17 @@ describe('catalogue', function () {
   });
 
   it('describes exactly the existing codes', () => {
-    const missing = all.filter((code) => !described.includes(code));
+    const missing = allCodes.filter((code) => !described.includes(code));
     expect(missing, 'describe these in src/diagnostics/catalogue, then build').to.deep.equal([]);
     expect(Object.keys(catalogue).filter((code) => !Object.hasOwn(codes, code))).to.deep.equal([]);
   });
 
   it('gives every code a unique anchor', () => {
-    expect(new Set(all.map(anchorOfCode)).size).to.equal(all.length);
+    expect(new Set(allCodes.map(anchorOfCode)).size).to.equal(allCodes.length);
   });
 
   it('names only existing flags', () => {
-    const known = new Set(knownFlags(usages).keys());
+    const flagNames = new Set(knownFlags(usages).keys());
     const spans = described.flatMap((code) => [...markdownOfCode(code).matchAll(/`([^`\n]+)`/g)]);
     const flags = spans
       .map(([, span = '']) => span)
@@ -79,7 +79,7 @@ describe('catalogue', function () {
         [...span.matchAll(/(?<=^| )--([a-z][a-z-]*)/g)].map(([, name = '']) => name),
       );
     expect(flags).to.include('lock-timeout');
-    expect(flags.filter((name) => !known.has(name))).to.deep.equal([]);
+    expect(flags.filter((name) => !flagNames.has(name))).to.deep.equal([]);
   });
 
   for (const code of described) {

@@ -1,4 +1,4 @@
-/** Every code is shown by a fixture or a table of a test, and stands in the reference. */
+/** Every code is covered by a fixture or a test table, and is listed in the reference. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -8,7 +8,7 @@ import { codes } from '../../src/diagnostics/codes.js';
 import { codesPage } from '../../scripts/codes-page.mjs';
 import { fixtureFolder } from '../support/golden.js';
 
-/** What the cases of a kind print. */
+/** Returns the expected output of all fixtures of one kind. */
 function printed(kind: string, file = 'expected.txt'): string {
   return readdirSync(fixtureFolder(kind))
     .map((name) => readFileSync(join(fixtureFolder(kind, name), file), 'utf8'))
@@ -16,21 +16,21 @@ function printed(kind: string, file = 'expected.txt'): string {
 }
 
 /** Matches a code in either form: `code: `, or `[code]` at the end of a line, also in a regular expression. */
-function saidIn(text: string): string {
+function normalizeCodes(text: string): string {
   return text.replace(/([\w-]+)\\?\/([\w-]+)(?:: |\\?\])/g, ' $1/$2: ');
 }
 
-const shown = [
+const covered = [
   printed('diagnostics'),
   printed('lint'),
-  saidIn(printed('state')),
-  saidIn(printed('import', 'report.txt')),
-  saidIn(
+  normalizeCodes(printed('state')),
+  normalizeCodes(printed('import', 'report.txt')),
+  normalizeCodes(
     readFileSync(join(fixtureFolder('import', 'printed-differently'), 'report.oldest.txt'), 'utf8'),
   ),
-  saidIn(printed('upstreams')),
-  saidIn(printed('hosts')),
-  // What needs a network, a broken disk or a file in the way is shown by tables.
+  normalizeCodes(printed('upstreams')),
+  normalizeCodes(printed('hosts')),
+  // Test tables cover the codes that need a network, a broken disk or a conflicting file.
   ...[
     'state/s3.test.ts',
     'state/s3-service.test.ts',
@@ -44,14 +44,14 @@ const shown = [
     'lint/fix.test.ts',
     'lint/fix-files.test.ts',
   ].map((name) =>
-    saidIn(readFileSync(fileURLToPath(new URL(`../${name}`, import.meta.url)), 'utf8')),
+    normalizeCodes(readFileSync(fileURLToPath(new URL(`../${name}`, import.meta.url)), 'utf8')),
   ),
 ].join('\n');
 
 describe('codes', () => {
   for (const code of Object.keys(codes)) {
     it(`${code} has a fixture`, () => {
-      expect(shown).to.include(` ${code}: `);
+      expect(covered).to.include(` ${code}: `);
     });
   }
   it('are listed in the reference with their severities', () => {

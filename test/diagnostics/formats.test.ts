@@ -7,7 +7,7 @@ import { memorySystem } from '../support/memory-system.js';
 import { isSarif, spanIn, unknown, warned } from '../support/sarif.js';
 
 describe('renderGithub', () => {
-  it('writes one line for each, and columns only within one line', () => {
+  it('writes one line per diagnostic, with columns only for single-line spans', () => {
     expect(renderGithub([unknown, warned])).to.equal(
       '::error title=check/unknown-tag,file=inventory.yaml,line=2,endLine=2,col=22,endColumn=25::unknown tag `ips` in `tags` of host `😀`%0Amore.yaml:1:1: `isp` is here%0Ahelp: did you mean `isp`?\n' +
         '::warning title=check/include-order,file=inventory.yaml,line=1,endLine=2::two lines\n',
@@ -15,12 +15,12 @@ describe('renderGithub', () => {
   });
 
   it('escapes characters that would end a property or a command', () => {
-    const found = diagnostic(
+    const sample = diagnostic(
       'check/unknown-tag',
       spanIn('x', 'x', 'a,b:c%.yaml'),
       '100%\n::error::no',
     );
-    expect(renderGithub([found])).to.equal(
+    expect(renderGithub([sample])).to.equal(
       '::error title=check/unknown-tag,file=a%2Cb%3Ac%25.yaml,line=1,endLine=1,col=1,endColumn=2::100%25\\n::error::no\n',
     );
   });
@@ -47,7 +47,7 @@ describe('validate --format', () => {
   const broken = 'hosts: [{name: gena, tags: [ips]}]\n';
   const files = { '/repo/fleet/inventory.yaml': broken };
 
-  it('github prints annotations and the summary on standard output, named from the checkout', async () => {
+  it('github prints annotations and the summary on standard output, with paths relative to the checkout', async () => {
     const system = memorySystem(files, { cwd: '/repo/fleet', env: { GITHUB_WORKSPACE: '/repo' } });
     const { exitCode, stdout, stderr } = await runCommandLine(system, [
       'validate',
@@ -60,7 +60,7 @@ describe('validate --format', () => {
     );
   });
 
-  it('sarif prints one document, also where there is no inventory', async () => {
+  it('sarif prints one document, even if there is no inventory', async () => {
     for (const [entries, exit] of [
       [files, 1],
       [{}, 1],

@@ -6,8 +6,8 @@ function sourceOf(text: string): Source {
   return { path: '/inventory.yaml', name: 'inventory.yaml', text };
 }
 
-/** The text with every secret range written as █ for each of its characters. */
-function shown(text: string): string {
+/** Replaces every secret character with █. */
+function mask(text: string): string {
   const source = sourceOf(text);
   let out = '';
   let start = 0;
@@ -39,7 +39,7 @@ describe('secretRanges', () => {
       'a: !vault |-\n  ██████████\n    ████\n  ███\nb: 1',
     ],
     [
-      'an indicator of indentation and a comment',
+      'a block with an indentation indicator and a comment',
       'a: !vault |2- # of gena\n   x\nb: 1',
       'a: !vault |2- # of gena\n   █\nb: 1',
     ],
@@ -89,11 +89,15 @@ describe('secretRanges', () => {
       'a: !vault ██████████████████████\n███████\n███\nb: 1',
     ],
     [
-      'a file that is encrypted whole',
+      'a fully encrypted file',
       '$ANSIBLE_VAULT;1.1;AES256\n6162\n63',
       '█████████████████████████\n████\n██',
     ],
-    ['line ends of Windows', 'a: !vault |\r\n  x\r\nb: 1\r', 'a: !vault |\r\n  ██\nb: 1\r'],
+    [
+      'a secret with Windows line endings',
+      'a: !vault |\r\n  x\r\nb: 1\r',
+      'a: !vault |\r\n  ██\nb: 1\r',
+    ],
     [
       'nothing in a comment',
       'vars: # use !vault here\n  a: 1\n# !vault\nb: 2',
@@ -106,14 +110,14 @@ describe('secretRanges', () => {
       'a: |\n  6162\n  63\nb: 42\n10: 1',
     ],
     [
-      'nothing where a word only begins like the tag',
+      'nothing if a word only begins like the tag',
       'a: !vaults x\nb: my!vault_x',
       'a: !vaults x\nb: my!vault_x',
     ],
   ];
   for (const [title, text, expected] of rows) {
     it(`finds ${title}`, () => {
-      expect(shown(text)).to.equal(expected);
+      expect(mask(text)).to.equal(expected);
     });
   }
 

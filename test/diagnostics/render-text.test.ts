@@ -13,7 +13,7 @@ const source = (text: string, name = 'inventory.yaml'): Source => ({
   text,
 });
 
-/** The span between two ‸ in a text that is otherwise as written. */
+/** Returns the span between the two ‸ marks, in a source without the marks. */
 function marked(text: string, name?: string): Span {
   const [before = '', inside = '', after = ''] = text.split('‸');
   return {
@@ -23,20 +23,20 @@ function marked(text: string, name?: string): Span {
   };
 }
 
-const excerpts = (found: readonly Diagnostic[], width?: number): string =>
-  renderText(found, { colour: false, excerpts: true, limit: 50, width });
-const lines = (found: readonly Diagnostic[], limit = 50): string =>
-  renderText(found, { colour: false, excerpts: false, limit });
+const excerpts = (input: readonly Diagnostic[], width?: number): string =>
+  renderText(input, { colour: false, excerpts: true, limit: 50, width });
+const lines = (input: readonly Diagnostic[], limit = 50): string =>
+  renderText(input, { colour: false, excerpts: false, limit });
 
-const some = (
+const errorAt = (
   span: Span,
-  more: { related?: Related[]; help?: string; code?: Code } = {},
+  extra: { related?: Related[]; help?: string; code?: Code } = {},
 ): Diagnostic =>
-  diagnostic(more.code ?? 'check/unknown-tag', span, 'host `pe2` has an unknown tag `ips`', more);
+  diagnostic(extra.code ?? 'check/unknown-tag', span, 'host `pe2` has an unknown tag `ips`', extra);
 
-/** The source lines and marks of the only place that is shown. */
-function shown(text: string, width?: number): string {
-  return excerpts([some(marked(text))], width)
+/** Renders a single location, and returns its source lines and underlines. */
+function excerptOf(text: string, width?: number): string {
+  return excerpts([errorAt(marked(text))], width)
     .split('\n')
     .slice(3, -2)
     .join('\n');
@@ -44,43 +44,45 @@ function shown(text: string, width?: number): string {
 
 const tags = marked('tags:\n  isp: {}\nhosts:\n  - {name: pe2, tags: [‸ips‸]}\n');
 const isp: Span = { source: tags.source, start: 8, end: 11 };
-const other = marked('‸x‸: 1', 'tags/common.yaml');
+const relatedSpan = marked('‸x‸: 1', 'tags/common.yaml');
 
-describe('renderText, one line each', () => {
+describe('renderText, without excerpts,', () => {
   const rows: [title: string, found: Diagnostic, expected: string][] = [
     [
       'place, severity, message and code',
-      some(tags),
+      errorAt(tags),
       'inventory.yaml:4:24: error: host `pe2` has an unknown tag `ips` [check/unknown-tag]',
     ],
     [
       'a warning',
-      some(tags, { code: 'check/include-order' }),
+      errorAt(tags, { code: 'check/include-order' }),
       'inventory.yaml:4:24: warning: host `pe2` has an unknown tag `ips` [check/include-order]',
     ],
     [
-      'the other places, then the help',
-      some(tags, {
+      'related locations, then the help',
+      errorAt(tags, {
         related: [
           { span: isp, message: '`isp` is here' },
-          { span: other, message: 'and here' },
+          { span: relatedSpan, message: 'and here' },
         ],
         help: 'did you mean `isp`?',
       }),
       'inventory.yaml:4:24: error: host `pe2` has an unknown tag `ips` (inventory.yaml:2:3: `isp` is here) (tags/common.yaml:1:1: and here) (did you mean `isp`?) [check/unknown-tag]',
     ],
     [
-      'five other places and a count',
-      some(tags, { related: Array.from({ length: 7 }, () => ({ span: isp, message: 'x' })) }),
+      'five related locations and a count',
+      errorAt(tags, {
+        related: Array.from({ length: 7 }, () => ({ span: isp, message: 'x' })),
+      }),
       `inventory.yaml:4:24: error: host \`pe2\` has an unknown tag \`ips\` ${'(inventory.yaml:2:3: x) '.repeat(5)}(and 2 more places) [check/unknown-tag]`,
     ],
     [
       'a file without text',
-      some({ source: source(''), start: 0, end: 0 }),
+      errorAt({ source: source(''), start: 0, end: 0 }),
       'inventory.yaml:1:1: error: host `pe2` has an unknown tag `ips` [check/unknown-tag]',
     ],
     [
-      'names that hold control characters',
+      'names that contain control characters',
       diagnostic('check/unknown-tag', marked('‸x‸', 'a\nb.yaml'), 'unknown tag `\x1b[31m\n`', {
         help: 'did you mean `\u202e`?',
       }),
@@ -92,9 +94,9 @@ describe('renderText, one line each', () => {
       `inventory.yaml:4:24: error: ${'x'.repeat(2000)}… [check/unknown-tag]`,
     ],
   ];
-  for (const [title, found, expected] of rows) {
+  for (const [title, input, expected] of rows) {
     it(`shows ${title}`, () => {
-      expect(lines([found])).to.equal(`${expected}\n`);
+      expect(lines([input])).to.equal(`${expected}\n`);
     });
   }
 
@@ -103,8 +105,8 @@ describe('renderText, one line each', () => {
     expect(excerpts([])).to.equal('');
   });
 
-  const error = some(tags);
-  const warning = some(tags, { code: 'check/include-order' });
+  const error = errorAt(tags);
+  const warning = errorAt(tags, { code: 'check/include-order' });
   const limits: [
     title: string,
     found: Diagnostic[],
@@ -122,9 +124,9 @@ describe('renderText, one line each', () => {
     ],
     ['warnings before errors', [warning, warning, error, error], 3, '… and 1 more warning', 1],
   ];
-  for (const [title, found, limit, last, warnings] of limits) {
+  for (const [title, input, limit, last, warnings] of limits) {
     it(`counts results beyond the limit: ${title}`, () => {
-      const text = lines(found, limit).trimEnd().split('\n');
+      const text = lines(input, limit).trimEnd().split('\n');
       expect(text).to.have.length(limit + 1);
       expect(text.at(-1)).to.equal(last);
       expect(text.filter((line) => line.includes(': warning: '))).to.have.length(warnings);
@@ -136,10 +138,11 @@ describe('renderText, with excerpts', () => {
   it('shows the source, the related places and the help', () => {
     const related = [
       { span: isp, message: '`isp` is here' },
-      { span: other, message: 'and here' },
-      { span: { ...other, source: source('') }, message: 'or here' },
+      { span: relatedSpan, message: 'and here' },
+      { span: { ...relatedSpan, source: source('') }, message: 'or here' },
     ];
-    expect(excerpts([some(tags, { related, help: 'did you mean `isp`?' }), some(tags)])).to.equal(`\
+    expect(excerpts([errorAt(tags, { related, help: 'did you mean `isp`?' }), errorAt(tags)])).to
+      .equal(`\
 error: host \`pe2\` has an unknown tag \`ips\` [check/unknown-tag]
   --> inventory.yaml:4:24
    |
@@ -173,11 +176,11 @@ error: host \`pe2\` has an unknown tag \`ips\` [check/unknown-tag]
     ['the end of the text', 'a: b\n‸‸', ' 2 |\n   | ^'],
     ['the end of a line', 'a: b‸‸\nc: d', ' 1 | a: b\n   |     ^'],
     ['a span that ends with line breaks', 'a: ‸b\n\n‸c: d', ' 1 | a: b\n   |    ^'],
-    ['line ends of Windows', 'a: ‸b\r\n  c‸\r\n', ' 1 | a: b\n   |    ^\n 2 |   c\n   |   ^'],
+    ['Windows line endings', 'a: ‸b\r\n  c‸\r\n', ' 1 | a: b\n   |    ^\n 2 |   c\n   |   ^'],
     ['two lines', 'a: ‸b\n  c‸\nd: e', ' 1 | a: b\n   |    ^\n 2 |   c\n   |   ^'],
-    ['of many lines the first', '‸a:\n  b\n  c\n  d‸\n', ' 1 | a:\n   | ^^'],
+    ['the first of many lines', '‸a:\n  b\n  c\n  d‸\n', ' 1 | a:\n   | ^^'],
     [
-      'numbers of several digits',
+      'multi-digit line numbers',
       `${'#\n'.repeat(98)}‸a:\n  b‸`,
       '  99 | a:\n     | ^^\n 100 |   b\n     |   ^',
     ],
@@ -191,7 +194,7 @@ error: host \`pe2\` has an unknown tag \`ips\` [check/unknown-tag]
       ' 1 | a: !vault |\n   |    ^^^^^^^^\n 2 |   <redacted>\n   |   ^^^^^^^^^^\n 3 |   <redacted>\n   |   ^^^^^^^^^^',
     ],
     [
-      'a place within a secret',
+      'a span within a secret',
       'a: !vault "se‸c‸ret" # x',
       ' 1 | a: !vault <redacted> # x\n   |           ^^^^^^^^^^',
     ],
@@ -226,7 +229,7 @@ error: host \`pe2\` has an unknown tag \`ips\` [check/unknown-tag]
       40,
     ],
     [
-      'a line as long as there is room',
+      'a line that exactly fills the width',
       `‸${'x'.repeat(30)}‸`,
       ` 1 | ${'x'.repeat(30)}\n   | ${'^'.repeat(30)}`,
       40,
@@ -234,14 +237,14 @@ error: host \`pe2\` has an unknown tag \`ips\` [check/unknown-tag]
   ];
   for (const [title, text, expected, width] of rows) {
     it(`shows ${title}`, () => {
-      expect(shown(text, width)).to.equal(expected);
+      expect(excerptOf(text, width)).to.equal(expected);
     });
   }
 
   it('shows only a part of a very long line, and no secret that starts far before it', () => {
     const far = 'x'.repeat(2_000_000);
-    expect(shown(`a: ${far}‸b‸${far}`)).to.have.length.below(300);
-    expect(shown(`a: !vault "${far}‸b‸${far}", c: 1`)).to.equal(
+    expect(excerptOf(`a: ${far}‸b‸${far}`)).to.have.length.below(300);
+    expect(excerptOf(`a: !vault "${far}‸b‸${far}", c: 1`)).to.equal(
       ` 1 | …<redacted>…\n   |  ^^^^^^^^^^`,
     );
   });
@@ -252,7 +255,7 @@ describe('renderText in general', () => {
     fc.constantFrom('\t', '日本', '\x1b[31m', '\r\n', '\n', '👩‍👩‍👧', 'a: !vault ', '\u202e', '\ud83d'),
     fc.string({ unit: 'binary', maxLength: 40 }),
   );
-  const place = fc
+  const anySpan = fc
     .tuple(fc.array(piece, { maxLength: 20 }), fc.nat(), fc.nat())
     .map(([pieces, a, b]): Span => {
       const text = pieces.join('');
@@ -263,15 +266,15 @@ describe('renderText in general', () => {
   it('prints no unsafe character, whatever the text, and marks every line that it shows', () => {
     fc.assert(
       fc.property(
-        place,
+        anySpan,
         fc.string({ unit: 'binary' }),
         fc.boolean(),
         (span, message, withExcerpts) => {
-          const found = diagnostic('syntax/invalid', span, message, {
+          const input = diagnostic('syntax/invalid', span, message, {
             related: [{ span, message }],
             help: message,
           });
-          const text = renderText([found], {
+          const text = renderText([input], {
             colour: false,
             excerpts: withExcerpts,
             limit: 1,
@@ -287,15 +290,15 @@ describe('renderText in general', () => {
     );
   });
 
-  it('is the same text with colour and without', () => {
+  it('prints the same text with and without colour', () => {
     fc.assert(
-      fc.property(place, fc.boolean(), (span, withExcerpts) => {
-        const found = [some(span, { related: [{ span, message: 'here' }], help: 'look' })];
+      fc.property(anySpan, fc.boolean(), (span, withExcerpts) => {
+        const input = [errorAt(span, { related: [{ span, message: 'here' }], help: 'look' })];
         const options = { excerpts: withExcerpts, limit: 1 };
-        const coloured = renderText(found, { ...options, colour: true });
+        const coloured = renderText(input, { ...options, colour: true });
         expect(coloured).to.include('\x1b[');
         expect(stripVTControlCharacters(coloured)).to.equal(
-          renderText(found, { ...options, colour: false }),
+          renderText(input, { ...options, colour: false }),
         );
       }),
     );
@@ -304,11 +307,11 @@ describe('renderText in general', () => {
 
 describe('renderJson', () => {
   it('prints the end of every location', () => {
-    const found = [
-      some(tags, { related: [{ span: other, message: 'here' }], help: 'look' }),
-      some(other, { code: 'check/include-order' }),
+    const input = [
+      errorAt(tags, { related: [{ span: relatedSpan, message: 'here' }], help: 'look' }),
+      errorAt(relatedSpan, { code: 'check/include-order' }),
     ];
-    expect(JSON.parse(renderJson(found))).to.deep.equal({
+    expect(JSON.parse(renderJson(input))).to.deep.equal({
       diagnostics: [
         {
           code: 'check/unknown-tag',
@@ -348,7 +351,7 @@ describe('renderJson', () => {
     });
   });
 
-  it('is an empty report without diagnostics', () => {
+  it('prints an empty report if there are no diagnostics', () => {
     expect(renderJson([])).to.equal(
       '{\n  "diagnostics": [],\n  "errors": 0,\n  "warnings": 0\n}\n',
     );
@@ -357,7 +360,7 @@ describe('renderJson', () => {
   it('keeps every message, and prints no control character raw', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (message) => {
-        const json = renderJson([diagnostic('syntax/invalid', other, message)]);
+        const json = renderJson([diagnostic('syntax/invalid', relatedSpan, message)]);
         expect(
           (JSON.parse(json) as { diagnostics: { message: string }[] }).diagnostics[0]?.message,
         ).to.equal(message);

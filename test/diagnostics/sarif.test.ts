@@ -43,8 +43,8 @@ interface SarifResult {
   readonly relatedLocations?: readonly object[];
 }
 
-function sarif(found: readonly Diagnostic[], nameOf?: (source: Source) => string): Sarif {
-  const text = renderSarif(found, { version: '1.2.3', ...(nameOf && { nameOf }) });
+function sarif(input: readonly Diagnostic[], nameOf?: (source: Source) => string): Sarif {
+  const text = renderSarif(input, { version: '1.2.3', ...(nameOf && { nameOf }) });
   const document = JSON.parse(text) as Sarif;
   expect(isSarif(document), JSON.stringify(isSarif.errors)).to.equal(true);
   return document;
@@ -55,12 +55,12 @@ describe('renderSarif, beyond the limits of code scanning', () => {
     Array.from({ length: count }, () => diagnostic(code, unknown.span, message));
 
   it('keeps 25,000 results, the most severe ones, in the order given', () => {
-    const found = [
+    const input = [
       ...many(10_000, 'lint/unused-tag'),
       ...many(14_000, 'check/include-order'),
       ...many(2_000, 'check/unknown-tag'),
     ];
-    const [run] = sarif(found).runs;
+    const [run] = sarif(input).runs;
     expect(run.results).to.have.lengthOf(25_000);
     const counted = groupedBy(run.results, ({ level }) => level);
     expect([...counted].map(([level, results]) => [level, results.length])).to.deep.equal([
@@ -78,7 +78,7 @@ describe('renderSarif, beyond the limits of code scanning', () => {
     ]);
   });
 
-  it('keeps everything up to the limit, and no notification', () => {
+  it('keeps everything up to the limit, without a notification', () => {
     const [run] = sarif(many(25_000, 'check/unknown-tag')).runs;
     expect(run.results).to.have.lengthOf(25_000);
     expect(run.invocations).to.equal(undefined);
@@ -86,10 +86,10 @@ describe('renderSarif, beyond the limits of code scanning', () => {
 
   it('stays below 10 MB when compressed, regardless of the messages', () => {
     const random = (): string => randomBytes(3_000).toString('base64');
-    const found = Array.from({ length: 5_000 }, () =>
+    const input = Array.from({ length: 5_000 }, () =>
       diagnostic('check/unknown-tag', unknown.span, random(), { help: random() }),
     );
-    const text = renderSarif(found, { version: '1' });
+    const text = renderSarif(input, { version: '1' });
     expect(gzipSync(text).length).to.be.lessThan(10_000_000);
     expect((JSON.parse(text) as Sarif).runs[0].results.length).to.be.greaterThan(500);
   });
@@ -161,7 +161,7 @@ describe('renderSarif', () => {
     ['c:x/y.yaml', './c%3Ax/y.yaml'],
   ];
   for (const [name, uri] of uris) {
-    it(`calls ${name} ${uri}`, () => {
+    it(`converts ${name} to the URI ${uri}`, () => {
       expect(
         sarif([warned], () => name).runs[0].results[0]?.locations[0].physicalLocation
           .artifactLocation.uri,
@@ -170,10 +170,10 @@ describe('renderSarif', () => {
   }
 
   it('contains no links from user text and no raw control characters', () => {
-    const found = diagnostic('check/unknown-tag', warned.span, 'unknown `[x](http://y)` \u202e');
-    expect(sarif([found]).runs[0].results[0]?.message.text).to.equal(
+    const input = diagnostic('check/unknown-tag', warned.span, 'unknown `[x](http://y)` \u202e');
+    expect(sarif([input]).runs[0].results[0]?.message.text).to.equal(
       'unknown `\\[x](http://y)` \u202e',
     );
-    expect(renderSarif([found], { version: '1' })).to.include('\\u202e');
+    expect(renderSarif([input], { version: '1' })).to.include('\\u202e');
   });
 });

@@ -14,18 +14,18 @@ function run(
 }
 
 /** The lines of a diff, without titles. */
-function told(old: string, now: string): readonly string[] {
-  return linesOf(diffOf(old, now)).filter((line) => /^[-+~@]/.test(line));
+function diffLines(old: string, current: string): readonly string[] {
+  return linesOf(diffOf(old, current)).filter((line) => /^[-+~@]/.test(line));
 }
 
 const hosts = (count: number): string => `hosts: [{name: 'web[1:${count}]', tags: [web]}]\n`;
 
 it('diff finds no differences of values between `variables: hosts` and `variables: groups`', () => {
   const text = `tags: {web: {vars: {x: {y: 1}, z: [2]}}}\n${hosts(3)}`;
-  expect(told(text, `${text}ansible: {variables: groups}\n`)).to.deep.equal([]);
+  expect(diffLines(text, `${text}ansible: {variables: groups}\n`)).to.deep.equal([]);
 });
 
-describe('diff: two files or folders', () => {
+describe('diff of two files or folders', () => {
   const files = {
     '/fleet/a/inventory.yaml': `tags: {web: {vars: {x: 1}}}\n${hosts(2)}`,
     '/fleet/b/inventory.yml': `tags: {web: {vars: {x: "1"}}}\n${hosts(2)}`,
@@ -67,9 +67,9 @@ describe('diff: two files or folders', () => {
   });
 
   it('reports that there is no inventory, or that there are two', async () => {
-    const both = await run(files, 'a', 'c');
-    expect(both).to.include({ exitCode: 2, stdout: '' });
-    expect(both.stderr).to.match(
+    const ambiguous = await run(files, 'a', 'c');
+    expect(ambiguous).to.include({ exitCode: 2, stdout: '' });
+    expect(ambiguous.stderr).to.match(
       /`c` contains both `inventory\.yaml` and `inventory\.yml` .*remove one of them, or specify the file/,
     );
     const neither =
@@ -81,15 +81,15 @@ describe('diff: two files or folders', () => {
   });
 });
 
-describe('diff: output formats', () => {
+describe('diff', () => {
   const old =
     'tags: {web: {order: 5, vars: {n: 12345678901234567890123, gone: 1.0}}}\nhosts: [{name: web1, tags: [web]}, {name: web2, tags: [web]}, {name: db1}]\n';
-  const now =
+  const current =
     'tags: {web: {order: 5, vars: {n: 12345678901234567890124}}}\nhosts: [{name: web1, tags: [web]}, {name: web2, tags: [web]}, {name: db2}]\n';
 
-  it('--json writes exact numbers, each list of hosts once, and places', async () => {
+  it('--json writes exact numbers and locations, and each host list only once', async () => {
     const { stdout } = await run(
-      { '/fleet/a.yaml': old, '/fleet/b.yaml': now },
+      { '/fleet/a.yaml': old, '/fleet/b.yaml': current },
       'a.yaml',
       'b.yaml',
       '--json',
@@ -147,11 +147,11 @@ describe('diff: output formats', () => {
     for (const limit of [maxMarkdownLength, 5000, 1200]) {
       const text = renderDiffMarkdown(diff, names, { limit });
       expect(text.length).to.be.lessThanOrEqual(limit);
-      const shown = [...text.matchAll(/^(?:@@| {4}h|! v)/gm)].length;
-      expect(shown).to.be.greaterThan(limit / 60);
+      const printedCount = [...text.matchAll(/^(?:@@| {4}h|! v)/gm)].length;
+      expect(printedCount).to.be.greaterThan(limit / 60);
       expect(text).to.match(
         new RegExp(
-          `\n {2}… ${9000 - shown} more lines\n[^]*\n… and ${9000 - shown} more lines, too many for a comment. To see all changes, run \`inventory-script diff\`\\.\n$`,
+          `\n {2}… ${9000 - printedCount} more lines\n[^]*\n… and ${9000 - printedCount} more lines, too many for a comment. To see all changes, run \`inventory-script diff\`\\.\n$`,
         ),
       );
       expect([...text.matchAll(/<details/g)].length).to.equal(
@@ -161,20 +161,20 @@ describe('diff: output formats', () => {
   });
 });
 
-it('diff: --markdown shows something of every section, however long the others are', () => {
+it('diff --markdown shows part of every section, however long the others are', () => {
   const many = (from: number, value: string): string =>
     `tags:\n${Array.from({ length: 900 }, (_, index) => `  t${from + index}: {}\n`).join('')}vars:\n${Array.from({ length: 900 }, (_, index) => `  v${index}: ${value.repeat(90)}\n`).join('')}hosts: [{name: h}]\n`;
   const side = { kind: 'path', name: 'x', commit: undefined, path: 'x', exists: true } as const;
   const text = renderDiffMarkdown(diffOf(many(0, 'a'), many(1000, 'b')), { old: side, new: side });
   expect(text.length).to.be.within(maxMarkdownLength - 1000, maxMarkdownLength);
-  for (const [what, least] of [
+  for (const [pattern, minCount] of [
     [/^[-+] tag t/gm, 300],
     [/^! v\d/gm, 100],
   ] as const)
-    expect([...text.matchAll(what)].length).to.be.greaterThan(least);
+    expect([...text.matchAll(pattern)].length).to.be.greaterThan(minCount);
 });
 
-describe('diff: redacted values', () => {
+describe('diff with secrets', () => {
   const side = (secret: string): Readonly<Record<string, string>> => ({
     [`/fleet/${secret}/network/inventory.yaml`]: `hosts: []\nexports: {token: {type: string, sensitive: true, value: ${secret}-token}}\n`,
     [`/fleet/${secret}/web/inventory.yaml`]: `upstreams: {network: {source: ../network}}
@@ -216,10 +216,10 @@ hosts: [{name: web1, vars: {ansible_user: "\${network.token}"}}]
     const old = service(
       'a: {path: /a, sensitive: true, template: {inline: alpha}}, b: {path: /b, sensitive: true, template: {inline: alpha}}, c: {path: /c, template: {inline: seen}}',
     );
-    const now = service(
+    const current = service(
       'a: {path: /a, sensitive: true, template: {inline: omega}}, b: {path: /b, template: {inline: omega}}, d: {path: /d, sensitive: true, template: {inline: omega}}',
     );
-    const lines = told(old, now).join('\n');
+    const lines = diffLines(old, current).join('\n');
     expect(lines).to.not.match(/alpha|omega/);
     expect(lines)
       .to.contain('configs.a.template.inline  different value (not shown)')
@@ -233,7 +233,7 @@ hosts: [{name: web1, vars: {ansible_user: "\${network.token}"}}]
   });
 });
 
-describe('diff: references to an export', () => {
+describe('diff of exports', () => {
   const network = (exports: string): string => `hosts: []\nexports: ${exports}\n`;
   const files = {
     '/fleet/old/inventory.yaml': network(
@@ -264,7 +264,7 @@ describe('diff: references to an export', () => {
 `);
   });
 
-  it('reports that there are none, if they were looked up', async () => {
+  it('reports that there are no references, if it searched for them', async () => {
     expect((await run(files, 'old', 'network', '--consumers', 'old')).stdout).to.contain(
       '- export id  string  old/inventory.yaml:2:11\n    no inventory uses it\n',
     );
@@ -272,7 +272,7 @@ describe('diff: references to an export', () => {
   });
 });
 
-it('diff: a different value that waits for the same reference as before', async () => {
+it('diff reports a changed value that still waits for the same reference', async () => {
   const text = (url: string): string =>
     `upstreams: {net: {source: ../net}}\nhosts: [{name: web1, vars: {url: "${url}"}}]\n`;
   const files = {
@@ -288,7 +288,7 @@ it('diff: a different value that waits for the same reference as before', async 
 describe('diff: difficult changes', () => {
   const cases: readonly (readonly [string, string, string, readonly string[]])[] = [
     [
-      'two tags with one set of variables by an alias',
+      'two tags that share their variables through an alias',
       'vars: {seed: &v {x: 1}}\ntags: {a: {order: 1, vars: *v}, b: {order: 2, vars: *v}}\nhosts: [{name: h1, tags: [a]}, {name: h2, tags: [b]}]\n',
       'vars: {seed: &v {x: 2}}\ntags: {a: {order: 1, vars: *v}, b: {order: 2, vars: *v}}\nhosts: [{name: h1, tags: [a]}, {name: h2, tags: [b]}]\n',
       [
@@ -307,7 +307,7 @@ describe('diff: difficult changes', () => {
       [],
     ],
     [
-      'a variable under another name that is the same to Ansible',
+      'a renamed variable whose Ansible name stays the same',
       'vars: {my-app: {a: 1}}\nhosts: [{name: web1}]\n',
       'vars: {my_app: {a: 2}}\nhosts: [{name: web1}]\n',
       [
@@ -357,10 +357,10 @@ describe('diff: difficult changes', () => {
       ],
     ],
   ];
-  for (const [title, old, now, lines] of cases) {
+  for (const [title, old, current, lines] of cases) {
     it(title, () => {
-      expect(told(old, now)).to.deep.equal(lines);
-      expect(told(old, old)).to.deep.equal([]);
+      expect(diffLines(old, current)).to.deep.equal(lines);
+      expect(diffLines(old, old)).to.deep.equal([]);
     });
   }
 });

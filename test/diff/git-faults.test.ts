@@ -6,14 +6,14 @@ import { temporaryFolder } from '../support/ansible.js';
 import { runCommandLine } from '../support/command-line.js';
 import { testRepository, writeFiles } from '../support/repository.js';
 
-/** A folder with an inventory that no repository has. */
+/** Creates an inventory outside any repository. */
 function noRepository(): string {
   const folder = temporaryFolder();
   writeFileSync(join(folder, 'inventory.yaml'), 'hosts: []\n');
   return folder;
 }
 
-describe('diff: errors', () => {
+describe('diff, when it fails,', () => {
   const repository = testRepository({ 'inventory.yaml': 'hosts: [{name: web1}]\n' });
   repository.git('branch', 'release');
   repository.write({ 'notes/a.txt': 'x\n' });
@@ -27,7 +27,7 @@ describe('diff: errors', () => {
       'inventory-script: unknown revision relase in {root}; did you mean release?\n',
     ],
     [
-      'a path that is not there',
+      'a missing path',
       ['old.yaml'],
       'inventory-script: unknown revision old.yaml in {root}; there is no such file in {root} either; for a deleted file, use -i\n',
     ],
@@ -77,17 +77,17 @@ describe('diff: errors', () => {
       'error: folder `notes` does not contain `inventory.yaml` or `inventory.yml` (specify a file, or create an inventory with `inventory-script init notes`) [load/not-found]\n',
     ],
     [
-      'a path of two that is not there',
+      'that one of two paths is missing',
       ['.', './old.yaml'],
       'error: `./old.yaml` does not exist [load/not-found]\n',
     ],
     [
-      'a folder of two without an inventory',
+      'that one of two folders has no inventory',
       ['notes', '.'],
       'error: folder `notes` does not contain `inventory.yaml` or `inventory.yml` (specify a file, or create an inventory with `inventory-script init notes`) [load/not-found]\n',
     ],
     [
-      'a folder of consumers that is not there',
+      'a missing folder of consumers',
       ['--consumers', 'none'],
       'inventory-script: folder none for consumers does not exist\n',
     ],

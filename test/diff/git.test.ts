@@ -33,7 +33,7 @@ function history(): TestRepository {
 }
 
 /** The output without its header and summary. */
-function told({ stdout }: CommandOutput): string {
+function bodyOf({ stdout }: CommandOutput): string {
   return stdout
     .split('\n')
     .filter((line) => /^[-+~@]/.test(line) && !/^(?:---|\+\+\+)/.test(line))
@@ -48,7 +48,7 @@ const ofService =
 const ntp = (from: string, to: string): string =>
   `~ ntp  "${from}" → "${to}"  fleet/tags/a.yaml:2:56`;
 
-describe('diff: revisions', () => {
+describe('diff of revisions', () => {
   const repository = history();
   const run = (...args: string[]): Promise<CommandOutput> =>
     runCommandLine(repository.system(), ['diff', '-i', 'fleet', ...args]);
@@ -73,7 +73,7 @@ describe('diff: revisions', () => {
     it(`compares ${title}`, async () => {
       const output = await run(...args);
       expect({
-        told: told(output),
+        told: bodyOf(output),
         stderr: output.stderr,
         exitCode: output.exitCode,
       }).to.deep.equal({
@@ -104,40 +104,40 @@ describe('diff: revisions', () => {
   });
 
   it('finds the inventory beside the working directory, and shows paths relative to it', async () => {
-    expect(told(await runCommandLine(repository.system('fleet'), ['diff']))).to.equal(
+    expect(bodyOf(await runCommandLine(repository.system('fleet'), ['diff']))).to.equal(
       [ofTag, '~ ntp  "b" → "c"  tags/a.yaml:2:56'].join('\n'),
     );
-    expect(told(await runCommandLine(repository.system('fleet/tags'), ['diff', '..']))).to.contain(
-      '~ ntp  "b" → "c"',
-    );
+    expect(
+      bodyOf(await runCommandLine(repository.system('fleet/tags'), ['diff', '..'])),
+    ).to.contain('~ ntp  "b" → "c"');
   });
 
   it('treats an existing path as a path, unless --git is set', async () => {
     repository.git('branch', 'fleet', 'HEAD~2');
-    expect(told(await runCommandLine(repository.system(), ['diff', 'fleet']))).to.equal(
+    expect(bodyOf(await runCommandLine(repository.system(), ['diff', 'fleet']))).to.equal(
       [ofTag, ntp('b', 'c')].join('\n'),
     );
     expect(
-      told(await runCommandLine(repository.system(), ['diff', '--git', 'fleet', '-i', 'fleet'])),
+      bodyOf(await runCommandLine(repository.system(), ['diff', '--git', 'fleet', '-i', 'fleet'])),
     ).to.equal([ofService, ofTag, ntp('a', 'c')].join('\n'));
     repository.git('branch', '-D', 'fleet');
   });
 
   it('looks in a revision for the path of the other operand', async () => {
     expect(
-      told(await runCommandLine(repository.system(), ['diff', 'HEAD~1', 'fleet/inventory.yaml'])),
+      bodyOf(await runCommandLine(repository.system(), ['diff', 'HEAD~1', 'fleet/inventory.yaml'])),
     ).to.equal([ofService, ofTag, ntp('b', 'c')].join('\n'));
-    expect(told(await runCommandLine(repository.system(), ['diff', 'fleet', 'HEAD']))).to.equal(
+    expect(bodyOf(await runCommandLine(repository.system(), ['diff', 'fleet', 'HEAD']))).to.equal(
       [ofTag, ntp('c', 'b')].join('\n'),
     );
   });
 
   it('compares REVISION:PATH with the same path if no other inventory is found', async () => {
-    expect(told(await runCommandLine(repository.system(), ['diff', 'HEAD~1:fleet']))).to.equal(
+    expect(bodyOf(await runCommandLine(repository.system(), ['diff', 'HEAD~1:fleet']))).to.equal(
       [ofService, ofTag, ntp('b', 'c')].join('\n'),
     );
     expect(
-      told(await runCommandLine(repository.system(), ['diff', 'HEAD~1:fleet', 'main'])),
+      bodyOf(await runCommandLine(repository.system(), ['diff', 'HEAD~1:fleet', 'main'])),
     ).to.equal(ofService);
   });
 
@@ -160,7 +160,7 @@ describe('diff: revisions', () => {
     expect(gone.stdout).to.match(
       /^--- HEAD~1 .*\n\+\+\+ HEAD \(\w+\) {2}old\/inventory\.yaml \(does not exist\)\n.*\n\nHosts\n- web1 {2}no tags/,
     );
-    expect(told(await runCommandLine(moved.system(), ['diff', 'HEAD~1', '-i', 'new']))).to.equal(
+    expect(bodyOf(await runCommandLine(moved.system(), ['diff', 'HEAD~1', '-i', 'new']))).to.equal(
       '+ web1  no tags  new/inventory.yml:1:16',
     );
     expect(
@@ -208,7 +208,7 @@ describe('diff: revisions', () => {
     shared.commit({ 'tags.yaml': 'tags: {base: {vars: {x: 2}}}\n' });
     repo.git('-C', 'lib', 'pull', '--quiet', shared.root, 'main');
     repo.commit({});
-    expect(told(await runCommandLine(repo.system(), ['diff', 'HEAD~1', 'HEAD']))).to.equal(
+    expect(bodyOf(await runCommandLine(repo.system(), ['diff', 'HEAD~1', 'HEAD']))).to.equal(
       '@@ 1 of 1 host, because of tag base (order 0)\n~ x  1 → 2  link.yaml:1:25',
     );
     repo.git('submodule', '--quiet', 'deinit', '--force', 'lib');
@@ -227,12 +227,14 @@ describe('diff: revisions', () => {
     });
     const system = { ...repository.system(), cwd: links };
     for (const file of ['folder', 'folder/inventory.yaml', 'own.yaml'])
-      expect(told(await runCommandLine(system, ['diff', '-i', file])), file).to.contain(
+      expect(bodyOf(await runCommandLine(system, ['diff', '-i', file])), file).to.contain(
         '~ ntp  "b" → "c"',
       );
     repository.git('worktree', 'add', '--quiet', join(links, 'second'), 'HEAD~1');
     expect(
-      told(await runCommandLine({ ...system, cwd: join(links, 'second/fleet') }, ['diff', 'main'])),
+      bodyOf(
+        await runCommandLine({ ...system, cwd: join(links, 'second/fleet') }, ['diff', 'main']),
+      ),
     ).to.equal(
       '~ service app configs.main.mode  "0644" → "0600"  on 2 hosts: web[1:2]  services/app.yaml:1:45',
     );
@@ -261,7 +263,7 @@ describe('diff: revisions', () => {
       'ünï/a b/"q"\n.yaml': 'tags: {base: {vars: {x: 1}}}\n',
     });
     repo.write({ 'ünï/a b/"q"\n.yaml': 'tags: {base: {vars: {x: 2}}}\n' });
-    expect(told(await runCommandLine(repo.system(), ['diff', 'ünï']))).to.equal(
+    expect(bodyOf(await runCommandLine(repo.system(), ['diff', 'ünï']))).to.equal(
       '@@ 1 of 1 host, because of tag base (order 0)\n~ x  1 → 2  ünï/a b/"q"\\n.yaml:1:25',
     );
   });
@@ -299,12 +301,14 @@ Variables
     repo.git('commit', '--quiet', '--amend', '--no-edit');
     await runCommandLine(repo.system(), ['apply', '-i', 'network', '--set', 'vpc=vpc-2']);
     const now = await runCommandLine(repo.system(), ['diff', '-i', 'web']);
-    expect(told(now)).to.contain('~ vpc  "vpc-1" → "vpc-2"');
+    expect(bodyOf(now)).to.contain('~ vpc  "vpc-1" → "vpc-2"');
     expect(now.stdout).to.match(
       /\n~ upstream network\.vpc {2}"vpc-1" → "vpc-2" .*\n {4}network\.vpc {2}network\/inventory\.yaml:2:11 {2}state \/\S+\/network\/\.inventory\.state\.json, serial 2, applied \S+, by \S+\n/,
     );
-    expect(told(await runCommandLine(repo.system(), args))).to.contain('~ vpc  "vpc-2" → "vpc-1"');
-    expect(told(await runCommandLine(repo.system(), ['diff', '-i', 'network']))).to.match(
+    expect(bodyOf(await runCommandLine(repo.system(), args))).to.contain(
+      '~ vpc  "vpc-2" → "vpc-1"',
+    );
+    expect(bodyOf(await runCommandLine(repo.system(), ['diff', '-i', 'network']))).to.match(
       /^~ export vpc value {2}"vpc-1" → "vpc-2" {2}network\/\.inventory\.state\.json:\d+:\d+$/,
     );
   });

@@ -1,6 +1,6 @@
 /**
- * Laws of `diff`: an inventory does not differ from itself, however it is written; every difference of what Ansible gets is
- * reported for the right host and path; and nothing else is reported.
+ * Properties of `diff`: an inventory never differs from itself, however it is formatted. Every
+ * difference that Ansible would see is reported for the right host and path, and nothing else is.
  */
 import { expect } from 'chai';
 import fc from 'fast-check';
@@ -23,42 +23,42 @@ interface Listed {
 /** Two drafts that have much in common. */
 const related: fc.Arbitrary<readonly [Draft, Draft]> = fc
   .tuple(draft, draft, fc.array(fc.boolean(), { minLength: 16, maxLength: 16 }))
-  .map(([one, other, picks]) => {
+  .map(([left, right, picks]) => {
     const pick = <T>(index: number, first: T, second: T | undefined): T =>
       picks[index % picks.length] === true && second !== undefined ? second : first;
-    const tags = one.tags.map((tag, index) => ({
+    const tags = left.tags.map((tag, index) => ({
       ...tag,
       vars: pick(
         index,
         tag.vars,
-        other.tags[index]?.order === tag.order ? other.tags[index].vars : undefined,
+        right.tags[index]?.order === tag.order ? right.tags[index].vars : undefined,
       ),
     }));
-    const hosts = one.hosts.flatMap((host, index) =>
+    const hosts = left.hosts.flatMap((host, index) =>
       picks[index] === true && picks[index + 6] === true
         ? []
-        : [{ ...pick(index + 3, host, other.hosts[index]), name: host.name }],
+        : [{ ...pick(index + 3, host, right.hosts[index]), name: host.name }],
     );
     const mixed: Draft = {
-      vars: pick(15, one.vars, other.vars),
+      vars: pick(15, left.vars, right.vars),
       tags,
-      services: pick(14, one.services, other.services).filter(({ tag }) => tag < tags.length),
+      services: pick(14, left.services, right.services).filter(({ tag }) => tag < tags.length),
       hosts: hosts.map((host) => ({ ...host, tags: host.tags.filter((tag) => tag < tags.length) })),
     };
-    return [one, mixed] as const;
+    return [left, mixed] as const;
   });
 
 function listed(resolution: Resolution): Listed {
   return JSON.parse([...emitList(resolution.resolved, true)].join('')) as Listed;
 }
 
-function diff(old: Resolution, now: Resolution): Diff {
-  return compareInventories(sideOf(old), sideOf(now));
+function diff(old: Resolution, current: Resolution): Diff {
+  return compareInventories(sideOf(old), sideOf(current));
 }
 
 /** Paths of leaves whose values differ, ignoring the order of keys. */
-function leaves(old: unknown, now: unknown, keys: readonly string[]): string[] {
-  const [before, after] = [mapOf(old, now), mapOf(now, old)];
+function leaves(old: unknown, current: unknown, keys: readonly string[]): string[] {
+  const [before, after] = [mapOf(old, current), mapOf(current, old)];
   if (
     before !== undefined &&
     after !== undefined &&
@@ -68,16 +68,16 @@ function leaves(old: unknown, now: unknown, keys: readonly string[]): string[] {
       leaves(before[key], after[key], [...keys, key]),
     );
   }
-  return JSON.stringify(sorted(old)) === JSON.stringify(sorted(now)) ? [] : [pathText(keys)];
+  return JSON.stringify(sorted(old)) === JSON.stringify(sorted(current)) ? [] : [pathText(keys)];
 }
 
 function mapOf(value: unknown, beside: unknown): Record<string, unknown> | undefined {
-  const isMap = (each: unknown): each is Record<string, unknown> =>
-    typeof each === 'object' &&
-    each !== null &&
-    !Array.isArray(each) &&
-    !('__ansible_vault' in each) &&
-    !('__ansible_unsafe' in each);
+  const isMap = (item: unknown): item is Record<string, unknown> =>
+    typeof item === 'object' &&
+    item !== null &&
+    !Array.isArray(item) &&
+    !('__ansible_vault' in item) &&
+    !('__ansible_unsafe' in item);
   if (isMap(value)) return value;
   return value === undefined && isMap(beside) ? {} : undefined;
 }
@@ -88,19 +88,19 @@ function sorted(value: unknown): unknown {
   return Object.fromEntries(
     Object.entries(value)
       .sort(([a], [b]) => (a < b ? -1 : 1))
-      .map(([key, each]) => [key, sorted(each)]),
+      .map(([key, child]) => [key, sorted(child)]),
   );
 }
 
-/** What variables that the tool adds are made of. */
+/** The subject under which changes to each generated variable are reported. */
 const subjects: Readonly<Record<string, Change['subject']>> = {
   inventory_tags: 'tag',
   inventory_services: 'service',
 };
 
 /** The differences between the lists that are not reported. */
-function untold(old: Listed, now: Listed, { changes }: Diff): string[] {
-  const tells = (subject: Change['subject'], host?: string, name?: string): boolean =>
+function unreported(old: Listed, current: Listed, { changes }: Diff): string[] {
+  const reports = (subject: Change['subject'], host?: string, name?: string): boolean =>
     changes.some(
       (change) =>
         change.subject === subject &&
@@ -109,7 +109,7 @@ function untold(old: Listed, now: Listed, { changes }: Diff): string[] {
           pathText([safeName(change.keys[0] ?? ''), ...change.keys.slice(1)]) === name),
     );
   const missing: string[] = [];
-  const [before, after] = [old._meta.hostvars, now._meta.hostvars];
+  const [before, after] = [old._meta.hostvars, current._meta.hostvars];
   for (const host of new Set([...Object.keys(before), ...Object.keys(after)])) {
     if (before[host] === undefined || after[host] === undefined) {
       if (
@@ -125,45 +125,47 @@ function untold(old: Listed, now: Listed, { changes }: Diff): string[] {
     }
     for (const path of leaves(before[host], after[host], [])) {
       const subject = subjects[path];
-      const isTold = subject === undefined ? tells('variable', host, path) : tells(subject);
-      if (!isTold) missing.push(`${host} ${path}`);
+      const isReported = subject === undefined ? reports('variable', host, path) : reports(subject);
+      if (!isReported) missing.push(`${host} ${path}`);
     }
   }
-  for (const group of new Set([...Object.keys(old), ...Object.keys(now)])) {
+  for (const group of new Set([...Object.keys(old), ...Object.keys(current)])) {
     if (group === '_meta') continue;
     if (
-      leaves(old[group], now[group], []).length > 0 &&
-      !tells('tag') &&
-      !tells('service') &&
-      !tells('host') &&
-      !tells('group')
+      leaves(old[group], current[group], []).length > 0 &&
+      !reports('tag') &&
+      !reports('service') &&
+      !reports('host') &&
+      !reports('group')
     )
       missing.push(group);
   }
   return missing;
 }
 
-/** Changes of variables whose cause is a tag that the hosts never had, or have still, or have not. */
-function wrongCauses(old: Resolution, now: Resolution, { changes }: Diff): string[] {
+/**
+ * Lists the variable changes whose cause contradicts the tags that the host had before and after.
+ */
+function wrongCauses(old: Resolution, current: Resolution, { changes }: Diff): string[] {
   const tagsOf = ({ resolved }: Resolution): ReadonlyMap<string, ReadonlySet<string>> =>
     new Map(
       resolved.hosts.map(({ host, tags }) => [host.name, new Set(tags.map((tag) => tag.name))]),
     );
-  const [before, after] = [tagsOf(old), tagsOf(now)];
+  const [before, after] = [tagsOf(old), tagsOf(current)];
   const isRenamed = changes.some(
     ({ subject, action }) => subject === 'tag' && action === 'renamed',
   );
   return changes.flatMap(({ subject, name, cause, hosts = [] }) => {
     if (subject !== 'variable' || cause?.kind !== 'tag' || isRenamed) return [];
     const tag = cause.name ?? '';
-    const had = (host: string): boolean => before.get(host)?.has(tag) === true;
-    const has = (host: string): boolean => after.get(host)?.has(tag) === true;
+    const hadTag = (host: string): boolean => before.get(host)?.has(tag) === true;
+    const hasTag = (host: string): boolean => after.get(host)?.has(tag) === true;
     const fits: Readonly<Record<typeof cause.reason, (host: string) => boolean>> = {
-      edited: (host) => had(host) && has(host),
-      joined: (host) => !had(host) && has(host),
-      left: (host) => had(host) && !has(host),
-      silent: (host) => had(host) && has(host),
-      wins: (host) => had(host) && has(host),
+      edited: (host) => hadTag(host) && hasTag(host),
+      joined: (host) => !hadTag(host) && hasTag(host),
+      left: (host) => hadTag(host) && !hasTag(host),
+      silent: (host) => hadTag(host) && hasTag(host),
+      wins: (host) => hadTag(host) && hasTag(host),
     };
     return hosts
       .filter((host) => !fits[cause.reason](host))
@@ -171,7 +173,7 @@ function wrongCauses(old: Resolution, now: Resolution, { changes }: Diff): strin
   });
 }
 
-/** Every host and path with both values, to be compared with the way back. */
+/** Lists every host and path with both values, for comparison with the reverse diff. */
 function entries({ changes }: Diff, isBack: boolean): readonly string[] {
   return changes
     .filter(({ subject }) => subject === 'variable')
@@ -189,17 +191,17 @@ function entries({ changes }: Diff, isBack: boolean): readonly string[] {
     .sort();
 }
 
-describe('laws of diff', () => {
+describe('for random inventories,', () => {
   it('an inventory is equal to itself', () => {
     fc.assert(
-      fc.property(draft, (each) => {
-        const text = draftText(each);
-        const [one, other] = [
+      fc.property(draft, (sample) => {
+        const text = draftText(sample);
+        const [left, right] = [
           resolutionOf(text),
           resolutionOf(`# moved\n\n${text.replaceAll('\n', '\r\n')}`),
         ];
-        fc.pre(one.valid);
-        expect(diff(one, other).changes).to.deep.equal([]);
+        fc.pre(left.valid);
+        expect(diff(left, right).changes).to.deep.equal([]);
       }),
       { numRuns: 60 },
     );
@@ -208,21 +210,21 @@ describe('laws of diff', () => {
   it('diff reports every difference that Ansible sees, and nothing else', () => {
     let different = 0;
     fc.assert(
-      fc.property(related, ([one, other]) => {
-        const [old, now] = [resolutionOf(draftText(one)), resolutionOf(draftText(other))];
-        fc.pre(old.valid && now.valid);
-        const found = diff(old, now);
-        const [before, after] = [listed(old), listed(now)];
-        expect(untold(before, after, found)).to.deep.equal([]);
-        if (found.changes.length > 0) different++;
-        for (const { subject, name, hosts = [], old: was, new: is } of found.changes) {
+      fc.property(related, ([left, right]) => {
+        const [old, current] = [resolutionOf(draftText(left)), resolutionOf(draftText(right))];
+        fc.pre(old.valid && current.valid);
+        const difference = diff(old, current);
+        const [before, after] = [listed(old), listed(current)];
+        expect(unreported(before, after, difference)).to.deep.equal([]);
+        if (difference.changes.length > 0) different++;
+        for (const { subject, name, hosts = [], old: was, new: is } of difference.changes) {
           if (subject !== 'variable') continue;
           expect(was?.value?.json).to.not.equal(is?.value?.json);
           expect(hosts.length, name).to.be.greaterThan(0);
           expect(was?.span !== undefined || is?.span !== undefined, name).to.equal(true);
         }
-        expect(wrongCauses(old, now, found)).to.deep.equal([]);
-        expect(entries(found, false)).to.deep.equal(entries(diff(now, old), true));
+        expect(wrongCauses(old, current, difference)).to.deep.equal([]);
+        expect(entries(difference, false)).to.deep.equal(entries(diff(current, old), true));
       }),
       { numRuns: 120 },
     );

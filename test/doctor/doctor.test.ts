@@ -1,4 +1,7 @@
-/** `doctor`: one situation a row, on a real disk, and Ansible's settings asked of real ansible-cores. */
+/**
+ * `doctor` on a real disk, with one situation per row. Ansible's settings come from real
+ * ansible-cores.
+ */
 import { chmodSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
@@ -7,7 +10,7 @@ import type { CheckResult } from '../../src/doctor/finding.js';
 import { about, bad, findingsIn, fleet, programs } from '../support/doctor.js';
 import { runTool } from '../support/tool.js';
 
-describe('doctor: the inventory file', () => {
+describe('doctor, checking the inventory file,', () => {
   it('does not find problems in a correct inventory', async () => {
     const findings = await findingsIn(
       fleet('tags: {home: {order: 1, vars: {ntp: 1}}}\nhosts: [{name: gena, tags: [home]}]\n'),
@@ -64,9 +67,9 @@ describe('doctor: the inventory file', () => {
     ],
     ['neither, and no guard', hosts, 0o644, 'inventory.yaml', ['warning guard'], /first key/],
     ['no guard and no extension', hosts, 0o644, 'inventory', ['warning guard'], /first key/],
-    ['no guard, and an extension that no reader takes', hosts, 0o644, 'fleet.inventory', [], /./],
+    ['no guard, and an extension that no plugin accepts', hosts, 0o644, 'fleet.inventory', [], /./],
     [
-      'a program that is not there',
+      'a missing program',
       `#!/usr/bin/env inventory-scrpt\n${plugin}${hosts}`,
       0o755,
       'inventory.yaml',
@@ -74,7 +77,7 @@ describe('doctor: the inventory file', () => {
       /install it/,
     ],
     [
-      'a path that is not there',
+      'a missing path',
       `#!/opt/none/inventory-script\n${plugin}${hosts}`,
       0o755,
       'inventory.yaml',
@@ -146,17 +149,17 @@ describe('doctor: the inventory file', () => {
       /validate/,
     ],
   ];
-  for (const [situation, text, mode, name, found, remedy] of rows) {
+  for (const [situation, text, mode, name, expected, remedy] of rows) {
     it(`finds ${situation}`, async () => {
       const folder = temporaryFolder('fleet');
       writeFileSync(join(folder, name), text);
       chmodSync(join(folder, name), mode);
       const findings = await findingsIn(folder, { named: name });
-      expect(bad(findings)).to.deep.equal(found);
+      expect(bad(findings)).to.deep.equal(expected);
       for (const finding of findings)
         if (finding.level === 'error' || finding.level === 'warning')
           expect(finding.remedy, finding.message).to.be.a('string');
-      if (found.length > 0)
+      if (expected.length > 0)
         expect(
           findings
             .map((finding) => finding.remedy ?? '')
@@ -173,12 +176,12 @@ describe('doctor: the inventory file', () => {
     expect(about(await findingsIn(folder, { named: '.' }), 'folder').level).to.equal('note');
     mkdirSync(join(folder, 'services'));
     writeFileSync(join(folder, 'package.json'), '{}');
-    const found = about(await findingsIn(folder, { named: '.' }), 'folder');
-    expect(found).to.deep.include({
+    const findings = about(await findingsIn(folder, { named: '.' }), 'folder');
+    expect(findings).to.deep.include({
       level: 'warning',
       remedy: 'pass the file to Ansible: -i inventory.yaml',
     });
-    expect(found.message).to.include('`package.json`, `services`');
+    expect(findings.message).to.include('`package.json`, `services`');
   });
 
   it('reports variables that are not next to a link', async () => {
@@ -187,18 +190,18 @@ describe('doctor: the inventory file', () => {
     symlinkSync(join(folder, 'inventory.yaml'), join(link, 'inventory.yaml'));
     expect(about(await findingsIn(link), 'symlink').level).to.equal('note');
     mkdirSync(join(folder, 'group_vars'));
-    const found = about(await findingsIn(link), 'symlink');
-    expect(found.level).to.equal('warning');
-    expect(found.message).to.include(`\`${link}\`, next to the link, not in \`${folder}\``);
+    const findings = about(await findingsIn(link), 'symlink');
+    expect(findings.level).to.equal('warning');
+    expect(findings.message).to.include(`\`${link}\`, next to the link, not in \`${folder}\``);
   });
 });
 
-describe("doctor: Ansible's settings", () => {
+describe("doctor, checking Ansible's settings,", () => {
   const plain = 'hosts: [{name: gena}]\n';
   const withAnsible = { PATH: `${programs}:${temporaryFolder('ansible')}` };
 
   before(() => {
-    // Only looked for; the answers come from the cores below.
+    // This program only has to exist. The cores below provide the settings.
     const path = join(withAnsible.PATH.split(':')[1] ?? '', 'ansible-config');
     writeFileSync(path, '#!/bin/sh\nexit 1\n');
     chmodSync(path, 0o755);
@@ -224,8 +227,8 @@ describe("doctor: Ansible's settings", () => {
       [],
     ],
   ];
-  for (const [settings, found] of rows) {
-    it(`judges ${JSON.stringify(settings)}`, async () => {
+  for (const [settings, expected] of rows) {
+    it(`checks ${JSON.stringify(settings)}`, async () => {
       const versions = await ansibleVersions();
       expect(versions).to.not.be.empty;
       const folder = fleet(plain);
@@ -234,7 +237,7 @@ describe("doctor: Ansible's settings", () => {
         expect(
           bad(await findingsIn(folder, { env: withAnsible, ansible })),
           ansible.label,
-        ).to.deep.equal(found);
+        ).to.deep.equal(expected);
     });
   }
 
@@ -261,8 +264,8 @@ describe("doctor: Ansible's settings", () => {
     const folder = fleet(plain);
     const cache = temporaryFolder('cache');
     chmodSync(cache, 0o755);
-    const found = await findingsIn(folder, { env: { INVENTORY_SCRIPT_CACHE_DIR: cache } });
-    expect(bad(found)).to.deep.equal(['warning cache']);
+    const findings = await findingsIn(folder, { env: { INVENTORY_SCRIPT_CACHE_DIR: cache } });
+    expect(bad(findings)).to.deep.equal(['warning cache']);
     expect(
       bad(
         await findingsIn(folder, {
@@ -273,7 +276,7 @@ describe("doctor: Ansible's settings", () => {
   });
 });
 
-describe('doctor: the command', () => {
+describe('the doctor command', () => {
   it('exits with 1 for an error, and with --strict for a warning', async () => {
     const folder = fleet('hosts: [{name: gena, vars: {up: yes}}]\n');
     const lax = await runTool(['doctor'], folder);
@@ -287,7 +290,7 @@ describe('doctor: the command', () => {
     expect((await runTool(['./inventory.yaml', 'doctor'], folder)).code).to.equal(1);
   });
 
-  it('prints the same as JSON, also without an inventory', async () => {
+  it('prints the same findings as JSON, even without an inventory', async () => {
     const folder = temporaryFolder('none');
     const { code, stdout } = await runTool(['doctor', '--format', 'json'], folder);
     const { findings, errors } = JSON.parse(stdout) as {

@@ -1,4 +1,4 @@
-/** `doctor`: what may be started and read, the variables in files beside the inventory, and its upstreams. */
+/** `doctor`: execute and read permissions, variable files next to the inventory, and upstreams. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { expect } from 'chai';
@@ -9,7 +9,7 @@ import { ansibleVersions, temporaryFolder, tool } from '../support/ansible.js';
 import { about, body, findingsIn, fleet, programs } from '../support/doctor.js';
 import { runTool, writeInventory } from '../support/tool.js';
 
-describe('doctor: permission to run files', () => {
+describe('doctor, checking permissions,', () => {
   /** Overrides for `machine`. */
   function altered(changes: Partial<Machine>): Partial<System> {
     const machine = { ...nodeSystem.machine(), ...changes };
@@ -24,26 +24,26 @@ describe('doctor: permission to run files', () => {
       `24 23 0:41 / ${folder} rw,nosuid,noexec,relatime - tmpfs none rw`,
       `25 22 0:42 / ${folder}-other rw - tmpfs none rw`,
     ].join('\n');
-    const found = await findingsIn(folder, {
+    const findings = await findingsIn(folder, {
       overrides: altered({
         mayExecute: (path) => !path.startsWith(`${folder}/`),
         mounts: () => mounts,
       }),
     });
-    expect(about(found, 'exec-bit')).to.deep.equal({
+    expect(about(findings, 'exec-bit')).to.deep.equal({
       subject: 'exec-bit',
       level: 'error',
       message: `\`inventory.yaml\` has a shebang but is not executable: the executable bit is set, but \`${folder}\` is mounted \`noexec\`, so Ansible does not run it`,
       remedy: `mount \`${folder}\` without \`noexec\`, or pass the program to Ansible: -i "$(command -v inventory-script)"`,
     });
-    expect(about(found, 'shebang').level).to.equal('ok');
+    expect(about(findings, 'shebang').level).to.equal('ok');
   });
 
   it('reports missing permissions if no mount is the reason', async () => {
-    const found = await findingsIn(fleet(), {
+    const findings = await findingsIn(fleet(), {
       overrides: altered({ mayExecute: (path) => !path.endsWith('.yaml'), user: 'anna' }),
     });
-    const { message, remedy } = about(found, 'exec-bit');
+    const { message, remedy } = about(findings, 'exec-bit');
     expect(message).to.include('user `anna` does not have permission');
     expect(remedy).to.equal('chmod a+rx inventory.yaml');
   });
@@ -58,15 +58,15 @@ describe('doctor: permission to run files', () => {
       `the shebang points to \`${path}\`, which cannot be run: the executable bit is not set`,
     );
     expect(plain.remedy).to.equal(`chmod +x ${path}`);
-    // The next folder of the PATH is looked at, as the system does.
-    const found = await findingsIn(folder, { env: { PATH: `${dirname(path)}:${programs}` } });
-    expect(about(found, 'shebang').level).to.equal('ok');
+    // The search continues in the next folder of the PATH, as it does in the operating system.
+    const findings = await findingsIn(folder, { env: { PATH: `${dirname(path)}:${programs}` } });
+    expect(about(findings, 'shebang').level).to.equal('ok');
   });
 
-  it('on a real mount', async function () {
+  it('reports a real mount that forbids execution', async function () {
     const folder = temporaryFolder('mount');
     const mounted = await run('mount', ['-t', 'tmpfs', '-o', 'noexec', 'none', folder], {});
-    // Only root may mount; the rows above ask the same questions of a machine that is made up.
+    // Only root may mount. The tests above cover the same cases with a fake machine.
     if (mounted.code !== 0) return;
     try {
       writeInventory(folder, body);
@@ -84,7 +84,7 @@ describe('doctor: permission to run files', () => {
     mkdirSync(join(folder, 'host_vars'));
     writeFileSync(join(folder, 'group_vars/home.yml'), 'x: 1\n');
     const denied = { failure: 'forbidden', detail: 'permission denied' } as const;
-    const found = await findingsIn(folder, {
+    const findings = await findingsIn(folder, {
       overrides: {
         readFile: (path) => (path.endsWith('home.yml') ? denied : nodeSystem.readFile(path)),
         listFolder: (path) =>
@@ -92,7 +92,7 @@ describe('doctor: permission to run files', () => {
       },
     });
     expect(
-      found
+      findings
         .filter((each) => each.level === 'error')
         .map(({ subject, message }) => `${subject}: ${message}`),
     ).to.deep.equal([
@@ -102,7 +102,7 @@ describe('doctor: permission to run files', () => {
   });
 });
 
-describe('doctor: variable files next to the inventory', () => {
+describe('doctor, checking variable files next to the inventory,', () => {
   it('lists the variables that the inventory overrides, and those that override it', async () => {
     const folder = fleet();
     for (const [path, text] of [
@@ -116,10 +116,10 @@ describe('doctor: variable files next to the inventory', () => {
       mkdirSync(join(folder, dirname(path)), { recursive: true });
       writeFileSync(join(folder, path), text);
     }
-    const told = (await findingsIn(folder))
+    const messages = (await findingsIn(folder))
       .filter((each) => each.subject === 'group-vars' || each.subject === 'host-vars')
       .map(({ level, message }) => `${level}: ${message}`);
-    expect(told).to.deep.equal([
+    expect(messages).to.deep.equal([
       'warning: `rack` at group_vars/all.yml:1 is overridden by the inventory for `lanst`',
       'note: `group_vars/attic` is unused: the group is not in this inventory',
       'warning: `ntp` at group_vars/home/main.yaml:3 is overridden by the inventory for every host of the group',
@@ -147,9 +147,9 @@ ansible: {variables: groups}
         mkdirSync(join(folder, dirname(path)), { recursive: true });
         writeFileSync(join(folder, path), text);
       }
-      const found = await findingsIn(folder, { playbookFolder: plays });
+      const findings = await findingsIn(folder, { playbookFolder: plays });
       expect(
-        found.filter((each) => each.subject === 'group-vars').map(({ message }) => message),
+        findings.filter((each) => each.subject === 'group-vars').map(({ message }) => message),
       ).to.deep.equal([
         '`ntp` at group_vars/all.yml:1 is overridden by the inventory for `w3`',
         '`ntp` at group_vars/all.yml:1 overrides the inventory for `w1`, `w2`, because the value is stored in a group (`variables: groups`)',
@@ -160,9 +160,9 @@ ansible: {variables: groups}
     it('lists hosts that are also defined in another inventory', async () => {
       const folder = fleet(carried);
       writeInventory(folder, 'hosts: [{name: w2}, {name: other}]\n', 'other.yaml');
-      const found = await findingsIn(folder, { otherInventories: ['other.yaml'] });
+      const findings = await findingsIn(folder, { otherInventories: ['other.yaml'] });
       expect(
-        found
+        findings
           .filter((each) => each.subject === 'inventory' && each.level === 'warning')
           .map(({ message }) => message),
       ).to.deep.equal([
@@ -235,7 +235,7 @@ ansible: {variables: groups}
       ['warning: `group_vars/all.yml` and `group_vars/web.yml` repeat values of the inventory'],
     ],
     [
-      'a file of a value that only looks the same',
+      'a file whose value only looks the same',
       { 'host_vars/w2.yml': 'port: "81"\n' },
       ['note: `port` at host_vars/w2.yml:1 overrides the inventory for `w2`'],
     ],
@@ -245,23 +245,23 @@ ansible: {variables: groups}
       ['ok: no variable in `group_vars` is also set in the inventory'],
     ],
   ];
-  for (const [what, files, told, remedy] of repeats) {
-    it(`reports variables that only repeat the inventory: ${what}`, async () => {
+  for (const [title, files, messages, remedy] of repeats) {
+    it(`reports variables that only repeat the inventory: ${title}`, async () => {
       const folder = fleet(inventory);
       for (const [path, text] of Object.entries(files)) {
         mkdirSync(join(folder, dirname(path)), { recursive: true });
         writeFileSync(join(folder, path), text);
       }
-      const found = (await findingsIn(folder)).filter(
+      const findings = (await findingsIn(folder)).filter(
         (each) => each.subject === 'group-vars' || each.subject === 'host-vars',
       );
-      expect(found.map(({ level, message }) => `${level}: ${message}`)).to.deep.equal(told);
-      if (remedy !== undefined) expect(found[0]?.remedy).to.equal(remedy);
+      expect(findings.map(({ level, message }) => `${level}: ${message}`)).to.deep.equal(messages);
+      if (remedy !== undefined) expect(findings[0]?.remedy).to.equal(remedy);
     });
   }
 });
 
-describe('doctor: after an import', () => {
+describe('doctor, after an import,', () => {
   it('reports all redundant variable files in one finding', async () => {
     const [ansible] = (await ansibleVersions()).slice(-1);
     if (ansible === undefined) throw new Error('no Ansible');
@@ -284,14 +284,14 @@ describe('doctor: after an import', () => {
       env,
     });
     expect(imported.code, imported.stderr).to.equal(0);
-    const found = (await findingsIn(folder)).filter(({ subject }) => subject.endsWith('-vars'));
-    expect(found.map(({ level, message }) => `${level} ${message}`)).to.deep.equal([
+    const findings = (await findingsIn(folder)).filter(({ subject }) => subject.endsWith('-vars'));
+    expect(findings.map(({ level, message }) => `${level} ${message}`)).to.deep.equal([
       'warning `group_vars/all.yml`, `group_vars/prod.yml`, `group_vars/web/main.yml` and 1 more repeat values of the inventory',
     ]);
   });
 });
 
-describe('doctor: upstreams', () => {
+describe('doctor, checking upstreams,', () => {
   it('reports which have been applied, which have not, and which states are unreadable', async () => {
     const folder = temporaryFolder('upstreams');
     const exporting = 'exports: {id: {type: string}}\nhosts: []\n';
@@ -307,11 +307,11 @@ describe('doctor: upstreams', () => {
       folder,
       'upstreams: {network: {source: network}, core: {source: core}, edge: {source: edge}}\nhosts: [{name: gena, vars: {a: "${network.id}", b: "${core.id}", c: "${edge.id}"}}]\n',
     );
-    const found = (await findingsIn(folder)).filter((each) => each.subject === 'upstreams');
+    const findings = (await findingsIn(folder)).filter((each) => each.subject === 'upstreams');
     expect(
-      found.map(({ level, message }) => `${level} ${/`(\w+)`/.exec(message)?.[1] ?? ''}`).sort(),
+      findings.map(({ level, message }) => `${level} ${/`(\w+)`/.exec(message)?.[1] ?? ''}`).sort(),
     ).to.deep.equal(['error edge', 'ok network', 'warning core']);
-    expect(found.find((each) => each.level === 'warning')?.remedy).to.equal(
+    expect(findings.find((each) => each.level === 'warning')?.remedy).to.equal(
       'run `inventory-script -i core/inventory.yaml apply`',
     );
   });

@@ -129,8 +129,8 @@ describe('the example playbooks', () => {
   });
 
   const dangers: readonly (readonly [string, Values])[] = [
-    ['a path of the host', { 'ansible.builtin.copy': { dest: '/etc/motd', content: 'x' } }],
-    ['a path that begins otherwise', { 'ansible.builtin.file': { path: '{{ made }}x' } }],
+    ['a path on the host', { 'ansible.builtin.copy': { dest: '/etc/motd', content: 'x' } }],
+    ['a path with a different prefix', { 'ansible.builtin.file': { path: '{{ made }}x' } }],
     ['a component’s own path', { 'ansible.builtin.template': { dest: '{{ item.path }}' } }],
     ['a command', { 'ansible.builtin.command': { argv: ['rm', '-r', '{{ made }}'] } }],
     ['a module that is not known', { 'ansible.builtin.user': { name: 'anna' } }],

@@ -1,4 +1,4 @@
-/** Expressions where they stand in an inventory: what backslashes mean there, nulls, and the inventory's own place. */
+/** Expressions inside an inventory: backslashes, nulls, and the path of the inventory itself. */
 import { expect } from 'chai';
 import { emitList } from '../../src/ansible/list.js';
 import {
@@ -13,7 +13,7 @@ import { runCommandLine } from '../support/command-line.js';
 import { parseInventory } from '../support/inventory-json.js';
 import { memorySystem } from '../support/memory-system.js';
 
-/** What an expression gives, by how it is read. */
+/** Parses an expression with `read` and evaluates it. */
 function valueOf(text: string, read: typeof expressionAt): unknown {
   const parsed = read({ value: text, span: startOf({ path: '', name: '', text }) });
   if ('error' in parsed) return parsed.error.message;
@@ -22,7 +22,7 @@ function valueOf(text: string, read: typeof expressionAt): unknown {
   return result.kind === 'value' ? result.value : result.kind;
 }
 
-describe('backslashes in strings of expressions', () => {
+describe('backslashes in string literals', () => {
   const table: readonly (readonly [text: string, inCompose: unknown, inCondition: unknown])[] = [
     [String.raw`'x5' | regex_replace('x(\d)', 'v\1')`, 'v5', 'v\x01'],
     [String.raw`'x5' | regex_replace('x(\\d)', 'v\\1')`, 'v5', 'v5'],
@@ -39,7 +39,7 @@ describe('backslashes in strings of expressions', () => {
     [String.raw`r'\1'`, 'unexpected a string', 'unexpected a string'],
   ];
   for (const [text, inCompose, inCondition] of table) {
-    it(`${text} in \`compose\` and keys, and in conditions`, () => {
+    it(`have the expected meaning in \`compose\`, keys and conditions: ${text}`, () => {
       expect(valueOf(text, expressionAt)).to.deep.equal(inCompose);
       expect(valueOf(text, conditionAt)).to.deep.equal(inCondition);
     });

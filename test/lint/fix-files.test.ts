@@ -1,4 +1,7 @@
-/** How `lint --fix` writes files: whole, with their rights, and not at all where something is wrong. */
+/**
+ * `lint --fix` writes files completely and keeps their permissions, or writes nothing if there is a
+ * problem.
+ */
 import {
   chmodSync,
   mkdtempSync,
@@ -91,7 +94,7 @@ describe('lint --fix writes', () => {
       'it is read-only',
     ],
   ];
-  for (const [name, fault, why] of broken) {
+  for (const [name, fault, reason] of broken) {
     it(`nothing if ${name}`, async () => {
       const system = memorySystem(two);
       const machine = { ...system.machine(), ...fault(system) };
@@ -104,7 +107,7 @@ describe('lint --fix writes', () => {
         stdout: 'inventory.yaml: nothing removed\n',
       });
       expect(stderr).to.equal(
-        `tags.yaml:1:1: error: \`tags.yaml\` cannot be written: ${why} (fix this and run again; no file was changed) [lint/not-written]\n`,
+        `tags.yaml:1:1: error: \`tags.yaml\` cannot be written: ${reason} (fix this and run again; no file was changed) [lint/not-written]\n`,
       );
       expect(Object.fromEntries(system.files)).to.deep.equal(two);
     });
@@ -118,22 +121,22 @@ describe('lint --fix writes', () => {
     const alone = memorySystem(files, { cwd: '/fleet' });
     await runCommandLine(alone, ['lint', '--fix']);
     expect(Object.fromEntries(alone.files)).to.deep.equal(files);
-    const all = memorySystem(files, { cwd: '/fleet' });
-    await runCommandLine(all, ['lint', '--fix', '--consumers', '/']);
-    expect(all.files.get('/tags.yaml')).to.equal('tags:\n  home: {vars: {a: [1]}}\n');
+    const withConsumers = memorySystem(files, { cwd: '/fleet' });
+    await runCommandLine(withConsumers, ['lint', '--fix', '--consumers', '/']);
+    expect(withConsumers.files.get('/tags.yaml')).to.equal('tags:\n  home: {vars: {a: [1]}}\n');
   });
 
   it('nothing if the inventory has errors, or if a neighbouring inventory needs it', async () => {
     const wrong = memorySystem({ [path]: `${text}services: {a: {}}\n` });
     expect((await runCommandLine(wrong, ['lint', '--fix'])).exitCode).to.equal(1);
     expect(wrong.files.get(path)).to.include('net');
-    const both = memorySystem({
+    const withNeighbour = memorySystem({
       ...two,
       '/other.yaml':
         'plugin: inventory-script\ninclude: [tags.yaml]\nhosts: [{name: lanst, tags: [isp]}]\n',
     });
-    await runCommandLine(both, ['lint', '--fix', '-i', path]);
-    expect(both.files.get('/tags.yaml')).to.equal(two['/tags.yaml']);
-    expect(both.files.get(path)).to.not.include('net');
+    await runCommandLine(withNeighbour, ['lint', '--fix', '-i', path]);
+    expect(withNeighbour.files.get('/tags.yaml')).to.equal(two['/tags.yaml']);
+    expect(withNeighbour.files.get(path)).to.not.include('net');
   });
 });

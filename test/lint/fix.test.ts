@@ -33,10 +33,10 @@ describe('lint --fix removes', () => {
         join(folder, file),
         consumers.map((consumer) => join(folder, consumer)),
       );
-      const told = done.map(({ span: at, title }) => `${placeOf(at)}: ${title}\n`).join('');
+      const summary = done.map(({ span, title }) => `${placeOf(span)}: ${title}\n`).join('');
       expectGolden(
         join(folder, 'fixed.txt'),
-        told + files.map((file) => `== ${file.name}\n${file.after}`).join(''),
+        summary + files.map((file) => `== ${file.name}\n${file.after}`).join(''),
         folder,
       );
     });
@@ -53,37 +53,37 @@ const host = 'hosts: [{name: gena, tags: [home]}]\n';
 
 const layouts: readonly (readonly [string, string, string])[] = [
   [
-    'the comment above goes with its key',
+    'removes the comment above a removed key',
     'tags:\n  home: {}\n\n  # gone\n  net: {}\n',
     'tags:\n  home: {}\n',
   ],
   [
-    'a comment that may head several keys stays',
+    'keeps a comment that may describe several keys',
     'tags:\n  # places\n  net: {}\n  home: {}\n',
     'tags:\n  # places\n  home: {}\n',
   ],
   [
-    'a comment above several keys goes with all of them',
+    'removes a comment above several keys if all are removed',
     'tags:\n  home: {}\n\n  # gone\n  net: {}\n  isp: {}\n\n  # more\n',
     'tags:\n  home: {}\n\n  # more\n',
   ],
   [
-    'a comment behind a key goes with it',
+    'removes the trailing comment of a removed key',
     'tags:\n  net: {} # gone\n  home: {} # stays\n',
     'tags:\n  home: {} # stays\n',
   ],
   [
-    'comments inside it go with it',
+    'removes the comments inside a removed entry',
     'tags:\n  net:\n    # order\n    order: 20\n    # nothing more\n\n  # here\n  home: {}\n',
     'tags:\n  # here\n  home: {}\n',
   ],
   [
-    'one blank line stays between the others',
+    'keeps one blank line between the remaining entries',
     'tags:\n  home: {}\n\n  net: {}\n\n  # the end\n',
     'tags:\n  home: {}\n\n  # the end\n',
   ],
   [
-    'what is said of the file stays apart',
+    "keeps the file's header comment separate",
     '# the head\nvars: {}\n\ntags: {home: {}}\n',
     '# the head\n\ntags: {home: {}}\n',
   ],
@@ -91,63 +91,63 @@ const layouts: readonly (readonly [string, string, string])[] = [
   ['in braces', 'tags: {net: {}, home: {}, isp: {}}\n', 'tags: {home: {}}\n'],
   ['several in braces', 'tags: {a: {}, b: {}, home: {}, c: {}, d: {}}\n', 'tags: {home: {}}\n'],
   [
-    'in braces over lines',
+    'edits a multi-line flow map',
     'tags: {\n  net: {},\n  home: {},\n  isp: {}\n}\n',
     'tags: {\n  home: {}\n}\n',
   ],
   [
-    'not where a comment stands in braces',
+    'skips a flow map that contains a comment',
     'tags: {\n  net: {}, # about net\n  home: {}\n}\n',
     'tags: {\n  net: {}, # about net\n  home: {}\n}\n',
   ],
   [
-    'a section that is left empty goes, too',
+    'removes a section that becomes empty',
     'tags: {home: {}}\nservices:\n  # gone\n  old: {order: 1, binaries: {a: {type: deb, package: a}}}\n',
     'tags: {home: {}}\n',
   ],
   [
-    'what is only commented out stays',
+    'keeps commented-out lines',
     'tags: {home: {}}\nvars:\n  # a: 1\n',
     'tags: {home: {}}\nvars:\n  # a: 1\n',
   ],
   [
-    'a comment behind an empty section is of what follows',
+    'attributes a comment after an empty section to the next section',
     'vars:\n# the tags\ntags: {home: {}}\n',
     '# the tags\ntags: {home: {}}\n',
   ],
   [
-    'an anchor that an alias needs stays',
+    'keeps an anchor that an alias needs',
     'tags:\n  net: {vars: &v {a: 1}}\n  home: {vars: *v}\n',
     'tags:\n  net: {vars: &v {a: 1}}\n  home: {vars: *v}\n',
   ],
   [
-    'a block scalar goes whole',
+    'removes a whole block scalar',
     'tags:\n  home: {order: 1, vars: {motd: hi}}\nvars:\n  motd: |\n    one\n    # two\n\n    three\n  a: 1\n',
     'tags:\n  home: {order: 1, vars: {motd: hi}}\nvars:\n  a: 1\n',
   ],
   [
-    'what is left of a map is an empty map',
+    'leaves an empty map if all keys are removed',
     'tags:\n  home: {order: 1, vars: {m: {a: 1}, n: 0}}\nvars:\n  m:\n    a: 2 # two\n  n: !replace\n    x: 1\n',
     'tags:\n  home: {order: 1, vars: {m: {a: 1}, n: 0}}\n',
   ],
   [
-    'a comment that silences nothing goes alone',
+    'removes only the comment if it silences nothing',
     'tags:\n  home: {} # inventory-script: ignore lint/unused-tag -- no more\n  # inventory-script: ignore lint/unused-tag\n',
     'tags:\n  home: {}\n',
   ],
   [
-    'one code of a comment goes',
+    'removes a single code from a comment',
     'tags:\n  home: {}\n  # inventory-script: ignore lint/unused-tag, lint/unused-service -- why\n  net: {}\n',
     'tags:\n  home: {}\n  # inventory-script: ignore lint/unused-tag -- why\n  net: {}\n',
   ],
   [
-    'an order of keys that plays may loop over stays',
+    'keeps the order of keys that plays may loop over',
     'tags:\n  home: {order: 1, vars: {m: {b: 3, a: 4}}}\nvars:\n  m: {a: 1, b: 2}\n',
     'tags:\n  home: {order: 1, vars: {m: {b: 3, a: 4}}}\nvars:\n  m: {a: 1, b: 2}\n',
   ],
 ];
 
-describe('lint --fix keeps the layout', () => {
+describe('lint --fix, preserving the layout,', () => {
   for (const [name, text, after] of layouts) {
     it(name, () => {
       const end = text.includes('\r\n') ? host.replace('\n', '\r\n') : host;
@@ -159,13 +159,13 @@ describe('lint --fix keeps the layout', () => {
   }
 });
 
-function listOf({ resolved }: Resolution, kept: Resolution): string {
+function listOf({ resolved }: Resolution, fixedResolution: Resolution): string {
   const only = <T>(
-    all: ReadonlyMap<string, T>,
-    there: ReadonlyMap<string, unknown>,
-  ): ReadonlyMap<string, T> => new Map([...all].filter(([name]) => there.has(name)));
+    definitions: ReadonlyMap<string, T>,
+    remaining: ReadonlyMap<string, unknown>,
+  ): ReadonlyMap<string, T> => new Map([...definitions].filter(([name]) => remaining.has(name)));
   const { inventory } = resolved;
-  const { tags, services } = kept.resolved.inventory;
+  const { tags, services } = fixedResolution.resolved.inventory;
   return [
     ...emitList(
       {
@@ -181,18 +181,18 @@ function listOf({ resolved }: Resolution, kept: Resolution): string {
   ].join('');
 }
 
-/** The same inventory in lines, a variable each, with comments that must stay. */
-function inLines(given: Draft): string {
-  const lines = ['# head', '', 'vars:', ...pairsOf(given.vars, 2), '', '# the tags', '', 'tags:'];
-  for (const [position, tag] of given.tags.entries()) {
+/** Formats an inventory with one variable per line, and with comments that must be preserved. */
+function inLines(sample: Draft): string {
+  const lines = ['# head', '', 'vars:', ...pairsOf(sample.vars, 2), '', '# the tags', '', 'tags:'];
+  for (const [position, tag] of sample.tags.entries()) {
     lines.push(
       `  ${tag.name}: # tag`,
       `    order: ${tag.order}`,
-      `    includes: [${tag.includes.map((include) => given.tags[include]?.name ?? '').join(', ')}]`,
+      `    includes: [${tag.includes.map((include) => sample.tags[include]?.name ?? '').join(', ')}]`,
       '    vars:',
       ...pairsOf(tag.vars, 6),
     );
-    const services = given.services.flatMap((service, index) =>
+    const services = sample.services.flatMap((service, index) =>
       service.tag === position
         ? [`      s${index}: ${service.isAbsent ? '{state: absent}' : '{}'}`]
         : [],
@@ -201,17 +201,17 @@ function inLines(given: Draft): string {
   }
   lines.push(
     'services:',
-    ...given.services.map(
+    ...sample.services.map(
       (_, index) =>
         `  s${index}: {order: ${index}, binaries: {tool: {type: deb, package: p${index}}}}`,
     ),
     '# the hosts',
     'hosts:',
   );
-  for (const host of given.hosts) {
+  for (const host of sample.hosts) {
     lines.push(
       `  - name: ${host.name} # host`,
-      `    tags: [${host.tags.map((tag) => given.tags[tag]?.name ?? '').join(', ')}]`,
+      `    tags: [${host.tags.map((tag) => sample.tags[tag]?.name ?? '').join(', ')}]`,
     );
     if (host.transport !== undefined) lines.push(`    transport: ${host.transport}`);
     if (host.vars !== undefined) lines.push('    vars:', ...pairsOf(host.vars, 6));
@@ -249,8 +249,8 @@ describe('for any inventory', () => {
       this.timeout(120_000);
       let [fixed, valid] = [0, 0];
       fc.assert(
-        fc.property(draft, (given) => {
-          const text = textOf(given);
+        fc.property(draft, (sample) => {
+          const text = textOf(sample);
           const system = memorySystem({ [path]: text });
           const before = validatePath(system, path);
           const { files, resolution, done } = fixInventory(system, path, []);
@@ -279,24 +279,24 @@ describe('for any inventory', () => {
 
   it('removing redundant values does not change the output, one by one or all together', function () {
     this.timeout(120_000);
-    let told = 0;
+    let removedCount = 0;
     fc.assert(
-      fc.property(draft, (given) => {
-        const system = memorySystem({ [path]: inLines(given) });
+      fc.property(draft, (sample) => {
+        const system = memorySystem({ [path]: inLines(sample) });
         const before = validatePath(system, path);
         if (!before.valid) return;
         const idle = lint(before, lintOptionsFor(system, before, [])).filter(
           ({ diagnostic: { code } }) =>
             code === 'lint/overridden-value' || code === 'lint/redundant-value',
         );
-        told += idle.length;
-        for (const some of [...idle.map((each) => [each]), idle]) {
+        removedCount += idle.length;
+        for (const subset of [...idle.map((each) => [each]), idle]) {
           const edits = editsFor(
-            some.flatMap(({ fix }) => fix?.removals ?? []),
+            subset.flatMap(({ fix }) => fix?.removals ?? []),
             before.loaded.workspace.documents,
           );
           const after = validatePath(
-            memorySystem({ [path]: edited(inLines(given), edits ?? []) }),
+            memorySystem({ [path]: edited(inLines(sample), edits ?? []) }),
             path,
           );
           expect(edits).to.not.equal(undefined);
@@ -305,6 +305,6 @@ describe('for any inventory', () => {
       }),
       { numRuns: 150 },
     );
-    expect(told).to.be.greaterThan(0);
+    expect(removedCount).to.be.greaterThan(0);
   });
 });

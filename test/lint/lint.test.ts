@@ -1,6 +1,6 @@
 /**
- * Lint: what is found in each fixture (`test/fixtures/lint/<case>`), by the command line and by the editor alike.
- * UPDATE_GOLDEN=1 rewrites the expectations.
+ * The lint findings for each fixture (`test/fixtures/lint/<case>`), on the command line and in the
+ * editor. UPDATE_GOLDEN=1 rewrites the expectations.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -46,11 +46,11 @@ describe('lint finds', () => {
           consumers.map((consumer) => join(folder, consumer)),
         ),
       );
-      const told = inReadingOrder(resolution.loaded, [
+      const sortedFindings = inReadingOrder(resolution.loaded, [
         ...adoptedFrom(resolution),
         ...findings.map(({ diagnostic }) => diagnostic),
       ]);
-      expectGolden(join(folder, 'expected.txt'), formatDiagnostics(told), folder);
+      expectGolden(join(folder, 'expected.txt'), formatDiagnostics(sortedFindings), folder);
     });
   }
 });

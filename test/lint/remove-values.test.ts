@@ -1,4 +1,6 @@
-/** Removing values one by one finds what merging everything again for each of them finds. */
+/**
+ * Removing values incrementally gives the same result as repeating the whole merge for each value.
+ */
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { isSameWithout } from '../../src/lint/merge-without.js';
@@ -15,7 +17,7 @@ const entryOf = (value: Node): Entry => ({
   value,
 });
 
-/** Layers of one value each or of several that agree. */
+/** Layers that each have one value, or several equal values. */
 const ranks = fc
   .array(
     fc.oneof(
@@ -24,7 +26,7 @@ const ranks = fc
     ),
     { minLength: 1, maxLength: 6 },
   )
-  .map((all) => all.map((rank) => rank.map(entryOf)));
+  .map((layers) => layers.map((rank) => rank.map(entryOf)));
 
 function entriesIn(entries: readonly Entry[]): Entry[] {
   return entries.flatMap((entry) => [
@@ -33,7 +35,7 @@ function entriesIn(entries: readonly Entry[]): Entry[] {
   ]);
 }
 
-/** Those that can be removed, in order, each tried after those before it. */
+/** Returns the candidates that can be removed, trying each after the earlier removals. */
 function removable(sequences: readonly (readonly Rank[])[], candidates: readonly Entry[]): Entry[] {
   const gone = new Set<Entry>();
   return candidates.filter((entry) => {
@@ -45,17 +47,17 @@ function removable(sequences: readonly (readonly Rank[])[], candidates: readonly
 }
 
 describe('values that are removed one by one', () => {
-  it('are those without which all merged values stay the same', () => {
+  it('are exactly those whose removal changes no merged value', () => {
     let removedOnes = 0;
     fc.assert(
-      fc.property(ranks, ranks, fc.infiniteStream(fc.nat()), (shared, own, numbers) => {
-        const sequences = [shared, [...shared, ...own]];
-        const entries = [...new Set(entriesIn([...shared, ...own].flat()))];
+      fc.property(ranks, ranks, fc.infiniteStream(fc.nat()), (shared, ownRanks, numbers) => {
+        const sequences = [shared, [...shared, ...ownRanks]];
+        const entries = [...new Set(entriesIn([...shared, ...ownRanks].flat()))];
         const order = [...numbers.take(entries.length)];
         const candidates = entries
           .map((entry, index) => ({ entry, number: order[index] ?? 0 }))
           .filter(({ number }) => number % 3 > 0)
-          .sort((one, other) => one.number - other.number)
+          .sort((left, right) => left.number - right.number)
           .map(({ entry }) => entry);
         const steps = removerFrom(new Map([['m', sequences]]), new Set(candidates), new Set());
         let step = steps.next();

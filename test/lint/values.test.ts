@@ -5,7 +5,10 @@ import { lint } from '../../src/lint/lint.js';
 import { validatePath } from '../../src/pipeline.js';
 import { memorySystem } from '../support/memory-system.js';
 
-/** What is found in `vars` (the inventory's), tags `a` (1), `b` (2), `c` (3) and the host `gena`, which has them all. */
+/**
+ * Returns the findings for an inventory with `vars`, the tags `a` (order 1), `b` (2) and `c` (3),
+ * and the host `gena`, which has all three.
+ */
 function idle(text: string, files: Readonly<Record<string, string>> = {}): string[] {
   const system = memorySystem({ '/inventory.yaml': text, ...files });
   const resolution = validatePath(system, '/inventory.yaml');
@@ -16,10 +19,12 @@ function idle(text: string, files: Readonly<Record<string, string>> = {}): strin
   ).to.deep.equal([]);
   return lint(resolution, lintOptionsFor(system, resolution, [])).flatMap(
     ({ diagnostic: { code, message } }) => {
-      const [, what = '', who = ''] =
+      const [, variable = '', owner = ''] =
         /^`([^`]+)` of (?:the )?(inventory|tag `\w+`|host `\w+`)/.exec(message) ?? [];
       const sign = signs[code];
-      return sign === undefined ? [] : [`${sign}${who.replace(/^the |tag |host |`/g, '')} ${what}`];
+      return sign === undefined
+        ? []
+        : [`${sign}${owner.replace(/^the |tag |host |`/g, '')} ${variable}`];
     },
   );
 }
@@ -31,8 +36,8 @@ const signs: Readonly<Record<string, string>> = {
 
 /** An inventory with `vars` for all, then those of the tags a, b and c, and those of the host. */
 function layers(vars: string, ...[a, b = '', c = '', host = '']: readonly string[]): string {
-  const tag = (name: string, order: number, own: string): string =>
-    `  ${name}: {order: ${order}, vars: {${own}}}\n`;
+  const tag = (name: string, order: number, tagVars: string): string =>
+    `  ${name}: {order: ${order}, vars: {${tagVars}}}\n`;
   return `vars: {${vars}}\ntags:\n${tag('a', 1, a ?? '')}${tag('b', 2, b)}${tag('c', 3, c)}hosts:\n  - {name: gena, tags: [a, b, c], vars: {${host}}}\n`;
 }
 
@@ -94,11 +99,7 @@ const rows: readonly (readonly [string, string, readonly string[]])[] = [
     layers('l: [1]', 'l: !unset ', 'l: !append [2]'),
     ['-inventory l'],
   ],
-  [
-    'a scalar that keeps a map from coming through',
-    layers('m: {x: 1}', 'm: 1', 'm: {y: 1}'),
-    ['-inventory m'],
-  ],
+  ['a scalar that hides a lower map', layers('m: {x: 1}', 'm: 1', 'm: {y: 1}'), ['-inventory m']],
   ['a scalar below a map is replaced', layers('m: 1', 'm: {x: 1}'), ['-inventory m']],
   [
     'a key that is unset in a map',
@@ -124,17 +125,17 @@ const rows: readonly (readonly [string, string, readonly string[]])[] = [
   ],
   ['a vault value again', layers('x: !vault a', 'x: !vault a'), ['=a x']],
   [
-    'tags of one order that agree',
+    'tags of the same order that agree',
     'tags:\n  a: {order: 1, vars: {x: 1}}\n  b: {order: 1, vars: {x: 1}}\nhosts: [{name: gena, tags: [a, b]}]\n',
     [],
   ],
   [
-    'tags of one order that agree, one of them needed alone',
+    'tags of the same order that agree, one of which is also used alone',
     'tags:\n  a: {order: 1, vars: {x: 1}}\n  b: {order: 1, vars: {x: 1}}\nhosts: [{name: gena, tags: [a, b]}, {name: lanst, tags: [b]}]\n',
     ['=a x'],
   ],
   [
-    'tags of one order that are replaced',
+    'tags of the same order that are replaced',
     'tags:\n  a: {order: 1, vars: {x: 1}}\n  b: {order: 1, vars: {x: 1}}\n  c: {order: 2, vars: {x: 2}}\nhosts: [{name: gena, tags: [a, b, c]}]\n',
     ['-a x', '-b x'],
   ],
@@ -159,7 +160,7 @@ const rows: readonly (readonly [string, string, readonly string[]])[] = [
     ['=a x', '=b y'],
   ],
   [
-    'a default that every host has otherwise, too',
+    'a default that every host also gets from another layer',
     'vars: {x: 1, y: 1}\ntags:\n  a: {order: 1, vars: {x: 1, y: 1}}\nhosts: [{name: gena, tags: [a]}, {name: lanst}]\n',
     ['=a x', '=a y'],
   ],
@@ -174,7 +175,7 @@ const rows: readonly (readonly [string, string, readonly string[]])[] = [
     ['-a x'],
   ],
   [
-    'a transport stands over all',
+    'a transport overrides all layers',
     'vars: {ansible_user: root, ansible_port: 22}\nhosts: [{name: gena, transport: {type: ssh, user: admin}}]\n',
     ['-inventory ansible_user'],
   ],
@@ -225,15 +226,23 @@ const unknown: readonly (readonly [string, string, readonly string[]])[] = [
     ['-inventory x'],
   ],
   ['the same reference again', layers('x: "${network.text}"', 'x: "${network.text}"'), ['=a x']],
-  ['what may be a map merges', layers('m: {x: 1}', 'm: "${network.map}"', 'm: {y: 1}'), []],
-  ['what may be a list takes more', layers('l: "${network.list}"', 'l: !append [1]'), []],
-  ['one that is replaced', layers('x: "${network.text}"', 'x: 1'), ['-inventory x']],
+  [
+    'an unknown value that may be a map is merged',
+    layers('m: {x: 1}', 'm: "${network.map}"', 'm: {y: 1}'),
+    [],
+  ],
+  [
+    'an unknown value that may be a list can be appended to',
+    layers('l: "${network.list}"', 'l: !append [1]'),
+    [],
+  ],
+  ['an unknown value that is replaced', layers('x: "${network.text}"', 'x: 1'), ['-inventory x']],
 ];
 
 describe('values without effect', () => {
-  for (const [name, text, told] of rows)
-    it(name, () => void expect(idle(text)).to.deep.equal(told));
-  for (const [name, text, told] of unknown) {
+  for (const [name, text, expected] of rows)
+    it(name, () => void expect(idle(text)).to.deep.equal(expected));
+  for (const [name, text, expected] of unknown) {
     it(
       name,
       () =>
@@ -241,23 +250,23 @@ describe('values without effect', () => {
           idle(`upstreams: {network: {source: network}}\n${text}`, {
             '/network/inventory.yaml': network,
           }),
-        ).to.deep.equal(told),
+        ).to.deep.equal(expected),
     );
   }
-  for (const other of [
+  for (const neighbour of [
     '"include": [common.yaml]\n"hosts": [{name: lanst, tags: [a]}]\n',
     '{"include": ["common.yaml"],\n  "hosts": [{"name": "lanst", "tags": ["a"]}]}\n',
   ]) {
-    it(`a file that another inventory also reads, which begins with ${other.slice(0, 10)}`, () => {
+    it(`are judged together with a second reader of the file that begins with ${neighbour.slice(0, 10)}`, () => {
       expect(
         idle('include: [common.yaml]\nhosts: [{name: gena, tags: [a, b]}]\n', {
           '/common.yaml': 'tags:\n  a: {order: 1, vars: {x: 1}}\n  b: {order: 2, vars: {x: 2}}\n',
-          '/other.yaml': other,
+          '/other.yaml': neighbour,
         }),
       ).to.deep.equal([]);
     });
   }
-  it('a file that another inventory also reads', () => {
+  it('are judged together with other inventories that read the same file', () => {
     const files = {
       '/common.yaml':
         'tags:\n  a: {order: 1, vars: {x: 1, y: 1}}\n  b: {order: 2, vars: {x: 2, y: 2}}\n',

@@ -24,7 +24,10 @@ import { memorySystem, type MemoryEntry } from '../support/memory-system.js';
 import { runTool } from '../support/tool.js';
 import { inventory, files } from '../support/linked-inventory.js';
 
-/** `real/` with an inventory and all that it names, `links/` with a link to it and these files. */
+/**
+ * Creates `real/` with an inventory and its files, and `links/` with a link to it and the files in
+ * `beside`.
+ */
 function linked(beside: Readonly<Record<string, string>> = {}): string {
   const root = temporaryFolder('linked');
   write(join(root, 'real'), files);
@@ -55,7 +58,7 @@ interface Shown {
   readonly secret_sources: { readonly default: { readonly file: string } };
 }
 
-/** What `show` prints, seen from the folder of the links. */
+/** Returns the output of `show`, run in `links/`. */
 async function show(root: string, ...args: readonly string[]): Promise<Shown> {
   const { exitCode, stdout, stderr } = await runCommandLine(systemIn(join(root, 'links')), [
     ...(args.length === 0 ? ['inventory.yaml'] : args),
@@ -72,7 +75,7 @@ async function validate(root: string, file = 'inventory.yaml'): Promise<string> 
 }
 
 describe('an inventory that is a link', () => {
-  it('takes everything that it names from beside the real file', async () => {
+  it('finds the files that it names next to its target', async () => {
     const root = linked();
     const { hosts, secret_sources: secretSources } = await show(root);
     const real = (name: string): string => join(root, 'real', name);
@@ -107,11 +110,11 @@ describe('an inventory that is a link', () => {
     expect(secretSources.default.file).to.equal(join(root, 'real/secrets.yaml'));
   });
 
-  it('is found through several links, and below a folder that is one', async () => {
+  it('is found through several links, and in a linked folder', async () => {
     const root = linked();
     symlinkSync('inventory.yaml', join(root, 'links/again.yaml'));
     expect((await show(root, 'again.yaml')).hosts[0]?.vars).to.deep.equal({ id: 'net-1' });
-    // `..` of a folder that is a link is another folder than that of its name.
+    // In a linked folder, `..` is the parent of the target, not of the link.
     write(join(root, 'deep/env/prod'), {
       'inventory.yaml': 'include: [../shared.yaml]\nhosts: [{name: a, tags: [t]}]\n',
     });
@@ -120,7 +123,7 @@ describe('an inventory that is a link', () => {
     expect((await show(root, 'prod')).hosts[0]?.vars).to.deep.equal({ v: 'shared' });
   });
 
-  it('included files and service files that are links look beside their own targets', async () => {
+  it('resolves paths in linked includes and service files next to their own targets', async () => {
     const root = temporaryFolder('included');
     write(root, {
       'links/inventory.yaml':
@@ -171,7 +174,7 @@ describe('an inventory that is a link', () => {
         'inventory.yaml': `exports: {id: {type: string}}\n${state}hosts: []\n`,
       });
       mkdirSync(join(root, 'real/states'));
-      // The link has another name than its target.
+      // The link and its target have different names.
       renameSync(join(root, 'links/inventory.yaml'), join(root, 'links/prod.yaml'));
       const apply = await runCommandLine(systemIn(join(root, 'real')), [
         'apply',
@@ -181,12 +184,12 @@ describe('an inventory that is a link', () => {
         'id=x1',
       ]);
       expect(apply.stderr).to.equal('');
-      const shown = await runCommandLine(systemIn(join(root, 'links')), [
+      const result = await runCommandLine(systemIn(join(root, 'links')), [
         'exports',
         '-i',
         'prod.yaml',
       ]);
-      expect(shown.stdout).to.include('x1');
+      expect(result.stdout).to.include('x1');
       const again = await runCommandLine(systemIn(join(root, 'links')), [
         'apply',
         '-i',
@@ -200,13 +203,13 @@ describe('an inventory that is a link', () => {
     }
   });
 
-  it('gives its names to completion', () => {
+  it('provides its names for completion', () => {
     const root = linked();
     const names = namesIn(systemIn(root), join(root, 'links/inventory.yaml'));
     expect(names.tags).to.have.members(['base', 'web']);
   });
 
-  it('is compared with its past in Git', async () => {
+  it('is compared with its Git history', async () => {
     const root = linked();
     const system = systemIn(join(root, 'links'));
     const git = async (...args: readonly string[]): Promise<void> => {
@@ -245,7 +248,7 @@ describe('the editor, in an inventory that is a link', () => {
     return { session, system };
   }
 
-  it('finds no fault, and what each path leads to', () => {
+  it('reports no errors, and finds the target of each path', () => {
     const { session, system } = opened();
     const [analysis] = session.analyses();
     expect(analysis?.resolution.diagnostics).to.deep.equal([]);
@@ -268,7 +271,7 @@ describe('the editor, in an inventory that is a link', () => {
     ]);
   });
 
-  it('does so while the text is broken', () => {
+  it('finds the targets even while the document is broken', () => {
     const { session } = opened();
     session.put('/links/inventory.yaml', `${inventory}tags: {`);
     session.update();

@@ -8,7 +8,7 @@ const network = 'types:\n  VpcId: {type: string}\nhosts: []\n';
 const consumer = 'upstreams: {net: {source: network}}\nhosts: [{name: a}]\n';
 const service = 'hosts: []\nservices:\n  app:\n    order: 1\n    ';
 
-/** An inventory, the title of a fix, and a part of the files after it. */
+/** [inventory, title of a fix, text that the files must contain afterwards] */
 const fixes: readonly (readonly [string, string, string])[] = [
   ['upstreams: {net: {source: netwrok}}\nhosts: []', 'Replace with `network`', '{source: network}'],
   [
@@ -114,7 +114,7 @@ const fixes: readonly (readonly [string, string, string])[] = [
   ],
 ];
 
-describe('code actions', () => {
+describe('the code action', () => {
   const open = useEditors();
 
   async function apply(files: Files, title: string, context = {}): Promise<Files> {
@@ -139,7 +139,7 @@ describe('code actions', () => {
       }
     });
 
-  it('adds the plugin line below a shebang', async () => {
+  it('for a missing plugin line adds it below the shebang', async () => {
     const shebang = '#!/usr/bin/env inventory-script\n';
     expect(
       await apply({ 'prod.yaml': `${shebang}hosts: []\n` }, 'Add `plugin: inventory-script`'),
@@ -148,7 +148,7 @@ describe('code actions', () => {
     });
   });
 
-  it('source.fixAll applies the certain fixes of the open file only', async () => {
+  it('source.fixAll applies only the safe fixes in the open file', async () => {
     const files = {
       'inventory.yaml':
         'include: [more.yaml]\r\ntags: {database: {ordre: 1}}\r\nhosts: [{name: a, tags: [databse, unheard]}]\r\n',

@@ -33,7 +33,7 @@ async function expectSession(child: ChildProcess, connection: ProtocolConnection
   expect(await exit).to.deep.equal([0, null]);
 }
 
-describe('the channels of lsp', () => {
+describe('the lsp command', () => {
   it('serves over --node-ipc with --clientProcessId', async () => {
     const child = start('--node-ipc', `--clientProcessId=${process.pid}`);
     await expectSession(

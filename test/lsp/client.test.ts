@@ -19,7 +19,7 @@ async function lensOf(editor: ProtocolEditor, name: string): Promise<Command | u
   return (await editor.ask<CodeLens>('codeLens/resolve', lens)).command;
 }
 
-describe('the language server and its client', () => {
+describe('the language server', () => {
   const open = useEditors();
 
   it('finds symbols in inventories that are not open, the best match first', async () => {
@@ -118,7 +118,7 @@ describe('the language server and its client', () => {
     ]);
   });
 
-  it('shows progress until the diagnostics of an opened inventory are there', async () => {
+  it('shows progress until the diagnostics of an opened inventory are ready', async () => {
     const editor = await open(files, { capabilities: { window: { workDoneProgress: true } } });
     await editor.next<{ value: { kind: string } }>(
       '$/progress',

@@ -48,7 +48,7 @@ hosts:
 
 const ports = ['network.db.port', "network.ports['x.y']", 'network.size'];
 
-/** A text, and everything that is offered in it, in order. Each choice must give a valid inventory. */
+/** [document, all completions in order]. Each completion must give a valid inventory. */
 const values: readonly (readonly [string, readonly string[]])[] = [
   ['vars:\n  vpc_id: |>', ['network.vpc_id']],
   ['vars:\n  vpc_id:|>', ['network.vpc_id']],
@@ -88,7 +88,7 @@ const expressions: readonly (readonly [string, readonly string[]])[] = [
   ['stage |>', []],
 ];
 
-/** A text, an item that is offered in it with a part of its description, and one that is not offered. */
+/** [document, an offered item, part of its description, an item that is not offered] */
 const described: readonly (readonly [string, string, string, string])[] = [
   [
     'vars:\n  resolvers: |>',
@@ -156,7 +156,7 @@ describe('completion of values', () => {
   }
 
   for (const [text, labels] of values)
-    it(`${JSON.stringify(text)} offers exactly what fits`, async () => {
+    it(`offers exactly the matching values in ${JSON.stringify(text)}`, async () => {
       const items = await completions(text);
       expect(items.map(({ label }) => label)).to.deep.equal(labels);
       for (const { result } of items)
@@ -164,13 +164,13 @@ describe('completion of values', () => {
     });
 
   for (const [expression, labels] of expressions)
-    it(`the expression ${expression} offers [${labels.join(', ')}]`, async () => {
+    it(`offers [${labels.join(', ')}] in the expression ${expression}`, async () => {
       const items = await completions(`ansible:\n  groups:\n    a: "${expression}"`);
       expect(items.map(({ label }) => label)).to.deep.equal(labels);
     });
 
   for (const [text, label, description, absent] of described)
-    it(`${JSON.stringify(text)} offers ${label} but not ${absent}`, async () => {
+    it(`offers ${label} but not ${absent} in ${JSON.stringify(text)}`, async () => {
       const items = await completions(text);
       expect(items.map((item) => item.label))
         .to.include(label)
@@ -188,7 +188,7 @@ describe('completion of values', () => {
     expect((await completions('vars: {a: "${|>"}'))[0]).not.to.have.property('command');
   });
 
-  it('finds a host among more than it can list', async () => {
+  it('finds a host even if there are too many to list', async () => {
     const ask = async <T>(typed: string): Promise<T> => {
       const text = `hosts: [{name: "h[100:999]"}]\nansible: {groups: {a: "inventory_hostname == '${typed}|>'"}}\n`;
       return await (await open({ 'inventory.yaml': text })).ask<T>('textDocument/completion');
@@ -223,7 +223,7 @@ describe('completion of values', () => {
       ).to.deep.equal([]);
     });
 
-  it('sends snippets only to editors that take them', async () => {
+  it('sends snippets only to editors that support them', async () => {
     const tagsText = async (options?: EditorOptions): Promise<string | undefined> =>
       (await completions('hosts:\n  - name: a\n    |>', options)).find(
         ({ label }) => label === 'tags',

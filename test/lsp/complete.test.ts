@@ -1,4 +1,4 @@
-/** What the editor offers at a cursor (`|>`), also where nothing parses. */
+/** Completions at a cursor (`|>`), including in documents that do not parse. */
 import { expect } from 'chai';
 import { complete } from '../../src/lsp/complete.js';
 import { hoverAt } from '../../src/lsp/hover.js';
@@ -18,7 +18,7 @@ function labels({ system, session, located, text, offset }: Editing): string[] {
     .map((each) => each.label);
 }
 
-/** [file, what is replaced, by what, some of what is offered, what is not] */
+/** [file, old text, new text, some expected completions, forbidden completions] */
 const completions: readonly (readonly [
   keyof typeof files,
   string,
@@ -135,7 +135,8 @@ const completions: readonly (readonly [
     ['base'],
     ['home'],
   ],
-  // What fits comes first: nested, in lists and maps, in text, behind a declared export.
+  // Values of a matching type come first: nested, in lists and maps, in strings, and after a
+  // declared export.
   ['inventory.yaml', '"${network.port}"', '"${network.|>"', ['port', 'db', 'dns'], []],
   [
     'inventory.yaml',
@@ -212,28 +213,28 @@ const completions: readonly (readonly [
 ];
 
 describe('completion', () => {
-  for (const [name, from, to, some, none] of completions) {
-    it(`${name}: ${JSON.stringify(to)} offers ${some.join(', ')}`, () => {
+  for (const [name, from, to, expected, forbidden] of completions) {
+    it(`${name}: ${JSON.stringify(to)} offers ${expected.join(', ')}`, () => {
       const offered = labels(editing(name, from, to));
-      expect(offered).to.include.members([...some]);
-      expect(offered.filter((each) => some.includes(each))).to.deep.equal(some);
-      for (const each of none) expect(offered).not.to.include(each);
+      expect(offered).to.include.members([...expected]);
+      expect(offered.filter((each) => expected.includes(each))).to.deep.equal(expected);
+      for (const label of forbidden) expect(offered).not.to.include(label);
     });
   }
 
   it('writes a key with its colon, closes a reference, and replaces the word under the cursor', () => {
     const insert = (where: Editing, label: string): string => {
-      const found = complete(
+      const result = complete(
         { system: where.system, located: where.located(), analyses: where.session.analyses() },
         where.text,
         where.offset,
       ).find((each) => each.label === label);
-      return found === undefined
+      return result === undefined
         ? '(nothing)'
         : [
-            where.text.slice(0, found.start).split('\n').at(-1),
-            found.insert,
-            where.text.slice(found.end).split('\n')[0],
+            where.text.slice(0, result.start).split('\n').at(-1),
+            result.insert,
+            where.text.slice(result.end).split('\n')[0],
           ].join('');
     };
     expect(
@@ -257,15 +258,19 @@ describe('completion', () => {
     expect(
       insert(editing('inventory.yaml', '  home: {order', '  home: {ord|>er'), 'order'),
     ).to.match(/^ {2}home: \{order: 20/);
-    const here = (to: string): Editing =>
+    const editWith = (to: string): Editing =>
       editing('inventory.yaml', 'vars: {env: dev}', `vars:\n  a: ${to}`);
-    expect(insert(here('"${network.|>-${network.port}"'), 'port')).to.equal(
+    expect(insert(editWith('"${network.|>-${network.port}"'), 'port')).to.equal(
       '  a: "${network.port}-${network.port}"',
     );
-    expect(insert(here('"${network.ports.|>"'), 'x.y')).to.equal(`  a: "\${network.ports['x.y']}"`);
-    expect(insert(here('${network.ports[|>'), 'x.y')).to.equal('  a: ${network.ports["x.y"]}');
-    expect(insert(here('"😀 ${network.dns[|>]}"'), '0')).to.equal('  a: "😀 ${network.dns[0]}"');
-    expect(insert(here('"text ${network.d|>"'), 'db')).to.equal('  a: "text ${network.db."');
+    expect(insert(editWith('"${network.ports.|>"'), 'x.y')).to.equal(
+      `  a: "\${network.ports['x.y']}"`,
+    );
+    expect(insert(editWith('${network.ports[|>'), 'x.y')).to.equal('  a: ${network.ports["x.y"]}');
+    expect(insert(editWith('"😀 ${network.dns[|>]}"'), '0')).to.equal(
+      '  a: "😀 ${network.dns[0]}"',
+    );
+    expect(insert(editWith('"text ${network.d|>"'), 'db')).to.equal('  a: "text ${network.db."');
     expect(
       insert(
         editing(
@@ -279,8 +284,8 @@ describe('completion', () => {
   });
 });
 
-describe('a text that does not parse', () => {
-  /** What is typed in: each leaves something open. */
+describe('a document that does not parse', () => {
+  /** Edits that each leave a construct unclosed. */
   const broken: readonly (readonly [string, string])[] = [
     ['port: "${network.port}"', 'port: "${network.|>'],
     ['vars: {env: dev}', 'vars:\n  env: "|>'],
@@ -289,18 +294,20 @@ describe('a text that does not parse', () => {
     ['vars: {env: dev}', 'vars:\n\tenv: dev|>'],
   ];
   for (const [from, to] of broken) {
-    it(`${JSON.stringify(to)}: values, counts, hints and types are those of its lines`, () => {
+    it(`still has values, counts, hints and types after typing ${JSON.stringify(to)}`, () => {
       const { system, session, located, text, offset } = editing('inventory.yaml', from, to);
-      const here = located();
-      expect(here.draft.isBroken).to.equal(true);
+      const document = located();
+      expect(document.draft.isBroken).to.equal(true);
       const hover = (word: string): string | undefined =>
-        hoverAt(here, text.indexOf(word) + 1, session.analyses())?.text;
+        hoverAt(document, text.indexOf(word) + 1, session.analyses())?.text;
       expect(hover('name: Home')).to.match(/`vmango\.name` = `"Home"`[^]*2 hosts: web1, web2/);
       expect(hover('base], services')).to.match(
         /\*\*tag\*\* `base`, order 0[^]*[23] hosts: web1, web2/,
       );
-      expect(hostsLens([here], () => text.indexOf('home:')).title).to.match(/^2 of [23] hosts$/);
-      expect(hintsIn(here, 0, text.length).map((hint) => hint.text)).to.include(' 20');
+      expect(hostsLens([document], () => text.indexOf('home:')).title).to.match(
+        /^2 of [23] hosts$/,
+      );
+      expect(hintsIn(document, 0, text.length).map((hint) => hint.text)).to.include(' 20');
       if (to.includes('network'))
         expect(
           labels({ system, session, path: '', located, text, offset }).slice(0, 1),
@@ -308,7 +315,7 @@ describe('a text that does not parse', () => {
     });
   }
 
-  it('never shows what is secret', () => {
+  it('never reveals secrets', () => {
     const secret =
       'vars:\n  a: !vault |\n    $ANSIBLE_VAULT;1.1;AES256\n    6162\n  b: {c: !vault hidden}\nexports:\n  token: {sensitive: true, value: hidden}\nhosts: [{name: x}]\ntags: {y: [|>\n';
     const { session, located, text } = edit({ 'inventory.yaml': secret });

@@ -9,7 +9,7 @@ import { createSession } from '../../src/lsp/session.js';
 import { fixtureFolder, systemIn } from '../support/golden.js';
 import { memorySystem } from '../support/memory-system.js';
 
-/** The texts of files after edits, none of which touches another. */
+/** Applies edits, which must not overlap, and returns the new content of each file. */
 function applied(edits: readonly Edit[]): ReadonlyMap<string, string> {
   const texts = new Map<string, string>();
   for (const { span, text } of [...edits].sort((a, b) => b.span.start - a.span.start)) {
@@ -19,7 +19,7 @@ function applied(edits: readonly Edit[]): ReadonlyMap<string, string> {
   return texts;
 }
 
-/** [what is wrong, the titles of the fixes, the text after the first one] */
+/** [invalid document, the titles of the fixes, the document after the first fix] */
 const rows: readonly (readonly [string, readonly string[], string])[] = [
   [
     'hosts: [{name: gena, tags: [hom]}]\ntags: {home: {}}\n',
@@ -167,13 +167,13 @@ describe('quick fixes', () => {
           const after = open();
           for (const [file, text] of applied(fix.edits)) after.put(file, text);
           after.update();
-          // The same fault may stand elsewhere too.
-          const same = (found: readonly Diagnostic[]): number =>
-            found.filter(
-              (each) =>
-                each.code === diagnostic.code &&
-                each.message === diagnostic.message &&
-                each.span.start === diagnostic.span.start,
+          // The same error may also occur elsewhere.
+          const same = (candidates: readonly Diagnostic[]): number =>
+            candidates.filter(
+              (candidate) =>
+                candidate.code === diagnostic.code &&
+                candidate.message === diagnostic.message &&
+                candidate.span.start === diagnostic.span.start,
             ).length;
           const left =
             after.analyses().find((each) => each.path === path)?.resolution.diagnostics ?? [];
@@ -187,7 +187,7 @@ describe('quick fixes', () => {
     });
   }
 
-  it('were offered', () => {
+  it('are offered for the fixtures', () => {
     expect(count).to.be.greaterThan(60);
   });
 });

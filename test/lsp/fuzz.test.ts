@@ -120,8 +120,8 @@ describe('lsp under any client', function () {
   });
 
   async function ensureOpen(name: Name): Promise<TextDocument> {
-    const known = open.get(name);
-    if (known !== undefined) return known;
+    const openText = open.get(name);
+    if (openText !== undefined) return openText;
     const document = TextDocument.create(uriOf(name), 'yaml', ++version, files[name]);
     open.set(name, document);
     await client.open(pathOf(name), files[name]);
@@ -134,34 +134,37 @@ describe('lsp under any client', function () {
     await client.change(pathOf(name), version, [change]);
   }
 
-  async function take(each: Step): Promise<void> {
-    switch (each.kind) {
+  async function take(action: Step): Promise<void> {
+    switch (action.kind) {
       case 'change':
-        return change(each.name, {
-          range: { start: each.from, end: each.to.line < each.from.line ? each.from : each.to },
-          text: each.text,
+        return change(action.name, {
+          range: {
+            start: action.from,
+            end: action.to.line < action.from.line ? action.from : action.to,
+          },
+          text: action.text,
         });
       case 'reset':
-        return change(each.name, { text: files[each.name] });
+        return change(action.name, { text: files[action.name] });
       case 'close':
-        if (open.delete(each.name))
+        if (open.delete(action.name))
           await client.connection.sendNotification('textDocument/didClose', {
-            textDocument: { uri: uriOf(each.name) },
+            textDocument: { uri: uriOf(action.name) },
           });
         return;
       case 'ask': {
         const params = {
-          textDocument: { uri: uriOf(each.name) },
-          position: each.at,
+          textDocument: { uri: uriOf(action.name) },
+          position: action.at,
           newName: 'other',
           context: { includeDeclaration: true, diagnostics: [] },
-          range: { start: each.at, end: each.at },
+          range: { start: action.at, end: action.at },
         };
         await client.connection
-          .sendRequest(`textDocument/${each.method}`, params)
+          .sendRequest(`textDocument/${action.method}`, params)
           .catch((error: unknown) => {
             // A refusal is a valid response, but an internal error is not.
-            if (each.method !== 'rename') throw error;
+            if (action.method !== 'rename') throw error;
             expect(String(error)).not.to.match(/failed with message|Cannot read|undefined/);
           });
       }
@@ -180,23 +183,26 @@ describe('lsp under any client', function () {
         for (const [name, document] of open) session.put(pathOf(name), document.getText());
         const expected = session.update();
         for (const name of names) {
-          const told = (expected.get(pathOf(name)) ?? []).map(
-            (each) =>
-              `${each.code} ${each.help === undefined ? each.message : `${each.message}\n${each.help}`}`,
+          const expectedMessages = (expected.get(pathOf(name)) ?? []).map(
+            (diagnostic) =>
+              `${diagnostic.code} ${diagnostic.help === undefined ? diagnostic.message : `${diagnostic.message}\n${diagnostic.help}`}`,
           );
           let heard: readonly string[] = [];
-          const isSaid = client.diagnostics(
+          const published = client.diagnostics(
             pathOf(name),
-            (found) =>
-              (heard = found.map(
+            (diagnostics) =>
+              (heard = diagnostics.map(
                 (each) => `${String(each.code)} ${each.message as string}`,
-              )).join() === told.join(),
-            told.length === 0,
+              )).join() === expectedMessages.join(),
+            expectedMessages.length === 0,
           );
           const end = new AbortController();
-          await Promise.race([isSaid, setTimeout(patience, undefined, end).catch(() => undefined)]);
+          await Promise.race([
+            published,
+            setTimeout(patience, undefined, end).catch(() => undefined),
+          ]);
           end.abort();
-          expect(heard, name).to.deep.equal(told);
+          expect(heard, name).to.deep.equal(expectedMessages);
         }
       }),
       { numRuns: 12 },
@@ -216,7 +222,7 @@ describe('lsp under any client', function () {
     });
     await client.diagnostics(
       pathOf('inventory.yaml'),
-      (found) => found.length === 1 && found[0]?.code === 'check/unknown-tag',
+      (diagnostics) => diagnostics.length === 1 && diagnostics[0]?.code === 'check/unknown-tag',
     );
     expect(
       await client.connection.sendRequest('textDocument/hover', {

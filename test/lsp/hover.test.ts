@@ -1,4 +1,4 @@
-/** What the editor shows of the thing under the cursor (`|>`). */
+/** The hover text at a cursor (`|>`). */
 import { expect } from 'chai';
 import { hoverAt } from '../../src/lsp/hover.js';
 import { files, editing } from '../support/editor-fleet.js';

@@ -20,13 +20,13 @@ const path = '/inventory.yaml';
 /** Waits for lint to finish, and returns the diagnostics of each file. */
 function linted(
   session: Session,
-  told = new Map<string, readonly Diagnostic[]>(),
+  reported = new Map<string, readonly Diagnostic[]>(),
 ): Map<string, readonly Diagnostic[]> {
-  for (const [file, found] of session.update()) told.set(file, found);
+  for (const [file, diagnostics] of session.update()) reported.set(file, diagnostics);
   const steps = session.lint();
   while (steps.next().done !== true);
-  for (const [file, found] of session.update()) told.set(file, found);
-  return told;
+  for (const [file, diagnostics] of session.update()) reported.set(file, diagnostics);
+  return reported;
 }
 
 function opened(text: string): Session {
@@ -41,8 +41,8 @@ const applied = (before: string, { edits }: QuickFix): string =>
     edits.map(({ span, text }) => ({ ...span, text })),
   );
 
-const codesIn = (told: ReadonlyMap<string, readonly Diagnostic[]>): string[] =>
-  (told.get(path) ?? []).map(
+const codesIn = (reported: ReadonlyMap<string, readonly Diagnostic[]>): string[] =>
+  (reported.get(path) ?? []).map(
     ({ code, span }) => `${code} ${span.source.text.slice(span.start, span.end)}`,
   );
 
@@ -63,10 +63,10 @@ describe('the editor reports the same as lint', () => {
       );
       const session = createSession(system, { folders: [folder] });
       session.put(entry, readFileSync(entry, 'utf8'));
-      const told = [...linted(session).values()]
+      const reported = [...linted(session).values()]
         .flat()
         .filter(({ code, severity }) => severity === 'error' || isLintCode(code));
-      expect(told.map((each) => formatDiagnostics([each])).sort()).to.deep.equal(
+      expect(reported.map((each) => formatDiagnostics([each])).sort()).to.deep.equal(
         expected.map((each) => formatDiagnostics([each])).sort(),
       );
       expect(expected).to.not.deep.equal([]);
@@ -87,7 +87,7 @@ describe('lint in the editor', () => {
     expect([...linted(session)]).to.deep.equal([]);
   });
 
-  it('findings move with their text, without those in changed text, until it has run again', () => {
+  it('moves findings with their text, and drops those in edited text, until it runs again', () => {
     const session = opened(text);
     linted(session);
     session.put(path, text.replace('  net', '  # more\n  net'));
@@ -103,7 +103,7 @@ describe('lint in the editor', () => {
     ]);
   });
 
-  it('a text with errors keeps the previous findings', () => {
+  it('keeps the previous findings while the document has errors', () => {
     const session = opened(text);
     linted(session);
     session.put(path, text.replace('tags: [home]', 'tags: [hom]'));
@@ -114,7 +114,7 @@ describe('lint in the editor', () => {
     ]);
   });
 
-  it('abandoned steps leave no findings', () => {
+  it('reports nothing from an abandoned run', () => {
     const session = opened(text);
     session.update();
     const steps = session.lint();
@@ -128,7 +128,7 @@ describe('lint in the editor', () => {
     ]);
   });
 
-  it('searches again when another file is opened next to it', () => {
+  it('runs again when a neighbouring file is opened', () => {
     const files = {
       [path]: 'include: [tags.yaml]\nhosts: [{name: gena}]\n',
       '/tags.yaml': 'tags: {net: {}}\n',
@@ -137,11 +137,15 @@ describe('lint in the editor', () => {
     const session = createSession(memorySystem(files));
     session.put(path, files[path]);
     expect(
-      [...linted(session)].flatMap(([file, found]) => found.map(({ code }) => `${file} ${code}`)),
+      [...linted(session)].flatMap(([file, diagnostics]) =>
+        diagnostics.map(({ code }) => `${file} ${code}`),
+      ),
     ).to.deep.equal(['/tags.yaml lint/unused-tag']);
     session.put('/staging.yaml', files['/staging.yaml'].replace('lanst', 'lanst, tags: [net]'));
     expect(
-      [...linted(session)].flatMap(([file, found]) => found.map(({ code }) => `${file} ${code}`)),
+      [...linted(session)].flatMap(([file, diagnostics]) =>
+        diagnostics.map(({ code }) => `${file} ${code}`),
+      ),
     ).to.deep.equal([]);
   });
 
@@ -199,12 +203,12 @@ describe('lint in the editor', () => {
   for (const [code, before, fixes] of rows) {
     it(`fixes ${code}`, () => {
       const session = opened(before);
-      const found = (linted(session).get(path) ?? []).find((each) => each.code === code);
+      const finding = (linted(session).get(path) ?? []).find((each) => each.code === code);
       const [analysis] = session.analyses();
-      if (found === undefined || analysis === undefined) throw new Error('nothing found');
+      if (finding === undefined || analysis === undefined) throw new Error('nothing found');
       const offered = [
-        ...removalsFor(found, analysis, session.findings(analysis)),
-        ...ignoreFixesFor(found),
+        ...removalsFor(finding, analysis, session.findings(analysis)),
+        ...ignoreFixesFor(finding),
       ];
       expect(offered.map((each) => [each.title, applied(before, each)])).to.deep.equal(fixes);
       const silenced = offered.find(({ title }) => title.startsWith('Ignore'));
@@ -231,11 +235,11 @@ describe('completion below `ansible.lint`', () => {
     ).map((each) => each.label);
   };
   it('offers codes that are not listed yet, and their levels', () => {
-    const found = offered('hosts: []\nansible:\n  lint:\n    lint/unused-tag: off\n    |>\n');
-    expect(found)
+    const labels = offered('hosts: []\nansible:\n  lint:\n    lint/unused-tag: off\n    |>\n');
+    expect(labels)
       .to.include.members(['lint/same-address', 'check/similar-variable'])
       .and.not.include.members(['lint/unused-tag']);
-    expect(found).to.not.include('check/unknown-tag');
+    expect(labels).to.not.include('check/unknown-tag');
     expect(offered('hosts: []\nansible:\n  lint:\n    lint/unused-tag: |>\n')).to.include.members([
       'off',
       'hint',

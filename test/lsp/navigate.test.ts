@@ -5,7 +5,7 @@ import { rename } from '../../src/lsp/rename.js';
 import { edit, places } from '../support/editing.js';
 import { base, files, editing } from '../support/editor-fleet.js';
 
-/** [file, what is replaced, by what, where the definition is] */
+/** [file, old text, new text, locations of the definition] */
 const definitions: readonly (readonly [keyof typeof files, string, string, readonly string[]])[] = [
   ['inventory.yaml', 'tags: [home]', 'tags: [ho|>me]', ['inventory.yaml:11:3 "home"']],
   ['inventory.yaml', 'tags: [base]', 'tags: [ba|>se]', ['common.yaml:2:3 "base"']],
@@ -85,7 +85,7 @@ describe('go to definition', () => {
   });
 });
 
-describe('references and renaming', () => {
+describe('symbol lookup', () => {
   it('finds a tag in all files', () => {
     const { session, located, offset } = editing('common.yaml', '  base:', '  ba|>se:');
     const mention = mentionAt(located(), offset);
@@ -98,7 +98,7 @@ describe('references and renaming', () => {
     ]);
   });
 
-  /** [file, what is replaced, by what, the new name, places that change or the refusal] */
+  /** [file, old text, new text, new name, changed locations or the error] */
   const renames: readonly (readonly [
     keyof typeof files,
     string,
@@ -165,14 +165,14 @@ describe('references and renaming', () => {
     ],
     ['inventory.yaml', 'tags: [home]', 'tags: [n|>ope]', 'x', 'the tag `nope` is not defined'],
   ];
-  for (const [name, from, to, wanted, expected] of renames) {
-    it(`${name}: ${JSON.stringify(to)} to ${wanted}`, () => {
+  for (const [name, from, to, newName, expected] of renames) {
+    it(`${name}: ${JSON.stringify(to)} to ${newName}`, () => {
       const { session, located, offset } = editing(name, from, to);
       const mention = mentionAt(located(), offset);
       if (mention === undefined) throw new Error('no name there');
-      const found = rename(mention, wanted, session.analyses());
+      const result = rename(mention, newName, session.analyses());
       expect(
-        'refusal' in found ? found.refusal : places(found.map((each) => each.span)),
+        'refusal' in result ? result.refusal : places(result.map((each) => each.span)),
       ).to.deep.equal(expected);
     });
   }
@@ -188,11 +188,11 @@ hosts: [{name: a, tags: [web-eu], vars: {a: 1}}]
 `;
     const { session, located, offset } = edit({ 'inventory.yaml': text });
     const mention = mentionAt(located(), offset);
-    const found = mention && rename(mention, 'web-us', session.analyses());
+    const result = mention && rename(mention, 'web-us', session.analyses());
     const changes =
-      found === undefined || 'refusal' in found
+      result === undefined || 'refusal' in result
         ? []
-        : found.map(
+        : result.map(
             (each) => `${each.span.source.text.slice(each.span.start, each.span.end)} ${each.text}`,
           );
     expect(changes).to.deep.equal([
@@ -205,7 +205,7 @@ hosts: [{name: a, tags: [web-eu], vars: {a: 1}}]
     ]);
   });
 
-  it('treats a tag of a file that two inventories include as one', () => {
+  it('treats a tag as one symbol if two inventories include its file', () => {
     const { session, located, offset } = edit({
       'staging.yaml': 'include: [tags.yaml]\nhosts: [{name: a, tags: [home]}]\n',
       'production.yaml': 'include: [tags.yaml]\nhosts: [{name: b, tags: [home]}]\n',

@@ -5,14 +5,14 @@ import { hintsIn, outlineOf } from '../../src/lsp/outline.js';
 import { editing } from '../support/editor-fleet.js';
 import { hostsLens, lensesIn } from '../../src/lsp/lenses.js';
 
-describe('outline, links, hints and lenses', () => {
+describe('the editor', () => {
   const { system, located, text } = editing('inventory.yaml', 'hosts:', '|>hosts:');
 
   it('lists sections with their definitions', () => {
-    const told = outlineOf(located()).map(
+    const outline = outlineOf(located()).map(
       (each) => `${each.name}: ${each.children.map((child) => child.name).join(' ')}`,
     );
-    expect(told).to.deep.equal([
+    expect(outline).to.deep.equal([
       'include: ',
       'upstreams: network',
       'types: Env',
@@ -47,13 +47,13 @@ describe('outline, links, hints and lenses', () => {
   });
 
   it('counts hosts above tags and variables', () => {
-    const here = located();
+    const document = located();
     expect(
-      lensesIn(here)
+      lensesIn(document)
         .filter(({ kind }) => kind === 'hosts')
         .map(
           ({ span }) =>
-            `${text.slice(span.start, span.end)} ${hostsLens([here], () => span.start).title}`,
+            `${text.slice(span.start, span.end)} ${hostsLens([document], () => span.start).title}`,
         ),
     ).to.deep.equal([
       'env 3 of 3 hosts',

@@ -7,12 +7,12 @@ import { createSession } from '../../src/lsp/session.js';
 import { validatePath } from '../../src/pipeline.js';
 import { fixtureFolder, systemIn, formatDiagnostics } from '../support/golden.js';
 
-/** A text as an editor has it: without a byte-order mark. */
+/** Reads a file as an editor does, without a byte-order mark. */
 function opened(path: string): string {
   return new TextDecoder().decode(readFileSync(path));
 }
 
-function told(diagnostics: readonly Diagnostic[]): string[] {
+function summarize(diagnostics: readonly Diagnostic[]): string[] {
   return diagnostics.map((diagnostic) => formatDiagnostics([diagnostic])).sort();
 }
 
@@ -30,10 +30,10 @@ describe('the editor reports the same as validate', () => {
       session.put(path, opened(path));
       session.update();
       const [root] = session.analyses().filter((each) => each.path === path);
-      expect(told(root?.resolution.diagnostics ?? [])).to.deep.equal(told(expected));
+      expect(summarize(root?.resolution.diagnostics ?? [])).to.deep.equal(summarize(expected));
     });
 
-    it(`${name}, typed to its end`, () => {
+    it(`${name}, after it is typed in`, () => {
       const system = systemIn(folder);
       const text = opened(path);
       const session = createSession(system, { inventory, folders: [folder] });
@@ -42,13 +42,15 @@ describe('the editor reports the same as validate', () => {
       session.put(path, text);
       const changed = session.update();
       const [root] = session.analyses().filter((each) => each.path === path);
-      const said = root?.resolution.diagnostics ?? [];
+      const reported = root?.resolution.diagnostics ?? [];
       // Text in an editor cannot contain invalid bytes or a byte order mark.
       if (!/^load-(?:not-text|shebang-bom)/.test(name))
-        expect(told(said)).to.deep.equal(told(validatePath(system, path).diagnostics));
-      for (const [file, found] of changed)
-        expect(told(found)).to.include.members(
-          told(said.filter((each) => each.span.source.path === file)),
+        expect(summarize(reported)).to.deep.equal(
+          summarize(validatePath(system, path).diagnostics),
+        );
+      for (const [file, fileDiagnostics] of changed)
+        expect(summarize(fileDiagnostics)).to.include.members(
+          summarize(reported.filter((each) => each.span.source.path === file)),
         );
     });
   }

@@ -1,4 +1,4 @@
-/** The language server as a process, spoken to by a real protocol client. */
+/** The language server as a process, driven by a real protocol client. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -38,7 +38,7 @@ function fleet(): { readonly folder: string; readonly path: string; readonly ups
 }
 
 describe('lsp', () => {
-  it('serves a client from the first file to its end', async () => {
+  it('serves a client from the first file until shutdown', async () => {
     const { folder, path, upstream } = fleet();
     const client = await startClient(folder);
     expect(client.started.serverInfo?.name).to.equal('inventory-script');
@@ -52,12 +52,12 @@ describe('lsp', () => {
       method: string,
       line: number,
       character: number,
-      more: object = {},
+      extraParams: object = {},
     ): Promise<T> =>
       client.connection.sendRequest<T>(method, {
         textDocument,
         position: { line, character },
-        ...more,
+        ...extraParams,
       });
     const [definition] = await ask<Location[]>(
       'textDocument/definition',
@@ -93,7 +93,7 @@ describe('lsp', () => {
     expect(
       await client.connection
         .sendRequest('textDocument/documentSymbol', { textDocument })
-        .then((found) => (found as DocumentSymbol[]).map((each) => each.name)),
+        .then((symbols) => (symbols as DocumentSymbol[]).map((each) => each.name)),
     ).to.deep.equal(['upstreams', 'tags', 'hosts']);
     const hints = await client.connection.sendRequest<InlayHint[]>('textDocument/inlayHint', {
       textDocument,
@@ -131,26 +131,26 @@ describe('lsp', () => {
     const { folder, path, upstream } = fleet();
     const client = await startClient(folder);
     await client.open(path, inventory);
-    await client.diagnostics(path, (found) => found.length === 0);
+    await client.diagnostics(path, (diagnostics) => diagnostics.length === 0);
     const line = inventory.split('\n')[4] ?? '';
     const index = { line: 4, character: line.indexOf('home') };
     await client.change(path, 2, [
       { range: { start: index, end: { ...index, character: index.character + 4 } }, text: 'hme' },
     ]);
-    const [found] = await client.diagnostics(path, (each) => each.length > 0);
-    expect(found).to.include({
+    const [diagnostic] = await client.diagnostics(path, (each) => each.length > 0);
+    expect(diagnostic).to.include({
       code: 'check/unknown-tag',
       source: 'inventory-script',
       severity: 1,
     });
-    expect(found?.codeDescription?.href).to.match(/\/docs\/codes\.md#checkunknown-tag$/);
-    expect(found?.range).to.deep.equal({
+    expect(diagnostic?.codeDescription?.href).to.match(/\/docs\/codes\.md#checkunknown-tag$/);
+    expect(diagnostic?.range).to.deep.equal({
       start: index,
       end: { ...index, character: index.character + 3 },
     });
     const actions = await client.connection.sendRequest<CodeAction[]>('textDocument/codeAction', {
       textDocument: { uri: pathToFileURL(path).href },
-      range: found?.range,
+      range: diagnostic?.range,
       context: { diagnostics: [] },
     });
     expect(actions.map((action) => action.title)).to.deep.equal([
@@ -158,8 +158,8 @@ describe('lsp', () => {
       'Add the tag `hme`',
     ]);
     await client.change(path, 3, [{ text: `${inventory}vars: {}\n` }]);
-    const [idle] = await client.diagnostics(path, (each) =>
-      each.some(({ severity }) => severity === 4),
+    const [idle] = await client.diagnostics(path, (diagnostics) =>
+      diagnostics.some(({ severity }) => severity === 4),
     );
     expect(idle)
       .to.include({ code: 'lint/empty-section', source: 'inventory-script', severity: 4 })
@@ -175,8 +175,8 @@ describe('lsp', () => {
     ]);
     const broken = `${inventory}tags: {x: [\n`;
     await client.change(path, 4, [{ text: broken }]);
-    await client.diagnostics(path, (each) =>
-      each.some(({ code }) => String(code).startsWith('syntax/')),
+    await client.diagnostics(path, (diagnostics) =>
+      diagnostics.some(({ code }) => String(code).startsWith('syntax/')),
     );
     const items = await client.connection.sendRequest<CompletionItem[]>('textDocument/completion', {
       textDocument: { uri: pathToFileURL(path).href },
@@ -185,7 +185,7 @@ describe('lsp', () => {
     expect(items.map((item) => item.label)).to.deep.equal(['vpc_id', 'port']);
     await client.change(path, 4, [{ text: inventory }]);
     await client.diagnostics(path, (each) => each.length === 0);
-    // A change in the upstream's buffer is seen by those that take values from it, before anything is saved.
+    // Consumers see a change in the upstream's buffer before it is saved.
     await client.open(upstream, network);
     await client.change(upstream, 2, [
       { text: network.replace('port: {value: 443}', 'ports: {value: 443}') },
@@ -203,7 +203,7 @@ describe('lsp', () => {
     writeFileSync(play, '- hosts: all\n  tasks: []\n');
     await client.open(play, '- hosts: all\n  tasks: []\n');
     await client.open(path, 'hosts: [{name: gena, tags: [x]}]\n');
-    await client.diagnostics(path, (found) => found.length === 1);
+    await client.diagnostics(path, (diagnostics) => diagnostics.length === 1);
     expect(
       await client.connection.sendRequest('textDocument/completion', {
         textDocument: { uri: pathToFileURL(play).href },
@@ -220,9 +220,9 @@ describe('lsp', () => {
     writeFileSync(join(folder, 'tags.yaml'), 'tags: {home: {}}\n');
     const client = await startClient(folder, ['lsp', '-i', production]);
     await client.open(join(folder, 'tags.yaml'), 'tags: {}\n');
-    expect((await client.diagnostics(production, (found) => found.length > 0))[0]?.code).to.equal(
-      'check/unknown-tag',
-    );
+    expect(
+      (await client.diagnostics(production, (diagnostics) => diagnostics.length > 0))[0]?.code,
+    ).to.equal('check/unknown-tag');
     expect((await client.end()).code).to.equal(0);
     const missing = await runTool(['lsp', '-i', 'nowhere.yaml'], folder);
     expect(missing.code).to.equal(1);

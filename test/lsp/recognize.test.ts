@@ -1,4 +1,4 @@
-/** Which files the server takes for inventories, and where it looks for them. */
+/** Which files the server treats as inventories, and where it looks for them. */
 import { expect } from 'chai';
 import type { WorkspaceEdit } from 'vscode-languageserver-protocol';
 import { uriOf, useEditors, type Files } from '../support/protocol-editor.js';
@@ -43,7 +43,7 @@ const ownFiles: Readonly<Record<string, Files>> = {
   },
 };
 
-describe('the files of the language server', () => {
+describe('the language server', () => {
   const open = useEditors();
 
   for (const [title, files] of Object.entries(foreignFiles))

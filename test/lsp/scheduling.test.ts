@@ -56,7 +56,7 @@ function startServer() {
   return {
     log,
     stop: () => client.sendRequest('shutdown'),
-    finish: (how: typeof ending = 'succeed') => (ending = how),
+    finish: (outcome: typeof ending = 'succeed') => (ending = outcome),
     /** Resolves when the analysis of the edit is running. */
     edit: (uri = 'a') =>
       Promise.all([

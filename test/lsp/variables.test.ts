@@ -9,7 +9,7 @@ import type {
 } from 'vscode-languageserver-protocol';
 import { errorsIn, useEditors, type Files } from '../support/protocol-editor.js';
 
-/** In each case, the names in «» are the same thing, and nothing else is. */
+/** In each case, exactly the names in «» refer to the same symbol. */
 const sameNames: Readonly<Record<string, Files>> = {
   'a variable in all layers, declarations, expressions and templates': {
     'inventory.yaml': `variables: {«port»: port}
@@ -114,13 +114,13 @@ ansible:
   groups: {big: "size | int > ansible_port or inventory_hostname == 'web2'"}
 `;
 
-describe('variables, fields and hosts in the editor', () => {
+describe('the editor', () => {
   const open = useEditors();
   const openBefore = (word: string): ReturnType<typeof open> =>
     open({ 'inventory.yaml': layered.replace(word, `|>${word}`) });
 
   for (const [title, files] of Object.entries(sameNames))
-    it(`finds and renames ${title}, from each of its places`, async () => {
+    it(`finds and renames ${title}, from each occurrence`, async () => {
       const count = Object.values(files).join('').split('«').length - 1;
       const expected = withNames(files, () => 'renamed');
       for (let cursor = 0; cursor < count; cursor++) {
@@ -194,7 +194,7 @@ describe('variables, fields and hosts in the editor', () => {
     ).to.have.members(['2 write', '3 write', '5 write', '6 write', '9 write', '11 read']);
   });
 
-  it('reports names in expressions that do not exist, each once and with a link', async () => {
+  it('reports each undefined name in expressions once, with a link', async () => {
     const editor = await open({
       'inventory.yaml': `variables: {stage: {enum: [dev, prod]}}
 tags: {edge: {}}

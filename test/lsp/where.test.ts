@@ -1,8 +1,8 @@
-/** Where a cursor is in a text, read from its lines: the cursor is a `|`. */
+/** The context of a cursor (`|`), derived from the lines of a document. */
 import { expect } from 'chai';
 import { completionTargetAt } from '../../src/lsp/completion-target.js';
 
-/** [text with the cursor, the path, what is there, the part of the word before the cursor] */
+/** [document with the cursor, path, key or value, the part of the word before the cursor] */
 const rows: readonly (readonly [string, string, 'key' | 'value', string])[] = [
   ['|', '', 'key', ''],
   ['ta|gs:\n', '', 'key', 'ta'],
@@ -48,24 +48,24 @@ const rows: readonly (readonly [string, string, 'key' | 'value', string])[] = [
   ['a: "x # |y"\n', 'a', 'value', 'x # '],
 ];
 
-describe('where a cursor is', () => {
-  for (const [marked, path, at, before] of rows) {
+describe('the cursor context', () => {
+  for (const [marked, path, role, before] of rows) {
     it(JSON.stringify(marked), () => {
       const offset = marked.lastIndexOf(
         '|',
         marked.includes('|\n    ') && !marked.endsWith('|') ? undefined : marked.length,
       );
       const text = marked.slice(0, offset) + marked.slice(offset + 1);
-      const found = completionTargetAt(text, offset);
-      const told =
-        found === undefined
+      const target = completionTargetAt(text, offset);
+      const actual =
+        target === undefined
           ? { path: '(comment)', at: 'value', before: '' }
-          : { path: found.path.join('.'), at: found.slot, before: found.before };
-      expect(told).to.deep.equal({ path, at, before });
+          : { path: target.path.join('.'), at: target.slot, before: target.before };
+      expect(actual).to.deep.equal({ path, at: role, before });
     });
   }
 
-  it('knows the keys beside it, above and below, in block and flow maps', () => {
+  it('includes the sibling keys above and below, in block and flow maps', () => {
     const siblings = (marked: string): object =>
       Object.fromEntries(
         completionTargetAt(marked.replace('|', ''), marked.indexOf('|'))?.siblings ?? [],
@@ -82,18 +82,18 @@ describe('where a cursor is', () => {
     expect(siblings('t: {type: ssh, port: 22, |}')).to.deep.equal({ type: 'ssh', port: '22' });
   });
 
-  it('finds the key of a long list, also after that key has changed', () => {
+  it('includes the key of a long list, even after that key has changed', () => {
     for (const key of ['hosts', 'hosts', 'other']) {
       const text = `${key}:\n${'  - name: web\n'.repeat(2000)}    ta`;
       expect(completionTargetAt(text, text.length)?.path).to.deep.equal([key, 0]);
     }
   });
 
-  it('knows the text that a completion replaces', () => {
+  it('includes the text that a completion replaces', () => {
     const replaced = (marked: string): string | undefined => {
       const text = marked.replace('|', '');
-      const found = completionTargetAt(text, marked.indexOf('|'));
-      return found && text.slice(found.start, found.end);
+      const target = completionTargetAt(text, marked.indexOf('|'));
+      return target && text.slice(target.start, target.end);
     };
     expect(replaced('tags: [ho|me, x]')).to.equal('home');
     expect(replaced('tags: ["ho|me", x]')).to.equal('home');

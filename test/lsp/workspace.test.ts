@@ -1,4 +1,7 @@
-/** What lies in the folders of the client and is not open: inventories that share a file, and those that take values of another. */
+/**
+ * Inventories in the workspace that are not open: those that share a file, and the consumers of an
+ * upstream.
+ */
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { definitionsAt, mentionAt, mentionsOf } from '../../src/lsp/navigate.js';
@@ -47,8 +50,8 @@ function references(session: Session, path: string, word: string): string[] {
     : places(mentionsOf(mention, session.searchWorkspace()).map((mention) => mention.span));
 }
 
-describe('the folders of the client', () => {
-  it('find the inventories of a shared file that is opened alone', () => {
+describe('the workspace', () => {
+  it('finds the inventories of a shared file that is opened alone', () => {
     const session = opened(environments, '/fleet/common/tags.yaml');
     expect(session.analyses().map((each) => each.path)).to.have.members([
       '/fleet/production/inventory.yaml',
@@ -72,7 +75,7 @@ describe('the folders of the client', () => {
     expect(opened(environments, '/fleet/roles/x/tasks/main.yml').analyses()).to.deep.equal([]);
   });
 
-  it('find the same regardless of what was opened before', () => {
+  it('finds the same inventories regardless of what was opened before', () => {
     const session = opened(environments, '/fleet/staging/inventory.yaml');
     session.put('/fleet/common/tags.yaml', common);
     session.update();
@@ -84,7 +87,7 @@ describe('the folders of the client', () => {
     ]);
   });
 
-  it('show the users of values of an inventory, even if they are not open', () => {
+  it('shows the consumers of an inventory, even if they are not open', () => {
     const session = opened(chain, '/fleet/core/inventory.yaml');
     expect(references(session, '/fleet/core/inventory.yaml', 'region')).to.deep.equal([
       'core/inventory.yaml:3:3 "region"',
@@ -96,7 +99,7 @@ describe('the folders of the client', () => {
       'core/inventory.yaml:4:14 "Id"',
       'web/inventory.yaml:2:22 "Id"',
     ]);
-    // An export is not that of the same name which passes it on.
+    // An export is distinct from a re-export with the same name.
     session.put('/fleet/network/inventory.yaml', chain['/fleet/network/inventory.yaml']);
     expect(references(session, '/fleet/network/inventory.yaml', 'region: {')).to.deep.equal([
       'network/inventory.yaml:3:3 "region"',
@@ -104,7 +107,7 @@ describe('the folders of the client', () => {
     ]);
   });
 
-  it('are renamed in their current state, even if the client does not report changes on disk', () => {
+  it('renames in the current content of files, even if the client does not report changes on disk', () => {
     const files: Record<string, string> = { ...chain };
     const system = memorySystem(files, { cwd: '/fleet' });
     const session = createSession(
@@ -132,7 +135,7 @@ describe('the folders of the client', () => {
     ]);
   });
 
-  it('come and go', () => {
+  it('handles added and removed folders', () => {
     const session = opened(environments, '/fleet/common/tags.yaml', []);
     expect(session.analyses()).to.deep.equal([]);
     session.setFolders(['/fleet/staging']);
@@ -142,16 +145,16 @@ describe('the folders of the client', () => {
     ]);
   });
 
-  it('use the open text of an upstream, three inventories deep', () => {
+  it('uses the open text of an upstream, three inventories deep', () => {
     const session = opened(chain, '/fleet/web/inventory.yaml');
     session.put(
       '/fleet/core/inventory.yaml',
       chain['/fleet/core/inventory.yaml'].replace('region: {value: eu}', 'regions: {value: eu}'),
     );
-    const told = [...session.update()].map(
-      ([path, found]) => `${path} ${found.map((each) => each.code).join()}`,
+    const reported = [...session.update()].map(
+      ([path, diagnostics]) => `${path} ${diagnostics.map((each) => each.code).join()}`,
     );
-    expect(told).to.have.members([
+    expect(reported).to.have.members([
       '/fleet/web/inventory.yaml upstream/unknown-export',
       '/fleet/network/inventory.yaml upstream/unknown-export',
     ]);
@@ -162,7 +165,7 @@ describe('the folders of the client', () => {
     ).to.deep.equal([]);
   });
 
-  it('recognise an included file that includes others as a part', () => {
+  it('recognises an included file that includes others as part of an inventory', () => {
     const files = {
       '/fleet/inventory.yaml': 'include: [common.yaml]\nhosts: [{name: a, tags: [home]}]\n',
       '/fleet/common.yaml': 'include: [tags.yaml]\n',
@@ -189,7 +192,7 @@ describe('the folders of the client', () => {
       ).to.deep.equal(['/fleet/staging.yaml']);
   });
 
-  it('depend only on the current text', () => {
+  it('depends only on the current text', () => {
     const files: Readonly<Record<string, string>> = {
       ...environments,
       '/fleet/inventory.yaml': 'include: [common/tags.yaml]\nhosts: [{name: d, tags: [home]}]\n',
@@ -223,25 +226,25 @@ describe('the folders of the client', () => {
         const fresh = createSession(system, { folders: ['/fleet'] });
         for (const [path, text] of open) fresh.put(path, text);
         fresh.update();
-        const told = (each: Session): string[] =>
-          each
+        const summarize = (source: Session): string[] =>
+          source
             .analyses()
-            .map((one) =>
+            .map((analysis) =>
               [
-                one.path,
-                ...one.resolution.diagnostics.map(
+                analysis.path,
+                ...analysis.resolution.diagnostics.map(
                   ({ code, span }) => `${code} ${span.source.path} ${span.start}`,
                 ),
               ].join('\n'),
             )
             .sort();
-        expect(told(session)).to.deep.equal(told(fresh));
+        expect(summarize(session)).to.deep.equal(summarize(fresh));
       }),
       { numRuns: 60 },
     );
   });
 
-  it('contain unsaved texts', () => {
+  it('contains unsaved documents', () => {
     const paths = createPaths(
       () => '/fleet',
       (path) => path,
@@ -267,13 +270,13 @@ describe('the folders of the client', () => {
     const session = createSession(memorySystem(real, { cwd: '/fleet' }), { folders: ['/fleet'] });
     session.put('/fleet/link/inventory.yaml', real['/fleet/real/inventory.yaml']);
     session.put('/fleet/real/tags.yaml', 'tags: {hom: {}}\n');
-    expect([...session.update()].map(([path, found]) => `${path} ${found.length}`)).to.have.members(
-      ['/fleet/link/inventory.yaml 1', '/fleet/real/tags.yaml 0'],
-    );
+    expect(
+      [...session.update()].map(([path, diagnostics]) => `${path} ${diagnostics.length}`),
+    ).to.have.members(['/fleet/link/inventory.yaml 1', '/fleet/real/tags.yaml 0']);
     expect(session.nameOf('/fleet/link/tags.yaml')).to.equal('/fleet/real/tags.yaml');
   });
 
-  it('are searched from the file outwards, so that nearby inventories are found in large folders', () => {
+  it('is searched from the file outwards, so that nearby inventories are found in large folders', () => {
     const many = Object.fromEntries(
       Array.from({ length: 400 }, (_, index) => [`/fleet/x${index}/inventory.yaml`, 'hosts: []\n']),
     );

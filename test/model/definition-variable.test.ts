@@ -1,4 +1,4 @@
-/** Names of the variables that carry services' definitions, and what shows them. */
+/** The names of the variables that hold service definitions, and the output that shows them. */
 import { expect } from 'chai';
 import { emitList } from '../../src/ansible/list.js';
 import { componentData } from '../../src/model/component-data.js';
@@ -46,14 +46,14 @@ describe('the variable of a definition', () => {
     );
   });
 
-  it('has one name for one definition in all inventories, and another for another', () => {
+  it('has the same name in all inventories if and only if the definition is the same', () => {
     const name = nameIn('/a', inventory('/etc/a'));
     expect(name).to.match(/^inventory_service_web_app_[0-9a-f]{8}$/);
     expect(nameIn('/b', inventory('/etc/a'))).to.equal(name);
     expect(nameIn('/a', inventory('/etc/b'))).to.not.equal(name);
   });
 
-  it('differs where one relative template file means two files', () => {
+  it('differs if the same relative template path refers to different files', () => {
     const text = inventory('/etc/a').replace('inline: x', 'file: app.j2');
     const name = (folder: string): string => {
       const path = `${folder}/inventory.yaml`;
@@ -66,7 +66,7 @@ describe('the variable of a definition', () => {
     expect(name('/a')).to.not.equal(name('/b'));
   });
 
-  it('is the one that the list defines, and secret sources are of the host', () => {
+  it('is defined in the list, while secret sources stay on the host', () => {
     const { resolved } = resolutionIn('/a', inventory('/etc/a'));
     const list = JSON.parse(
       Array.from(emitList(resolved, true), (piece) => Buffer.from(piece).toString('utf8')).join(''),
@@ -83,7 +83,7 @@ describe('the variable of a definition', () => {
     });
   });
 
-  it('is not reported a second time where an expression passes its name on', () => {
+  it('is not reported again if an expression passes its name on', () => {
     const extra =
       'ansible: {compose: {all_of_them: inventory_services, name_of_it: "inventory_services[0].definition"}}';
     const lines = linesOf(diffOf(inventory('/etc/a', extra), inventory('/etc/b', extra)));
@@ -92,7 +92,7 @@ describe('the variable of a definition', () => {
     expect(lines.join('\n')).to.not.include('inventory_service_');
   });
 
-  it('is explained with the place of each secret source', () => {
+  it('is explained with the location of each secret source', () => {
     const { resolved } = resolutionIn('/a', inventory('/etc/a'));
     const [host] = resolved.hosts;
     if (host === undefined) throw new Error('there is no host');

@@ -290,7 +290,7 @@ function plain(value: ExactJson): ExactJson {
   const marked = fields.__ansible_unsafe;
   return typeof marked === 'string'
     ? marked
-    : Object.fromEntries(Object.entries(fields).map(([key, each]) => [key, plain(each)]));
+    : Object.fromEntries(Object.entries(fields).map(([key, field]) => [key, plain(field)]));
 }
 
 /** Converts a scalar to a string, as templates do in older cores. */

@@ -1,4 +1,4 @@
-/** Help that offers a corrected text: put in the place of what was written, it leaves no error there. */
+/** If the help suggests a replacement, applying it must fix the error. */
 import { expect } from 'chai';
 import { validatePath } from '../../src/pipeline.js';
 import type { Diagnostic } from '../../src/diagnostics/diagnostic.js';
@@ -76,7 +76,7 @@ function diagnosticsOf(text: string): readonly Diagnostic[] {
   );
 }
 
-/** The text with what the help of a diagnostic offers; undefined where it offers nothing. */
+/** Applies the replacement from a diagnostic's help. Returns undefined if there is none. */
 function corrected(text: string, { span, help = '' }: Diagnostic): string | undefined {
   const offered = /`([^`]*)`(?: \(.*\)|\?)?$/.exec(help)?.[1];
   if (offered === undefined) return undefined;
@@ -89,9 +89,9 @@ function corrected(text: string, { span, help = '' }: Diagnostic): string | unde
   return text.slice(0, start) + offered + text.slice(span.end + (value?.[0].length ?? 0));
 }
 
-describe('help with a corrected text', () => {
+describe('a replacement suggested in the help', () => {
   for (const text of texts)
-    it(`holds: ${JSON.stringify(text)}`, () => {
+    it(`fixes ${JSON.stringify(text)}`, () => {
       let current = text;
       let [fault] = diagnosticsOf(current);
       expect(fault, 'the text as it was').to.not.equal(undefined);

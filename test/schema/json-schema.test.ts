@@ -1,4 +1,7 @@
-/** `schema`: what the format accepts passes it, and what is misspelt does not, in the eyes of an ordinary validator. */
+/**
+ * With an ordinary validator, the output of `schema` accepts valid inventories and rejects
+ * misspellings.
+ */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -52,7 +55,7 @@ describe('the JSON Schema of the format', () => {
     );
   });
 
-  it('accepts every fixture that validate accepts, also with the names of that inventory', async () => {
+  it('accepts every fixture that validate accepts, with or without the names of that inventory', async () => {
     const validate = compile(jsonSchema('inventory'));
     let count = 0;
     for (const kind of ['diagnostics', 'list', 'show', 'explain']) {
@@ -70,16 +73,17 @@ describe('the JSON Schema of the format', () => {
         count++;
         if (kind === 'diagnostics') continue;
         const { stdout } = await runCommandLine(systemIn(folder), ['schema', '-i', path]);
-        const own = compile(JSON.parse(stdout) as object);
-        expect(own(data), `${kind}/${name} with its names: ${JSON.stringify(own.errors)}`).to.equal(
-          true,
-        );
+        const specificSchema = compile(JSON.parse(stdout) as object);
+        expect(
+          specificSchema(data),
+          `${kind}/${name} with its names: ${JSON.stringify(specificSchema.errors)}`,
+        ).to.equal(true);
       }
     }
     expect(count).to.be.greaterThan(40);
   });
 
-  /** [what is written, whether the format alone accepts it] */
+  /** [document, whether the generic schema accepts it] */
   const format: readonly (readonly [string, boolean])[] = [
     ['hosts: [{name: gena}]', true],
     ['hosts: [{name: gena, tag: [home]}]', false],
@@ -110,7 +114,7 @@ tags: {home: {services: {app: {}}}, net: {}}
 services: {app: {order: 1, binaries: {tool: {type: deb, package: app}}, processes: {web: {type: systemd, unit: a.service, restart_on: [binary.tool]}}}}
 hosts: []
 `;
-  /** [what is written, whether the schema with the names of the inventory accepts it] */
+  /** [document, whether the schema with the inventory's names accepts it] */
   const names: readonly (readonly [string, boolean])[] = [
     ['hosts: [{name: gena, tags: [home, net]}]', true],
     ['hosts: [{name: gena, tags: [hom]}]', false],
@@ -145,14 +149,14 @@ hosts: []
     );
   });
 
-  it('restricts nothing where a file could not be read', async () => {
+  it('does not restrict names if a file could not be read', async () => {
     const validate = await schemaFor({
       '/fleet/inventory.yaml': 'include: [tags.yaml]\ntags: {home: {}}\nhosts: []\n',
     });
     expect(validate(plain('hosts: [{name: gena, tags: [other]}]'))).to.equal(true);
   });
 
-  it('is there for included files and the files of services', async () => {
+  it('is available for included files and service files', async () => {
     const service = await schemaFor({ '/fleet/inventory.yaml': fleet }, 'service');
     expect(service(plain('binaries: {tool: {type: deb, package: app}}'))).to.equal(true);
     expect(service(plain('order: 1'))).to.equal(false);

@@ -1,4 +1,7 @@
-/** What the quick look at hosts lets pass is what the schema accepts; what the first validator lets pass the second judges. */
+/**
+ * The fast check of hosts accepts only what the schema accepts. Sections that the first validator
+ * skips are checked by the second.
+ */
 import { expect } from 'chai';
 import fc from 'fast-check';
 import * as validators from '../../src/schema/inventory-validator.generated.js';
@@ -68,12 +71,12 @@ const host = fc.record(
   { requiredKeys: [] },
 );
 
-describe('hosts without a validator', () => {
-  it('are only those that the schema accepts', () => {
+describe('hosts that bypass the validator', () => {
+  it('are always valid according to the schema', () => {
     let ordinary = 0;
     fc.assert(
-      fc.property(host, fc.integer({ min: 0, max: 7 }), (known, unknown) => {
-        const fields = unknown === 0 ? { ...known, other: 'x' } : known;
+      fc.property(host, fc.integer({ min: 0, max: 7 }), (baseHost, unknown) => {
+        const fields = unknown === 0 ? { ...baseHost, other: 'x' } : baseHost;
         const lines = Object.entries(fields).map(([key, value]) => `    ${key}: ${value}\n`);
         const { root } = parseDocument({
           path: '/t.yaml',
@@ -108,7 +111,7 @@ describe('sections with a validator of their own', () => {
   });
 
   for (const name of validators.lateSections) {
-    it(`${name} is checked once`, () => {
+    it(`are checked once: ${name}`, () => {
       expect([
         validators.inventory({ hosts: [], [name]: 5 }),
         sections({ [name]: 5 }),

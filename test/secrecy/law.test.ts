@@ -17,7 +17,7 @@ import { runCommandLine } from '../support/command-line.js';
 import { memorySystem, type MemorySystem } from '../support/memory-system.js';
 import { printed } from '../support/secret-fleet.js';
 
-/** Secret values and keys contain `zq`; vault text is a long run of the digits of digits. */
+/** Secret values and keys contain `zq`. Vault text is a long run of hex-encoded hex digits. */
 const secret = /zq[kv]|(?:[36]\d){12}/i;
 
 const login = '{user: string, key: {type: string, sensitive: true}}';
@@ -70,11 +70,11 @@ const scenarios = fc.record({
 type Scenario = typeof scenarios extends fc.Arbitrary<infer T> ? T : never;
 
 function upstreamText({ shape: [declaration, value], storage }: Scenario): string {
-  const written = {
+  const valueField = {
     declared: `, value: ${JSON.stringify(value)}`,
     misspelt: `, value: ${JSON.stringify(value)}, descripton: x`,
   };
-  const rest = storage === 'declared' || storage === 'misspelt' ? written[storage] : '';
+  const rest = storage === 'declared' || storage === 'misspelt' ? valueField[storage] : '';
   return `hosts: []\ntypes: {Login: ${login}}\nexports: {x: {${declaration}${rest}}}\n`;
 }
 
@@ -196,7 +196,7 @@ function filesBelow(folder: string): string[] {
 }
 
 describe('secrecy', () => {
-  it('holds in every command, report, answer of the editor and cache entry', async () => {
+  it('holds in every command, report, editor response and cache entry', async () => {
     const leaks = (text: string): string | undefined =>
       secret.test(text)
         ? new RegExp(`.{0,150}(?:${secret.source}).{0,40}`, 'i').exec(text)?.[0]
@@ -236,7 +236,7 @@ describe('secrecy', () => {
     });
   });
 
-  it('holds in the text of a crash, which still shows where it happened', () => {
+  it('holds in a crash report, which still shows where the crash happened', () => {
     const crashes = [
       () => BigInt('zqv'),
       () => JSON.parse('zqv') as unknown,
@@ -251,7 +251,7 @@ describe('secrecy', () => {
         });
   });
 
-  it('is decided in one module: no other writes its word or tests the flag of a node', () => {
+  it("is handled in one module: no other writes the placeholder or tests a node's sensitive flag", () => {
     const folders = ['src', 'packages/jinja/src', 'packages/report-page/src'];
     const deciding = folders
       .flatMap((folder) => filesBelow(join(projectRoot, folder)))

@@ -1,8 +1,8 @@
 /**
- * `apply`, `exports` and `state`, and what inventories get of applied values, as transcripts: `fixtures/state/<case>/`
- * and `fixtures/upstreams/<case>/` hold files and `commands.txt`, whose lines are
- * run one after the other on a machine in memory; what each prints is in `expected.txt`. Beside the program's commands
- * there are `cp`, `rm`, `cat`, `ls`, `wait SECONDS`, and `< FILE` for standard input.
+ * Transcripts of `apply`, `exports` and `state`, and of inventories that use applied values. Each
+ * `fixtures/state/<case>/` and `fixtures/upstreams/<case>/` has a `commands.txt`, whose lines run
+ * in order on an in-memory machine, and their output in `expected.txt`. Besides the program's
+ * commands, lines can use `cp`, `rm`, `cat`, `ls`, `wait SECONDS`, and `< FILE` for standard input.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -15,7 +15,7 @@ import { plaintextOf } from '../support/vault.js';
 const root = '/fleet';
 const start = Date.UTC(2026, 7, 1, 12);
 
-/** Every file below a folder, by its path in it. */
+/** Reads every file in a folder, keyed by relative path. */
 function filesIn(folder: string): Map<string, string> {
   const names = readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((each) => each.isFile())
@@ -27,10 +27,13 @@ function filesIn(folder: string): Map<string, string> {
   );
 }
 
-/** A command line as a shell splits it: blanks part words, quotes join them. */
+/** Splits a command line at unquoted spaces, as a shell does. */
 function wordsOf(line: string): string[] {
   return [...line.matchAll(/(?:'[^']*'|"[^"]*"|[^\s'"])+/g)].map(([word]) =>
-    word.replace(/'([^']*)'|"([^"]*)"/g, (_, one?: string, two?: string) => one ?? two ?? ''),
+    word.replace(
+      /'([^']*)'|"([^"]*)"/g,
+      (_, singleQuoted?: string, doubleQuoted?: string) => singleQuoted ?? doubleQuoted ?? '',
+    ),
   );
 }
 
@@ -82,8 +85,8 @@ async function transcript(folder: string): Promise<string> {
   for (const line of readFileSync(join(folder, 'commands.txt'), 'utf8')
     .split('\n')
     .filter((each) => each.trim() !== '' && !each.startsWith('#'))) {
-    const [written = '', input] = line.split(' < ');
-    const words = wordsOf(written);
+    const [commandLine = '', input] = line.split(' < ');
+    const words = wordsOf(commandLine);
     const machine = {
       ...memory.machine(),
       readInput: () => (memory.files as Map<string, string>).get(join(root, input ?? '')) ?? '',
@@ -92,10 +95,10 @@ async function transcript(folder: string): Promise<string> {
         return Promise.resolve();
       },
     };
-    const said = shell(memory, clock, words);
+    const shellOutput = shell(memory, clock, words);
     out += `$ ${line}\n`;
-    if (said !== undefined) {
-      out += said;
+    if (shellOutput !== undefined) {
+      out += shellOutput;
       continue;
     }
     const { exitCode, stdout, stderr } = await runCommandLine(

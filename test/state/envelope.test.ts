@@ -1,4 +1,6 @@
-/** Laws of the document of a state: what is written is read back as it was, and applying twice changes nothing. */
+/**
+ * Properties of the state document: it survives a round trip, and applying twice changes nothing.
+ */
 import fc from 'fast-check';
 import { expect } from 'chai';
 import { secretRanges } from '../../src/diagnostics/redact.js';
@@ -44,7 +46,7 @@ const anyType: fc.Arbitrary<Type> = fc.letrec<{ type: Type }>((tie) => ({
     baseType,
     tie('type').map((item): Type => ({ kind: 'list', item })),
     tie('type').map((value): Type => ({ kind: 'map', value })),
-    fc.tuple(tie('type'), tie('type')).map(([one, two]) => unionOf([one, two])),
+    fc.tuple(tie('type'), tie('type')).map(([left, right]) => unionOf([left, right])),
     fc
       .uniqueArray(fc.constantFrom('host', '__proto__', 'constructor', 'größe'), { maxLength: 3 })
       .chain((names) =>
@@ -72,10 +74,10 @@ const anyType: fc.Arbitrary<Type> = fc.letrec<{ type: Type }>((tie) => ({
   ),
 })).type;
 
-const knownNode = plainNode.filter(isKnown);
+const concreteNode = plainNode.filter(isKnown);
 
 const content: fc.Arbitrary<ExportContent> = fc.record({
-  value: knownNode,
+  value: concreteNode,
   type: anyType,
   sensitive: fc.boolean(),
   origin: fc.constantFrom('declared', 'given'),
@@ -93,62 +95,62 @@ const state: fc.Arbitrary<StateContent> = fc.record({
   exports: fc.dictionary(names, content).map((entries) => new Map(Object.entries(entries))),
 });
 
-/** A state as text to be compared: equal texts are equal states. */
-function shown({ lineage, serial, time, tool, sourceDigest, exports }: StateContent): string {
-  const each = [...exports].map(([name, { value, type, sensitive, origin }]) =>
+/** Serializes a state for comparison. */
+function serialize({ lineage, serial, time, tool, sourceDigest, exports }: StateContent): string {
+  const exportLines = [...exports].map(([name, { value, type, sensitive, origin }]) =>
     [name, textOf(value, true), typeKey(type), typeText(type), sensitive, origin].join(' '),
   );
-  return [lineage, serial, time, tool, sourceDigest, ...each.sort()].join('\n');
+  return [lineage, serial, time, tool, sourceDigest, ...exportLines.sort()].join('\n');
 }
 
 function reread(text: string): State {
-  const found = readEnvelope(sourceOf(text));
-  if ('fault' in found) throw new Error(found.fault.message);
-  return found.state;
+  const result = readEnvelope(sourceOf(text));
+  if ('fault' in result) throw new Error(result.fault.message);
+  return result.state;
 }
 
-describe('the document of a state', () => {
+describe('a state document', () => {
   it('is read back unchanged, and written again with the same bytes', () => {
     fc.assert(
-      fc.property(state, (written) => {
-        const text = envelopeText(written);
+      fc.property(state, (original) => {
+        const text = envelopeText(original);
         const back = reread(text);
-        expect(shown(back)).to.equal(shown(written));
+        expect(serialize(back)).to.equal(serialize(original));
         expect(envelopeText(back)).to.equal(text);
-        expect(changesBetween(written.exports, back.exports)).to.deep.equal([]);
+        expect(changesBetween(original.exports, back.exports)).to.deep.equal([]);
       }),
     );
   });
 
-  it('is JSON like any other', () => {
+  it('is ordinary JSON', () => {
     fc.assert(
-      fc.property(state, (written) => {
-        expect(JSON.parse(envelopeText(written))).to.have.property('format', 2);
+      fc.property(state, (original) => {
+        expect(JSON.parse(envelopeText(original))).to.have.property('format', 2);
       }),
     );
   });
 
   it('is invalid if it is truncated anywhere, and never loses values silently', () => {
     fc.assert(
-      fc.property(state, fc.nat(), (written, seed) => {
-        const text = envelopeText(written).trimEnd();
+      fc.property(state, fc.nat(), (original, seed) => {
+        const text = envelopeText(original).trimEnd();
         expect(readEnvelope(sourceOf(text.slice(0, seed % text.length)))).to.have.property('fault');
       }),
     );
   });
 
-  it('reports other or damaged JSON as an error with a position, never as an exception', () => {
+  it('that is foreign or damaged gives an error with a position, never an exception', () => {
     const damaged = fc
       .tuple(state, fc.nat(), fc.constantFrom('', '"', '{', ']', '5', 'null', '\\u0000'))
-      .map(([written, at, by]) => {
-        const text = envelopeText(written);
-        return text.slice(0, at % text.length) + by + text.slice((at % text.length) + 1);
+      .map(([original, offset, by]) => {
+        const text = envelopeText(original);
+        return text.slice(0, offset % text.length) + by + text.slice((offset % text.length) + 1);
       });
     fc.assert(
       fc.property(fc.oneof(fc.json(), damaged, fc.string()), (text) => {
-        for (const found of [readEnvelope(sourceOf(text)), readTerraformState(sourceOf(text))]) {
-          if ('fault' in found) expect(found.fault.span.start).to.be.within(0, text.length);
-          else expect(found.state.serial).to.be.at.least(0);
+        for (const result of [readEnvelope(sourceOf(text)), readTerraformState(sourceOf(text))]) {
+          if ('fault' in result) expect(result.fault.span.start).to.be.within(0, text.length);
+          else expect(result.state.serial).to.be.at.least(0);
         }
       }),
     );
@@ -156,7 +158,7 @@ describe('the document of a state', () => {
 
   it('does not change if the same values are set twice', () => {
     fc.assert(
-      fc.property(fc.array(fc.tuple(names, knownNode, fc.boolean())), state, (rows, before) => {
+      fc.property(fc.array(fc.tuple(names, concreteNode, fc.boolean())), state, (rows, before) => {
         const span = { source: sourceOf(''), start: 0, end: 0 };
         const declared = [
           ...new Map(
@@ -174,10 +176,10 @@ describe('the document of a state', () => {
             ]),
           ).values(),
         ] satisfies PublishableExport[];
-        const given = rows
+        const assignments = rows
           .filter(
             ([name], index) =>
-              rows.findIndex(([other]) => other === name) === index &&
+              rows.findIndex(([otherName]) => otherName === name) === index &&
               declared.some((each) => each.name === name && each.value === undefined),
           )
           .map(([name, node]) => ({
@@ -187,7 +189,7 @@ describe('the document of a state', () => {
             optional: false,
             ...span,
           }));
-        const apply = (previous: State, values: typeof given): State => {
+        const apply = (previous: State, values: typeof assignments): State => {
           const { value, diagnostics } = publish({
             declared,
             suppliedValues: values,
@@ -198,8 +200,8 @@ describe('the document of a state', () => {
           expect(diagnostics).to.deep.equal([]);
           return reread(envelopeText({ ...previous, exports: value.exports }));
         };
-        const once = apply(reread(envelopeText({ ...before, exports: new Map() })), given);
-        expect(changesBetween(once.exports, apply(once, given).exports)).to.deep.equal([]);
+        const once = apply(reread(envelopeText({ ...before, exports: new Map() })), assignments);
+        expect(changesBetween(once.exports, apply(once, assignments).exports)).to.deep.equal([]);
         expect(changesBetween(once.exports, apply(once, []).exports)).to.deep.equal([]);
       }),
     );
@@ -207,14 +209,14 @@ describe('the document of a state', () => {
 
   it('shows exactly the exports that changed, by name', () => {
     fc.assert(
-      fc.property(state, state, (one, two) => {
-        const changes = changesBetween(one.exports, two.exports);
-        const after = new Map(one.exports);
+      fc.property(state, state, (left, right) => {
+        const changes = changesBetween(left.exports, right.exports);
+        const after = new Map(left.exports);
         for (const change of changes) {
           if (change.after === undefined) after.delete(change.name);
           else after.set(change.name, change.after);
         }
-        expect(changesBetween(after, two.exports)).to.deep.equal([]);
+        expect(changesBetween(after, right.exports)).to.deep.equal([]);
         expect(changes.map((change) => change.name)).to.deep.equal(
           changes.map((change) => change.name).sort(),
         );
@@ -264,7 +266,7 @@ describe('JSON with positions', () => {
     ['0.1', 'float 0.1'],
   ];
   for (const [text, expected] of numbers)
-    it(`${text} is ${expected}`, () => {
+    it(`reads ${text} as ${expected}`, () => {
       expect(textOf(read(text), true)).to.equal(expected);
     });
 
@@ -289,11 +291,11 @@ describe('JSON with positions', () => {
     ['nulls', 'unexpected text after the value', 4],
     ['['.repeat(200), 'values are nested more than 100 levels deep', 101],
   ];
-  for (const [text, message, at] of faults) {
-    it(`${JSON.stringify(text.slice(0, 20))} is invalid: ${message}`, () => {
-      const found = readJson(sourceOf(text));
-      if (!('fault' in found)) throw new Error('it was read');
-      expect([found.fault.message, found.fault.span.start]).to.deep.equal([message, at]);
+  for (const [text, message, offset] of faults) {
+    it(`rejects ${JSON.stringify(text.slice(0, 20))}: ${message}`, () => {
+      const result = readJson(sourceOf(text));
+      if (!('fault' in result)) throw new Error('it was read');
+      expect([result.fault.message, result.fault.span.start]).to.deep.equal([message, offset]);
     });
   }
 });
@@ -304,8 +306,8 @@ describe('excerpts of files with secret values', () => {
     if ('fault' in result) return result.fault.span.source;
     return (result.value[0] ?? result.diagnostics[0]?.span ?? expect.fail('nothing read')).source;
   };
-  /** What an excerpt of each line leaves to be read. */
-  const shown = (text: string, read: typeof readEnvelope | typeof parseSetFile): string => {
+  /** Returns the text that remains visible in an excerpt of each line. */
+  const visibleText = (text: string, read: typeof readEnvelope | typeof parseSetFile): string => {
     const source = sourceIn(read(sourceOf(text)));
     let start = 0;
     return text
@@ -325,21 +327,25 @@ describe('excerpts of files with secret values', () => {
   const terraform =
     '{"version": 4, "serial": 1, "lineage": "l", "outputs": {"k": {"value": "hunter2",\n"type": "string"}}}';
   it('show no values', () => {
-    expect(shown(state, readEnvelope)).to.equal(state.replace('"hunter2"', '█'));
-    expect(shown(terraform, readTerraformState)).to.equal(terraform.replace('"hunter2"', '█'));
-    expect(shown('{"k": "hunter2",\n"l": [1]}', parseSetFile)).to.equal('{"k": █,\n"l": █}');
+    expect(visibleText(state, readEnvelope)).to.equal(state.replace('"hunter2"', '█'));
+    expect(visibleText(terraform, readTerraformState)).to.equal(
+      terraform.replace('"hunter2"', '█'),
+    );
+    expect(visibleText('{"k": "hunter2",\n"l": [1]}', parseSetFile)).to.equal('{"k": █,\n"l": █}');
     expect(
-      shown('{"k": {"sensitive": true, "type": "string", "value": "hunter2"}}', parseSetFile),
+      visibleText('{"k": {"sensitive": true, "type": "string", "value": "hunter2"}}', parseSetFile),
     ).to.equal('{"k": {"sensitive": true, "type": "string", "value": █}}');
   });
   it('show nothing of invalid files', () => {
     for (const read of [readEnvelope, readTerraformState, parseSetFile]) {
-      expect(shown('{"version": 1, "k":\n"hunter2" x}', read)).to.equal('█\n█');
+      expect(visibleText('{"version": 1, "k":\n"hunter2" x}', read)).to.equal('█\n█');
     }
-    expect(shown(state.replace('"serial": 1', '"serial": -1'), readEnvelope)).to.equal('█\n█');
-    expect(shown(state.replace('"format": 1', '"format": 3'), readEnvelope)).to.equal('█\n█');
-    expect(shown(terraform.replace('"version": 4', '"version": 3'), readTerraformState)).to.equal(
+    expect(visibleText(state.replace('"serial": 1', '"serial": -1'), readEnvelope)).to.equal(
       '█\n█',
     );
+    expect(visibleText(state.replace('"format": 1', '"format": 3'), readEnvelope)).to.equal('█\n█');
+    expect(
+      visibleText(terraform.replace('"version": 4', '"version": 3'), readTerraformState),
+    ).to.equal('█\n█');
   });
 });

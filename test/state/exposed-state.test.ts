@@ -1,4 +1,7 @@
-/** A state with unencrypted secrets that Git would commit: `apply` and `doctor` warn, with commands that end it. */
+/**
+ * If Git would commit a state with unencrypted secrets, `apply` and `doctor` warn and suggest
+ * commands that fix it.
+ */
 import { expect } from 'chai';
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -49,7 +52,7 @@ function stateFindings(stdout: string): string {
     .join('\n');
 }
 
-describe('a state with unencrypted secrets in a work tree of Git', function () {
+describe('a state with unencrypted secrets in a Git work tree', function () {
   this.timeout(30_000);
 
   it('is reported if it is not ignored, until the suggested command has been run', async () => {
@@ -96,14 +99,14 @@ describe('a state with unencrypted secrets in a work tree of Git', function () {
     const { root, folder } = workTree();
     writeFileSync(join(root, '.gitignore'), '.inventory.state.json\n');
     expect((await runTool(secret, folder)).stderr).to.equal('');
-    const other = secret.map((word) => word.replace('hush', 'other'));
-    const { stderr } = await runTool(other, folder);
+    const otherSecret = secret.map((word) => word.replace('hush', 'other'));
+    const { stderr } = await runTool(otherSecret, folder);
     expect(stderr).to.match(
       /^inventory\.yaml:1:1: warning: the earlier versions in `\S+\/net\/\.inventory\.state\.history` contain unencrypted sensitive values, but Git does not ignore them \(run `printf .*, or remove them with `state purge`\) \[state\/not-ignored\]\n$/,
     );
     git(root, 'add', '-A');
     git(root, 'commit', '--quiet', '-m', 'all');
-    const tracked = (await runTool(other, folder)).stderr;
+    const tracked = (await runTool(otherSecret, folder)).stderr;
     expect(tracked).to.include('but Git tracks them').and.to.include('replace the secrets');
     for (const command of commandsIn(tracked)) execFileSync('/bin/sh', ['-c', command]);
     expect(git(root, 'ls-files')).to.not.include('.history');
@@ -141,20 +144,22 @@ describe('a state with unencrypted secrets in a work tree of Git', function () {
 
   it('is reported for each inventory of `apply --all`, regardless of how it is named', async () => {
     const { root, folder } = workTree();
-    const other = join(root, ':(top)web');
-    mkdirSync(other);
+    const otherFolder = join(root, ':(top)web');
+    mkdirSync(otherFolder);
     writeFileSync(
-      join(other, 'inventory.yaml'),
+      join(otherFolder, 'inventory.yaml'),
       `upstreams: {net: {source: ../net}}\n${inventory}`,
     );
-    const all = ['apply', '-i', ':(top)web', '--all', '--allow-sensitive', '--no-color'];
+    const applyAll = ['apply', '-i', ':(top)web', '--all', '--allow-sensitive', '--no-color'];
     await runTool(['apply', '-i', folder, ...secret.slice(1)], root);
-    expect((await runTool(['apply', '-i', other, ...secret.slice(1)], root)).code).to.equal(0);
-    const { code, stderr } = await runTool(all, root);
+    expect((await runTool(['apply', '-i', otherFolder, ...secret.slice(1)], root)).code).to.equal(
+      0,
+    );
+    const { code, stderr } = await runTool(applyAll, root);
     expect(code).to.equal(0);
     expect(stderr.match(/\[state\/not-ignored\]/g)).to.have.length(2);
     for (const command of commandsIn(stderr)) execFileSync('/bin/sh', ['-c', command]);
-    expect((await runTool(all, root)).stderr).to.equal('');
+    expect((await runTool(applyAll, root)).stderr).to.equal('');
   });
 
   it('is only reported by `doctor` if git is not available', async () => {
@@ -171,8 +176,8 @@ describe('a state with unencrypted secrets in a work tree of Git', function () {
     const outside = { ...without, cwd: temporaryFolder('state-git') };
     writeFileSync(join(outside.cwd, 'inventory.yaml'), inventory);
     expect((await run(tool, secret, outside)).stderr).to.equal('');
-    const other = await run(tool, ['doctor', '--format', 'json'], outside);
-    expect(stateFindings(other.stdout)).to.match(/^ok /);
+    const outsideResult = await run(tool, ['doctor', '--format', 'json'], outside);
+    expect(stateFindings(outsideResult.stdout)).to.match(/^ok /);
   });
 
   it('is reported if a link leads to it', async () => {
@@ -207,7 +212,7 @@ describe('a state with unencrypted secrets in a work tree of Git', function () {
       ['apply'],
     ],
     [
-      'what `init` writes ignores it',
+      'the `.gitignore` from `init` ignores it',
       (folder) => {
         writeFileSync(join(folder, '.gitignore'), starterIgnore);
       },
@@ -228,8 +233,8 @@ describe('a state with unencrypted secrets in a work tree of Git', function () {
       secret,
     ],
   ];
-  for (const [what, prepare, args] of silent) {
-    it(`is not reported if ${what}`, async () => {
+  for (const [title, prepare, args] of silent) {
+    it(`is not reported if ${title}`, async () => {
       const { folder } = workTree();
       prepare(folder);
       const { code, stderr } = await runTool(args, folder);

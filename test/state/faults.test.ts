@@ -1,6 +1,7 @@
 /**
- * What a crash, a full disk, or another process does to a state: whatever happens, what is there is the old state or the
- * new one, whole. Faults and crashes are injected into every single step; then real processes are killed and race.
+ * After a crash, a full disk or interference from another process, either the old or the new state
+ * is intact. Faults and crashes are injected at every step. See `processes.test.ts` for real
+ * processes.
  */
 import { expect } from 'chai';
 import type { Machine } from '../../src/machine.js';
@@ -24,14 +25,14 @@ interface Mutable {
   exports: { count: { value: number } };
 }
 
-/** What changes a state in every way that there is; the value of `count` before is 1. */
+/** Every kind of command that changes a state. `count` starts at 1. */
 const ways: readonly { readonly args: readonly string[]; readonly count: number }[] = [
   { args: ['apply', '--set', 'count=2'], count: 2 },
   { args: ['state', 'rollback', '1'], count: 0 },
   { args: ['state', 'push', '/net/pushed.json'], count: 7 },
 ];
 
-/** The system, on which step number `index` is given to `instead` rather than done; counts the steps. */
+/** Wraps a system so that step number `index` calls `instead`, and counts the steps. */
 function failing(
   system: MemorySystem,
   index: number,
@@ -42,9 +43,9 @@ function failing(
   const wrapped = Object.fromEntries(
     steps.map((step) => [
       step,
-      (...given: readonly unknown[]) => {
+      (...stepArgs: readonly unknown[]) => {
         const act = (): unknown =>
-          (machine[step] as (...given: readonly unknown[]) => unknown)(...given);
+          (machine[step] as (...stepArgs: readonly unknown[]) => unknown)(...stepArgs);
         return count++ === index ? instead(step, act) : act();
       },
     ]),
@@ -65,13 +66,13 @@ async function applied(): Promise<MemorySystem> {
   return system;
 }
 
-/** The earlier versions, by their names: each has to be whole. */
+/** Returns the earlier versions by name, and asserts that each is intact. */
 function versionsIn(system: MemorySystem): ReadonlyMap<string, number> {
-  const kept = [...system.files].flatMap(([name, text]): [string, number][] => {
+  const versions = [...system.files].flatMap(([name, text]): [string, number][] => {
     const serial = /\.history\/(\d+\.json)$/.exec(name)?.[1];
     return serial === undefined || typeof text !== 'string' ? [] : [[serial, valueIn(text)]];
   });
-  return new Map(kept);
+  return new Map(versions);
 }
 
 function valueIn(text: string): number {
@@ -114,15 +115,18 @@ describe('a state survives', () => {
           expect(system.files.get(state)).to.equal(before);
           expect(namesIn(system)).to.deep.equal([]);
         } else expect(countIn(system)).to.equal(count);
-        await goesOn(system);
+        await expectRecovery(system);
       }
       expect(failures).to.equal(5);
     });
 
-  /** The next apply of another process goes through, tidies up, and finds every earlier version whole. */
-  async function goesOn(system: MemorySystem): Promise<void> {
-    const other = { ...system.machine(), processId: 3, isRunning: (id: number) => id === 3 };
-    const next = await runCommandLine({ ...system, machine: () => other }, [
+  /**
+   * Asserts that the next apply from another process succeeds, cleans up, and finds every earlier
+   * version intact.
+   */
+  async function expectRecovery(system: MemorySystem): Promise<void> {
+    const otherMachine = { ...system.machine(), processId: 3, isRunning: (id: number) => id === 3 };
+    const next = await runCommandLine({ ...system, machine: () => otherMachine }, [
       'apply',
       '--set',
       'count=3',
@@ -146,7 +150,7 @@ describe('a state survives', () => {
             if (when === 'after') act();
             throw new Crash();
           });
-          // A process that died does nothing any more, not even what would follow a failure.
+          // A dead process does nothing more, not even its error handling.
           const gone = failing(system, Infinity, () => undefined);
           const outcome = await runCommandLine(stopAfter(faulty.system, gone.system), args).catch(
             (error: unknown) => error,
@@ -155,7 +159,7 @@ describe('a state survives', () => {
           expect(outcome).to.be.instanceOf(Crash);
           crashes++;
           expect([1, count]).to.include(countIn(system));
-          await goesOn(system);
+          await expectRecovery(system);
         }
         expect(crashes).to.be.greaterThan(7);
       });
@@ -187,10 +191,19 @@ describe('a state survives', () => {
         ]).catch((error: unknown) => error);
         if (faulty.count() <= index) break;
         expect(outcome).to.be.instanceOf(Crash);
-        const other = { ...system.machine(), processId: 3, isRunning: (id: number) => id === 3 };
+        const otherMachine = {
+          ...system.machine(),
+          processId: 3,
+          isRunning: (id: number) => id === 3,
+        };
         expect(
-          (await runCommandLine({ ...system, machine: () => other }, ['apply', '--set', 'count=3']))
-            .stderr,
+          (
+            await runCommandLine({ ...system, machine: () => otherMachine }, [
+              'apply',
+              '--set',
+              'count=3',
+            ])
+          ).stderr,
         ).to.equal('');
         expect(countIn(system)).to.equal(3);
         expect(namesIn(system)).to.deep.equal([]);
@@ -205,10 +218,10 @@ describe('a state survives', () => {
     const machine = system.machine();
     const robbed: Machine = {
       ...machine,
-      createDurably: (at, text, mode) => {
-        const made = machine.createDurably(at, text, mode);
-        if (at.endsWith('.lock')) files.set(at, text.replace('anna@', 'berta@'));
-        return made;
+      createDurably: (target, text, mode) => {
+        const result = machine.createDurably(target, text, mode);
+        if (target.endsWith('.lock')) files.set(target, text.replace('anna@', 'berta@'));
+        return result;
       },
     };
     const { exitCode, stderr } = await runCommandLine({ ...system, machine: () => robbed }, [
@@ -258,7 +271,7 @@ describe('a state survives', () => {
     });
   }
 
-  /** As `first` until it crashes, and then as nothing that writes. */
+  /** Behaves like `first` until it crashes. After that, every write fails. */
   function stopAfter(first: System, rest: System): System {
     let isDead = false;
     const silent = Object.fromEntries(
@@ -273,10 +286,10 @@ describe('a state survives', () => {
     const watched = Object.fromEntries(
       steps.map((step) => [
         step,
-        (...given: readonly unknown[]) => {
+        (...stepArgs: readonly unknown[]) => {
           if (isDead) throw new Crash();
           try {
-            return (machine[step] as (...given: readonly unknown[]) => unknown)(...given);
+            return (machine[step] as (...stepArgs: readonly unknown[]) => unknown)(...stepArgs);
           } catch (error) {
             isDead = true;
             throw error;

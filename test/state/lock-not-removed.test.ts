@@ -1,6 +1,6 @@
 /**
- * A lock that cannot be given back: a warning with the command that removes it, complete with the inventory that was
- * named; whether the run succeeded is decided by the state alone.
+ * A lock that cannot be released causes a warning with the command that removes it, including the
+ * inventory argument. The exit code depends only on whether the state was written.
  */
 import { expect } from 'chai';
 import type { HttpRequest, HttpResponse, Machine } from '../../src/machine.js';
@@ -22,7 +22,9 @@ function answer(status: number, code = '', etag?: string, body?: string): HttpRe
   };
 }
 
-/** An S3 service in memory that keeps its conditions; `refuse` answers in its place. */
+/**
+ * An in-memory S3 service that honours conditional requests. `refuse` can override its responses.
+ */
 function service(refuse: (request: HttpRequest, key: string) => Answer | undefined): {
   readonly objects: Map<string, string>;
   readonly fetch: Machine['fetch'];
@@ -72,7 +74,7 @@ const s3 =
 const args = ['apply', '-i', 'net work', '--set', 'zone=eu', '--no-color'];
 const unlock = "`inventory-script -i 'net work' state unlock --force`";
 
-/** The warning, and nothing beside it. */
+/** Asserts that the warning is the only message. */
 function expectWarning({ stderr }: CommandOutput, start: string): void {
   expect(stderr).to.match(
     /^net work\/inventory\.yaml:\S+ warning: .*\[state\/lock-not-removed\]\n$/,
@@ -83,36 +85,36 @@ function expectWarning({ stderr }: CommandOutput, start: string): void {
 }
 
 describe('a lock that cannot be removed', () => {
-  const place = 's3://states/network/state.json at http://s3.test';
+  const location = 's3://states/network/state.json at http://s3.test';
   const refusals: readonly (readonly [string, Answer, string])[] = [
     [
-      'the service forbids to remove it',
+      'the service forbids removing it',
       answer(403, 'AccessDenied'),
-      `the lock of ${place} cannot be removed: access denied (403 AccessDenied)`,
+      `the lock of ${location} cannot be removed: access denied (403 AccessDenied)`,
     ],
     [
-      'the service fails whenever it is to be removed',
+      'the service fails on every attempt to remove it',
       answer(500, 'InternalError'),
-      `the lock of ${place} cannot be removed: the service responded with 500 InternalError`,
+      `the lock of ${location} cannot be removed: the service responded with 500 InternalError`,
     ],
     [
       'the service removes nothing',
       answer(405, 'MethodNotAllowed'),
-      `the lock of ${place} cannot be removed: the service responded with 405 MethodNotAllowed`,
+      `the lock of ${location} cannot be removed: the service responded with 405 MethodNotAllowed`,
     ],
     [
-      'the service says that the lock is another, though it is the same',
+      'the service wrongly claims that the lock has changed',
       answer(409, 'OperationAborted'),
-      `the lock of \`${place}\` cannot be removed: another process is changing it`,
+      `the lock of \`${location}\` cannot be removed: another process is changing it`,
     ],
     [
       'the network is gone by then',
       { failure: 'network', detail: 'connection reset' },
-      `the state ${place} cannot be reached: connection reset`,
+      `the state ${location} cannot be reached: connection reset`,
     ],
   ];
-  for (const [what, refusal, message] of refusals) {
-    it(`is reported if ${what}; the state is written, so the run succeeds`, async () => {
+  for (const [title, refusal, message] of refusals) {
+    it(`is reported if ${title}; the state is written, so the run succeeds`, async () => {
       const { objects, fetch } = service(({ method }) =>
         method === 'DELETE' ? refusal : undefined,
       );

@@ -26,7 +26,10 @@ describe('real processes', () => {
 
   const withHistory = ['.inventory.state.history', '.inventory.state.json', 'inventory.yaml'];
 
-  /** Every earlier version is a whole state with its own serial; gives the serials. */
+  /**
+   * Asserts that every earlier version is a complete state with its own serial, and returns the
+   * serials.
+   */
   function expectWholeHistory(folder: string): readonly number[] {
     const history = join(folder, '.inventory.state.history');
     return readdirSync(history)
@@ -44,7 +47,7 @@ describe('real processes', () => {
     return folder;
   }
 
-  /** Starts the tool, and kills it without warning after so many milliseconds. */
+  /** Starts the tool, and kills it without warning after `after` milliseconds. */
   function killed(folder: string, args: readonly string[], after: number): Promise<boolean> {
     return new Promise((resolve) => {
       const child = spawn(process.execPath, [tool, ...args], { cwd: folder, stdio: 'ignore' });
@@ -66,7 +69,7 @@ describe('real processes', () => {
     let last = 1;
     let kills = 0;
     for (let index = 2; index < 26; index++) {
-      // From the time a process needs to begin until a little after its usual end.
+      // The delays range from the start-up time to slightly more than a normal run.
       const started = Date.now();
       const done = await killed(
         folder,
@@ -125,9 +128,9 @@ describe('real processes', () => {
       const after = envelope(folder);
       expect(after.lineage).to.equal(before.lineage);
       expect(after.serial).to.be.within(before.serial, before.serial + 1);
-      const wanted = index % 2 === 0 ? 1 : 0;
+      const expected = index % 2 === 0 ? 1 : 0;
       const isNew = done || after.serial > before.serial;
-      expect(after.exports.n0?.value).to.equal(isNew ? wanted : before.exports.n0?.value);
+      expect(after.exports.n0?.value).to.equal(isNew ? expected : before.exports.n0?.value);
       expectWholeHistory(folder);
     }
     const { code, stderr } = await runTool(['apply', '--set', 'n0=100'], folder);

@@ -1,4 +1,7 @@
-/** States in S3, on small servers that do what a real one never does: silence, refusals without a reason, broken promises. */
+/**
+ * S3 states on fake servers that misbehave: they hang, refuse without a reason, or ignore
+ * conditions.
+ */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect } from 'chai';
@@ -9,7 +12,10 @@ import { declare, open, summarizeResult } from '../support/s3-state.js';
 
 const keys: Keys = { accessKeyId: 'AKIDEXAMPLE', secretAccessKey: 'secret' };
 
-/** The real system with these keys in the environment; pauses are noted, not made, and an answer has so many milliseconds. */
+/**
+ * The real system with credentials in the environment and a custom response timeout. Pauses are
+ * recorded instead of awaited.
+ */
 function systemWith(
   { accessKeyId, secretAccessKey }: Keys,
   pauses: number[],
@@ -38,7 +44,7 @@ describe('a state in S3, on a service that', () => {
     server?.close();
     server = undefined;
   });
-  /** A server whose requests are counted; its backend, and the pauses between attempts. */
+  /** Starts a server that counts requests. Returns its backend and the pauses between attempts. */
   async function serve(
     handle: (request: IncomingMessage, response: ServerResponse, count: number) => void,
     patience = 10_000,
@@ -69,10 +75,10 @@ describe('a state in S3, on a service that', () => {
     response: ServerResponse,
     status: number,
     code: string,
-    more: Readonly<Record<string, string>> = {},
+    extraHeaders: Readonly<Record<string, string>> = {},
   ): void => {
     response
-      .writeHead(status, more)
+      .writeHead(status, extraHeaders)
       .end(
         code === ''
           ? ''
@@ -159,7 +165,7 @@ describe('a state in S3, on a service that', () => {
           response.writeHead(200, { etag: '"1"' }).end(text);
         else if (text !== undefined)
           error(response, count % 2 === 0 ? refusal : 412, 'PreconditionFailed');
-        // Carried out, and not answered in time.
+        // The write succeeds, but the response is too late.
         else stored.set(path, 'mine');
       }, 300);
       expect(await backend.state(false).create('mine')).to.equal('done');
@@ -194,17 +200,17 @@ describe('a state in S3, on a service that', () => {
   });
 
   it('does not support conditions for removing: the request is repeated without them', async () => {
-    const asked: string[] = [];
+    const requestLog: string[] = [];
     const { backend } = await serve((request, response) => {
       if (request.method === 'GET') response.writeHead(200, { etag: '"1"' }).end('lock');
       else {
-        asked.push(String(request.headers['if-match']));
+        requestLog.push(String(request.headers['if-match']));
         if (request.headers['if-match'] === undefined) response.writeHead(204).end();
         else error(response, 501, 'NotImplemented');
       }
     });
     expect(await backend.lock.remove('"1"')).to.equal('done');
-    expect(asked).to.deep.equal(['"1"', 'undefined']);
+    expect(requestLog).to.deep.equal(['"1"', 'undefined']);
   });
 
   it('loses the response to the second creation of a lock: the lock is taken', async () => {

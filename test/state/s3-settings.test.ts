@@ -1,4 +1,7 @@
-/** Which service a state in S3 asks, and as whom: the declaration, the environment, and the shared files of the AWS tools. */
+/**
+ * How an S3 state gets its endpoint and credentials: from the declaration, the environment and the
+ * shared AWS files.
+ */
 import { expect } from 'chai';
 import type { S3State } from '../../src/state/declaration.js';
 import { s3Backend } from '../../src/state/s3.js';
@@ -8,7 +11,7 @@ import { declare } from '../support/s3-state.js';
 
 describe('a state in S3 requests', () => {
   /** The URL of the first request, and its headers. */
-  async function asked(
+  async function firstRequest(
     env: Readonly<Record<string, string>>,
     declaration: S3State,
     files: Readonly<Record<string, string>> = {},
@@ -46,7 +49,7 @@ describe('a state in S3 requests', () => {
       'https://states.s3.eu-central-1.amazonaws.com/net/state.json as ENV in eu-central-1',
     ],
     [
-      'a bucket with dots by the path',
+      'a bucket with dots in path style',
       environment,
       { bucket: 'my.states' },
       'https://s3.eu-central-1.amazonaws.com/my.states/net/state.json as ENV in eu-central-1',
@@ -58,7 +61,7 @@ describe('a state in S3 requests', () => {
       'https://states.s3.cn-north-1.amazonaws.com.cn/net/state.json as ENV in cn-north-1',
     ],
     [
-      'another endpoint by the path',
+      'a custom endpoint in path style',
       environment,
       { endpoint: 'https://minio:9000' },
       'https://minio:9000/states/net/state.json as ENV in eu-central-1',
@@ -112,7 +115,7 @@ describe('a state in S3 requests', () => {
       'https://h/states/net/state.json as ENV in eu-central-1',
     ],
     [
-      'as the profile of the declaration before the environment',
+      'as the declared profile, which overrides the environment',
       environment,
       { profile: 'ops' },
       'https://s3.example.org/states/net/state.json as OPS in eu-central-1 with token',
@@ -156,14 +159,14 @@ describe('a state in S3 requests', () => {
   ];
   for (const [title, env, declaration, expected] of rows) {
     it(title, async () => {
-      expect(await asked(env, declare(undefined, declaration), files)).to.equal(expected);
+      expect(await firstRequest(env, declare(undefined, declaration), files)).to.equal(expected);
     });
   }
 
   it('with the profile in the files that the environment names', async () => {
     const env = { AWS_SHARED_CREDENTIALS_FILE: '/etc/keys', AWS_CONFIG_FILE: '/etc/config' };
     expect(
-      await asked(env, declare(undefined, { region: undefined }), {
+      await firstRequest(env, declare(undefined, { region: undefined }), {
         '/etc/keys': credentials,
         '/etc/config': config,
       }),

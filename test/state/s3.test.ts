@@ -1,6 +1,6 @@
 /**
- * States in S3: against a real S3-compatible server that checks signatures, policies and conditions, and against small
- * servers for what that one never does (silence, refusals without a reason, broken promises).
+ * S3 states on a real S3-compatible server that checks signatures, policies and conditions. See
+ * `s3-service.test.ts` for servers that misbehave.
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -29,8 +29,8 @@ describe('a state in S3, on a real server', () => {
     ...nodeSystem,
     env: { AWS_ACCESS_KEY_ID: as.accessKeyId, AWS_SECRET_ACCESS_KEY: as.secretAccessKey },
   });
-  const backend = (as: Keys, more: Partial<S3State> = {}): Backend =>
-    open(patient(as), declare(service.url, { bucket: service.bucket, ...more }));
+  const backend = (as: Keys, overrides: Partial<S3State> = {}): Backend =>
+    open(patient(as), declare(service.url, { bucket: service.bucket, ...overrides }));
 
   it('is absent at first, created once, read back, and replaced only if it has not changed', async () => {
     const slot = backend(service.full, { key: 'a b/ü+(1)&=*.json' }).state(false);
@@ -105,7 +105,7 @@ describe('a state in S3, on a real server', () => {
 
   describe('through the program', () => {
     const inventory = (key: string): string =>
-      `hosts: []\nstate: {type: s3, bucket: ${service.bucket}, key: ${key}, region: eu-central-1, endpoint: "${service.url}"}\nexports:\n  zone: {value: example.org}\n${[0, 1, 2, 3].map((at) => `  n${at}: {type: integer}\n`).join('')}  token: {type: string, sensitive: true}\n`;
+      `hosts: []\nstate: {type: s3, bucket: ${service.bucket}, key: ${key}, region: eu-central-1, endpoint: "${service.url}"}\nexports:\n  zone: {value: example.org}\n${[0, 1, 2, 3].map((index) => `  n${index}: {type: integer}\n`).join('')}  token: {type: string, sensitive: true}\n`;
     const environment = (as: Keys): Record<string, string> => ({
       PATH: process.env.PATH ?? '',
       AWS_ACCESS_KEY_ID: as.accessKeyId,
@@ -167,8 +167,8 @@ describe('a state in S3, on a real server', () => {
       const folder = newFolder('race-cli.json');
       const env = environment(service.full);
       const results = await Promise.all(
-        [0, 1, 2, 3].map((at) =>
-          run(tool, ['apply', '--lock-timeout', '50', '--set', `n${at}=${at}`], {
+        [0, 1, 2, 3].map((index) =>
+          run(tool, ['apply', '--lock-timeout', '50', '--set', `n${index}=${index}`], {
             cwd: folder,
             env,
           }),
@@ -208,12 +208,12 @@ describe('a state in S3, on a real server', () => {
 
   const refusals: readonly [string, () => Promise<SlotRead | SlotWrite>, RegExp][] = [
     [
-      'a missing bucket is a fault of the settings',
+      'reports a missing bucket as a configuration error',
       () => backend(service.full, { bucket: 'nowhere' }).state(false).read(),
       /^state\/settings: bucket `nowhere` of the state s3:\/\/nowhere\/net\/state\.json at http/,
     ],
     [
-      'a wrong secret is refused',
+      'cannot be accessed with a wrong secret',
       () =>
         backend({ ...service.full, secretAccessKey: 'wrong' })
           .state(false)
@@ -221,7 +221,7 @@ describe('a state in S3, on a real server', () => {
       /^state\/forbidden: .* the service rejected the credentials \(403 SignatureDoesNotMatch\)$/,
     ],
     [
-      'an unknown key is refused',
+      'cannot be accessed with an unknown key',
       () =>
         backend({ ...service.full, accessKeyId: 'AKIAWRONG' })
           .state(false)
@@ -229,7 +229,7 @@ describe('a state in S3, on a real server', () => {
       /^state\/forbidden: .* \(403 InvalidAccessKeyId\)$/,
     ],
     [
-      'who may only read cannot write',
+      'cannot be written by a read-only user',
       () => backend(service.reader, { key: 'x.json' }).state(false).create('x'),
       /^state\/forbidden: .* cannot be written: access denied \(403 AccessDenied\)$/,
     ],
@@ -240,7 +240,7 @@ describe('a state in S3, on a real server', () => {
     });
 });
 
-it('an unreadable state is broken at its declaration, never absent', async () => {
+it('is reported at its declaration if it is unreadable, and never treated as absent', async () => {
   const read = await readState(memorySystem({}, { env: {} }), declare(undefined));
   expect(read.kind).to.equal('broken');
   expect(read.kind === 'broken' && read.diagnostic.span.source.name).to.equal('inventory.yaml');

@@ -1,4 +1,4 @@
-/** Signatures of requests to S3: those that another implementation makes. */
+/** Our S3 request signatures match those of another implementation. */
 import { AwsV4Signer } from 'aws4fetch';
 import { expect } from 'chai';
 import fc from 'fast-check';
@@ -7,7 +7,7 @@ import { nodeSystem } from '../../src/system.js';
 
 const machine = nodeSystem.machine();
 const word = fc.stringMatching(/^[A-Za-z0-9/+=._-]{1,40}$/);
-/** Of a key: every character that is written differently in URLs, and pieces of several bytes. */
+/** Object keys with every character that URLs escape, and with multi-byte characters. */
 const path = fc
   .array(
     fc.constantFrom(
@@ -67,7 +67,7 @@ describe('the signature of a request', () => {
           };
           const signed = signRequest({ ...settings, endpoint: undefined }, request, time);
           const { sessionToken, ...keys } = settings;
-          const other = await new AwsV4Signer({
+          const reference = await new AwsV4Signer({
             ...request,
             headers: { ...headers, 'x-amz-content-sha256': machine.sha256(body ?? '') },
             ...keys,
@@ -75,8 +75,8 @@ describe('the signature of a request', () => {
             service: 's3',
             datetime: new Date(time).toISOString().replace(/[:-]|\.\d{3}/g, ''),
           }).sign();
-          expect(signed.authorization).to.equal(other.headers.get('authorization'));
-          expect(Object.keys(signed).sort()).to.deep.equal([...other.headers.keys()].sort());
+          expect(signed.authorization).to.equal(reference.headers.get('authorization'));
+          expect(Object.keys(signed).sort()).to.deep.equal([...reference.headers.keys()].sort());
         },
       ),
     );

@@ -1,10 +1,10 @@
-/** Types of Terraform, as types of this program. */
+/** The conversion of Terraform types to our types. */
 import { expect } from 'chai';
 import { typeOfTerraform } from '../../src/state/terraform-types.js';
 import { typeText } from '../../src/types/type.js';
 import { read } from '../support/json-nodes.js';
 
-describe('types of Terraform', () => {
+describe('the Terraform type', () => {
   const rows: readonly [string, string, string | undefined][] = [
     ['"string"', '"a"', 'string'],
     ['"bool"', 'true', 'boolean'],
@@ -40,8 +40,8 @@ describe('types of Terraform', () => {
   ];
   for (const [type, value, expected] of rows) {
     it(`${type} of ${value} is ${expected ?? 'none'}`, () => {
-      const found = typeOfTerraform(read(type), read(value));
-      expect(found && typeText(found)).to.equal(expected);
+      const actual = typeOfTerraform(read(type), read(value));
+      expect(actual && typeText(actual)).to.equal(expected);
     });
   }
 });

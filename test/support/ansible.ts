@@ -87,8 +87,8 @@ export function ansibleVersions(): Promise<Ansible[]> {
 /** The available versions between the oldest and the newest, for behaviour that differs in them. */
 export async function moreAnsibleVersions(requested: readonly string[]): Promise<Ansible[]> {
   const defaultVersions = new Set((await ansibleVersions()).map(({ version }) => version));
-  const { found, missing } = await core.findCores(requested);
-  return isolated({ found: found.filter(({ version }) => !defaultVersions.has(version)), missing });
+  const { found: cores, missing } = await core.findCores(requested);
+  return isolated({ found: cores.filter(({ version }) => !defaultVersions.has(version)), missing });
 }
 
 /** Whether a version is `major.minor` or later. */
@@ -118,12 +118,15 @@ async function findVersions(): Promise<Ansible[]> {
 }
 
 /** The cores, isolated from user and system settings; missing ones are reported on stderr. */
-function isolated({ found, missing }: Awaited<ReturnType<typeof core.findAnsibles>>): Ansible[] {
+function isolated({
+  found: cores,
+  missing,
+}: Awaited<ReturnType<typeof core.findAnsibles>>): Ansible[] {
   for (const line of missing) process.stderr.write(`ansible-core: not tested with ${line}\n`);
   const home = temporaryFolder('home');
   writeFileSync(join(home, noConfig), '');
   const sandbox = { home, path: toolPath() };
-  return found.map((ansible) => {
+  return cores.map((ansible) => {
     process.stderr.write(`ansible-core: testing with ${ansible.label}\n`);
     return {
       version: ansible.version,

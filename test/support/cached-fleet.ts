@@ -20,7 +20,7 @@ export const files = {
 /** Creates a sandbox whose `--list` output is already cached. */
 export function warm(extraFiles: Readonly<Record<string, string>> = {}): Sandbox {
   const sandbox = createSandbox({ ...files, ...extraFiles });
-  symlinkSync('link-a.yaml', sandbox.at('link.yaml'));
+  symlinkSync('link-a.yaml', sandbox.pathOf('link.yaml'));
   run(sandbox);
   expect(run(sandbox).from).to.equal('cache');
   return sandbox;

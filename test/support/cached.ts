@@ -21,22 +21,22 @@ export interface Sandbox {
   /** The cache's folder; it does not exist at first. */
   readonly cache: string;
   readonly env: Record<string, string | undefined>;
-  readonly at: (name: string) => string;
+  readonly pathOf: (name: string) => string;
 }
 
 /** Creates a folder with these files, and an environment that enables the cache. */
 export function createSandbox(files: Readonly<Record<string, string>>): Sandbox {
   const folder = temporaryFolder('world');
   const cache = join(temporaryFolder('home'), 'cache');
-  const at = (name: string): string => join(folder, name);
+  const pathOf = (name: string): string => join(folder, name);
   for (const [name, text] of Object.entries(files)) {
-    mkdirSync(dirname(at(name)), { recursive: true });
-    writeFileSync(at(name), text);
+    mkdirSync(dirname(pathOf(name)), { recursive: true });
+    writeFileSync(pathOf(name), text);
   }
   return {
     folder,
     cache,
-    at,
+    pathOf,
     env: { INVENTORY_SCRIPT_CACHE: '1', INVENTORY_SCRIPT_CACHE_DIR: cache },
   };
 }
@@ -64,14 +64,14 @@ export function host(name: string, compact = false): HotRequest {
  * closes the pipe.
  */
 export function run(
-  within: Sandbox,
+  sandbox: Sandbox,
   request: HotRequest = list,
   options: { later?: number; disk?: Disk; takes?: number } = {},
 ): Answer {
   const { later = 0, disk = nodeDisk, takes = Infinity } = options;
-  const system = systemOf(within, later);
-  const stored = answerFromCache(system, request, within.at('script'), disk);
-  const result = stored ?? answerAnsible(system, request, within.at('script'), disk);
+  const system = systemOf(sandbox, later);
+  const stored = answerFromCache(system, request, sandbox.pathOf('script'), disk);
+  const result = stored ?? answerAnsible(system, request, sandbox.pathOf('script'), disk);
   if (result instanceof Promise) throw new Error('the run waits for states of upstreams');
   const { exitCode, stderr } = result;
   return {
@@ -83,8 +83,8 @@ export function run(
 }
 
 /** Returns the output of a run without a cache. */
-export function fresh(within: Sandbox, request: HotRequest = list): string {
-  return run(within, { ...request, cache: 'avoid' }).text;
+export function fresh(sandbox: Sandbox, request: HotRequest = list): string {
+  return run(sandbox, { ...request, cache: 'avoid' }).text;
 }
 
 /** All names in the cache's folder; none if it does not exist. */
@@ -95,11 +95,11 @@ export function filesOf({ cache }: Sandbox): string[] {
 }
 
 /** Returns the path of the only cache entry. */
-export function entryOf(within: Sandbox): string {
-  const names = filesOf(within);
+export function entryOf(sandbox: Sandbox): string {
+  const names = filesOf(sandbox);
   if (names.length !== 1 || names[0]?.endsWith('.entry') !== true)
     throw new Error(`not one entry: ${names.join(', ')}`);
-  return join(within.cache, names[0]);
+  return join(sandbox.cache, names[0]);
 }
 
 /** Backdates the timestamps of a file. Its ctime remains current. */

@@ -30,7 +30,7 @@ export interface Situation {
 /** The findings in a folder; passed checks are omitted unless requested. */
 export async function findingsIn(
   folder: string,
-  { env = {}, named = 'inventory.yaml', ansible, overrides = {}, ...others }: Situation = {},
+  { env = {}, named = 'inventory.yaml', ansible, overrides = {}, ...doctorOptions }: Situation = {},
 ): Promise<readonly CheckResult[]> {
   const running: Partial<System> =
     ansible === undefined
@@ -54,7 +54,7 @@ export async function findingsIn(
   return await examine(system, {
     inventory: { path },
     named,
-    ...others,
+    ...doctorOptions,
     node: '20.19.0',
     disk: nodeDisk,
   });

@@ -9,12 +9,12 @@ interface Construct {
   readonly tree: unknown;
   /** The errors that we report. */
   readonly codes?: readonly string[];
-  /** Why the two differ, where they do. */
+  /** The reason why we differ from PyYAML, if we do. */
   readonly exception?: string;
 }
 
 describe('YAML constructs', () => {
-  it('are many, and differ from PyYAML in four known ways only', () => {
+  it('are numerous, and differ from PyYAML in only four known ways', () => {
     expect(constructs.length).to.be.greaterThan(190);
     const exceptions = (constructs as Construct[]).filter(
       (each) => (each.tree === null) !== (each.codes !== undefined),

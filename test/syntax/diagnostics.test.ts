@@ -1,4 +1,6 @@
-/** Every syntax error with its text, its place and its words. `‹…›` in a text marks what the diagnostic points at. */
+/**
+ * Every syntax error with its source, location and message. `‹…›` marks the span of the diagnostic.
+ */
 import { expect } from 'chai';
 import { codes } from '../../src/diagnostics/codes.js';
 import { valueRows } from '../support/faulty-values.js';
@@ -202,9 +204,9 @@ const rows: readonly Row[] = [
   // Tags
 ];
 
-describe('syntax diagnostics', () => {
-  const all = [...rows, ...valueRows, ...invalidRows];
-  itReports(all);
+describe('the parser', () => {
+  const allRows = [...rows, ...valueRows, ...invalidRows];
+  itReports(allRows);
 
   const billionLaughs = ['a0: &a0 [x, x, x, x, x, x, x, x, x, x]'];
   for (let level = 1; level < 12; level++)
@@ -214,7 +216,7 @@ describe('syntax diagnostics', () => {
         .join(', ')}]`,
     );
 
-  it('syntax/too-many-aliases: a few lines that ask for billions of values', () => {
+  it('reports syntax/too-many-aliases for a few lines that expand to billions of values', () => {
     const { value, diagnostics } = parse(`${billionLaughs.join('\n')}\n`);
     expect(diagnostics.map((diagnostic) => diagnostic.code)).to.deep.equal([
       'syntax/too-many-aliases',
@@ -225,7 +227,7 @@ describe('syntax diagnostics', () => {
     expect(value.root).to.equal(undefined);
   });
 
-  it('syntax/too-many-aliases: the same through merge keys', () => {
+  it('reports syntax/too-many-aliases for an expansion through merge keys', () => {
     const lines = ['a0: &a0 {k0: 1}'];
     for (let level = 1; level < 3000; level++)
       lines.push(`a${level}: &a${level} {<<: *a${level - 1}, k${level}: 1}`);
@@ -234,7 +236,7 @@ describe('syntax diagnostics', () => {
     ).to.deep.equal(['syntax/too-many-aliases']);
   });
 
-  it('aliases may be many: ten thousand uses of one small anchor', () => {
+  it('accepts ten thousand aliases of one small anchor', () => {
     const lines = [
       'base: &base {a: 1, b: [x, y], c: {d: e}}',
       'list:',
@@ -247,7 +249,7 @@ describe('syntax diagnostics', () => {
     expect(parse([...lines, ...merges, ''].join('\n')).diagnostics).to.deep.equal([]);
   });
 
-  it('syntax/too-deep: in brackets, in blocks, through aliases, and far too deep', () => {
+  it('reports syntax/too-deep for brackets, blocks, aliases and extreme nesting', () => {
     const codesOf = (text: string): string[] =>
       parse(text).diagnostics.map((diagnostic) => diagnostic.code);
     const nested = (levels: number): string => `${'['.repeat(levels)}${']'.repeat(levels)}`;
@@ -272,7 +274,7 @@ describe('syntax diagnostics', () => {
     );
   });
 
-  it('names the first place of a duplicate', () => {
+  it('points to the first occurrence of a duplicate', () => {
     const related = (text: string): unknown =>
       parse(text).diagnostics.map((diagnostic) =>
         diagnostic.related.map(({ span, message }) => [span.start, span.end, message]),
@@ -297,9 +299,9 @@ describe('syntax diagnostics', () => {
     ]);
   });
 
-  it('has a row for every code', () => {
+  it('has a test case for every code', () => {
     const tested = new Set([
-      ...all.map(([, code]) => code),
+      ...allRows.map(([, code]) => code),
       'syntax/too-many-aliases',
       'syntax/too-deep',
       'syntax/reads-differently',

@@ -1,6 +1,7 @@
 /**
- * Readers of one text give one tree: js-yaml's events, the same after its flow collections were unfolded, `yaml`'s
- * events, and whatever short cut `parseDocument` takes. Trees, spans, codes, places and words are compared.
+ * All YAML readers build the same tree: js-yaml's events (with and without unfolded flow
+ * collections), `yaml`'s events, and any shortcut in `parseDocument`. The tests compare trees,
+ * spans, codes, locations and messages.
  */
 import { expect } from 'chai';
 import fc from 'fast-check';
@@ -42,7 +43,10 @@ function view({ value, diagnostics }: Outcome<Document>): unknown {
   };
 }
 
-/** Texts on which the parsers are known to differ, and which no inventory holds: marks, directives, a text as the root. */
+/**
+ * Whether the parsers are known to differ on a document, for reasons that no inventory has: marks,
+ * directives, or a string as the root.
+ */
 function isOdd(text: string): boolean {
   return (
     text.includes('\ufeff') ||
@@ -52,7 +56,7 @@ function isOdd(text: string): boolean {
   );
 }
 
-/** Compares all readers that take the text; answers how many did. */
+/** Compares all readers that accept the document, and returns their number. */
 function compare(text: string): number {
   const events = readEvents(text);
   const second = readYamlEvents(text, loadYaml());
@@ -82,7 +86,7 @@ function compare(text: string): number {
   return 3;
 }
 
-describe('readers of YAML', () => {
+describe('the YAML readers', () => {
   it('agree if a block scalar is between sections that are read in another way', () => {
     const rest = `b: [${Array(50).fill('x').join(', ')}]\n`;
     for (const header of ['|', '>', '|+', '>+', '|-']) {

@@ -98,7 +98,7 @@ describe('the formatter', () => {
       expect(commentsOf(expectLaws(text))).to.include.deep.members(commentsOf(text));
   });
 
-  it('keeps the values of generated texts, and changes nothing the second time', () => {
+  it('keeps the values of generated documents, and is idempotent', () => {
     const texts = fc.oneof(
       wellFormed,
       mutated(wellFormed).map((text) => `${text}\n`),

@@ -1,4 +1,7 @@
-/** Whatever the text, the parser answers: no exception, spans inside the text, and no `yaml` unless it is needed. */
+/**
+ * For any input, the parser does not throw, keeps spans inside the text, and loads `yaml` only if
+ * it is needed.
+ */
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { expect } from 'chai';
@@ -46,19 +49,19 @@ function checkNode(node: Node, length: number, seen: Set<Node>): void {
     });
 }
 
-describe('any text', () => {
+describe('the parser', () => {
   const property = (texts: fc.Arbitrary<string>, numRuns: number) => () => {
     fc.assert(fc.property(texts, checkSpans), { numRuns });
   };
-  it('is answered: well-formed documents', property(wellFormed, 200));
-  it('is answered: documents with a few edits', property(mutated(wellFormed), 300));
-  it('is answered: sequences of YAML indicators', property(anyPieces, 800));
+  it('handles well-formed documents', property(wellFormed, 200));
+  it('handles documents with a few edits', property(mutated(wellFormed), 300));
+  it('handles sequences of YAML indicators', property(anyPieces, 800));
   it(
-    'is answered: random strings, halves of surrogate pairs included',
+    'handles random strings, including lone surrogates',
     property(fc.string({ unit: 'binary', maxLength: 60 }), 500),
   );
   it(
-    'is answered: bytes read as Latin-1',
+    'handles bytes read as Latin-1',
     property(
       fc.uint8Array({ maxLength: 80 }).map((bytes) => Buffer.from(bytes).toString('latin1')),
       500,
@@ -92,12 +95,12 @@ describe('any text', () => {
     ['dashes', '-\n'.repeat(long / 2) + '\t'],
   ];
   for (const [name, text] of rows) {
-    it(`is answered: ${name}`, () => {
+    it(`handles ${name}`, () => {
       checkSpans(text);
     });
   }
 
-  it('that js-yaml takes never loads `yaml`', () => {
+  it('never loads `yaml` for a document that js-yaml accepts', () => {
     const script = `
       import { createRequire } from 'node:module';
       import { parseDocument } from './src/syntax/parse.ts';

@@ -1,4 +1,4 @@
-/** What merge keys and aliases mean. */
+/** The semantics of merge keys and aliases. */
 import { expect } from 'chai';
 import { rootOf } from '../support/syntax.js';
 import { check } from '../support/syntax-rows.js';
@@ -100,7 +100,7 @@ describe('merge keys', () => {
     ],
   ]);
 
-  it('an overridden key keeps its place in the order and has the span of what overrides', () => {
+  it('keep an overridden key in its position, with the span of the override', () => {
     const root = rootOf('<<: {x: 1, y: 2}\nx: 3\n');
     const first = root.kind === 'map' ? root.entries[0] : undefined;
     expect([first?.key, first?.start, first?.value.start]).to.deep.equal(['x', 17, 20]);
@@ -108,7 +108,7 @@ describe('merge keys', () => {
 });
 
 describe('aliases', () => {
-  it('are the very node of their anchor', () => {
+  it('resolve to the same node object as their anchor', () => {
     const root = rootOf('a: &x {b: [1]}\nc: *x\nd: [*x]\n');
     if (root.kind !== 'map') expect.fail('no map');
     const [a, c, d] = root.entries;

@@ -1,16 +1,22 @@
 /**
- * Characters that only look like a blank where YAML wants one: the one message names the character at its place, whether
- * the text is refused, has another shape than it should, or is text to YAML and goes through.
+ * Characters that look like a space where YAML needs a real one. A single message names the
+ * character and its location, whether YAML rejects the document, gives it the wrong shape, or
+ * accepts the character as part of a string.
  */
 import { expect } from 'chai';
 import { validatePath } from '../../src/pipeline.js';
 import { placeOf } from '../../src/text/position.js';
 import { memorySystem } from '../support/memory-system.js';
 
-/** All diagnostics for a text: `line:column severity message`; `_` stands for U+00A0 in it. */
-function told(text: string, more: Readonly<Record<string, string>> = {}): readonly string[] {
-  const entries = Object.entries({ '/n/inventory.yaml': text, ...more }).map(
-    ([path, each]) => [path, each.replaceAll('_', '\u00a0')] as const,
+/**
+ * Returns all diagnostics as `line:column severity message`. `_` in the input represents U+00A0.
+ */
+function diagnose(
+  text: string,
+  extraFiles: Readonly<Record<string, string>> = {},
+): readonly string[] {
+  const entries = Object.entries({ '/n/inventory.yaml': text, ...extraFiles }).map(
+    ([path, content]) => [path, content.replaceAll('_', '\u00a0')] as const,
   );
   const { diagnostics } = validatePath(
     memorySystem(Object.fromEntries(entries)),
@@ -53,7 +59,7 @@ const table: readonly (readonly [string, string, ...string[]])[] = [
   ['a part of the indentation', 'vars:\n  a: 1\n _b: 2\n', `3:2 error ${nbsp} ${inIndentation}`],
   ['one too many', 'vars:\n  a: 1\n  _b: 2\n', `3:3 warning ${nbsp} ${inIndentation}`],
   [
-    'the indentation of a tag, and nothing of what uses it',
+    'the indentation of a tag, without errors for its users',
     'tags:\n__web: {}\nservices: {}\n',
     `2:1 error ${nbsp} (the first of 2) ${inIndentation}`,
   ],
@@ -85,11 +91,14 @@ const table: readonly (readonly [string, string, ...string[]])[] = [
     `1:26 warning ${nbsp} at the start of an unquoted value`,
   ],
   ['text behind quotes', 'vars:\n  a: "x"_\n', `2:9 error ${nbsp} where YAML expects a space`],
-  ['text that holds it', 'vars:\n  a: «_x_» 10_000\n  b: "_x_"\n  c: |\n    _x:_1\n  # _c:_x\n'],
+  [
+    'a string that contains it',
+    'vars:\n  a: «_x_» 10_000\n  b: "_x_"\n  c: |\n    _x:_1\n  # _c:_x\n',
+  ],
   ['a name in another place', 'vars: {a: note:_x}\n'],
 ];
 
-/** Characters, each behind a colon. */
+/** Characters that are each tested after a colon. */
 const characters: readonly (readonly [string, string])[] = [
   ['\u2007', 'U+2007 FIGURE SPACE'],
   ['\u202f', 'U+202F NARROW NO-BREAK SPACE'],
@@ -100,49 +109,51 @@ const characters: readonly (readonly [string, string])[] = [
   ['\ufeff', 'U+FEFF ZERO WIDTH NO-BREAK SPACE (byte-order mark)'],
 ];
 
-describe('a character that only looks like a blank', () => {
+describe('a character that only looks like a space', () => {
   for (const [name, text, ...expected] of table)
     it(`is named: ${name}`, () => {
-      expect(told(`${text}hosts: []\n`)).to.deep.equal(
+      expect(diagnose(`${text}hosts: []\n`)).to.deep.equal(
         expected.map((each) => each.replaceAll('_', '\u00a0')),
       );
     });
   for (const [character, name] of characters)
     it(`is named: ${name}`, () => {
-      expect(told(`vars:\n  a:${character}1\nhosts: []\n`)).to.deep.equal([
+      expect(diagnose(`vars:\n  a:${character}1\nhosts: []\n`)).to.deep.equal([
         `2:5 error unexpected character ${name} ${behindColon}`,
       ]);
-      expect(told(`hosts: []\n${character}vars: {}\n`)).to.deep.equal([
+      expect(diagnose(`hosts: []\n${character}vars: {}\n`)).to.deep.equal([
         `2:1 error unexpected character ${name} ${inIndentation}`,
       ]);
     });
   it('is looked for up to the first line, which may be empty', () => {
-    expect(told('\n\na:_1\nb: 2\n')).to.deep.equal([`3:3 error ${nbsp} ${behindColon}`]);
-    expect(told('\nb: [\n')).to.have.length(1);
+    expect(diagnose('\n\na:_1\nb: 2\n')).to.deep.equal([`3:3 error ${nbsp} ${behindColon}`]);
+    expect(diagnose('\nb: [\n')).to.have.length(1);
   });
   it('is not an error as the byte-order mark of a file', () => {
-    expect(told('\ufeffhosts: []\n')).to.deep.equal([]);
+    expect(diagnose('\ufeffhosts: []\n')).to.deep.equal([]);
   });
   it('is named beside the error that it causes', () => {
-    expect(told('variables: {a: integer}\nhosts: [{name: gena, vars: {a: _1}}]\n')).to.deep.equal([
+    expect(
+      diagnose('variables: {a: integer}\nhosts: [{name: gena, vars: {a: _1}}]\n'),
+    ).to.deep.equal([
       '2:32 error `a`: expected an integer, got the string `\u00a01`',
       `2:32 warning ${nbsp} at the start of an unquoted value`,
     ]);
   });
-  it('hides what follows from it: unknown tags, missing hosts', () => {
-    expect(told('hosts: [{name: gena, tags: [web]}]\ntags:\n__web: {}\n')).to.have.length(1);
-    expect(told('hosts:_[]\n')).to.deep.equal([`1:7 error ${nbsp} ${behindColon}`]);
-    expect(told('tags: {}\nhosts:\n  -_name: gena\n')).to.deep.equal([
+  it('suppresses follow-up errors, such as unknown tags and missing hosts', () => {
+    expect(diagnose('hosts: [{name: gena, tags: [web]}]\ntags:\n__web: {}\n')).to.have.length(1);
+    expect(diagnose('hosts:_[]\n')).to.deep.equal([`1:7 error ${nbsp} ${behindColon}`]);
+    expect(diagnose('tags: {}\nhosts:\n  -_name: gena\n')).to.deep.equal([
       `3:4 error ${nbsp} ${behindDash}`,
     ]);
   });
   it('is named in files that the inventory reads', () => {
     const service = { '/n/app.yaml': 'configs:\n  main:_{path: /a, template: {inline: ""}}\n' };
-    expect(told('services: {app: {order: 1, file: app.yaml}}\nhosts: []\n', service)[0]).to.match(
-      /2:8 error unexpected character U\+00A0 NO-BREAK SPACE after `:`/,
-    );
+    expect(
+      diagnose('services: {app: {order: 1, file: app.yaml}}\nhosts: []\n', service)[0],
+    ).to.match(/2:8 error unexpected character U\+00A0 NO-BREAK SPACE after `:`/);
     const included = { '/n/more.yaml': 'tags:\n  web:_{}\n' };
-    expect(told('include: [more.yaml]\nhosts: []\n', included)[0]).to.match(
+    expect(diagnose('include: [more.yaml]\nhosts: []\n', included)[0]).to.match(
       /2:7 error unexpected character U\+00A0 NO-BREAK SPACE after `:`/,
     );
   });

@@ -61,7 +61,7 @@ describe('parsing in parts', () => {
     expect(compareWithWhole(text.replaceAll('\n', '\r\n'))).to.equal(true);
   });
 
-  it('does not divide what only looks like sections, or what applies to all of them', () => {
+  it('does not split at false section starts, or if a construct affects all sections', () => {
     for (const head of ['a: {\nb: 1,\nc: 2,\nd: 3}\n', 'last: 2\n', '<<: {a: 1}\n', '!unsafe\n'])
       expect(compareWithWhole(head + around('')), head).to.equal(false);
   });
@@ -74,7 +74,7 @@ describe('parsing in parts', () => {
         const outcome = runSteps(parseParts(sourceOf(text), 2));
         fc.pre(outcome !== undefined);
         const whole = readText(sourceOf(text), text);
-        // Of several mistakes that are far apart, another one may be reported.
+        // If several errors are far apart, the two methods may report different ones.
         if (whole.value.root === undefined) expect(outcome.value.root).to.equal(undefined);
         else expect(view(outcome)).to.deep.equal(view(whole));
       }),

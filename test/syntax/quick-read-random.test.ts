@@ -1,4 +1,4 @@
-/** The quick reader and the full parser, on texts at random. */
+/** Compares the quick reader with the full parser on random documents. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -9,7 +9,7 @@ import { fullTree, bare, agrees, values } from '../support/quick-read.js';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
-describe('the quick reader, on texts at random', () => {
+describe('the quick reader, on random documents,', () => {
   it('agrees on maps that begin like the one before', () => {
     const keys = ['yes', '"yes"', 'a', '"a"', "'a'", 'ab', 'a.b', '"a: b"', '1'];
     const pairs = fc.oneof(
@@ -39,7 +39,7 @@ describe('the quick reader, on texts at random', () => {
       expect(agrees(text), text).to.equal('full');
   });
 
-  it('agrees on flow collections over any lines', () => {
+  it('agrees on flow collections with arbitrary line breaks', () => {
     const blank = fc.oneof(
       { weight: 6, arbitrary: fc.constantFrom('', ' ') },
       { weight: 2, arbitrary: fc.constantFrom('\n  ', '\n    ', ' # c\n   ', '\n\n  ') },
@@ -79,8 +79,8 @@ describe('the quick reader, on texts at random', () => {
       );
     let quick = 0;
     fc.assert(
-      fc.property(text, (written) => {
-        if (agrees(written) === 'quick') quick++;
+      fc.property(text, (document) => {
+        if (agrees(document) === 'quick') quick++;
       }),
       { numRuns: 3000 },
     );
@@ -145,7 +145,7 @@ describe('the quick reader, on texts at random', () => {
     expect(quick).to.be.greaterThan(20);
   });
 
-  it('leaves the tree of a whole file as it is, where only some sections are quick', () => {
+  it('gives the same tree if it can read only some sections of a file', () => {
     const texts = [
       'a: &x {n: 1}\nb: *x\nhosts:\n- {name: h, tags: [t, u]}\n- name: i\n  vars: {v: 1}\n',
       'hosts:\n- name: h\n- name: i\n- name: j\n- name: k\ntags:\n  t: {vars: {s: !unset }}\n',

@@ -52,13 +52,13 @@ const rows: readonly (readonly [written: string, message: string, help: string])
   ],
 ];
 
-describe('readings', () => {
-  for (const [written, message, help] of rows) {
-    it(`${written} in a value, in brackets, in a list`, () => {
+describe('the check for ambiguous scalars', () => {
+  for (const [spelling, message, help] of rows) {
+    it(`reports ${spelling} in a value, in brackets and in a list`, () => {
       const warning = [`syntax/reads-differently 3: ${message} (${help})`];
-      expect(warningsOf(`a: ${written}\n`)).to.deep.equal(warning);
-      expect(warningsOf(`a: [${written}]\n`)).to.deep.equal([warning[0]?.replace(' 3:', ' 4:')]);
-      expect(warningsOf(`- ${written}\n`)).to.deep.equal([warning[0]?.replace(' 3:', ' 2:')]);
+      expect(warningsOf(`a: ${spelling}\n`)).to.deep.equal(warning);
+      expect(warningsOf(`a: [${spelling}]\n`)).to.deep.equal([warning[0]?.replace(' 3:', ' 4:')]);
+      expect(warningsOf(`- ${spelling}\n`)).to.deep.equal([warning[0]?.replace(' 3:', ' 2:')]);
     });
   }
 
@@ -75,7 +75,7 @@ describe('readings', () => {
     }
   });
 
-  it('counts each spelling once for each place, and points at the first', () => {
+  it('counts the occurrences of each spelling, and points at the first', () => {
     const text = 'a: {b: no, c: [yes, no]}\nd: no\n08: x\ne: 08\n';
     expect(warningsOf(text)).to.deep.equal([
       'syntax/reads-differently 7: `no` is false to Ansible and text in YAML 1.2, here and in 2 more places (write `"no"` if it is text, `false` if not)',
@@ -84,7 +84,7 @@ describe('readings', () => {
     ]);
   });
 
-  it('what aliases and merge keys repeat counts once', () => {
+  it('does not count repetitions through aliases and merge keys', () => {
     expect(
       warningsOf('a: &a {b: yes}\nc: [*a, *a]\nd: {<<: *a}\ne: &e yes\nf: *e\n'),
     ).to.deep.equal([
@@ -92,14 +92,14 @@ describe('readings', () => {
     ]);
   });
 
-  it('ignores scalars that are quoted, tagged, blocks, or the same to both', () => {
+  it('ignores scalars that are quoted, tagged, blocks, or the same in both YAML versions', () => {
     const text =
       'a: "yes"\nb: \'08\'\nc: |\n  yes\nd: !!str 08\ne: !!str &x 1e3\nf: !unsafe yes\ng: !vault 08\nh: [true, False, null, ~, 12, -1.5, 0x1F, +1, .5]\ni:\n"08": x\n!!str 012: y\n';
     expect(parse(text).diagnostics).to.deep.equal([]);
     expect(warningsOf(text)).to.deep.equal([]);
   });
 
-  it('reports nothing for a text that could not be read', () => {
+  it('reports nothing for a document that does not parse', () => {
     expect(warningsOf('a: [yes\n')).to.deep.equal([]);
   });
 });

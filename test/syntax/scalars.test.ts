@@ -1,4 +1,7 @@
-/** Plain scalars mean what Ansible's loader makes of them: 151 measured ones, and the edges of numbers and dates. */
+/**
+ * Plain scalars have the same values as in Ansible's loader: 151 measured cases, and edge cases of
+ * numbers and dates.
+ */
 import { expect } from 'chai';
 import { bitsOf, parse, summarizeDiagnostic, treeOf, valueOfA } from '../support/syntax.js';
 import scalars from '../data/yaml-scalars.json' with { type: 'json' };
@@ -35,7 +38,7 @@ const refused: Readonly<Record<string, string>> = {
   '? a': 'syntax/invalid',
 };
 
-/** The reference's notation of a value as a tree; its floats are written in C's hexadecimal. */
+/** Converts a measured value to a tree. Measured floats use C's hexadecimal notation. */
 function expected(measured: string): unknown {
   const [type, ...rest] = measured.split(' ');
   const value = rest.join(' ');
@@ -60,7 +63,7 @@ function expected(measured: string): unknown {
     case 'm':
       return [
         type,
-        (JSON.parse(value) as [[string, string], unknown][]).map(([[, key], each]) => [key, each]),
+        (JSON.parse(value) as [[string, string], unknown][]).map(([[, key], item]) => [key, item]),
       ];
     case 'l':
     case 'vault':
@@ -71,8 +74,8 @@ function expected(measured: string): unknown {
   }
 }
 
-describe('plain scalars', () => {
-  it('has the whole table', () => {
+describe('among plain scalars,', () => {
+  it('the table of measured cases is complete', () => {
     expect(scalars).to.have.length(151);
   });
 
@@ -92,14 +95,14 @@ describe('plain scalars', () => {
     }
   }
 
-  it('`-` alone starts a list, which has no place on the line of its key', () => {
+  it('a lone `-` starts a list, which is not allowed on the line of its key', () => {
     expect(parse('a: -\n').diagnostics.map(summarizeDiagnostic)).to.deep.equal([
       'syntax/invalid "-" a list starts on the line of its key',
     ]);
   });
 });
 
-describe('numbers and dates', () => {
+describe('among numbers and dates,', () => {
   const rows: readonly (readonly [written: string, tree: unknown])[] = [
     ['9007199254740991', ['i', '9007199254740991']],
     ['9007199254740993', ['i', '9007199254740993']],
@@ -140,13 +143,13 @@ describe('numbers and dates', () => {
     ['2000-02-29', ['s', '2000-02-29']],
     ['!!timestamp "2001-12-14"', ['s', '2001-12-14']],
   ];
-  for (const [written, tree] of rows) {
-    it(`${written.slice(0, 40)} is ${JSON.stringify(tree).slice(0, 40)}`, () => {
-      expect(treeOf(valueOfA(`a: ${written}\n`))).to.deep.equal(tree);
+  for (const [spelling, tree] of rows) {
+    it(`${spelling.slice(0, 40)} is ${JSON.stringify(tree).slice(0, 40)}`, () => {
+      expect(treeOf(valueOfA(`a: ${spelling}\n`))).to.deep.equal(tree);
     });
   }
 
-  it('an integer is a number where that is exact, else a bigint', () => {
+  it('an integer is a number if that is exact, and otherwise a bigint', () => {
     expect(valueOfA('a: 9007199254740991\n')).to.include({ kind: 'int', value: 9007199254740991 });
     expect(valueOfA('a: 9007199254740992\n')).to.include({ kind: 'int', value: 9007199254740992n });
     expect(valueOfA('a: 0644\n')).to.include({ kind: 'int', value: 420 });

@@ -65,7 +65,7 @@ describe('the scanner', () => {
     expect(yamlSamples().filter(compareWithParser).length).to.be.greaterThan(400);
   });
 
-  it('finds the keys and spans of the parser in generated texts', () => {
+  it('finds the keys and spans of the parser in generated documents', () => {
     const texts = fc.oneof(wellFormed, mutated(wellFormed));
     fc.assert(
       fc.property(texts, (text) => {
@@ -75,7 +75,7 @@ describe('the scanner', () => {
     );
   });
 
-  it('finds the same keys in single lines as in whole texts', () => {
+  it('finds the same keys in single lines as in whole documents', () => {
     fc.assert(
       fc.property(wellFormed, (text) => {
         for (const { startsEntry, kind, start, end } of scanTokens(text)) {
@@ -90,9 +90,9 @@ describe('the scanner', () => {
   it('splits any text into tokens and whitespace, and sketches it', () => {
     fc.assert(
       fc.property(fc.oneof(anyPieces, mutated(wellFormed)), (text) => {
-        const written = scanTokens(text).map(({ start, end }) => text.slice(start, end));
-        expect(written).to.not.include('');
-        expect(written.join('').replace(/\s/g, '')).to.equal(text.replace(/\s/g, ''));
+        const tokenTexts = scanTokens(text).map(({ start, end }) => text.slice(start, end));
+        expect(tokenTexts).to.not.include('');
+        expect(tokenTexts.join('').replace(/\s/g, '')).to.equal(text.replace(/\s/g, ''));
         for (const { start, end } of sketchOf(sourceOf(text)).entries)
           expect(end).to.be.within(start + 1, text.length);
       }),
@@ -120,7 +120,7 @@ describe('the scanner', () => {
     });
   }
 
-  it('finishes on hostile texts', () => {
+  it('finishes on hostile input', () => {
     for (const piece of ['a: [\n', '[', '- ', 'a: "\n', '[] ', '!<', '? ', 'a: [b,\n'])
       expect(sketchOf(sourceOf(`x: 1\n${piece.repeat(10_000)}`)).entries[0]?.key).to.equal('x');
   });

@@ -1,4 +1,4 @@
-/** What tags mean, on scalars and on collections. */
+/** The semantics of YAML tags on scalars and collections. */
 import { expect } from 'chai';
 import { parse } from '../support/syntax.js';
 import { check } from '../support/syntax-rows.js';
@@ -118,7 +118,7 @@ describe('tags', () => {
     ],
   ]);
 
-  it('markers are seen in the document', () => {
+  it('that are merge markers are recorded in the document', () => {
     expect(parse('a: 1\n').value.usesMarkers).to.equal(false);
     for (const text of ['a: !replace {}\n', 'a: {b: [!append []]}\n', 'a: !unset\n'])
       expect(parse(text).value.usesMarkers, text).to.equal(true);

@@ -1,4 +1,4 @@
-/** What a text means beyond its scalars: tags, markers, anchors, merge keys, spans, and what survives an error. */
+/** The structure of a document: tags, markers, anchors, merge keys, spans and error recovery. */
 import { expect } from 'chai';
 import type { Node } from '../../src/syntax/node.js';
 import { isPlain } from '../../src/syntax/source-text.js';
@@ -60,7 +60,7 @@ describe('keys', () => {
     ],
   ]);
 
-  it('of twenty thousand keys of one map the repeated one is found', () => {
+  it('are checked for duplicates even in a map with twenty thousand entries', () => {
     const lines = Array.from({ length: 20_000 }, (_, index) => `key${index}: ${index}`);
     expect(
       parse([...lines, 'key7: x', ''].join('\n')).diagnostics.map(
@@ -71,7 +71,7 @@ describe('keys', () => {
 });
 
 describe('spans', () => {
-  /** [text, written text of the value of `a`]. */
+  /** [document, source text of the value of `a`] */
   const rows: readonly (readonly [text: string, written: string])[] = [
     ['a: x y # c\n', 'x y'],
     ['a: "x \\n y"\n', '"x \\n y"'],
@@ -93,13 +93,13 @@ describe('spans', () => {
     ['a: [b: c, d]\n', '[b: c, d]'],
     ['? a\n: - b\n  - c\n', '- b\n  - c'],
   ];
-  for (const [text, written] of rows) {
-    it(`${JSON.stringify(text)}: ${JSON.stringify(written)}`, () => {
-      expect(writtenText(valueOfA(text))).to.equal(written);
+  for (const [text, spelling] of rows) {
+    it(`${JSON.stringify(text)}: ${JSON.stringify(spelling)}`, () => {
+      expect(writtenText(valueOfA(text))).to.equal(spelling);
     });
   }
 
-  it('an empty value is right after the colon or the dash, or after its tag and anchor', () => {
+  it('put an empty value right after the colon or dash, or after its tag and anchor', () => {
     const starts = (text: string): number => valueOfA(text).start;
     expect(starts('a:\n')).to.equal(2);
     expect(starts('a : # c\nb: 1\n')).to.equal(3);
@@ -111,7 +111,7 @@ describe('spans', () => {
     expect(list.items.slice(0, 2).map((item) => item.start)).to.deep.equal([4, 7]);
   });
 
-  it('a one-pair map in brackets spans its pair', () => {
+  it('cover the pair of a single-pair map in brackets', () => {
     const list = valueOfA('a: [b: c, {d: 1}: e, f]\n'.replace('{d: 1}: e, ', ''));
     expect(list.kind === 'list' ? list.items.map(writtenText) : undefined).to.deep.equal([
       'b: c',
@@ -119,7 +119,7 @@ describe('spans', () => {
     ]);
   });
 
-  it('an entry spans its key', () => {
+  it('cover the key of an entry', () => {
     const map = rootOf('"k 1": a\n? k2\n: b\n!!str &n k3 : c\n');
     expect(
       map.kind === 'map'
@@ -128,13 +128,13 @@ describe('spans', () => {
     ).to.deep.equal(['"k 1"', 'k2', 'k3']);
   });
 
-  it('offsets are those of the source in CRLF, after emoji and in unfolded brackets', () => {
+  it('use source offsets with CRLF, after emoji and in unfolded brackets', () => {
     expect(writtenText(valueOfA('b: 😀\r\nc: [\r\n  d\r\n]\r\na: x\r\n'))).to.equal('x');
   });
 
-  it('plain scalars are distinguished from others', () => {
-    const kinds = ['x', '12', '"x"', "'x'", '|\n  x', '>\n  x', '!!str x'].map((written) =>
-      isPlain(valueOfA(`a: ${written}\n`)),
+  it('distinguish plain scalars from others', () => {
+    const kinds = ['x', '12', '"x"', "'x'", '|\n  x', '>\n  x', '!!str x'].map((spelling) =>
+      isPlain(valueOfA(`a: ${spelling}\n`)),
     );
     expect(kinds).to.deep.equal([true, true, false, false, false, false, true]);
     expect(isPlain(valueOfA('a:\n'))).to.equal(false);
@@ -162,7 +162,7 @@ describe('text', () => {
   ]);
 });
 
-describe('what survives an error', () => {
+describe('after an error,', () => {
   const rows: readonly (readonly [text: string, code: string, tree: unknown])[] = [
     [
       'a: 1\na: 2\nb: 3\n',
@@ -251,14 +251,14 @@ describe('what survives an error', () => {
     });
   }
 
-  it('a control character hides no other error that is independent of it', () => {
+  it('a control character does not hide independent errors', () => {
     expect(parse('a: x\u0007\nb: .inf\n').diagnostics.map(summarizeDiagnostic)).to.deep.equal([
       'syntax/control-character "\\u0007" the text contains the raw control character U+0007',
       'syntax/not-finite ".inf" `.inf` in `b` is not a finite number',
     ]);
   });
 
-  it('nodes of a kind have the same fields in the same order, so that they are quick to read', () => {
+  it('nodes of the same kind have the same fields in the same order, for fast access', () => {
     const shapes = (node: Node): string[] => [
       `${node.kind}: ${Object.keys(node).join(' ')}`,
       ...(node.kind === 'map'
@@ -271,11 +271,11 @@ describe('what survives an error', () => {
     ];
     const text =
       'a: [x, "x", !!str x, 1, 0x1, !!int 1, 2001-12-14]\nb: &b {c: ~}\nd: *b\ne: {<<: *b, f: null, g: , h: yes, i: !!bool on}\nj: !unsafe {k: v, l: [m]}\n';
-    const all = new Set([
+    const allShapes = new Set([
       ...shapes(rootOf(text)),
       ...shapes(rootOf('a: {b: x}\nc:\n  - d: "e"\n')),
     ]);
-    expect([...all].sort()).to.deep.equal([
+    expect([...allShapes].sort()).to.deep.equal([
       'bool: source start end kind value',
       'entry: source start end key value',
       'int: source start end kind value',

@@ -1,4 +1,6 @@
-/** Durations as Go's `time.ParseDuration` reads them: its own table, and where its 64 bits end. */
+/**
+ * Durations are parsed like Go's `time.ParseDuration`: Go's own test table, and the 64-bit limits.
+ */
 import { expect } from 'chai';
 import { nanosecondsOf } from '../../src/text/duration.js';
 
@@ -59,13 +61,13 @@ const wrong: readonly string[] = [
   ...['9223372036854775.808us', `${'9'.repeat(1000)}s`],
 ];
 
-describe('a duration', () => {
+describe('the duration', () => {
   for (const [text, nanoseconds] of right)
     it(`${text} is ${nanoseconds} ns`, () => {
       expect(nanosecondsOf(text)).to.equal(nanoseconds);
     });
   for (const text of wrong)
-    it(`${JSON.stringify(text).slice(0, 40)} is not one`, () => {
+    it(`${JSON.stringify(text).slice(0, 40)} is invalid`, () => {
       expect(nanosecondsOf(text)).to.equal(undefined);
     });
 });

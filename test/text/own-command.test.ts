@@ -22,7 +22,7 @@ function commandsIn(text: string): readonly string[] {
   );
 }
 
-const held = JSON.stringify({
+const lockRecord = JSON.stringify({
   id: 'x',
   owner: 'berta@build2',
   operation: 'apply',
@@ -44,11 +44,11 @@ const applied = (name: string, value: unknown): string =>
 
 interface Row {
   readonly title: string;
-  /** The inventory, and what lies beside it. */
+  /** The content of the inventory. */
   readonly text: string;
   readonly beside?: Readonly<Record<string, MemoryEntry>>;
   readonly args: readonly string[];
-  /** Behind `inventory-script -i <the inventory>`, in the order of the message. */
+  /** The expected arguments after `inventory-script -i <the inventory>`, in message order. */
   readonly commands: readonly string[];
 }
 
@@ -79,14 +79,14 @@ const rows: readonly Row[] = [
   {
     title: 'a lock that another process holds, to apply',
     text: exporting,
-    beside: { [`${stateName}.lock`]: held },
+    beside: { [`${stateName}.lock`]: lockRecord },
     args: ['apply', '--set', 'id=a', '--lock-timeout', '0'],
     commands: ['state unlock --force'],
   },
   {
     title: 'a lock that another process holds, to unlock',
     text: exporting,
-    beside: { [`${stateName}.lock`]: held },
+    beside: { [`${stateName}.lock`]: lockRecord },
     args: ['state', 'unlock'],
     commands: ['state unlock --force'],
   },
@@ -133,15 +133,17 @@ describe('a command that a message prints', () => {
         [folder, ...args],
       ]) {
         const { stdout, stderr } = await runCommandLine(system, line);
-        const own = commandsIn(stdout + stderr).filter((command) => !command.includes('core'));
-        expect(own, stdout + stderr).to.deep.equal(
+        const ownCommands = commandsIn(stdout + stderr).filter(
+          (command) => !command.includes('core'),
+        );
+        expect(ownCommands, stdout + stderr).to.deep.equal(
           commands.map((words) => `inventory-script -i ${quoted} ${words}`),
         );
       }
     });
   }
 
-  it('names the upstream where that is to be applied', async () => {
+  it('names the upstream if that needs to be applied', async () => {
     const system = memorySystem(
       {
         [inventory]: using.replace('hosts: []', 'hosts: [{name: a, vars: {x: "${core.id}"}}]'),
@@ -158,7 +160,7 @@ describe('a command that a message prints', () => {
     }
   });
 
-  it('repeats what was selected', async () => {
+  it('repeats the selection', async () => {
     const system = memorySystem({ [inventory]: exporting }, { cwd: '/fleet' });
     const args = ['-i', folder, '--host', 'a', '--host', "b'c", '--tag', 'web'];
     const { exitCode, stderr } = await runCommandLine(system, args);
@@ -171,14 +173,14 @@ describe('a command that a message prints', () => {
     ]);
   });
 
-  it('names no inventory where the same command finds it again', () => {
+  it('omits the inventory if the command would find it anyway', () => {
     const system = memorySystem({ [inventory]: exporting }, { cwd: `/fleet/${folder}` });
     expect(ownCommand(system, { file: undefined }, inventory)('apply')).to.equal(
       'inventory-script apply',
     );
   });
 
-  it('names one that was found beside the program, or by a variable', () => {
+  it('names an inventory that was found next to the program or through a variable', () => {
     const system = memorySystem({ [inventory]: exporting }, { cwd: '/fleet' });
     expect(ownCommand(system, { file: undefined }, inventory)('apply')).to.equal(
       `inventory-script -i 'net'\\''s work/inventory.yaml' apply`,
@@ -199,17 +201,17 @@ describe('a command that a message prints', () => {
 
   it('is written by one module', () => {
     const root = join(projectRoot, 'src');
-    const written = readdirSync(root, { recursive: true, withFileTypes: true })
+    const occurrences = readdirSync(root, { recursive: true, withFileTypes: true })
       .filter((entry) => entry.isFile() && entry.name.endsWith('.ts'))
       .map((entry) => join(entry.parentPath, entry.name))
       .flatMap((path) =>
         readFileSync(path, 'utf8')
           .split('\n')
-          // In a message, and about an inventory that is there.
+          // Only commands in messages count, and only those that need an existing inventory.
           .filter((line) => !/^\s*(?:\/?\*|\/\/)/.test(line))
           .filter((line) => /`inventory-script (?!init|import|help|FILE|itself)[a-z-]/.test(line))
           .map((line) => `${relative(root, path)}: ${line.trim()}`),
       );
-    expect(written.filter((line) => !line.startsWith('text/own-command.ts'))).to.deep.equal([]);
+    expect(occurrences.filter((line) => !line.startsWith('text/own-command.ts'))).to.deep.equal([]);
   });
 });

@@ -13,7 +13,7 @@ function valueIn(text: string): StringNode {
 }
 
 describe('wordSpan', () => {
-  it('replacing the place replaces exactly that word of the value', () => {
+  it('returns a span that covers exactly that word of the value', () => {
     const noise = fc
       .array(fc.constantFrom('word ', '\nn', "'", '"', '\\', '😀', 'a\tb', '#', '\u0007'), {
         maxLength: 20,

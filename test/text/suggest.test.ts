@@ -1,4 +1,4 @@
-/** Which known name is suggested for one that is not known. */
+/** Which name is suggested for an unknown one. */
 import { expect } from 'chai';
 import { nearest } from '../../src/text/suggest.js';
 
@@ -21,8 +21,8 @@ const rows: readonly [name: string, known: readonly string[], near: string | und
 ];
 
 describe('nearest', () => {
-  for (const [name, known, near] of rows)
-    it(`${name} among ${known.join(', ')}: ${near ?? 'none'}`, () => {
-      expect(nearest(name, known)).to.equal(near);
+  for (const [name, candidates, near] of rows)
+    it(`${name} among ${candidates.join(', ')}: ${near ?? 'none'}`, () => {
+      expect(nearest(name, candidates)).to.equal(near);
     });
 });

@@ -7,24 +7,24 @@ const width = (text: string): number => cellsOf(text).reduce((sum, cell) => sum 
 describe('escapeControls', () => {
   const rows: [title: string, text: string, shown: string][] = [
     ['an escape sequence', '\x1b[31mred\x1b[0m', '\\x1b[31mred\\x1b[0m'],
-    ['a title that a terminal would take', '\x1b]0;owned\x07', '\\x1b]0;owned\\x07'],
+    ['a sequence that sets the window title', '\x1b]0;owned\x07', '\\x1b]0;owned\\x07'],
     ['a C1 control', '\u009b31m', '\\x9b31m'],
     ['line breaks and tabs', 'a\r\nb\tc', 'a\\r\\nb\\tc'],
     ['NUL and DEL', '\0\x7f', '\\x00\\x7f'],
     ['line separators', 'a\u2028b\u2029', 'a\\u2028b\\u2029'],
-    ['text that turns its direction', 'a\u202eb\u2066c', 'a\\u202eb\\u2066c'],
-    ['what cannot be seen', 'pay\u200bpal\ufeff', 'pay\\u200bpal\\ufeff'],
+    ['bidirectional overrides', 'a\u202eb\u2066c', 'a\\u202eb\\u2066c'],
+    ['invisible characters', 'pay\u200bpal\ufeff', 'pay\\u200bpal\\ufeff'],
     ['noncharacters, which YAML forbids even in comments', '\ufffe\uffff', '\\ufffe\\uffff'],
     ['tag characters', 'x\u{e0041}', 'x\\u{e0041}'],
     ['half of a surrogate pair', 'a\ud83d!', 'a\\ud83d!'],
   ];
-  for (const [title, text, shown] of rows) {
-    it(`writes as escapes: ${title}`, () => {
-      expect(escapeControls(text)).to.equal(shown);
+  for (const [title, text, escaped] of rows) {
+    it(`escapes ${title}`, () => {
+      expect(escapeControls(text)).to.equal(escaped);
     });
   }
 
-  it('leaves letters of every script, emoji and their joiners', () => {
+  it('preserves letters of every script, emoji and their joiners', () => {
     for (const text of [
       'gena',
       'Привет',
@@ -42,13 +42,13 @@ describe('escapeControls', () => {
   it('leaves nothing unsafe, and a second pass changes nothing', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (text) => {
-        const shown = escapeControls(text);
-        for (const character of shown)
+        const escaped = escapeControls(text);
+        for (const character of escaped)
           expect(character.codePointAt(0)).to.satisfy(
             (code: number) => code >= 0x20 && (code < 0x7f || code > 0x9f),
           );
-        expect(shown).to.not.match(/\p{Cs}/u);
-        expect(escapeControls(shown)).to.equal(shown);
+        expect(escaped).to.not.match(/\p{Cs}/u);
+        expect(escapeControls(escaped)).to.equal(escaped);
       }),
     );
   });

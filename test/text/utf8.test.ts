@@ -1,4 +1,4 @@
-/** Bytes that are not UTF-8: the first byte that belongs to no character, and its place in the text. */
+/** Invalid UTF-8: the first invalid byte and its location. */
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { validatePath } from '../../src/pipeline.js';
@@ -14,7 +14,7 @@ const bytes = (...parts: readonly (string | number)[]): Uint8Array =>
 
 const wrong: readonly (readonly [string, Uint8Array, byte: number, offset: number])[] = [
   ['a byte of Latin-1', bytes('é🙂 a: ', 0xe9, ' b'), 0xe9, 7],
-  ['the rest of a character', bytes('a', 0x80), 0x80, 1],
+  ['a stray continuation byte', bytes('a', 0x80), 0x80, 1],
   ['half a character at the end', bytes('a', 0xc3), 0xc3, 1],
   ['half a character before another', bytes('a', 0xe2, 0x82, 'b'), 0xe2, 1],
   ['an overlong form', bytes(0xc0, 0xaf), 0xc0, 0],
@@ -22,12 +22,12 @@ const wrong: readonly (readonly [string, Uint8Array, byte: number, offset: numbe
   ['half of a surrogate pair', bytes('x', 0xed, 0xa0, 0x80), 0xed, 1],
   ['beyond Unicode', bytes('x', 0xf4, 0x90, 0x80, 0x80), 0xf4, 1],
   ['a byte that is never used', bytes('x', 0xff), 0xff, 1],
-  ['behind a byte-order mark', bytes('\ufeffa', 0xe9), 0xe9, 1],
+  ['after a byte-order mark', bytes('\ufeffa', 0xe9), 0xe9, 1],
 ];
 
 describe('bytes that are not UTF-8', () => {
   for (const [name, input, byte, offset] of wrong)
-    it(`have a place: ${name}`, () => {
+    it(`are located: ${name}`, () => {
       expect(decodeUtf8(input)).to.deep.include({ byte, offset });
     });
 
@@ -52,7 +52,7 @@ describe('bytes that are not UTF-8', () => {
     );
   });
 
-  it('are named, with what they are in Latin-1', () => {
+  it('are described with their meaning in Latin-1', () => {
     expect(describeByte(0xe9)).to.deep.equal({ name: '0xE9', latin1: 'é' });
     expect(describeByte(0x80)).to.deep.equal({ name: '0x80' });
   });
@@ -76,12 +76,12 @@ describe('bytes that are not UTF-8', () => {
     ],
   ];
   for (const [name, entries, path] of files)
-    it(`are reported at their place in ${name}`, () => {
+    it(`are reported at their location in ${name}`, () => {
       const { diagnostics } = validatePath(memorySystem(entries), '/n/inventory.yaml');
-      const [fault, ...others] = diagnostics.filter(
+      const [fault, ...otherFaults] = diagnostics.filter(
         (diagnostic) => diagnostic.code === 'load/not-text',
       );
-      expect(others).to.deep.equal([]);
+      expect(otherFaults).to.deep.equal([]);
       expect(fault?.span.source.path).to.equal(path);
       expect(fault && positionAt(fault.span.source, fault.span.start)).to.deep.include({
         line: 3003,
@@ -91,18 +91,18 @@ describe('bytes that are not UTF-8', () => {
       expect(fault?.help).to.include('`é`');
     });
 
-  it('are reported at their place in an upstream', () => {
+  it('are reported at their location in an upstream', () => {
     const system = memorySystem({
       '/net/inventory.yaml': deep,
       '/web/inventory.yaml': 'upstreams: {net: {source: ../net}}\nhosts: []\n',
     });
     const { diagnostics } = validatePath(system, '/web/inventory.yaml');
-    const [place] = diagnostics[0]?.related ?? [];
-    expect(place?.message).to.include('0xE9');
-    expect(place && positionAt(place.span.source, place.span.start).line).to.equal(3003);
+    const [location] = diagnostics[0]?.related ?? [];
+    expect(location?.message).to.include('0xE9');
+    expect(location && positionAt(location.span.source, location.span.start).line).to.equal(3003);
   });
 
-  it('are reported at their place in a state and in a file of values, which is not shown', async () => {
+  it('are reported at their location in a state or a values file, without showing its content', async () => {
     const network = 'exports: {a: {type: string}}\nhosts: []\n';
     const state = memorySystem(
       {

@@ -10,7 +10,7 @@ import { tool } from '../support/ansible.js';
 import { systemIn } from '../support/golden.js';
 import { runTool } from '../support/tool.js';
 
-describe('declared variables, run', () => {
+describe('with declared variables,', () => {
   let folder = '';
   beforeEach(() => {
     folder = mkdtempSync(join(tmpdir(), 'inventory-script-'));
@@ -26,7 +26,7 @@ describe('declared variables, run', () => {
   const declared =
     'types:\n  VpcId: {type: string, pattern: "^vpc-"}\nvariables:\n  vpc_id: {type: VpcId, required: true}\n  mode: mode\n';
 
-  it('a value that does not fit ends validate with 1, and leaves --list without output', async () => {
+  it('an invalid value makes validate exit with 1, and --list print nothing', async () => {
     const path = write(`${declared}hosts:\n  - {name: gena, vars: {vpc_id: igw-1, mode: 0644}}\n`);
     const validated = await runTool(['validate', path], folder);
     expect([validated.code, validated.stdout]).to.deep.equal([
@@ -44,14 +44,14 @@ describe('declared variables, run', () => {
     expect([listed.code, listed.stdout, listed.stderr]).to.deep.equal([1, '', validated.stderr]);
   });
 
-  it('values that fit change nothing of what Ansible receives', async () => {
+  it('valid values reach Ansible unchanged', async () => {
     const body = 'hosts:\n  - {name: gena, vars: {vpc_id: vpc-1, mode: "0644"}}\n';
     const plain = await runTool([write(body), '--list']);
     const typed = await runTool([write(declared + body), '--list']);
     expect([typed.code, typed.stderr, typed.stdout]).to.deep.equal([0, '', plain.stdout]);
   });
 
-  it("loads ajv's compiler only where something is declared", async () => {
+  it("ajv's compiler is loaded only if something is declared", async () => {
     const hook = join(folder, 'hook.cjs');
     const log = join(folder, 'loaded');
     writeFileSync(

@@ -118,12 +118,12 @@ const table: readonly (readonly [string, readonly string[], readonly string[]])[
 
 describe('fits', () => {
   for (const [from, good, bad] of table) {
-    it(`${from} fits what it should`, () => {
+    it(`accepts ${from} for exactly the expected types`, () => {
       for (const to of good) expect(fits(typeOf(from), typeOf(to)), to).to.equal(true);
       for (const to of bad) expect(fits(typeOf(from), typeOf(to)), to).to.equal(false);
     });
   }
-  it('is silent about what failed', () => {
+  it('does not report types that already failed', () => {
     for (const type of [typeOf('string'), typeOf('list<ip>'), unknownType]) {
       expect([
         fits(unknownType, type),
@@ -132,7 +132,7 @@ describe('fits', () => {
       ]).to.deep.equal([true, true, true]);
     }
   });
-  it("takes an upstream's type for ours where name and definition are the same", () => {
+  it("treats an upstream's type as ours if the name and definition are the same", () => {
     const ours = typeOf('VpcId');
     const theirs = throughUpstream(ours, 'network');
     expect([
@@ -141,13 +141,13 @@ describe('fits', () => {
       fits(ours, theirs),
       fits({ kind: 'list', item: theirs }, { kind: 'list', item: ours }),
     ]).to.deep.equal(['network.VpcId', true, true, true]);
-    const other: Type = {
+    const otherType: Type = {
       kind: 'named',
       name: 'VpcId',
       shown: 'network.VpcId',
       type: typeOf('string'),
     };
-    expect([fits(other, ours), fits(ours, other)]).to.deep.equal([false, false]);
+    expect([fits(otherType, ours), fits(ours, otherType)]).to.deep.equal([false, false]);
   });
   const runs = { numRuns: 300 };
   it('is reflexive', () => {
@@ -161,9 +161,11 @@ describe('fits', () => {
   });
   it('is transitive', () => {
     fc.assert(
-      fc.property(types, types, types, (one, two, three) => {
-        if (fits(one, two) && fits(two, three))
-          expect(fits(one, three), [one, two, three].map(typeText).join(' → ')).to.equal(true);
+      fc.property(types, types, types, (first, second, third) => {
+        if (fits(first, second) && fits(second, third))
+          expect(fits(first, third), [first, second, third].map(typeText).join(' → ')).to.equal(
+            true,
+          );
       }),
       { numRuns: 1000 },
     );
@@ -177,7 +179,7 @@ describe('fits', () => {
       { numRuns: 1000 },
     );
   });
-  it('an enum fits exactly what its values pass', () => {
+  it('accepts an enum for exactly the types that all its values pass', () => {
     fc.assert(
       fc.property(literals, types, (literal, to) => {
         expect(fits({ kind: 'enum', values: [literal] }, to)).to.equal(passes(literal, to));
@@ -187,8 +189,8 @@ describe('fits', () => {
   });
 });
 
-describe('types as data', () => {
-  it('come back as they went', () => {
+describe('serialized types', () => {
+  it('survive a round trip', () => {
     fc.assert(
       fc.property(types, (type) => {
         const text = JSON.stringify(typeToData(type));
@@ -230,7 +232,7 @@ describe('types as data', () => {
     { named: 'A' },
     JSON.parse(`${'{"list":'.repeat(5000)}"ip"${'}'.repeat(5000)}`),
   ];
-  it('that are not a type are rejected', () => {
+  it('are rejected if they are malformed', () => {
     for (const data of broken) expect(typeFromData(data)).to.equal(undefined);
   });
   it('are the same in whatever order they are written', () => {

@@ -255,17 +255,19 @@ const table: readonly (readonly [BuiltInName, readonly string[], readonly string
 ];
 
 describe('refined strings', () => {
-  it('all have rows', () => {
+  it('all have test cases', () => {
     expect(table.map(([name]) => name)).to.have.members([...formats.keys()]);
   });
   for (const [name, good, bad] of table) {
     const accepts = formats.get(name)?.accepts ?? (() => undefined);
     for (const text of good)
-      it(`${name}: ${JSON.stringify(text)}`, () => void expect(accepts(text)).to.equal(true));
+      it(`accept ${JSON.stringify(text)} as ${name}`, () =>
+        void expect(accepts(text)).to.equal(true));
     for (const text of bad)
-      it(`${name}: not ${JSON.stringify(text)}`, () => void expect(accepts(text)).to.equal(false));
+      it(`reject ${JSON.stringify(text)} as ${name}`, () =>
+        void expect(accepts(text)).to.equal(false));
   }
-  it('addresses are those of the network library', () => {
+  it('accept the same addresses as the network library', () => {
     const texts = fc.oneof(
       fc.ipV4(),
       fc.ipV6(),
@@ -285,7 +287,7 @@ describe('refined strings', () => {
       { numRuns: 3000 },
     );
   });
-  it('take no time to speak of for long texts', () => {
+  it('are checked quickly even if they are long', () => {
     for (const text of [
       '1'.repeat(1e5),
       'a.'.repeat(5e4),

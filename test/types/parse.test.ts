@@ -1,4 +1,4 @@
-/** Types as they are written, read and written again; faults with their exact place; inference; parts of types. */
+/** Parsing and printing types, and the exact locations of their errors. */
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { checkValue } from '../../src/types/check-value.js';
@@ -11,7 +11,7 @@ import { builtIns, typeText } from '../../src/types/type.js';
 import { summarizeDiagnostic, valueOfA } from '../support/syntax.js';
 import { typeOf, types, userTypes } from '../support/types.js';
 
-/** YAML behind `type:` → the type as it is shown. */
+/** The YAML after `type:` → the printed type. */
 const readable: readonly (readonly [string, string])[] = [
   ...Object.keys(builtIns).map((name): [string, string] => [
     name === 'null' ? '"null"' : name,
@@ -59,7 +59,7 @@ const readable: readonly (readonly [string, string])[] = [
   ],
 ];
 
-/** YAML → the first fault: code, place, message. */
+/** YAML → the code, location and message of the first error. */
 const faulty: readonly (readonly [string, string])[] = [
   ['list<ipp>', 'types/unknown-type "ipp" unknown type `ipp`'],
   ['"list< ipp >"', 'types/unknown-type "ipp" unknown type `ipp`'],
@@ -104,11 +104,11 @@ const faulty: readonly (readonly [string, string])[] = [
   ['!vault abc', 'types/syntax "abc" expected a type (a name or a map), got a `!vault` value'],
 ];
 
-describe('types in YAML', () => {
+describe('as a type,', () => {
   for (const [yaml, text] of readable)
     it(`${yaml} is ${text}`, () => void expect(typeText(typeOf(yaml))).to.equal(text));
   for (const [yaml, fault] of faulty) {
-    it(`${yaml} is wrong`, () => {
+    it(`${yaml} is invalid`, () => {
       const { diagnostics } = parseType(valueOfA(`a: ${yaml}`), userTypes);
       expect(diagnostics.map(summarizeDiagnostic)[0]).to.equal(fault);
     });
@@ -165,7 +165,7 @@ describe('types in YAML', () => {
       ]);
     }
   });
-  it('the text of a type of names, lists, maps and unions means that type', () => {
+  it('a printed combination of names, lists, maps and unions parses back to itself', () => {
     fc.assert(
       fc.property(types, (type) => {
         const text = typeText(type);
@@ -177,12 +177,12 @@ describe('types in YAML', () => {
   });
 });
 
-describe('definitions of types', () => {
+describe('type definitions', () => {
   const declare = (yaml: string): ReturnType<typeof declareTypes> => {
     const node = valueOfA(`a:\n${yaml}`);
     return declareTypes(node.kind === 'map' ? node.entries : []);
   };
-  it('name each other in any order', () => {
+  it('can refer to each other in any order', () => {
     const { value, diagnostics } = declare('  A: list<B>\n  B: C | null\n  C: ip\n');
     expect([
       diagnostics.length,
@@ -209,7 +209,7 @@ describe('definitions of types', () => {
       new Set(diagnostics.map((diagnostic) => diagnostic.message.replace(/T\d+/, 'T'))),
     ).to.deep.equal(new Set(['the type `T` is nested more than 100 levels deep']));
   });
-  it('a long cycle is reported once', () => {
+  it('that form a long cycle are reported once', () => {
     const circle = Array.from(
       { length: 50 },
       (_, index) => `  T${index}: list<T${(index + 1) % 50}>\n`,
@@ -270,17 +270,19 @@ describe('any tree at all', () => {
   it('is read as types and variables without a crash, and values are checked by the result', () => {
     let declared = 0;
     fc.assert(
-      fc.property(yaml, yaml, yaml, (one, other, value) => {
-        const types = valueOfA(`a: {VpcId: ${one}, Other: ${other}}`);
+      fc.property(yaml, yaml, yaml, (first, second, value) => {
+        const types = valueOfA(`a: {VpcId: ${first}, Other: ${second}}`);
         const scope = declareTypes(types.kind === 'map' ? types.entries : []).value;
-        const definitions = valueOfA(`a: {x: ${one}, y: ${other}, "*": ${value}, z.q: ${value}}`);
+        const definitions = valueOfA(
+          `a: {x: ${first}, y: ${second}, "*": ${value}, z.q: ${value}}`,
+        );
         const { variables } = parseVariables(
           definitions.kind === 'map' ? definitions.entries : [],
           scope,
         ).value;
         for (const { type } of variables)
-          for (const each of checkValue(valueOfA(`a: ${value}`), type))
-            expect(each.message).not.to.match(/undefined|\[object/);
+          for (const fault of checkValue(valueOfA(`a: ${value}`), type))
+            expect(fault.message).not.to.match(/undefined|\[object/);
         declared += variables.length;
       }),
       { numRuns: 400 },
@@ -317,7 +319,9 @@ describe('JSON Schema of types', () => {
     it(yaml, () => void expect(typeToSchema(typeOf(yaml))).to.deep.equal(schema));
   it('reports where user types are declared', () => {
     const vpcId = userTypes.find('VpcId');
-    const place = vpcId?.kind === 'named' ? vpcId.span : undefined;
-    expect(place?.source.text.slice(place.start, place.end)).to.equal('VpcId');
+    const declarationSpan = vpcId?.kind === 'named' ? vpcId.span : undefined;
+    expect(declarationSpan?.source.text.slice(declarationSpan.start, declarationSpan.end)).to.equal(
+      'VpcId',
+    );
   });
 });

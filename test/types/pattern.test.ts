@@ -1,9 +1,12 @@
-/** Users' regular expressions: those of ECMAScript with `u`, in time that grows with the text alone. */
+/**
+ * User regular expressions follow ECMAScript with the `u` flag, and run in time linear in the
+ * input.
+ */
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { compilePattern, patternFault } from '../../src/types/pattern/pattern.js';
 
-/** Expressions that match one character, and texts to find them in. */
+/** Expressions that match one character, and strings to search. */
 const characters = [
   'a',
   'b',
@@ -82,11 +85,11 @@ describe('patterns', () => {
         const native = nativeOf(source);
         if (native === undefined) return patternFault(source)?.isRefusal === false;
         // V8 looks for `\B` inside of surrogate pairs, too.
-        const asked = source.includes('\\B')
+        const subject = source.includes('\\B')
           ? value.replace(/[^\0-\u{d7ff}\u{e000}-\uffff]/gu, 'é')
           : value;
         expect(patternFault(source)).to.equal(undefined);
-        return compilePattern(source).test(asked) === native.test(asked);
+        return compilePattern(source).test(subject) === native.test(subject);
       }),
       { numRuns: 5_000 },
     );
@@ -105,7 +108,7 @@ describe('patterns', () => {
     ['('.repeat(101) + ')'.repeat(101), 'its groups are nested more than 100 levels deep'],
     ['a'.repeat(1_000_000), 'it is too large (1000000 characters, at most 10000)'],
   ] as const) {
-    it(`do not take ${source.slice(0, 40)}`, () => {
+    it(`do not support ${source.slice(0, 40)}`, () => {
       expect(patternFault(source)).to.deep.equal({ fault, isRefusal: true });
       expect(compilePattern(source).test('ab')).to.equal(false);
     });

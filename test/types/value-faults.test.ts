@@ -6,10 +6,10 @@ import { typeText, unknownType, type Type } from '../../src/types/type.js';
 import { summarizeDiagnostic, valueOfA } from '../support/syntax.js';
 import { typeOf } from '../support/types.js';
 
-describe('faults of values', () => {
+describe('errors in values', () => {
   const help = (yaml: string, value: string): string | undefined =>
     checkValue(valueOfA(`a: ${value}`), typeOf(yaml), { name: 'x.a' })[0]?.help;
-  it('help names the quotes that are missing or too many', () => {
+  it('have help that points out missing or unnecessary quotes', () => {
     expect([
       help('mode', '0644'),
       help('string', '1.10'),
@@ -36,14 +36,14 @@ describe('faults of values', () => {
       help('ip', '12'),
     ]).to.deep.equal([undefined, undefined, undefined, undefined]);
   });
-  it('the place of the type is that of the nearest name or field', () => {
+  it('point to the nearest named type or field', () => {
     const related = (yaml: string, value: string): string[] =>
       checkValue(valueOfA(`a: ${value}`), typeOf(yaml), {
         declared: { label: '`a`', span: valueOfA('a: declaration') },
-      }).flatMap((each) =>
-        each.related.map(
-          (other) =>
-            `${other.message}: ${other.span.source.text.slice(other.span.start, other.span.end)}`,
+      }).flatMap((fault) =>
+        fault.related.map(
+          (related) =>
+            `${related.message}: ${related.span.source.text.slice(related.span.start, related.span.end)}`,
         ),
       );
     expect(related('string', '1')).to.deep.equal(['`a` is declared here: declaration']);
@@ -57,7 +57,7 @@ describe('faults of values', () => {
       '`Server` is declared here: Server',
     ]);
   });
-  it('nothing of a value is printed where it is sensitive', () => {
+  it('print no part of a sensitive value', () => {
     const secrets: readonly Node[] = [
       { ...(valueOfA('a: hunter2') as Extract<Node, { kind: 'string' }>), sensitive: true },
       { ...(valueOfA('a: 31337') as Extract<Node, { kind: 'int' }>), sensitive: true },
@@ -92,7 +92,7 @@ describe('faults of values', () => {
 });
 
 describe('a `!vault` value', () => {
-  /** type → a value in which `!vault` stands. */
+  /** type → a value that contains `!vault`. */
   const right: readonly (readonly [string, string])[] = [
     ...['string', 'any', 'ip', 'ipv4', 'cidr', 'hostname', 'fqdn', 'url', 'path', 'mac'],
     ...['duration', 'size', 'email', 'semver', 'mode', 'VpcId', 'ProdVpcId', 'Stage', 'Kept'],
@@ -122,7 +122,7 @@ describe('a `!vault` value', () => {
     ['Server', '{host: a, port: !vault x}'],
   ];
   for (const [type, value] of [...right, ...inside])
-    it(`fits what takes a string: ${type} of ${value}`, () => {
+    it(`fits wherever a string is accepted: ${type} of ${value}`, () => {
       expect(
         checkValue(valueOfA(`a: ${value}`), typeOf(type)).map(summarizeDiagnostic),
       ).to.deep.equal([]);
@@ -137,7 +137,7 @@ describe('a `!vault` value', () => {
 });
 
 describe('unknown values', () => {
-  const unknown = (type: Type, more: Partial<UnknownNode> = {}): UnknownNode => {
+  const unknown = (type: Type, overrides: Partial<UnknownNode> = {}): UnknownNode => {
     const { source, start, end } = valueOfA('a: "${network.x}"');
     return {
       kind: 'unknown',
@@ -152,7 +152,7 @@ describe('unknown values', () => {
       source,
       start,
       end,
-      ...more,
+      ...overrides,
     };
   };
   const fault = (from: string, to: string): string | undefined =>
@@ -194,7 +194,7 @@ describe('unknown values', () => {
       ),
     ).to.deep.equal([1, 1, 1, 1, 1]);
   });
-  it('that failed are silent, and so is what failed to be a type', () => {
+  it('are not reported if they or their type already failed', () => {
     expect(
       checkValue(unknown(typeOf('integer'), { isFailed: true }), typeOf('string')),
     ).to.deep.equal([]);

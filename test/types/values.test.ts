@@ -1,4 +1,7 @@
-/** Values against types: what each type accepts, at which place a fault is, and what is never printed. */
+/**
+ * Checks values against types: which values each type accepts, where errors point, and what is
+ * never printed.
+ */
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { checkValue } from '../../src/types/check-value.js';
@@ -6,7 +9,7 @@ import { passes } from '../../src/types/schema-check.js';
 import { summarizeDiagnostic, valueOfA } from '../support/syntax.js';
 import { typeOf } from '../support/types.js';
 
-/** type → YAML values that pass, and YAML values that do not with the first fault. */
+/** [type, valid YAML values, invalid YAML values with their first error] */
 const table: readonly (readonly [
   string,
   readonly string[],
@@ -281,15 +284,15 @@ const table: readonly (readonly [
   ],
 ];
 
-describe('values of types', () => {
+describe('the type', () => {
   for (const [yaml, good, bad] of table) {
     for (const value of good)
-      it(`${yaml}: ${value}`, () =>
+      it(`${yaml} accepts ${value}`, () =>
         void expect(
           checkValue(valueOfA(`a: ${value}`), typeOf(yaml), { name: 'a' }).map(summarizeDiagnostic),
         ).to.deep.equal([]));
     for (const [value, fault] of bad) {
-      it(`${yaml}: not ${value}`, () =>
+      it(`${yaml} rejects ${value}`, () =>
         void expect(
           checkValue(valueOfA(`a: ${value}`), typeOf(yaml), { name: 'a' }).map(
             summarizeDiagnostic,
@@ -299,8 +302,8 @@ describe('values of types', () => {
   }
 });
 
-describe('values at random', () => {
-  it('an integer passes exactly the bounds that hold, whatever its size', () => {
+describe('a random integer', () => {
+  it('passes exactly the bounds that it satisfies, whatever its size', () => {
     const big = fc.bigInt({ min: -(2n ** 80n), max: 2n ** 80n });
     fc.assert(
       fc.property(

@@ -1,6 +1,6 @@
 /**
- * What plays get of values that an upstream has not applied yet, and of those that it has: a real Ansible runs them.
- * This behaviour is documented (`docs/ansible.md`, "Values that are not known yet").
+ * How real Ansible plays see upstream values before and after they are applied. See "Values that
+ * are not known yet" in `docs/ansible.md`.
  */
 import { expect } from 'chai';
 import { chmodSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
@@ -46,10 +46,10 @@ const hint = 'known after upstream apply: network.vpc_id';
 const versions = await ansibleVersions();
 
 for (const ansible of versions) {
-  describe(`${ansible.label} and values of upstreams`, () => {
+  describe(`${ansible.label} with upstream values`, () => {
     it('runs tasks that do not use an unknown value, and fails with a hint where it is used', async () => {
-      const world = newWorld();
-      const { stdout, code } = await play(ansible, world, [
+      const scenario = createScenario();
+      const { stdout, code } = await play(ansible, scenario, [
         {
           assert: {
             that: [
@@ -77,7 +77,7 @@ for (const ansible of versions) {
       expect(stdout).to.include(hint).and.to.include('rescued=1');
     });
 
-    it('reports only the missing entry if that is in a map, as the page about Ansible describes', async () => {
+    it('reports only a missing entry if the unknown value is in a map, as documented', async () => {
       const missing = isAtLeast(ansible, 2, 19) ? "object of type 'dict'" : "'dict object'";
       const uses: readonly (readonly [string, string])[] = [
         ['{{ vpc_id }}', hint],
@@ -87,15 +87,15 @@ for (const ansible of versions) {
         ['{{ peers[0].id }}', `${missing} has no attribute 'id'`],
         ['{{ indirect }}', `${missing} has no attribute 'id'`],
       ];
-      const { stdout, code } = await play(ansible, newWorld(), [
-        ...uses.map(([msg, said]) => ({
+      const { stdout, code } = await play(ansible, createScenario(), [
+        ...uses.map(([msg, expected]) => ({
           block: [{ debug: { msg } }, { fail: { msg: 'not reached' } }],
           rescue: [
             {
               assert: {
                 that: `lookup('vars', 'said') in ansible_failed_result.msg | string`,
               },
-              vars: { said },
+              vars: { said: expected },
             },
           ],
         })),
@@ -111,20 +111,20 @@ for (const ansible of versions) {
     });
 
     it('never connects to another host if the address or connection of a host is unknown', async () => {
-      const world = newWorld();
+      const scenario = createScenario();
       for (const host of ['lanst', 'mira']) {
-        const { stdout, code } = await play(ansible, world, [{ raw: 'true' }], host);
+        const { stdout, code } = await play(ansible, scenario, [{ raw: 'true' }], host);
         expect(code).to.equal(2);
         expect(stdout)
           .to.include('known after upstream apply: network.address')
           .and.to.include('unreachable=0')
           .and.to.include('failed=1');
       }
-      expect(existsSync(world.sshLog)).to.equal(false);
+      expect(existsSync(scenario.sshLog)).to.equal(false);
     });
 
     it('reads values of other hosts through hostvars like ansible-core', async () => {
-      const { stdout } = await play(ansible, newWorld(), [
+      const { stdout } = await play(ansible, createScenario(), [
         { debug: { msg: "defined: {{ hostvars['gena'].vpc_id is defined }}" } },
         { debug: { msg: "default: {{ hostvars['gena'].vpc_id | default('none') }}" } },
       ]);
@@ -135,16 +135,16 @@ for (const ansible of versions) {
     });
 
     it('runs no template of an upstream, declared or applied', async () => {
-      const world = newWorld();
+      const scenario = createScenario();
       const applied = await runTool([
         '-i',
-        world.network,
+        scenario.network,
         'apply',
         '--set',
-        `text={{ lookup('pipe', 'touch ${world.ran}') }}`,
+        `text={{ lookup('pipe', 'touch ${scenario.ran}') }}`,
       ]);
       expect(applied.code, applied.stderr).to.equal(0);
-      const { stdout, code } = await play(ansible, world, [
+      const { stdout, code } = await play(ansible, scenario, [
         { debug: { msg: '{{ pipe }} {{ texts }} {{ url }} {{ text }}' } },
         {
           assert: {
@@ -158,14 +158,14 @@ for (const ansible of versions) {
         },
       ]);
       expect(code, stdout).to.equal(0);
-      expect(existsSync(world.ran)).to.equal(false);
+      expect(existsSync(scenario.ran)).to.equal(false);
     });
 
     it('receives every value after the upstream was applied', async () => {
-      const world = newWorld();
+      const scenario = createScenario();
       const applied = await runTool([
         '-i',
-        world.network,
+        scenario.network,
         'apply',
         '--set',
         'vpc_id=vpc-1',
@@ -175,7 +175,7 @@ for (const ansible of versions) {
         'text=t',
       ]);
       expect(applied.code, applied.stderr).to.equal(0);
-      const { stdout, code } = await play(ansible, world, [
+      const { stdout, code } = await play(ansible, scenario, [
         {
           assert: {
             that: [
@@ -193,10 +193,14 @@ for (const ansible of versions) {
     });
 
     it('receives nothing if the inventory requires all values to be known', async () => {
-      const world = newWorld('ansible: {unknown: error}\n');
-      const { stderr, code } = await ansible.run('ansible-inventory', ['-i', world.web, '--list'], {
-        env: { ANSIBLE_INVENTORY_ANY_UNPARSED_IS_FAILED: 'true' },
-      });
+      const scenario = createScenario('ansible: {unknown: error}\n');
+      const { stderr, code } = await ansible.run(
+        'ansible-inventory',
+        ['-i', scenario.web, '--list'],
+        {
+          env: { ANSIBLE_INVENTORY_ANY_UNPARSED_IS_FAILED: 'true' },
+        },
+      );
       expect(code).to.not.equal(0);
       expect(stderr.replace(/\s+/g, ' ')).to.include('`network.vpc_id` is not known yet');
     });
@@ -207,36 +211,36 @@ it('there are versions of ansible-core to test with', () => {
   expect(versions.length).to.be.greaterThan(0);
 });
 
-interface World {
+interface Scenario {
   readonly folder: string;
   readonly network: string;
   readonly web: string;
-  /** What a program that stands for ssh leaves. */
+  /** The log of the fake ssh. */
   readonly sshLog: string;
-  /** What a template of the upstream would leave if it ran. */
+  /** The file that a template from the upstream would create if it ran. */
   readonly ran: string;
 }
 
-function newWorld(more = ''): World {
+function createScenario(extraYaml = ''): Scenario {
   const folder = temporaryFolder('upstreams');
   const ran = join(folder, 'ran');
   for (const name of ['network', 'web']) mkdirSync(join(folder, name));
-  const world = {
+  const scenario = {
     folder,
     network: writeInventory(join(folder, 'network'), network.replace('RAN', ran)),
-    web: writeInventory(join(folder, 'web'), web + more),
+    web: writeInventory(join(folder, 'web'), web + extraYaml),
     sshLog: join(folder, 'ssh.log'),
     ran,
   };
-  writeFileSync(join(folder, 'ssh'), `#!/bin/sh\necho "$@" >> ${world.sshLog}\nexit 255\n`);
+  writeFileSync(join(folder, 'ssh'), `#!/bin/sh\necho "$@" >> ${scenario.sshLog}\nexit 255\n`);
   chmodSync(join(folder, 'ssh'), 0o755);
-  return world;
+  return scenario;
 }
 
 /** Runs tasks on a host. */
 async function play(
   ansible: Ansible,
-  { folder, web: inventory }: World,
+  { folder, web: inventory }: Scenario,
   tasks: readonly object[],
   hosts = 'gena',
 ): Promise<{ readonly code: RunResult['code']; readonly stdout: string }> {

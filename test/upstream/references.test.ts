@@ -1,4 +1,4 @@
-/** The text of references: what is one, what is text, and the way back. */
+/** Parsing strings into references and literal text, and formatting them again. */
 import { expect } from 'chai';
 import fc from 'fast-check';
 import {
@@ -9,8 +9,8 @@ import {
   type ReferenceStep,
 } from '../../src/upstream/reference-text.js';
 
-/** Pieces as one text each: `<name>` for a reference, `!message` for a fault. */
-function told(text: string): string[] {
+/** Returns one string per piece: `<name>` for a reference, `!message` for an error. */
+function summarize(text: string): string[] {
   const { pieces, faults } = parseReferences(text);
   return [
     ...pieces.map((piece) => (piece.kind === 'text' ? piece.text : `<${referenceName(piece)}>`)),
@@ -52,7 +52,7 @@ const table: readonly (readonly [string, readonly string[]])[] = [
 describe('parsing references', () => {
   for (const [text, expected] of table) {
     it(JSON.stringify(text), () => {
-      expect(told(text)).to.deep.equal(expected);
+      expect(summarize(text)).to.deep.equal(expected);
     });
   }
 
@@ -86,7 +86,7 @@ describe('parsing references', () => {
     minLength: 1,
     maxLength: 8,
   });
-  /** Texts and references in turn; a `$` right before a reference would be an escape. */
+  /** Alternating literals and references. A `$` right before a reference would be an escape. */
   const pieces = fc
     .array(fc.tuple(text, reference), { maxLength: 4 })
     .map((pairs): Piece[] =>
@@ -98,10 +98,10 @@ describe('parsing references', () => {
 
   it('is the inverse of writing them', () => {
     fc.assert(
-      fc.property(pieces, (written) => {
-        const { pieces: read, faults } = parseReferences(writePieces(written));
+      fc.property(pieces, (input) => {
+        const { pieces: read, faults } = parseReferences(writePieces(input));
         expect(faults).to.deep.equal([]);
-        expect(read.map(bare)).to.deep.equal(written.map(bare));
+        expect(read.map(bare)).to.deep.equal(input.map(bare));
       }),
       { numRuns: 2000 },
     );
@@ -129,25 +129,27 @@ describe('parsing references', () => {
             '\n',
           ),
         }),
-        (written) => {
-          const { pieces: read, faults } = parseReferences(written);
-          for (const each of [...faults, ...read.filter((piece) => piece.kind === 'reference')]) {
-            expect(each.start).to.be.at.least(0);
-            expect(each.end).to.be.within(each.start + 1, written.length);
-            expect(written.slice(each.start, each.start + 2)).to.equal(
-              each.end > each.start && 'message' in each && written[each.start] !== '$'
-                ? written.slice(each.start, each.start + 2)
+        (input) => {
+          const { pieces: read, faults } = parseReferences(input);
+          for (const part of [...faults, ...read.filter((piece) => piece.kind === 'reference')]) {
+            expect(part.start).to.be.at.least(0);
+            expect(part.end).to.be.within(part.start + 1, input.length);
+            expect(input.slice(part.start, part.start + 2)).to.equal(
+              part.end > part.start && 'message' in part && input[part.start] !== '$'
+                ? input.slice(part.start, part.start + 2)
                 : '${',
             );
           }
-          const known = read.reduce(
+          const coveredLength = read.reduce(
             (sum, piece) =>
               sum + (piece.kind === 'text' ? piece.text.length : piece.end - piece.start),
             0,
           );
-          expect(known).to.be.at.most(written.length);
+          expect(coveredLength).to.be.at.most(input.length);
           if (faults.length === 0)
-            expect(known + (written.match(/\$\$\{/g)?.length ?? 0)).to.be.at.least(written.length);
+            expect(coveredLength + (input.match(/\$\$\{/g)?.length ?? 0)).to.be.at.least(
+              input.length,
+            );
         },
       ),
       { numRuns: 2000 },

@@ -1,7 +1,7 @@
 /**
- * Values of upstreams against types: what an export declares or a state holds is of the export's own type, and of the
- * type where it is used, through chains of re-exports and where the upstream's type cannot be read. Messages about
- * declared values are golden (`fixtures/diagnostics/upstream-values`).
+ * Type checks of upstream values. A declared or applied value must match both the export's type and
+ * the type where it is used, even through re-exports or if the upstream's type cannot be read. The
+ * messages for declared values are in `fixtures/diagnostics/upstream-values`.
  */
 import { expect } from 'chai';
 import { runCommandLine } from '../support/command-line.js';
@@ -9,7 +9,7 @@ import { memorySystem, type MemorySystem } from '../support/memory-system.js';
 
 const types = 'types: {VpcId: {type: string, pattern: "^vpc-"}}\n';
 
-/** A consumer of `network` whose variable `v` is a `VpcId`, `core` behind it. */
+/** A consumer of `network`, which in turn uses `core`. Its variable `v` is a `VpcId`. */
 function fleet(network: string, core = '{}'): MemorySystem {
   return memorySystem({
     '/core/inventory.yaml': `${types}exports: ${core}\nhosts: []\n`,
@@ -19,7 +19,7 @@ hosts: [{name: gena, vars: {v: "\${network.e}"}}]\n`,
   });
 }
 
-/** What Ansible gets of `v`, or the first line of what is wrong with it. */
+/** Returns the value of `v` that Ansible receives, or the first line of the error. */
 async function list(system: MemorySystem): Promise<unknown> {
   const { exitCode, stdout, stderr } = await runCommandLine(system, ['-i', '/web', '--list']);
   if (exitCode !== 0) return stderr.split('\n')[0];
@@ -34,7 +34,7 @@ async function apply(system: MemorySystem, name: string, ...args: string[]): Pro
   expect(exitCode, stderr).to.equal(0);
 }
 
-describe('a value of an upstream', () => {
+describe('an upstream value', () => {
   it('must match the type of its export if the export declares it', async () => {
     expect(await list(fleet('{e: {type: VpcId, value: vpc-1}}'))).to.equal('vpc-1');
     expect(await list(fleet('{e: {type: VpcId, value: nope}}')))
@@ -73,7 +73,7 @@ hosts: [{name: gena, transport: {type: ssh, port: "\${network.e}"}}]\n`,
       .and.include('(network/inventory.yaml:2:11: `network.e` is exported here)');
   });
 
-  it('is checked as it is if the type of its export is unknown', async () => {
+  it('is checked directly if the type of its export is unknown', async () => {
     const system = fleet('{e: {type: VpcId}}');
     await apply(system, '/network', '--set', 'e=vpc-3');
     expect(await list(system)).to.equal('vpc-3');

@@ -1,4 +1,7 @@
-/** `apply` with secrets where transcripts cannot show it: on a terminal, in parallel, and with damaged text. */
+/**
+ * Cases of `apply` with secrets that transcripts cannot cover: terminals, parallel runs and damaged
+ * vault text.
+ */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
@@ -23,8 +26,8 @@ function onDisk(): string {
   return folder;
 }
 
-function inMemory(more: Readonly<Record<string, string>> = {}): MemorySystem {
-  const entries = Object.entries({ ...files, ...more }).map(
+function inMemory(extraFiles: Readonly<Record<string, string>> = {}): MemorySystem {
+  const entries = Object.entries({ ...files, ...extraFiles }).map(
     ([name, text]) => [`/net/${name}`, text] as const,
   );
   return memorySystem(Object.fromEntries(entries), { cwd: '/net' });

@@ -27,7 +27,7 @@ const hostile = [
 ];
 const kinds = ['secrets', 'unencrypted', 'neighbours'] as const;
 
-/** The same texts with references and with their values. */
+/** Builds the test strings, with either references or their values. */
 function texts(valueOf: (kind: (typeof kinds)[number], index: number) => string): string[] {
   return hostile.flatMap((_, index) => {
     const [secret = '', unencrypted = '', neighbour = ''] = kinds.map((kind) =>

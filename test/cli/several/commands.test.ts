@@ -19,7 +19,7 @@ const files = {
   '/b/inventory.yaml': inventory('b1', 'bsae'),
 };
 
-/** `count` files made from their number. */
+/** Generates `count` files from their index. */
 function numbered(
   count: number,
   fileOf: (number: number) => [string, string],
@@ -51,7 +51,7 @@ describe('validate with several inventories', () => {
       ]);
     });
 
-  it('goes on after a missing inventory, and fails if there is none', async () => {
+  it('continues after a missing inventory, and fails if there is none', async () => {
     const { exitCode, stdout } = await run(system, 'validate missing a');
     expect(exitCode).to.equal(1);
     expect(stdout).to.include('2 inventories: 1 passed, 1 not found');
@@ -77,7 +77,7 @@ describe('validate with several inventories', () => {
     expect(sarif).to.have.nested.property('runs[0].results').with.length(2);
   });
 
-  it('logs what GitHub cannot annotate, and lets no name act as a command', async () => {
+  it('logs what GitHub cannot annotate, and prevents names from injecting workflow commands', async () => {
     const broken = memorySystem(
       numbered(12, (number) => [`/::add-mask::${number}/inventory.yaml`, 'hosts: 1\n']),
     );

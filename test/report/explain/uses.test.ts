@@ -1,4 +1,6 @@
-/** `explain --at`: who gets what is written at a place. The place is a `|` in the text. */
+/**
+ * `explain --at` lists the hosts that receive the value at a position, which is marked with `|`.
+ */
 import { expect } from 'chai';
 import { runCommandLine } from '../../support/command-line.js';
 import { memorySystem } from '../../support/memory-system.js';
@@ -24,7 +26,7 @@ hosts:
 `;
 const app = 'binaries: {tool: {type: deb, package: app}}\n';
 
-/** [the line, with the place in it, what is printed] */
+/** [the line with the position marked, expected output] */
 const places: readonly (readonly [string, string])[] = [
   [
     'vars: {ntp: |pool, hidden: 1}',
@@ -167,7 +169,7 @@ describe('explain --at', () => {
     [[], 2, /requires HOST/],
   ];
   for (const [args, code, message] of refused) {
-    it(`explain ${args.join(' ')} ends with ${code}`, async () => {
+    it(`exits with ${code} for ${args.join(' ')}`, async () => {
       const { exitCode, stdout, stderr } = await runCommandLine(system, ['explain', ...args]);
       expect({ exitCode, stdout }).to.deep.equal({ exitCode: code, stdout: '' });
       expect(stderr).to.match(message);

@@ -1,4 +1,6 @@
-/** Pictures of an inventory: what is in them, how large ones are folded, what is around a name, and that no name breaks a format. */
+/**
+ * Inventory diagrams: their content, folding, `--focus`, and the escaping of names in each format.
+ */
 import { expect } from 'chai';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -31,7 +33,7 @@ describe('graph --format', () => {
     });
   }
 
-  it('svg of another run is the same, byte for byte', async () => {
+  it('svg is identical across runs', async () => {
     expect((await graph(fleet, '--format', 'svg')).stdout).to.equal(
       readFileSync(join(fleet, 'expected.svg'), 'utf8'),
     );
@@ -97,7 +99,7 @@ describe('graph --focus', () => {
     expect(stdout).to.match(/n8 -\.->\|includes\| n7$/m);
   });
 
-  it('uses a name for everything that has it, and KIND:NAME for one kind', async () => {
+  it('matches a plain name in every kind, and KIND:NAME in one kind', async () => {
     const system = memorySystem({
       '/inventory.yaml':
         'tags: {a: {services: {a: {}}}, b: {}}\nservices: {a: {order: 1, binaries: {x: {type: deb, package: x}}}}\nhosts: [{name: h, tags: [a, b]}]\nansible: {service_groups: false}\n',
@@ -120,7 +122,7 @@ describe('graph --focus', () => {
     expect((await graph(fleet, '--focus', 'host:nginx')).stderr).to.include('unknown host `nginx`');
   });
 
-  it('cuts the tree down to the branches that lead there', async () => {
+  it('prunes the tree to the branches that lead to the name', async () => {
     expect((await graph(fleet, '--focus', 'mq1')).stdout).to.equal(
       '@all:\n  |--@base:\n  |  |--@queue:\n  |  |  |--mq1\n  |--@service_chrony:\n  |  |--mq1\n  |--@service_rabbit:\n  |  |--mq1\n  |--@service_sshd:\n  |  |--mq1\n  |--@site_a:\n  |  |--mq1\n',
     );
@@ -174,13 +176,13 @@ describe('names in pictures', () => {
     remarks: [],
   };
 
-  it('are text for Mermaid', () => {
+  it('are escaped for Mermaid', () => {
     const lines = pictureMermaid(picture).trimEnd().split('\n');
     const node =
       /^ {4}n\d+(?:\[\[?|\(\[|\[\(|\{\{|>)"<b>[^"<>`]*<\/b>(?:<br\/><small>[^"<>`]*<\/small>)*"(?:\]\]?|\]\)|\)\]|\}\})$/u;
-    const other =
+    const nonNodeLine =
       /^(?:flowchart LR| {4}(?:n\d+ (?:-->|-\.->(?:\|includes\|)?|==>|--x(?:\|absent\|)?|--o(?:\|uses\|)?) n\d+|classDef [a-z]+ fill:#[\da-f]{6},stroke:#[\da-f]{6},color:#[\da-f]{6}|class n\d+(?:,n\d+)* [a-z]+))$/;
-    expect(lines.filter((line) => !node.test(line) && !other.test(line))).to.deep.equal([]);
+    expect(lines.filter((line) => !node.test(line) && !nonNodeLine.test(line))).to.deep.equal([]);
     expect(lines.filter((line) => node.test(line))).to.have.length(evil.length);
     expect(titlesIn(pictureMermaid(picture))).to.include.members([
       '<script>alert(1)</script>',
@@ -191,12 +193,12 @@ describe('names in pictures', () => {
     ]);
   });
 
-  it('are text for Graphviz and in SVG', async () => {
+  it('are escaped for Graphviz and SVG', async () => {
     const svg = polishSvg((await layOut(pictureDot(picture))) ?? '', picture, 'a <b> & "c".yaml');
     expect(unclosed(svg)).to.deep.equal([]);
     expect(svg).to.not.match(/<script|<b>|[\0\u202e]/);
-    const texts = [...svg.matchAll(/<text [^>]*>([^<]*)<\/text>/g)].map((found) =>
-      plain(found[1] ?? ''),
+    const texts = [...svg.matchAll(/<text [^>]*>([^<]*)<\/text>/g)].map((match) =>
+      plain(match[1] ?? ''),
     );
     expect(texts).to.include.members([
       '<script>alert(1)</script>',
@@ -208,15 +210,15 @@ describe('names in pictures', () => {
       '🙂 日本語, 🙂 日本語2',
       '\\N\\G\\l, \\N\\G\\l2',
     ]);
-    const titles = [...svg.matchAll(/<title>([^<]*)<\/title>/g)].map((found) =>
-      plain(found[1] ?? ''),
+    const titles = [...svg.matchAll(/<title>([^<]*)<\/title>/g)].map((match) =>
+      plain(match[1] ?? ''),
     );
     expect(titles[0]).to.equal(`a <b> & "c".yaml: ${evil.length} nodes`);
     expect(titles.filter((title) => /^n\d/.test(title))).to.deep.equal([]);
   });
 });
 
-/** Entities as the characters that they stand for. */
+/** Decodes XML entities. */
 function plain(text: string): string {
   const named: Readonly<Record<string, string>> = {
     amp: '&',
@@ -232,7 +234,7 @@ function plain(text: string): string {
   );
 }
 
-/** Elements that are not closed in turn. */
+/** Lists the elements that are not closed in the right order. */
 function unclosed(xml: string): readonly string[] {
   const open: string[] = [];
   for (const [, closes, name = '', , itself] of xml.matchAll(

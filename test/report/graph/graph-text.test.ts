@@ -28,7 +28,10 @@ const inventories: readonly string[] = [
   join(fixtureFolder('graph', 'odd'), 'inventory.yaml'),
 ];
 
-/** A program that prints what the inventory gives Ansible: many times faster than the inventory itself. */
+/**
+ * Writes a script that prints the inventory's output, which is much faster than running the
+ * inventory.
+ */
 async function printed(inventory: string): Promise<string> {
   const folder = temporaryFolder('printed');
   const { resolved } = await resolveApplied(systemIn('/'), inventory);
@@ -55,7 +58,7 @@ async function graphOf(inventory: string, ...args: readonly string[]): Promise<s
 
 for (const [index, server] of servers.entries()) {
   describe(`graph and ${versions[index]?.label ?? ''}`, () => {
-    const asked = async (inventory: string, ...args: readonly string[]): Promise<string> => {
+    const ansibleGraph = async (inventory: string, ...args: readonly string[]): Promise<string> => {
       const run = await server
         .systemIn('/')
         .run('ansible-inventory', ['-i', await printed(inventory), '--graph', ...args]);
@@ -65,19 +68,23 @@ for (const [index, server] of servers.entries()) {
       it(`draw the same: ${inventory.replace(`${projectRoot}/`, '')}`, async () => {
         // With --vars, Ansible decrypts the password that these inventories use, but we redact it.
         const flags = inventory.includes('/examples/company/web/') ? [] : ['--vars'];
-        expect(await graphOf(inventory, ...flags)).to.equal(await asked(inventory, ...flags));
+        expect(await graphOf(inventory, ...flags)).to.equal(
+          await ansibleGraph(inventory, ...flags),
+        );
       });
     }
 
-    it('draw the same without variables, and from a group on', async () => {
+    it('draw the same without variables, and starting from a group', async () => {
       const odd = join(fixtureFolder('graph', 'odd'), 'inventory.yaml');
-      expect(await graphOf(odd)).to.equal(await asked(odd));
-      expect(await graphOf(odd, 'base', '--vars')).to.equal(await asked(odd, 'base', '--vars'));
+      expect(await graphOf(odd)).to.equal(await ansibleGraph(odd));
+      expect(await graphOf(odd, 'base', '--vars')).to.equal(
+        await ansibleGraph(odd, 'base', '--vars'),
+      );
     });
   });
 }
 
-it('has inventories to test', () => {
+it('have inventories to be compared on', () => {
   expect(examples.length).to.be.greaterThan(4);
   expect(servers).to.not.have.length(0);
 });
@@ -134,7 +141,7 @@ describe('graph', () => {
     const drawn = await graphOf(join(folder, 'inventory.yaml'));
     expectGolden(join(folder, 'tree.txt'), drawn, folder);
     const insides = drawn.split('\n').filter((line) => /@t\d+_\d:$/.test(line));
-    // Those of the last layer that hold nothing are drawn wherever they stand.
+    // Empty groups in the last layer are drawn wherever they occur.
     expect(new Set(insides.map((line) => /@.*/.exec(line)?.[0])).size).to.equal(96);
     expect(insides.length).to.be.lessThan(110);
   });
@@ -165,7 +172,7 @@ describe('graph', () => {
     expect(stdout).to.equal('@c:\n  |--@a:\n  |  |--gena\n  |--@b:\n  |  |--gena\n');
   });
 
-  it('colours groups where it is asked to', async () => {
+  it('colours groups on request', async () => {
     const system = memorySystem({
       '/inventory.yaml': 'tags: {net: {}}\nhosts: [{name: gena, tags: [net]}]\n',
     });

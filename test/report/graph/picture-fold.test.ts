@@ -7,7 +7,7 @@ import { runCommandLine } from '../../support/command-line.js';
 import { memorySystem } from '../../support/memory-system.js';
 import { titlesIn, kinds, arrowKinds } from '../../support/pictures.js';
 
-/** A fleet of this many hosts whose tags are drawn at random, the same at each call. */
+/** Generates a fleet with pseudo-random tags, which are the same on every call. */
 function largeFleet(hosts: number, extra: boolean): string {
   let state = 7;
   const random = (below: number): number =>
@@ -16,7 +16,7 @@ function largeFleet(hosts: number, extra: boolean): string {
   const lines = roles.map(
     (role) => `  ${role}: {order: 10, includes: [base], services: {${role}-server: {}}}`,
   );
-  const more = Array.from(
+  const extraTags = Array.from(
     { length: 25 },
     (_, index) => `  site-${index}: {order: 20}\n  rack-${index}: {order: 30}`,
   );
@@ -24,7 +24,7 @@ function largeFleet(hosts: number, extra: boolean): string {
     (role, index) =>
       `  ${role}-server: {order: ${index}, binaries: {tool: {type: deb, package: ${role}}}}`,
   );
-  const all = Array.from({ length: hosts }, (_, index) => {
+  const hostLines = Array.from({ length: hosts }, (_, index) => {
     const tags = new Set([
       roles[index % 8] ?? '',
       `site-${random(25)}`,
@@ -36,11 +36,11 @@ function largeFleet(hosts: number, extra: boolean): string {
     'tags:',
     '  base: {order: 0}',
     ...lines,
-    ...more,
+    ...extraTags,
     'services:',
     ...services,
     'hosts:',
-    ...all,
+    ...hostLines,
     '',
   ].join('\n');
 }
@@ -65,7 +65,7 @@ describe('large fleets', () => {
   }
 });
 
-/** Any picture, larger ones too. */
+/** Any picture, including large ones. */
 const anyPicture: fc.Arbitrary<Picture> = fc.integer({ min: 1, max: 200 }).chain((count) =>
   fc
     .record({

@@ -30,8 +30,8 @@ function dataIn(page: string): PageData {
   return JSON.parse(text) as PageData;
 }
 
-/** A leaf with all its parts, as the page knows it. */
-function told({ path, outcome, value, winners, remover, losers }: Leaf): object {
+/** Summarizes a leaf from the page data. */
+function summarizeLeaf({ path, outcome, value, winners, remover, losers }: Leaf): object {
   const part = ({ kind, name, order, location, text }: Leaf['winners'][number]): string =>
     [kind, name, order, location, text].join(' ');
   return {
@@ -44,7 +44,7 @@ function told({ path, outcome, value, winners, remover, losers }: Leaf): object 
   };
 }
 
-/** The same from the explanation itself. */
+/** Summarizes a leaf from `explain` in the same form. */
 function explained(leaf: Explained): object {
   const part = ({ layer, node, span }: Contribution): string =>
     [layer.kind, layer.name, layer.order, placeOf(span), escaped(nodeText(node, true))].join(' ');
@@ -68,7 +68,7 @@ async function expectSame(system: MemorySystem): Promise<number> {
   const { resolved } = await resolveApplied(system, `${system.cwd}/inventory.yaml`, everything);
   for (const [index, host] of resolved.hosts.entries()) {
     const layers = layersOf(host, resolved.inventory).filter(({ kind }) => kind !== 'tool');
-    expect(model.leavesOf(index).map(told), host.host.name).to.deep.equal(
+    expect(model.leavesOf(index).map(summarizeLeaf), host.host.name).to.deep.equal(
       explainLeaves(layers, []).map(explained),
     );
     expect(model.kindOf(index)?.tags.map((tag) => model.data.tags[tag]?.name)).to.deep.equal(
@@ -85,16 +85,16 @@ describe('report', () => {
 
   it('works for any inventory', async () => {
     await fc.assert(
-      fc.asyncProperty(draft, async (each) => {
+      fc.asyncProperty(draft, async (sample) => {
         await expectSame(
-          memorySystem({ '/fleet/inventory.yaml': draftText(each) }, { cwd: '/fleet' }),
+          memorySystem({ '/fleet/inventory.yaml': draftText(sample) }, { cwd: '/fleet' }),
         );
       }),
       { numRuns: 40 },
     );
   });
 
-  it('contains no secrets, and nothing that closes its blocks', async () => {
+  it('contains no secrets, and no text that would close its script elements', async () => {
     const page = await pageOf(await fleet());
     for (const secret of secrets) expect(page).not.to.include(secret);
     expect(page).not.to.include('secrets/default.yaml');
@@ -164,8 +164,8 @@ services:
   });
 
   it('does not depend on the time', async () => {
-    const [one, other] = await Promise.all([fleet(), fleet()]);
-    expect(await pageOf(one)).to.equal(await pageOf({ ...other, now: () => 0 }));
+    const [first, second] = await Promise.all([fleet(), fleet()]);
+    expect(await pageOf(first)).to.equal(await pageOf({ ...second, now: () => 0 }));
   });
 
   it('shows how up to date upstreams and exports are', async () => {
@@ -204,7 +204,7 @@ services:
       .to.include({ kind: 'present', serial: 1 })
       .and.not.to.have.property('isOutdated');
     expect(
-      applied.exports.map(({ name, value, applied: kept }) => [name, value, kept]),
+      applied.exports.map(({ name, value, applied: appliedValue }) => [name, value, appliedValue]),
     ).to.deep.equal([
       ['password', '<redacted>', undefined],
       ['web_port', '443', undefined],
@@ -256,8 +256,8 @@ services:
   });
 });
 
-describe('report writes', () => {
-  it('the same from the built program as from its sources', async () => {
+describe('report', () => {
+  it('writes the same page from the built program as from the sources', async () => {
     const folder = temporaryFolder('report-process');
     writeFileSync(
       join(folder, 'inventory.yaml'),
@@ -275,15 +275,15 @@ describe('report writes', () => {
   });
 
   const inventory = { '/fleet/inventory.yaml': 'hosts: [{name: gena}]\n' };
-  const at = (more: Readonly<Record<string, string>> = {}): MemorySystem =>
-    memorySystem({ ...inventory, ...more }, { cwd: '/fleet' });
+  const systemWith = (extraFiles: Readonly<Record<string, string>> = {}): MemorySystem =>
+    memorySystem({ ...inventory, ...extraFiles }, { cwd: '/fleet' });
   const run = (
     system: MemorySystem,
     ...args: readonly string[]
   ): ReturnType<typeof runCommandLine> => runCommandLine(system, ['report', ...args]);
 
-  it('a new file, and over an earlier report, whose permissions stay', async () => {
-    const system = at();
+  it('creates a file, or overwrites an earlier report and keeps its permissions', async () => {
+    const system = systemWith();
     expect(await run(system, '-o', 'report.html')).to.deep.equal({
       exitCode: 0,
       stdout: 'wrote report.html: 1 host, 0 tags, 0 services (0 errors, 0 warnings)\n',
@@ -297,8 +297,8 @@ describe('report writes', () => {
     expect([...system.files.keys()]).to.deep.equal(['/fleet/inventory.yaml', '/fleet/report.html']);
   });
 
-  it('over no other file without --force', async () => {
-    const system = at({ '/fleet/notes.html': '<!doctype html>\n<p>mine' });
+  it('does not overwrite other files without --force', async () => {
+    const system = systemWith({ '/fleet/notes.html': '<!doctype html>\n<p>mine' });
     const refused = await run(system, '-o', 'notes.html');
     expect(refused).to.deep.equal({
       exitCode: 1,
@@ -311,7 +311,7 @@ describe('report writes', () => {
     expect(system.files.get('/fleet/notes.html')).to.include('inventory-script report');
   });
 
-  it('the file that a link leads to', async () => {
+  it('writes to the target of a link', async () => {
     const system = memorySystem(
       {
         ...inventory,
@@ -332,8 +332,8 @@ describe('report writes', () => {
     [['-o', 'report.html', '--host', 'gina'], 1, 'gena'],
     [['-o', 'report.html', '-i', 'missing.yaml'], 1, 'missing.yaml'],
   ] as const) {
-    it(`nothing for ${args.join(' ') || 'no file'}`, async () => {
-      const system = at();
+    it(`writes nothing for ${args.join(' ') || 'no file'}`, async () => {
+      const system = systemWith();
       const { exitCode: code, stdout, stderr } = await run(system, ...args);
       expect({ code, stdout }).to.deep.equal({ code: exitCode, stdout: '' });
       expect(stderr).to.include(message);
@@ -341,7 +341,7 @@ describe('report writes', () => {
     });
   }
 
-  it('only the selected hosts', async () => {
+  it('includes only the selected hosts', async () => {
     const system = await fleet();
     expect(
       dataIn(await pageOf(system, '--host', 'loner', '--tag', 'db')).hosts.map(([name]) => name),

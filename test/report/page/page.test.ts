@@ -1,4 +1,7 @@
-/** The page of `report` in a real Chromium: by keyboard, by link, in both colour schemes, on paper, with 5,000 hosts, under attack. */
+/**
+ * The report page in a real Chromium: keyboard use, links, both colour schemes, printing, 5,000
+ * hosts and injection attempts.
+ */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
@@ -14,7 +17,7 @@ import { fleet, pageOf } from '../../support/report-fleet.js';
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 const folder = temporaryFolder('report');
 
-/** Names as long as they may be, and fields in fields. */
+/** Names of maximum length, and nested fields. */
 const long = `
 vars: {${'k'.repeat(300)}: ${'v'.repeat(3000)}}
 tags: {${'t'.repeat(300)}: {services: {s: {}}}}
@@ -27,18 +30,18 @@ interface Violation {
   readonly nodes: readonly { readonly html: string }[];
 }
 
-describe('the page of report', function () {
+describe('the report page', function () {
   this.timeout(120_000);
   let browser: Browser;
   let page: Page;
-  /** What went wrong in a page, and what a page asked the network for. */
+  /** Page errors and network requests. */
   const trouble: string[] = [];
 
   before(async () => {
-    const found = await findChromium();
+    const installed = await findChromium();
     browser = await chromium.launch({
-      executablePath: found.command,
-      env: { ...process.env, ...found.env },
+      executablePath: installed.command,
+      env: { ...process.env, ...installed.env },
       args: ['--no-sandbox'],
     });
     page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
@@ -83,7 +86,10 @@ describe('the page of report', function () {
 
   const ask = (expression: string): Promise<unknown> => page.evaluate(expression);
   const focused = (): Promise<unknown> => ask('document.activeElement.textContent');
-  /** Waits until an expression is true; Playwright's own way to do that is forbidden by the policy of the page. */
+  /**
+   * Waits until an expression is true. The page's content security policy blocks Playwright's own
+   * method.
+   */
   async function until(expression: string): Promise<void> {
     for (let tries = 0; tries < 400; tries++) {
       if ((await ask(`Boolean(${expression})`)) === true) return;
@@ -126,7 +132,7 @@ describe('the page of report', function () {
     await until("document.querySelector('.search [role=status]').textContent === 'No results'");
   });
 
-  it('has a skip link, and a place for the focus after each step', async () => {
+  it('has a skip link, and keeps an element focused after each step', async () => {
     await open('fleet');
     await page.keyboard.press('Tab');
     expect(await focused()).to.equal('Skip to content');
@@ -184,12 +190,12 @@ describe('the page of report', function () {
   ];
 
   it('passes axe in light and dark mode, and never scrolls sideways', async () => {
-    const found: string[] = [];
+    const problems: string[] = [];
     const judge = async (where: string, options: string): Promise<void> => {
       const violations = (await ask(
         `axe.run(document, ${options}).then(({ violations }) => violations.map(({ id, nodes }) => ({ id, nodes: nodes.map(({ html }) => ({ html })) })))`,
       )) as readonly Violation[];
-      found.push(
+      problems.push(
         ...violations.map(
           ({ id, nodes }) =>
             `${where}: ${id}: ${nodes.map(({ html }) => html.slice(0, 120)).join(' ')}`,
@@ -204,22 +210,22 @@ describe('the page of report', function () {
       'services',
       'problems',
     ];
-    for (const [name, each] of [
+    for (const [name, address] of [
       ...views.map((view) => ['fleet', view] as const),
       ['broken', 'problems'] as const,
       ['broken', 'host/a'] as const,
     ]) {
-      await open(name, each);
-      if (each === '') await page.getByRole('combobox').fill('e');
+      await open(name, address);
+      if (address === '') await page.getByRole('combobox').fill('e');
       if ((await ask('typeof axe')) === 'undefined') await ask(axe);
-      if (name === 'broken' || !alike.includes(each)) {
-        await judge(`${name} ${each}`, '{ resultTypes: ["violations"] }');
+      if (name === 'broken' || !alike.includes(address)) {
+        await judge(`${name} ${address}`, '{ resultTypes: ["violations"] }');
         await page.emulateMedia({ colorScheme: 'dark' });
         expect(await ask('getComputedStyle(document.documentElement).backgroundColor')).to.equal(
           'rgb(20, 23, 27)',
         );
         await judge(
-          `${name} ${each} in dark`,
+          `${name} ${address} in dark`,
           '{ runOnly: ["color-contrast", "link-in-text-block"] }',
         );
         await page.emulateMedia({ colorScheme: 'light' });
@@ -228,17 +234,17 @@ describe('the page of report', function () {
         await page.setViewportSize({ width, height: 800 });
         expect(
           await ask('document.documentElement.scrollWidth - document.documentElement.clientWidth'),
-          `${each} at ${width}`,
+          `${address} at ${width}`,
         ).to.equal(0);
       }
     }
-    expect(found).to.deep.equal([]);
+    expect(problems).to.deep.equal([]);
   });
 
-  it('never scrolls sideways, however long names are, and keeps fields in fields readable', async () => {
+  it('never scrolls sideways, however long names are, and keeps nested fields readable', async () => {
     for (const width of [400, 800, 1280]) {
       await page.setViewportSize({ width, height: 800 });
-      for (const each of [
+      for (const address of [
         '',
         'hosts',
         `host/${'h'.repeat(300)}`,
@@ -248,14 +254,14 @@ describe('the page of report', function () {
         'service/s',
         'matrix',
       ]) {
-        await open('long', each);
+        await open('long', address);
         expect(
           await ask('document.documentElement.scrollWidth - document.documentElement.clientWidth'),
-          `${each.slice(0, 9)} at ${width}`,
+          `${address.slice(0, 9)} at ${width}`,
         ).to.equal(0);
-        if (each === 'hosts')
+        if (address === 'hosts')
           expect(await page.locator('.filter .count').innerText()).to.equal('1 host');
-        if (each === 'service/s')
+        if (address === 'service/s')
           expect(
             await ask(
               "Math.min(...[...document.querySelectorAll('.fields code')].map((code) => code.parentElement.clientWidth))",
@@ -266,7 +272,7 @@ describe('the page of report', function () {
   });
 
   it('shows strings as text, whatever they contain', async () => {
-    for (const each of [
+    for (const address of [
       ...views,
       'tag/odd',
       'host/loner/motd',
@@ -275,12 +281,12 @@ describe('the page of report', function () {
       'variables?q=<img',
       '%',
     ]) {
-      await open('fleet', each);
+      await open('fleet', address);
       expect(
         await ask(
           'window.attacked === undefined && document.querySelector("main img, main script, main b, main i") === null',
         ),
-        each,
+        address,
       ).to.equal(true);
     }
     await open('fleet', 'host/loner/motd');
@@ -336,7 +342,7 @@ describe('the page of report', function () {
     await until("document.querySelector('h1').textContent === 'Host host4998.example.org'");
     await page.goBack();
     await until("document.body.textContent.includes('host4997.example.org')");
-    for (const each of [
+    for (const address of [
       '',
       'tag/t0',
       'variables',
@@ -346,8 +352,8 @@ describe('the page of report', function () {
       'owners',
       'service/s3',
     ]) {
-      await open('large', each);
-      expect(await ask('document.querySelectorAll("*").length'), each).to.be.lessThan(2500);
+      await open('large', address);
+      expect(await ask('document.querySelectorAll("*").length'), address).to.be.lessThan(2500);
     }
     await page.keyboard.press('/');
     await page.keyboard.type('4321');

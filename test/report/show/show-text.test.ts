@@ -1,4 +1,7 @@
-/** `show --format yaml` holds what `--format json` holds: to our own parser, and to the YAML library of a real Ansible. */
+/**
+ * `show --format yaml` contains the same data as `--format json`, according to both our parser and
+ * Ansible's YAML library.
+ */
 import { readdirSync } from 'node:fs';
 import { expect } from 'chai';
 import fc from 'fast-check';
@@ -9,7 +12,7 @@ import { ansibleVersions, temporaryFolder } from '../../support/ansible.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { fixtureFolder, readRequest, systemIn } from '../../support/golden.js';
 
-/** The JSON that our parser reads out of a YAML text, written as `show` writes it. */
+/** Parses YAML with our parser, and formats it as JSON in the style of `show`. */
 function readBack(text: string): string {
   const { value, diagnostics } = parseDocument({ path: '/shown.yaml', name: 'shown.yaml', text });
   expect(diagnostics.map(({ message }) => `${message}: ${text}`)).to.deep.equal([]);
@@ -52,7 +55,7 @@ describe('show --format yaml', () => {
     });
   }
 
-  it('explains the same for any strings and numbers', () => {
+  it('preserves any string and number', () => {
     const number = fc.oneof(
       fc.integer(),
       fc.bigInt().map((each) => each.toString()),
@@ -111,20 +114,20 @@ describe('show --format yaml', () => {
     fc.assert(
       fc.property(fc.array(fc.tuple(text, value), { maxLength: 6 }), (entries) => {
         const unique = new Map(entries);
-        const json = `{"a": [${[...unique.values()].join(', ')}], "b": {${[...unique].map(([key, each]) => `${JSON.stringify(key)}: ${each}`).join(', ')}}}`;
-        const shown = readBack(
+        const json = `{"a": [${[...unique.values()].join(', ')}], "b": {${[...unique].map(([key, item]) => `${JSON.stringify(key)}: ${item}`).join(', ')}}}`;
+        const roundTripped = readBack(
           json.replace(
             /[\x7f-\x9f\ufeff]/g,
             (raw) => `\\u${raw.charCodeAt(0).toString(16).padStart(4, '0')}`,
           ),
         );
-        expect(readBack(jsonToYaml(shown))).to.equal(shown);
-        if (pairs.length < 200) pairs.push([shown, jsonToYaml(shown)]);
+        expect(readBack(jsonToYaml(roundTripped))).to.equal(roundTripped);
+        if (pairs.length < 200) pairs.push([roundTripped, jsonToYaml(roundTripped)]);
       }),
     );
   });
 
-  it('produces the same for Ansible', async () => {
+  it('is read the same way by Ansible', async () => {
     const versions = await ansibleVersions();
     expect(versions).to.not.be.empty;
     for (const ansible of versions) {
