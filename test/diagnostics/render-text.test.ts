@@ -91,7 +91,7 @@ describe('renderText, without excerpts,', () => {
     [
       'an endless name',
       diagnostic('check/unknown-tag', tags, 'x'.repeat(1e6)),
-      `inventory.yaml:4:24: error: ${'x'.repeat(2000)}… [check/unknown-tag]`,
+      `inventory.yaml:4:24: error: ${'x'.repeat(1999)}… [check/unknown-tag]`,
     ],
   ];
   for (const [title, input, expected] of rows) {
