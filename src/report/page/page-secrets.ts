@@ -56,13 +56,11 @@ function secretNodesIn(root: Node): Node[] {
   const secretNodes: Node[] = [];
   const visited = new Set<Node>();
   const visit = (node: Node, isSecret: boolean): void => {
-    if (node.kind === 'map')
+    if (node.kind === 'map') {
+      const isSensitive = isMarkedSensitive(node.entries);
       for (const entry of node.entries)
-        visit(
-          entry.value,
-          isSecret || (isMarkedSensitive(node.entries) && !publicFields.has(entry.key)),
-        );
-    else if (node.kind === 'list') for (const item of node.items) visit(item, isSecret);
+        visit(entry.value, isSecret || (isSensitive && !publicFields.has(entry.key)));
+    } else if (node.kind === 'list') for (const item of node.items) visit(item, isSecret);
     else if (isSecret && !visited.has(node)) secretNodes.push(node);
     visited.add(node);
   };
