@@ -168,7 +168,7 @@ function checkOptions({ columns, port, where }: HostsOptions): void {
   }
 }
 
-interface HostMatches {
+interface FilteredHosts {
   readonly resolved: ResolvedInventory;
   /** In the order of the pattern. */
   readonly hosts: readonly ResolvedHost[];
@@ -187,7 +187,7 @@ function chooseHosts(
   loaded: LoadedInventory,
   request: HostsRequest,
   options: HostsOptions,
-): HostMatches {
+): FilteredHosts {
   const { pattern, limit, where } = options;
   const selection = { hosts: request.hosts, tags: request.tags, services: request.services };
   const selected = resolveHosts(loaded, selection);
@@ -279,7 +279,7 @@ function limitPatterns(
 }
 
 function render(
-  { resolved, read, hosts }: HostMatches,
+  { resolved, read, hosts }: FilteredHosts,
   { format }: HostsRequest,
   { columns, port, variables, output }: HostsOptions,
 ): HostList {
