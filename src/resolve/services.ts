@@ -129,23 +129,22 @@ function duplicateAssignments(
 ): readonly ServiceFault[] {
   if (!hasRepeated(tags, inventory, assigned)) return noFaults;
   const chainTo = includeChains(listed, inventory.tags);
+  const describeTag = (tag: Tag): string => {
+    const chain = chainTo(tag);
+    return chain.length > 1 ? `\`${tag.name}\` (${nameChain(chain)})` : `\`${tag.name}\``;
+  };
   const first = new Map<string, { tag: Tag; assignment: TagService }>();
   return tags.flatMap((tag) =>
     tag.services.flatMap((tagService) => {
       const before = first.get(tagService.name);
       if (before === undefined) first.set(tagService.name, { tag, assignment: tagService });
       if (before === undefined || !inventory.services.has(tagService.name)) return [];
-      const [firstTag, secondTag] = [before.tag, tag].map((assigningTag) => {
-        const chain = chainTo(assigningTag);
-        return chain.length > 1
-          ? `\`${assigningTag.name}\` (${nameChain(chain)})`
-          : `\`${assigningTag.name}\``;
-      });
+      const [firstTag, secondTag] = [describeTag(before.tag), describeTag(tag)];
       const diagnose = (hosts: string): Diagnostic =>
         diagnostic(
           'resolve/duplicate-assignment',
           tagService,
-          `tags ${firstTag ?? ''} and ${secondTag ?? ''} both assign the service \`${tagService.name}\`, on ${hosts}`,
+          `tags ${firstTag} and ${secondTag} both assign the service \`${tagService.name}\`, on ${hosts}`,
           {
             related: [
               { span: before.assignment, message: `\`${before.tag.name}\` assigns it here` },
@@ -153,7 +152,7 @@ function duplicateAssignments(
             help: 'assign it in only one of them',
           },
         );
-      return [{ key: `twice ${firstTag ?? ''} ${secondTag ?? ''} ${tagService.name}`, diagnose }];
+      return [{ key: `twice ${firstTag} ${secondTag} ${tagService.name}`, diagnose }];
     }),
   );
 }
@@ -216,18 +215,17 @@ function ownedTwice(
   first: { service: Service; claim: Claim },
   second: { service: Service; claim: Claim },
 ): ServiceFault {
-  const [firstOwner, secondOwner] = [first, second].map(
-    ({ service, claim }) => `${service.name}/${claim.component}`,
-  );
+  const firstOwner = `${first.service.name}/${first.claim.component}`;
+  const secondOwner = `${second.service.name}/${second.claim.component}`;
   return {
-    key: `own ${firstOwner ?? ''} ${secondOwner ?? ''}`,
+    key: `own ${firstOwner} ${secondOwner}`,
     diagnose: (hosts) =>
       diagnostic(
         'resolve/ownership-conflict',
         second.claim.span,
-        `\`${firstOwner ?? ''}\` and \`${secondOwner ?? ''}\` both own ${second.claim.resource}, on ${hosts}`,
+        `\`${firstOwner}\` and \`${secondOwner}\` both own ${second.claim.resource}, on ${hosts}`,
         {
-          related: [{ span: first.claim.span, message: `\`${firstOwner ?? ''}\` owns it here` }],
+          related: [{ span: first.claim.span, message: `\`${firstOwner}\` owns it here` }],
           help: 'let only one service own it, or do not assign both services to the same host',
         },
       ),

@@ -58,6 +58,7 @@ describe('merge keys that depend on the PyYAML version', () => {
     // has no effect.
     ['x: {<<: [{k: 1}, {k: 2}]}', ['k']],
     ['x: {<<: *short}', ['s']],
+    ['x: {<<: {<<: {ÿ: 1, Ā: 1, aa: 1}, ÿ: 2, Ā: 2, aa: 2}}', ['ÿ']],
     ['x: {<<: *short, s: 3}', []],
     ['y: &y {<<: *short}\nx: {<<: *y}', ['s']],
     [
