@@ -44,7 +44,6 @@ function endOfClass(characters: readonly string[], start: number): number | unde
 function classPattern(characters: readonly string[]): string {
   const isNegated = characters[0] === '!';
   const members = rangesOf(isNegated ? characters.slice(1) : characters);
-  if (members.length === 0) return isNegated ? '[^]' : '[]';
   return `[${isNegated ? '^' : ''}${members.map(([from, to]) => (from === to ? escaped(from) : `${escaped(from)}-${escaped(to)}`)).join('')}]`;
 }
 

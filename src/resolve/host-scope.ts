@@ -26,7 +26,7 @@ export type ScopeOf = (host: ResolvedHost, composed: Composed) => HostScope;
 
 export interface HostScope extends Scope {
   /** True once a sensitive value has been read, after which any result or error could reveal it. */
-  holdsSecret: boolean;
+  readonly holdsSecret: boolean;
 }
 
 /** Looks up a built-in variable on a host; returns undefined for other names. */
@@ -53,7 +53,7 @@ export function scopeMaker(inventory: Inventory, names: readonly string[]): Scop
       if (!ownValues.has(name)) ownValues.set(name, find());
       return ownValues.get(name);
     };
-    const scope: HostScope = { holdsSecret: false, lookup: (name) => lookup(name), work };
+    const scope = { holdsSecret: false, lookup: (name: string) => lookup(name), work };
     const noteSecret = (node: Node | undefined): void => {
       if (mayHoldSecrets && node !== undefined && holdsSensitive(node)) scope.holdsSecret = true;
     };

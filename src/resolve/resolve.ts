@@ -56,10 +56,10 @@ export function resolveInventory(
   const { selection, usesMarkers } = options;
   const diagnostics: Diagnostic[] = options.complete ? checkSelection(selection, original) : [];
   const effective = new Set<Node>();
-  const twins = new Map<Node, Node>();
+  const twins = new Map<Node, Set<Node>>();
   const merger = createMerger(original, usesMarkers, {
     marked: (node) => void effective.add(node),
-    twin: (survivor, dropped) => void twins.set(dropped, survivor),
+    twin: (survivor, dropped) => void memo(twins, survivor, () => new Set<Node>()).add(dropped),
     badAppend: badAppendReporter(diagnostics),
   });
   const inventory = original.hosts.some(({ definition }) => jumpsThroughHost(definition))
@@ -68,9 +68,8 @@ export function resolveInventory(
   const members = selectHosts(inventory, selection);
   const hosts = resolveHosts(members, selection, merger);
   if (usesMarkers) for (const host of hosts) host.variables();
-  // Go backwards, because a node that survived one merge may have been dropped in a later one.
-  for (const [dropped, survivor] of [...twins].reverse())
-    if (effective.has(survivor)) effective.add(dropped);
+  // A marker also has an effect if it was dropped for an identical one that has. The loop visits the added markers too.
+  for (const node of effective) for (const dropped of twins.get(node) ?? []) effective.add(dropped);
   const describeHosts = hostDescriber(inventory.hosts);
   pushAll(diagnostics, findVarsConflicts(inventory));
   pushAll(diagnostics, findConflicts(inventory, members, describeHosts));

@@ -146,8 +146,5 @@ function withAllGroups(
     get holdsSecret() {
       return scope.holdsSecret;
     },
-    set holdsSecret(value) {
-      scope.holdsSecret = value;
-    },
   };
 }

@@ -176,7 +176,7 @@ hosts: [{name: web1, tags: [web]}, {name: web2, tags: [web]}, {name: one}, {name
         'exports: {token: {type: string, sensitive: true, value: s3cr3t}}\nhosts: []\n',
       'inventory.yaml': `
 upstreams: {network: {source: network}}
-tags: {web: {vars: {login: {token: "\${network.token}"}, site: {name: home}}}}
+tags: {web: {vars: {login: {token: "\${network.token}"}, site: {name: home, key: !vault abc}}}}
 hosts: [{name: web1, tags: [web]}, {name: web2, tags: [web]}]
 `,
     });

@@ -6,6 +6,9 @@ import { NumberLists } from '../../src/ansible/number-lists.js';
 /** A variable, its JSON, and the range of hosts that have it, without the end. */
 type Value = readonly [name: string, json: string, start: number, end: number];
 
+const none: ReadonlySet<string> = new Set();
+const noExceptions = { hosts: none, variables: none, names: none };
+
 /** Describes each carrier as `variables: number of hosts`. */
 function carriersOf(hostCount: number, values: readonly Value[]): string[] {
   const hosts = new HostEntries();
@@ -16,7 +19,7 @@ function carriersOf(hostCount: number, values: readonly Value[]): string[] {
       hostValues.map(([name, json]) => hosts.numberOf(`"${name}": ${json}`)),
     );
   }
-  return shareValues(hosts, { hosts: new Set(), variables: new Set(), names: new Set() })
+  return shareValues(hosts, noExceptions)
     .carriers.map((carrier) => `${carrier.entries.map(variableOf).join()}: ${carrier.hosts.length}`)
     .sort();
 }
@@ -54,6 +57,15 @@ describe('a carrier group', () => {
         ['b', '[1]', 2, 4],
       ]),
     ).to.deep.equal(['a: 2', 'b: 2']);
+  });
+
+  it('takes in a subset although an unrelated group is larger', () => {
+    const values: readonly Value[] = [
+      ['a', '[1]', 0, 60],
+      ['b', '[1]', 60, 100],
+      ['c', '[1]', 61, 100],
+    ];
+    expect(carriersOf(100, values)).to.deep.equal(['a: 60', 'b,c: 39']);
   });
 
   // Listing a host in another group costs 24 characters; a host that leaves a group repeats its values.
@@ -113,6 +125,17 @@ describe('a carrier group', () => {
     it(title, () => {
       expect(carriersOf(100, values)).to.deep.equal(expected);
     });
+});
+
+describe('many carrier groups', () => {
+  it('are sorted by names of equal length', () => {
+    const hosts = new HostEntries();
+    for (let index = 0; index < 60; index++)
+      hosts.add(`h${index}`, [hosts.numberOf(`"a": [${index >> 1}]`)]);
+    const names = shareValues(hosts, noExceptions).carriers.map(({ name }) => name);
+    expect(names).to.have.length(30).and.deep.equal(names.toSorted());
+    for (const name of names) expect(name).to.match(/_[0-9a-f]{16}$/);
+  });
 });
 
 describe('lists of numbers', () => {

@@ -1,7 +1,7 @@
 /** The merge rules for rare kinds of values, which the random values of `merge.test.ts` seldom combine. */
 import { expect } from 'chai';
 import { clashesAt } from '../../src/resolve/conflicts.js';
-import { keepsLower, overlayAlone } from '../../src/resolve/overlay.js';
+import { keepsLower, overlayAlone, settle } from '../../src/resolve/overlay.js';
 import { traceEntries } from '../../src/resolve/trace.js';
 import { contradicts, findClashes, identical, unify } from '../../src/resolve/unify.js';
 import type { MapNode, Node, UnknownNode } from '../../src/syntax/node.js';
@@ -154,12 +154,27 @@ describe('between orders', () => {
       expect(namesWhere((lower) => keepsLower(lower, values[name]))).to.equal(lowerNames);
     });
 
+  it('a map over a scalar hides all lower maps', () => {
+    expect(overlayAlone(values.int, values.map)).to.deep.equal(values.replace);
+  });
+
+  it('a list has no marker in the end', () => {
+    expect(settle(values.append)).to.include({ marker: undefined });
+  });
+
   it('appending to an unknown value makes it an unknown list', () => {
     expect(overlayAlone(values['?any'], values.append)).to.deep.equal(unknown('any', false, true));
   });
 });
 
 describe('the trace of a key', () => {
+  it('remembers that a map over an unknown map is still unknown', () => {
+    const orders = [values['?map'], values.map, values.int].map((value) => [
+      { ...nowhere, key: 'v', value },
+    ]);
+    expect(traceEntries(orders).steps.at(-1)).to.include({ lowerKind: 'unknown' });
+  });
+
   for (const [orders, expected] of [
     [[['map'], ['list'], ['append'], ['int'], ['?any'], ['?map']], 'write, list, int, ?map'],
     [[['map'], ['?any'], ['?any'], ['?map']], 'write, ?any, ?map'],

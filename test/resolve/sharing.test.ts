@@ -7,7 +7,7 @@ vars: {single: {k: [1]}, pair: {a: 1, gone: 1}}
 tags: {web: {vars: {pair: {b: 2, gone: !unset }}}, db: {}}
 hosts:
   - {name: a, tags: [web]}
-  - {name: b, tags: [web]}
+  - {name: b, tags: ["web"]}
   - {name: alone, tags: [web, db]}
   - {name: "range[1:2]", tags: [web], vars: {pair: {c: 3}}}
   - {name: custom, tags: [web], vars: {pair: {c: 4}}}
