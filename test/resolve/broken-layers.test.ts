@@ -25,6 +25,10 @@ describe('a required variable', () => {
     ['services: {s: 1}', 'a'],
     ['services: {s: 1}\nvars: 1', ''],
     ['tags: 1', ''],
+    ...['plugin', 'secret_sources', 'types', 'variables', 'exports', 'state', 'ansible'].map(
+      (section) => [`${section}: {x: 1}`, 'a'] as const,
+    ),
+    [`${tagged}tags: {t: {description: [], services: 1}}`, 'a b'],
     ['hosts: [1, {tags: []}]', 'a'],
     ['hosts: [{vars: 1, name: b}, {name: c}]', 'a c'],
     ['hosts:\n- vras: 1\n  name: b', 'a'],
