@@ -8,6 +8,7 @@
  *   dist/usage.cjs                loaded to distinguish commands from files: the definitions of the commands as data
  *   dist/full-parse.cjs, dist/expressions.cjs, dist/validate-sections.cjs, …  modules that are loaded only when needed (`lateModules`)
  *   dist/compiled/                the code that V8 compiles for common commands; only for this Node, so it is not published
+ *   dist/built                    when the last successful build started, for `build-if-stale.mjs`
  *   dist/index.js, dist/index.d.ts  the library and its types; its dependencies are imported, not bundled
  *   dist/THIRD-PARTY-LICENSES.txt the licences of all bundled packages
  * Prints nothing on success. On failure, prints the cause on stderr and exits with code 1.
@@ -68,6 +69,7 @@ try {
     ),
   );
   if (!isCompiled) precompile(digest);
+  writeFileSync(at('dist/built'), String(performance.timeOrigin));
 } catch (error) {
   const isReported = Array.isArray(error.errors);
   console.error(
@@ -187,7 +189,7 @@ function loadLate(late) {
     setup({ onLoad }) {
       for (const { path, file, exports } of late) {
         onLoad({ filter: new RegExp(`/${path.replaceAll('.', '\\.')}$`) }, () => ({
-          contents: `let part;\nconst load = () => (part ??= require('./${file}'));\n${exports.map((name) => `export const ${name} = (...given) => load().${name}(...given);\n`).join('')}`,
+          contents: `let part;\nconst load = () => (part ??= require('./${file}'));\n${exports.map((name) => `export const ${name} = (...args) => load().${name}(...args);\n`).join('')}`,
           loader: 'js',
           resolveDir: at('src'),
         }));

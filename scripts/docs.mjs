@@ -4,13 +4,12 @@
  */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { register } from 'tsx/esm/api';
 import { buildCatalogue } from './catalogue.mjs';
 import { codesPage } from './codes-page.mjs';
 import { commandsPage, manPage } from './manual.mjs';
+import './typescript.mjs';
 
 buildCatalogue();
-register();
 const catalogue = await import('../src/diagnostics/catalogue.ts');
 const { codes } = await import('../src/diagnostics/codes.ts');
 const { commands } = await import('../src/cli/commands.ts');

@@ -9,6 +9,9 @@ import { join } from 'node:path';
 import { buildFolder, cacheRoot } from './cache-folder.mjs';
 import { unpackDebian } from './debian-packages.mjs';
 
+// Packages are installed without bytecode, so Python must save it for the few modules in use.
+delete process.env.PYTHONDONTWRITEBYTECODE;
+
 /** Runs a program and waits for it. `input` is its standard input (default: empty); `inherit` connects it to the terminal. */
 export function run(command, args, { cwd, env, input, inherit } = {}) {
   return new Promise((resolve) => {
@@ -33,8 +36,14 @@ export function run(command, args, { cwd, env, input, inherit } = {}) {
 
 /** Installs packages into an empty folder. Returns how to run them: `venv`, or `target` with the folder on PYTHONPATH. */
 export async function installWithPip(folder, python, requirements) {
-  if ((await run(python.path, ['-m', 'venv', folder])).code === 0) {
-    await pipInstall(join(folder, 'bin', 'python'), [], requirements, {});
+  const pipEnv = { ...process.env, ...(await pipEnvOf(python)) };
+  const help = await run(python.path, ['-m', 'pip', '--help'], { env: pipEnv });
+  // Since 22.3, pip can install into another environment, which saves copying pip there.
+  if (
+    help.stdout.includes('--python ') &&
+    (await run(python.path, ['-m', 'venv', '--without-pip', folder])).code === 0
+  ) {
+    await pipInstall(python.path, [], requirements, { ...pipEnv, PIP_PYTHON: folder });
     return { kind: 'venv', python: python.path };
   }
   await rm(folder, { recursive: true, force: true });
@@ -54,6 +63,7 @@ async function pipInstall(python, options, requirements, env) {
     'pip',
     'install',
     '--quiet',
+    '--no-compile',
     '--disable-pip-version-check',
     '--retries',
     '2',

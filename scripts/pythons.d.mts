@@ -5,3 +5,4 @@ export interface Python {
 }
 
 export function findPythons(minMinor: number): Promise<Python[]>;
+export function pythonsOf(pythons: readonly Python[], minMinor: number, maxMinor: number): Python[];

@@ -16,6 +16,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import * as core from '../../scripts/ansible-core.mjs';
+import { findPythons, pythonsOf } from '../../scripts/pythons.mjs';
 
 export type RunResult = core.RunResult;
 
@@ -46,6 +47,9 @@ export const projectRoot = dirname(dirname(dirname(fileURLToPath(import.meta.url
 
 /** The executable under test. */
 export const tool = join(projectRoot, 'bin', 'inventory-script');
+
+/** The Python that runs modules. Every core supports 3.11, and Debian's build of it is optimised. */
+const [modulePython] = pythonsOf(await findPythons(11), 11, 11);
 
 const noConfig = 'no-settings.cfg';
 
@@ -168,6 +172,7 @@ function fasterTasks(ansible: core.Ansible): Record<string, string> {
   const modules = core.commandOf(ansible, 'ansible').env.PYTHONPATH ?? [];
   return {
     ANSIBLE_PIPELINING: 'true',
+    ANSIBLE_PYTHON_INTERPRETER: modulePython?.path ?? ansible.interpreter,
     PYTHONPATH: [join(projectRoot, 'test', 'support', 'python'), modules].flat().join(delimiter),
   };
 }

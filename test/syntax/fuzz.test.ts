@@ -114,7 +114,7 @@ describe('the parser', () => {
     const cwd = fileURLToPath(new URL('../..', import.meta.url));
     const { stdout, stderr } = spawnSync(
       process.execPath,
-      ['--import', 'tsx', '--input-type=module', '-e', script],
+      ['--import=./scripts/typescript.mjs', '--input-type=module', '-e', script],
       { cwd, encoding: 'utf8' },
     );
     expect(stdout + stderr).to.equal('false true\n');

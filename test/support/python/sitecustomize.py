@@ -13,6 +13,7 @@ import zipimport
 
 gc.set_threshold(50_000)
 atexit.register(gc.freeze)
+os.register_at_fork(before=gc.freeze)
 
 compile_source = getattr(zipimport, '_compile_source', None)
 

@@ -40,8 +40,7 @@ export function activate(): void {
   connection.onRequest(
     'evaluate',
     ({ source, parameters }: { source: string; parameters: unknown[] }) => {
-      // tsx wraps named functions in calls of `__name`.
-      const action = runInThisContext(`((__name) => ${source})((named) => named)`) as (
+      const action = runInThisContext(`(${source})`) as (
         ...values: unknown[]
       ) => unknown;
       return action(host, ...parameters);
