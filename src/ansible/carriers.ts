@@ -85,29 +85,46 @@ export interface Exceptions {
 
 /** Finds the carriers of these hosts. */
 export function shareValues(hosts: HostEntries, exceptions: Exceptions): SharedValues {
-  const { texts, lists, sharedLists, sharedOf } = hosts;
   const sets = findSets(hosts, exceptions);
   const setsOfHosts = findSetsOfHosts(sets, hosts, exceptions);
   joinSimilar(sets.entrySets, setsOfHosts);
   const carriedBy = completeSets(sets.entrySets, setsOfHosts);
   const carriers = makeCarriers(sets.entrySets, hosts, carriedBy, exceptions.names);
+  const carrierOfEntry = sets.ofEntry.map((set) => {
+    if (set === none) return none;
+    const leader = sets.entrySets[set]?.leader ?? none;
+    return carriers[leader] === undefined ? none : leader;
+  });
   return {
     carriers: carriers
       .flatMap((carrier) => carrier ?? [])
       .sort((left, right) => byCodePoint(left.name, right.name)),
-    ownEntries(hostIndex) {
-      const carried = carriedBy.at(hostIndex);
-      const stays = (entry: number): boolean => {
-        const set = sets.entrySets[sets.ofEntry[entry] ?? none]?.leader ?? none;
-        return carriers[set] === undefined || !carried.includes(set);
-      };
-      const entries: string[] = [];
-      for (const entry of lists.at(hostIndex)) if (stays(entry)) entries.push(texts[entry] ?? '');
-      const unsharedCount = entries.length;
-      for (const entry of sharedLists.at(sharedOf[hostIndex] ?? none))
-        if (stays(entry)) entries.push(texts[entry] ?? '');
-      return entries.length === unsharedCount ? entries : entries.sort(byCodePoint);
-    },
+    ownEntries: remainingEntries(hosts, carrierOfEntry, carriedBy),
+  };
+}
+
+/** Returns a function that lists the entries of a host that none of its carriers provides. */
+function remainingEntries(
+  { texts, lists, sharedLists, sharedOf }: HostEntries,
+  carrierOfEntry: readonly number[],
+  carriedBy: NumberLists,
+): SharedValues['ownEntries'] {
+  // Carrier → the last host that was found to be a member.
+  const lastMember = new Int32Array(texts.length).fill(none);
+  const collect = (entries: string[], list: Int32Array, hostIndex: number): void => {
+    for (const entry of list) {
+      const carrier = carrierOfEntry[entry] ?? none;
+      if (carrier === none || lastMember[carrier] !== hostIndex) entries.push(texts[entry] ?? '');
+    }
+  };
+  return (hostIndex) => {
+    for (const carrier of carriedBy.at(hostIndex)) lastMember[carrier] = hostIndex;
+    const entries: string[] = [];
+    collect(entries, lists.at(hostIndex), hostIndex);
+    const unsharedCount = entries.length;
+    const shared = sharedOf[hostIndex] ?? none;
+    if (shared !== none) collect(entries, sharedLists.at(shared), hostIndex);
+    return entries.length === unsharedCount ? entries : entries.sort(byCodePoint);
   };
 }
 
@@ -136,27 +153,32 @@ interface Sets {
 
 /** For each entry or shared list: the number of its hosts, and two checksums that identify them. */
 interface Tally {
-  readonly counts: number[];
-  readonly firsts: number[];
-  readonly seconds: number[];
+  readonly counts: Int32Array;
+  readonly firsts: Float64Array;
+  readonly seconds: Float64Array;
 }
 
 function tallyOf(length: number): Tally {
-  const zeros = (): number[] => new Array<number>(length).fill(0);
-  return { counts: zeros(), firsts: zeros(), seconds: zeros() };
+  return {
+    counts: new Int32Array(length),
+    firsts: new Float64Array(length),
+    seconds: new Float64Array(length),
+  };
 }
 
 function addTo(
   { counts, firsts, seconds }: Tally,
-  index: number,
-  ...[count, first, second]: SetFingerprint
+  indexes: Int32Array,
+  { count, first, second }: SetFingerprint,
 ): void {
-  counts[index] = (counts[index] ?? 0) + count;
-  firsts[index] = (firsts[index] ?? 0) + first;
-  seconds[index] = (seconds[index] ?? 0) + second;
+  for (const index of indexes) {
+    counts[index] = (counts[index] ?? 0) + count;
+    firsts[index] = (firsts[index] ?? 0) + first;
+    seconds[index] = (seconds[index] ?? 0) + second;
+  }
 }
 
-type SetFingerprint = readonly [count: number, first: number, second: number];
+type SetFingerprint = Readonly<Record<'count' | 'first' | 'second', number>>;
 
 /** Tallies the hosts of each entry, skipping hosts that no carrier may list. */
 function tallyEntries(hosts: HostEntries, exceptions: Exceptions): Tally {
@@ -165,15 +187,14 @@ function tallyEntries(hosts: HostEntries, exceptions: Exceptions): Tally {
   const shared = tallyOf(sharedLists.length);
   for (const [hostIndex, name] of names.entries()) {
     if (exceptions.hosts.has(name)) continue;
-    const [first, second] = [scatter(hostIndex + 1), scatter(~hostIndex)];
-    for (const entry of lists.at(hostIndex)) addTo(tally, entry, 1, first, second);
+    const fingerprint = { count: 1, first: scatter(hostIndex + 1), second: scatter(~hostIndex) };
+    addTo(tally, lists.at(hostIndex), fingerprint);
     const list = sharedOf[hostIndex] ?? none;
-    if (list !== none) addTo(shared, list, 1, first, second);
+    if (list !== none) addTo(shared, Int32Array.of(list), fingerprint);
   }
-  for (let list = 0; list < sharedLists.length; list++) {
-    const { counts, firsts, seconds } = shared;
-    const marks: SetFingerprint = [counts[list] ?? 0, firsts[list] ?? 0, seconds[list] ?? 0];
-    for (const entry of sharedLists.at(list)) addTo(tally, entry, ...marks);
+  for (const [list, count] of shared.counts.entries()) {
+    const fingerprint = { count, first: shared.firsts[list] ?? 0, second: shared.seconds[list] ?? 0 };
+    addTo(tally, sharedLists.at(list), fingerprint);
   }
   return tally;
 }
