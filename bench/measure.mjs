@@ -5,10 +5,13 @@ import { spawnSync } from 'node:child_process';
 const script = `
 import json, resource, subprocess, sys, time
 start = time.monotonic()
-done = subprocess.run(sys.argv[1:], stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+output = b""
+with subprocess.Popen(sys.argv[1:], stdout=subprocess.PIPE, stderr=subprocess.STDOUT) as child:
+    while chunk := child.stdout.read1(1 << 16):
+        output = (output + chunk[-2000:])[-2000:]
 seconds = time.monotonic() - start
 usage = resource.getrusage(resource.RUSAGE_CHILDREN)
-print(json.dumps({"status": done.returncode, "output": done.stdout[-2000:].decode(errors="replace"),
+print(json.dumps({"status": child.returncode, "output": output.decode(errors="replace"),
                   "seconds": seconds, "megabytes": usage.ru_maxrss / 1024}))
 `;
 
@@ -25,17 +28,28 @@ export function measure(command, env, expected = '') {
   return { seconds, megabytes };
 }
 
-/** The median of each command over `rounds`. The commands run in turn. */
+/** A command that takes longer than this is measured only once. */
+export const maxRepeatedSeconds = 30;
+
+/** Runs the commands in turn, and returns the median time and memory of each over `rounds`. */
 export function measureInTurn(commands, rounds) {
   const runs = commands.map(() => []);
   for (let round = 0; round < rounds; round++)
     for (const [index, { command, env, expected }] of commands.entries())
-      runs[index].push(measure(command, env, expected));
+      if (round === 0 || runs[index][0].seconds <= maxRepeatedSeconds)
+ runs[index].push(measure(command, env, expected));
   const median = (values) => values.sort((a, b) => a - b)[Math.floor(values.length / 2)];
   return runs.map((run) => ({
     seconds: median(run.map(({ seconds }) => seconds)),
     megabytes: median(run.map(({ megabytes }) => megabytes)),
   }));
+}
+
+/** A Markdown table with a final newline. */
+export function table(headings, rows) {
+  return [headings, headings.map(() => '---'), ...rows]
+    .map((cells) => `| ${cells.join(' | ')} |\n`)
+    .join('');
 }
 
 /** `1.23 s, 85 MB` */

@@ -7,16 +7,17 @@ import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { commandOf, findAnsibles } from '../scripts/ansible-core.mjs';
-import { cost, measureInTurn } from './measure.mjs';
+import { cost, measureInTurn, table } from './measure.mjs';
 import { writeReadyScript, writeStaticYaml } from './peers.mjs';
 
 const columns = [
   'static YAML inventory',
   'ready-made JSON',
-  'inventory-script, `variables: hosts`',
-  'the same, cached',
-  'inventory-script, `variables: groups`',
-  'the same, cached',
+  '`hosts` mode',
+  '`hosts` mode, cached',
+  '`groups` mode',
+  '`groups` mode, cached',
+  'lower bound',
 ];
 
 /**
@@ -53,7 +54,7 @@ export async function measurePlays(bench, { shapes, sizes, rounds }) {
   return { section: sectionOf(rows, missing), rows };
 }
 
-/** Writes the same hosts as six sources, in the order of `columns`, and fills the cache for those that use it. */
+/** Writes the same hosts as several sources, in the order of `columns`, and fills the cache for those that use it. */
 function writeSources({ work, tool, env, warm, inventoryFile }, shape, count) {
   const pathOf = (name) => join(work, `${shape}-${name}-${count}`);
   const list = (file, environment) =>
@@ -66,30 +67,67 @@ function writeSources({ work, tool, env, warm, inventoryFile }, shape, count) {
     return { path, file };
   });
   writeStaticYaml(`${pathOf('static')}.yaml`, shape, count);
-  writeReadyScript(pathOf('ready'), list(ours[0].file, env));
+  const output = list(ours[0].file, env);
+  writeReadyScript(pathOf('ready'), output);
+  writeReadyScript(pathOf('bound'), withoutRepeats(output));
   return [
     { path: `${pathOf('static')}.yaml`, isWarm: false },
     { path: pathOf('ready'), isWarm: false },
     ...ours.flatMap(({ path }) => [false, true].map((isWarm) => ({ path, isWarm }))),
+    { path: pathOf('bound'), isWarm: false },
   ];
 }
 
+/** Keeps each value in the output of `--list` only on the first host that has it. */
+function withoutRepeats(output) {
+  const inventory = JSON.parse(output);
+  const entries = new Set();
+  for (const variables of Object.values(inventory._meta.hostvars)) {
+    for (const [name, value] of Object.entries(variables)) {
+      const entry = JSON.stringify([name, value]);
+      if (entries.has(entry)) delete variables[name];
+      entries.add(entry);
+    }
+  }
+  return JSON.stringify(inventory);
+}
+
 function sectionOf(rows, missing) {
-  const lines = rows.map(
-    ({ version, shape, count, costs }) =>
-      `| ${version} | \`${shape}\` | ${count.toLocaleString('en')} | ${costs.map(cost).join(' | ')} |`,
+  const tableOf = (headings, cellsOf) =>
+    table(
+      ['ansible-core', 'shape', 'hosts', ...headings],
+      rows.map(({ version, shape, count, costs }) => [
+        version,
+        `\`${shape}\``,
+        count.toLocaleString('en'),
+        ...cellsOf(costs),
+      ]),
+    );
+  const ratios = tableOf(
+    ['`groups` / static', '`groups` / ready-made', 'lower bound / ready-made', 'memory, `groups` / `hosts`'],
+    ([yaml, ready, hosts, , groups, , bound]) =>
+      [
+        groups.seconds / yaml.seconds,
+        groups.seconds / ready.seconds,
+        bound.seconds / ready.seconds,
+        groups.megabytes / hosts.megabytes,
+      ].map((ratio) => ratio.toFixed(2)),
   );
-  const notes = missing.map((line) => `Not measured: ansible-core ${line}.\n`);
-  return [
-    '## Time until a play starts',
-    '',
-    '`ansible-playbook` with one task on one host: time, and memory of the largest process. *Ready-made JSON* is a script that only prints',
-    'the output of inventory-script with `variables: hosts`. No inventory script with these host variables can be faster.',
-    '',
-    `| ansible-core | shape | hosts | ${columns.join(' | ')} |`,
-    `|---|---|---|${columns.map(() => '---|').join('')}`,
-    ...lines,
-    '',
-    ...notes,
-  ].join('\n');
+  return `## Time until a play starts
+
+![Time until a play starts](performance.svg)
+
+Each cell shows how long \`ansible-playbook\` takes to run one task on one host, and the memory of the largest process.
+The [shapes](#method) are described at the end of this page.
+
+- *Ready-made JSON* is a script that only prints a file with the variables of every host.
+- The two modes of inventory-script are the values of the setting [\`ansible.variables\`](ansible.md).
+- *Lower bound* is the same file with each value kept on only one host. That is not a usable inventory: it shows what Ansible
+  needs even if sharing values costs nothing.
+- The static inventory has no services, and does not merge maps.
+
+${tableOf(columns, (costs) => costs.map(cost))}
+The same figures as ratios:
+
+${ratios}${missing.map((line) => `\nNot measured: ansible-core ${line}.\n`).join('')}`;
 }
