@@ -43,11 +43,11 @@ function isSound({ names }: NameList, tags: Inventory['tags'], complete: boolean
 
 function faultsOf(
   owner: string,
-  { places }: NameList,
+  hostTags: NameList,
   tags: Inventory['tags'],
   complete: boolean,
 ): Diagnostic[] {
-  const listed = places();
+  const listed = hostTags.withSpans();
   return [
     ...(complete ? unknownTags(`\`tags\` of ${owner}`, listed, tags) : []),
     ...repeated('check/repeated-tag', listed, (tag) => `${owner} lists the tag \`${tag}\` twice`),

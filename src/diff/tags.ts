@@ -243,7 +243,7 @@ function spanOfListedTag(resolved: ResolvedHost, tag: string | undefined): Span 
   const spans = memo(
     listedSpans,
     resolved,
-    () => new Map(definition.tags.places().map((mention) => [mention.name, mention])),
+    () => new Map(definition.tags.withSpans().map((mention) => [mention.name, mention])),
   );
   return spans.get(tag ?? '') ?? definition.name;
 }

@@ -142,10 +142,10 @@ function addTags(hostTags: NameList, defaults: readonly HostDefaults[]): NameLis
     for (const name of tags.names) if (!names.has(name)) newNames.add(name);
   return {
     names: [...hostTags.names, ...newNames],
-    places: () => {
+    withSpans: () => {
       const missing = new Set(newNames);
-      const defaultTags = added.flatMap(({ tags }) => tags.places());
-      return [...hostTags.places(), ...defaultTags.filter(({ name }) => missing.delete(name))];
+      const defaultTags = added.flatMap(({ tags }) => tags.withSpans());
+      return [...hostTags.withSpans(), ...defaultTags.filter(({ name }) => missing.delete(name))];
     },
   };
 }

@@ -15,7 +15,7 @@ export interface Name extends Span {
 export interface NameList {
   readonly names: readonly string[];
   /** Returns `names` with their spans, in the same order. */
-  readonly places: () => readonly Name[];
+  withSpans(): readonly Name[];
 }
 
 /** One entry of `hosts`. It defines several hosts if its name contains a range. */

@@ -39,11 +39,23 @@ export function namesOf(map: MapNode, key: string): Name[] {
 
 /** The strings of a list. */
 export function nameListOf(list: ListNode): NameList {
-  const places = (): readonly Name[] => list.items.flatMap((item) => nameOf(item) ?? []);
-  return { names: list.words ?? list.items.flatMap((item) => textOf(item) ?? []), places };
+  return new ListedNames(list);
 }
 
-export const noNames: NameList = { names: [], places: () => [] };
+/** Every host has one of these, and an instance takes a third of the memory of a closure. */
+class ListedNames implements NameList {
+  readonly names: readonly string[];
+
+  constructor(private readonly list: ListNode) {
+    this.names = list.words ?? list.items.flatMap((item) => textOf(item) ?? []);
+  }
+
+  withSpans(): readonly Name[] {
+    return this.list.items.flatMap((item) => nameOf(item) ?? []);
+  }
+}
+
+export const noNames: NameList = { names: [], withSpans: () => [] };
 
 export function itemsOf(map: MapNode, key: string): readonly Node[] {
   const value = findEntry(map, key)?.value;

@@ -105,7 +105,7 @@ export function readFlowMap(reader: Reader): Node | undefined {
   if (++reader.depth > maxDepth) return noResult;
   const { source, text, offset: start } = reader;
   const entries: Entry[] = [];
-  let previousEntries = reader.lastFlow;
+  let previousEntries = reader.lastFlow[reader.depth];
   let names: Set<string> | undefined;
   reader.offset = start + 1;
   if (!passBlanks(reader)) return noResult;
@@ -126,8 +126,8 @@ export function readFlowMap(reader: Reader): Node | undefined {
     entries.push({ source, start: keyStart, end: keyEnd, key: name, value });
     names?.add(name);
   }
+  reader.lastFlow[reader.depth] = entries;
   reader.depth--;
-  reader.lastFlow = entries;
   // Copying drops the array's spare capacity, which would dominate the memory of small maps.
   const compactEntries = entries.slice();
   return {

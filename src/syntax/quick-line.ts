@@ -39,11 +39,11 @@ export interface Reader {
   /** Interned plain keys and flow list items, so that repeated strings share one object. */
   readonly strings: Map<string, string>;
   /**
-   * The entries of the last block map at each column, and of the last flow map. The next map often
-   * has the same keys.
+   * The entries of the last block map at each column, and of the last flow map at each depth. The
+   * next map often has the same keys.
    */
   readonly last: (readonly Entry[] | undefined)[];
-  lastFlow: readonly Entry[] | undefined;
+  readonly lastFlow: (readonly Entry[] | undefined)[];
   /** The last flow list of words. Consecutive hosts often have the same tags. */
   lastWords: { readonly rawText: string; readonly words: readonly string[] } | undefined;
 }

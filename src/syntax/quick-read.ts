@@ -68,7 +68,7 @@ function readerAt(
     indent: 0,
     strings,
     last: [],
-    lastFlow: undefined,
+    lastFlow: [],
     lastWords: undefined,
   };
 }

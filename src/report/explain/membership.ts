@@ -92,7 +92,7 @@ export function membershipsOf(
       };
     });
   }
-  const listedNames = listed.places();
+  const listedNames = listed.withSpans();
   const indexes = new Map<readonly Name[], ReadonlyMap<string, Name>>();
   const findName = (names: readonly Name[], name: string): Name | undefined => {
     const index = memo(indexes, names, () => new Map(names.map((entry) => [entry.name, entry])));
