@@ -130,7 +130,7 @@ function quoteJson(text: string, ascii: boolean): string {
  * ASCII.
  */
 function keepsItself(char: string, ascii: boolean): boolean {
-  return char === '\x7f' || (!ascii && char > '\x7f');
+  return !ascii && char >= '\x7f';
 }
 
 interface JsonReader {

@@ -230,6 +230,14 @@ describe('jinja: robust against any input', () => {
       { numRuns: 4000 },
     );
   });
+  it('escapes DEL only in ASCII output, as Python does', () => {
+    const parsed = parseExpression('(x | to_json) ~ (x | to_json(ensure_ascii=false))');
+    if ('error' in parsed) throw new Error(parsed.error.message);
+    expect(evaluate(parsed.expression, { lookup: () => '\x7f' })).to.deep.equal({
+      kind: 'value',
+      value: '"\\u007f""\x7f"',
+    });
+  });
   it('round-trips any value through to_json and from_json', () => {
     const value: fc.Arbitrary<Tagged> = fc.letrec<{ value: Tagged }>((tie) => ({
       value: fc.oneof(
