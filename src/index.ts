@@ -47,7 +47,7 @@ export type { ResolvedHost, ResolvedInventory } from './resolve/resolve.js';
 export { everything, type Selection } from './resolve/select.js';
 export type { Node } from './syntax/node.js';
 export { nodeSystem, type System } from './system.js';
-export { placeOf, positionAt, type Position } from './text/position.js';
+export { formatLocation, positionAt, type Position } from './text/position.js';
 export type { Source, Span } from './text/source.js';
 export type { DeclaredVariable, DeclaredVariables } from './types/declared-variables.js';
 export { typeToSchema, type JsonSchema } from './types/schema.js';

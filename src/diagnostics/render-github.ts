@@ -3,7 +3,7 @@
  *   ::error title=CODE,file=FILE,line=L,endLine=L,col=C,endColumn=C::MESSAGE
  * A hint becomes a notice. Columns are only given for a range within one line, because GitHub ignores them otherwise.
  */
-import { placeOf, positionAt } from '../text/position.js';
+import { formatLocation, positionAt } from '../text/position.js';
 import { isNowhere, type Source, type Span } from '../text/source.js';
 import { escapeControls } from '../text/terminal.js';
 import type { Diagnostic } from './diagnostic.js';
@@ -51,7 +51,7 @@ function describe(
   ];
   const lines = [
     message,
-    ...related.map((note) => `${placeOf(note.span)}: ${note.message}`),
+    ...related.map((note) => `${formatLocation(note.span)}: ${note.message}`),
     ...(help === undefined ? [] : [`help: ${help}`]),
     ...suggestions.map(
       (suggestion) => `${suggestion.isCertain ? 'fix' : 'possible fix'}: ${titleOf(suggestion)}`,

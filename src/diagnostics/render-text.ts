@@ -7,7 +7,7 @@
  */
 import { styleText } from 'node:util';
 import { maxOf, pushAll } from '../text/arrays.js';
-import { placeOf } from '../text/position.js';
+import { formatLocation } from '../text/position.js';
 import { shorten } from '../text/shorten.js';
 import { isNowhere, type Span } from '../text/source.js';
 import { escapeControls } from '../text/terminal.js';
@@ -79,7 +79,7 @@ function renderLine(diagnostic: Diagnostic, options: TextOptions): string {
   const relatedTexts = related
     .slice(0, maxRelated)
     .map((note) => `${locationText(note.span)}: ${safe(note.message)}`);
-  if (related.length > maxRelated) relatedTexts.push(morePlaces(related));
+  if (related.length > maxRelated) relatedTexts.push(moreLocations(related));
   return [
     ...(isNowhere(span) ? [] : [paint('place', `${locationText(span)}:`)]),
     `${paint('severity', `${severity}:`)} ${safe(message)}`,
@@ -122,7 +122,7 @@ function renderExcerpts(diagnostic: Diagnostic, options: TextOptions): string {
     );
   }
   if (diagnostic.related.length > maxRelated)
-    lines.push(frame(':::', morePlaces(diagnostic.related)));
+    lines.push(frame(':::', moreLocations(diagnostic.related)));
   if (help !== undefined) lines.push(frame(' =', `${paint('help', 'help:')} ${safe(help)}`));
   return lines.join('\n');
 }
@@ -163,13 +163,13 @@ function gutterOf(excerpt: readonly ExcerptLine[]): number {
   );
 }
 
-function morePlaces(related: readonly Related[]): string {
+function moreLocations(related: readonly Related[]): string {
   const count = related.length - maxRelated;
   return `and ${counted(count, 'more place')}`;
 }
 
 function locationText(span: Span): string {
-  return escapeControls(placeOf(span));
+  return escapeControls(formatLocation(span));
 }
 
 /** User text, escaped for the terminal and truncated. */

@@ -7,7 +7,7 @@ import { exportOriginText } from '../report/explain/explain-text.js';
 import { describeLayer } from '../report/explain/layers.js';
 import { namesText } from '../text/fold-ranges.js';
 import { groupedBy } from '../text/grouped-by.js';
-import { placeOf } from '../text/position.js';
+import { formatLocation } from '../text/position.js';
 import { escapeControls } from '../text/terminal.js';
 import { pathText } from '../text/path-text.js';
 import { groupByHosts, type HostGroup } from './host-groups.js';
@@ -268,7 +268,7 @@ function consumerLines({ consumers }: Change): Block {
   if (consumers === undefined) return [];
   if (consumers.length === 0) return [line(' ', ['  no inventory uses it'])];
   return consumers.map(({ reference, span }) =>
-    line(' ', [`  used as ${reference}`, placeOf(span)]),
+    line(' ', [`  used as ${reference}`, formatLocation(span)]),
   );
 }
 
@@ -355,7 +355,7 @@ function positionsText({ old, new: current }: Pick<Change, 'old' | 'new'>): stri
 }
 
 function positionText(aspect: Aspect | undefined): string {
-  return aspect?.span === undefined ? '' : placeOf(aspect.span);
+  return aspect?.span === undefined ? '' : formatLocation(aspect.span);
 }
 
 function line(sign: ChangeLine['sign'], parts: readonly string[]): ChangeLine {

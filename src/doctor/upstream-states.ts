@@ -14,12 +14,12 @@ export async function inspectUpstreams(
 function inspectState({ name, read, remedy }: UpstreamState): CheckResult {
   switch (read.kind) {
     case 'present':
-      return ok('upstreams', `upstream \`${name}\` has a state: \`${read.place}\``);
+      return ok('upstreams', `upstream \`${name}\` has a state: \`${read.location}\``);
     case 'absent':
       return {
         subject: 'upstreams',
         level: 'warning',
-        message: `upstream \`${name}\` has not been applied yet: no state exists at \`${read.place}\`, so its values are unknown`,
+        message: `upstream \`${name}\` has not been applied yet: no state exists at \`${read.location}\`, so its values are unknown`,
         remedy,
       };
     case 'broken':

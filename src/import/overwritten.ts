@@ -7,7 +7,7 @@ import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagno
 import { identical } from '../resolve/unify.js';
 import { plainType } from '../syntax/plain-scalars.js';
 import { groupedBy } from '../text/grouped-by.js';
-import { placeOf } from '../text/position.js';
+import { formatLocation } from '../text/position.js';
 import { ownersOf, variablesOf } from './ansible-document.js';
 import { merged, type HashBehaviour } from './contests.js';
 import type { Omission } from './omission.js';
@@ -42,7 +42,7 @@ export function overwrittenValues(
         kind: 'value',
         count: 1,
         span: loser,
-        text: `\`${loser.key ?? ''}\` is set again at ${placeOf(winner)}`,
+        text: `\`${loser.key ?? ''}\` is set again at ${formatLocation(winner)}`,
       }),
     ),
     diagnostics: [...causes.values()].map(replacementWarning),

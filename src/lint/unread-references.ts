@@ -12,7 +12,7 @@ import {
   referenceName,
   type Reference,
 } from '../upstream/reference-text.js';
-import { scannedInInventory, scannedInService, type Scanned } from '../schema/reference-places.js';
+import { scannedInInventory, scannedInService, type Scanned } from '../schema/reference-fields.js';
 import { plain, type Finding } from './finding.js';
 import { filesOf, type Linted } from './linted.js';
 

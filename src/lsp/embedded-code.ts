@@ -1,7 +1,7 @@
 /** Finds the strings in a file that contain code: expressions, templates and references. */
 import { codeRanges, scanJinja, type JinjaForm, type JinjaToken } from '../expr/scan-jinja.js';
 import type { FileKind } from '../schema/locate.js';
-import { scannedInInventory, scannedInService, type Scanned } from '../schema/reference-places.js';
+import { scannedInInventory, scannedInService, type Scanned } from '../schema/reference-fields.js';
 import type { MapNode, Node, StringNode } from '../syntax/node.js';
 import { memo } from '../text/memo.js';
 import { wordSpan } from '../text/word-span.js';

@@ -4,7 +4,7 @@ import { usesOf, useTargetsAt } from '../report/explain/uses.js';
 import { findEntry, type Entry, type Node } from '../syntax/node.js';
 import { pathAt } from '../syntax/path-at.js';
 import { counted } from '../text/counted.js';
-import { placeOf } from '../text/position.js';
+import { formatLocation } from '../text/position.js';
 import type { Source, Span } from '../text/source.js';
 import type { InventoryIndex } from './analysis.js';
 import { mentionAt, mentionsOf } from './navigate.js';
@@ -82,7 +82,7 @@ export function referencesLens(
   const definition = mentionAt(located, offset);
   const targets = (definition === undefined ? [] : mentionsOf(definition, inventories))
     .filter(({ isDefinition }) => !isDefinition)
-    .map(({ span }) => ({ label: placeOf(span), span }));
+    .map(({ span }) => ({ label: formatLocation(span), span }));
   return { title: counted(targets.length, 'reference'), targets };
 }
 

@@ -1,7 +1,7 @@
 /** The diagnostics that were sent to the client for each file, so that only changes are sent. */
 import { inFileOrder, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { memo } from '../text/memo.js';
-import { placeOf } from '../text/position.js';
+import { formatLocation } from '../text/position.js';
 import type { Source } from '../text/source.js';
 import type { Analysis } from './analysis.js';
 
@@ -43,7 +43,7 @@ export function changesOf(
     const fingerprint = diagnostics
       .map(
         (diagnostic) =>
-          `${placeOf(diagnostic.span)} ${keyOf(diagnostic)} ${diagnostic.help ?? ''} ${diagnostic.related.map((note) => `${note.span.source.path} ${note.span.start} ${note.message}`).join()}`,
+          `${formatLocation(diagnostic.span)} ${keyOf(diagnostic)} ${diagnostic.help ?? ''} ${diagnostic.related.map((note) => `${note.span.source.path} ${note.span.start} ${note.message}`).join()}`,
       )
       .join('\n');
     if (published.get(path) === fingerprint) continue;

@@ -5,7 +5,7 @@ import { hasRange } from '../model/host-range.js';
 import { safeName } from '../model/safe-name.js';
 import { parseDocument } from '../syntax/parse.js';
 import { isPlainText } from '../syntax/scalar-style.js';
-import { placeOf } from '../text/position.js';
+import { formatLocation } from '../text/position.js';
 import { textAt } from '../text/source.js';
 import type { InventoryIndex } from './analysis.js';
 import type { Edit } from './edits.js';
@@ -90,7 +90,7 @@ function keyRefusal(
     return `${subject} is not set or declared in the inventory`;
   const transport = occurrences.find(({ role }) => role === 'transport');
   if (transport !== undefined)
-    return `${subject} cannot be renamed: the transport at ${placeOf(transport.span)} sets it`;
+    return `${subject} cannot be renamed: the transport at ${formatLocation(transport.span)} sets it`;
   if (!/^[A-Za-z_]\w*$/.test(name))
     return `\`${name}\` is not a valid name: start with a letter or \`_\` and use only letters, digits and \`_\``;
   if (isJinjaKeyword(name) || !isPlainText(name))

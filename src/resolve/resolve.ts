@@ -186,7 +186,7 @@ function resolveHosts(
         isAlone,
         variables: variablesOf(host),
         composed: noVariables,
-        madeGroups: noGroups,
+        constructedGroups: noGroups,
       };
     }
   }
@@ -232,7 +232,7 @@ function withConstructed(
     return {
       ...resolvedHost,
       composed: composed.get(name) ?? [],
-      madeGroups: () => membershipsOf(groups, name),
+      constructedGroups: () => membershipsOf(groups, name),
     };
   });
 }

@@ -28,7 +28,7 @@ export interface ResolvedHost {
   /** Its composed variables, sorted by name. They override merged variables. */
   readonly composed: readonly ComposedVariable[];
   /** The groups that expressions put it into. */
-  madeGroups(): readonly Membership[];
+  constructedGroups(): readonly Membership[];
 }
 
 export interface ResolvedInventory {

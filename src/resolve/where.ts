@@ -130,7 +130,7 @@ function withAllGroups(
   host: ResolvedHost,
   inventory: ResolvedInventory['inventory'],
 ): HostScope {
-  const constructedGroups = host.madeGroups().map(({ group }) => group);
+  const constructedGroups = host.constructedGroups().map(({ group }) => group);
   if (constructedGroups.length === 0) return scope;
   const groups: Raw = rawOfData(
     [

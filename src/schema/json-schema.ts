@@ -7,7 +7,7 @@ import { summarizeCode } from '../diagnostics/catalogue.js';
 import { lintCodes } from '../diagnostics/lint-codes.js';
 import { schemaOf, type FileKind } from './locate.js';
 import { builtIns } from '../types/type.js';
-import { scannedInInventory, scannedInService, type Scanned } from './reference-places.js';
+import { scannedInInventory, scannedInService, type Scanned } from './reference-fields.js';
 
 /** The names that an inventory defines. */
 export interface SchemaNames {

@@ -39,7 +39,7 @@ export interface ChangeRequest<T> extends LockedWork {
 
 export interface StateChange<T> {
   readonly plan: T;
-  readonly place: string;
+  readonly location: string;
   readonly changes: readonly ExportChange[];
   /** Undefined if there is no state before and after. */
   readonly serial: number | undefined;
@@ -118,7 +118,7 @@ async function draft<T>(
   return {
     value: {
       plan,
-      place: backend.place,
+      location: backend.location,
       changes,
       serial: content?.serial ?? present?.serial,
       content,
@@ -183,7 +183,7 @@ async function write(
   if (!(await isStillHeld(system, lock))) {
     return {
       code: 'state/locked',
-      message: `the lock of \`${backend.place}\` was lost before the state was written; nothing was changed`,
+      message: `the lock of \`${backend.location}\` was lost before the state was written; nothing was changed`,
       help: 'run the same command again',
     };
   }
@@ -197,7 +197,7 @@ async function write(
   if (result !== 'overtaken') return result.fault;
   return {
     code: 'state/locked',
-    message: `another process changed \`${backend.place}\` in the meantime; this run changed nothing`,
+    message: `another process changed \`${backend.location}\` in the meantime; this run changed nothing`,
     help: 'run the same command again',
   };
 }

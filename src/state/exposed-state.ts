@@ -64,11 +64,11 @@ async function exposedVersion(
   for (const serial of 'serials' in listed ? listed.serials : []) {
     const versionRead = await history.read(serial);
     if (versionRead.kind !== 'present') continue;
-    const file = join(history.place, `${serial}.json`);
+    const file = join(history.location, `${serial}.json`);
     const read = readEnvelope({ path: file, name: file, text: versionRead.text });
     if ('state' in read && exposesSecrets(read.state.exports.values()))
       return [
-        { file, subject: `the earlier versions in \`${history.place}\` contain`, isFolder: true },
+        { file, subject: `the earlier versions in \`${history.location}\` contain`, isFolder: true },
       ];
   }
   return [];

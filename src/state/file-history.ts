@@ -19,7 +19,7 @@ export function fileHistory(system: System, path: string): History {
   const folder = historyFolder(path);
   const fileOf = (serial: number): string => join(folder, `${serial}.json`);
   return {
-    place: folder,
+    location: folder,
     list: () => Promise.resolve({ serials: serialsIn(system, folder) }),
     read: (serial) => Promise.resolve(read(system, fileOf(serial))),
     keep: (serial, text) => Promise.resolve(keep(system, path, fileOf(serial), text)),

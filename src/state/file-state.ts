@@ -19,7 +19,7 @@ const scratchEnd = '.new';
 /** The backend of the state file at `path` (absolute). */
 export function fileBackend(system: System, path: string): Backend {
   return {
-    place: path,
+    location: path,
     state: (isPrivate) => stateFile(system, path, isPrivate),
     lock: fileLock(system, lockPath(system, path)),
     history: fileHistory(system, finalPath(system, path)),

@@ -17,7 +17,7 @@ import type { StateFault, Slot, WriteFault } from './slot.js';
 export interface Lock {
   readonly slot: Slot;
   /** The name of the state in messages. */
-  readonly place: string;
+  readonly location: string;
   readonly record: LockRecord;
   readonly text: string;
 }
@@ -26,7 +26,7 @@ export interface LockRequest {
   /** The operation that needs the lock, e.g. `apply`. */
   readonly operation: string;
   /** The name of the state in messages. */
-  readonly place: string;
+  readonly location: string;
   /** How long to wait for another owner, in milliseconds. */
   readonly patience: number;
   /** The command line that removes the lock by force. */
@@ -49,7 +49,7 @@ export async function takeLock(
   let pause = firstPause;
   for (;;) {
     const record = newRecord(system, request.operation, leaseMilliseconds);
-    const lock: Lock = { slot, place: request.place, record, text: recordText(record) };
+    const lock: Lock = { slot, location: request.location, record, text: recordText(record) };
     const outcome = await tryOnce(system, lock, request);
     if (outcome === 'taken') return { lock };
     if (typeof outcome === 'object' && 'fault' in outcome) return { ...outcome, record };
@@ -82,13 +82,13 @@ async function tryOnce(
 }
 
 function lockedFault(
-  { place, unlock }: LockRequest,
+  { location, unlock }: LockRequest,
   outcome: 'taken' | { readonly holder: string },
 ): StateFault {
   const holder = outcome === 'taken' ? '' : outcome.holder;
   return {
     code: 'state/locked',
-    message: `the state \`${place}\` is locked: ${describeHolder(holder)}`,
+    message: `the state \`${location}\` is locked: ${describeHolder(holder)}`,
     help: `wait until it is released; if no other run is active, run \`${unlock}\``,
   };
 }
@@ -104,7 +104,7 @@ export async function isStillHeld(system: System, { slot, record, text }: Lock):
  * Releases a lock, or returns why it could not be removed. A lock that another process has taken over is not touched.
  */
 export async function releaseLock(system: System, lock: Lock): Promise<StateFault | undefined> {
-  const { slot, place } = lock;
+  const { slot, location } = lock;
   if (!isInForce(system, lock.record)) return undefined;
   const current = await slot.read();
   if (current.kind === 'failed') return current.fault;
@@ -115,6 +115,6 @@ export async function releaseLock(system: System, lock: Lock): Promise<StateFaul
   if (!(await isStillHeld(system, lock))) return undefined;
   return {
     code: 'state/unwritable',
-    message: `the lock of \`${place}\` cannot be removed: another process is changing it`,
+    message: `the lock of \`${location}\` cannot be removed: another process is changing it`,
   };
 }

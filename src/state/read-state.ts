@@ -72,12 +72,12 @@ export function interpret(
   const location = locationOfState(declaration);
   switch (current.kind) {
     case 'absent':
-      return { kind: 'absent', place: location };
+      return { kind: 'absent', location };
     case 'failed': {
       const { code, message, help } = current.fault;
       return {
         kind: 'broken',
-        place: location,
+        location,
         diagnostic: diagnostic(code, declaration, message, { help }),
       };
     }
@@ -92,8 +92,8 @@ export function interpret(
           ? readTerraformState(source, declaration.source.name)
           : readEnvelope(source);
       return 'fault' in read
-        ? { kind: 'broken', place: location, diagnostic: read.fault }
-        : { kind: 'present', place: location, state: read.state };
+        ? { kind: 'broken', location, diagnostic: read.fault }
+        : { kind: 'present', location, state: read.state };
     }
   }
 }

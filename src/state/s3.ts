@@ -41,11 +41,11 @@ export function s3Backend(
   const lock = slot(objectFor(`${declaration.key}.lock`));
   return {
     backend: {
-      place: name,
+      location: name,
       state: () => state,
       lock: { ...lock, create: (text) => createVerifiedLock(lock, text, name) },
       history: {
-        place: `${name} (below \`${declaration.key}.history/\`)`,
+        location: `${name} (below \`${declaration.key}.history/\`)`,
         list: () => listVersions(objectFor('')),
         read: (serial) => version(serial).read(),
         keep: (serial, text) => keep(version(serial), text),

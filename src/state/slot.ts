@@ -40,7 +40,7 @@ export interface Slot {
 /** Earlier versions of a state, each with its full text. Only the holder of the lock changes them. */
 export interface History {
   /** The location of the history, for messages. */
-  readonly place: string;
+  readonly location: string;
   /** The available serials, highest first. */
   list(): Promise<{ readonly serials: readonly number[] } | { readonly fault: StateFault }>;
   read(serial: number): Promise<SlotRead>;
@@ -55,7 +55,7 @@ export interface History {
 /** The state of an inventory with its lock and history. */
 export interface Backend {
   /** The name of the state in messages. */
-  readonly place: string;
+  readonly location: string;
   /** The state. With `isPrivate`, only the current user can read what is written. */
   readonly state: (isPrivate: boolean) => Slot;
   readonly lock: Slot;

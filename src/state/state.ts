@@ -36,13 +36,13 @@ export interface State {
 
 /**
  * The result of reading a state. `absent` means that nothing has been applied yet. `broken` means
- * that the state is unreadable or invalid; never treat this as absent. `place` names the state
+ * that the state is unreadable or invalid; never treat this as absent. `location` names the state
  * in messages.
  */
 export type StateRead =
-  | { readonly kind: 'absent'; readonly place: string }
-  | { readonly kind: 'present'; readonly place: string; readonly state: State }
-  | { readonly kind: 'broken'; readonly place: string; readonly diagnostic: Diagnostic };
+  | { readonly kind: 'absent'; readonly location: string }
+  | { readonly kind: 'present'; readonly location: string; readonly state: State }
+  | { readonly kind: 'broken'; readonly location: string; readonly diagnostic: Diagnostic };
 
 /** The values of a state that was read, any of which may be secret; undefined if it could not be read. */
 export function valuesOf(

@@ -28,7 +28,7 @@ export async function underLock<T>(
   const { declaration, operation, patience, command } = work;
   const attempt = await takeLock(system, backend.lock, {
     operation,
-    place: backend.place,
+    location: backend.location,
     patience,
     unlock: command('state unlock --force'),
     changedAt: lockTime(system, declaration),

@@ -67,7 +67,7 @@ export function lineRange(
 }
 
 /** `name:line:column` of the start of a span. */
-export function placeOf(span: Span): string {
+export function formatLocation(span: Span): string {
   const { line, column } = positionAt(span.source, span.start);
   // A whole command-line argument has no line or column.
   if (span.start === 0 && span.source.path.startsWith('--')) return span.source.name;

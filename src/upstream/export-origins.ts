@@ -49,7 +49,7 @@ export type ReadState = (declaration: StateDeclaration) => StateRead | undefined
 /** Uses the states that were already read, and looks for others on this machine. */
 export function stateReader(system: System, states: UpstreamStates | undefined): ReadState {
   const reads = new Map<string, StateRead | undefined>(
-    [...(states ?? [])].map(([, read]) => [read.place, read]),
+    [...(states ?? [])].map(([, read]) => [read.location, read]),
   );
   return (declaration) =>
     memo(reads, locationOfState(declaration), () => readLocalState(system, declaration));

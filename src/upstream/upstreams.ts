@@ -28,7 +28,7 @@ import { variableNamer } from './secret-text.js';
 import { readStates, stateSource, type StateSources } from './state-sources.js';
 import { referenceName } from './reference-text.js';
 import { resolveReference, type Consumer, type UpstreamStates } from './resolve-reference.js';
-import { scannedInInventory, scannedInService } from '../schema/reference-places.js';
+import { scannedInInventory, scannedInService } from '../schema/reference-fields.js';
 import { substituteDeep, type Substitution } from './substitute.js';
 import { markedStates, recording } from './upstream-secrets.js';
 import { withOrigins, type ValueOrigin } from './value-origins.js';
@@ -260,7 +260,7 @@ function findNotApplied(
       diagnostic(
         'upstream/no-state',
         upstream,
-        `the upstream \`${upstream.name}\` has not been applied yet: \`${read.place}\` does not exist`,
+        `the upstream \`${upstream.name}\` has not been applied yet: \`${read.location}\` does not exist`,
         {
           help: `${applyRemedy(peer.upstreams.get(upstream.name), nameOf)}; until then, its values are shown as known after upstream apply`,
         },

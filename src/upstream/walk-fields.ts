@@ -13,7 +13,7 @@ import { spanInScalar } from './span-in-scalar.js';
 import { checkReceiver, receiverOf } from './receivers.js';
 import { mayHoldReferences, referenceName, type Reference } from './reference-text.js';
 import type { Consumer } from './resolve-reference.js';
-import type { Scanned, ScannedMap } from '../schema/reference-places.js';
+import type { Scanned, ScannedMap } from '../schema/reference-fields.js';
 import {
   mapped,
   substituteDeep,

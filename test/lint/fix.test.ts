@@ -14,7 +14,7 @@ import { editsFor } from '../../src/lint/removal-edits.js';
 import { validatePath, type Resolution } from '../../src/pipeline.js';
 import { parseDocument } from '../../src/syntax/parse.js';
 import { edited } from '../../src/text/edits.js';
-import { placeOf } from '../../src/text/position.js';
+import { formatLocation } from '../../src/text/position.js';
 import { draft, draftText, type Draft } from '../support/arbitrary-inventories.js';
 import { expectGolden, fixtureFolder, systemIn } from '../support/golden.js';
 import { memorySystem } from '../support/memory-system.js';
@@ -33,7 +33,7 @@ describe('lint --fix removes', () => {
         join(folder, file),
         consumers.map((consumer) => join(folder, consumer)),
       );
-      const summary = done.map(({ span, title }) => `${placeOf(span)}: ${title}\n`).join('');
+      const summary = done.map(({ span, title }) => `${formatLocation(span)}: ${title}\n`).join('');
       expectGolden(
         join(folder, 'fixed.txt'),
         summary + files.map((file) => `== ${file.name}\n${file.after}`).join(''),

@@ -81,9 +81,9 @@ describe('a state in S3, on a real server', () => {
   });
 
   it('has a lock that excludes other processes, is taken over when its owner is dead, and is released', async () => {
-    const { lock: slot, place } = backend(service.full, { key: 'locked.json' });
+    const { lock: slot, location } = backend(service.full, { key: 'locked.json' });
     const system = patient(service.full);
-    const request = { operation: 'apply', place, patience: 0, unlock: 'state unlock --force' };
+    const request = { operation: 'apply', location, patience: 0, unlock: 'state unlock --force' };
     const dead: System = {
       ...system,
       machine: () => ({ ...system.machine(), processId: 2 ** 22 + 1 }),

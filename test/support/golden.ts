@@ -7,7 +7,7 @@ import { version } from '../../src/cli/version.js';
 import type { Diagnostic } from '../../src/diagnostics/diagnostic.js';
 import { everything, type Selection } from '../../src/resolve/select.js';
 import { nodeSystem, type System } from '../../src/system.js';
-import { placeOf } from '../../src/text/position.js';
+import { formatLocation } from '../../src/text/position.js';
 import { isNowhere } from '../../src/text/source.js';
 
 const fixtures = fileURLToPath(new URL('../fixtures/', import.meta.url));
@@ -55,9 +55,9 @@ export function formatDiagnostics(diagnostics: readonly Diagnostic[]): string {
   return diagnostics
     .map(({ severity, code, span, message, related, help }) => {
       const lines = [
-        `${isNowhere(span) ? 'command line' : placeOf(span)} ${severity} ${code}: ${message}`,
+        `${isNowhere(span) ? 'command line' : formatLocation(span)} ${severity} ${code}: ${message}`,
         `  at ${JSON.stringify(span.source.text.slice(span.start, span.end))}`,
-        ...related.map((each) => `  ${placeOf(each.span)} ${each.message}`),
+        ...related.map((each) => `  ${formatLocation(each.span)} ${each.message}`),
         ...(help === undefined ? [] : [`  help: ${help}`]),
       ];
       return `${lines.join('\n')}\n`;

@@ -5,7 +5,7 @@
  */
 import { expect } from 'chai';
 import { validatePath } from '../../src/pipeline.js';
-import { placeOf } from '../../src/text/position.js';
+import { formatLocation } from '../../src/text/position.js';
 import { memorySystem } from '../support/memory-system.js';
 
 /**
@@ -24,7 +24,7 @@ function diagnose(
   );
   return diagnostics.map(
     ({ severity, message, span }) =>
-      `${placeOf(span).replace(/^.*\/|inventory\.yaml:/g, '')} ${severity} ${message}`,
+      `${formatLocation(span).replace(/^.*\/|inventory\.yaml:/g, '')} ${severity} ${message}`,
   );
 }
 

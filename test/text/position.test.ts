@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import fc from 'fast-check';
-import { lineRange, placeOf, positionAt } from '../../src/text/position.js';
+import { lineRange, formatLocation, positionAt } from '../../src/text/position.js';
 import type { Source } from '../../src/text/source.js';
 
 const source = (text: string): Source => ({
@@ -24,7 +24,7 @@ describe('positions', () => {
   for (const [text, offset, line, column] of rows) {
     it(`are ${line}:${column} at ${offset} in ${JSON.stringify(text)}`, () => {
       expect(positionAt(source(text), offset)).to.deep.equal({ line, column });
-      expect(placeOf({ source: source(text), start: offset, end: offset })).to.equal(
+      expect(formatLocation({ source: source(text), start: offset, end: offset })).to.equal(
         `inventory.yaml:${line}:${column}`,
       );
     });

@@ -72,7 +72,7 @@ export async function applyInventory(
       'failed',
       withoutSecrets([...state.notApplied, ...diagnostics], state.secrets),
     );
-  if (value.content !== undefined) drafts?.set(value.place, envelopeText(value.content));
+  if (value.content !== undefined) drafts?.set(value.location, envelopeText(value.content));
   const exposed =
     drafts === undefined ? await findExposure(system, state.declaration, value.plan) : [];
   return {
@@ -88,13 +88,13 @@ export async function applyInventory(
 
 /** The changes of a state, for `appliedText`. */
 export function describeChange(
-  { place, serial, changes, content }: StateChange<unknown>,
+  { location, serial, changes, content }: StateChange<unknown>,
   { declared }: Pick<OwnState, 'declared'>,
   uses: readonly ExportUse[] | undefined,
 ): Pick<Applied, 'result' | 'location' | 'serial' | 'changes'> {
   return {
     result: content === undefined ? 'unchanged' : 'changed',
-    location: place,
+    location,
     serial,
     changes: stateDifferences(changes, { declared, uses }),
   };

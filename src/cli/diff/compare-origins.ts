@@ -4,7 +4,7 @@ import type { Compared } from '../../diff/render-several.js';
 import type { GitFailure } from '../../git/repository.js';
 import type { ParseText } from '../../syntax/parse.js';
 import type { System } from '../../system.js';
-import { placeOf } from '../../text/position.js';
+import { formatLocation } from '../../text/position.js';
 import { escapeControls } from '../../text/terminal.js';
 import { diagnosticsText, notAppliedText } from '../terminal/report-failure.js';
 import { findUses } from './consumers.js';
@@ -68,7 +68,7 @@ export function sideMessages(
   const printed = new Set<string>();
   const texts = invalid.map(({ name, diagnostics }) => {
     const errors = diagnostics.filter(({ severity, span, message }) => {
-      const key = `${placeOf(span)} ${message}`;
+      const key = `${formatLocation(span)} ${message}`;
       const isNew = severity === 'error' && !printed.has(key);
       printed.add(key);
       return isNew;
@@ -93,7 +93,7 @@ function warnings(
   );
   return notAppliedText(
     system,
-    [...diagnosticsByMessage.values()].sort((a, b) => (placeOf(a.span) < placeOf(b.span) ? -1 : 1)),
+    [...diagnosticsByMessage.values()].sort((a, b) => (formatLocation(a.span) < formatLocation(b.span) ? -1 : 1)),
     colour,
   );
 }

@@ -12,7 +12,7 @@ import { loadWorkspace } from '../../load/load.js';
 import type { ParseText } from '../../syntax/parse.js';
 import type { System } from '../../system.js';
 import { byCodePoint } from '../../text/order.js';
-import { placeOf } from '../../text/position.js';
+import { formatLocation } from '../../text/position.js';
 import { pathFrom } from '../../text/path-from.js';
 
 /** The folders to search for consumers, either in a revision or on disk. */
@@ -46,7 +46,7 @@ export async function findUses(
       .flatMap((inventory) => usesIn(files, inventory, path, parse));
   } while ((await tree?.fetchMissing()) === true);
   // Remove duplicates: an included file that declares upstreams is also found as an inventory.
-  return [...new Map(uses.map((use) => [placeOf(use.span), use])).values()];
+  return [...new Map(uses.map((use) => [formatLocation(use.span), use])).values()];
 }
 
 /**

@@ -8,7 +8,7 @@ import { pathAt } from '../../syntax/path-at.js';
 import { parseDocument } from '../../syntax/parse.js';
 import type { System } from '../../system.js';
 import { counted } from '../../text/counted.js';
-import { offsetAt, placeOf, positionAt } from '../../text/position.js';
+import { offsetAt, formatLocation, positionAt } from '../../text/position.js';
 import type { Span } from '../../text/source.js';
 import { escapeControls } from '../../text/terminal.js';
 import { findUses } from '../diff/consumers.js';
@@ -50,8 +50,8 @@ export async function consumersAt(
 export function consumersText({ name, declaration, uses }: ExportConsumers): string {
   const count = `${counted(uses.length, 'reference')} below the working directory`;
   return [
-    `${placeOf(declaration)}  export ${name}: ${count}`,
-    ...uses.map(({ reference, span }) => `${placeOf(span)}  ${reference}`),
+    `${formatLocation(declaration)}  export ${name}: ${count}`,
+    ...uses.map(({ reference, span }) => `${formatLocation(span)}  ${reference}`),
   ]
     .map((line) => `${escapeControls(line)}\n`)
     .join('');

@@ -21,7 +21,7 @@ import { pathAt } from '../../syntax/path-at.js';
 import type { System } from '../../system.js';
 import { inventoryNames } from '../../text/inventory-names.js';
 import { pathText } from '../../text/path-text.js';
-import { offsetAt, placeOf, positionAt } from '../../text/position.js';
+import { offsetAt, formatLocation, positionAt } from '../../text/position.js';
 import { nowhere, type Span } from '../../text/source.js';
 import { displayName } from '../../text/display-name.js';
 import type { CommandRequest } from '../arguments/context.js';
@@ -131,7 +131,7 @@ function find(
 
 function text(subject: UseTarget, uses: readonly Use[], { hosts }: ResolvedInventory): string {
   const receivers = new Set(uses.filter((use) => use.lostTo === undefined).map(({ host }) => host));
-  const head = `${placeOf(subject.span)}  ${describe(subject)}: ${receivers.size} of ${counted(hosts.length, 'host')}`;
+  const head = `${formatLocation(subject.span)}  ${describe(subject)}: ${receivers.size} of ${counted(hosts.length, 'host')}`;
   return [head, ...uses.map(line)].map((row) => `${escapeControls(row)}\n`).join('');
 }
 

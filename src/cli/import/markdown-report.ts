@@ -5,7 +5,7 @@
 import type { Diagnostic } from '../../diagnostics/diagnostic.js';
 import type { ImportResult } from '../../import/import.js';
 import type { Plan } from '../../import/plan.js';
-import { placeOf } from '../../text/position.js';
+import { formatLocation } from '../../text/position.js';
 import { isNowhere, type Span } from '../../text/source.js';
 import { escapeControls } from '../../text/terminal.js';
 import type { ImportOptions } from './request.js';
@@ -76,7 +76,7 @@ function diagnosticLine({ span, message, code }: Diagnostic): string {
 }
 
 function withLocation(span: Span, text: string): string {
-  return isNowhere(span) ? text : `\`${placeOf(span)}\`: ${text}`;
+  return isNowhere(span) ? text : `\`${formatLocation(span)}\`: ${text}`;
 }
 
 function listOf(names: Iterable<string>): string {

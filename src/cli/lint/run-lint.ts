@@ -16,7 +16,7 @@ import type { System } from '../../system.js';
 import { counted } from '../../text/counted.js';
 import { displayName } from '../../text/display-name.js';
 import { memo } from '../../text/memo.js';
-import { placeOf } from '../../text/position.js';
+import { formatLocation } from '../../text/position.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { writeFixed } from '../files/write-fixed.js';
 import { locateInventory } from '../inventory/locate.js';
@@ -164,7 +164,7 @@ function planFixes(
   const verb = dryRun ? 'would remove' : 'removed';
   const head = done.length === 0 ? 'nothing to remove; ' : `${verb} ${done.length}; remaining: `;
   const lines = [
-    ...done.map(({ span, title }) => `${placeOf(span)}: ${title.replace(/^Remove/, verb)}`),
+    ...done.map(({ span, title }) => `${formatLocation(span)}: ${title.replace(/^Remove/, verb)}`),
     `${file}: ${valid ? head : ''}${summary(valid, diagnostics)}`,
   ];
   return { report: { file, diagnostics, lines, fields: { fixed: done.length } }, edited };

@@ -42,7 +42,7 @@ export async function pullState(context: StateContext): Promise<string | Diagnos
   const name = displayName(system.cwd, target);
   const failure = system.createFile(target, text, 0o600);
   if (failure === undefined)
-    return `${escapeControls(`wrote serial ${read.state.serial} of ${read.place} to ${name}`)}\n`;
+    return `${escapeControls(`wrote serial ${read.state.serial} of ${read.location} to ${name}`)}\n`;
   return faultOf(declaration, {
     code: 'state/unwritable',
     message: `\`${name}\` cannot be written: ${failure.detail}`,

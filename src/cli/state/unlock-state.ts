@@ -14,11 +14,11 @@ export async function unlockState(context: StateContext): Promise<string | Diagn
   const { backend } = opened;
   const lockRead = await backend.lock.read();
   if (lockRead.kind === 'failed') return faultOf(declaration, lockRead.fault);
-  if (lockRead.kind === 'absent') return `${escapeControls(backend.place)} is not locked\n`;
+  if (lockRead.kind === 'absent') return `${escapeControls(backend.location)} is not locked\n`;
   if (!force && staleness(system, lockRead.text, lockTime(system, declaration)?.()) === undefined) {
     return faultOf(declaration, {
       code: 'state/locked',
-      message: `state \`${backend.place}\` is locked: ${describeHolder(lockRead.text)}`,
+      message: `state \`${backend.location}\` is locked: ${describeHolder(lockRead.text)}`,
       help: `wait until it is done; if no other run is active, use \`${command('state unlock --force')}\``,
     });
   }
@@ -27,8 +27,8 @@ export async function unlockState(context: StateContext): Promise<string | Diagn
   if (removed === 'overtaken')
     return faultOf(declaration, {
       code: 'state/locked',
-      message: `the lock of \`${backend.place}\` has changed in the meantime and was not removed`,
+      message: `the lock of \`${backend.location}\` has changed in the meantime and was not removed`,
       help: `check it with \`${command('state show')}\``,
     });
-  return `${isDryRun ? 'would remove' : 'removed'} the lock of ${escapeControls(backend.place)}, ${escapeControls(describeHolder(lockRead.text))}\n`;
+  return `${isDryRun ? 'would remove' : 'removed'} the lock of ${escapeControls(backend.location)}, ${escapeControls(describeHolder(lockRead.text))}\n`;
 }

@@ -25,7 +25,7 @@ export async function readVersion(
   const versionRead = await history.read(serial);
   if (versionRead.kind === 'failed') return { fault: faultOf(declaration, versionRead.fault) };
   if (versionRead.kind === 'present') {
-    const name = `serial ${serial} in ${history.place}`;
+    const name = `serial ${serial} in ${history.location}`;
     return readEnvelope({ path: name, name, text: versionRead.text });
   }
   const listed = await history.list();
@@ -57,7 +57,7 @@ export async function showHistory(context: StateContext): Promise<string | Diagn
   const { system, declaration, options } = context;
   const opened = backendOf(system, declaration);
   if ('fault' in opened) return faultOf(declaration, opened.fault);
-  const { history, place } = opened.backend;
+  const { history, location } = opened.backend;
   const read = await readState(system, declaration);
   if (read.kind === 'broken' && read.diagnostic.code !== 'state/invalid') return read.diagnostic;
   const current = read.kind === 'present' ? read.state : undefined;
@@ -76,7 +76,7 @@ export async function showHistory(context: StateContext): Promise<string | Diagn
     isCurrent: state !== undefined && state === current,
     changes: changesSince(states[index + 1]?.state, state),
   }));
-  return options.json ? historyJson(place, versions) : historyText(place, versions);
+  return options.json ? historyJson(location, versions) : historyText(location, versions);
 }
 
 function changesSince(
@@ -150,7 +150,7 @@ export async function purgeHistory(context: StateContext): Promise<Outcome<strin
 
 async function removeVersions(
   { declaration, options: { isDryRun } }: StateContext,
-  { history, place }: Backend,
+  { history, location }: Backend,
 ): Promise<Outcome<string | undefined>> {
   const listed = await history.list();
   if ('fault' in listed)
@@ -162,7 +162,7 @@ async function removeVersions(
     if (fault !== undefined)
       return { value: undefined, diagnostics: [faultOf(declaration, fault)] };
   }
-  const subject = `earlier ${plural(serials.length, 'version')} of ${place}`;
+  const subject = `earlier ${plural(serials.length, 'version')} of ${location}`;
   const names = serials.length === 0 ? '' : ` (serial ${serials.join(', ')})`;
   return {
     value: `${escapeControls(`${isDryRun ? 'would remove' : 'removed'} ${serials.length === 0 ? 'no' : serials.length} ${subject}${names}`)}\n`,

@@ -9,7 +9,7 @@ import { lintOptionsFor } from '../../lint/neighbours.js';
 import { resolvePath } from '../../pipeline.js';
 import type { System } from '../../system.js';
 import { counted } from '../../text/counted.js';
-import { placeOf, positionAt } from '../../text/position.js';
+import { formatLocation, positionAt } from '../../text/position.js';
 import { textAt } from '../../text/source.js';
 import { escapeControls, escapeLines } from '../../text/terminal.js';
 import type { CommandRequest } from '../arguments/context.js';
@@ -58,7 +58,7 @@ export async function runFix(
       ...(showsDiff ? [] : limited(appliedLines(outcome, isDryRun))),
       ...limited(
         outcome.skipped.map(
-          (fix) => `${placeOf(fix.diagnostic.span)}: not fixed: ${reasonOf(fix)}`,
+          (fix) => `${formatLocation(fix.diagnostic.span)}: not fixed: ${reasonOf(fix)}`,
         ),
       ),
       summary(outcome, isDryRun),
@@ -123,7 +123,7 @@ function appliedLines(outcome: FixOutcome, isDryRun: boolean): string[] {
     const edit = isSecret
       ? 'text in a line with a secret'
       : `\`${textAt(span)}\` with \`${replacement}\``;
-    return `${placeOf(originalSpan)}: ${isDryRun ? 'would replace' : 'replaced'} ${edit}`;
+    return `${formatLocation(originalSpan)}: ${isDryRun ? 'would replace' : 'replaced'} ${edit}`;
   });
 }
 
@@ -141,7 +141,7 @@ function reasonOf(fix: SkippedFix): string {
     case 'outside-repository':
       return 'the file is outside the repository';
     case 'new-error':
-      return `with ${replacements}, ${fix.inventory} would have a new error at ${placeOf(fix.error.span)}: ${fix.error.message}`;
+      return `with ${replacements}, ${fix.inventory} would have a new error at ${formatLocation(fix.error.span)}: ${fix.error.message}`;
     case 'limit':
       return 'too many fixes had to be checked one by one; fix the other errors and run again';
   }

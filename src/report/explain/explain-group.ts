@@ -8,7 +8,7 @@ import type { ResolvedHost, ResolvedInventory } from '../../resolve/resolve.js';
 import { counted } from '../../text/counted.js';
 import { namesText } from '../../text/fold-ranges.js';
 import { groupedBy } from '../../text/grouped-by.js';
-import { placeOf, positionAt } from '../../text/position.js';
+import { formatLocation, positionAt } from '../../text/position.js';
 import type { Span } from '../../text/source.js';
 import { escapeControls } from '../../text/terminal.js';
 import { describeAssigner, membershipsOf } from './membership.js';
@@ -34,7 +34,7 @@ export function explainGroup(
     .filter(({ host }) => names.has(host.name))
     .map((host) => ({ name: host.host.name, ...reasonOf(host, resolved.inventory, group) }));
   const members = [
-    ...groupedBy(reasons, ({ text, span }) => `${text} ${placeOf(span)}`).values(),
+    ...groupedBy(reasons, ({ text, span }) => `${text} ${formatLocation(span)}`).values(),
   ].map((sameReason) => ({ ...sameReason[0], hosts: sameReason.map(({ name }) => name) }));
   if (asJson) {
     const data = members.map(({ hosts, text, span: { source, start } }) => ({
@@ -45,7 +45,7 @@ export function explainGroup(
     return `${JSON.stringify({ group, members: data }, undefined, 2)}\n`;
   }
   const lines = members.map(
-    ({ hosts, text, span }) => `  ${namesText(hosts, Infinity)}  ${placeOf(span)}  ${text}`,
+    ({ hosts, text, span }) => `  ${namesText(hosts, Infinity)}  ${formatLocation(span)}  ${text}`,
   );
   return [`${group}: ${counted(names.size, 'host')}`, ...lines]
     .map((line) => `${escapeControls(line)}\n`)
@@ -65,7 +65,7 @@ function reasonOf(host: ResolvedHost, inventory: Inventory, group: string): Grou
     const subject = state === undefined ? `tag ${name}` : `service ${name} (${state})`;
     return { text: `${subject} from ${describeAssigner(through, isDefault)}`, span };
   }
-  const expression = host.madeGroups().find((constructed) => constructed.group === group)?.by;
+  const expression = host.constructedGroups().find((constructed) => constructed.group === group)?.by;
   if (expression !== undefined)
     return { text: `ansible.${expression.section}: ${expression.text}`, span: expression.span };
   const span = host.host.definition.name;

@@ -1,7 +1,7 @@
 /** Prints explanations as text or JSON: one line for each leaf and, if a path is given, one for each overridden value. */
 import { nodeToJson } from '../../model/json.js';
 import type { Node } from '../../syntax/node.js';
-import { positionAt, placeOf } from '../../text/position.js';
+import { positionAt, formatLocation } from '../../text/position.js';
 import { shorten } from '../../text/shorten.js';
 import type { Span } from '../../text/source.js';
 import type { ExportOrigin, StateOrigin } from '../../upstream/export-origins.js';
@@ -136,7 +136,7 @@ function headText(leaf: Leaf): string {
  * value, the state replaces "declared". Indirect origins are indented.
  */
 export function exportOriginText({ name, depth, exported, state }: ExportOrigin): string {
-  return `${'  '.repeat(depth)}${name}  ${placeOf(exported)}  ${state === undefined ? 'declared' : stateText(state)}`;
+  return `${'  '.repeat(depth)}${name}  ${formatLocation(exported)}  ${state === undefined ? 'declared' : stateText(state)}`;
 }
 
 function stateText({ place, serial, time, user, status }: StateOrigin): string {
@@ -153,7 +153,7 @@ function stateText({ place, serial, time, user, status }: StateOrigin): string {
 /** The locations of contributions and their layers. */
 export function originText(contributions: readonly Contribution[]): string {
   return contributions
-    .map((contribution) => `${placeOf(contribution.span)}  ${describeLayer(contribution.layer)}`)
+    .map((contribution) => `${formatLocation(contribution.span)}  ${describeLayer(contribution.layer)}`)
     .join('  and  ');
 }
 

@@ -69,7 +69,7 @@ export function layersOf(resolved: ResolvedHost, inventory: Inventory): readonly
         ),
     ...groupLayers(
       span,
-      resolved.madeGroups().filter(({ group }) => !tagGroups.has(group)),
+      resolved.constructedGroups().filter(({ group }) => !tagGroups.has(group)),
     ),
     layer('tool', toolVariables(resolved, inventory)),
   ];

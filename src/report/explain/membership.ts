@@ -7,7 +7,7 @@ import type { ResolvedHost } from '../../resolve/resolve.js';
 import { includeChains } from '../../resolve/tag-sets.js';
 import { plural } from '../../text/counted.js';
 import { memo } from '../../text/memo.js';
-import { placeOf, positionAt } from '../../text/position.js';
+import { formatLocation, positionAt } from '../../text/position.js';
 import type { Span } from '../../text/source.js';
 import { escapeControls } from '../../text/terminal.js';
 
@@ -37,7 +37,7 @@ export function membershipText(
   return memberships
     .map(({ name, order, state, span, through, isDefault }) => {
       const source = describeAssigner(through, isDefault);
-      const line = `${name} (order ${order}${state === undefined ? '' : `, ${state}`})  ${placeOf(span)}  ${source}`;
+      const line = `${name} (order ${order}${state === undefined ? '' : `, ${state}`})  ${formatLocation(span)}  ${source}`;
       return `${escapeControls(line)}\n`;
     })
     .join('');

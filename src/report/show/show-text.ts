@@ -33,12 +33,12 @@ function freshnessText(read: StateRead | undefined): string {
     case undefined:
       return 'needs no state';
     case 'absent':
-      return `never applied (${read.place})`;
+      return `never applied (${read.location})`;
     case 'broken':
-      return `cannot be read (${read.place})`;
+      return `cannot be read (${read.location})`;
     case 'present': {
       const { serial, time, tool } = read.state;
-      return `serial ${serial}${time === undefined ? '' : `, applied ${time}`} by ${tool} (${read.place})`;
+      return `serial ${serial}${time === undefined ? '' : `, applied ${time}`} by ${tool} (${read.location})`;
     }
   }
 }

@@ -16,7 +16,7 @@ import type { PageData } from '@inventory-script/report-page/shape';
 import { everything } from '../../../src/resolve/select.js';
 import { nodeSystem } from '../../../src/system.js';
 import { pathText } from '../../../src/text/path-text.js';
-import { placeOf } from '../../../src/text/position.js';
+import { formatLocation } from '../../../src/text/position.js';
 import { temporaryFolder } from '../../support/ansible.js';
 import { draft, draftText } from '../../support/arbitrary-inventories.js';
 import { runCommandLine } from '../../support/command-line.js';
@@ -47,7 +47,7 @@ function summarizeLeaf({ path, outcome, value, winners, remover, losers }: Leaf)
 /** Summarizes a leaf from `explain` in the same form. */
 function explained(leaf: Explained): object {
   const part = ({ layer, node, span }: Contribution): string =>
-    [layer.kind, layer.name, layer.order, placeOf(span), escaped(nodeText(node, true))].join(' ');
+    [layer.kind, layer.name, layer.order, formatLocation(span), escaped(nodeText(node, true))].join(' ');
   return {
     path: escaped(pathText(leaf.keys)),
     outcome: leaf.outcome,
