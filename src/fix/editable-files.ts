@@ -7,13 +7,18 @@ import { isPathWithin } from '../text/path-within.js';
 
 /**
  * Returns a function that tests whether a file, with links resolved, is in the repository of `inventory`. Without a
- * repository, the file must be below the inventory's folder or the working directory. All paths are absolute.
+ * repository, the file must be below the inventory's folder, the working directory or one of `namedFolders`.
+ * All paths are absolute.
  */
-export function editableFiles(system: System, inventory: string): (path: string) => boolean {
+export function editableFiles(
+  system: System,
+  inventory: string,
+  namedFolders: readonly string[] = [],
+): (path: string) => boolean {
   const folder = dirname(inventory);
   const workTree = workTreeOf(system, folder) ?? workTreeOf(system, system.realPath(folder));
-  const roots = (workTree === undefined ? [folder, system.cwd] : [workTree]).map((root) =>
-    system.realPath(root),
+  const roots = (workTree === undefined ? [folder, system.cwd, ...namedFolders] : [workTree]).map(
+    (root) => system.realPath(root),
   );
   const results = new Map<string, boolean>();
   return (path) =>

@@ -57,7 +57,7 @@ export function fixInventory(
   const done: Fixed['done'][number][] = [];
   const refused = new Set<string>();
   let before: readonly Resolution[] | undefined;
-  const isEditable = editableFiles(system, path);
+  const isEditable = editableFiles(system, path, consumers);
   for (let round = 0; ; round++) {
     const resolution = validatePath(files.system, path);
     const options = lintOptionsFor(
