@@ -37,7 +37,7 @@ export function measureInTurn(commands, rounds) {
   for (let round = 0; round < rounds; round++)
     for (const [index, { command, env, expected }] of commands.entries())
       if (round === 0 || runs[index][0].seconds <= maxRepeatedSeconds)
- runs[index].push(measure(command, env, expected));
+        runs[index].push(measure(command, env, expected));
   const median = (values) => values.sort((a, b) => a - b)[Math.floor(values.length / 2)];
   return runs.map((run) => ({
     seconds: median(run.map(({ seconds }) => seconds)),

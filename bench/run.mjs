@@ -5,7 +5,15 @@
  * Requires a built `dist/`.
  */
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, openSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  openSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { availableParallelism, cpus } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -112,11 +120,24 @@ function commandsTable() {
       [tool, 'validate', file],
       [tool, '-i', file, 'explain', host],
     ]);
-    return [`\`${shape}\``, count.toLocaleString('en'), ...times.map(ms), peakMegabytes([tool, file, '--list'])];
+    return [
+      `\`${shape}\``,
+      count.toLocaleString('en'),
+      ...times.map(ms),
+      peakMegabytes([tool, file, '--list']),
+    ];
   };
-  const rows = shapes.flatMap((shape) => (sizes ?? [1000, 10000, 50000]).map((count) => rowOf(shape, count)));
+  const rows = shapes.flatMap((shape) =>
+    (sizes ?? [1000, 10000, 50000]).map((count) => rowOf(shape, count)),
+  );
   const lists = ['`--list`', '`--list`, `groups` mode', '`--list`, cached', '`--host`, cached'];
-  const headings = ['empty Node.js script', ...lists, '`validate`', '`explain`', 'memory of `--list`'];
+  const headings = [
+    'empty Node.js script',
+    ...lists,
+    '`validate`',
+    '`explain`',
+    'memory of `--list`',
+  ];
   return `## Commands\n\n${table(['shape', 'hosts', ...headings], rows)}`;
 }
 

@@ -25,7 +25,7 @@ const columns = [
  * environments of `run.mjs`.
  */
 export async function measurePlays(bench, { shapes, sizes, rounds }) {
-  const { found, missing } = await findAnsibles();
+  const { cores, missing } = await findAnsibles();
   const playbook = join(bench.work, 'play.json');
   const task = { debug: { msg: 'the play started' } };
   writeFileSync(
@@ -36,7 +36,7 @@ export async function measurePlays(bench, { shapes, sizes, rounds }) {
   for (const shape of shapes) {
     for (const count of sizes) {
       const sources = writeSources(bench, shape, count);
-      for (const ansible of found) {
+      for (const ansible of cores) {
         const { command, args, env } = commandOf(ansible, 'ansible-playbook');
         const commands = sources.map(({ path, isWarm }) => ({
           command: [command, ...args, '-i', path, playbook],
@@ -104,7 +104,12 @@ function sectionOf(rows, missing) {
       ]),
     );
   const ratios = tableOf(
-    ['`groups` / static', '`groups` / ready-made', 'lower bound / ready-made', 'memory, `groups` / `hosts`'],
+    [
+      '`groups` / static',
+      '`groups` / ready-made',
+      'lower bound / ready-made',
+      'memory, `groups` / `hosts`',
+    ],
     ([yaml, ready, hosts, , groups, , bound]) =>
       [
         groups.seconds / yaml.seconds,

@@ -32,11 +32,11 @@ export interface Command {
 
 export function findAnsibles(
   log?: (line: string) => void,
-): Promise<{ found: Ansible[]; missing: string[] }>;
+): Promise<{ cores: Ansible[]; missing: string[] }>;
 export function findCores(
   minors: readonly string[],
   log?: (line: string) => void,
-): Promise<{ found: Ansible[]; missing: string[] }>;
+): Promise<{ cores: Ansible[]; missing: string[] }>;
 export function findAnyAnsible(log?: (line: string) => void): Promise<Ansible | undefined>;
 export function run(
   command: string,

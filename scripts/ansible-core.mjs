@@ -32,8 +32,8 @@ const between = [
 const oldestMinor = 9;
 
 /** The oldest and the newest available ansible-core, and the reasons why others are missing. Never rejects. */
-export async function findAnsibles(say = sayOnStderr) {
-  const [old, recent] = await Promise.all([findOldest(say), findNewest(say)]);
+export async function findAnsibles(log = logToStderr) {
+  const [old, recent] = await Promise.all([findOldest(log), findNewest(log)]);
   const cores = [];
   const missing = [...old.missing, ...recent.missing];
   for (const ansible of [old.ansible, recent.ansible]) {
@@ -42,11 +42,11 @@ export async function findAnsibles(say = sayOnStderr) {
       missing.push(`one newer than ${ansible.version}`);
     else cores.push(ansible);
   }
-  return { found: cores, missing };
+  return { cores, missing };
 }
 
 /** The cores of these minor versions, such as `2.16`, and the reasons why others are missing. Never rejects. */
-export async function findCores(minors, say = sayOnStderr) {
+export async function findCores(minors, log = logToStderr) {
   const cores = [];
   const missing = [];
   const pythons = await findPythons(oldestMinor);
@@ -57,20 +57,20 @@ export async function findCores(minors, say = sayOnStderr) {
     for (const python of pythonsOf(pythons, ...fitting).slice(0, 2))
       ansible ??= await fromCacheOrPip(
         { spec: `==${version}`, name: version, python },
-        say,
+        log,
         reasons,
       );
     if (ansible === undefined) missing.push(missingLine(version, reasons));
     else cores.push(ansible);
   }
-  return { found: cores, missing };
+  return { cores, missing };
 }
 
 /** Any ansible-core: the machine's own, else one from the cache, else a new install. Undefined if none is available. */
-export async function findAnyAnsible(say = sayOnStderr) {
-  const own = await findOnMachine(() => true);
-  if (own !== undefined) return own;
-  return (await findNewest(say)).ansible ?? (await findOldest(say)).ansible;
+export async function findAnyAnsible(log = logToStderr) {
+  const installed = await findOnMachine(() => true);
+  if (installed !== undefined) return installed;
+  return (await findNewest(log)).ansible ?? (await findOldest(log)).ansible;
 }
 
 /** The command line of one of Ansible's programs, such as `ansible-playbook`: command, first arguments, environment. */
@@ -120,24 +120,24 @@ export function isolatedEnv(ansible, home, more = {}) {
   };
 }
 
-async function findOldest(say) {
+async function findOldest(log) {
   const reasons = [];
-  const own = await findOnMachine((version) => version.startsWith('2.14.'));
-  if (own !== undefined) return { ansible: own, missing: [] };
+  const installed = await findOnMachine((version) => version.startsWith('2.14.'));
+  if (installed !== undefined) return { ansible: installed, missing: [] };
   const wanted = oldest[0].version;
   const pythons = await findPythons(oldestMinor);
   for (const { version, minors } of oldest) {
     for (const python of pythonsOf(pythons, ...minors).slice(0, 2)) {
       const ansible = await fromCacheOrPip(
         { spec: `==${version}`, name: version, python },
-        say,
+        log,
         reasons,
       );
       if (ansible !== undefined)
         return { ansible, missing: version === wanted ? [] : [missingLine(wanted, reasons)] };
     }
     if (version !== wanted) continue;
-    const ansible = await fromCacheOrDebian(say, reasons);
+    const ansible = await fromCacheOrDebian(log, reasons);
     if (ansible !== undefined) {
       return {
         ansible,
@@ -148,19 +148,19 @@ async function findOldest(say) {
   return { missing: [missingLine(wanted, reasons)] };
 }
 
-async function findNewest(say) {
+async function findNewest(log) {
   const reasons = [];
   const pythons = await findPythons(oldestMinor);
   for (const python of pythons.slice(0, 3)) {
     const ansible = await fromCacheOrPip(
       { spec: '', name: `newest-python3.${python.minor}`, python },
-      say,
+      log,
       reasons,
     );
     if (ansible !== undefined) return { ansible, missing: [] };
   }
-  const own = await findOnMachine(() => true);
-  return { ansible: own, missing: [missingLine('the newest', reasons)] };
+  const installed = await findOnMachine(() => true);
+  return { ansible: installed, missing: [missingLine('the newest', reasons)] };
 }
 
 function missingLine(version, reasons) {
@@ -180,19 +180,19 @@ async function findOnMachine(wanted) {
 }
 
 /** The release that `spec` names (if empty, the newest) for `python`, in the folder `name` of the cache. */
-async function fromCacheOrPip({ spec, name, python }, say, reasons) {
+async function fromCacheOrPip({ spec, name, python }, log, reasons) {
   return await fromCacheOr(name, reasons, async (folder) => {
-    say(
+    log(
       `ansible-core: installing ${spec === '' ? 'the newest' : spec.slice(2)} for Python ${python.version} into .cache/ansible/${name} …`,
     );
     return await installWithPip(folder, python, [`ansible-core${spec}`]);
   });
 }
 
-async function fromCacheOrDebian(say, reasons) {
+async function fromCacheOrDebian(log, reasons) {
   return await fromCacheOr('debian', reasons, async (folder) => {
     const packages = await debianPackages('ansible-core');
-    say('ansible-core: unpacking Debian’s package into .cache/ansible/debian …');
+    log('ansible-core: unpacking Debian’s package into .cache/ansible/debian …');
     await unpackDebian(folder, packages);
     return { kind: 'debian', python: '/usr/bin/python3' };
   });
@@ -243,6 +243,6 @@ async function verified(install) {
   };
 }
 
-function sayOnStderr(line) {
+function logToStderr(line) {
   process.stderr.write(`${line}\n`);
 }

@@ -1,7 +1,4 @@
-/**
- * `npm run docs`: regenerates the documentation that is derived from the sources. Uses `tsx` to
- * import them.
- */
+/** `npm run docs`: regenerates the documentation that is derived from the sources. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { buildCatalogue } from './catalogue.mjs';

@@ -8,7 +8,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { changesOf } from './changelog.mjs';
 
 const releaseBranch = 'main';
-const steps = ['build', 'docs', 'test', 'test:guides'];
+const steps = ['build', 'docs', 'test:release', 'test:guides'];
 
 /** References to a release, as in `OWNER/inventory-script@v1.2.3`, or in `rev: v1.2.3` below the URL of this repository. */
 const pinnedVersion =

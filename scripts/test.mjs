@@ -1,39 +1,100 @@
 /**
- * `node scripts/test.mjs [--quick] [OPTION…]`: runs the test files in parallel. Other options are passed on to mocha.
- * `--quick` selects the files that start neither the built program nor another one, so it needs no tools and no fresh `dist/`.
+ * `node scripts/test.mjs [--quick | --all] [OPTION…]`: runs test files in parallel, and passes other
+ * options on to mocha.
+ *
+ *   --quick   only the files that start no program; they need no tools and no fresh `dist/`
+ *   default   everything except `systemTests`
+ *   --all     everything; then the files that need no tools again, on the oldest and newest Node.js
  */
 import { spawnSync } from 'node:child_process';
 import { readFileSync, readdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { findAnsibles } from './ansible-core.mjs';
+import { findOtherNodes } from './other-nodes.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
-/** The ways in which a test file starts a program. */
+/** Files and folders that are slow, or need more tools than two versions of Ansible. Slowest first. */
+const systemTests = [
+  'test/examples/',
+  'packages/vscode/test/',
+  'test/ansible/carriers-play.test.ts',
+  'test/ansible/hostile-text.test.ts',
+  'test/import/import.test.ts',
+  'test/report/page/page.test.ts',
+  'test/pages.test.ts',
+  'test/scripts/',
+  'test/robustness.test.ts',
+  'test/state/processes.test.ts',
+  'test/state/s3.test.ts',
+  'test/vault/plays.test.ts',
+  'test/lsp/editors.test.ts',
+  'test/lsp/registries.test.ts',
+  'test/report/page/index-page.test.ts',
+  'test/readme-pictures.test.ts',
+];
+const startsAnsible = /ansibleVersions|support\/import\b/;
 const startsProgram =
-  /ansibleVersions|child_process|\/scripts\/|\btoolPath\b|support\/(?:tool|terminal|language-client|s3|pages|import)\b/;
+  /child_process|\/scripts\/|\btoolPath\b|support\/(?:tool|terminal|language-client)\b/;
 
 const options = process.argv.slice(2);
-const files = ['test', 'packages']
-  .flatMap((folder) =>
-    readdirSync(join(root, folder), { recursive: true }).map((name) => join(folder, name)),
-  )
-  .filter((path) => path.endsWith('.test.ts') && !path.includes('node_modules'))
-  .sort();
-const slow = files.filter((path) => startsProgram.test(readFileSync(join(root, path), 'utf8')));
-const quick = files.filter((path) => !slow.includes(path));
-
-const { status } = spawnSync(
-  process.execPath,
-  [
-    fileURLToPath(import.meta.resolve('mocha/bin/mocha.js')),
-    '--parallel',
-    `--jobs=${Math.max(2, Math.min(availableParallelism(), 8))}`,
-    ...options.filter((option) => option !== '--quick'),
-    // Slow files start first, so that none of them runs alone at the end.
-    ...(options.includes('--quick') ? quick : [...slow, ...quick]),
-  ],
-  { cwd: root, stdio: 'inherit' },
+const remaining = new Set(
+  ['test', 'packages']
+    .flatMap((folder) =>
+      readdirSync(join(root, folder), { recursive: true }).map((name) => join(folder, name)),
+    )
+    .filter((path) => path.endsWith('.test.ts') && !path.includes('node_modules'))
+    .sort(),
 );
-process.exitCode = status ?? 1;
+const system = systemTests.flatMap((prefix) => take((path) => path.startsWith(prefix)));
+const [withAnsible, withProgram] = [startsAnsible, startsProgram].map((pattern) =>
+  take((path) => pattern.test(readFileSync(join(root, path), 'utf8'))),
+);
+const quick = [...remaining];
+
+// Slow files start first, so that none of them runs alone at the end.
+if (options.includes('--quick')) runMocha(process.execPath, quick);
+else if (options.includes('--all')) {
+  await import('./test-tools.mjs');
+  runMocha(process.execPath, [...system, ...withAnsible, ...withProgram, ...quick]);
+  for (const { version, path } of await findOtherNodes()) {
+    console.log(`Node.js ${version}: repeating the tests that need no other tools`);
+    runMocha(path, ['--reporter=dot', ...withProgram, ...quick]);
+  }
+} else {
+  await findAnsibles();
+  runMocha(process.execPath, [...withAnsible, ...withProgram, ...quick]);
+  console.log(`\`npm test -- --all\` also runs ${system.length} files of slow system tests.`);
+}
+
+/** Removes the matching files from `remaining`, and returns them. */
+function take(matches) {
+  return [...remaining].filter((path) => matches(path) && remaining.delete(path));
+}
+
+function runMocha(node, args) {
+  const { status } = spawnSync(
+    node,
+    [
+      fileURLToPath(import.meta.resolve('mocha/bin/mocha.js')),
+      '--parallel',
+      `--jobs=${Math.max(2, Math.min(availableParallelism(), 8))}`,
+      ...options.filter((option) => option !== '--quick' && option !== '--all'),
+      ...args,
+    ],
+    {
+      cwd: root,
+      stdio: 'inherit',
+      env: {
+        ...process.env,
+        PATH: [dirname(node), process.env.PATH].join(delimiter),
+        // Extra certificates triple the start-up time of Node.js. Tests that download restore them.
+        NODE_EXTRA_CA_CERTS: undefined,
+        DOWNLOAD_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS,
+      },
+    },
+  );
+  if (status !== 0) process.exitCode = 1;
+}

@@ -51,11 +51,11 @@ const runPkg = `
 `;
 
 /** The path of Node.js for one architecture, which npm downloads the first time. */
-export async function nodeFor(arch, cache = nodeCache) {
-  const folder = join(cache, `node-v${nodeVersion}-linux-${arch}`);
+export async function nodeFor(arch, cache = nodeCache, version = nodeVersion) {
+  const folder = join(cache, `node-v${version}-linux-${arch}`);
   const node = join(folder, 'bin', 'node');
   if (existsSync(node)) return node;
-  const name = `node-linux-${arch}@${nodeVersion}`;
+  const name = `node-linux-${arch}@${version}`;
   mkdirSync(cache, { recursive: true });
   const scratch = mkdtempSync(join(cache, 'new-'));
   try {

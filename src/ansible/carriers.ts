@@ -193,7 +193,11 @@ function tallyEntries(hosts: HostEntries, exceptions: Exceptions): Tally {
     if (list !== none) addTo(shared, Int32Array.of(list), fingerprint);
   }
   for (const [list, count] of shared.counts.entries()) {
-    const fingerprint = { count, first: shared.firsts[list] ?? 0, second: shared.seconds[list] ?? 0 };
+    const fingerprint = {
+      count,
+      first: shared.firsts[list] ?? 0,
+      second: shared.seconds[list] ?? 0,
+    };
     addTo(tally, sharedLists.at(list), fingerprint);
   }
   return tally;

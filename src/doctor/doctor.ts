@@ -34,7 +34,8 @@ export interface DoctorRequest {
    * do.
    */
   readonly inventory:
-    { readonly path: string } | { readonly missing: string; readonly remedy: string | undefined };
+    | { readonly path: string }
+    | { readonly missing: string; readonly remedy: string | undefined };
   /** The inventory path as the user specified it. A folder gets additional checks. */
   readonly named: string | undefined;
   /** The values of `--playbook-dir` and `--with-inventory`. */

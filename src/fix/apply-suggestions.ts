@@ -38,7 +38,8 @@ type Obstacle = 'ambiguous' | 'uncertain' | 'foreign-file' | 'outside-repository
 
 /** A remaining diagnostic whose suggestions were not applied. */
 export type SkippedFix = { readonly diagnostic: Diagnostic } & (
-  { readonly reason: Obstacle } | ({ readonly reason: 'new-error' } & NewError)
+  | { readonly reason: Obstacle }
+  | ({ readonly reason: 'new-error' } & NewError)
 );
 
 export interface FixOutcome {

@@ -5,7 +5,8 @@ import type { Span } from '../text/source.js';
 
 /** A map entry to remove, identified by its key, or a range of text. */
 export type Removal =
-  { readonly kind: 'key'; readonly key: Span } | { readonly kind: 'text'; readonly span: Span };
+  | { readonly kind: 'key'; readonly key: Span }
+  | { readonly kind: 'text'; readonly span: Span };
 
 export interface Fix {
   /** The title of the fix, e.g. "Remove the tag `old`". */

@@ -9,7 +9,14 @@ import type { CursorStep, CompletionTarget } from './completion-target.js';
 export interface Candidate {
   readonly label: string;
   readonly kind:
-    'value' | 'reference' | 'file' | 'folder' | 'function' | 'keyword' | 'snippet' | NameKind;
+    | 'value'
+    | 'reference'
+    | 'file'
+    | 'folder'
+    | 'function'
+    | 'keyword'
+    | 'snippet'
+    | NameKind;
   readonly detail?: string | undefined;
   /** Markdown. */
   readonly documentation?: string | undefined;

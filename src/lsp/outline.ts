@@ -8,7 +8,14 @@ export interface OutlineSymbol {
   readonly name: string;
   readonly detail: string;
   readonly kind:
-    'section' | 'host' | 'tag' | 'service' | 'component' | 'type' | 'value' | 'upstream';
+    | 'section'
+    | 'host'
+    | 'tag'
+    | 'service'
+    | 'component'
+    | 'type'
+    | 'value'
+    | 'upstream';
   readonly span: Span;
   readonly nameSpan: Span;
   readonly children: readonly OutlineSymbol[];

@@ -11,7 +11,9 @@ import type { ResolvedHost, ResolvedInventory } from './resolve.js';
 
 /** A value as a string, or absent, or withheld with a reason and a placeholder. */
 export type HostValue =
-  { readonly kind: 'text'; readonly text: string } | { readonly kind: 'absent' } | Withheld;
+  | { readonly kind: 'text'; readonly text: string }
+  | { readonly kind: 'absent' }
+  | Withheld;
 
 interface Withheld {
   readonly kind: 'withheld';

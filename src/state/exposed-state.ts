@@ -68,7 +68,11 @@ async function exposedVersion(
     const read = readEnvelope({ path: file, name: file, text: versionRead.text });
     if ('state' in read && exposesSecrets(read.state.exports.values()))
       return [
-        { file, subject: `the earlier versions in \`${history.location}\` contain`, isFolder: true },
+        {
+          file,
+          subject: `the earlier versions in \`${history.location}\` contain`,
+          isFolder: true,
+        },
       ];
   }
   return [];

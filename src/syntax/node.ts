@@ -23,7 +23,13 @@ interface NodeBase extends Span {
 }
 
 export type ScalarNode =
-  StringNode | IntNode | FloatNode | BoolNode | NullNode | VaultNode | UnsafeNode;
+  | StringNode
+  | IntNode
+  | FloatNode
+  | BoolNode
+  | NullNode
+  | VaultNode
+  | UnsafeNode;
 
 /** A string; timestamps are strings too (the ISO text that Ansible shows). */
 export interface StringNode extends NodeBase {

@@ -40,7 +40,11 @@ export type TypeData =
 export type LiteralData = readonly [string, string];
 
 type ConstraintData =
-  string | number | boolean | readonly LiteralData[] | { readonly integer: string };
+  | string
+  | number
+  | boolean
+  | readonly LiteralData[]
+  | { readonly integer: string };
 
 const maxDepth = 400;
 

@@ -18,7 +18,8 @@ export type TypeStep =
 
 /** The type of the part, or an error message with help if the type has no such part. */
 export type Narrowed =
-  { readonly type: Type } | { readonly fault: string; readonly help?: Help | undefined };
+  | { readonly type: Type }
+  | { readonly fault: string; readonly help?: Help | undefined };
 
 /** The type after one step from a value of `type`. Every member of a union must have the part. */
 export function narrow(type: Type, step: TypeStep): Narrowed {

@@ -42,7 +42,13 @@ export interface SchemaFault {
 }
 
 type CheckedData =
-  string | number | boolean | symbol | null | CheckedData[] | { [key: string]: CheckedData };
+  | string
+  | number
+  | boolean
+  | symbol
+  | null
+  | CheckedData[]
+  | { [key: string]: CheckedData };
 type DataCollection = Extract<CheckedData, object>;
 
 /** The signature of `fits`. It is passed in because `fits.ts` imports this module. */

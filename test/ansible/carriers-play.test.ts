@@ -105,8 +105,11 @@ for (const ansible of versions) {
       Readonly<Record<string, string>>,
     ])[] = [
       ['', [], {}],
-      [' with --limit', ['--limit', 'web*:old1:localhost'], {}],
-      [' with hash_behaviour=merge', [], { ANSIBLE_HASH_BEHAVIOUR: 'merge' }],
+      [
+        ' with --limit and hash_behaviour=merge',
+        ['--limit', 'web*:db1:old1:localhost'],
+        { ANSIBLE_HASH_BEHAVIOUR: 'merge' },
+      ],
     ];
     for (const [title, extraArgs, env] of runs) {
       it(`in a play${title}`, async () => {

@@ -200,7 +200,7 @@ for (const ansible of versions) {
         const stacked = order.flatMap((source) => ['-i', source]);
         const stdout = await quietly(ansible, 'ansible-playbook', [...stacked, playbook]);
         const messages = [...stdout.matchAll(/"msg": "TOLD ([^"]+)"/g)].map(([, text]) => text);
-        expect(messages.sort()).to.deep.equal(expected);
+        expect(messages.map(String).sort()).to.deep.equal(expected);
         const { hostvars } = await list(...stacked);
         const definitionsOf = (host: string): readonly string[] =>
           ((hostvars[host]?.inventory_services ?? []) as readonly { definition: string }[]).map(
@@ -293,7 +293,7 @@ async function selections(ansible: Ansible, ...extraArgs: string[]): Promise<str
     .map((play) => {
       const name = /: (.*)\tTAGS/.exec(play)?.[1] ?? '';
       const hosts = [...play.matchAll(/^ {6}(\S+)$/gm)].map((match) => match[1]);
-      return `${name} → ${hosts.sort().join(' ')}`;
+      return `${name} → ${hosts.map(String).sort().join(' ')}`;
     });
 }
 

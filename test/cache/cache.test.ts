@@ -136,7 +136,7 @@ describe('a second run', () => {
     });
   }
 
-  const faults: [what: string, act: (sandbox: Sandbox) => void, told: string][] = [
+  const faults: [what: string, act: (sandbox: Sandbox) => void, message: string][] = [
     [
       'a service file is gone',
       ({ pathOf }) => {

@@ -169,7 +169,11 @@ describe('the parts of the program', () => {
       expect(entry, name).to.not.include(name);
     const required = [...entry.matchAll(/\brequire\("([^"]+)"\)/g)].map((match) => match[1]);
     // The machine is a separate part. The next test checks that it is not loaded.
-    expect([...new Set(required)].sort()).to.deep.equal(['./machine.cjs', 'node:fs', 'node:path']);
+    expect([...new Set(required)].map(String).sort()).to.deep.equal([
+      './machine.cjs',
+      'node:fs',
+      'node:path',
+    ]);
   });
 
   it('are not loaded if an answer comes from the cache', () => {

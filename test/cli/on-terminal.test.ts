@@ -74,9 +74,13 @@ describe('on a terminal', () => {
       }).then(() => { process.stderr.write('done\\n'); });
     `,
     );
-    const { code, shown } = await runOnTerminal(process.execPath, ['--import=./scripts/typescript.mjs', script], {
-      cwd: projectRoot,
-    });
+    const { code, shown } = await runOnTerminal(
+      process.execPath,
+      ['--import=./scripts/typescript.mjs', script],
+      {
+        cwd: projectRoot,
+      },
+    );
     expect(code).to.equal(0);
     expect(shown.replaceAll('\r\x1b[K', '<clear>')).to.match(
       /^(?:<clear>inventory-script: running for \d+ s, [01] files? read)+<clear>done\n$/,

@@ -24,7 +24,7 @@ const folder = `/fleet/${evil}`;
 const network = `hosts: []
 types: {Evil: {enum: [${inYaml}, x]}}
 state: {type: file, file: ${escapeJson(JSON.stringify(`${evil}.json`))}}
-exports: {open: {type: string, value: ${inYaml}, description: ${inYaml}}, given: {type: any}, chosen: {type: Evil, value: ${inYaml}}}
+exports: {open: {type: string, value: ${inYaml}, description: ${inYaml}}, supplied: {type: any}, chosen: {type: Evil, value: ${inYaml}}}
 `;
 const web = `upstreams: {network: {source: ${escapeJson(JSON.stringify(`../${evil}`))}}}
 vars:
@@ -50,9 +50,9 @@ async function fleet(): Promise<MemorySystem> {
       '/fleet/web/inventory.yaml': web,
       [`/fleet/${evil}.yaml`]: web.replace('"../', '"./'),
       [`/fleet/broken${evil}.yaml`]: `hosts: [\n${inYaml}: ${evil}`,
-      '/fleet/values.json': JSON.stringify({ given: { [evil]: evil }, [evil]: evil }),
+      '/fleet/values.json': JSON.stringify({ supplied: { [evil]: evil }, [evil]: evil }),
       '/fleet/outputs.json': JSON.stringify({
-        given: { value: evil, type: 'string', sensitive: false },
+        supplied: { value: evil, type: 'string', sensitive: false },
         [evil]: { value: evil, type: 'string', sensitive: false },
       }),
     },

@@ -37,8 +37,8 @@ describe('the definitions of the commands', () => {
 
   it('do not repeat a name or letter among the flags of a command', () => {
     for (const command of commands) {
-      const names = [...ownFlags(command), ...commonFlagsOf(command)].flatMap(
-        ([name, { short }]) => (short === undefined ? [name] : [name, short]),
+      const names = [...ownFlags(command), ...commonFlagsOf(command)].flatMap(([name, { short }]) =>
+        short === undefined ? [name] : [name, short],
       );
       expect(new Set(names).size, command.name).to.equal(names.length);
     }
@@ -67,7 +67,7 @@ describe('the definitions of the commands', () => {
     for (const { name, operands } of commands) {
       expect(Object.keys(operands).join(' '), name).to.match(/^[A-Z ]*$/);
       const optional = Object.values(operands).map(({ isOptional }) => isOptional === true);
-      expect(optional, name).to.deep.equal([...optional].sort());
+      expect(optional, name).to.deep.equal(optional.toSorted((a, b) => Number(a) - Number(b)));
     }
   });
 });

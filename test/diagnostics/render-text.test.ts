@@ -47,7 +47,7 @@ const isp: Span = { source: tags.source, start: 8, end: 11 };
 const relatedSpan = marked('‸x‸: 1', 'tags/common.yaml');
 
 describe('renderText, without excerpts,', () => {
-  const rows: [title: string, found: Diagnostic, expected: string][] = [
+  const rows: [title: string, diagnostic: Diagnostic, expected: string][] = [
     [
       'place, severity, message and code',
       errorAt(tags),
@@ -109,7 +109,7 @@ describe('renderText, without excerpts,', () => {
   const warning = errorAt(tags, { code: 'check/include-order' });
   const limits: [
     title: string,
-    found: Diagnostic[],
+    diagnostics: Diagnostic[],
     limit: number,
     last: string,
     warnings: number,

@@ -73,11 +73,11 @@ describe('diff of revisions', () => {
     it(`compares ${title}`, async () => {
       const output = await run(...args);
       expect({
-        told: bodyOf(output),
+        body: bodyOf(output),
         stderr: output.stderr,
         exitCode: output.exitCode,
       }).to.deep.equal({
-        told: lines.join('\n'),
+        body: lines.join('\n'),
         stderr: '',
         exitCode: lines.length === 0 ? 0 : 1,
       });

@@ -30,7 +30,7 @@ describe('doctor, checking the inventory file,', () => {
     text: string,
     mode: number,
     name: string,
-    found: readonly string[],
+    findings: readonly string[],
     remedy: RegExp,
   ][] = [
     [
@@ -207,7 +207,7 @@ describe("doctor, checking Ansible's settings,", () => {
     chmodSync(path, 0o755);
   });
 
-  const rows: [settings: string, found: readonly string[]][] = [
+  const rows: [settings: string, findings: readonly string[]][] = [
     ['', ['warning ansible-settings']],
     ['[inventory]\nany_unparsed_is_failed = true\n', []],
     [

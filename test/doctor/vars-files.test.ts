@@ -178,7 +178,7 @@ ansible: {variables: groups}
   const repeats: [
     what: string,
     files: Readonly<Record<string, string>>,
-    told: readonly string[],
+    findings: readonly string[],
     remedy?: string,
   ][] = [
     [

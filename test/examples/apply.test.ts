@@ -1,5 +1,5 @@
 /**
- * `examples/apply` really applies services, in a local folder, with every ansible-core. One host
+ * `examples/apply` really applies services, in a local folder, with a real Ansible. One host
  * manages its units through a fake systemctl. Packages are skipped.
  */
 import { expect } from 'chai';
@@ -16,7 +16,7 @@ import {
 } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import {
-  ansibleVersions,
+  exampleVersions,
   projectRoot,
   quietly,
   temporaryFolder,
@@ -26,7 +26,7 @@ import {
 /** A secret from the example's encrypted file. */
 const token = 'not-to-be-seen-7f3a';
 
-for (const ansible of await ansibleVersions()) {
+for (const ansible of await exampleVersions()) {
   describe(`examples/apply with ${ansible.label}`, function () {
     this.timeout(180_000);
     const folder = join(temporaryFolder('apply'), 'apply');
@@ -152,7 +152,7 @@ for (const ansible of await ansibleVersions()) {
       expect(changed).to.not.include(token);
       expect(read('gena', 'etc/vmango/token')).to.equal(`${token}-new\n`);
       const reasons = [...changed.matchAll(/"msg": "(\S+: re\w+, because .*)"/g)]
-        .map((match) => match[1])
+        .map((match) => match[1] ?? '')
         .sort();
       expect(reasons).to.deep.equal([
         'vmango-agent.service: restart, because config.token changed',

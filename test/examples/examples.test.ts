@@ -5,11 +5,11 @@
 import { expect } from 'chai';
 import { cpSync, readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
-import { ansibleVersions, projectRoot, quietly, temporaryFolder } from '../support/ansible.js';
+import { exampleVersions, projectRoot, quietly, temporaryFolder } from '../support/ansible.js';
 import { expectGolden, fixtureFolder } from '../support/golden.js';
 import { runTool } from '../support/tool.js';
 
-const versions = await ansibleVersions();
+const versions = await exampleVersions();
 /** A copy without the files and states that earlier plays left in the checkout. */
 const root = temporaryFolder('examples');
 const examples = join(root, 'examples');

@@ -142,7 +142,7 @@ describe('the example playbooks', () => {
     });
 });
 
-// Where a play writes does not depend on the core. The other tests of the examples run the same plays on all cores.
+// This uses the oldest core; the other tests of the examples run the same plays on the newest.
 for (const ansible of (await ansibleVersions()).slice(0, 1)) {
   describe(`without variables, on ${ansible.label},`, function () {
     this.timeout(180_000);
@@ -227,7 +227,7 @@ async function play(
   const cwd = join(root, dirname(book));
   const args = ['-vvv', '-i', join(root, inventory), basename(book), ...flags];
   const { code, stdout, stderr } = await ansible.run('ansible-playbook', args, { cwd });
-  expect(code, stdout.slice(-3000) + stderr).to.equal(0);
+  expect({ code, stderr }, stdout.slice(-3000)).to.deep.equal({ code: 0, stderr: '' });
   return stdout;
 }
 

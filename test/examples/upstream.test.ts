@@ -1,5 +1,5 @@
 /**
- * Applies `examples/upstream` step by step, with every ansible-core. A play runs on the web
+ * Applies `examples/upstream` step by step, with a real Ansible. A play runs on the web
  * inventory before the network exists. A second play creates the network and records its values,
  * which the first play then receives. Each core works on its own copy, and no run prints anything
  * on stderr.
@@ -7,10 +7,10 @@
 import { expect } from 'chai';
 import { cpSync, existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { ansibleVersions, projectRoot, quietly, temporaryFolder } from '../support/ansible.js';
+import { exampleVersions, projectRoot, quietly, temporaryFolder } from '../support/ansible.js';
 import { runTool } from '../support/tool.js';
 
-const versions = await ansibleVersions();
+const versions = await exampleVersions();
 const example = join(projectRoot, 'examples', 'upstream');
 const servers = ['web1.example.org', 'web2.example.org'] as const;
 const waiting = 'waits for network.db.host, network.db.port, network.vpc_id';

@@ -70,7 +70,9 @@ describe('expressions in an inventory', () => {
 
   it('read null with a dot in the same way as with brackets', () => {
     expect(diagnostics).to.deep.equal([]);
-    expect(hostvars.web1).to.include({ choice: 'n', same: true, given: null });
+    expect(hostvars.web1)
+      .to.include({ choice: 'n', same: true })
+      .and.to.have.property('given', null);
     expect(hostvars.web2).to.include({ choice: 'y', same: true });
     expect(groups.nulls?.hosts).to.deep.equal(['web1']);
     expect(groups.defined?.hosts).to.deep.equal(['web1', 'web2']);

@@ -37,7 +37,10 @@ describe('the package', function () {
         '--prefer-offline',
         tarball,
       ],
-      { stdio: 'pipe' },
+      {
+        stdio: 'pipe',
+        env: { NODE_EXTRA_CA_CERTS: process.env.DOWNLOAD_CA_CERTS, ...process.env },
+      },
     );
     paths = run('tar', ['-tzf', tarball])
       .trim()

@@ -69,7 +69,7 @@ describe('a release', () => {
       /## Unreleased\n\n## 0\.10\.0 - \d{4}-\d\d-\d\d\n\n- New\./,
     );
     expect(read('build/calls')).to.equal(
-      'npm run build\nnpm run docs\nnpm run test\nnpm run test:guides\n',
+      'npm run build\nnpm run docs\nnpm run test:release\nnpm run test:guides\n',
     );
     expect(shell('git describe --dirty; git log --format=%s').stdout).to.equal(
       'v0.10.0\nRelease 0.10.0\nStart\n',
@@ -104,7 +104,13 @@ describe('a release', () => {
       1,
       'no entries',
     ],
-    ['if the tests fail', 'export FAILING=test', '1.0.0', 1, '`npm run test` failed'],
+    [
+      'if the tests fail',
+      'export FAILING=test:release',
+      '1.0.0',
+      1,
+      '`npm run test:release` failed',
+    ],
     [
       'if the tag cannot be created',
       'git tag v1.0.0/blocked',

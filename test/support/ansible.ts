@@ -91,8 +91,16 @@ export function ansibleVersions(): Promise<Ansible[]> {
 /** The available versions between the oldest and the newest, for behaviour that differs in them. */
 export async function moreAnsibleVersions(requested: readonly string[]): Promise<Ansible[]> {
   const defaultVersions = new Set((await ansibleVersions()).map(({ version }) => version));
-  const { found: cores, missing } = await core.findCores(requested);
-  return isolated({ found: cores.filter(({ version }) => !defaultVersions.has(version)), missing });
+  const { cores, missing } = await core.findCores(requested);
+  return isolated({ cores: cores.filter(({ version }) => !defaultVersions.has(version)), missing });
+}
+
+/**
+ * The versions that run the slow scenarios of the examples: the newest, or all with `ALL_CORES=1`.
+ * `examples/scratch.test.ts` always runs every playbook on the oldest.
+ */
+export async function exampleVersions(): Promise<Ansible[]> {
+  return (await ansibleVersions()).slice(process.env.ALL_CORES === '1' ? 0 : -1);
 }
 
 /** Whether a version is `major.minor` or later. */
@@ -122,10 +130,7 @@ async function findVersions(): Promise<Ansible[]> {
 }
 
 /** The cores, isolated from user and system settings; missing ones are reported on stderr. */
-function isolated({
-  found: cores,
-  missing,
-}: Awaited<ReturnType<typeof core.findAnsibles>>): Ansible[] {
+function isolated({ cores, missing }: Awaited<ReturnType<typeof core.findAnsibles>>): Ansible[] {
   for (const line of missing) process.stderr.write(`ansible-core: not tested with ${line}\n`);
   const home = temporaryFolder('home');
   writeFileSync(join(home, noConfig), '');

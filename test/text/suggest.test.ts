@@ -2,7 +2,7 @@
 import { expect } from 'chai';
 import { nearest } from '../../src/text/suggest.js';
 
-const rows: readonly [name: string, known: readonly string[], near: string | undefined][] = [
+const rows: readonly [name: string, candidates: readonly string[], near: string | undefined][] = [
   ['wbe', ['web', 'db'], 'web'],
   ['egde', ['edge'], 'edge'],
   ['vras', ['vars', 'tags'], 'vars'],

@@ -93,9 +93,9 @@ for (const ansible of versions) {
           rescue: [
             {
               assert: {
-                that: `lookup('vars', 'said') in ansible_failed_result.msg | string`,
+                that: `lookup('vars', 'expected') in ansible_failed_result.msg | string`,
               },
-              vars: { said: expected },
+              vars: { expected },
             },
           ],
         })),

@@ -6,7 +6,13 @@ import type { Unknown } from './values.js';
 
 /** The kind of failure. Ansible has all of them except for `unsupported` and `limit`. */
 export type ErrorKind =
-  'syntax' | 'undefined' | 'type' | 'value' | 'limit' | 'unsupported' | 'recursion';
+  | 'syntax'
+  | 'undefined'
+  | 'type'
+  | 'value'
+  | 'limit'
+  | 'unsupported'
+  | 'recursion';
 
 /** Filters are called after `|`, and tests after `is`. */
 export type PluginKind = 'filter' | 'test';

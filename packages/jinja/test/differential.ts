@@ -1,7 +1,7 @@
 /**
  * Compares this package with a real ansible-core on generated expressions. Run it manually:
  *
- *     npx tsx packages/jinja/test/differential.ts PYTHON PART [COUNT [SEED]]
+ *     node --import ./scripts/typescript.mjs packages/jinja/test/differential.ts PYTHON PART [COUNT [SEED]]
  *
  * PYTHON is an interpreter with ansible-core installed. The `addresses` part also needs netaddr,
  * and ANSIBLE_COLLECTIONS_PATH must name a folder that contains

@@ -11,7 +11,8 @@ import { RedactedWord } from './parts.js';
 
 const root = document.getElementById('page');
 const data = JSON.parse(document.getElementById('data')?.textContent ?? '{}') as
-  PageData | IndexData;
+  | PageData
+  | IndexData;
 if (root !== null) {
   if ('reports' in data) render(<IndexPage {...data} />, root);
   else showReport(data, root);

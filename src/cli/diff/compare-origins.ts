@@ -93,7 +93,9 @@ function warnings(
   );
   return notAppliedText(
     system,
-    [...diagnosticsByMessage.values()].sort((a, b) => (formatLocation(a.span) < formatLocation(b.span) ? -1 : 1)),
+    [...diagnosticsByMessage.values()].sort((a, b) =>
+      formatLocation(a.span) < formatLocation(b.span) ? -1 : 1,
+    ),
     colour,
   );
 }

@@ -21,7 +21,14 @@ import { startOf, type Spanned } from '../../text/source.js';
 
 /** How an inventory uses a file. */
 type Role =
-  'inventory' | 'include' | 'service' | 'template' | 'secrets' | 'state' | 'upstream' | 'variables';
+  | 'inventory'
+  | 'include'
+  | 'service'
+  | 'template'
+  | 'secrets'
+  | 'state'
+  | 'upstream'
+  | 'variables';
 
 /** A changed file, by its display name. */
 export interface AffectingFile {

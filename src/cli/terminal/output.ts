@@ -124,17 +124,16 @@ function writeAll(descriptor: number, text: string): WriteResult {
 }
 
 function writeBytes(descriptor: number, bytes: Uint8Array): WriteResult {
-  let pause = 1;
+  let retries = 0;
   for (let offset = 0; offset < bytes.length;) {
     try {
       offset += writeSync(descriptor, bytes, offset);
-      pause = 1;
+      retries = 0;
     } catch (error) {
       const { code, message } = error as NodeJS.ErrnoException;
       if (code === 'EPIPE') return 'closed';
       if (code !== 'EAGAIN') return { failure: reasons.get(code) ?? message };
-      sleep(pause);
-      pause = Math.min(pause * 2, 32);
+      sleep(Math.min(2 ** retries++, 32));
     }
   }
   return 'written';

@@ -177,8 +177,8 @@ state/sensitive:
 
 state/vault:
   cause: >-
-    A secret cannot be encrypted or decrypted: the password is missing, unreadable or wrong, it is unclear which vault
-    ID to encrypt with, or the vault text is damaged.
+    A secret cannot be encrypted or decrypted: the password is missing, unreadable or wrong, the vault ID is
+    ambiguous, or the vault text is damaged.
   situation: >-
     `token` was applied with `--vault-id prod@prod.txt`, and is now set again with another password.
   fix: >-

@@ -33,7 +33,8 @@ export interface DriverConnection {
 
 /** A running driver with its first answer, or the result of the failed attempt to start it. */
 export type Start =
-  { readonly connection: DriverConnection; readonly greeting: string } | ProgramRun;
+  | { readonly connection: DriverConnection; readonly greeting: string }
+  | ProgramRun;
 
 const program = 'ansible-inventory';
 

@@ -65,7 +65,9 @@ function reasonOf(host: ResolvedHost, inventory: Inventory, group: string): Grou
     const subject = state === undefined ? `tag ${name}` : `service ${name} (${state})`;
     return { text: `${subject} from ${describeAssigner(through, isDefault)}`, span };
   }
-  const expression = host.constructedGroups().find((constructed) => constructed.group === group)?.by;
+  const expression = host
+    .constructedGroups()
+    .find((constructed) => constructed.group === group)?.by;
   if (expression !== undefined)
     return { text: `ansible.${expression.section}: ${expression.text}`, span: expression.span };
   const span = host.host.definition.name;

@@ -153,7 +153,10 @@ function stateText({ place, serial, time, user, status }: StateOrigin): string {
 /** The locations of contributions and their layers. */
 export function originText(contributions: readonly Contribution[]): string {
   return contributions
-    .map((contribution) => `${formatLocation(contribution.span)}  ${describeLayer(contribution.layer)}`)
+    .map(
+      (contribution) =>
+        `${formatLocation(contribution.span)}  ${describeLayer(contribution.layer)}`,
+    )
     .join('  and  ');
 }
 

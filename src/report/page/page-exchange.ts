@@ -100,7 +100,9 @@ export function pageExports(
 
 export function pageState(read: StateRead | undefined, nameOf: NameOf): PageState {
   if (read === undefined) return { kind: 'unneeded' };
-  const location = escapeControls(isAbsolute(read.location) ? nameOf(read.location) : read.location);
+  const location = escapeControls(
+    isAbsolute(read.location) ? nameOf(read.location) : read.location,
+  );
   switch (read.kind) {
     case 'absent':
       return { kind: 'absent', location };

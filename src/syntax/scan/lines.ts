@@ -23,7 +23,8 @@ export interface Line {
   readonly dashes: readonly number[];
   /** `column` includes a tag or anchor of the key. */
   readonly key:
-    { readonly name: string; readonly column: number; readonly end: number } | undefined;
+    | { readonly name: string; readonly column: number; readonly end: number }
+    | undefined;
   /** The column after dashes and key; the length of the line if nothing follows. */
   readonly value: number;
   /** Whether a line contains only blanks and a comment. */

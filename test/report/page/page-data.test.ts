@@ -47,7 +47,9 @@ function summarizeLeaf({ path, outcome, value, winners, remover, losers }: Leaf)
 /** Summarizes a leaf from `explain` in the same form. */
 function explained(leaf: Explained): object {
   const part = ({ layer, node, span }: Contribution): string =>
-    [layer.kind, layer.name, layer.order, formatLocation(span), escaped(nodeText(node, true))].join(' ');
+    [layer.kind, layer.name, layer.order, formatLocation(span), escaped(nodeText(node, true))].join(
+      ' ',
+    );
   return {
     path: escaped(pathText(leaf.keys)),
     outcome: leaf.outcome,

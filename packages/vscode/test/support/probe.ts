@@ -40,9 +40,7 @@ export function activate(): void {
   connection.onRequest(
     'evaluate',
     ({ source, parameters }: { source: string; parameters: unknown[] }) => {
-      const action = runInThisContext(`(${source})`) as (
-        ...values: unknown[]
-      ) => unknown;
+      const action = runInThisContext(`(${source})`) as (...values: unknown[]) => unknown;
       return action(host, ...parameters);
     },
   );
