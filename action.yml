@@ -4,7 +4,7 @@ name: inventory-script
 description: Check the Ansible inventories that a change affects, and comment on what changes for their hosts
 inputs:
   file:
-    description: inventories, or folders to search for them, one on each line
+    description: inventories, or folders that contain them, one on each line
     default: .
   checks:
     description: any of validate, lint, format and doctor, separated by spaces
@@ -13,7 +13,7 @@ inputs:
     description: set to true to treat warnings as errors
     default: "false"
   base:
-    description: only check what changed since this revision; default the target of a pull request; none checks everything
+    description: only check what changed since this revision; defaults to the target of a pull request; none checks everything
     default: ""
   comment:
     description: set to true to keep one comment on the pull request that shows what changes for Ansible

@@ -18,13 +18,13 @@ export { run };
 const cacheFolder = join(cacheRoot, 'ansible');
 const marker = 'complete.json';
 
-/** The oldest supported core, and its replacement if the machine's Python is too new for it. */
+/** The oldest supported ansible-core, followed by fallbacks in case the machine's Python is too new for it. */
 const oldest = [
   { version: '2.14.18', minors: [9, 11] },
   { version: '2.16.14', minors: [12, 12] },
   { version: '2.18.6', minors: [13, 13] },
 ];
-/** Cores between the oldest and the newest, and the Pythons that run them. */
+/** Intermediate ansible-core versions, each with the range of Python 3 minor versions it supports. */
 const between = [
   { version: '2.16.14', minors: [10, 12] },
   { version: '2.18.6', minors: [11, 13] },
@@ -45,7 +45,7 @@ export async function findAnsibles(log = logToStderr) {
   return { cores, missing };
 }
 
-/** The cores of these minor versions, such as `2.16`, and the reasons why others are missing. Never rejects. */
+/** Finds ansible-core in each minor version, such as `2.16`, or the reason why it is missing. Never rejects. */
 export async function findCores(minors, log = logToStderr) {
   const cores = [];
   const missing = [];
@@ -179,7 +179,7 @@ async function findOnMachine(wanted) {
   return undefined;
 }
 
-/** The release that `spec` names (if empty, the newest) for `python`, in the folder `name` of the cache. */
+/** Finds or installs release `spec` for `python` in the cache folder `name`. An empty `spec` means the newest. */
 async function fromCacheOrPip({ spec, name, python }, log, reasons) {
   return await fromCacheOr(name, reasons, async (folder) => {
     log(

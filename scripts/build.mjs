@@ -1,6 +1,6 @@
 /**
- * Builds `dist/`, and first the files that it is generated from: the precompiled validators of the inventory's schema, the catalogue
- * of codes and the code of the HTML report:
+ * Generates the schema validators, the catalogue of diagnostic codes, and the script and styles of the
+ * HTML report. Then builds `dist/`:
  *   dist/cli.cjs                  the program that `bin/inventory-script` loads, with just enough code to answer from the cache
  *   dist/hot.cjs                  loaded to compute an answer for Ansible
  *   dist/program.cjs              loaded for the full command line
@@ -98,7 +98,7 @@ async function buildParts(build) {
   return parts;
 }
 
-/** Modules that only some runs need. Their head comment contains `Loads late: ` and the reason. */
+/** Modules that only some runs need. Their opening comment contains `Loads late: ` and the reason. */
 function lateModules() {
   return readdirSync(at('src'), { recursive: true })
     .filter((name) => name.endsWith('.ts') && !name.endsWith('.d.ts'))
@@ -107,7 +107,7 @@ function lateModules() {
     .sort();
 }
 
-/** The comment that a source starts with. */
+/** The opening comment of a source file. */
 function headOf(text) {
   return /^\/\*\*[^]*?\*\//.exec(text)?.[0] ?? '';
 }
@@ -182,7 +182,7 @@ function buildPart(build, source, file, { late, plugins }) {
   });
 }
 
-/** Replaces a late module by functions of the same names that load it when they are called. */
+/** Replaces each export of a late module with a stub that loads the module when called. */
 function loadLate(late) {
   return {
     name: 'load-late',
@@ -216,7 +216,7 @@ function digestOf(parts) {
   return digest.digest('hex');
 }
 
-/** Replaces `buildMark` in the parts by the version and a digest, which identify this build in the cache. */
+/** Replaces `buildMark` in the parts with the version and a digest, which identify this build in the cache. */
 function nameBuild(parts, digest) {
   const { version } = JSON.parse(readFileSync(at('package.json'), 'utf8'));
   const name = `${version} ${digest}`;
@@ -236,7 +236,7 @@ function buildLibrary(build) {
   });
 }
 
-/** The imports of the library at run time. The validator requires files inside ajv, which have to be bundled. */
+/** The packages that the library imports at run time. ajv is bundled, because the validator needs its internal files. */
 function dependencies() {
   const { dependencies: all } = JSON.parse(readFileSync(at('package.json'), 'utf8'));
   return Object.keys(all).filter((name) => name !== 'ajv');
@@ -263,7 +263,7 @@ async function buildTypes() {
   writeIfChanged(at('dist/index.d.ts'), output[0].code);
 }
 
-/** The script and the style sheet of the HTML report, as strings of a module: the page contains both. */
+/** Builds a module that exports the HTML report's script and style sheet as strings, for inlining in the page. */
 async function buildPage(build) {
   const options = { ...common(), platform: 'browser', target: 'es2022', minify: true };
   const [code, style] = await Promise.all([

@@ -1,7 +1,7 @@
 /**
  * `precompile.mjs ROOT DIGEST`: runs common commands on the examples, and saves the code that V8
  * compiled for them in `dist/compiled/`, where `bin/inventory-script` and `src/cache/code-cache.ts`
- * look for it. That code only suits the build with this digest and the Node that runs this script.
+ * look for it. The code is valid only for this build digest and this version of Node.js.
  */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import Module, { createRequire } from 'node:module';
@@ -23,7 +23,7 @@ const commandLines = Object.entries(hostsByExample).flatMap(([example, host]) =>
     ...args,
   ]),
 );
-// The answers from the output cache come last, so that the parts are loaded without it.
+// Cached runs come last, so that the program's parts are first loaded with the cache off.
 const cachedLines = [commandLines[0], commandLines[0], commandLines[1]];
 const cacheFolder = mkdtempSync(join(tmpdir(), 'inventory-script-'));
 process.on('exit', () => rmSync(cacheFolder, { recursive: true, force: true }));

@@ -1,7 +1,7 @@
 /**
- * Installs the tools that the tests need in addition to the npm packages, before test files run in parallel: several versions of
+ * Installs external test tools up front, before the test files run in parallel. These include several versions of
  * ansible-core, an S3 server, Emacs, Neovim and Chromium. Missing tools are reported on stderr, and the tests that need them fail. A
- * single test file installs its tools itself.
+ * test file that is run on its own installs the tools it needs.
  */
 import { findAnsibles, findCores } from './ansible-core.mjs';
 import { architectures, nodeFor } from './artefacts/binary.mjs';
@@ -14,7 +14,7 @@ import { findExtensionTools, findWorkbench } from './vscode-tools.mjs';
 
 const tools = {
   'ansible-core': () => findAnsibles(),
-  'ansible-cores between': () => findCores(['2.16', '2.18']),
+  'ansible-core 2.16 and 2.18': () => findCores(['2.16', '2.18']),
   'an S3 server': () => findS3Server(),
   rpm: () => findRpm('rpmbuild'),
   QEMU: () => findEmulator(),

@@ -9,7 +9,7 @@ spec:
     stage:
       default: test
     file:
-      description: inventories, or folders to search for them, one on each line
+      description: inventories, or folders that contain them, one on each line
       default: .
     checks:
       description: any of validate, lint, format and doctor, separated by spaces

@@ -28,7 +28,7 @@ function checkOwner(name: Spanned<string> | undefined, field: string): Diagnosti
     faultOfAccount(value) ?? (user === undefined ? undefined : 'contains both a user and a group');
   if (fault === undefined) return [];
   return [
-    diagnostic('check/owner', span, `\`${field}\` \`${value}\` ${fault}`, {
+    diagnostic('check/owner', span, `\`${field}\`: \`${value}\` ${fault}`, {
       help:
         user === undefined
           ? 'name an account such as `root`, or its number'

@@ -45,7 +45,7 @@ function checkName({ type, package: named }: Binary): Diagnostic[] {
 }
 
 function faultOfName(name: string, type: 'rpm' | 'deb'): string {
-  const isNot = `is not the name of one ${type} package`;
+  const isNot = `is not the name of a single ${type} package`;
   if (name.startsWith('-')) return `${isNot}: it would be read as an option`;
   if (/[*?[\]]/.test(name)) return `${isNot}: it is a pattern`;
   if (name.startsWith('@')) return `${isNot}: it is a group`;
@@ -77,7 +77,7 @@ function checkVersion({ type, version }: Binary): Diagnostic[] {
       ? diagnostic('check/version', span, `\`${value}\` is not a complete rpm version`, {
           help: 'write `epoch:version-release.arch`, e.g. `"0:1.2-3.noarch"`',
         })
-      : diagnostic('check/version', span, `\`${value}\` is not the version of a deb package`, {
+      : diagnostic('check/version', span, `\`${value}\` is not a valid deb package version`, {
           help: 'a version starts with a letter or digit and contains only letters, digits, `.`, `+`, `~`, `:` and `-`, e.g. `"1:1.2-3"`',
         }),
   ];

@@ -63,7 +63,7 @@ function checkIncludeOrders(
         diagnostic(
           'check/include-order',
           include,
-          `tag \`${tag.name}\` (order ${tag.order}) includes \`${includedTag.name}\`, whose order ${includedTag.order} is not lower`,
+          `tag \`${tag.name}\` (order ${tag.order}) includes \`${includedTag.name}\` (order ${includedTag.order}), which should have a lower order`,
           {
             related: [{ span: includedTag, message: `\`${includedTag.name}\` is defined here` }],
             help: 'give the included tag a lower order, so that the including tag can override it',

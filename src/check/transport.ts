@@ -72,7 +72,7 @@ function checkFields(
       : (faultOf(address) ?? (key === 'host' ? partsFault(address) : undefined));
     if (fault !== undefined)
       diagnostics.push(
-        diagnostic('check/transport-host', value, `\`${key}\` ${fault.message}`, {
+        diagnostic('check/transport-host', value, `\`${key}\`: ${fault.message}`, {
           help: fault.help,
         }),
       );
@@ -85,7 +85,7 @@ function checkUser(value: TransportField['value']): Diagnostic[] {
   const fault = faultOfAccount(user);
   return fault === undefined
     ? []
-    : [diagnostic('check/transport-user', value, `\`user\` \`${user}\` ${fault}`)];
+    : [diagnostic('check/transport-user', value, `\`user\`: \`${user}\` ${fault}`)];
 }
 
 /** An error in an address, and how to fix it. */
@@ -117,13 +117,16 @@ export function isAddressVariable(name: string): boolean {
 export function addressVariableFault({ key, value }: Entry): Diagnostic | undefined {
   const address = textOf(value)?.trim();
   return address?.startsWith('-') === true
-    ? diagnostic('check/transport-host', value, `\`${key}\` ${optionFault(address)?.message ?? ''}`)
+    ? diagnostic(
+        'check/transport-host',
+        value,
+        `\`${key}\`: ${optionFault(address)?.message ?? ''}`,
+      )
     : undefined;
 }
 
 function faultOf(address: string): AddressFault | undefined {
-  if (address === '')
-    return { message: 'is empty: Ansible would not have an address to connect to' };
+  if (address === '') return { message: 'the address is empty, so Ansible cannot connect' };
   const fault = optionFault(address);
   if (fault !== undefined) return fault;
   // OpenSSH rejects these in host names; older versions pass them to a shell.

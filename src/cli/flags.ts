@@ -37,7 +37,7 @@ export const selection = {
   service: {
     kind: 'names',
     value: 'SERVICE',
-    description: 'only this service of the selected hosts',
+    description: 'only this service, and only hosts that have it',
     offers: 'services',
   },
 } as const satisfies Flags;

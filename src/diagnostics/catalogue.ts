@@ -44,7 +44,7 @@ export function markdownOfCode(code: Code): string {
   return `${parts.join('\n\n')}\n`;
 }
 
-/** Files as fenced code blocks, and the command if it is not the default or differs from `before`. */
+/** Formats the files and command as code blocks. Omits a command that is the default, or unchanged from `before`. */
 function markdownOfExample({ files, command }: Example, before?: Example): string[] {
   const blocks = Object.entries(files).map(([name, text]) =>
     name === 'inventory.yaml'

@@ -20,7 +20,7 @@ import { counted } from '../text/counted.js';
 export interface TextOptions {
   readonly colour: boolean;
   readonly excerpts: boolean;
-  /** The maximum number of diagnostics, errors before warnings before hints, followed by a count of the rest. */
+  /** The maximum number of diagnostics to print. The most severe are kept, and the rest are counted. */
   readonly limit: number;
   /** Columns of the terminal; 100 if not known. */
   readonly width?: number | undefined;

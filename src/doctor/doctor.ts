@@ -1,5 +1,5 @@
 /**
- * Finds problems between an inventory and Ansible, and returns them with their fixes in the order
+ * Finds problems with how Ansible uses an inventory, and returns them with their fixes in the order
  * of `subjects`. Reads files and runs `ansible-config`, but does not change anything.
  */
 import { dirname, resolve } from 'node:path';

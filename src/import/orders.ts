@@ -1,7 +1,7 @@
 /**
- * Assigns an order to every group so that the winner of each contest is above the others. Follows Ansible's precedence as far
- * as possible: one order for each depth, and more only for groups that set a variable differently on the same host. Values that
- * contradict Ansible's precedence (files over inline variables) are followed unless that creates a cycle.
+ * Assigns an order to every group so that, where groups compete for a variable, the winner ranks highest. Follows Ansible's precedence as far
+ * as possible: one order for each depth, and more only for groups that set a variable differently on the same host. If a lower
+ * group wins (because files override inline variables), its order is raised unless that creates a cycle.
  */
 import { findClashes, identical } from '../resolve/unify.js';
 import type { GroupValue, Contest, HashBehaviour } from './contests.js';
@@ -10,7 +10,7 @@ import type { GroupTree, RankedGroup } from './group-tree.js';
 /** Group → the names of its variables that are kept in the result. */
 export type Retained = ReadonlyMap<RankedGroup, ReadonlySet<string>>;
 
-/** The values that some host gets, and all values of groups without hosts. */
+/** The values that reach at least one host, and all values of groups without hosts. */
 export function retainedValues(
   { groups, memberships }: GroupTree,
   contests: readonly Contest[],
@@ -26,7 +26,7 @@ export function retainedValues(
   return retained;
 }
 
-/** The candidates of a contest that are kept. */
+/** Returns the competing values that are kept in the result. */
 export function retainedCandidates(
   { candidates, variable }: Contest,
   retained: Retained,

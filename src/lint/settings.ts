@@ -65,7 +65,7 @@ function unknownCode(entry: Entry): Diagnostic {
     return diagnostic(
       'lint/unknown-code',
       entry,
-      `\`${key}\` is ${isError ? 'an error' : 'a warning of `validate`'}, not a lint rule`,
+      `\`${key}\` is ${isError ? 'an error' : 'a warning from `validate`'}, not a lint rule`,
       {
         help: isError
           ? 'remove it; the level of errors cannot be changed'

@@ -14,7 +14,7 @@ import { choose, valueMarker, type Marks } from './needed-values.js';
 
 /** Records how the values of an inventory are used. */
 export interface ValueUse extends Marks {
-  /** The `vars` that some host gets. */
+  /** The `vars` that reach at least one host. */
   readonly reached: ReadonlySet<MapNode>;
 }
 

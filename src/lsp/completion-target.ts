@@ -214,7 +214,7 @@ function inValue(
   }: Pick<CompletionTarget, 'path' | 'siblings'> & { readonly offset: number },
 ): CompletionTarget {
   let start = line.start + line.value;
-  // A tag is a word while it is being typed.
+  // Treat a YAML tag at the cursor as the word to complete.
   while (skipProperties(text, start) > start && propertyEnd(text, start) < offset)
     start = skipBlanks(text, propertyEnd(text, start));
   const flow = flowOn(text, line, offset);

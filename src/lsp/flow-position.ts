@@ -4,7 +4,7 @@ import { isLeaf, isProperty, type Token } from '../syntax/scan/token.js';
 import { scanTokens } from '../syntax/scan/tokens.js';
 
 export interface FlowPosition {
-  /** The path within the collection; an item of a list is 0. For a key, the path of its map. */
+  /** The path within the collection, with 0 for every list index. A key has the path of its map. */
   readonly path: readonly (string | number)[];
   readonly slot: 'key' | 'value';
   /** The offsets of the word at the cursor, with its quotes. */
@@ -74,7 +74,7 @@ function readUpTo(
     const frame = frames.at(-1);
     if (token.kind === 'open') frames.push(openFrame(text[token.start] === '{'));
     else if (token.kind === 'close') frames.pop();
-    // A tag is a word while it is being typed.
+    // Treat a YAML tag at the cursor as the word to complete.
     else if (frame !== undefined && isProperty(token) && token.end >= offset) frame.word = token;
     else if (frame !== undefined) addToken(frame, text, token);
   }

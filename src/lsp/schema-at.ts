@@ -9,7 +9,7 @@ export function schemasAt(kind: FileKind, path: readonly CursorStep[]): readonly
   return schemas;
 }
 
-/** The fields of a map, each with its schema. For variants, those of the `type` in the same map. */
+/** The fields of a map, each with its schema. If there are variants, the map's `type` selects one. */
 export function fieldsAt(
   schemas: readonly Schema[],
   type: string | undefined,

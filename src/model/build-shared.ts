@@ -28,7 +28,7 @@ function buildExport({ key: name, value: map, source, start, end }: Entry): Expo
       name,
       type: findEntry(map, 'type')?.value,
       value: findEntry(map, 'value')?.value,
-      // A wrong value, such as "true" in quotes, is an error that must not reveal the secret.
+      // An invalid value, such as a quoted "true", counts as true so that the secret stays hidden.
       sensitive: sensitive !== undefined && boolOf(sensitive.value) !== false,
       complete: map.entries.every(({ key }) => exportFields.includes(key)),
       possibleValues: map.entries.flatMap(({ key, value }) =>

@@ -32,8 +32,8 @@ interface CheckOptions {
 }
 
 /**
- * Reports variables of the selected hosts that violate their declarations. If a host lacks a layer,
- * only its wrong values are reported, not missing ones.
+ * Reports variables of the selected hosts that violate their declarations. If one of a host's layers
+ * is broken, its missing variables are not reported.
  */
 export function checkDeclaredVariables(
   hosts: readonly ResolvedHost[],
@@ -157,7 +157,7 @@ function reportMissing(
   );
 }
 
-/** A missing part of a merged value affects only some hosts. A wrong single value affects all of them. */
+/** Names the hosts only if the violation concerns a whole merged value, which can differ between hosts. */
 function reportFault(
   { violation, names }: { readonly violation: TypeViolation; readonly names: readonly string[] },
   describeHosts: DescribeHosts,

@@ -159,7 +159,7 @@ function notACondition(
   return {
     code: 'resolve/not-a-condition',
     span: spanWithin(text, error),
-    before: `${subject}: expected true or false, got ${actualType}, which excludes `,
+    before: `${subject}: expected true or false, got ${actualType}; the group excludes `,
     help: error.help,
   };
 }

@@ -124,7 +124,7 @@ function relatedOf({ winner, pyyamlWinner }: Overlap, isList: boolean): readonly
   const key = `\`${winner.key}\``;
   const [winnerNote, pyyamlNote] = isList
     ? [
-        `the first map with ${key} wins here and up to PyYAML 6.0.3`,
+        `the first map with ${key} wins here, as in PyYAML up to 6.0.3`,
         winner.key.length < 2
           ? `${key} of the last map`
           : `the last map with ${key} wins in PyYAML 6.0.4`,

@@ -1,6 +1,6 @@
 /**
- * Merges unknown values so that the laws of `unify` and `overlay` still hold. An unknown value that
- * may be a map absorbs a map and stays unknown; from then on it can only be a map, not a list. A
+ * Merges unknown values so that the laws of `unify` and `overlay` still hold. If an unknown value
+ * could be a map, merging it with one gives an unknown value that must be a map. A
  * failed value absorbs everything, since its error was already reported.
  */
 import { sensitiveOf } from '../secrecy/secrecy.js';
@@ -15,7 +15,7 @@ export function unifyUnknown(first: Node, second: Node): Node {
   return unknown.kind !== 'unknown' || unknown.isFailed ? unknown : asUnknownMap(unknown);
 }
 
-/** True if two values of one order, one of them unknown, do not contradict each other. */
+/** Whether an unknown value is compatible with another value of the same order. */
 export function agreesWithUnknown(first: Node, second: Node): boolean {
   if (first.kind === 'unknown' && second.kind === 'unknown') {
     return (

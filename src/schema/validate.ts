@@ -284,7 +284,7 @@ function unknownVariant(
   return diagnostic(
     'schema/invalid-value',
     typeEntry.value,
-    `unknown \`type\` \`${typeEntry.value.value}\``,
+    `unknown type \`${typeEntry.value.value}\``,
     {
       help: valueHelp(typeEntry.value.value, variantNames(located.schema)),
     },

@@ -183,7 +183,7 @@ async function write(
   if (!(await isStillHeld(system, lock))) {
     return {
       code: 'state/locked',
-      message: `the lock of \`${backend.location}\` was lost before the state was written; nothing was changed`,
+      message: `the lock on \`${backend.location}\` was lost before the state was written; nothing was changed`,
       help: 'run the same command again',
     };
   }

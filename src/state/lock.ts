@@ -1,5 +1,5 @@
 /**
- * The lock of a state, which ensures that only one process changes it at a time. A lock is valid for a few minutes. If
+ * The state lock, which ensures that only one process changes a state at a time. A lock is valid for a few minutes. If
  * its owner died or the lock expired, another process can claim it and take it over. The owner checks that it still
  * holds the lock before it writes. The backends implement this (`file-lock.ts`, `s3.ts`).
  */
@@ -115,6 +115,6 @@ export async function releaseLock(system: System, lock: Lock): Promise<StateFaul
   if (!(await isStillHeld(system, lock))) return undefined;
   return {
     code: 'state/unwritable',
-    message: `the lock of \`${location}\` cannot be removed: another process is changing it`,
+    message: `the lock on \`${location}\` cannot be removed: another process is changing it`,
   };
 }

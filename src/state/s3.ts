@@ -122,7 +122,7 @@ async function createVerifiedLock(lock: Slot, text: string, name: string): Promi
   return {
     fault: {
       code: 'state/settings',
-      message: `the service of ${name} ignores \`If-None-Match\`, so concurrent runs could overwrite each other`,
+      message: `the S3 server for ${name} ignores \`If-None-Match\`, so concurrent runs could overwrite each other`,
       help: 'use a service that supports conditional writes, or keep the state in a file',
     },
     cleanupFault,
@@ -151,7 +151,7 @@ async function read(s3Object: S3Object): Promise<SlotRead> {
       kind: 'failed',
       fault: {
         code: 'state/unreadable',
-        message: `the service of ${s3Object.name} sends no \`ETag\`, so changes by other processes cannot be detected`,
+        message: `the S3 server for ${s3Object.name} sends no \`ETag\`, so changes by other processes cannot be detected`,
       },
     };
   }
@@ -287,7 +287,7 @@ const subjects: Readonly<Record<S3Operation, string>> = {
   read: 'state',
   list: 'earlier versions of',
   write: 'state',
-  remove: 'lock of',
+  remove: 'lock on',
 };
 
 const permissions: Readonly<Record<S3Operation, string>> = {

@@ -12,7 +12,7 @@ export interface LockedWork {
   readonly declaration: StateDeclaration;
   /** The operation that needs the lock, e.g. `apply`. */
   readonly operation: string;
-  /** How long to wait for the lock of another process, in milliseconds. */
+  /** How long to wait for a lock held by another process, in milliseconds. */
   readonly patience: number;
   /** Builds a command line for this inventory, for messages. */
   readonly command: CommandFor;

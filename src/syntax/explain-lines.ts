@@ -18,7 +18,7 @@ export function explainConflictMarker({ text }: ErrorContext): Explanation | und
   return {
     start: marker.index,
     end: marker.index + sign.length,
-    message: `\`${sign}\` is a conflict marker of an unfinished merge`,
+    message: `\`${sign}\` is a conflict marker from an unfinished merge`,
     help: 'resolve the conflict and remove the lines that start with `<<<<<<<`, `=======` and `>>>>>>>`',
   };
 }
@@ -56,7 +56,7 @@ export function explainListItem({
   if (refusal.offset > contentStart) {
     return {
       ...span,
-      message: 'a list starts on the line of its key',
+      message: 'a list starts on the same line as its key',
       help: 'put its first `-` on the next line',
     };
   }
@@ -87,7 +87,7 @@ export function explainColon(context: ErrorContext): Explanation | undefined {
     return {
       start: contentStart,
       end: refusal.offset,
-      message: 'a map starts on the line of `---`',
+      message: 'a map starts on the same line as `---`',
       help: 'put it on the next line',
     };
   }

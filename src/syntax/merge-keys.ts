@@ -46,8 +46,8 @@ function reportRepeatedMerge(builder: Builder, first: Merge, otherMerges: readon
   const list = maps.every((texts) => texts !== undefined) ? new Set(maps.flat()) : undefined;
   const help =
     list === undefined
-      ? 'merge one list of maps, starting with those of the last `<<`, whose values win in Ansible'
-      : `merge one list, starting with the last \`<<\`, whose values win in Ansible: \`<<: [${[...list].join(', ')}]\``;
+      ? 'use one `<<` with a list of maps; Ansible lets the last `<<` win, so list its maps first'
+      : `use one \`<<\` with a list, in reverse order so that the same values win: \`<<: [${[...list].join(', ')}]\``;
   const { source, start, end } = first;
   const related = [{ span: { source, start, end }, message: '`<<` is first set here' }];
   for (const merge of otherMerges)

@@ -10,7 +10,7 @@ export interface Position {
 
 const lineStarts = new WeakMap<Source, readonly number[]>();
 
-/** The position of `offset` in `source`; an offset past the end is the end. */
+/** The position of `offset` in `source`; the offset is clamped to the end of the text. */
 export function positionAt(source: Source, offset: number): Position {
   const starts = startsOf(source);
   const end = Math.min(offset, source.text.length);

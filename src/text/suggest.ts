@@ -7,7 +7,7 @@ import { createNameIndex, type NameIndex } from './name-index.js';
 /** The known names: an iterable, or the keys of a map. */
 export type NameCollection = Iterable<string> | ReadonlyMap<string, unknown>;
 
-/** The number of linear searches after which a large collection is indexed. */
+/** A large collection gets an index after this many linear searches. */
 const maxScans = 8;
 const minIndexed = 64;
 const searches = new WeakMap<object, { scans: number; index: NameIndex | undefined }>();
@@ -170,7 +170,7 @@ export function suggestion(name: string, names: NameCollection): string | undefi
 
 const minAbbreviationLength = 3;
 
-/** The only name that is `prefix` with a domain, or else the only one that starts with `prefix`. */
+/** Expands `prefix` if it is unambiguous. Prefers a name of the form `prefix.domain`. */
 function fullName(prefix: string, names: readonly string[]): string | undefined {
   const longer = names.filter((name) => name !== prefix && name.startsWith(prefix));
   const qualified = longer.filter((name) => name[prefix.length] === '.');

@@ -14,7 +14,7 @@ export function repeatedItem({ items }: ListNode): number | undefined {
   return undefined;
 }
 
-/** Equal for identical values; the order of keys does not matter. */
+/** Returns a string that identifies the value, ignoring the order of map keys. */
 function valueKey(node: Node): string {
   switch (node.kind) {
     case 'list':

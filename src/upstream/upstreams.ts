@@ -74,7 +74,7 @@ export interface Upstreams {
 
 /** A reference, its position and its result. */
 export interface ReferenceUse {
-  /** With its steps: `network.db.host`. */
+  /** The full path, such as `network.db.host`. */
   readonly name: string;
   readonly upstream: string;
   readonly exported: string;

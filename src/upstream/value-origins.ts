@@ -8,7 +8,7 @@ import type { Span } from '../text/source.js';
 
 /** The details of a reference that messages about its value need. */
 export interface ValueOrigin {
-  /** With its steps: `network.db.host`. */
+  /** The full path, such as `network.db.host`. */
   readonly name: string;
   /** The scalar that the reference is written in. */
   readonly scalar: Span;

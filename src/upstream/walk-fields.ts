@@ -106,7 +106,7 @@ function substituteField(
   const checkedResult = isOnlyReference(node, reference) ? result : textResult;
   if (checkedResult === undefined || checkedResult.kind === 'failed') return value;
   const fault = checkReceiver(
-    checkedResult === unknownText ? 'text with references' : `\`${referenceName(reference)}\``,
+    checkedResult === unknownText ? 'interpolated text' : `\`${referenceName(reference)}\``,
     checkedResult,
     { field: name, type: receiver },
     node,

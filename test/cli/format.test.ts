@@ -51,8 +51,8 @@ describe('format', () => {
       after: files,
       stdout: 'inventory.yaml: 2 files to format, 1 file already formatted\n',
       stderr:
-        'inventory.yaml:1:11: error: the file is not formatted here and in 1 other place (run the command without `--check`) [syntax/unformatted]\n' +
-        'app.yaml:1:10: error: the file is not formatted here (run the command without `--check`) [syntax/unformatted]\n',
+        'inventory.yaml:1:11: error: the file needs formatting here and in 1 other place (run the command without `--check`) [syntax/unformatted]\n' +
+        'app.yaml:1:10: error: the file needs formatting here (run the command without `--check`) [syntax/unformatted]\n',
     });
   });
 

@@ -89,7 +89,7 @@ describe('merge keys that depend on the PyYAML version', () => {
         message,
       ]),
     ).to.deep.equal([
-      ['port: 80', 'the first map with `port` wins here and up to PyYAML 6.0.3'],
+      ['port: 80', 'the first map with `port` wins here, as in PyYAML up to 6.0.3'],
       ['port: 81', 'the last map with `port` wins in PyYAML 6.0.4'],
     ]);
   });

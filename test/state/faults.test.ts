@@ -231,7 +231,7 @@ describe('a state survives', () => {
     ]);
     expect(exitCode).to.equal(1);
     expect(stderr).to.include(
-      'the lock of `/net/.inventory.state.json` was lost before the state was written; nothing was changed',
+      'the lock on `/net/.inventory.state.json` was lost before the state was written; nothing was changed',
     );
     expect(system.files.get(state)).to.equal(before);
     expect(files.get(`${state}.lock`)).to.include('berta@');

@@ -90,22 +90,22 @@ describe('a lock that cannot be removed', () => {
     [
       'the service forbids removing it',
       answer(403, 'AccessDenied'),
-      `the lock of ${location} cannot be removed: access denied (403 AccessDenied)`,
+      `the lock on ${location} cannot be removed: access denied (403 AccessDenied)`,
     ],
     [
       'the service fails on every attempt to remove it',
       answer(500, 'InternalError'),
-      `the lock of ${location} cannot be removed: the service responded with 500 InternalError`,
+      `the lock on ${location} cannot be removed: the service responded with 500 InternalError`,
     ],
     [
       'the service removes nothing',
       answer(405, 'MethodNotAllowed'),
-      `the lock of ${location} cannot be removed: the service responded with 405 MethodNotAllowed`,
+      `the lock on ${location} cannot be removed: the service responded with 405 MethodNotAllowed`,
     ],
     [
       'the service wrongly claims that the lock has changed',
       answer(409, 'OperationAborted'),
-      `the lock of \`${location}\` cannot be removed: another process is changing it`,
+      `the lock on \`${location}\` cannot be removed: another process is changing it`,
     ],
     [
       'the network is gone by then',
@@ -175,7 +175,7 @@ describe('a lock that cannot be removed', () => {
     );
     expect(exitCode).to.equal(1);
     expect(stderr).to.match(
-      /error: the service of .* ignores `If-None-Match`.*\[state\/settings\]\n.*warning: .*\[state\/lock-not-removed\]\n$/,
+      /error: the S3 server for .* ignores `If-None-Match`.*\[state\/settings\]\n.*warning: .*\[state\/lock-not-removed\]\n$/,
     );
   });
 

@@ -194,7 +194,7 @@ describe('a state in S3, on a service that', () => {
       else response.writeHead(200, { etag: '"1"' }).end(stored);
     });
     expect(summarizeResult(await backend.lock.create('lock'))).to.match(
-      /^state\/settings: the service of .* ignores `If-None-Match`/,
+      /^state\/settings: the S3 server for .* ignores `If-None-Match`/,
     );
     expect(stored).to.equal(undefined);
   });

@@ -108,7 +108,7 @@ export const invalidRows: readonly Row[] = [
   [
     'a: ‹- b›\n',
     'syntax/invalid',
-    'a list starts on the line of its key',
+    'a list starts on the same line as its key',
     'put its first `-` on the next line',
   ],
   [

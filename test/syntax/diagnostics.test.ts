@@ -71,23 +71,23 @@ const rows: readonly Row[] = [
   [
     'tags:\n  base:\n‹<<<<<<<› HEAD\n    order: 10\n=======\n    order: 20\n>>>>>>> feature\nhosts: []\n',
     'syntax/invalid',
-    '`<<<<<<<` is a conflict marker of an unfinished merge',
+    '`<<<<<<<` is a conflict marker from an unfinished merge',
     'resolve the conflict and remove the lines that start with `<<<<<<<`, `=======` and `>>>>>>>`',
   ],
   [
     'hosts:\n  - name: a\n‹=======›\n  - name: b\n',
     'syntax/invalid',
-    '`=======` is a conflict marker of an unfinished merge',
+    '`=======` is a conflict marker from an unfinished merge',
   ],
   [
     'hosts: []\r\n‹=======›\r\ntags: {}\r\n',
     'syntax/invalid',
-    '`=======` is a conflict marker of an unfinished merge',
+    '`=======` is a conflict marker from an unfinished merge',
   ],
   [
     'hosts: []\n‹>>>>>>>› feature\n',
     'syntax/invalid',
-    '`>>>>>>>` is a conflict marker of an unfinished merge',
+    '`>>>>>>>` is a conflict marker from an unfinished merge',
   ],
   [
     '# our servers\n\n‹[web]›\nweb1\nweb2 ansible_host=192.0.2.2\n',
@@ -104,25 +104,25 @@ const rows: readonly Row[] = [
     'a: {<<: {x: 1}, ‹<<›: {y: 1}}\n',
     'syntax/duplicate-key',
     '`<<` is set twice in one map',
-    'merge one list, starting with the last `<<`, whose values win in Ansible: `<<: [{y: 1}, {x: 1}]`',
+    'use one `<<` with a list, in reverse order so that the same values win: `<<: [{y: 1}, {x: 1}]`',
   ],
   [
     'a: &a {x: 1}\nb: &b {x: 2}\nc:\n  <<: *a\n  y: 1\n  ‹<<›: *b\n',
     'syntax/duplicate-key',
     '`<<` is set twice in one map',
-    'merge one list, starting with the last `<<`, whose values win in Ansible: `<<: [*b, *a]`',
+    'use one `<<` with a list, in reverse order so that the same values win: `<<: [*b, *a]`',
   ],
   [
     'a: &a {x: 1}\nb: &b {x: 2}\nc:\n  <<: [*a, *b]\n  ‹<<›:\n    - *b\n    - {z: 1}\n',
     'syntax/duplicate-key',
     '`<<` is set twice in one map',
-    'merge one list of maps, starting with those of the last `<<`, whose values win in Ansible',
+    'use one `<<` with a list of maps; Ansible lets the last `<<` win, so list its maps first',
   ],
   [
     'a: &a {x: 1}\nb: &b {x: 2}\nc:\n  <<: [ *a, {z: 1}, ]\n  ‹<<›:\n    - *b\n    - *a\n',
     'syntax/duplicate-key',
     '`<<` is set twice in one map',
-    'merge one list, starting with the last `<<`, whose values win in Ansible: `<<: [*b, *a, *a, {z: 1}]`',
+    'use one `<<` with a list, in reverse order so that the same values win: `<<: [*b, *a, *a, {z: 1}]`',
   ],
   [
     '‹2024›: x\n',

@@ -97,7 +97,7 @@ describe('among plain scalars,', () => {
 
   it('a lone `-` starts a list, which is not allowed on the line of its key', () => {
     expect(parse('a: -\n').diagnostics.map(summarizeDiagnostic)).to.deep.equal([
-      'syntax/invalid "-" a list starts on the line of its key',
+      'syntax/invalid "-" a list starts on the same line as its key',
     ]);
   });
 });

@@ -39,7 +39,7 @@ export async function readSuppliedValues(
     : literals.map(({ value }) => value.text);
   if ([...piped, ...setFiles].filter((text) => text === '-').length > 1)
     throw new Misuse(
-      'only one value or file can be -, because standard input can only be read once',
+      '`-` is given more than once, but standard input can only be read once',
     );
   const results = variables.map((assignment) => fromEnvironment(system, assignment));
   for (const literal of literals)

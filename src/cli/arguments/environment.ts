@@ -10,7 +10,7 @@ export const environment = [
   {
     name: 'INVENTORY_SCRIPT_CACHE_DIR',
     description:
-      'the cache folder; default inventory-script in XDG_CACHE_HOME, or in ~/.cache if that is not set',
+      'the cache folder; defaults to inventory-script in XDG_CACHE_HOME, or else in ~/.cache',
   },
   {
     name: 'INVENTORY_SCRIPT_DEBUG',

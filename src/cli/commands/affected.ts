@@ -13,7 +13,7 @@ export const affectedCommand = defineCommand({
   operands: {
     REVISIONS: {
       description:
-        'a range such as main...HEAD, two revisions, or one to compare the working tree with; default HEAD',
+        'a range such as main...HEAD, two revisions, or one revision to compare with the working tree; default HEAD',
       isOptional: true,
       isRepeated: true,
       offers: 'revisions',
@@ -24,7 +24,7 @@ export const affectedCommand = defineCommand({
       kind: 'texts',
       short: 'i',
       value: 'DIR',
-      description: 'the folder to search for inventories; default the working directory',
+      description: 'the folder to search for inventories; defaults to the working directory',
       offers: 'folders',
     },
     why: { kind: 'switch', description: 'list the changed files below each inventory' },

@@ -54,7 +54,7 @@ export const applyCommand = defineCommand({
     rekey: {
       kind: 'switch',
       description:
-        'encrypt the secrets in the state again, with the vault ID chosen for encryption',
+        're-encrypt the secrets in the state; choose the vault ID with --encrypt-vault-id',
     },
     'new-vault-id': {
       kind: 'text',

@@ -19,7 +19,7 @@ export const diffCommand = defineCommand({
       offers: 'revisions',
     },
     NEW: {
-      description: 'a file, folder or revision; default the working tree',
+      description: 'a file, folder or revision; defaults to the working tree',
       isOptional: true,
       offers: 'revisions',
     },

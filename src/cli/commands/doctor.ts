@@ -24,7 +24,7 @@ import { counted } from '../../text/counted.js';
 
 export const doctorCommand = defineCommand({
   name: 'doctor',
-  summary: 'find problems between the inventory and Ansible, and show how to fix them',
+  summary: 'check that Ansible can use the inventory, and show how to fix any problems',
   operands: { FILE: filesOperand },
   flags: {
     ...scopeFlags,

@@ -12,7 +12,7 @@ import { failure } from '../terminal/report-failure.js';
 
 export const getCommand = defineCommand({
   name: 'get',
-  summary: 'print one value of a host for scripts: strings unquoted, anything else as JSON',
+  summary: 'print a host variable for use in scripts: strings unquoted, anything else as JSON',
   operands: {
     HOST: { description: 'a host', offers: 'hosts', names: 'a host' },
     PATH: {

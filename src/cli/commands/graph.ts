@@ -36,10 +36,10 @@ import { originOf } from '../files/derived-file.js';
 
 export const graphCommand = defineCommand({
   name: 'graph',
-  summary: 'draw groups and hosts as a tree, or hosts, tags, services and upstreams as a diagram',
+  summary: 'draw a tree of groups and hosts, or a diagram of hosts, tags, services and upstreams',
   operands: {
     GROUP: {
-      description: 'the group to start from; default all',
+      description: 'the group to start from; defaults to all',
       isOptional: true,
       offers: 'groups',
       names: 'a group',

@@ -1,6 +1,6 @@
 /**
  * `hosts [PATTERN]`: lists hosts selected by Ansible patterns, tags, services and conditions on
- * their variables, for people, scripts and other tools. The exit code is 1 if no hosts match.
+ * their variables. The exit code is 1 if no hosts match.
  */
 import { resolve } from 'node:path';
 import { matchHosts } from '../../ansible/host-pattern.js';
@@ -34,11 +34,11 @@ import { originOf } from '../files/derived-file.js';
 
 export const hostsCommand = defineCommand({
   name: 'hosts',
-  summary: 'list hosts by pattern, tag, service or variables, for people, scripts and other tools',
+  summary: 'list hosts by pattern, tag, service or variables, in a choice of formats',
   operands: {
     PATTERN: {
       description:
-        'an Ansible host pattern: web:&site_a:!old, web*, ~web[0-9]+, web[0:2]; default all',
+        'an Ansible host pattern: web:&site_a:!old, web*, ~web[0-9]+, web[0:2]; defaults to all',
       isOptional: true,
       offers: 'pattern',
       names: 'a host pattern',

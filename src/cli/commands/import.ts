@@ -78,7 +78,7 @@ export const importCommand = defineCommand({
     },
     'allow-decrypted': {
       kind: 'switch',
-      description: 'write the numbers, booleans and templates of encrypted files unencrypted',
+      description: 'write numbers, booleans and templates from encrypted files as plain text',
     },
   },
   examples: [

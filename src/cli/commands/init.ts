@@ -23,7 +23,7 @@ export const initCommand = defineCommand({
     'create a commented inventory.yaml, an ansible.cfg that makes plays stop if the inventory fails, and a .gitignore',
   operands: {
     DIR: {
-      description: 'the folder to write to; default the working directory',
+      description: 'the folder to write to; defaults to the working directory',
       isOptional: true,
       offers: 'folders',
     },
@@ -32,7 +32,7 @@ export const initCommand = defineCommand({
     link: {
       kind: 'switch',
       description:
-        'also link to the program next to the inventory, for ansible-playbook -i inventory-script; if an inventory exists, create only the link',
+        'also put a link to the program next to the inventory, for ansible-playbook -i inventory-script; if an inventory exists, create only the link',
     },
   },
   examples: ['inventory-script init fleet', 'inventory-script init --link'],

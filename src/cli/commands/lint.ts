@@ -1,5 +1,5 @@
 /**
- * `lint`: reports unused, redundant and doubtful configuration. The implementation is loaded late:
+ * `lint`: reports unused, redundant and questionable configuration. The implementation is loaded late:
  * `lint/run-lint.ts`.
  */
 import { resolve } from 'node:path';
@@ -13,7 +13,7 @@ import { watchedOrOnce } from '../watch/watched-or-once.js';
 
 export const lintCommand = defineCommand({
   name: 'lint',
-  summary: 'report unused, redundant and doubtful configuration in a valid inventory',
+  summary: 'report unused, redundant and questionable configuration in a valid inventory',
   operands: { FILE: filesOperand },
   flags: {
     ...scopeFlags,

@@ -19,7 +19,7 @@ export const stateCommand = defineCommand({
         history: 'list the stored versions and what each one changed',
         rollback: 'restore the values that were set at a serial, as a new version',
         pull: 'print the state, or write it to a new file that only you can read',
-        push: 'replace the state with such a file, e.g. after moving to another backend',
+        push: 'replace the state with a pulled file, e.g. after moving to another backend',
         purge: 'remove all earlier versions, e.g. after a secret has leaked',
         unlock: 'remove a stale lock',
       },

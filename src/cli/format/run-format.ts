@@ -165,7 +165,7 @@ function unformatted(edits: readonly [TextEdit, ...TextEdit[]]): Diagnostic {
   return diagnostic(
     'syntax/unformatted',
     spanOf(edits[0]),
-    `the file is not formatted here${suffix}`,
+    `the file needs formatting here${suffix}`,
     {
       help: 'run the command without `--check`',
     },

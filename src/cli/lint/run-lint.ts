@@ -1,5 +1,5 @@
 /**
- * `lint`: reports unused, redundant and doubtful configuration in a valid inventory, and the errors
+ * `lint`: reports unused, redundant and questionable configuration in a valid inventory, and the errors
  * of an invalid one. The output is like that of `validate`: diagnostics on standard error, one
  * summary line on standard output. `--fix` also lists what was removed.
  * Loads late: only `lint` needs it.

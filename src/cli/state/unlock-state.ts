@@ -27,8 +27,8 @@ export async function unlockState(context: StateContext): Promise<string | Diagn
   if (removed === 'overtaken')
     return faultOf(declaration, {
       code: 'state/locked',
-      message: `the lock of \`${backend.location}\` has changed in the meantime and was not removed`,
+      message: `the lock on \`${backend.location}\` has changed in the meantime and was not removed`,
       help: `check it with \`${command('state show')}\``,
     });
-  return `${isDryRun ? 'would remove' : 'removed'} the lock of ${escapeControls(backend.location)}, ${escapeControls(describeHolder(lockRead.text))}\n`;
+  return `${isDryRun ? 'would remove' : 'removed'} the lock on ${escapeControls(backend.location)}, ${escapeControls(describeHolder(lockRead.text))}\n`;
 }

@@ -466,7 +466,7 @@ check/transport-host:
 
 check/jump-host:
   cause: >-
-    The `host` of a `proxy_jump` is not a host of the inventory that is reached by ssh.
+    The `host` of a `proxy_jump` is not in the inventory, or is not reached by ssh.
   example: |
     hosts:
       - {name: bastion, transport: {type: ssh, host: 192.0.2.1}}

@@ -1,4 +1,4 @@
-# Unused and doubtful configuration. See scripts/catalogue.mjs for the entry format.
+# Unused and questionable configuration. See scripts/catalogue.mjs for the entry format.
 
 lint/unused-tag:
   cause: >-
@@ -61,7 +61,7 @@ lint/unused-type:
 
 lint/unused-export:
   cause: >-
-    None of the inventories that are known to use this one refers to the export.
+    No known consumer of this inventory refers to the export.
   example:
     inventory.yaml: |
       exports:
@@ -299,7 +299,7 @@ lint/not-written:
   situation: >-
     The inventory is read-only, or belongs to another user.
   fix: >-
-    Make the file writable, or make the change that the message describes yourself.
+    Make the file writable, or make the suggested change by hand.
 
 lint/unused-ignore:
   cause: >-

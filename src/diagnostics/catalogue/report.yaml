@@ -20,7 +20,7 @@ report/omitted:
       - {name: router1, vars: {ansible_connection: network_cli}}
   command: hosts --format ssh-config
   fix: >-
-    No action is needed if the list does not need it. Otherwise change the value that the message names, or choose
+    You can ignore this if the omission does not matter. Otherwise change the value that the message names, or choose
     another `--format`.
 
 report/not-written:

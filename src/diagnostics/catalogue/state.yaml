@@ -74,16 +74,16 @@ state/unwritable:
 
 state/locked:
   cause: >-
-    Another run holds the lock of the state. Two runs at the same time would overwrite each other's values.
+    Another run holds the state lock. Two runs at the same time would overwrite each other's values.
   situation: >-
-    A CI job is running `inventory-script apply` on the same inventory, or was killed while it did.
+    A CI job is running `inventory-script apply` on the same inventory, or was killed while doing so.
   fix: >-
     Wait until the other run has finished, for example with `--lock-timeout 60`. The message names the user, the machine
     and the time. If you are sure that the run has ended, use `inventory-script state unlock --force`.
 
 state/lock-not-removed:
   cause: >-
-    The lock of a state could not be removed after the work was done. The state itself is fine, but the next run must wait
+    The state lock could not be removed after the work was done. The state itself is fine, but the next run must wait
     until the lock expires.
   situation: >-
     The connection to S3 broke right after the state was written.

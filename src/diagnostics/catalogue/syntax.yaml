@@ -8,7 +8,7 @@ syntax/invalid:
       - {name: web1, tags: [web}
   fix: >-
     Check the marked position and the text just before it. Common causes are an unclosed bracket or quote, incorrect
-    indentation, a tab, and a leftover merge marker such as `<<<<<<<`.
+    indentation, a tab, and a leftover conflict marker such as `<<<<<<<`.
   corrected: |
     tags: {web: {}}
     hosts:
@@ -197,7 +197,7 @@ syntax/too-deep:
 
 syntax/not-finite:
   cause: >-
-    A number is infinite or not a number. JSON, in which Ansible receives the inventory, has no such values.
+    A number is infinite or NaN. JSON, in which Ansible receives the inventory, has no such values.
   example: |
     hosts: []
     vars:

@@ -188,7 +188,7 @@ upstream/in-text:
 
 upstream/sensitive:
   cause: >-
-    A secret of an upstream is used where it is needed before the play can decrypt it. This applies to an expression, a
+    A secret of an upstream is used in a place that is evaluated before the play can decrypt it. This applies to an expression, a
     field of a component or transport, a string that contains templates, or a longer string in an export. Sensitive
     Terraform outputs are refused too, because they are not encrypted.
   example:

@@ -26,7 +26,7 @@ export function notationOf({ source, valueStart, valueEnd, form, column }: Item)
 }
 
 /**
- * Parses the last notation; the earlier ones define the anchors that it uses. Returns undefined if
+ * Parses the last of `notations`; the others only supply its anchors. Returns undefined if
  * this format rejects the text, for example because a key is a number.
  */
 export function readNotation(notations: readonly string[]): Node | undefined {
@@ -39,7 +39,7 @@ export function readNotation(notations: readonly string[]): Node | undefined {
   return root.entries.length === notations.length ? root.entries.at(-1)?.value : undefined;
 }
 
-/** Whether an item certainly has this value. */
+/** Whether the item's source text is known to represent `value`. */
 export function hasValue(item: Item, value: Node): boolean {
   if (item.form === 'encrypted') return false;
   const notation = notationOf(item);

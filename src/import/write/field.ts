@@ -120,7 +120,7 @@ function valueLines(field: OutputField, indent: string): readonly string[] {
   }
   const [first = '', ...rest] = linesOf(children, `${indent}  `);
   const joinsDash = label === '-' && text === '' && !first.trimStart().startsWith('#');
-  // A host's first line is its name, which has no comment, so the host's comment can go there.
+  // The host's comment goes on its `name` line, which never has a comment of its own.
   if (joinsDash && (beside === '' || !/[\n#]/.test(first)))
     return [`${start} ${first.trimStart()}${beside}`, ...rest];
   return [start + beside, first, ...rest];

@@ -17,8 +17,8 @@ export interface Connection {
 }
 
 /**
- * Variable → the corresponding field of an ssh transport, and a test for the values that mean the
- * same in that field.
+ * Maps each variable to its field in an ssh transport, with a test of whether a value keeps
+ * its meaning there.
  */
 const sshFields = new Map<string, readonly [field: string, accepts: (value: Node) => boolean]>([
   ['ansible_host', ['host', (value) => /^\w[\w.-]*$/.test(textOf(value)) || isIPv6(textOf(value))]],
