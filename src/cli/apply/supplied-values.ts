@@ -38,9 +38,7 @@ export async function readSuppliedValues(
     ? []
     : literals.map(({ value }) => value.text);
   if ([...piped, ...setFiles].filter((text) => text === '-').length > 1)
-    throw new Misuse(
-      '`-` is given more than once, but standard input can only be read once',
-    );
+    throw new Misuse('`-` is given more than once, but standard input can only be read once');
   const results = variables.map((assignment) => fromEnvironment(system, assignment));
   for (const literal of literals)
     results.push(literal.value.text === '-' ? await fromInput(system, literal) : literal);

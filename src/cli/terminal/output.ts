@@ -124,8 +124,8 @@ function writeAll(descriptor: number, text: string): WriteResult {
 }
 
 function writeBytes(descriptor: number, bytes: Uint8Array): WriteResult {
-  let retries = 0;
-  for (let offset = 0; offset < bytes.length;) {
+  for (let offset = 0, retries = 0; offset < bytes.length;) {
+    if (retries > 0) sleep(Math.min(2 ** (retries - 1), 32));
     try {
       offset += writeSync(descriptor, bytes, offset);
       retries = 0;
@@ -133,7 +133,7 @@ function writeBytes(descriptor: number, bytes: Uint8Array): WriteResult {
       const { code, message } = error as NodeJS.ErrnoException;
       if (code === 'EPIPE') return 'closed';
       if (code !== 'EAGAIN') return { failure: reasons.get(code) ?? message };
-      sleep(Math.min(2 ** retries++, 32));
+      retries++;
     }
   }
   return 'written';
