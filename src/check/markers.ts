@@ -50,7 +50,7 @@ function rejectMarker(node: Node, problem: string, diagnostics: Diagnostic[]): v
   if (marker !== undefined)
     diagnostics.push(
       diagnostic('check/misplaced-marker', node, `\`${marker}\` ${problem}`, {
-        help: 'put it on a variable or on a key below one',
+        help: 'put it on a variable, or on a key inside a variable',
       }),
     );
 }

@@ -146,7 +146,7 @@ function checkIgnored(entry: Entry): Diagnostic[] {
       diagnostic(
         'check/ignored-variable',
         entry,
-        `the variable \`${key}\` has no effect: Ansible sets it itself`,
+        `the variable \`${key}\` has no effect: Ansible sets its own value`,
         { help: 'choose another name' },
       ),
     ];

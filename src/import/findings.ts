@@ -106,9 +106,9 @@ function conflictText(cause: readonly [Conflict, ...Conflict[]]): string {
   const hosts = someNames(cause.flatMap((conflict) => conflict.hosts));
   const losers = cause.map((conflict) => conflict.loser.name);
   const subject = `${someNames(variables)} of group \`${winner.name}\``;
-  const verb = `${agreeing(variables, 'wins over that', 'win over those')} of ${someNames(losers)}`;
+  const verb = `${agreeing(variables, 'overrides the value', 'override the values')} from ${someNames(losers)}`;
   if (code === 'import/alphabetical-order')
-    return `${subject} ${verb} on ${hosts} only by alphabetical order`;
+    return `${subject} ${verb} on ${hosts} only because of alphabetical order`;
   if (code === 'import/unrelated-depth')
     return `${subject} (depth ${winner.depth}) ${verb} (depth ${loser.depth}) on ${hosts}, although neither group contains the other`;
   return `${subject} ${verb} on ${hosts}, although ${someNames(losers)} ${agreeing(losers, 'is', 'are')} more specific: variables files win over inline values`;
@@ -124,7 +124,7 @@ function omittedValues({ tree, retained }: Plan, sources: Sources): Outcome<read
   if (groups.get('ungrouped')?.hosts.length === 0)
     losers.push({ name: 'ungrouped', variables: [...(groupVars.get('ungrouped')?.keys() ?? [])] });
   const describe = (group: string, variables: readonly string[]): string =>
-    `${someNames(variables)} of group \`${group}\` ${agreeing(variables, 'wins on no host and is', 'win on no host and are')} omitted`;
+    `${someNames(variables)} of group \`${group}\` ${agreeing(variables, 'never takes effect and is', 'never take effect and are')} omitted`;
   return {
     value: losers.flatMap((group) =>
       group.variables.map((variable) => ({

@@ -127,7 +127,7 @@ export function printedDifferently({ inventory, outline }: Sources): Diagnostic[
       return diagnostic(
         'import/printed-differently',
         item,
-        `Ansible prints \`${name}\` differently from what is written here; the result uses what it prints`,
+        `Ansible prints \`${name}\` differently from what is written here; the import uses the printed value`,
       );
     }),
   );

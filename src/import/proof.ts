@@ -130,7 +130,7 @@ export async function readCopy(
     .flatMap(({ stderr }) => readMessages(stderr))
     .find(({ kind, text }) => kind === 'error' || /script'? plugin/.test(text));
   const reason =
-    cause?.text.replaceAll(`${dirname(path)}/`, '') ?? 'it does not run it as a script';
+    cause?.text.replaceAll(`${dirname(path)}/`, '') ?? 'the file is not run as a script';
   const help = cause
     ? undefined
     : 'add `script` to `enable_plugins` in `ansible.cfg`, and check that `TMPDIR` allows executable files';

@@ -53,7 +53,7 @@ export function unusedVarsFiles(
     const hasOwner = names.includes(name) || names.includes(name.replace(/\.[^.]*$/, ''));
     const suggestion = hasOwner ? undefined : nearest(name, names);
     const reason = hasOwner
-      ? `another file of that ${kind} takes precedence, or Ansible ignores its extension`
+      ? `another file for that ${kind} takes precedence, or Ansible ignores its extension`
       : `there is no ${kind} \`${name}\``;
     const span = fileStart(system, path);
     return diagnostic(

@@ -39,8 +39,8 @@ export function findMixedScripts(linted: Linted): Finding[] {
           diagnostic(
             'lint/mixed-scripts',
             name,
-            `host name \`${name.name}\` mixes several scripts: ${parts.join(', ')}`,
-            { help: 'use a single script to avoid confusing similar letters' },
+            `host name \`${name.name}\` mixes several alphabets: ${parts.join(', ')}`,
+            { help: 'use a single alphabet, because similar letters are easy to confuse' },
           ),
         ),
       ];

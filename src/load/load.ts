@@ -391,7 +391,7 @@ function isForeign(loading: Loading, root: Node): boolean {
     diagnostic('schema/plugin', plugin, `this file belongs to the plugin \`${plugin.value}\``, {
       help: writeText('inventory-script', {
         lead: 'plugin: ',
-        suffix: ' if the file is an inventory of this tool',
+        suffix: ' if the file is meant for inventory-script',
       }),
     }),
   );

@@ -6,9 +6,9 @@ import { expectedTypeAt } from './expected-type.js';
 import type { CompletionTarget } from './completion-target.js';
 
 export const yamlTags: ReadonlyMap<string, string> = new Map([
-  ['!append', 'Adds these items to the list of the lower layers instead of replacing it.'],
-  ['!replace', 'Replaces the map of the lower layers instead of merging with it.'],
-  ['!unset', 'Removes the value of the lower layers.'],
+  ['!append', 'Adds these items to the list from lower layers instead of replacing it.'],
+  ['!replace', 'Replaces the map from lower layers instead of merging with it.'],
+  ['!unset', 'Removes the value set by lower layers.'],
   ['!vault', 'Text from `ansible-vault encrypt_string`, which Ansible decrypts in the play.'],
   ['!unsafe', 'Literal text: templates and references in it are not evaluated.'],
 ]);

@@ -86,7 +86,7 @@ function badHostName(span: Name, name: string): Diagnostic {
     return diagnostic(
       'schema/invalid-name',
       span,
-      `\`${name}\` is not in Unicode's composed form (NFC), so it is a different name from one that looks the same`,
+      `\`${name}\` is not in Unicode's composed form (NFC), so it may not match a name that looks identical`,
       { help: writeName(name, composed, { isCertain: true }) },
     );
   return diagnostic('schema/invalid-name', span, `\`${name}\` is not a host name`, {
@@ -127,7 +127,7 @@ function addressesFor(
   const message =
     'fault' in expansion
       ? `\`${address.value}\` cannot be expanded: ${expansion.fault}`
-      : `the address expands to ${counted(expansion.names.length, 'host')}, but the name to ${count}`;
+      : `the address expands to ${counted(expansion.names.length, 'host')}, but the name expands to ${count}`;
   diagnostics.push(
     diagnostic('check/host-range', address, message, {
       related: [{ span: definition.name, message: `\`${definition.name.name}\`` }],

@@ -69,7 +69,7 @@ export function findVarsConflicts({ vars }: Inventory): Diagnostic[] {
         `the \`vars\` of \`${first.by.source.name}\` and \`${second.by.source.name}\` both set \`${variablePath(path)}\``,
         {
           related: [{ span: first.value, message: `\`${first.by.source.name}\` sets it here` }],
-          help: 'set it in only one of them, and put values that should override it into a tag that `host_defaults` assigns to the hosts',
+          help: 'set it in only one file; to override it, use a tag that `host_defaults` assigns to the hosts',
         },
       ),
     ),

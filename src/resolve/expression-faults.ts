@@ -191,7 +191,7 @@ const genericMessages: Readonly<Record<ExpressionError['kind'], string>> = {
   type: 'a value has the wrong type',
   value: 'a value is invalid',
   limit: 'a value exceeds a limit',
-  unsupported: 'a value needs something that is not supported here',
+  unsupported: 'a value needs a feature that is not supported here',
   recursion: 'a template that it reads refers to itself',
 };
 

@@ -113,10 +113,10 @@ function warning(merged: MergedMap, overlaps: readonly Overlap[]): Diagnostic {
   const isList = merged.sources.length > 1;
   const message = isList
     ? `maps in this merge list set ${listed} to different values, and which one wins depends on the version of PyYAML`
-    : `the merged map overrides ${listed} of a map that it merges itself, but PyYAML 6.0.4 ignores the override`;
+    : `the merged map overrides ${listed} from a nested merge, but PyYAML 6.0.4 ignores the override`;
   return diagnostic('check/merge-overlap', merged, message, {
     related: overlaps.slice(0, maxNames).flatMap((overlap) => relatedOf(overlap, isList)),
-    help: `set ${names.length === 1 ? 'it' : 'them'} in this map next to \`<<\`: its own keys win in every version`,
+    help: `set ${names.length === 1 ? 'it' : 'them'} in this map next to \`<<\`: explicit keys win in every version`,
   });
 }
 

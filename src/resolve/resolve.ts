@@ -259,8 +259,8 @@ function badAppendReporter(
         higher,
         `\`!append\` at \`${variablePath(path)}\` needs a list to append to`,
         {
-          related: [{ span: lower, message: 'the lower value is set here' }],
-          help: 'remove `!append` to replace the value, or make the lower value a list',
+          related: [{ span: lower, message: 'the inherited value is set here' }],
+          help: 'remove `!append` to replace the value, or make the inherited value a list',
         },
       ),
     );

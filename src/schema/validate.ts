@@ -132,7 +132,7 @@ function unknownField(located: ErrorLocation, field: string, kind: FileKind): Di
   const span = entrySpan(located, field);
   if (pointer === '' && kind === 'service_file' && declarationOnly.has(field)) {
     return diagnostic('check/service-file', span, `a service's file cannot have \`${field}\``, {
-      help: 'keep one bare service definition in the file: `binaries`, `configs`, `processes`',
+      help: 'define one service per file, with these top-level fields: `binaries`, `configs`, `processes`',
     });
   }
   if (pointer === '' && kind === 'service_file' && isWrapper(located, field)) {

@@ -184,7 +184,7 @@ async function encryptAgain(task: Task, node: VaultNode, part: ExportPart): Prom
   if (old.plaintext.includes('\ufffd'))
     return fail(task, node, action, {
       message: 'its content is not UTF-8 text',
-      help: 'run `ansible-vault rekey` on its vault text, and set the result',
+      help: 'run `ansible-vault rekey` on its vault text, and set the export to the result',
     });
   const encrypted = await task.keyring.encrypt(old.plaintext);
   return 'text' in encrypted

@@ -129,7 +129,7 @@ function foreignStateError(source: Source): Diagnostic {
   return diagnostic(
     'state/invalid',
     startOf(source),
-    `\`${source.name}\` is a Terraform or OpenTofu state, not one of inventory-script`,
+    `\`${source.name}\` is a Terraform or OpenTofu state, not an inventory-script state`,
     {
       help: 'set `type: terraform` in the `state` section of the inventory, or choose another `file` there',
     },

@@ -130,7 +130,7 @@ function claim(
   return {
     fault: {
       code: 'state/locked',
-      message: `the lock \`${path}\` was claimed ${maxClaims} times by processes that no longer run`,
+      message: `the lock \`${path}\` was claimed ${maxClaims} times by processes that have since exited`,
       help: `remove the files in \`${dirname(path)}\` whose names start with the name of the lock`,
     },
   };

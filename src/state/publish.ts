@@ -266,7 +266,7 @@ function typeMismatches(
   const { name, type } = declared;
   if (checkValue(applied.value, type).length === 0) return [];
   const isSecret = hasSecrets(declared) || hasSecrets(applied);
-  const value = isSecret ? 'a different value' : describeNode(applied.value);
+  const value = isSecret ? 'a value of another type' : describeNode(applied.value);
   const message = `the export \`${name}\` is declared as \`${typeText(type)}\`, but its state contains ${value} (${typeText(applied.type)})`;
   const problem = diagnostic('state/type-mismatch', declared.typeSpan ?? declared, message, {
     related: [{ span: isSecret ? blank(applied) : applied, message: 'value in the state' }],

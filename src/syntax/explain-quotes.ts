@@ -73,7 +73,7 @@ export function explainTextAfterQuote({
     message: 'unexpected text after the closing quote',
     help:
       quote === "'"
-        ? "put the whole value in the quotes, and write `''` for a quote in it"
-        : 'put the whole value in the quotes',
+        ? "put the whole value inside the quotes, and write `''` for a literal quote"
+        : 'put the whole value inside the quotes',
   };
 }

@@ -46,7 +46,7 @@ function reportRepeatedMerge(builder: Builder, first: Merge, otherMerges: readon
   const list = maps.every((texts) => texts !== undefined) ? new Set(maps.flat()) : undefined;
   const help =
     list === undefined
-      ? 'use one `<<` with a list of maps; Ansible lets the last `<<` win, so list its maps first'
+      ? 'use one `<<` with a list of maps; to keep the same values, start with the maps of the last `<<`'
       : `use one \`<<\` with a list, in reverse order so that the same values win: \`<<: [${[...list].join(', ')}]\``;
   const { source, start, end } = first;
   const related = [{ span: { source, start, end }, message: '`<<` is first set here' }];

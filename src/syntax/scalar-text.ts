@@ -103,7 +103,7 @@ function checkEscapes(builder: Builder, offset: number, rawText: string): void {
         builder,
         'syntax/invalid',
         { start, end },
-        { message: `\`${match[0]}\` is not a character: the last one is \`\\U0010FFFF\`` },
+        { message: `\`${match[0]}\` is not a character: the highest code point is \`\\U0010FFFF\`` },
       );
       return;
     }

@@ -18,7 +18,7 @@ export function findWholeFileVault(source: Source): Diagnostic | undefined {
     { source, start: 0, end },
     'the whole file is encrypted with Ansible Vault',
     {
-      help: 'decrypt it and encrypt single values instead: `ansible-vault encrypt_string` creates a `!vault` value',
+      help: 'decrypt it and encrypt individual values instead: `ansible-vault encrypt_string` creates a `!vault` value',
     },
   );
 }

@@ -17,7 +17,7 @@ export function reportQuestionMark(builder: Builder, start: number, end: number)
     'syntax/invalid',
     { start, end },
     {
-      message: 'a value in brackets starts with `?`, which Ansible reads as the mark of a key',
+      message: 'a value in brackets starts with `?`, which Ansible reads as the start of a key',
       help: quoteValue(text, { isCertain: true }),
     },
   );
@@ -132,7 +132,7 @@ export function dateNode(builder: Builder, start: number, end: number, text: str
       'syntax/invalid-date',
       { start, end },
       {
-        message: `\`${text}\` looks like a date, but does not exist`,
+        message: `\`${text}\` looks like a date, but is not a valid one`,
         help: quoteValue(text, { verb: 'quote it if it is text:' }),
       },
     );

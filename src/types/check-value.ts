@@ -234,7 +234,7 @@ function helpFor(
       : undefined;
   }
   if (node.kind === 'vault')
-    return 'Ansible decrypts a `!vault` value to a string: declare a type that takes one';
+    return 'Ansible decrypts a `!vault` value to a string: declare a type that accepts strings';
   if (node.kind !== 'string') return undefined;
   const plain = literalOf(node.value);
   if (plain !== undefined && passes(plain, type))

@@ -125,7 +125,7 @@ function reportCycle({ open, entries, diagnostics }: DeclarationContext, name: s
             span: entry,
             message: `\`${entry.key}\` is declared here`,
           })),
-          help: 'write `any` in one place: a value of such a type would be infinite',
+          help: 'break the cycle with `any`: a value of this type would be infinite',
         },
       ),
     );

@@ -166,7 +166,7 @@ function readPattern(node: Node, text: string, diagnostics: Diagnostic[]): strin
 function wrongPattern(node: Node, { fault, isRefusal }: PatternFault): Diagnostic {
   return isRefusal
     ? diagnostic('types/constraint', node, `unsupported \`pattern\`: ${fault}`, {
-        help: 'patterns must run in linear time: avoid lookaheads, lookbehinds and back references, and stay below 30,000 characters with all repetitions written out',
+        help: 'patterns must run in linear time: avoid lookaheads, lookbehinds and back references, and stay below 30,000 characters with all repetitions expanded',
       })
     : diagnostic('types/constraint', node, `\`pattern\` is not a regular expression: ${fault}`, {
         help: 'use the syntax of JSON Schema (ECMAScript with Unicode), and double each `\\` inside double quotes',

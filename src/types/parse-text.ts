@@ -200,7 +200,7 @@ function helpFor(parser: Parser, { text }: TypeToken): string | undefined {
   if (text === '[') return 'write `list<…>` for a list';
   if (text === '{') return 'write an object type as a YAML map: `{host: hostname, port?: port}`';
   if (text === '?')
-    return 'write `T | null` for a value that may be null; mark an optional field at its name: `port?`';
+    return 'write `T | null` for a value that may be null; for an optional field, add `?` to its name: `port?`';
   if (text === '&') return 'types cannot be combined: refine one of them';
   if (text === ',' && parser.depth > 0)
     return '`list<T>` and `map<T>` take one type; the keys of a map are strings';

@@ -251,7 +251,7 @@ function readApplied(
           exported,
           isDeclared: false,
         };
-      const actual = isSecret ? 'a different value' : describeNode(applied.value);
+      const actual = isSecret ? 'a value of another type' : describeNode(applied.value);
       const { upstream, export: name } = reference;
       const message = `the export \`${declaredExport.name}\` of \`${upstream.name}\` is declared as \`${typeText(type)}\`, but its state contains ${actual} (${typeText(applied.type)})`;
       return fail(

@@ -265,7 +265,7 @@ function secretFault(
     secretName === undefined
       ? [
           'is not the value of a variable',
-          'pass it on as a whole value, and build the text in `vars`',
+          'use the reference as the whole value, and build the text in `vars`',
         ]
       : [
           literalFault(pieces),
@@ -297,7 +297,7 @@ function faultInText(
     'upstream/in-text',
     referenceSpan(reference, node),
     `\`${name}\` is a \`${typeText(result.type)}\` and cannot be used inside other text`,
-    { help: 'refer to one scalar in it, or use it as the whole value' },
+    { help: 'refer to a scalar inside it, or use the reference as the whole value' },
   );
 }
 

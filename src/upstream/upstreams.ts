@@ -262,7 +262,7 @@ function findNotApplied(
         upstream,
         `the upstream \`${upstream.name}\` has not been applied yet: \`${read.location}\` does not exist`,
         {
-          help: `${applyRemedy(peer.upstreams.get(upstream.name), nameOf)}; until then, its values are shown as known after upstream apply`,
+          help: `${applyRemedy(peer.upstreams.get(upstream.name), nameOf)}; until then, its values are unknown`,
         },
       ),
     ];

@@ -102,7 +102,7 @@ export function encryptingIdentity({
   const labels = candidates.map(({ label }) => `\`${label}\``).join(', ');
   if (encryptLabel === undefined && candidates.length > 1)
     return {
-      message: `several vault IDs could encrypt: ${labels}`,
+      message: `several vault IDs are available: ${labels}`,
       help: 'choose one with `--encrypt-vault-id LABEL`, or set `vault_encrypt_identity` in ansible.cfg',
     };
   const identity = candidates.find(({ label }) => label === (encryptLabel ?? label));

@@ -39,7 +39,7 @@ const plays = new Map<string, readonly [string, string]>([
 const warnings = new Map([
   [
     'upstream/web/inventory.yaml',
-    `upstream/web/inventory.yaml:10:3: warning: the upstream \`network\` has not been applied yet: \`${examples}/upstream/network/.inventory.state.json\` does not exist (run \`inventory-script -i upstream/network/inventory.yaml apply\`; until then, its values are shown as known after upstream apply) [upstream/no-state]\n`,
+    `upstream/web/inventory.yaml:10:3: warning: the upstream \`network\` has not been applied yet: \`${examples}/upstream/network/.inventory.state.json\` does not exist (run \`inventory-script -i upstream/network/inventory.yaml apply\`; until then, its values are unknown) [upstream/no-state]\n`,
   ],
 ]);
 

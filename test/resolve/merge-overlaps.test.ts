@@ -77,7 +77,7 @@ describe('merge keys that depend on the PyYAML version', () => {
     expect(warning?.code).to.equal('check/merge-overlap');
     expect(warning?.severity).to.equal('warning');
     expect(warning?.help).to.equal(
-      'set it in this map next to `<<`: its own keys win in every version',
+      'set it in this map next to `<<`: explicit keys win in every version',
     );
     const { text } = warning?.span.source ?? { text: '' };
     expect(text.slice(warning?.span.start, (warning?.span.start ?? 0) + 18)).to.equal(

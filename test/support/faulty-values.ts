@@ -103,13 +103,13 @@ export const valueRows: readonly Row[] = [
   [
     'a: ‹2001-02-30›\n',
     'syntax/invalid-date',
-    '`2001-02-30` looks like a date, but does not exist',
+    '`2001-02-30` looks like a date, but is not a valid one',
     'quote it if it is text: `"2001-02-30"`',
   ],
   [
     'a: ‹2001-01-01 25:00:00›\n',
     'syntax/invalid-date',
-    '`2001-01-01 25:00:00` looks like a date, but does not exist',
+    '`2001-01-01 25:00:00` looks like a date, but is not a valid one',
   ],
   ['a: ‹0x_›\n', 'syntax/invalid', '`0x_` looks like a number to Ansible, but is not a valid one'],
   [

@@ -11,7 +11,7 @@ export const invalidRows: readonly Row[] = [
   [
     'a: "‹\\U00110000›"\n',
     'syntax/invalid',
-    '`\\U00110000` is not a character: the last one is `\\U0010FFFF`',
+    '`\\U00110000` is not a character: the highest code point is `\\U0010FFFF`',
   ],
 
   // Rejected by every parser
@@ -35,13 +35,13 @@ export const invalidRows: readonly Row[] = [
     "a: 'it'‹s'›\n",
     'syntax/invalid',
     'unexpected text after the closing quote',
-    "put the whole value in the quotes, and write `''` for a quote in it",
+    "put the whole value inside the quotes, and write `''` for a literal quote",
   ],
   [
     'a: "{{ x }}"‹/y› # z\n',
     'syntax/invalid',
     'unexpected text after the closing quote',
-    'put the whole value in the quotes',
+    'put the whole value inside the quotes',
   ],
   ['a: ‹[›1, 2\nb: 3\n', 'syntax/invalid', 'the bracket `[` is never closed', 'close it with `]`'],
   [
@@ -68,7 +68,7 @@ export const invalidRows: readonly Row[] = [
   [
     'a: [‹?b›]\n',
     'syntax/invalid',
-    'a value in brackets starts with `?`, which Ansible reads as the mark of a key',
+    'a value in brackets starts with `?`, which Ansible reads as the start of a key',
     'quote it: `"?b"`',
   ],
   [

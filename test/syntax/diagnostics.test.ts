@@ -32,7 +32,7 @@ const rows: readonly Row[] = [
     '‹$ANSIBLE_VAULT;1.1;AES256›\n6162\n',
     'syntax/whole-file-vault',
     'the whole file is encrypted with Ansible Vault',
-    'decrypt it and encrypt single values instead: `ansible-vault encrypt_string` creates a `!vault` value',
+    'decrypt it and encrypt individual values instead: `ansible-vault encrypt_string` creates a `!vault` value',
   ],
   [
     'vars:‹\u00a0›\n  a: 1\n',
@@ -116,7 +116,7 @@ const rows: readonly Row[] = [
     'a: &a {x: 1}\nb: &b {x: 2}\nc:\n  <<: [*a, *b]\n  ‹<<›:\n    - *b\n    - {z: 1}\n',
     'syntax/duplicate-key',
     '`<<` is set twice in one map',
-    'use one `<<` with a list of maps; Ansible lets the last `<<` win, so list its maps first',
+    'use one `<<` with a list of maps; to keep the same values, start with the maps of the last `<<`',
   ],
   [
     'a: &a {x: 1}\nb: &b {x: 2}\nc:\n  <<: [ *a, {z: 1}, ]\n  ‹<<›:\n    - *b\n    - *a\n',
@@ -176,7 +176,7 @@ const rows: readonly Row[] = [
   [
     '‹2001-02-30›: x\n',
     'syntax/invalid-date',
-    '`2001-02-30` looks like a date, but does not exist',
+    '`2001-02-30` looks like a date, but is not a valid one',
   ],
   [
     `a: 1\n"b\\n${'k'.repeat(70)}": 2\n‹"b\\n${'k'.repeat(70)}"›: 3\n`,

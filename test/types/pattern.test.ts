@@ -102,9 +102,9 @@ describe('patterns', () => {
     ['((?<!a)b)*', 'it contains a lookbehind, `(?<!…)`'],
     ['(a)\\1', 'it contains a back reference, `\\1`'],
     ['(?<x>a)[\\]]\\k<x>', 'it contains a back reference, `\\k<x>`'],
-    ['(a{1,1000}){1,1000}', 'it is too large with its repetitions written out'],
-    ['a{1,99999999999999999999}', 'it is too large with its repetitions written out'],
-    ['((){1000}){1000}', 'it is too large with its repetitions written out'],
+    ['(a{1,1000}){1,1000}', 'it is too large once its repetitions are expanded'],
+    ['a{1,99999999999999999999}', 'it is too large once its repetitions are expanded'],
+    ['((){1000}){1000}', 'it is too large once its repetitions are expanded'],
     ['('.repeat(101) + ')'.repeat(101), 'its groups are nested more than 100 levels deep'],
     ['a'.repeat(1_000_000), 'it is too large (1000000 characters, at most 10000)'],
   ] as const) {

@@ -130,7 +130,7 @@ const sources: readonly (readonly [
 
 const faults: readonly (readonly [setup: Setup, message: string])[] = [
   [{}, 'no vault password is available'],
-  [{ vaultIds: ['dev@a', 'prod@b'] }, 'several vault IDs could encrypt: `dev`, `prod`'],
+  [{ vaultIds: ['dev@a', 'prod@b'] }, 'several vault IDs are available: `dev`, `prod`'],
   [
     { vaultIds: ['dev@a'], encryptVaultId: 'prod' },
     'no password is available for the vault ID `prod`',

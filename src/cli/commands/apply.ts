@@ -60,7 +60,7 @@ export const applyCommand = defineCommand({
       kind: 'text',
       value: 'LABEL@SOURCE',
       description:
-        'the vault ID to rekey to, which may have the label of an old one; implies --rekey',
+        'the vault ID to rekey to, which may reuse an old label; implies --rekey',
     },
     'allow-sensitive': stateFlags.allowSensitive,
     'lock-timeout': stateFlags.lockTimeout,

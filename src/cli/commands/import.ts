@@ -62,7 +62,7 @@ export const importCommand = defineCommand({
     report: {
       kind: 'text',
       value: 'FILE',
-      description: 'write what was done, omitted and decided to this new Markdown file',
+      description: 'write a summary of the import to this new Markdown file',
       offers: 'files',
     },
     'drop-losing': { kind: 'switch', description: 'omit group values that no host ends up using' },

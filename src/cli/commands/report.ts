@@ -51,7 +51,7 @@ export const reportCommand = defineCommand({
       offers: 'folders',
     },
     recursive: scopeFlags.recursive,
-    force: { kind: 'switch', description: 'replace any other existing file too' },
+    force: { kind: 'switch', description: 'replace a file even if it is not a report' },
   },
   examples: [
     'inventory-script report -o report.html',

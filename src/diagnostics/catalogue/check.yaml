@@ -148,7 +148,8 @@ check/include-cycle:
 
 check/include-order:
   cause: >-
-    A tag includes another tag whose `order` is not lower. Its own values then do not win over those that it includes.
+    A tag includes another tag whose `order` is not lower. The including tag therefore cannot override the values of the
+    included tag.
   example: |
     tags:
       base: {order: 10}
@@ -459,7 +460,7 @@ check/transport-host:
     hosts:
       - {name: web1, transport: {type: ssh, host: ""}}
   fix: >-
-    Write one host name or IP address, or remove the field to connect to the name of the host.
+    Write one host name or IP address, or remove the field to use the host's name as its address.
   corrected: |
     hosts:
       - {name: web1, transport: {type: ssh, host: 192.0.2.7}}
@@ -566,7 +567,7 @@ check/merge-overlap:
 
 check/reserved-variable:
   cause: >-
-    A variable has a name that this program sets itself, or that marks Ansible's own values.
+    A variable has a name that this program sets itself, or that Ansible reserves for its own values.
   example: |
     vars: {inventory_tags: [web]}
     hosts: []
@@ -602,7 +603,7 @@ check/variable-name:
 
 check/variable-collision:
   cause: >-
-    Two variables have the same name for Ansible, because characters that it cannot use become `_`.
+    Two variables end up with the same name in Ansible, because invalid characters are replaced with `_`.
   example: |
     vars: {http-port: 80, http_port: 8080}
     hosts: []
@@ -648,8 +649,8 @@ check/similar-variable:
 
 check/group-collision:
   cause: >-
-    Two groups, or a group and a host, have the same name for Ansible. Characters that are invalid in group names are
-    replaced with `_`.
+    Two groups, or a group and a host, end up with the same name in Ansible. Characters that are invalid in group names
+    are replaced with `_`.
   example: |
     tags:
       web-eu: {}
@@ -711,7 +712,7 @@ check/keyed-group:
 
 check/group-like-host:
   cause: >-
-    A group has the name of its only host. That works, but Ansible prints a warning about it in every run.
+    A group has the same name as its only host. That works, but Ansible prints a warning about it in every run.
   example: |
     ansible: {group_names: verbatim}
     tags: {db: {}}
@@ -731,7 +732,7 @@ check/reserved-group:
       all: {}
     hosts: []
   fix: >-
-    Choose another name. For variables of every host, use `vars` at the top level.
+    Choose another name. To set variables for all hosts, use `vars` at the top level.
   corrected: |
     tags:
       common: {}

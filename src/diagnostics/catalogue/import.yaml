@@ -2,7 +2,7 @@
 
 import/no-ansible:
   cause: >-
-    Ansible's programs cannot be started. Ansible itself reads the sources of an import, so that the result is exact.
+    Ansible's programs cannot be started. The import needs them to read the sources exactly as Ansible does.
   situation: >-
     Ansible is installed in a Python environment that is not active.
   fix: >-
@@ -43,7 +43,7 @@ import/skipped-part:
 
 import/skipped-file:
   cause: >-
-    Ansible does not read a file in a folder of sources, because of its name. It ignores hidden files and extensions such as
+    A file in a source folder is skipped because of its name. Ansible ignores hidden files and extensions such as
     `.cfg`, `.ini` and `.orig`.
   example:
     sources/hosts: |
@@ -95,7 +95,7 @@ import/name:
 
 import/variable:
   cause: >-
-    A variable has a name that cannot be kept, because this program or Ansible sets it itself.
+    A variable cannot be imported, because its name is reserved by this program or by Ansible.
   example:
     hosts: |
       web1 inventory_tags=web
@@ -129,8 +129,8 @@ import/mismatch:
   situation: >-
     A host was added to the sources after the import, and `import --check` compares both.
   fix: >-
-    With `--check`, make the same change on the other side. During an import, pass `--force` to write the result anyway, and
-    correct it by hand.
+    With `--check`, update the inventory or the sources so that they match again. During an import, pass `--force` to
+    write the result anyway, and correct it by hand.
 
 import/not-written:
   cause: >-
@@ -147,8 +147,8 @@ import/not-written:
 
 import/alphabetical-order:
   cause: >-
-    Two groups set the same variable, and only the alphabetical order of their names decides which value a host gets. Renaming
-    a group would change the host. The import keeps the current value.
+    Two groups set the same variable, and only the alphabetical order of their names decides which value a host gets.
+    Renaming a group could change that value. The import keeps the current value.
   example:
     hosts.yml: |
       backup: {hosts: {web1: }, vars: {port: 8001}}
@@ -189,8 +189,8 @@ import/file-over-inline:
 
 import/unused-value:
   cause: >-
-    A value in the sources is omitted because no host ends up using it. Either a later file or line for the same group
-    or host replaces it, or keeping it would change a host's variables, or you passed `--drop-losing`.
+    A value in the sources is omitted because no host ends up using it. This happens when a later definition for the
+    same group or host replaces it, when keeping it would change a host's variables, or when you pass `--drop-losing`.
   example:
     hosts.yml: |
       web:
@@ -206,7 +206,8 @@ import/host-variable:
   situation: >-
     Group `a` wins over group `b` for one variable, and `b` over `a` for another.
   fix: >-
-    No action is needed, since every host keeps its value. To have the value in a tag, make the groups agree.
+    No action is needed, since every host keeps its value. To move the value to a tag, resolve the conflict between the
+    groups.
 
 import/replaced-map:
   cause: >-
@@ -238,8 +239,8 @@ import/unused-vars-file:
 
 import/printed-differently:
   cause: >-
-    `ansible-inventory` prints a value differently from the way it is written in its file. The result has the printed value,
-    and plays may have seen the other one.
+    `ansible-inventory` prints a value differently from the way it is written in its file. The result has the printed
+    value, and plays may have seen the value as written.
   situation: >-
     `group_vars/web.yml` has a list of maps marked with `!unsafe`, and an old Ansible prints these maps as empty.
   fix: >-

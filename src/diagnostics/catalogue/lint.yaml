@@ -33,7 +33,8 @@ lint/unused-service:
 
 lint/unused-secret-source:
   cause: >-
-    No variable and no template of a service names this secret source. Plays may still use it, which the program cannot see.
+    No variable or service template refers to this secret source. Plays may still use it, but the program cannot check
+    them.
   example: |
     secret_sources:
       legacy: {type: yaml, file: secrets/legacy.yaml}
@@ -121,7 +122,7 @@ lint/redundant-value:
     hosts:
       - {name: web1, vars: {timeout: 5}}
   fix: >-
-    Remove the value. If it is meant to stay when the lower one changes, silence the message with a comment:
+    Remove the value. If it should stay the same even when the lower layer changes, silence the message with a comment:
     `# inventory-script: ignore lint/redundant-value`.
   corrected: |
     vars: {timeout: 5}
@@ -155,8 +156,8 @@ lint/similar-key:
 
 lint/unknown-name:
   cause: >-
-    An expression reads a variable that is neither set nor declared, or compares with a tag, service, group, host or
-    enum value that does not exist. It is probably misspelled.
+    An expression uses an unknown name, which is probably misspelled. Either a variable is neither set nor declared, or
+    a comparison names a tag, service, group, host or enum value that does not exist.
   example: |
     ansible: {groups: {at_edge: "'egde' in inventory_tags"}}
     tags: {edge: {}}
@@ -190,7 +191,7 @@ lint/version-as-number:
 
 lint/plain-secret:
   cause: >-
-    A variable has the name of a secret, such as `db_password`, but its value is not encrypted.
+    A variable's name suggests a secret, as in `db_password`, but its value is not encrypted.
   example: |
     hosts: [{name: db1, vars: {db_password: hunter2}}]
   fix: >-
@@ -200,11 +201,11 @@ lint/plain-secret:
 
 lint/mixed-scripts:
   cause: >-
-    The name of a host contains letters of several scripts. Some of them look alike, so that the name is hard to type.
+    A host name mixes letters from several alphabets. Some of these letters look alike, so the name is easy to mistype.
   example: |
     hosts: [{name: wеb1}]
   fix: >-
-    Write the name with letters of one script.
+    Write the name with letters from one alphabet.
   corrected: |
     hosts: [{name: web1}]
 

@@ -14,7 +14,7 @@ report/no-value:
 
 report/omitted:
   cause: >-
-    A host, or one of its settings, is missing from a list, because the format of the list cannot express it.
+    A host, or one of its settings, is omitted because the output format cannot express it.
   example: |
     hosts:
       - {name: router1, vars: {ansible_connection: network_cli}}

@@ -38,7 +38,8 @@ resolve/equal-order-conflict:
 
 resolve/vars-conflict:
   cause: >-
-    The `vars` of two files set a variable to different values. They are one layer, in which no file wins.
+    The `vars` of two files set a variable to different values. Both files belong to the same layer, so neither takes
+    precedence.
   example:
     inventory.yaml: |
       include: [site.yaml]
@@ -78,7 +79,7 @@ resolve/append-to-non-list:
     hosts:
       - {name: web1, tags: [web]}
   fix: >-
-    Make the lower value a list, or remove `!append` to replace it.
+    Make the inherited value a list, or remove `!append` to replace it.
   corrected: |
     vars: {resolvers: [192.0.2.1]}
     tags:
@@ -155,7 +156,7 @@ resolve/ownership-conflict:
 
 resolve/expression:
   cause: >-
-    An expression cannot be evaluated on a host, and skipping it is not an option: either `strict` is set, or the result
+    An expression cannot be evaluated on a host, and the host cannot be skipped: either `strict` is set, or the result
     could never be used.
   example: |
     ansible:

@@ -74,8 +74,8 @@ schema/invalid-name:
 
 schema/plugin:
   cause: >-
-    The field `plugin` is missing from a file that starts with `#!`, or names another plugin. Without it, Ansible tries to
-    read the file as one of its own inventories whenever the program reports an error.
+    The field `plugin` is missing from a file that starts with `#!`, or names another plugin. Without this field,
+    Ansible falls back to its own inventory formats whenever the program reports an error.
   example: |
     #!/usr/bin/env inventory-script
     hosts: []

@@ -2,7 +2,7 @@
 
 state/unreadable:
   cause: >-
-    A state or its lock exists but cannot be read. Its values are therefore unavailable, which is not the same as never
+    A state or its lock exists but cannot be read. Its values are therefore unavailable, even though they may have been
     applied.
   situation: >-
     `.inventory.state.json` belongs to root after a user ran `sudo inventory-script apply`.
@@ -112,7 +112,7 @@ state/read-only:
 
 state/type-mismatch:
   cause: >-
-    A value in the state does not have the type that its export declares now. The declaration changed after the value was
+    A value in the state no longer matches the declared type of its export. The declaration changed after the value was
     stored.
   situation: >-
     `replicas` was declared as `string` and applied as "three"; now it is declared as `integer`.
@@ -163,8 +163,8 @@ state/older:
 
 state/sensitive:
   cause: >-
-    A secret would be stored unencrypted, because no vault password is available or because it is not a string. Or it would
-    end up in an export that is not marked as sensitive.
+    A secret would be stored unencrypted, because no vault password is available or because it is not a string. This is
+    also reported if a secret would end up in an export that is not marked as sensitive.
   example: |
     exports:
       token: {type: string, sensitive: true}
@@ -182,8 +182,8 @@ state/vault:
   situation: >-
     `token` was applied with `--vault-id prod@prod.txt`, and is now set again with another password.
   fix: >-
-    Pass the password of the vault ID that `state show` names, and choose among several with `--encrypt-vault-id`. If the
-    password is lost, set the value again and add `--rekey`.
+    Pass the password for the vault ID that `state show` prints. If there are several IDs, choose one with
+    `--encrypt-vault-id`. If the password is lost, set the value again and add `--rekey`.
 
 state/damaged-secret:
   cause: >-

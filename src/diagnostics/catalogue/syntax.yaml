@@ -2,7 +2,7 @@
 
 syntax/invalid:
   cause: >-
-    The text is not valid YAML. Nothing in the file can be used until it is.
+    The text is not valid YAML. Nothing in the file can be used until the error is fixed.
   example: |
     hosts:
       - {name: web1, tags: [web}
@@ -197,7 +197,7 @@ syntax/too-deep:
 
 syntax/not-finite:
   cause: >-
-    A number is infinite or NaN. JSON, in which Ansible receives the inventory, has no such values.
+    A number is infinite or NaN. Ansible receives the inventory as JSON, which cannot express such values.
   example: |
     hosts: []
     vars:
@@ -268,7 +268,8 @@ syntax/lone-surrogate:
 
 syntax/control-character:
   cause: >-
-    The file contains a raw control character. YAML forbids them, and a terminal may execute them.
+    The file contains a raw control character. YAML forbids these characters, and a terminal may interpret them as
+    commands.
   situation: >-
     Text that was copied from a terminal brought an escape character (U+001B) along.
   fix: >-
@@ -292,7 +293,7 @@ syntax/reads-differently:
 
 syntax/unformatted:
   cause: >-
-    `format --check` found a file whose indentation, spacing or quotes `format` would change.
+    `format --check` found a file whose indentation, spacing or quotes need formatting.
   example: |
     hosts:
     - name:   "web1"

@@ -60,13 +60,13 @@ types/cycle:
 
 types/constraint:
   cause: >-
-    A constraint of a type does not exist, does not apply to this kind of value, or rules out every value.
+    A type constraint is unknown, does not apply to this kind of value, or rules out every value.
   example: |
     hosts: []
     variables:
       replicas: {type: integer, minLength: 1}
   fix: >-
-    Use a constraint of JSON Schema that fits the type: `minimum` for numbers, `minLength` and `pattern` for strings,
+    Use a JSON Schema constraint that fits the type: `minimum` for numbers, `minLength` and `pattern` for strings,
     `minItems` for lists.
   corrected: |
     hosts: []

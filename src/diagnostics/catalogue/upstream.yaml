@@ -257,8 +257,8 @@ upstream/template:
 
 upstream/export:
   cause: >-
-    An export has neither a type nor a value, or its type cannot be inferred from the value. Other inventories could not be
-    checked against it.
+    An export has neither a type nor a value, or its type cannot be inferred from the value. Without a type, references
+    from other inventories cannot be checked.
   example: |
     exports:
       zones: {value: []}
@@ -272,8 +272,8 @@ upstream/export:
 
 upstream/state-mismatch:
   cause: >-
-    The state of an upstream holds a value that does not have the type its export declares now. The declaration changed after
-    the upstream was last applied.
+    A value in an upstream's state no longer matches the declared type of its export. The declaration changed after the
+    upstream was last applied.
   situation: >-
     `network` exported `count` as a number, was applied, and now declares `count` as `list<integer>`.
   fix: >-
@@ -303,7 +303,7 @@ upstream/not-known:
 
 upstream/no-state:
   cause: >-
-    An upstream has never been applied. Values that only its state holds are therefore not known yet.
+    An upstream has never been applied. Values that come from its state are therefore not known yet.
   example:
     inventory.yaml: |
       upstreams: {network: {source: network}}

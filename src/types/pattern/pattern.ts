@@ -40,7 +40,7 @@ function readPattern(text: string): PatternNode | PatternFault {
   const tree = parsePattern(text);
   if ('fault' in tree) return tree;
   return countStates(tree) > maxStates
-    ? refusal('it is too large with its repetitions written out')
+    ? refusal('it is too large once its repetitions are expanded')
     : tree;
 }
 

@@ -116,7 +116,7 @@ function parseGroup(reader: PatternReader): PatternNode {
   const refused = refusedGroups.find(([opening]) => text.startsWith(opening, index));
   const opening = /^\((?:\?:|\?<[^>]*>|(?!\?))/.exec(text.slice(index, index + 300))?.[0];
   if (refused !== undefined) refuse(reader, `${refused[1]}, \`${refused[0]}…)\``);
-  else if (opening === undefined) refuse(reader, 'a group with flags or a name that is too long');
+  else if (opening === undefined) refuse(reader, 'a group with flags or with an overlong name');
   else if (++reader.depth > maxDepth)
     reader.fault = `its groups are nested more than ${maxDepth} levels deep`;
   if (reader.fault !== undefined) return { kind: 'sequence', parts: [] };
