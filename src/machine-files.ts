@@ -1,6 +1,6 @@
 /**
- * Reads and sets the owner, group and permissions of files, and overwrites a file without changing
- * them. Failures are returned, not thrown.
+ * Reads and sets the owner, group and permissions of files, and overwrites files while preserving
+ * that metadata. Failures are returned, not thrown.
  */
 import {
   chmodSync,
@@ -46,8 +46,8 @@ export function metadataOf(path: string): FileMetadata | undefined {
 }
 
 /**
- * Sets the owner, group and permissions of a file. The owner is set first, because that clears the
- * setuid and setgid bits.
+ * Sets the owner, group and permissions of a file. The owner is set first, because changing it
+ * clears the setuid and setgid bits.
  */
 export function setOwnership(
   path: string,
@@ -110,7 +110,10 @@ function writeAt(file: number, bytes: Uint8Array, position: number): void {
     done += writeSync(file, bytes, done, bytes.length - done, position + done);
 }
 
-/** Replaces Node's own message for such a path, which refers to Node's API. */
+/**
+ * Replaces Node's message for a path with a NUL character, because that message refers to Node's
+ * API.
+ */
 export const nullInPath = 'a path cannot contain a NUL character';
 
 /** Runs a file system operation and returns its failure, or undefined on success. */

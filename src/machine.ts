@@ -87,7 +87,7 @@ export interface Machine {
   readonly host: string;
   readonly user: string;
   readonly processId: number;
-  /** Identifies the PID namespace. Process IDs are comparable only if this is equal. */
+  /** Identifies the PID namespace. Process IDs are comparable only within the same namespace. */
   readonly processSpace: string;
   /** Whether a process with this ID is running. */
   isRunning(processId: number): boolean;

@@ -41,7 +41,7 @@ export interface LoadedInventory {
   readonly exports: readonly OwnExport[];
   /** False if loading or checking found an error. */
   readonly sound: boolean;
-  /** Which hosts lack a layer because of such an error. */
+  /** Identifies the hosts that lack a layer because loading or checking found an error. */
   readonly lacksLayer: LacksLayer;
 }
 
@@ -277,7 +277,9 @@ export async function validateApplied(
   return runSteps(withWarnings(resolve(loaded, selection), selection));
 }
 
-/** These depend on one file alone, so inventories that share it also share the results. */
+/**
+ * These checks depend on a single file, so inventories that share the file also share the results.
+ */
 const oddBlanksOf = /* @__PURE__ */ oncePerObject(findOddBlanks);
 const readingsOf = /* @__PURE__ */ oncePerObject(findDifferentReadings);
 const commentsOf = /* @__PURE__ */ oncePerObject(findIgnoreComments);

@@ -36,7 +36,7 @@ export function rawPath(path: string): string | Buffer {
   );
 }
 
-/** Returns the working directory. If Node's version has lost bytes, it is read from `/proc`. */
+/** Returns the working directory. Reads it from `/proc` if Node lost bytes while decoding it. */
 export function workingDirectory(): string {
   const path = process.cwd();
   return path.includes(replacementCharacter)
@@ -45,7 +45,8 @@ export function workingDirectory(): string {
 }
 
 /**
- * Returns the command-line arguments. If Node's version has lost bytes, they are read from `/proc`.
+ * Returns the command-line arguments. Reads them from `/proc` if Node lost bytes while decoding
+ * them.
  */
 export function processArguments(): string[] {
   const args = process.argv.slice(2);

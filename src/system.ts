@@ -52,8 +52,8 @@ export interface Unreadable {
 }
 
 /**
- * Identifies a version of a file. Equal `id`s mean the same, unchanged file, unless it was modified
- * again within the time stamp resolution after `changedAt`.
+ * Identifies a version of a file. If two stamps have the same `id`, the file is unchanged. The
+ * exception is a second write within the same clock tick as `changedAt`, which may go unnoticed.
  */
 export interface Stamp {
   /** The device, inode, size, mtime and ctime (in nanoseconds), joined into one string. */
@@ -137,8 +137,8 @@ export interface System {
   /** Removes a folder recursively, ignoring errors. */
   removeFolder(path: string): void;
   /**
-   * Runs a program and waits for it to exit. It is looked up on the PATH of its own environment.
-   * Never rejects.
+   * Runs a program and waits for it to exit. The program is looked up on the PATH of the
+   * environment that it will run in. Never rejects.
    */
   run(program: string, args: readonly string[], options?: RunOptions): Promise<ProgramRun>;
   /** The current time, in milliseconds since 1970. */

@@ -61,8 +61,8 @@ export interface CachePlan {
 }
 
 /**
- * The cache setting of an inventory: enabled (`timeout` is in seconds), `none` if it has no
- * setting, or `never` if its output must not be cached even if the user enables the cache.
+ * The cache setting of an inventory. An object enables the cache, with `timeout` in seconds. `none`
+ * means that the inventory has no setting. `never` forbids caching, even if the user enables it.
  */
 export type CacheSetting = { readonly timeout: number | undefined } | 'none' | 'never';
 
@@ -98,7 +98,7 @@ export function cacheFolder({ env, cwd }: System): string | undefined {
   return isAbsolute(home) ? join(home, '.cache', 'inventory-script') : undefined;
 }
 
-/** Where a run caches its output: the plan, and the disk. */
+/** The plan and the disk that a run uses to cache its output. */
 export interface CacheAccess {
   readonly disk: Disk;
   readonly plan: CachePlan;
@@ -137,7 +137,10 @@ export function storedHost(
   );
 }
 
-/** Caches the output of a list while it is computed; undefined if it must not or cannot be cached. */
+/**
+ * Caches the output of `--list` as it is computed. Returns undefined if caching is disabled or
+ * impossible.
+ */
 export function recordList(
   system: System,
   { disk, plan }: CacheAccess,
@@ -192,7 +195,7 @@ export function codeFolder(disk: Disk, plan: CachePlan | undefined): string | un
   return isUsable ? join(plan.folder, codeFolderName) : undefined;
 }
 
-/** Whether there is a usable folder; creates it if it is missing. */
+/** Creates the folder if it is missing, and returns whether it is usable. */
 function ensureFolder(disk: Disk, folder: string): boolean {
   if (disk.folderStatus(folder) === 'missing') disk.makeFolder(folder);
   return disk.folderStatus(folder) === 'usable';

@@ -1,10 +1,11 @@
 /**
- * Checksums of the cache's files. They detect damage, not forgery: anyone who can write to the user's own folder does
- * not need to forge. zlib is loaded only for large data, since loading it takes longer than the rest of a run.
+ * Checksums for cache files. They detect damage, not tampering: an attacker who can write to the
+ * user's private folder already has the user's access. zlib is used only for large data, since
+ * loading it takes longer than the rest of a run.
  */
 import { shortHash } from '../text/short-hash.js';
 
-/** The CRC-32 of `bytes`, or of the data with the checksum `start` followed by `bytes`. */
+/** Returns the CRC-32 of `bytes`. To continue a checksum, pass the previous result as `start`. */
 export function crc32(bytes: Uint8Array, start = 0): number {
   if (native === undefined && bytes.length <= maxPlainBytes) return plainCrc32(bytes, start);
   native ??= process.getBuiltinModule('node:zlib').crc32;

@@ -20,7 +20,7 @@ export interface LoadedPart {
   readonly saveCode: () => void;
 }
 
-/** The header before the code: when it was written (double), and its CRC-32. */
+/** The size of the header before the code: the write time (a double) and the code's CRC-32. */
 const headBytes = 12;
 
 /**
@@ -86,7 +86,7 @@ function evaluate(
   const text = Buffer.from(source.buffer, source.byteOffset, source.length).toString(
     isAscii(source) ? 'latin1' : 'utf8',
   );
-  // The same as `wrap` of `node:module`, which takes a millisecond to load.
+  // Equivalent to `Module.wrap`, but avoids loading `node:module`, which takes a millisecond.
   const wrapped = `(function (exports, require, module, __filename, __dirname) { ${text}\n});`;
   const script = new Script(wrapped, { filename: path, ...(cachedData && { cachedData }) });
   const module: { exports: unknown } = { exports: {} };

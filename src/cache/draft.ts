@@ -1,6 +1,6 @@
 /**
- * A cache file that is being written. It has a temporary name until it is complete, and is then renamed into place. If
- * anything fails, no file is left, and there is no error.
+ * A cache file that is being written. It has a temporary name until it is complete, and is then
+ * renamed into place. Failures are silent and leave no file behind.
  */
 import type { Disk } from './disk.js';
 import { seal } from './seal.js';

@@ -29,10 +29,11 @@ export interface Header {
   readonly options: ListOptions;
   /** Milliseconds since 1970; also in the trailer. */
   readonly createdAt: number;
-  /** How many seconds the entry may be used; null for as long as the observations are unchanged. */
+  /** The entry's lifetime in seconds. If null, it stays valid until an observation changes. */
   readonly timeout: number | null;
   /**
-   * Who enabled the cache. If the inventory did not, the entry is used only while the environment enables the cache.
+   * What enabled the cache. An `environment` entry is used only while the environment still enables
+   * the cache.
    */
   readonly enabledBy: 'inventory' | 'environment';
   readonly hosts: number;
@@ -116,7 +117,7 @@ export function encodeIndex(records: readonly HostRecord[]): Uint8Array {
   return bytes;
 }
 
-/** The position in a slot; undefined if the slot is empty. */
+/** Decodes the host record in a slot; undefined if the slot is empty. */
 export function decodeSlot(bytes: Buffer): HostRecord | undefined {
   const length = bytes.readUInt32LE(8);
   if (length === 0) return undefined;

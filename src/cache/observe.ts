@@ -5,13 +5,18 @@
  */
 import type { Stamp, System, Unreadable } from '../system.js';
 
-/** `content` of a file, `kind` of a path, `names` in a folder, `target` of a path after all links. */
+/**
+ * What a call asks for: a file's `content`, a path's `kind`, the `names` in a folder, or a path's
+ * `target` with all links resolved.
+ */
 export type Question = 'content' | 'kind' | 'names' | 'target';
 
 /** A string, the names in a folder, or null if the path does not exist. */
 export type Answer = string | readonly string[] | null;
 
-/** A question with its answer. For a file that changed just before it was read, also a hash of its content. */
+/**
+ * A question and its answer. Includes a content hash if the file changed just before it was read.
+ */
 export interface Observation {
   readonly question: Question;
   readonly path: string;

@@ -29,7 +29,7 @@ export interface CacheEntry {
 /** The size of a chunk. Much larger ones do not fit into the processor's cache. */
 const pieceBytes = 256 * 1024;
 
-/** A larger body is not checked if the seal is unbroken. */
+/** Above this size, the body's checksum is verified only if the seal is broken. */
 const maxCheckedBytes = 64 * 1024;
 
 /** No valid index needs more steps than this. */
@@ -48,7 +48,10 @@ export function closeEntry(disk: Disk, { file }: CacheEntry): void {
   disk.close(file.descriptor);
 }
 
-/** The body in chunks, each valid until the next one; undefined if it is damaged. Closes the entry at the end. */
+/**
+ * Returns the body in chunks, or undefined if it is damaged. Each chunk is valid only until the
+ * next is read. Closes the entry at the end.
+ */
 export function readBody(disk: Disk, entry: CacheEntry): Iterable<Uint8Array> | undefined {
   const { bodyLength } = entry.trailer;
   if (bodyLength <= maxCheckedBytes) return readSmallBody(disk, entry);

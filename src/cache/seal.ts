@@ -18,8 +18,8 @@ export function seal(disk: Disk, descriptor: number): boolean {
 }
 
 /**
- * Whether a file is unchanged since it was sealed, and the machine has not restarted since
- * `createdAt`. A crash could otherwise have lost some of its data.
+ * Whether a file is unchanged since it was sealed. Returns false if the machine has restarted since
+ * `createdAt`, because a crash may have lost some of the file's data.
  */
 export function isSealed(
   disk: Disk,

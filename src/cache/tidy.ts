@@ -7,14 +7,17 @@ export const maxFolderBytes = 1024 ** 3;
 /** The maximum size of an entry; larger output is not cached. */
 export const maxEntryBytes = maxFolderBytes / 2;
 
-/** Several parts of several versions may be in use. */
+/** Leaves room for several program versions, each with several compiled parts. */
 const maxCodeFiles = 8;
 
 const entryEnding = '.entry';
 const codeEnding = '.code';
 const partEnding = '.part';
 
-/** An unfinished entry without a write for this long is abandoned, even if its process is still running. */
+/**
+ * An unfinished entry counts as abandoned after this long without a write, even if its process is
+ * still running.
+ */
 const abandonedMilliseconds = 60 * 60 * 1000;
 
 /** The file name of the entry with this name. */
@@ -38,7 +41,9 @@ export function entriesIn(disk: Disk, folder: string): readonly FileInFolder[] {
   return entries.sort((a, b) => a.modifiedAt - b.modifiedAt);
 }
 
-/** Removes abandoned files, and the oldest entries until the rest is within `limit`. */
+/**
+ * Removes abandoned files, then removes the oldest entries until the total size is within `limit`.
+ */
 export function tidyFolder(
   disk: Disk,
   folder: string,

@@ -1,6 +1,6 @@
 /**
- * Writes an entry while its output is sent to the reader. If writing to the disk or to the reader fails, no entry is
- * left, and there is no error.
+ * Writes an entry while its output is sent to the reader. If either write fails, the entry is
+ * silently discarded.
  */
 import { crc32 } from './checksum.js';
 import { shortHash } from '../text/short-hash.js';
@@ -25,7 +25,7 @@ export interface Chunk {
 
 /** Output that is being sent to the reader. */
 export interface Delivery {
-  /** The output as bytes, in chunks, each valid until the next one. */
+  /** The output in chunks of bytes. Each chunk is valid only until the next is read. */
   readonly output: Iterable<Uint8Array>;
   /** Call this once at the end. `isDelivered` is true if the reader received all output. */
   readonly finish: (isDelivered: boolean) => void;

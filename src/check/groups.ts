@@ -68,7 +68,8 @@ function hostsNamedLikeGroups(
 }
 
 /**
- * Whether this is a tag's group whose only host, direct or through `includes`, has the same name.
+ * Whether the group belongs to a tag and has the same name as its only host. Hosts that get the tag
+ * through `includes` count too.
  */
 function hasOneMember({ group, from }: GroupClaim, { hosts, tags }: Inventory): boolean {
   if (tags.get(from.name) !== from) return false;

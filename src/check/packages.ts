@@ -11,8 +11,8 @@ const rpmVersion = /^[0-9]+:[A-Za-z0-9._+~^]+-[A-Za-z0-9._+~^]+\.[A-Za-z0-9_]+$/
 const debVersion = /^[A-Za-z0-9][A-Za-z0-9.+~:*-]*$/;
 
 /**
- * Valid names: RPM's rule, and Debian's rule plus an architecture and the extra characters that
- * dpkg accepts.
+ * Patterns for valid RPM and Debian package names. The Debian pattern also allows an architecture
+ * suffix and the extra characters that dpkg accepts.
  */
 const names = {
   rpm: {

@@ -1,6 +1,6 @@
 /**
- * Checks that a service has components, either inline or in a file, and that no two of them own the
- * same resource.
+ * Checks that a service has components, either inline or in a file, and that no two components own
+ * the same resource.
  */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { claimsOf, type Claim } from '../model/claims.js';
@@ -67,7 +67,8 @@ function checkNotEmpty({ components, file, name, ...service }: Service): Diagnos
 }
 
 /**
- * Reports resources owned twice. A config may be in the drop-in folder of the service's own unit.
+ * Reports resources that have two owners. A config is allowed in the drop-in folder of the
+ * service's own unit.
  */
 function checkRepeatedResources(components: Components): Diagnostic[] {
   const first = new Map<string, Claim>();

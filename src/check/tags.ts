@@ -1,4 +1,7 @@
-/** Rules about tags: their includes exist, form no cycle and have lower orders; their services exist. */
+/**
+ * Checks tags. Included tags must exist, have a lower order and not form a cycle. Listed services
+ * must exist.
+ */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import type { Inventory, Name, Tag } from '../model/inventory.js';
 import { unknownNameHelp } from '../syntax/advice.js';

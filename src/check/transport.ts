@@ -1,4 +1,7 @@
-/** Rules about transports: usable addresses, options that are `ansible_*` variables, no clash with the host's `vars`. */
+/**
+ * Checks transports. Addresses must be usable, options must be `ansible_*` variables, and nothing
+ * may clash with the host's `vars`.
+ */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import type {
   HostDefaults,
@@ -99,7 +102,7 @@ function withoutTemplates(text: string): string {
   return text.replace(/\{\{[^]*?\}\}|\{%[^]*?%\}|\{#[^]*?#\}/g, 'x').trim();
 }
 
-/** An address that ssh would read as an option, or as several words. */
+/** Detects an address that ssh would read as an option or as several words. */
 function optionFault(address: string, original = address): AddressFault | undefined {
   if (address.startsWith('-'))
     return { message: `\`${original}\` starts with \`-\`: ssh would read it as an option` };
@@ -172,7 +175,7 @@ function checkOptions(options: MapNode | undefined): Diagnostic[] {
         ),
       ];
     }
-    // Keys that mark Ansible's own values are reported wherever they are.
+    // Ansible's reserved marker keys are reported by a separate check, wherever they occur.
     if (isAddressVariable(entry.key)) return addressVariableFault(entry) ?? [];
     if (/^ansible_[A-Za-z0-9_]+$/.test(entry.key) || isReservedKey(entry.key)) return [];
     return [

@@ -17,7 +17,8 @@ import { addressVariableFault, isAddressVariable } from './transport.js';
 
 /** Checks variable names in the form in which Ansible receives them. */
 export function checkVariableNames(files: readonly FileDefinitions[]): Diagnostic[] {
-  // Tags without findings of their own can only matter as the other side of a collision.
+  // Fast path: skip included tags that are valid on their own. They can only be involved in a
+  // collision with a name that is reported anyway.
   const [entry, ...included] = files;
   const rest = included.map((file) => (hasPlainTags(file) ? { ...file, tags: [] } : file));
   const isPlain =
@@ -86,7 +87,10 @@ function composedEntries(files: readonly FileDefinitions[]): Entry[] {
   }));
 }
 
-/** The options of plugin transports hold variables, too; their own names are checked with the transport. */
+/**
+ * Returns the options of plugin transports, which are variables too. The option names are checked
+ * with the transport.
+ */
 function pluginOptions(files: readonly FileDefinitions[]): MapNode[] {
   return files.flatMap((file) =>
     [...file.hosts, file.hostDefaults].flatMap((owner) =>

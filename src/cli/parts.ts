@@ -17,8 +17,8 @@ declare const inventoryScriptIsSingle: boolean | undefined;
 const loaded: LoadedPart[] = [];
 
 /**
- * The path by which the program was started. The standalone binary has a wrapper script, which
- * passes on its own path, so that an inventory next to the wrapper is found.
+ * Returns the path by which the program was started. The standalone binary's wrapper script passes
+ * its own path, so that an inventory next to the wrapper is found.
  */
 export function scriptPathOf(
   argv: readonly string[],

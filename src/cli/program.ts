@@ -74,7 +74,10 @@ export async function runProgram(
   }
 }
 
-/** The import is dynamic so that the standalone binary, which has no late modules, skips yargs too. */
+/**
+ * Imports yargs dynamically, so that even the standalone binary, which has no late-loaded modules,
+ * loads it only when needed.
+ */
 async function fullParse(
   commands: readonly CommandUsage[],
   words: readonly string[],

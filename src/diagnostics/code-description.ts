@@ -11,7 +11,7 @@ export interface Example {
 export interface CodeDescription {
   /** The problem and its effect. Lists show only the first sentence. */
   readonly cause: string;
-  /** When the code occurs, if no file can demonstrate it. */
+  /** Describes when the code is reported. Used if no example file can demonstrate it. */
   readonly situation?: string;
   readonly example?: Example;
   /** What to change. */

@@ -44,8 +44,8 @@ export function withoutSecrets(
 }
 
 /**
- * Replaces the message of `syntax/reads-differently` on a secret, because it prints the value in
- * forms that the redactor would not recognize.
+ * Replaces the message of a `syntax/reads-differently` diagnostic about a secret. The original
+ * message quotes the value in forms that the redactor would not recognize.
  */
 function withoutReadings(diagnostic: Diagnostic, isSecret: (span: Span) => boolean): Diagnostic {
   const { code, span } = diagnostic;
@@ -58,8 +58,8 @@ function withoutReadings(diagnostic: Diagnostic, isSecret: (span: Span) => boole
 }
 
 /**
- * Makes the spans of diagnostics safe for `excerptOf`. A secret of any one of them is hidden in
- * all.
+ * Makes the spans of diagnostics safe for `excerptOf`. The secrets of each diagnostic are hidden in
+ * all excerpts.
  */
 export function forExcerpts(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
   const spans = secretsOf(diagnostics);

@@ -53,7 +53,7 @@ export function diagnostic(
   return { ...base, help: help.text, ...(suggestions.length > 0 && { suggestions }) };
 }
 
-/** Whether any of them is an error. */
+/** Whether any diagnostic is an error. */
 export function hasErrors(diagnostics: readonly Diagnostic[]): boolean {
   return diagnostics.some((diagnostic) => diagnostic.severity === 'error');
 }

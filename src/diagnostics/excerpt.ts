@@ -1,6 +1,7 @@
 /**
- * Source lines of a span, ready to print: truncated to the width around the span, with tabs expanded, unsafe characters escaped
- * and secrets redacted, and with the columns of the marks below them. The time does not depend on the length of a line.
+ * Prepares the source lines of a span for printing, and computes the columns to underline. Long
+ * lines are cropped around the span. Tabs are expanded, unsafe characters are escaped and secrets
+ * are redacted. The running time does not depend on line length.
  */
 import { redacted } from '../secrecy/secrecy.js';
 import { lineRange, positionAt } from '../text/position.js';
@@ -103,7 +104,9 @@ function nearby(text: string, line: RedactedRange, offset: number, width: number
   return { start, end };
 }
 
-/** The cells of a part of a line, with offsets into the whole text; a secret is one cell. */
+/**
+ * Splits part of a line into cells, with offsets into the whole text. A secret becomes one cell.
+ */
 function cellsIn(source: Source, line: RedactedRange, part: RedactedRange): Cell[] {
   const cells: Cell[] = [];
   const add = (start: number, end: number): void => {

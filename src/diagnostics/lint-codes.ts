@@ -1,6 +1,6 @@
 /**
- * The codes that `lint` reports in addition to errors, and whose severity `ansible.lint` can change: its own, and similar
- * warnings.
+ * The codes that `lint` reports in addition to errors: its own codes, plus some similar warnings.
+ * `ansible.lint` can change their severity.
  */
 import { codes, type Code } from './codes.js';
 

@@ -28,8 +28,8 @@ const envelope = '$ANSIBLE_VAULT';
 const payload = /^[\s"']*[0-9a-f]{2,}(?:\\n|[\s"'\\])*$/i;
 
 /**
- * Whether a file contains vault markers, and the ranges in its long lines. Both are costly to
- * compute.
+ * Caches two costly results for a file: whether it contains vault markers, and the secret ranges in
+ * its long lines.
  */
 interface VaultScan {
   readonly hasVault: boolean;
@@ -118,12 +118,18 @@ function isBelowVault(text: string, start: number, indent: number): boolean {
   return false;
 }
 
-/** The column that the value of a line must be indented beyond: that of its key, or else of its list's dash. */
+/**
+ * Returns the column of the line's key, or else of its list dash. The value must be indented
+ * further than this.
+ */
 function ownerDepth({ key, dashes }: Line): number {
   return key?.column ?? dashes.at(-1) ?? -1;
 }
 
-/** The columns of `!vault` outside a comment. It counts even in a scalar, because a mistake may have put it there. */
+/**
+ * Returns the column of each `!vault` outside a comment. Matches inside scalars count too, because
+ * a syntax mistake may have put the tag there.
+ */
 function vaultTagsIn(line: string): number[] {
   const tags = Array.from(line.matchAll(vaultTag), ({ index }) => index);
   if (tags.length === 0) return tags;
@@ -133,7 +139,10 @@ function vaultTagsIn(line: string): number[] {
   return isDoubtful ? tags : tags.filter((tag) => tag < comment);
 }
 
-/** Whether the line and those above it consist of hexadecimal digits, up to a vault envelope or `!vault`. */
+/**
+ * Whether the line is part of a block of hexadecimal lines that follows a vault envelope or
+ * `!vault`.
+ */
 function isPayload(text: string, start: number, line: string): boolean {
   if (!payload.test(line)) return false;
   let lineCount = 0;

@@ -35,7 +35,10 @@ type Paint = (style: Style, text: string) => string;
 const maxRelated = 5;
 const maxMessageLength = 2000;
 
-/** The minimum width of a terminal, and the columns reserved for line numbers of up to 6 digits and the bar. */
+/**
+ * The minimum terminal width, and the width reserved for the gutter (a line number of up to 6
+ * digits, and the bar).
+ */
 const minWidth = 40;
 const frameWidth = 10;
 
@@ -51,7 +54,7 @@ export function renderText(diagnostics: readonly Diagnostic[], options: TextOpti
   return texts.map((text) => `${text}\n`).join(options.excerpts ? '\n' : '');
 }
 
-/** The first `limit` diagnostics, in order. If some are dropped, hints are dropped first and errors last. */
+/** Keeps at most `limit` diagnostics, in order. Hints are dropped first and errors last. */
 function choose(diagnostics: readonly Diagnostic[], limit: number): readonly Diagnostic[] {
   const indices = [...diagnostics.keys()];
   const indicesOf = (severity: Severity): number[] =>

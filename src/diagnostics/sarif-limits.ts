@@ -8,10 +8,13 @@ import type { Diagnostic } from './diagnostic.js';
 /** The maximum number of results in a run. GitHub shows the 5,000 most severe. */
 export const maxResults = 25_000;
 
-/** The maximum number of locations of a result. GitHub rejects ten times as many. */
+/** The maximum number of locations per result. GitHub's hard limit is ten times higher. */
 export const maxLocations = 100;
 
-/** The maximum text of all results, in characters: well below the 10 MB that a compressed file may have. */
+/**
+ * The maximum total length of all results, in characters. This is well below GitHub's 10 MB limit
+ * for the compressed file.
+ */
 export const maxText = 6_000_000;
 
 /** The diagnostics that fit, in the given order, and the note about omitted ones. */
@@ -47,7 +50,7 @@ export function limitForSarif(diagnostics: readonly Diagnostic[]): LimitedResult
 }
 
 function lengthOf({ message, help = '', span, related, suggestions = [] }: Diagnostic): number {
-  // A replacement is in the description of its fix too.
+  // Each replacement counts twice, because the fix's description repeats it.
   const fixLength = suggestions.reduce((sum, { replacement }) => sum + 2 * replacement.length, 0);
   return related
     .slice(0, maxLocations)

@@ -1,7 +1,7 @@
 /**
- * Compares two inventories and returns everything that changes for Ansible and for the consumers of
- * their exports. It ignores comments, layout, the order of keys and of a host's tags, and which
- * file or layer defines something. It does no I/O: both sides are already resolved.
+ * Compares two inventories and returns every change that affects Ansible or the consumers of
+ * exports. It ignores comments, layout, key order, the order of a host's tags, and which file or
+ * layer defines a value. It does no I/O: both sides are already resolved.
  */
 import type { ResolvedHost } from '../resolve/resolve.js';
 import { compareExports, type ExportUse } from './exports.js';

@@ -1,7 +1,7 @@
 /**
- * Formats a diff as sections of blocks of lines, for terminals and for review comments. Each line begins with a sign:
- * `+` and `-` for additions and removals, `~` for changes, `@` for hosts and the cause, and a space for everything
- * else.
+ * Formats a diff for terminals and review comments. Lines are grouped into blocks, and blocks into
+ * sections. Each line begins with a sign: `+` and `-` for additions and removals, `~` for changes,
+ * `@` for hosts and the cause, and a space for everything else.
  */
 import { exportOriginText } from '../report/explain/explain-text.js';
 import { describeLayer } from '../report/explain/layers.js';
@@ -169,7 +169,7 @@ function memberBlock(
   ];
 }
 
-/** Hosts that have the tag on both sides, but list it themselves on one side only. */
+/** Describes hosts that have the tag on both sides, but list it directly on only one side. */
 function listedLine({ name, hosts = [], tags, new: current }: Change): ChangeLine {
   const description =
     tags === undefined

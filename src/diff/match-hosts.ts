@@ -82,7 +82,7 @@ function plainText(node: Node | undefined): string | undefined {
     : undefined;
 }
 
-/** The hosts whose position in the order changed: the smallest set that explains the new order. */
+/** Returns the smallest set of moved hosts that explains the new order. */
 export function movedHosts(
   pairs: readonly HostPair[],
   old: ResolvedInventory,

@@ -21,8 +21,7 @@ interface RenameCandidate {
 }
 
 /**
- * Above this many candidate pairs with one signature, only tags with identical content are
- * compared.
+ * If a signature has more candidate pairs than this, only tags with identical content are compared.
  */
 const maxPairs = 10_000;
 

@@ -1,6 +1,7 @@
 /**
- * A change that encrypts or decrypts a value has the plain text on its other side. This module finds that text. Values
- * are matched by their keys alone, because the same change may also move the items of a list.
+ * When a change encrypts or decrypts a value, one side of the diff contains the secret in plain
+ * text. This module finds that text. Values are matched by their keys alone, because the same
+ * change may also reorder list items.
  */
 import { asSensitive, holdsRedacted, isRedacted } from '../secrecy/secrecy.js';
 import { exactJson } from '../state/changes.js';
@@ -13,7 +14,10 @@ interface Leaf {
   readonly path: string;
 }
 
-/** Returns `node` with every part marked as sensitive that may be the plain text of a secret in `counterpart`. */
+/**
+ * Returns `node`, marking a part as sensitive if it may be the plain text of a secret in
+ * `counterpart`.
+ */
 export function mirrorSecrets(node: Node, counterpart: Node | undefined): Node {
   if (counterpart === undefined || !holdsRedacted(counterpart)) return node;
   const ownIds = new Set(leavesOf(node, '').map(idOf));

@@ -105,8 +105,7 @@ export interface Change {
    */
   readonly name: string;
   /**
-   * The part that changed: keys in a service, `type` of an export, or the path of a variable,
-   * starting with its name.
+   * The part that changed: keys within a service, an export's `type`, or a variable's full path.
    */
   readonly keys: readonly string[];
   readonly old: Aspect | undefined;
@@ -114,7 +113,10 @@ export interface Change {
   /** The affected hosts, in the order of the newer side; undefined if the change does not affect hosts directly. */
   readonly hosts: readonly string[] | undefined;
   readonly cause: Cause | undefined;
-  /** The tags of an added or removed host; or the tags that include a tag which hosts do not list themselves. */
+  /**
+   * For an added or removed host, its tags. For a tag that hosts get indirectly, the tags that
+   * include it.
+   */
   readonly tags?: readonly string[] | undefined;
   /** For a value of an upstream: where the newer value comes from. */
   readonly origins?: readonly ExportOrigin[] | undefined;

@@ -17,8 +17,8 @@ export interface Difference {
 }
 
 /**
- * All differences at or under `keys`, in the order of the newer value, followed by those that exist only in the older
- * one.
+ * Returns all differences at or under `keys`, in the key order of the newer value. Removed keys
+ * come last.
  */
 export function differences(
   old: Node | undefined,
@@ -53,8 +53,8 @@ function compare(
 }
 
 /**
- * Reports secret differences for the value as a whole. Keys are reported only for values that may
- * be displayed.
+ * Compares values that contain secrets. A changed secret is reported as a change to the whole
+ * value; only non-secret changes are reported by key.
  */
 function compareSecrets(
   old: Node | undefined,
@@ -105,7 +105,10 @@ function isSameItem(left: Node, right: Node | undefined): boolean {
 
 const emptyMap = { kind: 'map', entries: [], marker: undefined } as const;
 
-/** The value as a map. A missing value counts as an empty map, so that every leaf of the other one is reported. */
+/**
+ * Returns the value as a map. A missing value counts as an empty map, so that every leaf on the
+ * other side is reported.
+ */
 function mapOf(
   node: Node | undefined,
   counterpart: Node | undefined,

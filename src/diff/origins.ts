@@ -1,6 +1,6 @@
 /**
- * Finds out why the value of a host changed at a path: goes through the layers of both sides like `explain`, and
- * returns the layer that made the difference and where each side defines the value.
+ * Finds out why a host's value changed. Walks the layers of both sides, as `explain` does. Returns
+ * the layer that caused the change, and the position of the value on each side.
  */
 import type { ResolvedHost } from '../resolve/resolve.js';
 import { identical } from '../resolve/unify.js';
@@ -178,7 +178,8 @@ function cacheLast<T>(compute: (host: ResolvedHost) => T): (host: ResolvedHost) 
 }
 
 /**
- * Returns a function that lists the references in an unedited value that now resolve differently.
+ * Returns a function that takes an unedited value and lists the references in it whose results have
+ * changed.
  */
 function referenceChanges(
   old: readonly ReferenceUse[],

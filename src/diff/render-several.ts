@@ -1,6 +1,7 @@
 /**
- * Formats the diffs of several inventories as one text, JSON document or review comment: which
- * inventories change and through which files, then the diff of each.
+ * Formats the diffs of several inventories as a single text, JSON document or review comment. The
+ * output lists the changed inventories and the files responsible, and includes each inventory's
+ * diff.
  */
 import { jsonList, jsonObject, type JsonStyle } from '../model/json.js';
 import { counted } from '../text/counted.js';
@@ -26,10 +27,12 @@ export interface Compared {
 }
 
 const maxShownCauses = 3;
-/** A diff in a comment is omitted rather than cut to fewer characters than this. */
+/**
+ * The minimum length of a truncated diff in a review comment. With less room, the diff is omitted.
+ */
 const minDiffLength = 2000;
 
-/** The diffs with changes, then a line for each inventory, and the total. */
+/** Formats the non-empty diffs, followed by one line per inventory and a total. */
 export function renderSeveralText(inventories: readonly InventoryDiff[], paint: DiffPaint): string {
   const diffs = withChanges(inventories).map(({ diff, names }) =>
     renderDiffText(diff, names, paint),

@@ -1,6 +1,6 @@
 /**
- * Ignores the generated names of service definitions in the results of expressions. These names are
- * derived from the content of the definition, and that change is already reported for the service.
+ * Ignores generated service definition names when comparing expression results. Such a name changes
+ * whenever the definition does, and that change is already reported for the service.
  */
 import { definitionVariable } from '../model/definition-variable.js';
 import { isSensitive } from '../secrecy/secrecy.js';

@@ -143,7 +143,7 @@ function withoutText({ template, ...rest }: ConfigData): Data {
   };
 }
 
-/** Absolute paths are equal if they are equal relative to the folders of the inventories. */
+/** Returns a function that compares paths, allowing for inventories in different folders. */
 function pathComparer(old: Side, current: Side): (oldPath: string, newPath: string) => boolean {
   const folders = { old: old.folder, new: current.folder };
   return (left, right) => samePath(folders, left, right);

@@ -12,7 +12,10 @@ import { addedOrRemoved, type Change, type Side } from './model.js';
 import { spanAtKeys } from './span-at-keys.js';
 import { displayJson } from './display.js';
 
-/** Definitions first, by name, then the hosts that gained or lost them. */
+/**
+ * Returns the changes to tag definitions, sorted by name, followed by the hosts that gained or lost
+ * tags.
+ */
 export function compareTags(
   old: Side,
   current: Side,
@@ -158,7 +161,7 @@ function compareMembers(
     .sort((a, b) => byCodePoint(a.name, b.name));
 }
 
-/** The tags through which a host has a tag, computed on demand. */
+/** Returns a function that finds the chain of includes through which the host gets a tag. */
 function chainsOf({ host }: ResolvedHost, { tags }: Inventory): (tag: Tag) => readonly string[] {
   let chains: ReturnType<typeof includeChains> | undefined;
   return (tag) => (chains ??= includeChains(host.definition.tags.names, tags))(tag);
@@ -213,7 +216,7 @@ function changedTags(
 
 const noChange = { joined: [], left: [] };
 
-/** Tags that a host lists itself on one side only. Their order in the list does not matter. */
+/** Finds the tags that a host lists directly on only one side. Their order is ignored. */
 function changedListing(
   { old, new: current }: HostPair,
   newName: (name: string) => string,

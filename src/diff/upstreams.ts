@@ -1,4 +1,4 @@
-/** Compares the results of references to upstreams; each changed value is reported once. */
+/** Compares the values of upstream references. Each changed value is reported once. */
 import { identical } from '../resolve/unify.js';
 import { byCodePoint } from '../text/order.js';
 import { typeKey } from '../types/data.js';
@@ -39,7 +39,10 @@ function sameValue(old: UseResult, current: UseResult): boolean {
     : old.kind === current.kind;
 }
 
-/** Upstreams whose declaration changed, and references on both sides whose value changed. */
+/**
+ * Reports changed upstream declarations, and references that exist on both sides but have a new
+ * value.
+ */
 export function compareUpstreams(old: Side, current: Side): Change[] {
   return [...compareDeclared(old, current), ...compareValues(old.uses, current.uses)];
 }

@@ -1,7 +1,8 @@
 /**
- * Compares the variables of hosts on both sides by path. Each difference is reported once for all hosts that share it
- * and its cause. Merged variables are shared between hosts, and each pair of objects is compared only once. Files that
- * are the same on both sides have identical nodes, which are skipped at no cost.
+ * Compares host variables path by path. Hosts with the same difference and the same cause are
+ * reported together. Merged variables are shared between hosts, and each pair of objects is
+ * compared only once. Unchanged files have identical nodes on both sides, which are skipped at no
+ * cost.
  */
 import { pushAll } from '../text/arrays.js';
 import { memo } from '../text/memo.js';
@@ -29,7 +30,10 @@ interface VariableDifference extends Difference {
   readonly oldKeys: readonly string[];
   /** The safe name of the variable. */
   readonly variable: string;
-  /** True if a single layer sets it on each side, which is the same for all hosts with this difference. */
+  /**
+   * True if, on each side, all hosts with this difference get the variable from the same single
+   * layer.
+   */
   readonly isFromOneLayer: boolean;
 }
 
@@ -113,7 +117,10 @@ export function causeKey(cause: Cause | undefined): string {
   return cause === undefined ? '' : [cause.kind, cause.reason, cause.name, cause.over].join(' ');
 }
 
-/** The origin of a difference, computed once for hosts with the same tags unless their own variables are involved. */
+/**
+ * Returns a function that finds the origin of a difference. Hosts with the same tags share the
+ * result, unless they set the variable themselves.
+ */
 function sharedOrigins(
   old: Side,
   current: Side,
@@ -161,7 +168,7 @@ function hasSharedVars({ resolved }: Side): boolean {
   return new Set(vars).size < vars.length;
 }
 
-/** Whether a layer that only this host has sets the variable. */
+/** Whether a host-specific layer sets the variable. */
 function setsItself({ host, composed }: ResolvedHost, variable: string): boolean {
   const { vars, transport } = host.definition;
   return (
@@ -202,7 +209,10 @@ function hostComparer(
   };
 }
 
-/** Differences of merged variables, and of those from the transport and expressions, which take precedence. */
+/**
+ * Adds the differences in values from the transport and from expressions. These take precedence
+ * over the differences in `merged`.
+ */
 function withHostValues(
   { old, new: current }: HostPair,
   merged: VariableDifferences,
@@ -250,7 +260,7 @@ function equivalenceCheck(old: Side, current: Side): IsEquivalent {
     isSameKeyFile(name, difference, folders) || isSameButForNames(difference);
 }
 
-/** The path of a key file is absolute; it is equal if it is equal relative to the folders of the inventories. */
+/** Key file paths are absolute, so they are compared relative to each inventory's folder. */
 function isSameKeyFile(name: string, { old, new: current }: Difference, folders: Folders): boolean {
   return (
     name === 'ansible_ssh_private_key_file' &&
@@ -296,7 +306,10 @@ function variableComparer(): CompareOne {
   };
 }
 
-/** Compares the lists of variables of a host, both sorted by name. Lists that hosts share are compared once. */
+/**
+ * Compares a host's old and new variable lists, both sorted by name. Lists that hosts share are
+ * compared once.
+ */
 function listComparer(
   old: Side,
   current: Side,

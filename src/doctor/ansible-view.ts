@@ -10,7 +10,7 @@ export interface AnsibleView {
   readonly groups: ReadonlyMap<string, readonly string[]>;
   /** The value of a host's variable, by the name that Ansible gets. */
   readonly valueOf: (host: string, name: string) => Node | undefined;
-  /** The value that the tag of a group sets, or `vars` for the group `all`. */
+  /** Returns the value set by a group's tag. For the group `all`, returns the value in `vars`. */
   readonly tagValue: (group: string, name: string) => Node | undefined;
   /** The order of a group's tag. `all` has the lowest order. */
   readonly orderOf: (group: string) => number | undefined;

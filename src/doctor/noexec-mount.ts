@@ -1,6 +1,6 @@
 /**
- * Finds the file system of a path if it is mounted `noexec`. Mounts are listed in the order in
- * which they were made: of two with the same mount point, the later one hides the earlier.
+ * Detects whether a path is on a `noexec` file system. Mounts are listed oldest first. If two have
+ * the same mount point, the later one hides the earlier.
  */
 
 /**

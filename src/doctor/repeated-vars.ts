@@ -1,8 +1,9 @@
 /**
  * Finds variable files that only repeat the inventory, as is usual right after an import, and
- * reports all of them as one finding. A variable is repeated if the inventory sets it on the tag of
- * the group, if it gives every host of the group the same value, or if a file with higher
- * precedence has another value that the inventory repeats.
+ * reports them as one finding. A group's variable counts as repeated in any of these cases:
+ * - The group's tag sets the same value.
+ * - The inventory gives that value to every host in the group.
+ * - Another file overrides the variable, and the inventory has the overriding value.
  */
 import { basename, dirname } from 'node:path';
 import { displayName } from '../text/display-name.js';
@@ -37,7 +38,8 @@ export function findRepeated(
   );
   const hostEntrySet = new Set(hostEntries);
   /**
-   * Whether the inventory already gives the host this value, or repeats a file that overrides it.
+   * Whether the inventory already has this value for the host, or has the value from a file that
+   * overrides it.
    */
   const isCovered = (host: string, group: string, { name, value }: VarsEntry): boolean => {
     if (isWithin(value, view.valueOf(host, name))) return true;

@@ -1,7 +1,7 @@
 /**
- * Finds hosts that are also defined in another inventory of the same plays. The last inventory wins
- * for each variable, except for values stored in groups (`variables: groups`): host variables of
- * any inventory override those.
+ * Finds hosts that are also defined in another inventory used by the same plays. For each variable,
+ * the last inventory wins. The exception is values stored in groups (`variables: groups`), which a
+ * host variable from any inventory overrides.
  */
 import { resolve } from 'node:path';
 import { validatePath, type Resolution } from '../pipeline.js';

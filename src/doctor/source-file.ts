@@ -1,6 +1,6 @@
 /**
- * Checks the inventory file as an argument of `-i`: whether Ansible runs it, and how Ansible reads
- * its text if it is not run or fails. Ansible's behaviour is described in `docs/ansible.md`.
+ * Checks what happens when the inventory file is passed to Ansible's `-i`. Ansible should run it as
+ * a script, but may parse its text if the script is not run or fails. See `docs/ansible.md`.
  */
 import { basename, delimiter, dirname, extname, isAbsolute, join, resolve } from 'node:path';
 

@@ -1,4 +1,7 @@
-/** The variables that every expression can read without a layer setting them (`resolve/host-scope.ts`), with descriptions. */
+/**
+ * The built-in variables and their descriptions. Every expression can read them (see
+ * `resolve/host-scope.ts`).
+ */
 export const builtInVariables: ReadonlyMap<string, string> = new Map([
   ['inventory_hostname', "The host's name."],
   ['inventory_hostname_short', "The host's name up to the first dot."],

@@ -1,7 +1,8 @@
 /**
- * Finds strings that expressions compare with properties of a host: `'edge' in inventory_tags`, `inventory_services
- * … is contains('app')`, `inventory_hostname == 'web1'`, `stage in ['dev', 'prod']`, and those that select from `hostvars`
- * and `groups`. Only literal strings are found, not computed ones.
+ * Finds string literals that expressions compare with host properties, or use as keys in `hostvars`
+ * and `groups`. Computed strings are not found. Examples: `'edge' in inventory_tags`,
+ * `inventory_services … is contains('app')`, `inventory_hostname == 'web1'`,
+ * `stage in ['dev', 'prod']`.
  */
 import { wordSpan } from '../text/word-span.js';
 import { spanOf, type Span, type Spanned } from '../text/source.js';
@@ -9,9 +10,9 @@ import { expressionAt, partsOf, type Expression } from './expressions.js';
 import { codeRanges, type JinjaForm, type ValueKeys } from './scan-jinja.js';
 
 interface ComparedSubject {
-  /** `value` is a value of any other variable. */
+  /** `value` means that the string is compared with an ordinary variable. */
   readonly kind: 'tag' | 'service' | 'group' | 'host' | 'value';
-  /** The variable or part of one that the string is compared with. */
+  /** The variable path that the string is compared with. */
   readonly keys: ValueKeys;
 }
 
@@ -113,7 +114,7 @@ function variableOf(node: ComparedNode): string | null {
   return node.type === 'attribute' || node.type === 'item' ? variableOf(node.object) : null;
 }
 
-/** The keys of a node that only reads a variable or a part of one. */
+/** Returns the variable path if the node is a plain access such as `db.host`. */
 function keysOf(node: ComparedNode): ValueKeys | undefined {
   if (node.type === 'name') return [node.name];
   if (node.type === 'attribute') return keysOf(node.object)?.concat(node.name);

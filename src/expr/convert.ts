@@ -1,6 +1,7 @@
 /**
- * Converts values of an inventory for expressions, and results back to values at the position of their expression.
- * Callers should keep converted values, since a template is evaluated only once per object.
+ * Converts inventory values to the form that expressions use, and converts results back. A result
+ * gets the source position of its expression. Callers should reuse converted values, since a
+ * template is evaluated only once per object.
  */
 import { isSpecial, type Data } from '../model/component-data.js';
 import { unknownText, type Entry, type Node, type UnknownNode } from '../syntax/node.js';
@@ -105,7 +106,7 @@ export function nodeOfUnknown(
   };
 }
 
-/** A key that is not a string, as Python's JSON writes it. */
+/** Formats a non-string key the way Python's `json` module does. */
 function jsonKey(key: null | boolean | bigint | number): string {
   if (key === null) return 'null';
   return typeof key === 'boolean' ? String(key) : (textOfResult(key) ?? '');

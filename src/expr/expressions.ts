@@ -85,7 +85,7 @@ function withBracesHelp(
   };
 }
 
-/** The help of an error; for a misspelled filter or test, the nearest name. */
+/** Returns the help for an error. For a misspelled filter or test, suggests the closest name. */
 export function helpOfError({ help, unknownPlugin }: ExpressionError): Help | undefined {
   if (help !== undefined || unknownPlugin === undefined) return help;
   return nearestName(unknownPlugin.name, pluginsOf(unknownPlugin.kind), asWord);

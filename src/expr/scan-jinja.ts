@@ -1,9 +1,10 @@
 /**
- * Finds out what each word of an expression or template is, without parsing it. This also works for text that is still being
- * typed, and for templates that only Ansible can evaluate, such as those with lookups or filters of collections.
+ * Classifies the words of an expression or template without parsing it. This also works for text
+ * that is still being typed, and for templates that only Ansible can evaluate, such as those with
+ * lookups or collection filters.
  */
 
-/** The keys that lead into a value; null is any key, or an item of a list. */
+/** A path into a value. Null matches any key or list item. */
 export type ValueKeys = readonly (string | null)[];
 
 export interface TextRange {
@@ -25,7 +26,9 @@ export interface JinjaToken extends TextRange {
     | 'number'
     | 'operator';
   readonly text: string;
-  /** The part of a host's variables that is read up to here, such as `db`, `host` for the last word of `db.host`. */
+  /**
+   * The variable path up to this token, such as `['db', 'host']` for the last word of `db.host`.
+   */
   readonly keys: ValueKeys | undefined;
 }
 
@@ -33,7 +36,7 @@ export interface JinjaToken extends TextRange {
 export type JinjaForm = 'expression' | 'template';
 
 export interface CodeRange extends TextRange {
-  /** The first word of a `{% %}`, which is just before the range. */
+  /** The keyword of a `{% %}` statement. The range starts just after it. */
   readonly statement: string | undefined;
 }
 
@@ -166,7 +169,10 @@ function memberKind(
   return nextWord === '(' ? 'function' : 'property';
 }
 
-/** Returns a function that must see every token before it is added to `tokens`, and returns its keys. */
+/**
+ * Returns a function that computes a token's keys. Call it for every token, before adding the token
+ * to `tokens`.
+ */
 function keyFollower(
   tokens: readonly JinjaToken[],
   blocks: readonly Locals[],
@@ -187,7 +193,7 @@ function keyFollower(
   };
 }
 
-/** Filters that take the name of a key of each item. */
+/** Matches filters that take an attribute name and look it up in each item. */
 const attributeCall = /\| (?:(?:select|reject)attr \(|groupby \(|\w+ \( attribute =)$/;
 
 /** A string names a key in `a['key']`, `a.get('key')`, `a | map(attribute='key')` and similar calls. */

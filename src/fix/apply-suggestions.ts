@@ -78,7 +78,7 @@ interface FixSearch {
   readonly paths: readonly string[];
   readonly neighbours: readonly string[];
   readonly onlyFile: string | undefined;
-  /** The error that the fix of a diagnostic leads to, by the key of the diagnostic. */
+  /** Maps the key of a diagnostic to the error that its fix would cause. */
   readonly rejected: Map<string, NewError>;
   trials: number;
 }
@@ -204,7 +204,7 @@ function withFixes(
   return validateVersion(search, files.withEdits(edits), [...applied, ...disjointFixes]);
 }
 
-/** The errors that an inventory did not have in `base`, and those that a fix should have removed. */
+/** Returns the errors that are new since `base`, and those that remain despite a fix. */
 function newErrors(base: EditedVersion, version: EditedVersion): NewError[] {
   const fixed = new Set(version.applied.map(({ key }) => key));
   return [...version.errors].flatMap(([inventory, errors]) => {
@@ -267,7 +267,10 @@ function keyOf({ files }: EditedVersion, { code, span }: Diagnostic): string {
   return `${code} ${files.originalSpan(span).start} ${files.system.realPath(span.source.path)}`;
 }
 
-/** Maps the files of the inventories to whether they may be edited. `onlyFile` is the user's own choice, wherever it is. */
+/**
+ * Returns, for each inventory file, whether it may be edited. If the user chose a file
+ * (`onlyFile`), its location is not restricted.
+ */
 function ownPathsOf(
   { resolutions, files }: EditedVersion,
   onlyFile: string | undefined,

@@ -4,9 +4,9 @@ import type { System } from '../system.js';
 import { openRepository, runGit, type GitFailure, type Repository } from './repository.js';
 
 /**
- * The absolute paths of files that were added, changed or removed between two commits, given by
- * their IDs. Without `to`, compares with the working tree, including files that `git add` would
- * add. A renamed file counts under both names, and a submodule at another commit as its folder.
+ * Returns the absolute paths of files that were added, changed or removed between two commit IDs.
+ * Without `to`, compares with the working tree, including files that `git add` would add. A renamed
+ * file is listed under both names. If a submodule's commit changed, its folder is listed.
  */
 export async function changedFiles(
   system: System,
@@ -43,7 +43,7 @@ export async function changedFiles(
   ];
 }
 
-/** The absolute paths of untracked files and whole folders below `folder` that Git ignores. */
+/** Returns the absolute paths of the untracked, Git-ignored files and folders below `folder`. */
 export async function ignoredFiles(system: System, folder: string): Promise<readonly string[]> {
   const listing = ['ls-files', '-z', '--others', '--ignored', '--exclude-standard', '--directory'];
   const names = await namesFrom({ run: (args) => runGit(system, folder, args) }, listing);

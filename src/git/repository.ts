@@ -53,8 +53,9 @@ const repositoryVariables = [
 const settings = ['-c', 'core.quotePath=false', '-c', 'core.fsmonitor=false'];
 
 /**
- * Finds the repository that contains a path, which need not exist, and returns it with the path
- * relative to its root. A link is followed only if it is not in a repository itself.
+ * Finds the repository that contains a path, which need not exist. Returns the repository, and the
+ * path relative to the repository root. A link is followed only if the link itself is outside any
+ * repository.
  */
 export async function findRepository(
   system: System,

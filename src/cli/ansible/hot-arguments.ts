@@ -1,9 +1,8 @@
 /**
- * Parses the arguments that Ansible passes, by hand, so that the hot path does not load a
- * command-line library. Takes the arguments after the program's name and returns a request, or
- * undefined unless they are certainly a correct `--list` or `--host` call. In that case the full
- * command line parses them again and reports errors. Commands are unknown here: `mayBeCommand`
- * decides whether a word in the position of FILE could be one.
+ * A hand-written parser for the arguments that Ansible passes, so that the hot path does not load a
+ * command-line library. It returns a request only for a `--list` or `--host` call that is clearly
+ * valid. Anything else is left to the full parser, which also reports errors. This module does not
+ * know the command names: `mayBeCommand` only checks whether the FILE argument looks like one.
  */
 import type { CacheFlag } from '../../cache/cache.js';
 import { memo } from '../../text/memo.js';
@@ -67,7 +66,7 @@ export function parseHotArguments(args: readonly string[]): HotRequest | undefin
 }
 
 /**
- * True if the inventory is a bare word that could also be a command; the list of commands decides.
+ * True if the FILE argument is a bare word, which the caller must check against the command names.
  */
 export function mayBeCommand({ file }: HotRequest): boolean {
   return file !== undefined && /^[a-z][a-z-]*$/.test(file);

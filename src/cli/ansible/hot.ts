@@ -89,9 +89,9 @@ function unknownValueErrors(resolved: ResolvedInventory): readonly Diagnostic[] 
 }
 
 /**
- * Returns the cache setting of the inventory. It is `never`, which overrides flags and the
- * environment, if the output contains a sensitive export, or if it depends on the network and has
- * no timeout.
+ * Returns the inventory's cache setting. The result is `never` if the output contains a sensitive
+ * export, or if it depends on the network and no timeout is set. `never` overrides flags and the
+ * environment.
  */
 function cacheSettingOf({ resolved, loaded }: Resolution): CacheSetting {
   const { upstreams } = loaded.workspace;

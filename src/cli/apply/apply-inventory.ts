@@ -128,7 +128,7 @@ function changeRequest(
   };
 }
 
-/** A warning if Git would commit unencrypted sensitive values. */
+/** Returns a warning if Git would commit unencrypted sensitive values. */
 async function findExposure(
   system: System,
   declaration: StateDeclaration,

@@ -1,6 +1,4 @@
-/**
- * Notes about secrets that `apply` prints after its list of changes, in which they are redacted.
- */
+/** Notes about secrets, which `apply` prints after the redacted list of changes. */
 import { holdsRedacted, holdsUnencrypted } from '../../secrecy/secrecy.js';
 import type { ExportChange } from '../../state/changes.js';
 import { protectionOf } from '../../state/protection.js';

@@ -1,4 +1,4 @@
-/** Converts the changes of a state to the form in which `diff` prints changes of exports. */
+/** Converts state changes to the form that `diff` uses for changed exports. */
 import { compareExports, type ExportUse } from '../../diff/exports.js';
 import type { Change } from '../../diff/model.js';
 import { displayText } from '../../diff/display.js';
@@ -70,7 +70,10 @@ function asExport(
   };
 }
 
-/** The change if a value was set with `apply` and is now declared in the inventory, or the reverse. */
+/**
+ * Returns a change if a value that was set with `apply` is now declared in the inventory, or vice
+ * versa.
+ */
 function originChange({ name, before, after }: StateChange, span: Span | undefined): Change[] {
   if (before === undefined || after === undefined || before.origin === after.origin) return [];
   return [

@@ -52,7 +52,7 @@ export type Flag =
   /** Repeatable; values are used literally. */
   | (ValueFlagText & { readonly kind: 'texts' });
 
-/** By name, without the leading `--`, in the order of the help. */
+/** Flags keyed by name, without the leading `--`, in the order in which the help lists them. */
 export type Flags = Readonly<Record<string, Flag>>;
 
 export interface Operand {
@@ -70,13 +70,13 @@ export interface Operand {
   readonly names?: string;
 }
 
-/** By name, in capitals and in order. FILE is the inventory and part of the context. */
+/** Operands in order, keyed by upper-case name. FILE, the inventory, is passed in the context. */
 export type Operands = Readonly<Record<string, Operand>>;
 
 /**
- * The kind of standard output. `text` is for people and `json` for programs, but people may look at
- * it too: control characters are escaped in both. `verbatim` is for programs: scripts,
- * configurations, pages and the input of Ansible. `tree` is identical to Ansible's own tree. Output
+ * The kind of standard output. `text` is for people. `json` is for programs, but people may read it
+ * too, so control characters are escaped in both kinds. `verbatim` is for programs only: scripts,
+ * configuration files, pages and Ansible's input. `tree` is identical to Ansible's own tree. Output
  * to a terminal is also escaped when it is written (`terminal/output.ts`).
  */
 export type OutputKind = 'text' | 'json' | 'tree' | 'verbatim';

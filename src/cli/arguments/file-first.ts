@@ -16,8 +16,8 @@ export function valueFlags(commands: readonly CommandUsage[]): ReadonlySet<strin
 }
 
 /**
- * Returns the same arguments with the command first, and a FILE before the command moved to `-i`.
- * `--` is removed, because our operands never start with a dash.
+ * Reorders the arguments so that the command comes first. A FILE before the command becomes
+ * `-i FILE`. `--` is removed, because our operands never start with a dash.
  */
 export function commandFirst(
   rawArgs: readonly string[],

@@ -224,8 +224,7 @@ function originalSpelling(name: string, args: readonly string[]): string[] {
 }
 
 /**
- * A suggestion for an unknown flag: a similar flag of this command, or the commands that have a
- * similar flag.
+ * Suggests a similar flag for an unknown one. If this command has none, names the commands that do.
  */
 function suggestFlag(
   name: string,
@@ -241,8 +240,8 @@ function suggestFlag(
 }
 
 /**
- * True for commands that take the inventory before the command or with `-i`, because their operands
- * are something else.
+ * True if the command has no FILE operand, so the inventory must precede the command or be passed
+ * with `-i`.
  */
 function takesFileFirst({ operands, isAboutInventory }: CommandUsage): boolean {
   return isAboutInventory !== false && operands.FILE === undefined;

@@ -7,8 +7,8 @@ import { Misuse } from './misuse.js';
 import type { ParsedArguments } from './read-options.js';
 
 /**
- * The arguments with `format` set if a flag implies it, and with `json` set for `--format json`.
- * Throws a `Misuse` if no format suits all flags.
+ * Returns the arguments with implied values filled in: `format` if another flag implies it, and
+ * `json` for `--format json`. Throws a `Misuse` if no format suits all flags.
  */
 export function withOutputFormat(
   { flags }: CommandUsage,

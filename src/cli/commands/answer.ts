@@ -1,6 +1,6 @@
 /**
- * `--list` and `--host` in forms that the hot path leaves to the full command line, and calls
- * without a command.
+ * Handles calls without a command, including the forms of `--list` and `--host` that the hot path
+ * does not parse.
  */
 import { answerAnsible } from '../ansible/hot.js';
 import type { HotRequest } from '../ansible/hot-arguments.js';
@@ -63,7 +63,7 @@ export const answerCommand = defineCommand({
   },
 });
 
-/** The command that shows the same selection. */
+/** Builds the `show` command line for the same selection. */
 function showLine(
   { file }: Context,
   selected: Readonly<Record<keyof typeof selection, readonly string[]>>,

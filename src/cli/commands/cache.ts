@@ -1,6 +1,6 @@
 /**
- * `cache show` and `cache clear`: the cached output of `--list`, for all inventories or a single
- * one.
+ * `cache show` and `cache clear`: list or remove the cached output of `--list`, for one inventory
+ * or for all.
  */
 import { join } from 'node:path';
 import { cacheFolder, codeFolderName, entryStatus } from '../../cache/cache.js';

@@ -192,8 +192,8 @@ function carrierFinder(loaded: LoadedInventory, host: string): CarrierOf {
 const membershipKinds: readonly MembershipKind[] = ['tags', 'services'];
 
 /**
- * The keys of a path, without a leading `vars.`; empty for `vars` alone, undefined if it is not a
- * path.
+ * Splits a variable path into keys, dropping a leading `vars`. Returns undefined if the path is
+ * invalid.
  */
 function keysOf(layers: readonly Layer[], path: string): readonly string[] | undefined {
   const keys = parsePath(path);

@@ -78,7 +78,7 @@ interface ExportView {
 interface Listing {
   /** The position for diagnostics. */
   readonly span: Span;
-  /** The subject of messages about a missing export. */
+  /** The name of the inventory or state, as in "… has no export `x`". */
   readonly subject: string;
   readonly exports: readonly ExportView[];
 }

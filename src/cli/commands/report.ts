@@ -1,7 +1,8 @@
 /**
- * `report -o FILE`: writes the whole inventory as one HTML page. For an inventory with errors, the
- * page shows them, and the exit code is 1. An earlier report is replaced atomically, any other file
- * only with `--force`. `report --index DIR` does the same for several inventories, and adds an index.
+ * `report -o FILE`: writes the whole inventory as one HTML page. If the inventory has errors, the
+ * page shows them and the exit code is 1. An earlier report is replaced atomically; replacing any
+ * other file requires `--force`. `report --index DIR` writes pages for several inventories, plus an
+ * index.
  */
 import { dirname, join, resolve } from 'node:path';
 import { relativePath } from '../../text/relative-path.js';
@@ -228,7 +229,7 @@ function problemsText(
   return diagnosticsText(system, problems, colour);
 }
 
-/** The state of the inventory itself, which only inventories with exports have. */
+/** Reads the inventory's own state. Only inventories with exports have one. */
 async function readOwnState(
   system: System,
   { workspace, exports }: LoadedInventory,

@@ -104,7 +104,7 @@ function readWords(
   return { usage, file, operandCount, usedFlags, pendingFlag };
 }
 
-/** The flag with this spelling, as defined by the command or else by another one. */
+/** Looks up a flag by its spelling, first in the current command and then in the others. */
 function findFlag(
   usages: readonly CommandUsage[],
   usage: CommandUsage,

@@ -1,7 +1,7 @@
 /**
  * Finds the hosts, tags, services and exports in an inventory and its included files, for
- * completion. Files in the usual form are scanned line by line; if there is any other file, the
- * inventory is loaded normally. Never fails: files that cannot be read have no names.
+ * completion. Files are scanned line by line. If any file is too unusual to scan, the regular
+ * loader is used instead. Never fails: unreadable files contribute no names.
  */
 import { expandRange } from '../../model/host-range.js';
 import { expandFrom, isGlob, resolveFrom } from '../../load/paths.js';

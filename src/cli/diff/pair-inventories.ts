@@ -203,7 +203,7 @@ async function inventoriesAt(
   return entry.path === undefined ? [] : [entry.path];
 }
 
-/** Repeats `read` until Git has provided every file that it asks for. */
+/** Repeats `read` until all the files that it needs have been fetched from Git. */
 async function readingFrom<T>(
   { system, parse }: SnapshotReader,
   { tree }: Snapshot,

@@ -118,8 +118,8 @@ async function diffSeveral(
 }
 
 /**
- * Reports missing inventories when two paths are compared. Only in a Git comparison does a missing
- * side mean that the inventory was added or removed.
+ * Reports missing inventories when two paths are compared. In a Git comparison, a missing side is
+ * allowed: it means that the inventory was added or removed.
  */
 function missingPathErrors(
   system: System,
@@ -238,8 +238,9 @@ function operandPath(
 }
 
 /**
- * The path of the inventory in revisions: the one that is specified or found, or else the default
- * path; undefined if a `REVISION:PATH` specifies it.
+ * Returns the path at which to look for the inventory in each revision. Prefers the path that the
+ * user specified, then the folder of the inventory found on disk, then the working directory.
+ * Returns undefined if a `REVISION:PATH` operand supplies the path.
  */
 function targetOf(
   system: System,
@@ -260,8 +261,8 @@ function targetOf(
 }
 
 /**
- * Adds help for an unknown revision, which may be a missing path, or a path that `--git` treats as
- * a revision.
+ * Adds help to an "unknown revision" failure. The user may have meant a path that does not exist,
+ * or a path that `--git` treats as a revision.
  */
 function withPathHelp(system: System, failure: GitFailure): GitFailure {
   const { unknown, help } = failure;

@@ -43,7 +43,9 @@ export interface LoadedSide {
   readonly path: string | undefined;
 }
 
-/** Finds the inventory of a side; undefined if there is none, a problem if there are two. */
+/**
+ * Finds the inventory of a side. Returns undefined if there is none, or a problem if there are two.
+ */
 export function findEntry(
   system: System,
   { target, tree }: SideOrigin,

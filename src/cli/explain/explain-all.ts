@@ -84,8 +84,8 @@ function notFound(message: string, help: string | undefined): Diagnostic {
 }
 
 /**
- * Suggests a path: cuts `keys` off at the first key that no host has, and replaces it with the most
- * similar one.
+ * Suggests a similar path. The first key that no host has is replaced with the closest existing
+ * key, and the remaining keys are dropped.
  */
 function similarPath(
   { hosts, inventory }: ResolvedInventory,

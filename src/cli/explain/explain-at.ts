@@ -85,8 +85,8 @@ function parsePosition(argument: string): FilePosition {
 }
 
 /**
- * The definitions at the position, one per service if several share a service file; or a diagnostic
- * if there are none.
+ * Returns the definitions at the position, or a diagnostic if there are none. A shared service file
+ * yields one definition per service.
  */
 function find(
   system: System,

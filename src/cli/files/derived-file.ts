@@ -20,9 +20,7 @@ interface Permissions {
   readonly group: number | undefined;
 }
 
-/**
- * Lists the files of an inventory, and the upstream files that declare the exports that it uses.
- */
+/** Lists an inventory's files, plus the upstream files that declare any exports it uses. */
 export function originOf({ workspace }: Pick<LoadedInventory, 'workspace'>): FileOrigin {
   const { documents, upstreams } = workspace;
   const ownPaths = documents.map(({ source }) => source.path);
@@ -80,8 +78,8 @@ function permissionsFrom(system: System, mode: number, origin: FileOrigin): Perm
 }
 
 /**
- * Returns a function that checks whether the group and others have a permission bit on a path. Its
- * result is undefined for special files such as pipes.
+ * Returns a function that tests a permission bit in a path's "group" and "other" permissions. The
+ * function returns undefined for special files such as pipes.
  */
 function accessTo(
   system: System,

@@ -19,8 +19,8 @@ interface PreparedFile {
 }
 
 /**
- * Returns the reason why the files could not be written, in which case all are unchanged; undefined
- * on success.
+ * Writes the files, and returns undefined on success. On failure, returns the reason and leaves all
+ * files unchanged.
  */
 export async function writeFixed(
   system: System,

@@ -74,7 +74,7 @@ export async function runFormat(context: Context, options: FormatOptions): Promi
   });
 }
 
-/** A plan for each inventory, and the report to print once they are carried out. */
+/** Returns a plan for each inventory, and the report to print after carrying out the plans. */
 async function planAll(
   context: Context,
   { scope, isCheck }: FormatOptions,
@@ -139,7 +139,7 @@ function planFormat(store: FileStore, path: string): FormatPlan {
       skipped.push(source.name);
       continue;
     }
-    // Use the store's syntax errors, because the formatter's may quote secrets.
+    // Use the store's syntax errors, because the formatter's errors may quote secrets.
     const syntaxErrors = store
       .open(source.path)
       .diagnostics.filter(({ code }) => code.startsWith('syntax/'));

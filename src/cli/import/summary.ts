@@ -7,7 +7,7 @@ import { fileWord, shellWord } from '../../text/shell-word.js';
 import { escapeControls } from '../../text/terminal.js';
 import type { ImportOptions } from './request.js';
 
-/** One line for the result, and one each for what was encrypted and omitted. */
+/** Returns one line for the result, one for encrypted values and one for omissions. */
 export function summaryOf(
   { output, check, report }: ImportOptions,
   result: ImportResult,
@@ -44,7 +44,10 @@ export function summaryOf(
   ];
 }
 
-/** Lines for a shell, with a comment above each command. Empty unless a verified inventory was written. */
+/**
+ * Returns the shell commands to run next, each with a comment above it. Empty unless a verified
+ * inventory was written.
+ */
 export function nextSteps(
   options: ImportOptions,
   { inventory, plan, isEqual }: ImportResult,

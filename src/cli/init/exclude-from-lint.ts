@@ -1,6 +1,6 @@
 /**
- * Adds an inventory to `exclude_paths` in the settings of ansible-lint, which does not support
- * `!append` and cannot skip it otherwise. Does nothing if there are no such settings.
+ * Adds an inventory to ansible-lint's `exclude_paths`. ansible-lint does not support `!append`, and
+ * has no other way to skip the file. Does nothing if ansible-lint is not configured.
  */
 import { basename, dirname, join } from 'node:path';
 import { relativePath } from '../../text/relative-path.js';

@@ -18,7 +18,10 @@ export type LocatedInventory = { readonly path: string } | { readonly error: Dia
 const [firstName, secondName] = inventoryNames;
 const maxShownFolders = 6;
 
-/** `takesHosts`: the command has a `--host` flag, so a missing FILE may be meant as its value. */
+/**
+ * Set `takesHosts` if the command has a `--host` flag. A FILE that does not exist may then have
+ * been meant as a host name.
+ */
 export function locateInventory(
   system: System,
   request: FindRequest,

@@ -5,8 +5,9 @@ import { displayName } from '../../text/display-name.js';
 import { commandFor, type CommandFor } from '../../text/own-command.js';
 
 /**
- * Uses the `-i` or FILE of the command line, or else the path, because another shell may find a
- * different inventory. The path is omitted only for an inventory in the working directory.
+ * Names the inventory as the user did with `-i` or FILE. Otherwise uses its path, because another
+ * shell may find a different inventory by default. The path is omitted only for an inventory in the
+ * working directory.
  */
 export function ownCommand(
   system: System,

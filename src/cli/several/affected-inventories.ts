@@ -65,8 +65,8 @@ export function affectedInventories(
 }
 
 /**
- * Returns a function that finds the changes to a path, to a link or submodule above it, or to files
- * below it.
+ * Returns a function that finds the changes affecting a path. These include changes to files below
+ * the path, and to a link or submodule above it.
  */
 function changeFinder(
   system: System,

@@ -166,7 +166,7 @@ function withoutIncluded(
   );
 }
 
-/** True if `hosts` is an empty list, or a list whose first item starts with a field of a host. */
+/** True if `hosts` is an empty list, or if its first item starts with a host field. */
 function listsHosts(text: string): boolean {
   const withoutComments = text.replace(/#.*/g, '');
   return /^hosts:\s*(?:\[\]|[-[][\s{]*(?:name|tags|vars|transport|<<):)/m.test(withoutComments);
@@ -175,8 +175,8 @@ function listsHosts(text: string): boolean {
 const decoder = new TextDecoder();
 
 /**
- * Reads a file, or only its start if it has no extension (for the shebang). Undefined if it is
- * unreadable.
+ * Reads a file, or returns undefined if it is unreadable. For a file without an extension, returns
+ * only the start, which is enough to check the shebang.
  */
 function textOf(system: System, path: string): string | undefined {
   const read = system.readFile(path);

@@ -134,7 +134,7 @@ function storedExports(version: State, current: State | undefined): State['expor
   return new Map([...version.exports, ...encrypted]);
 }
 
-/** Notes on exports that the old version does not affect, or that cannot be restored. */
+/** Returns notes on the exports that the rollback does not affect or cannot restore. */
 function notesOn({ declared }: OwnState, version: State): readonly string[] {
   const declaredNames = declared.filter(({ value }) => value !== undefined).map(({ name }) => name);
   const names = new Set(declared.map(({ name }) => name));

@@ -1,6 +1,6 @@
 /**
- * Prints diagnostics to standard error: on a terminal with source excerpts and colour, otherwise as
- * one self-contained line each, because Ansible folds the output of a failing script.
+ * Prints diagnostics to standard error. A terminal gets source excerpts and colour. Elsewhere, each
+ * diagnostic is one self-contained line, because Ansible rewraps the output of a failing script.
  */
 import type { Diagnostic } from '../../diagnostics/diagnostic.js';
 import { renderText } from '../../diagnostics/render-text.js';
@@ -12,8 +12,8 @@ import { isTerminal, terminalWidth, type CommandResult } from './output.js';
 const defaultMaxDiagnostics = 50;
 
 /**
- * The text of diagnostics for standard error, at most `maxDiagnostics`; '' if there are none.
- * `colour` is `--color` or `--no-color`, if set.
+ * Formats up to `maxDiagnostics` diagnostics for standard error; '' if there are none. `colour` is
+ * `--color` or `--no-color`, if set.
  */
 export function diagnosticsText(
   system: System,

@@ -1,6 +1,6 @@
 /**
- * Prints diagnostics as SARIF to standard output. Standard error reports what exceeds the size
- * limits.
+ * Prints diagnostics as SARIF to standard output. If size limits cause results to be omitted,
+ * prints a note to standard error.
  */
 import type { Diagnostic } from '../../diagnostics/diagnostic.js';
 import { renderSarif } from '../../diagnostics/render-sarif.js';

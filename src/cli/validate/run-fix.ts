@@ -28,7 +28,7 @@ export interface FixRequest extends CommandRequest, CheckFormat {
   readonly isDryRun: boolean;
 }
 
-/** The maximum number of applied fixes to list, and likewise of skipped ones. */
+/** The maximum number of fixes to list. Applied and skipped fixes are counted separately. */
 const maxListed = 50;
 
 /**
@@ -70,7 +70,10 @@ export async function runFix(
   return { ...result, stdout: withDiff(system, request.colour, outcome, result.stdout) };
 }
 
-/** Puts the diff before `report`. It is escaped for people to read, and left exact for a pipe or file. */
+/**
+ * Prepends the diff to `report`. The diff is escaped for display, but written unchanged to a pipe
+ * or file.
+ */
 function withDiff(
   system: System,
   colour: boolean | undefined,

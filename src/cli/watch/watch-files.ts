@@ -17,10 +17,9 @@ export interface WatchTargets {
 }
 
 /**
- * Starts watching, and calls `onEvent` for every change after the promise has resolved. Watches the
- * folders that contain the paths, so that files can be replaced or recreated; if a folder does not
- * exist, watches its nearest existing parent. Calls `onError` if watching fails, at the start or
- * later.
+ * Starts watching. Once the promise has resolved, `onEvent` is called for every change. The parent
+ * folders are watched, so that files can be replaced or recreated. If a folder does not exist, its
+ * nearest existing ancestor is watched instead. Calls `onError` whenever watching fails.
  */
 export async function watchFiles(
   system: System,

@@ -13,7 +13,9 @@ import { watchFiles, type StopWatching } from './watch-files.js';
 
 type WatchedCommand = (system: System) => CommandResult | Promise<CommandResult>;
 
-/** Programs write in several steps, so the next run starts only after this time without events. */
+/**
+ * The quiet period before the next run. It is needed because programs write files in several steps.
+ */
 const quietMilliseconds = 100;
 /** The polling interval if the machine does not support file events. */
 const pollMilliseconds = 1000;
@@ -113,7 +115,10 @@ interface WatchRun {
   readonly watchesFiles: boolean;
 }
 
-/** Clears the terminal before each run; otherwise, separates runs with a line on standard error. */
+/**
+ * Shows the result of a run. A terminal is cleared first; elsewhere, a line on standard error
+ * separates the runs.
+ */
 function show(
   system: System,
   result: CommandResult,
@@ -137,9 +142,7 @@ function show(
 /** Lets the watch loop wait for file events and for Ctrl-C. */
 interface ChangeSignal {
   readonly notify: () => void;
-  /**
-   * Waits for an event and then until there are none for a while; returns immediately after Ctrl-C.
-   */
+  /** Waits for an event, followed by a quiet period. Returns immediately after Ctrl-C. */
   waitUntilSettled(): Promise<void>;
   isInterrupted(): boolean;
   dispose(): void;
