@@ -16,7 +16,10 @@ export interface AnsibleGroup {
   readonly children: readonly string[];
 }
 
-/** One document: its groups, including empty ones that are only named by other groups, and `_meta.hostvars`. */
+/**
+ * A parsed document: its groups and `_meta.hostvars`. The groups include empty ones that appear
+ * only as children of other groups.
+ */
 export interface AnsibleDocument {
   readonly groups: ReadonlyMap<string, AnsibleGroup>;
   readonly hostvars: ReadonlyMap<string, Variables>;

@@ -16,7 +16,7 @@ import { ownVariable } from './compare.js';
 import type { Sources } from './read-sources.js';
 import { spanIn } from './source-spans.js';
 
-/** All readers of the format reject values that are nested deeper. */
+/** Every reader of this format rejects values that are nested more deeply than this. */
 const maxDepth = 95;
 const tagName = /^[A-Za-z0-9][A-Za-z0-9_-]*(?:\.[A-Za-z0-9_-]+)*$/;
 const reservedNames = new Set(['all', 'ungrouped', '_meta']);

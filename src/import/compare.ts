@@ -1,7 +1,9 @@
 /**
- * Compares the sources with an inventory, both as Ansible reads them: the variables and groups of every host, and the children
- * of every group. Ignores only what this format adds or cannot preserve: its own `inventory_*` variables and groups, the
- * children of `all`, which follow from the rest, and the order of hosts in a group.
+ * Compares the sources with an inventory, both as Ansible reads them. Covers each host's variables
+ * and groups, and each group's children. Ignores only what this format adds or cannot preserve:
+ * - its own `inventory_*` variables and groups;
+ * - the children of `all`, which follow from the other groups;
+ * - the order of hosts in a group.
  */
 import { nodeToJson } from '../model/json.js';
 import { identical } from '../resolve/unify.js';
@@ -33,7 +35,7 @@ export interface ImportDifference {
 /** The variables that this format sets itself. */
 export const ownVariable = /^inventory_(?:tags|services|secret_sources|unknown|service_.*)$/s;
 
-/** Every difference, groups first. Empty if both are equal. */
+/** Returns every difference, starting with those in groups. Empty if the two sides are equal. */
 export function findDifferences(
   expected: AnsibleInventory,
   actual: AnsibleDocument,

@@ -1,8 +1,8 @@
 /**
- * Finds which groups determine the value of each variable, for each set of hosts that are in the
- * same groups. This does not reimplement Ansible's rules for files and inline values. Instead, a
- * group whose value equals the result counts as its origin; if there are several, the one with the
- * highest precedence does.
+ * Finds which groups determine each variable's value. Hosts in the same groups are handled
+ * together. This module does not reimplement Ansible's rules for files and inline values. Instead,
+ * it attributes a host's final value to the group that sets an equal value. If several groups do,
+ * it picks the one with the highest precedence.
  */
 import type { Node } from '../syntax/node.js';
 import { overlay, settle, type OverlayListener } from '../resolve/overlay.js';

@@ -1,13 +1,14 @@
 /**
- * Reduces the output of `--list` to the first occurrence of each value of a variable. How Ansible reads a value does not depend
- * on its host, and reading the same values for thousands of hosts would take longer than the rest of an import.
+ * Reduces the output of `--list` so that each variable lists each distinct value only once. Ansible
+ * reads a value the same way on every host, and rereading it for thousands of hosts would take
+ * longer than the rest of the import.
  */
 import { nodeToJson } from '../model/json.js';
 import type { Node } from '../syntax/node.js';
 import type { AnsibleDocument, Variables } from './ansible-document.js';
 
 export interface DistinctValues {
-  /** Host → the variables whose value no earlier host has. */
+  /** Host → its variables, omitting values already seen on an earlier host. */
   readonly hostvars: ReadonlyMap<string, Variables>;
   /** The output of an inventory script with all groups and hosts, but only these variables. */
   readonly json: string;

@@ -1,6 +1,7 @@
 /**
- * Replaces the strings that come from encrypted files by inline vault text, with the password and label of their file. This
- * happens before planning, so no later step sees them. If the origin of a value is uncertain, it counts as secret.
+ * Re-encrypts each string from an encrypted file as inline vault text, using that file's password
+ * and label. This happens before planning, so no later step sees the plaintext. A value whose
+ * origin is uncertain counts as secret.
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';

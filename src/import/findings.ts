@@ -1,7 +1,9 @@
 /**
- * Findings that users should review after a conversion: values that were decided only by alphabetical order, by the depth of
- * unrelated groups or by a file, and values that were omitted, moved to hosts or now replace a map. One warning for each cause,
- * with the affected variables and hosts.
+ * Reports what users should review after a conversion:
+ * - values that won only by alphabetical order, by the depth of unrelated groups, or by being set
+ *   in a file;
+ * - values that were omitted, were moved to hosts, or now replace a map.
+ * Each cause gets one warning, which lists the affected variables and hosts.
  */
 import type { Code } from '../diagnostics/codes.js';
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
@@ -65,7 +67,8 @@ function conflicts(plan: Plan, sources: Sources): Diagnostic[] {
     ),
   );
   const pairs = groupedBy(allConflicts, ({ winner, loser }) => `${winner.rank} ${loser.rank}`);
-  // Groups that lose the same variables to the same group for the same reason share a message.
+  // Groups share one message if their overridden variables, the winning group and the reason all
+  // match.
   const causes = groupedBy(pairs.values(), (pair) => {
     const [{ code, winner, loser }] = pair;
     return JSON.stringify([

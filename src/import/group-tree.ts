@@ -1,6 +1,7 @@
 /**
- * Ansible's groups by ascending precedence (depth, then priority, then name; `all` first), and the groups of each host. Hosts
- * in the same groups share one membership, so that they are processed together.
+ * Sorts Ansible's groups by ascending precedence (depth, then priority, then name; `all` first),
+ * and finds each host's groups. Hosts in the same groups share one membership object, so that they
+ * are processed together.
  */
 import type { Node } from '../syntax/node.js';
 import { identical } from '../resolve/unify.js';
@@ -18,13 +19,16 @@ export interface RankedGroup {
   /** The names of its parents except `all`, in the order of the sources. */
   readonly parents: readonly string[];
   /**
-   * The merged variables of the group: files override inline variables. An effective `ansible_group_priority` is not a
-   * variable.
+   * The group's merged variables; values from files override inline ones. `ansible_group_priority`
+   * is excluded if it takes effect as a priority.
    */
   readonly vars: Variables;
 }
 
-/** A set of groups and the hosts that are in exactly these. Includes `all`; sorted by rank. */
+/**
+ * A set of groups and the hosts that belong to exactly that set. The groups include `all` and are
+ * sorted by rank.
+ */
 export interface GroupCombination {
   readonly groups: readonly RankedGroup[];
   readonly hosts: string[];
@@ -150,9 +154,9 @@ function rankGroups(
 }
 
 /**
- * Returns the priority of each group whose `ansible_group_priority` takes effect. In a variables
- * file, it has no effect and reaches the hosts as an ordinary variable; an effective priority does
- * not reach them.
+ * Returns the priority of each group whose `ansible_group_priority` takes effect. Hosts never see
+ * such a priority. One set in a variables file has no effect, and hosts get it as an ordinary
+ * variable.
  */
 function effectivePriorities(
   { groupVars, final }: AnsibleInventory,

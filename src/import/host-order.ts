@@ -36,8 +36,8 @@ function isAscending(hosts: readonly string[], positions: ReadonlyMap<string, nu
 }
 
 /**
- * Topological order: each host after its predecessors in all groups, and otherwise in the original order. Cycles are broken at
- * their first host.
+ * Sorts hosts topologically, so that each one follows its predecessors in every group. Otherwise
+ * keeps the original order. A cycle is broken at its first host.
  */
 function adjust(
   hosts: readonly string[],

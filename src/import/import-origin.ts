@@ -34,7 +34,7 @@ export function originOfImport(
   };
 }
 
-/** The folders between one of these roots and the files, without the roots. */
+/** Returns the folders on the way from a root down to each file, excluding the root itself. */
 function foldersOf(files: readonly string[], roots: readonly string[]): readonly string[] {
   const folders = new Set<string>();
   for (const root of roots)

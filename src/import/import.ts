@@ -1,7 +1,8 @@
 /**
- * Converts an existing inventory to this format and verifies that no host gets different values. Ansible reads the sources, the
- * conversion is planned and written as text, and the result is compared with the sources twice: resolved by this program and
- * read by Ansible. Does not write to the user's files.
+ * Converts an existing inventory to this format and verifies that every host keeps its values.
+ * Ansible reads the sources, and the conversion is planned and written as text. The result is then
+ * compared with the sources twice: as this program resolves it, and as Ansible reads it. Does not
+ * write to the user's files.
  */
 import { hasErrors, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { safeName } from '../model/safe-name.js';
@@ -21,7 +22,10 @@ import { readSources, type SourcesRequest } from './read-sources.js';
 import { writeInventory, type WrittenInventory } from './write/write-inventory.js';
 
 export interface ImportRequest extends SourcesRequest {
-  /** The absolute path of an existing inventory to compare with the sources, instead of converting them. */
+  /**
+   * The absolute path of an existing inventory. If set, the sources are compared with it instead of
+   * being converted.
+   */
   readonly check: string | undefined;
   readonly allowDecrypted: boolean;
   readonly dropLosing: boolean;

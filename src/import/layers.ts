@@ -11,7 +11,7 @@ import { merged, type GroupValue, type Contest, type HashBehaviour } from './con
 import type { GroupCombination, RankedGroup } from './group-tree.js';
 import { retainedCandidates, type Retained } from './orders.js';
 
-/** The layers below the variables of the host itself. */
+/** The layers that a host's own variables override. */
 export interface TagLayers {
   /** The value from the tags; undefined if there is none. */
   valueOf(membership: GroupCombination, variable: string): Node | undefined;
@@ -63,7 +63,7 @@ export function replaces(lower: Node | undefined, higher: Node, variable: string
   return identical(merged(lower, higher, variable), higher);
 }
 
-/** The candidates by ascending order, grouped by order; `all` is the lowest. */
+/** Groups the candidates by their `order`, lowest first. `all` is the lowest. */
 function layersOf(
   candidates: readonly GroupValue[],
   orders: Orders,

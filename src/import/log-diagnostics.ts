@@ -1,6 +1,6 @@
 /**
- * Converts the messages that Ansible printed while reading the sources to diagnostics: one for each
- * cause, located in the affected file.
+ * Turns the messages that Ansible printed while reading the sources into diagnostics. Each cause
+ * gets one, located in the affected file.
  */
 import { resolve } from 'node:path';
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
@@ -28,7 +28,8 @@ export function logDiagnostics(
   return log.flatMap((entry) => {
     const { source, stderr } = entry;
     if (source !== undefined && system.kindOf(source) === 'folder') return [];
-    // Ansible prints the standard error output of a script as an error, even if the script succeeds.
+    // Ansible reports anything that a script writes to stderr as an error, even if the script
+    // succeeds.
     const messages = readMessages(stderr, entry.isFatal ? 'error' : 'warning')
       .filter(isRelevant)
       .map(withoutVariables)
@@ -56,7 +57,7 @@ export function hasUnreadSource(system: System, log: readonly LogEntry[]): boole
   );
 }
 
-/** The start of a file, without its text. */
+/** Returns a span at the start of a file. The span does not carry the file's text. */
 export function fileStart(system: System, name: string): Span {
   const path = resolve(system.cwd, name);
   return startOf({ path, name: displayName(system.cwd, path), text: '' });

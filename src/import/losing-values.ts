@@ -7,8 +7,8 @@ import type { Contest } from './contests.js';
 import type { Retained } from './orders.js';
 
 /**
- * Returns `winning` plus every losing value that equals the winner or whose group has lower
- * precedence. Losing values of the variables in `except` are not added.
+ * Returns `winning` plus the losing values that are safe to keep: those that equal the winner, and
+ * those from a group with lower precedence. Adds nothing for the variables in `except`.
  */
 export function withLosingValues(
   winning: Retained,

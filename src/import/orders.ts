@@ -1,7 +1,8 @@
 /**
- * Assigns an order to every group so that, where groups compete for a variable, the winner ranks highest. Follows Ansible's precedence as far
- * as possible: one order for each depth, and more only for groups that set a variable differently on the same host. If a lower
- * group wins (because files override inline variables), its order is raised unless that creates a cycle.
+ * Assigns an order to every group so that the winner ranks highest whenever groups compete for a
+ * variable. Follows Ansible's precedence as far as possible. Each depth gets one order; extra
+ * orders are added only for groups that give the same host different values. If a lower group wins
+ * (because files override inline variables), its order is raised unless that creates a cycle.
  */
 import { findClashes, identical } from '../resolve/unify.js';
 import type { GroupValue, Contest, HashBehaviour } from './contests.js';
@@ -73,7 +74,9 @@ export function assignOrders(
 /** A tag whose order was raised above the default for its group's depth. */
 export interface RaisedTag {
   readonly tag: string;
-  /** The tags of the same or a greater depth that it overrides, and the variables concerned. */
+  /**
+   * The tags that it overrides even though they are at least as deep, and the variables involved.
+   */
   readonly rivals: Set<string>;
   readonly variables: Set<string>;
 }
@@ -177,7 +180,7 @@ function reaches(higherRanks: HigherRanks, from: number, to: number): boolean {
   return false;
 }
 
-/** The ranks in topological order: each after those that must be below it. */
+/** Sorts the ranks topologically, so that each one follows those that need a lower order. */
 function inTopologicalOrder(higherRanks: HigherRanks): readonly number[] {
   const lowerCounts = new Map([...higherRanks.keys()].map((rank) => [rank, 0]));
   for (const higher of higherRanks.values())

@@ -1,6 +1,6 @@
 /**
- * Finds values in the sources that are missing from Ansible's output: those overwritten by a later
- * file or line for the same group or host, and those altered by the conversion to JSON.
+ * Finds source values that are missing from Ansible's output. Either a later file or line overwrote
+ * them for the same group or host, or the conversion to JSON altered them.
  */
 import { dirname } from 'node:path';
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
@@ -101,8 +101,8 @@ function replacementWarning(
 }
 
 /**
- * Warns, once for each variable, about keys that are converted to strings and about unsafe maps,
- * which older versions of ansible-core print as empty.
+ * Warns about keys that are converted to strings. Also warns about unsafe maps, which older
+ * versions of ansible-core print as empty. Each variable is reported once.
  */
 export function printedDifferently({ inventory, outline }: Sources): Diagnostic[] {
   const findings = ownersOf(inventory).flatMap((owner) =>

@@ -193,7 +193,7 @@ function ownVariables(
   };
 }
 
-/** The names of all variables that the groups of a membership set. */
+/** Returns the name of every variable set by a group in the membership. */
 function tagVariables(
   membership: GroupCombination,
   namesByMembership: Map<GroupCombination, readonly string[]>,

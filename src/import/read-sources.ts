@@ -1,6 +1,6 @@
 /**
- * Reads the sources of an import. Ansible provides their meaning, and their text provides the
- * outline. Sources that Ansible rejects or reads only in part produce errors.
+ * Reads the sources of an import. Their meaning comes from Ansible, and their outline comes from
+ * scanning their text. A source that Ansible rejects or only partly reads is an error.
  */
 import { join, resolve } from 'node:path';
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
@@ -40,7 +40,7 @@ export interface SourcesRequest {
   readonly playbookDir: string | undefined;
   /** Ansible's options for vault passwords. */
   readonly vault: readonly string[];
-  /** Continue if Ansible skips files, and return a result even if it differs. */
+  /** Continue if Ansible skips files, and return a result even if it differs from the sources. */
   readonly force: boolean;
   readonly renameVariables: boolean;
 }

@@ -9,7 +9,9 @@ import { temporaryFileFault } from './ansible/session.js';
 import { readScriptOutput } from './json-source.js';
 import { someNames } from './some-names.js';
 
-/** Creates a script that prints the output in `file` in a form that every Ansible can read. */
+/**
+ * Creates a script that prints the contents of `file` in a form that every Ansible version reads.
+ */
 export function serveJson(system: System, file: string, script: string): Outcome<true | undefined> {
   const { value: source, diagnostics } = readSource(system, resolve(system.cwd, file));
   if (source === undefined) return { value: undefined, diagnostics };
@@ -38,7 +40,7 @@ export function writeJsonScript(
   script: string,
   json: string,
 ): Diagnostic | undefined {
-  // The script must not be a valid INI inventory, so its first line that is not a comment has several words.
+  // The first command has several words, so that the script is not also a valid INI inventory.
   const failure =
     system.createFile(`${script}.json`, json, 0o600) ??
     system.createFile(script, '#!/bin/sh\nexec cat "$0.json"\n', 0o700);

@@ -15,8 +15,8 @@ export function spanIn({ outline, span }: Sources, owner: Owner, variable?: stri
 }
 
 /**
- * Locates the value that a host gets: on the host itself, or in the highest-ranking of its groups
- * that sets this value.
+ * Locates the value that a host gets: on the host itself, or else in its highest-ranking group with
+ * that value.
  */
 export function hostValueSpan(
   sources: Sources,

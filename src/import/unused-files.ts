@@ -9,7 +9,10 @@ import type { AnsibleSettings } from './ansible/settings.js';
 import { fileStart } from './log-diagnostics.js';
 import { allVarsFiles, findSourceFiles, type VarsFiles } from './vars-files.js';
 
-/** Errors for files that Ansible ignores in an inventory folder; warnings with `force`. */
+/**
+ * Reports files that Ansible ignores in an inventory folder. With `force`, these are warnings
+ * rather than errors.
+ */
 export function skippedFiles(
   system: System,
   paths: readonly string[],
@@ -25,7 +28,7 @@ export function skippedFiles(
   });
 }
 
-/** Errors for sources that are folders with neither inventories nor variables. */
+/** Reports an error for each source folder that contains neither inventories nor variables. */
 export function emptyFolders(
   system: System,
   sources: readonly string[],

@@ -1,7 +1,7 @@
 /**
- * Finds the files that Ansible reads next to the sources, by Ansible's own path rules: variables of groups and hosts, the
- * contents of inventory folders, and the files that are skipped or unused. Looks only at names and the start of files, not at
- * variables.
+ * Applies Ansible's path rules to find the files around the sources: group and host variables, the
+ * contents of inventory folders, and skipped or unused files. Looks only at each file's name and
+ * first bytes, not at its variables.
  */
 import { dirname, extname, join, resolve } from 'node:path';
 import { regexMatcher } from '../expr/expressions.js';
@@ -24,7 +24,10 @@ export interface UnreadFile {
   readonly name: string;
 }
 
-/** The folders that may contain `group_vars` and `host_vars`: those of the sources, then that of the playbook. */
+/**
+ * Returns the folders that may contain `group_vars` and `host_vars`: first the source folders, then
+ * the playbook folder.
+ */
 export function varsFolders(
   system: System,
   sources: readonly string[],
@@ -183,7 +186,10 @@ export function vaultedFiles(system: System, paths: Iterable<string>): readonly 
   });
 }
 
-/** Every file below `group_vars` and `host_vars` of these folders, read by Ansible or not. */
+/**
+ * Lists every file under `group_vars` and `host_vars` in these folders, whether or not Ansible
+ * reads it.
+ */
 export function allVarsFiles(system: System, folders: readonly string[]): readonly string[] {
   const filesBelow = (path: string): readonly string[] =>
     system.kindOf(path) === 'folder'

@@ -1,4 +1,4 @@
-/** Fixes for the warnings of `validate` that lint reports too. */
+/** Provides fixes for the `validate` warnings that lint also reports. */
 import type { Diagnostic } from '../diagnostics/diagnostic.js';
 import type { Document } from '../syntax/node.js';
 import { pathAt } from '../syntax/path-at.js';

@@ -1,9 +1,9 @@
 /**
- * `--fix`: removes unused and redundant configuration from the files of an inventory. One removal
- * can reveal another, so it works in rounds until nothing more is found. Each round is verified:
- * after the edits, this inventory and all known inventories that read the same files must print the
- * same output, except for the empty groups of removed tags and services. Removals that change
- * anything else are rejected individually. Does not write files.
+ * `--fix`: removes unused and redundant configuration from an inventory's files. One removal can
+ * reveal another, so fixing runs in rounds until nothing more is found. Each round is verified
+ * against this inventory and all known inventories that share its files. Their output must stay the
+ * same, except for the empty groups of removed tags and services. Removals that change anything
+ * else are rejected individually. Does not write files.
  */
 import { emitList } from '../ansible/list.js';
 import { editableFiles } from '../fix/editable-files.js';
@@ -43,8 +43,8 @@ export interface FixRun {
 }
 
 /**
- * Computes the fixed files. If `run` is given, `system` must already read the edited files, and the
- * result includes those edits.
+ * Computes the fixed files. If `run` is given, `system` must already reflect its earlier edits, and
+ * the result includes them.
  */
 export function fixInventory(
   system: System,

@@ -1,7 +1,7 @@
 /**
- * Lint: takes an inventory resolved by `validate` and what is known about other inventories.
- * Returns findings in reading order, with the levels set in the inventory and without those
- * silenced by comments. An inventory with errors has no findings, because its meaning is unknown.
+ * Lints an inventory resolved by `validate`, taking other known inventories into account. Returns
+ * findings in reading order, at the levels configured in the inventory. Findings silenced by
+ * comments are omitted. An inventory with errors has no findings, because its meaning is unknown.
  * Works in steps, so that an editor can do other work in between.
  */
 import { inFileOrder, type Diagnostic } from '../diagnostics/diagnostic.js';
@@ -80,8 +80,8 @@ export function findingsWithAdopted(resolution: Resolution, options: LintedOptio
 }
 
 /**
- * Returns the errors and the warnings that lint adopts from `validate`, with the levels set in the
- * inventory.
+ * Returns the errors from `validate`, plus the warnings that lint adopts. Applies the levels
+ * configured in the inventory.
  */
 export function adoptedFrom(resolution: Resolution): Diagnostic[] {
   const settings = readSettings(resolution.loaded.workspace);

@@ -59,10 +59,7 @@ export function lintedOf(
   };
 }
 
-/**
- * Returns a function that checks whether a definition is in a file that unknown inventories may
- * read.
- */
+/** Returns a predicate that checks whether unknown inventories may read a definition's file. */
 export function elsewhereFinder(
   { loaded }: Resolution,
   { neighbours, realPath }: Pick<LintedOptions, 'neighbours' | 'realPath'>,
@@ -77,10 +74,7 @@ export function elsewhereFinder(
   };
 }
 
-/**
- * Returns a function that checks whether a definition is in a file that another known inventory
- * reads.
- */
+/** Returns a predicate that checks whether another known inventory reads a definition's file. */
 export function sharedFinder({
   neighbours,
   realPath,

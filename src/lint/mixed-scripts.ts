@@ -1,4 +1,4 @@
-/** Finds host names that mix letters of several scripts, which can look alike. */
+/** Finds host names that mix writing systems, whose letters can look alike. */
 import { diagnostic } from '../diagnostics/diagnostic.js';
 import { plain, type Finding } from './finding.js';
 import { filesOf, type Linted } from './linted.js';

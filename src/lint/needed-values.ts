@@ -1,6 +1,7 @@
 /**
- * Decides from the trace of a variable which written values are needed. A value is needed if removing it would change what a
- * host gets: because it is a part of the result, or because it hides a value that would otherwise appear.
+ * Uses a variable's trace to decide which source values are needed. A value is needed if removing
+ * it would change what a host gets. Such a value is either part of the result or hides another
+ * value that would otherwise appear.
  */
 import { fold, traceEntries, type Algebra, type Trace, type Write } from '../resolve/trace.js';
 import { identical } from '../resolve/unify.js';
@@ -12,13 +13,13 @@ import type { Span } from '../text/source.js';
 export interface Marks {
   /** Values that some host gets, or that hide another value on some host. */
   readonly wins: Set<Entry>;
-  /** The nodes that some host gets, whichever alias leads to them. */
+  /** The nodes that reach at least one host, directly or through any alias. */
   readonly nodes: Set<Node>;
   /** Values that some host would still get if they were removed. */
   readonly repeats: Set<Entry>;
   /** Choices between equal values, which are made after all hosts have been traced. */
   readonly choices: Choice[];
-  /** For each overridden value: the first value found to override it, and the host. */
+  /** Maps each overridden value to the first override found and the host on which it occurs. */
   readonly overriddenBy: Map<Entry, { readonly span: Span; readonly host: string }>;
 }
 
@@ -35,17 +36,23 @@ interface Survivors {
   readonly needed: Entry[];
   /** Entries that add nothing to the lower layers. */
   readonly redundant: Entry[];
-  /** The highest value, unless it was merged from several. */
+  /**
+   * The equal values that currently win; undefined if the result was merged from several values.
+   */
   choice: Choice | undefined;
-  /** Whether a higher value could merge with something else if these were removed. */
+  /**
+   * Whether removing these entries would expose a lower value that a higher one could merge with.
+   */
   hides: boolean;
   isSet: boolean;
 }
 
-/** Marks the entries of one variable of a host. `orders` has the entries of each order, lowest first. */
+/**
+ * Marks the entries that set one variable on one host. `orders` groups them by order, lowest first.
+ */
 export type MarkValues = (orders: readonly (readonly Entry[])[], host: string) => void;
 
-/** Returns the function that adds to `marks`. */
+/** Returns a `MarkValues` function that records its results in `marks`. */
 export function valueMarker(marks: Marks): MarkValues {
   let host = '';
   const beat = (losers: Survivors, span: Span): void => {
@@ -144,7 +151,7 @@ function replaced(lower: Survivors, step: Write<undefined>): Survivors {
       survivors.redundant,
       entries.filter((entry) => !hasKeys(entry)),
     );
-  // Twins must stay identical, or they conflict.
+  // Identical values of the same order must stay identical, or they would conflict.
   for (const twin of twins) for (const leaf of leavesOf(twin.entry)) survivors.needed.push(leaf);
   return survivors;
 }
@@ -177,7 +184,10 @@ function win(entries: readonly Entry[], { wins, nodes }: Marks): void {
   }
 }
 
-/** Picks one of each set of equal values: one that is needed anyway, or else the lowest. */
+/**
+ * Picks one value from each set of equal values. Prefers one that is needed anyway, then the
+ * lowest.
+ */
 export function choose(marks: Marks): void {
   for (const { writers, repeaters } of marks.choices) {
     if ([...writers, ...repeaters].some((entry) => marks.wins.has(entry)))

@@ -1,7 +1,7 @@
 /**
  * Finds other inventories that share files with this one or use its exports. Searches the folders
- * named with `--consumers` and, if this inventory includes other files, its own folder and
- * subfolders. Reads through the `System`.
+ * given with `--consumers`. If this inventory includes other files, also searches its own folder
+ * and subfolders. Reads through the `System`.
  */
 import { dirname, join } from 'node:path';
 import { resolvePath, type Resolution } from '../pipeline.js';

@@ -1,8 +1,8 @@
 /**
  * Converts removals to text edits that preserve everything else: comments, blank lines, quotes and
  * order. All removals in one map are planned together, so that they do not overlap. A comment
- * directly above a key is removed with it, unless more keys follow directly, because it may be
- * their heading. Anything that cannot be removed cleanly is kept.
+ * directly above a key is removed with the key. If more keys follow directly, however, the comment
+ * stays, because it may be their heading. Anything that cannot be removed cleanly is kept.
  */
 import type { Document, Entry, MapNode } from '../syntax/node.js';
 import { pathAt } from '../syntax/path-at.js';
@@ -107,8 +107,8 @@ function findTokens(span: Span, prefix: string): string[] {
 }
 
 /**
- * Returns the range to delete for a span. At the end of a line, it includes the preceding blanks,
- * or the whole line if nothing else is on it.
+ * Returns the range to delete for a span. If the span ends a line, the range includes the blanks
+ * before it. If the span is alone on its line, the range covers the whole line.
  */
 function textRange({ text }: Source, { start, end }: Span): RangeEdit {
   if (!isLineBreak(text, skipBlanks(text, end))) return { start, end, text: '' };
@@ -243,7 +243,10 @@ function flowRanges(
   return withoutComments(source, ranges);
 }
 
-/** Rejects ranges in a flow map that contain a comment, because it is unclear what it refers to. */
+/**
+ * Rejects flow map ranges that contain a comment, since it is unclear which entry the comment
+ * describes.
+ */
 function withoutComments(source: Source, ranges: RangeEdit[]): RangeEdit[] | undefined {
   return ranges.some((range) => findTokens({ source, ...range }, '#').length > 0)
     ? undefined
@@ -257,7 +260,7 @@ function endOf(entry: Entry): number {
   return hasInlineValue ? value.end : endOfHead(entry);
 }
 
-/** The end of the colon after a key, and of the tag, anchor or alias on the same line. */
+/** Returns the offset after a key's colon and any tag, anchor or alias on the same line. */
 function endOfHead({ source, end }: Entry): number {
   let headEnd = end;
   for (const token of tokensIn({ source, start: end, end: source.text.length })) {

@@ -35,7 +35,7 @@ export interface BlockKey {
   readonly isNextRemoved: boolean;
 }
 
-/** Lines to remove; `isFollowed` is true if a remaining line is directly below. */
+/** The lines to remove. `isFollowed` is true if the line directly below them is kept. */
 export type BlockRange = RangeEdit & { readonly isFollowed: boolean };
 
 /** The lines to remove with a key; undefined if they contain anything else. */
@@ -47,7 +47,7 @@ export function blockRange(
   const column = key.start - line.start;
   if (line.key?.column !== column) return undefined;
   if (line.dashes.length > 0) {
-    // The next key takes the position after the dash, if there is nothing in between.
+    // The next key moves up to the dash, provided that only white space precedes it.
     return skipWhitespace(text, valueEnd) === nextKey?.start
       ? { start: key.start, end: nextKey.start, text: '', isFollowed: true }
       : undefined;
@@ -86,13 +86,13 @@ export function withoutDoubleBlanks(
   return { start: blankEnd < text.length ? start : blankStart, end: blankEnd, text: '' };
 }
 
-/** The end of the run of matching lines that begins at `start`. */
+/** Skips matching lines downwards from `start`, and returns the offset where they end. */
 function skipDown(text: string, start: number, matches: (line: Line) => boolean): number {
   for (const line of linesFrom(text, start)) if (!matches(line)) return line.start;
   return text.length;
 }
 
-/** The start of the run of matching lines that ends at `end`. */
+/** Skips matching lines upwards from `end`, and returns the offset where they begin. */
 function skipUp(text: string, end: number, matches: (line: Line) => boolean): number {
   for (const line of linesBefore(text, end))
     if (!matches(line)) return startOfNextLine(text, line.end);

@@ -33,7 +33,7 @@ interface RankedEntry {
 interface MergePoint {
   /** Lowest first. */
   readonly parts: RankedEntry[];
-  /** The index of the first part that may not have been removed. */
+  /** All parts before this index have been removed. */
   first: number;
   /** Parts below this position are replaced by a value that cannot be removed. */
   readonly base: number;
@@ -73,10 +73,7 @@ export function* removerFrom(
   removed: Set<Entry>,
 ): Generator<undefined, Remover> {
   const occurrences = new Map<Entry, Occurrence[]>();
-  /**
-   * Sequences that were changed by removing a value of another variable, as can happen with
-   * aliases.
-   */
+  /** Sequences that changed when another variable's value was removed. Aliases can cause this. */
   const changed = new Map<string, Set<readonly Rank[]>>();
   const setChanged = ({ name, ranks }: RankSequence): void => {
     changed.set(name, (changed.get(name) ?? new Set()).add(ranks));
@@ -195,8 +192,8 @@ function findInside({ value }: Entry, part: RankedEntry, search: RemovalSearch):
 }
 
 /**
- * Returns the start index of the highest rank that replaces everything below it and cannot be
- * removed entirely, or 0 if there is none.
+ * Finds the highest rank that both replaces everything below it and cannot be removed entirely.
+ * Returns its start index, or 0 if there is no such rank.
  */
 function lastReplacement(parts: readonly RankedEntry[]): number {
   for (let end = parts.length; end > 0;) {

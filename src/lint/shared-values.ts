@@ -1,6 +1,7 @@
 /**
- * Finds large inventories whose hosts share most of their values, so that plays would start much
- * faster with `variables: groups`. Generates both outputs to compare their sizes.
+ * Finds large inventories whose hosts share most of their values. Their plays would start much
+ * faster with `variables: groups`. Generates the output with and without that setting to compare
+ * the sizes.
  */
 import { emitList } from '../ansible/list.js';
 import { diagnostic } from '../diagnostics/diagnostic.js';

@@ -170,8 +170,8 @@ function setsVariable({ vars }: HostDefinition, name: string): boolean {
 }
 
 /**
- * Returns a function that checks whether a host's transport or an expression overrides a variable
- * that nothing else reads.
+ * Returns a predicate that is true for a variable if a host's transport or an expression overrides
+ * it and nothing else reads it.
  */
 function overrideTester(
   { ansible, vars, tags, hosts }: ResolvedInventory['inventory'],
@@ -232,8 +232,8 @@ function templatesIn(layers: readonly (MapNode | undefined)[]): string[] {
 }
 
 /**
- * Handles a variable that a transport, an expression or a host's `vars` override on every host:
- * records what overrides it on the first host.
+ * Handles a variable that is overridden on every host, whether by a transport, an expression or the
+ * host's `vars`. Records the override on the first host.
  */
 function recordOverride(
   members: readonly ResolvedHost[],

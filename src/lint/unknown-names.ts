@@ -1,6 +1,7 @@
 /**
- * Finds names in expressions that do not exist: variables that no layer sets, and strings that are compared with the tags,
- * services, groups or name of a host, or with a variable whose type lists its values.
+ * Finds unknown names in expressions. These are variables that no layer sets, and strings that can
+ * never match in a comparison. Checks comparisons with a host's tags, services, groups or name, and
+ * with variables whose type lists the allowed values.
  */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { builtInVariables } from '../expr/built-in-variables.js';

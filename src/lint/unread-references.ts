@@ -1,7 +1,7 @@
 /**
- * Finds text that looks like a reference to another inventory, in an inventory that does not
- * declare `upstreams` and therefore prints it unchanged. `${HOME}` and `$${…}` do not count.
- * Reports one finding per upstream name and file.
+ * Finds text that looks like an upstream reference but is printed unchanged, because the inventory
+ * does not declare `upstreams`. `${HOME}` and `$${…}` do not count. Reports one finding per
+ * upstream name and file.
  */
 import { diagnostic } from '../diagnostics/diagnostic.js';
 import type { Node, StringNode } from '../syntax/node.js';
@@ -36,7 +36,10 @@ export function findUnreadReferences(linted: Linted): Finding[] {
   });
 }
 
-/** Returns the files of neighbours that declare upstreams, for which references do work. */
+/**
+ * Returns the files read by neighbours that declare upstreams. References do work in those
+ * inventories.
+ */
 function pathsWithUpstreams({ neighbours, realPath }: Linted): ReadonlySet<string> {
   return new Set(
     neighbours.resolutions

@@ -61,7 +61,8 @@ export function findUnusedServices(linted: Linted): Finding[] {
             : 'remove it together with its assignments',
       });
       const finding = removable(warning, `Remove the service \`${service.name}\``);
-      // Tags without hosts that assign it must be removed first, or they would refer to a missing service.
+      // If unused tags assign the service, they must be removed first, or they would refer to a
+      // missing service.
       return assignments.length === 0 ? finding : { ...finding, fix: undefined };
     });
 }

@@ -1,7 +1,7 @@
 /**
- * Finds types that are not used by any export, declared variable or used type. Other inventories
- * can name the types too: if this one has exports and not all consumers are known, no type is
- * reported.
+ * Finds types that no export or declared variable uses, directly or through other types. Other
+ * inventories can refer to the types too, so nothing is reported if this inventory has exports and
+ * may have unknown consumers.
  */
 import { diagnostic } from '../diagnostics/diagnostic.js';
 import type { FileDefinitions } from '../model/inventory.js';
@@ -45,7 +45,9 @@ export function findUnusedTypes(linted: Linted): Finding[] {
 
 const noNames: ReadonlySet<string> = new Set();
 
-/** The definitions of types that an inventory uses itself, or that are used from outside by name. */
+/**
+ * Returns the type definitions used by the inventory itself or referred to by other inventories.
+ */
 function usedTypes({ loaded }: Resolution, externalNames: ReadonlySet<string>): ReadonlySet<Entry> {
   const { files, upstreams } = loaded.workspace;
   const types = new Map<string, Entry>();

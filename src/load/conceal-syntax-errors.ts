@@ -1,6 +1,6 @@
 /**
- * Keeps sensitive exports out of syntax errors. The parser does not know what is secret, and a file that it rejects has no
- * definitions, so the exports are taken from a sketch.
+ * Keeps sensitive exports out of syntax errors. The parser does not know what is secret. A rejected file has no
+ * definitions, so the exports are taken from a sketch (an approximate tree).
  * Loads late: only files with syntax errors and sensitive values need it.
  */
 import { withoutSecrets } from '../diagnostics/conceal.js';

@@ -1,6 +1,7 @@
 /**
- * The files of one run. Each is read and parsed when it is first needed and never again, so all phases and all inventories
- * that share a store see the same text. A store does not notice changes: create a new one for each run.
+ * Caches the files for one run. Each is read and parsed once, on first use, so all phases and
+ * inventories that share a store see the same text. A store does not notice changes: create a new
+ * one for each run.
  */
 import { dirname, resolve } from 'node:path';
 import type { Diagnostic, Outcome } from '../diagnostics/diagnostic.js';

@@ -74,7 +74,10 @@ export interface LoadOptions {
    * unknown.
    */
   readonly states?: UpstreamStates | undefined;
-  /** Files that were already read from the same `System`, to share them between inventories. Replaces `parse`. */
+  /**
+   * A file cache that can be shared between inventories. It must use the same `System`. If it is
+   * given, `parse` is ignored.
+   */
   readonly store?: FileStore | undefined;
   /** The parser. Callers that load repeatedly can pass one that caches unchanged files. */
   readonly parse?: ParseText | undefined;
@@ -113,7 +116,9 @@ export function loadWorkspace(
   return startLoading(system, path, options).resume(options.states);
 }
 
-/** The first half of `loadWorkspace`, for callers that read the states of upstreams in between. */
+/**
+ * The first half of `loadWorkspace`. Lets callers read upstream states before they finish loading.
+ */
 export function startLoading(
   system: System,
   path: string,
@@ -166,7 +171,10 @@ function loadFiles(
   };
 }
 
-/** A file to load. `from` is the `include` item that names it, in the last file of `chain`. */
+/**
+ * A file to load. `from` is the `include` item that names it; that item is in the last file of
+ * `chain`.
+ */
 interface PendingFile {
   readonly path: string;
   readonly from: Span | undefined;
@@ -331,7 +339,7 @@ function loadIncludes(loading: Loading, include: Spanned<string>, chain: readonl
   }
 }
 
-/** The service with the components of its `file`, if it names one. */
+/** Returns the service with its components loaded from its `file`, if it has one. */
 function withFile(loading: Loading, service: Service): Service {
   if (service.file === undefined) return service;
   const faults = checkLocal(service.file);

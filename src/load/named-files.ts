@@ -1,4 +1,7 @@
-/** Follows `include` and the `file` of services without checking anything. Missing files are skipped: `load.ts` reports them. */
+/**
+ * Follows `include` and each service's `file` without validating anything. Skips missing files,
+ * which `load.ts` reports.
+ */
 import { buildDefinitions } from '../model/build.js';
 import type { FileDefinitions } from '../model/inventory.js';
 import type { FileKind } from '../schema/locate.js';
@@ -36,8 +39,8 @@ export function includeTree(store: FileStore, entryPath: string): string[] {
 }
 
 /**
- * Lists the readable files in `loaded` (kinds by path), then those reachable only through a broken
- * file.
+ * Lists the readable files in `loaded`, which maps paths to kinds. Then adds the files that are
+ * reachable only through a broken file.
  */
 export function membersOf(
   store: FileStore,

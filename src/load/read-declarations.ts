@@ -21,7 +21,10 @@ const publicSections: Readonly<Record<'inventory' | 'included_file', ReadonlySet
   included_file: new Set(['upstreams', 'exports', 'types', 'include']),
 };
 
-/** The definitions of the inventory at `path` and of the files it includes, the entry file first; none if it cannot be read. */
+/**
+ * Returns the definitions in the entry file at `path`, followed by those in its included files.
+ * Returns none if the entry file cannot be read.
+ */
 export function readDeclarations(
   store: FileStore,
   path: string,
@@ -41,7 +44,7 @@ export function readDeclarations(
   };
 }
 
-/** Reads the inventories of a graph of upstreams from `store`. */
+/** Returns a reader that loads the inventories in an upstream graph from `store`. */
 export function peerReader(store: FileStore): PeerReader {
   const { system } = store;
   return {

@@ -21,7 +21,7 @@ export function addExport(
   const mention = nameAt(located, span.start);
   const upstream = inventories.find(({ path }) => path === mention?.scope);
   if (mention?.kind !== 'export' || upstream === undefined) return [];
-  // A named type only fits itself, so the upstream needs the same definition.
+  // A named type is compatible only with itself, so the upstream needs the same definition.
   const definitions = new Map<string, Type>();
   const type = withLocalNames(inferExportType(located, span, mention.name), definitions);
   for (const { key } of upstream.definitions.flatMap((file) => file.types)) definitions.delete(key);
@@ -29,7 +29,8 @@ export function addExport(
     exports: [`${mention.name}: {type: ${typeText(type)}}`],
     types: [...definitions].map(([name, definition]) => `${name}: ${typeText(definition)}`),
   };
-  // At the end of a file, the entries of an existing section must come before a new section.
+  // Both edits may insert at the end of the file, so extend an existing section before adding a new
+  // one.
   const isNew = (section: string): number =>
     Number(nodeAt(fileForSection(upstream, section)?.root, section) === undefined);
   const edits = Object.entries(sections)

@@ -105,7 +105,7 @@ function withSketches(store: FileStore): FileStore {
   return { ...store, open: (path) => memo(files, path, open) };
 }
 
-/** All exports; those that cannot be read keep their previous type. */
+/** Returns all exports. Any that cannot be read keep their type from the previous analysis. */
 function exportsWithFallback(
   { definitions }: InventoryIndex,
   exports: readonly OwnExport[],
@@ -165,7 +165,7 @@ export function indexInventory(
   };
 }
 
-/** Resolves mentions of groups to the tags that they belong to, and drops groups that belong to none. */
+/** Resolves each mention of a group to the group's tag. Drops mentions of groups without a tag. */
 function withGroups(
   mentions: readonly Mention[],
   definitions: readonly FileDefinitions[],

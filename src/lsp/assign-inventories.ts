@@ -80,7 +80,7 @@ export function assignInventories(sessionState: SessionState, path: string): voi
     if (names === undefined || draftIn(sessionState, names, path) === undefined) return [];
     return isInventory(sessionState, names) ? [names] : [];
   });
-  // An inventory that another one includes is a part of it.
+  // An inventory that is included by another counts as part of the including one.
   const topLevelOwners = owners.filter(
     (owner) =>
       isInventoryName(basename(owner.path)) ||

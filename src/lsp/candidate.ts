@@ -23,8 +23,8 @@ export interface Candidate {
   /** The replacement for the text from `start` to `end`. */
   readonly insert: string;
   /**
-   * `insert` with tab stops, for editors that support snippets. Only they are offered candidates of
-   * kind `snippet`.
+   * `insert` with tab stops, for editors that support snippets. Other editors are not offered
+   * candidates of kind `snippet`.
    */
   readonly snippet?: string | undefined;
   readonly start: number;

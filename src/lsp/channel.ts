@@ -21,7 +21,10 @@ export type Channel =
   | { readonly kind: 'pipe'; readonly name: string }
   | { readonly kind: 'socket'; readonly port: number };
 
-/** A connection that is not listening yet. If the editor cannot be reached, prints the reason and exits with code 1. */
+/**
+ * Returns a connection that is not listening yet. If the editor cannot be reached, prints the
+ * reason and exits with code 1.
+ */
 export function connect(channel: Channel, options: ConnectionOptions): Connection {
   switch (channel.kind) {
     case 'stdio':

@@ -22,7 +22,7 @@ import {
   type Settings,
 } from './settings.js';
 
-/** Until `initialize`, the editor supports nothing and has the default settings. */
+/** Until `initialize` arrives, assumes default settings and an editor with no optional features. */
 export class Client {
   capabilities: ClientCapabilities = {};
   settings: Settings = defaultSettings;
@@ -96,7 +96,7 @@ export class Client {
     this.log('error', `internal error: ${crashText(error, this.env)}`);
   }
 
-  /** Logs the failure of a request to the editor without waiting for it. */
+  /** Lets a request to the editor run in the background, and logs any failure. */
   inBackground(request: Promise<unknown>): void {
     request.catch((error: unknown) => {
       if (error instanceof ResponseError)

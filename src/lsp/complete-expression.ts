@@ -1,6 +1,7 @@
 /**
- * Completes expressions and templates: variables, keys after `.`, filters after `|`, tests after `is` and, within quotes, the
- * values of whatever the string is compared with. A placeholder at the cursor shows what kind of word belongs there.
+ * Completes expressions and templates: variables, keys after `.`, filters after `|` and tests after
+ * `is`. Inside a string in a comparison, suggests the other operand's possible values. Inserts a
+ * placeholder at the cursor to determine what kind of word belongs there.
  */
 import { builtInVariables } from '../expr/built-in-variables.js';
 import { comparedNames, type ComparedName } from '../expr/compared-names.js';

@@ -1,6 +1,6 @@
 /**
- * Suggests complete references before `${` is typed: exports, or parts of them, that have the
- * expected type.
+ * Suggests whole references even before the user types `${`. Offers the exports, and the values
+ * nested in them, that have the expected type.
  */
 import { fits } from '../types/fits.js';
 import { isAny, typeText, type Type } from '../types/type.js';

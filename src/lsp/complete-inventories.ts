@@ -66,7 +66,7 @@ function topOf(system: System, folder: string): string {
   return isBelow(folder, root) ? root : dirname(folder);
 }
 
-/** The YAML files below `start` and below its parents up to `top`, the nearest first. */
+/** Yields the YAML files under `start`, then those under each parent folder up to `top`. */
 function* yamlFilesAround(system: System, start: string, top: string): Generator<string> {
   const folders = new Set([start]);
   const visited = new Set<string>();

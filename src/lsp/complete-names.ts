@@ -89,8 +89,8 @@ function keys(
 }
 
 /**
- * Completes a jump host, even after `user@` or a comma. Hosts rank below references, which are
- * fewer.
+ * Completes a jump host, even after `user@` or a comma. References rank above hosts because there
+ * are fewer of them.
  */
 function jumps(analysis: Analysis, target: CompletionTarget): Candidate[] {
   const typed = /[^@,]*$/.exec(target.before)?.[0] ?? '';

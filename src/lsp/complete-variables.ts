@@ -1,4 +1,7 @@
-/** Completes the keys and values of variables and exports: from their types, from other layers, and from Ansible. */
+/**
+ * Completes keys and values in variables and exports. Suggestions come from declared types, other
+ * layers and Ansible's own variables.
+ */
 import type { ValueKeys } from '../expr/scan-jinja.js';
 import { isPlainText, quoted } from '../syntax/scalar-style.js';
 import { declaredTypeAt, literalsOf, membersOf } from '../types/type-at.js';

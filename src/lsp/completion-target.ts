@@ -1,6 +1,6 @@
 /**
- * Finds the position of the cursor in an inventory, even if the text does not parse: from the indentation of the lines around
- * it, and within flow collections from brackets. Returns the path of keys and the current word.
+ * Finds the key path and the word at the cursor, even if the text does not parse. Relies on the
+ * indentation of the surrounding lines or, inside flow collections, on brackets.
  */
 import { skipBlanks, startOfNextLine } from '../syntax/scan/characters.js';
 import {
@@ -33,7 +33,9 @@ export interface CompletionTarget {
   readonly quote: '"' | "'" | undefined;
   /** The other keys of the innermost map, with their one-line values. */
   readonly siblings: ReadonlyMap<string, string>;
-  /** The other items of the innermost list that are on one line each or in brackets. */
+  /**
+   * The other items in the innermost list. Only one-line items and flow list items are included.
+   */
   readonly items: ReadonlySet<string>;
   /** Whether the cursor is in a flow collection. */
   readonly isFlow: boolean;
@@ -91,7 +93,7 @@ function ancestors(text: string, currentLine: Line, column: number): Ancestor[] 
   for (;;) {
     const line = parentLine(text, child, limit);
     if (line === undefined) return chain.reverse();
-    // A list may be at the column of its key.
+    // A list may have the same indentation as its key.
     chain.push({ line, steps: stepsBelow(line, limit, child.dashes.length > 0) });
     limit = columnOf(line);
     child = line;
@@ -109,7 +111,7 @@ function allSteps(line: Line): CursorStep[] {
   return stepsBelow(line, Infinity);
 }
 
-/** The position in a block scalar: the word is the whole line. */
+/** Returns the target inside a block scalar, where the whole line counts as the word. */
 function inText(
   text: string,
   currentLine: Line,
@@ -202,7 +204,7 @@ function onLine(
   };
 }
 
-/** The position in the value of a key, on the line of the key. */
+/** Returns the target inside a value that is on the same line as its key. */
 function inValue(
   text: string,
   line: Line,

@@ -1,4 +1,4 @@
-/** Converts results of the program to types of the language server protocol. */
+/** Converts the program's results to LSP types. */
 import {
   DiagnosticSeverity,
   DiagnosticTag,

@@ -62,7 +62,10 @@ export function fieldsOf(type: Type | undefined): readonly Field[] {
     .flatMap((member) => (member.kind === 'object' ? member.fields : []));
 }
 
-/** The description of the field `name` of an object type, or else that of the field's type. */
+/**
+ * Returns the description of an object type's field, falling back to the description of the field's
+ * type.
+ */
 export function fieldDescription(
   owner: Type | undefined,
   name: unknown,
@@ -81,7 +84,10 @@ export function fieldDescription(
   );
 }
 
-/** The description of an export of the inventory at `path`, or else that of its type. */
+/**
+ * Returns an export's description, falling back to its type's description. `path` identifies the
+ * exporting inventory.
+ */
 export function exportDescription(
   path: string | undefined,
   name: string,
@@ -94,7 +100,7 @@ export function exportDescription(
   );
 }
 
-/** The description of a variable or a part of one. Non-string keys are list items. */
+/** Returns the description of a variable or nested value. Non-string keys denote list items. */
 export function variableDescription(
   analysis: Analysis,
   keys: readonly (string | number | null)[],

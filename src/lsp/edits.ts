@@ -47,7 +47,7 @@ export function addToSection(
   );
 }
 
-/** Adds a top-level entry, at the end of the file unless that is a flow map. */
+/** Adds a top-level entry at the end of the file, or at the start if the root is a flow map. */
 export function addSection({ root, source }: Draft, entry: string): Edit | undefined {
   if (isFlow(root)) return prependEntries(root, [entry]);
   const { text } = source;
@@ -66,7 +66,7 @@ function appendEntries(
   return insert(source, end, ['', ...entries].join(`\n${indentOf(source, last.start)}`));
 }
 
-/** Adds entries at the start of the value of `owner`. Undefined if that is neither a map nor empty. */
+/** Prepends entries to `owner`'s value. Returns undefined unless the value is a map or is empty. */
 export function addEntries(owner: Entry, entries: readonly string[]): Edit | undefined {
   const { value, source } = owner;
   if (value.kind === 'map')

@@ -1,13 +1,14 @@
 /**
- * Finds candidates for inventories: next to a file and in its parent folders, and in the client's workspace folders. Checks
- * only names and the start of files; whether an inventory contains a file is only known after reading it.
+ * Finds files that may be inventories. Searches a file's own folder, its parent folders and the
+ * client's workspace folders. Checks only each candidate's name and first lines, so a candidate
+ * must still be loaded to see which files it includes.
  */
 import { basename, dirname, join, sep } from 'node:path';
 import type { Stamp, System } from '../system.js';
 import { inventoryNames } from '../text/inventory-names.js';
 import { isInventoryName, isMarkedEntry, mayBeEntry } from './recognize.js';
 
-/** The maximum number of files per folder that are searched for an inventory that includes another file. */
+/** The maximum number of files to inspect per folder when looking for a file's inventory. */
 const maxNeighbours = 60;
 const maxParentFolders = 8;
 /** Limits for searching the client's folders. */

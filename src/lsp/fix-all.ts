@@ -3,7 +3,10 @@ import { applySuggestions } from '../fix/apply-suggestions.js';
 import type { Edit } from './edits.js';
 import type { LocatedDocument, Session } from './session.js';
 
-/** One edit for each changed line. `locatedFiles` is the file in all of its inventories. */
+/**
+ * Returns one edit per changed line. `locatedFiles` has one item for each inventory that contains
+ * the file.
+ */
 export function fixAll(
   session: Session,
   locatedFiles: readonly LocatedDocument[],

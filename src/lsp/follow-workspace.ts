@@ -13,13 +13,13 @@ export interface WorkspaceContext {
   readonly session: Session;
   readonly paths: Paths;
   readonly disk: ObservedDisk;
-  /** The inventory from the command line, which the setting overrides. */
+  /** The inventory given on the command line. The editor setting overrides it. */
   readonly inventory: string | undefined;
   /** Called after the session has learned of a change. */
   readonly onChange: () => void;
 }
 
-/** How often the files that the editor does not watch are checked. */
+/** The polling interval for files that the editor does not watch. */
 const pollMilliseconds = 500;
 
 /** Call this once the editor has sent `initialized`. */

@@ -1,6 +1,6 @@
 /**
- * Catches the exceptions of handlers. The protocol library would send their messages to the editor, and these may quote
- * secrets.
+ * Catches exceptions thrown by handlers. Otherwise the protocol library would send the editor their
+ * messages, which may quote secrets.
  */
 import { ErrorCodes, ResponseError } from 'vscode-languageserver/node';
 

@@ -1,4 +1,6 @@
-/** Hovers for variables: their declaration, and their values with sources, grouped by hosts. */
+/**
+ * Builds hovers for variables: the declaration, and each distinct value with its source and hosts.
+ */
 import { builtInVariables } from '../expr/built-in-variables.js';
 import type { ValueKeys } from '../expr/scan-jinja.js';
 import { safeName } from '../model/safe-name.js';

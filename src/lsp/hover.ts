@@ -1,6 +1,9 @@
 /**
- * Hovers in Markdown: the values of a variable with their sources, grouped by hosts; the type and value of an export, or
- * why it is unknown; the definition of a name; the purpose of a field.
+ * Builds hovers in Markdown. A hover shows one of the following:
+ * - a variable's values, each with its source and hosts;
+ * - an export's type and value, or why the value is unknown;
+ * - a name's definition;
+ * - a field's purpose.
  */
 import { usesOf, type Use } from '../report/explain/uses.js';
 import type { Node } from '../syntax/node.js';
@@ -107,7 +110,7 @@ function aboutPlugin({ draft }: LocatedDocument, node: Node, offset: number): Ho
   );
 }
 
-/** The YAML tag after a key. */
+/** Describes the YAML tag after a key. */
 function aboutYamlTag(
   { draft: { source } }: LocatedDocument,
   { entry }: PathStep,

@@ -1,6 +1,7 @@
 /**
- * Finds where a file sets, declares and reads keys: variables and their parts, and the fields of exports and types. There are
- * too many to keep, so each search walks the tree with a filter.
+ * Finds where a file sets, declares and reads keys. These include variables, their nested keys, and
+ * the fields of exports and types. There are too many mentions to cache, so each search walks the
+ * tree with a filter.
  */
 import type { ValueKeys } from '../expr/scan-jinja.js';
 import { variableName } from '../model/safe-name.js';
@@ -107,7 +108,7 @@ function mayHaveKeys(node: Node): boolean {
     : node.kind === 'map' || node.kind === 'list';
 }
 
-/** Links a value that is only a reference, or a template that only reads a variable. */
+/** Links a value to its origin if it is a single reference or a template such as `{{ a.b }}`. */
 function linkValue(walk: KeyWalk, { value }: StringNode, path: KeyPath): void {
   if (walk.onLink === undefined || !value.endsWith('}')) return;
   const [piece, second] = parseReferences(value).pieces;

@@ -1,4 +1,7 @@
-/** Code lenses: the hosts that get a tag, service or value, and the references to an export, type or declared variable. */
+/**
+ * Builds code lenses. They show which hosts get a tag, service or value, and where an export, type
+ * or declared variable is used.
+ */
 import { basename, dirname } from 'node:path';
 import { usesOf, useTargetsAt } from '../report/explain/uses.js';
 import { findEntry, type Entry, type Node } from '../syntax/node.js';

@@ -1,6 +1,6 @@
 /**
- * Finds definitions of and references to names in the tree of one file. Every name belongs to a scope: the inventory, the
- * service, or the upstream.
+ * Finds where names are defined and used in one file's tree. Every name belongs to a scope: the
+ * inventory, a service or an upstream.
  */
 import { comparedNames } from '../expr/compared-names.js';
 import type { ValueKeys } from '../expr/scan-jinja.js';
@@ -59,7 +59,10 @@ export interface KeyPath {
   readonly keys: ValueKeys;
 }
 
-/** An occurrence of a variable, of a part of one, or of a field (`key-mentions.ts`). Only a declaration is a definition. */
+/**
+ * An occurrence of a variable, nested key or field (see `key-mentions.ts`). Only declarations count
+ * as definitions.
+ */
 export interface KeyMention extends Mention {
   readonly path: KeyPath;
   /** `transport` marks a transport field that sets a variable with a different name. */
@@ -91,7 +94,7 @@ interface Collector extends MentionContext {
   readonly mentions: Mention[];
 }
 
-/** Every mention in a file except those of keys, in order. */
+/** Returns a file's mentions in order, excluding key mentions. */
 export function mentionsIn(root: MapNode, context: MentionContext): readonly Mention[] {
   const collector: Collector = { ...context, mentions: [] };
   if (context.kind === 'service_file') visitComponents(collector, root, root.source.path);
@@ -330,7 +333,7 @@ function visitTypeName(
   });
 }
 
-/** The scope of the exports and types of an upstream. */
+/** Returns the scope for an upstream's exports and types. */
 export function scopeOfUpstream(
   { upstreams }: Pick<MentionContext, 'upstreams'>,
   name: string,

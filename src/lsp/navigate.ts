@@ -101,7 +101,10 @@ export function definitionsOf(
   );
 }
 
-/** The definitions of the name or path at an offset. For a variable: all places that set it, strongest first, then its declarations. */
+/**
+ * Finds the definitions of the name or path at an offset. For a variable, returns every place that
+ * sets it, highest precedence first, followed by its declarations.
+ */
 export function definitionsAt(
   system: System,
   located: LocatedDocument,

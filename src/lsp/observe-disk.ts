@@ -1,6 +1,7 @@
 /**
- * Notices changes on disk that the editor does not report. The disk is compared with what the analysis saw, so no change can
- * fall between reading a file and starting to watch it, and network file systems work too.
+ * Detects changes on disk that the editor does not report, by comparing the disk with what the
+ * analysis saw. Unlike a watcher, this cannot miss a change made just after a file was read. It
+ * also works on network file systems.
  */
 import { overlay, type Stamp, type System, type Unreadable } from '../system.js';
 

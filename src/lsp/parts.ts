@@ -1,4 +1,4 @@
-/** The parts of an exported value, from its type and, if it is known, from the value itself. */
+/** Finds the values nested in an export, using its type and, if known, its value. */
 import { nodeToJson } from '../model/json.js';
 import { isSensitive } from '../secrecy/secrecy.js';
 import type { Node } from '../syntax/node.js';
@@ -43,7 +43,10 @@ function valueAt(value: Node, step: TypeStep): Node | undefined {
   return value.kind === 'list' && step.kind === 'index' ? value.items[step.index] : undefined;
 }
 
-/** All parts with their keys or indexes; for a sensitive value only those that its type declares. */
+/**
+ * Lists all parts with their keys or indexes. For a sensitive value, lists only the parts that its
+ * type declares.
+ */
 export function partsOf(whole: ValuePart): readonly (readonly [string | number, ValuePart])[] {
   return childrenOf(whole).map(([name, part]) => [
     name,

@@ -15,8 +15,8 @@ export interface Paths {
 }
 
 /**
- * Unsaved files without a folder get a path in `home`. `nameOf` returns the path that the client uses for a file that it opened
- * through another path.
+ * Unsaved files without a folder get a path in `home`. If the client opened a file under a
+ * different path, `nameOf` returns that path.
  */
 export function createPaths(home: () => string, nameOf: (path: string) => string): Paths {
   const uris = new Map<string, string>();

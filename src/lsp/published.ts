@@ -1,4 +1,6 @@
-/** The diagnostics that were sent to the client for each file, so that only changes are sent. */
+/**
+ * Tracks the diagnostics sent to the client for each file, so that only changes need to be sent.
+ */
 import { inFileOrder, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { memo } from '../text/memo.js';
 import { formatLocation } from '../text/position.js';

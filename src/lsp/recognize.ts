@@ -1,6 +1,7 @@
 /**
- * Distinguishes inventories from other YAML files by their text, which does not have to parse. Names of sections prove nothing:
- * GitLab CI and Compose also have `include`, `services` and `variables`, and Ansible's own format is often in `inventory.yaml`.
+ * Distinguishes inventories from other YAML files by their text, which does not have to parse.
+ * Section names are not enough: GitLab CI and Compose also use `include`, `services` and
+ * `variables`. Nor is the file name: `inventory.yaml` is often in Ansible's own format.
  */
 import { basename } from 'node:path';
 import { schemaOf } from '../schema/locate.js';
@@ -26,8 +27,8 @@ export function isInventoryName(name: string): boolean {
 }
 
 /**
- * Whether a file is marked as an entry file, even if another includes it: by its `plugin` line, its
- * shebang, or a default name with plausible content.
+ * Whether a file is marked as an entry file by its `plugin` line, its shebang, or a default name
+ * with plausible content. This applies even if another file includes it.
  */
 export function isMarkedEntry(path: string, text: string): boolean {
   if (/^#!.*\binventory-script\b/.test(text) || /^plugin:[ \t]*["']?inventory-script\b/m.test(text))
@@ -44,8 +45,8 @@ export function isMarkedEntry(path: string, text: string): boolean {
 }
 
 /**
- * Whether a file has the sections of an entry file. To confirm it, `hasOwnSection` must hold for
- * the file or one that it includes.
+ * Whether a file has the sections of an entry file. It is only confirmed as one if it, or a file
+ * that it includes, passes `hasOwnSection`.
  */
 export function mayBeEntry(text: string): boolean {
   const names = [...sectionsOf(text).keys()];
@@ -91,7 +92,7 @@ function hasOwnShape(sections: ReadonlyMap<string, string>): boolean {
   return [...shapes].some(([name, shape]) => shape.test(sections.get(name) ?? ''));
 }
 
-/** A misspelled section counts, so that it is reported. */
+/** Accepts misspelled section names too, so that the typo gets reported. */
 function isSectionName(name: string): boolean {
   const names = Object.keys(schemaOf('inventory').properties ?? {});
   return names.includes(name) || nearest(name, names) !== undefined;

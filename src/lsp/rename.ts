@@ -1,4 +1,7 @@
-/** The edits that rename something in all known inventories, or the reason why that would break them. */
+/**
+ * Computes the edits for a rename across all known inventories, or explains why the rename would
+ * break them.
+ */
 import { isJinjaKeyword } from '../expr/scan-jinja.js';
 import { isHostName } from '../model/build-hosts.js';
 import { hasRange } from '../model/host-range.js';
@@ -106,7 +109,9 @@ function keyRefusal(
     : undefined;
 }
 
-/** Whether the source text is the name itself or the group of a tag, without escapes. */
+/**
+ * Whether the source spells out the name, or the tag's group name, literally and without escapes.
+ */
 function isExact({ span, name, compared }: Mention): boolean {
   return textAt(span) === name || (compared === 'group' && textAt(span) === safeName(name));
 }

@@ -5,9 +5,9 @@ import type { OpenDocument } from './positions.js';
 import type { LocatedDocument, Session } from './session.js';
 
 export interface RequestContext {
-  /** The file in every inventory that it belongs to. */
+  /** Locates the file in every inventory that it belongs to. */
   readonly locateAll: (uri: string) => readonly LocatedDocument[];
-  /** The file in the first of them. */
+  /** Locates the file in the first inventory that it belongs to. */
   readonly first: (uri: string) => LocatedDocument | undefined;
   readonly session: () => Session;
   readonly documents: { get(uri: string): OpenDocument | undefined };

@@ -23,7 +23,9 @@ interface WaitingRequest {
 }
 
 const immediateMethods = /^(?:initialize|textDocument\/completion|completionItem\/resolve)$/;
-/** Editors send these by themselves while the user types, and again after the next edit. */
+/**
+ * Editors send these requests automatically while the user types, and repeat them after each edit.
+ */
 const automaticMethods =
   /^(?:textDocument\/)?(?:semanticTokens|inlayHint|codeLens|codeAction|foldingRange|documentSymbol|documentLink|documentHighlight|hover)\b/;
 
@@ -31,7 +33,10 @@ const refusals = {
   cancelled: new ResponseError(LSPErrorCodes.RequestCancelled, 'the request was cancelled'),
   outdated: new ResponseError(LSPErrorCodes.ContentModified, 'the document has changed'),
 };
-/** Only a handler can respond, so a refused request is dispatched under this prefix and its reason. */
+/**
+ * Only a handler can respond, so a refused request is dispatched to a special method. Its name is
+ * this prefix followed by the reason.
+ */
 const refusalPrefix = '$/refuse/';
 
 export class RequestQueue {
@@ -91,7 +96,7 @@ export class RequestQueue {
     dispatch(message);
   }
 
-  /** Positions refer to the text before the edit, so requests about that text cannot wait any longer. */
+  /** Answers or refuses waiting requests before an edit invalidates their positions. */
   private beforeEdit(uri: unknown): void {
     for (const [id, { request }] of this.waiting) {
       if (!automaticMethods.test(request.method)) this.release(id);

@@ -1,7 +1,8 @@
 /**
- * Decides which key mentions refer to the same thing. Two do if their paths are equal, if one
- * source location has both paths (in a shared file or through an alias), or if a value or type
- * flows from one path to the other.
+ * Decides which key mentions refer to the same thing. Two mentions match if:
+ * - their paths are equal;
+ * - one source location has both paths (in a shared file or through an alias); or
+ * - a value or type flows from one path to the other.
  */
 import { safeName } from '../model/safe-name.js';
 import { groupedBy } from '../text/grouped-by.js';
@@ -88,7 +89,7 @@ function takeMatches(
 
 type Link = readonly [KeyPath, KeyPath];
 
-/** All keys with a name, and all links in both directions. */
+/** Collects all keys with the given name, and all links in both directions. */
 function searchName(
   name: string,
   inventories: readonly InventoryIndex[],

@@ -1,7 +1,7 @@
 /**
- * Runs the work that follows an edit in short slices, so that the server reads messages in between:
- * first the analysis, its diagnostics and the requests that wait for it, then lint. The next edit
- * abandons whatever is left.
+ * Runs the work that follows an edit in short slices, so that the server can read messages in
+ * between. The analysis runs first, followed by its diagnostics, any waiting requests and finally
+ * lint. A new edit cancels the remaining work.
  */
 import type { Steps } from '../text/steps.js';
 
@@ -15,14 +15,17 @@ export interface ScheduledWork {
   onError(error: unknown): void;
 }
 
-/** The pause after an edit, in milliseconds. It grows with the longest step, which a key press may have to wait for. */
+/**
+ * The minimum pause after an edit, in milliseconds. The actual pause grows with the longest step,
+ * because that step could delay the next key press.
+ */
 const minPause = 40;
 const maxPause = 250;
 const idlePause = 400;
 const maxSliceMilliseconds = 8;
 /**
- * Milliseconds between slices. A message takes several event loop turns, and `setImmediate` would
- * run a slice in each.
+ * Milliseconds between slices. Handling a message takes several event loop turns, and
+ * `setImmediate` would run a slice in every one of them.
  */
 const sliceGap = 2;
 /** An inventory is large if its analysis takes more milliseconds than this. */
@@ -100,7 +103,7 @@ export class Scheduler {
     this.after(delay, runSlice);
   }
 
-  /** Runs at least one step, and more until the deadline. True if none is left. */
+  /** Runs steps until the deadline, but always at least one. Returns true if all steps are done. */
   private advance(steps: Steps, deadline: number): boolean {
     try {
       while (steps.next().done !== true) if (performance.now() >= deadline) return false;

@@ -40,7 +40,7 @@ export function serveActions(connection: Connection, requestContext: RequestCont
         kind: fixAllKind,
         edit: toWorkspaceEdit(edits, paths),
       });
-    // If several inventories of a file report the same diagnostic, its fix is offered once.
+    // If several inventories report the same diagnostic in a shared file, its fix is offered once.
     return [
       ...new Map(
         actions.map((action) => [JSON.stringify([action.title, action.edit]), action]),

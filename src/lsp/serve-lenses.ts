@@ -19,12 +19,15 @@ import { toLocation } from './convert.js';
 import { hostsLens, lensesIn, referencesLens, type Lens } from './lenses.js';
 import { rangeOf, unitOffset } from './positions.js';
 
-/** Their arguments are the URI and position of the lens, the locations and, for hosts, the names. */
+/**
+ * These commands take the lens's URI and position, and the locations. The command for hosts also
+ * takes the host names.
+ */
 const clientCommands = {
   hosts: 'inventoryScript.showHosts',
   references: 'inventoryScript.showReferences',
 };
-/** Its arguments are the title of the lens, the locations and a label for each. */
+/** This command takes the lens's title, the locations and a label for each location. */
 const serverCommand = 'inventory-script.showLocations';
 const maxLocations = 1000;
 const maxChoices = 30;

@@ -44,7 +44,10 @@ export interface SessionState {
   readonly documents: Map<string, ReturnType<ParseText>>;
   linting: Linting;
   isLintEnabled: boolean;
-  /** The candidates for inventories that the last search found; undefined if files or folders have changed since. */
+  /**
+   * The possible inventories found by the last search; undefined if files or folders have changed
+   * since.
+   */
   searchResult: readonly string[] | undefined;
 }
 
@@ -69,13 +72,13 @@ function* parseChanged({ documents }: SessionState, source: Source): Steps<Retur
   return parsed;
 }
 
-/** Analyses the inventories that depend on a change. A result is stored only when it is complete. */
+/** Analyses the inventories affected by a change. A result is stored only when it is complete. */
 export function* analyseStale(sessionState: SessionState): Steps {
   for (const root of sessionState.roots.values()) {
     if (!root.isStale) continue;
     const before = root.analysis;
     const input = analysisInputOf(sessionState, before.path);
-    // Loading is a single step, so edited files are parsed ahead of it.
+    // Loading cannot be paused, so parse the edited files beforehand.
     for (const {
       source: { path, text },
     } of before.drafts) {
@@ -121,7 +124,7 @@ export function openRoot(sessionState: SessionState, path: string): void {
   sessionState.closedRoots.delete(key);
 }
 
-/** The names of an inventory that no open file needs; undefined for one that is open. */
+/** Indexes an inventory that no open file needs. Returns undefined if the inventory is open. */
 export function readClosed(sessionState: SessionState, path: string): InventoryIndex | undefined {
   const key = sessionState.system.realPath(path);
   if (sessionState.roots.has(key)) return undefined;

@@ -31,7 +31,10 @@ import {
 export interface SessionOptions {
   /** The inventory, if the user specified one. */
   readonly inventory?: string | undefined;
-  /** The client's workspace folders. Inventories are not searched above them, and all inventories in them are included. */
+  /**
+   * The client's workspace folders. The search for inventories covers everything in them, but
+   * nothing above them.
+   */
   readonly folders?: readonly string[];
 }
 
@@ -52,11 +55,14 @@ export interface Session {
   analyse(): Steps;
   /** Updates everything. Returns the files whose diagnostics have changed, with all their diagnostics. */
   update(): ReadonlyMap<string, readonly Diagnostic[]>;
-  /** The inventories that a file belongs to, up to date. */
+  /** Returns the inventories that a file belongs to, after bringing them up to date. */
   locate(path: string): readonly LocatedDocument[];
   /** Like `locate`, but uses the last analysis. For requests that must be fast. */
   locateCached(path: string): readonly LocatedDocument[];
-  /** Analyses everything again and discards the result, so that the first edit of a large inventory runs optimised code. */
+  /**
+   * Warms up the JIT compiler by repeating the analysis and discarding the result. This speeds up
+   * the first edit of a large inventory.
+   */
   warmUp(): Steps;
   /** Every inventory that an open file needs. */
   analyses(): readonly Analysis[];
@@ -77,7 +83,7 @@ export interface Session {
   lint(): Steps;
   /** The lint findings computed so far for this analysis. */
   findings(analysis: Analysis): readonly Finding[];
-  /** The path by which the client knows a file: that of its open buffer. */
+  /** Returns the path under which the client opened a file. */
   nameOf(path: string): string;
 }
 
@@ -257,7 +263,7 @@ function locatedIn(sessionState: SessionState, path: string): LocatedDocument[] 
 function refresh(sessionState: SessionState): void {
   const { roots, closedRoots, buffers, unassigned, roles, orphans, documents } = sessionState;
   runSteps(analyseStale(sessionState));
-  // A file that its inventory no longer includes, or whose role has changed, may be a part of another inventory.
+  // A file may now belong to another inventory if it is no longer included or its role has changed.
   for (const { path, text } of buffers.values()) {
     if (roles.get(path)?.text !== text) {
       const role = roleOf(path, text);

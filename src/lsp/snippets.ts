@@ -35,7 +35,9 @@ const components: SnippetTable = new Map([
   ['processes', ['process', '${1:name}:', 'type: systemd', 'unit: ${2:name}.service']],
 ] as const);
 
-/** A new definition, on an otherwise empty line of a section. */
+/**
+ * Suggests a snippet for a new definition if the cursor is on an otherwise empty line in a section.
+ */
 export function completeDefinition(kind: FileKind, target: CompletionTarget): Candidate[] {
   const { path, slot, isFlow, isClosed } = target;
   if (slot !== 'key' || isFlow || isClosed) return [];
@@ -47,7 +49,10 @@ export function completeDefinition(kind: FileKind, target: CompletionTarget): Ca
     : [candidate(target, 'snippet', `new ${noun}`, { snippet: lines.join('\n  '), rank: 2 })];
 }
 
-/** A field with the brackets or the new line that its value needs; undefined for other fields. */
+/**
+ * Returns a snippet that inserts a field with the brackets or line break that its value needs;
+ * undefined if it needs neither.
+ */
 export function fieldSnippet(
   target: CompletionTarget,
   name: string,

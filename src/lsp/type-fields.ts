@@ -1,4 +1,7 @@
-/** The keys of a map that refines a type, with their descriptions. The schema leaves these maps open, so they are listed here. */
+/**
+ * The keys allowed in a type refinement, with their descriptions. They are listed here because the
+ * schema accepts any key in a refinement.
+ */
 import type { FileKind } from '../schema/locate.js';
 import type { ConstraintName } from '../types/constraints.js';
 import type { CursorStep } from './completion-target.js';

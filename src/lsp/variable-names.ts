@@ -1,4 +1,4 @@
-/** The keys and strings of the variables that the inventory, its tags and its hosts set. */
+/** Collects the keys and string values found in inventory, tag and host variables. */
 import type { ValueKeys } from '../expr/scan-jinja.js';
 import { isSensitive } from '../secrecy/secrecy.js';
 import type { Node } from '../syntax/node.js';

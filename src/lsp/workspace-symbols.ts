@@ -15,8 +15,9 @@ export interface WorkspaceName {
 const maxSymbols = 500;
 
 /**
- * The definitions whose names contain the letters of `query` in order, ignoring case. The best matches come first, and hosts
- * after other names that match equally well. A definition that inventories share is listed once.
+ * Finds the definitions whose names contain the letters of `query` in order, ignoring case. The
+ * best matches come first; in a tie, hosts come last. A definition shared by several inventories is
+ * listed once.
  */
 export function workspaceSymbols(
   query: string,

@@ -13,7 +13,7 @@ export const yamlTags: ReadonlyMap<string, string> = new Map([
   ['!unsafe', 'Literal text: templates and references in it are not evaluated.'],
 ]);
 
-/** The tags that are allowed at a value that starts with `!`; undefined for any other value. */
+/** Suggests the allowed tags if the value starts with `!`. Otherwise returns undefined. */
 export function completeYamlTag(
   { located }: CompletionContext,
   target: CompletionTarget,

@@ -70,7 +70,10 @@ function hostsOf(definition: HostDefinition, diagnostics: Diagnostic[]): Host[] 
   return names.map((name, index) => ({ name, definition, address: addresses?.[index] }));
 }
 
-/** True for a name that a host may have: a DNS name, with letters of any script in NFC form, or an IP address. */
+/**
+ * Whether `name` is a valid host name: an IP address or a DNS name. Letters from any script are
+ * allowed in NFC form.
+ */
 export function isHostName(name: string): boolean {
   return (
     dnsName.test(name) ||

@@ -33,7 +33,7 @@ import {
   textOf,
 } from './read.js';
 
-/** The definitions in one inventory or included file whose tree is `root`. */
+/** Builds the definitions in one entry file or included file. `root` is the file's tree. */
 export function buildDefinitions(path: string, root: MapNode): FileDefinitions {
   return {
     path,

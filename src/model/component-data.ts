@@ -1,7 +1,7 @@
 /**
- * The components of a service as `show` prints them and as Ansible receives them: defaults filled in, unit and
- * drop-in paths derived, template files absolute. Keys are in code point order; fields that were not given and have
- * no default are omitted.
+ * Converts a service's components to the data that `show` prints and Ansible receives. Fills in
+ * defaults, derives unit and drop-in paths, and makes template paths absolute. Keys are in code
+ * point order. Unset fields without a default are omitted.
  */
 import { posix } from 'node:path';
 import { byCodePoint } from '../text/order.js';

@@ -14,7 +14,7 @@ import type {
 } from './inventory.js';
 import { nameOf, textOf } from './read.js';
 
-/** Checks default jumps of one inventory. */
+/** Decides where the default `proxy_jump` settings apply in one inventory. */
 export interface JumpIndex {
   /** Whether a default `proxy_jump` applies to a host. */
   applies(jump: TransportField, host: HostDefinition): boolean;
@@ -37,7 +37,10 @@ export function ownJump({
     : undefined;
 }
 
-/** Whether a host names a jump host of the inventory. Must be fast: it is called for every host. */
+/**
+ * Whether a host uses another inventory host as its jump host. Must be fast: it is called for every
+ * host.
+ */
 export function jumpsThroughHost({ transport }: Pick<HostDefinition, 'transport'>): boolean {
   if (transport?.type !== 'ssh') return false;
   for (const { value } of transport.fields) if (value.kind === 'map') return true;

@@ -1,5 +1,5 @@
 /**
- * Applies to each host the `host_defaults` of its file and of the files that include it. Nodes keep
+ * Gives each host the `host_defaults` from its own file and from any including files. Nodes keep
  * their spans, so messages about an inherited value point to the default.
  * Loads late: only inventories with defaults need it.
  */
@@ -25,8 +25,8 @@ interface DefaultsScope {
 }
 
 /**
- * Adds defaults to the hosts of all files. Reports a file with hosts that is included twice with
- * different defaults.
+ * Adds defaults to the hosts in all files. Reports any file that defines hosts and is included
+ * twice with different defaults.
  */
 export function addHostDefaults(
   files: readonly FileDefinitions[],
@@ -92,7 +92,10 @@ function contestedFile(file: FileDefinitions, from: Span, first: Span | undefine
   );
 }
 
-/** Whether two lists of defaults have the same objects, or the same source and relative paths. */
+/**
+ * Whether two lists of defaults are equivalent: each pair is the same object or has the same
+ * `textOf` key.
+ */
 function areSame(left: readonly HostDefaults[], right: readonly HostDefaults[]): boolean {
   return (
     left.length === right.length &&

@@ -2,7 +2,10 @@
 import type { Span } from '../text/source.js';
 import type { HostDefinition } from './inventory.js';
 
-/** "host `gena`"; a host whose name is missing (which was reported) is "a host without a name". */
+/**
+ * Returns a phrase such as "host `gena`". If the name is missing (which is reported elsewhere),
+ * returns "a host without a name".
+ */
 export function describeHost({ name: { name } }: HostDefinition): string {
   return name === '' ? 'a host without a name' : `host \`${name}\``;
 }

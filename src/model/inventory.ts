@@ -103,20 +103,20 @@ export interface Service extends Name {
 
 /** The components of a service, in written order, and the file that declares them. */
 export interface Components {
-  /** Absolute path of the declaring file: the base of template paths. */
+  /** The absolute path of the declaring file. Template paths are relative to it. */
   readonly path: string;
   readonly binaries: readonly Binary[];
   readonly configs: readonly Config[];
   readonly processes: readonly Process[];
   /** False if some part could not be read (which was reported), so components may be missing. */
   readonly complete: boolean;
-  /** Those of the keys `binaries`, `configs` and `processes` that are present. */
+  /** Which of the keys `binaries`, `configs` and `processes` are present. */
   readonly kinds: readonly Name[];
 }
 
 /**
- * The fields of a component whose values are not known yet, by name; an inline template has the
- * name `template.inline`. Such fields are absent from the component's other properties.
+ * A component's fields whose values are not known yet, keyed by name. An inline template is named
+ * `template.inline`. Such fields are absent from the component's other properties.
  */
 export type SpecialFields = ReadonlyMap<string, Node>;
 
@@ -286,7 +286,7 @@ export interface Inclusion {
   readonly span: Span;
 }
 
-/** An inventory with all it includes: the first definition of every name. */
+/** An inventory combined with its included files. Keeps the first definition of each name. */
 export interface Inventory {
   /** Absolute path of the entry file. */
   readonly path: string;

@@ -20,7 +20,7 @@ export interface JsonStyle {
   readonly redact: boolean;
   /** True to describe unknown values in unquoted prose. The result is then not valid JSON. */
   readonly inWords?: boolean;
-  /** True to mark plain data strings that Ansible could read as templates as unsafe. */
+  /** True to mark strings in plain data as unsafe if Ansible could mistake them for templates. */
   readonly markTemplates: boolean;
 }
 

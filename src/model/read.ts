@@ -42,7 +42,10 @@ export function nameListOf(list: ListNode): NameList {
   return new ListedNames(list);
 }
 
-/** Every host has one of these, and an instance takes a third of the memory of a closure. */
+/**
+ * A class rather than a closure, because every host has one and an instance needs only a third of
+ * the memory.
+ */
 class ListedNames implements NameList {
   readonly names: readonly string[];
 

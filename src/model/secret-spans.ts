@@ -1,6 +1,7 @@
 /**
- * The parts of inventory files that are secret. Looks only at how types are written, so that it also works for files with
- * errors, whose lines are the ones that get printed. In case of doubt, a value is secret.
+ * Finds the secret parts of inventory files. Looks only at the source text of types, so that it
+ * also works for files with errors; those are the files that diagnostics quote. If in doubt, treats
+ * a value as secret.
  */
 import { textsIn } from '../secrecy/redact-text.js';
 import { findKey, type Node } from '../syntax/node.js';
@@ -12,7 +13,10 @@ type FileExports = Pick<FileDefinitions, 'exports' | 'types'>;
 
 const marker = 'sensitive';
 
-/** The declared values of exports that are sensitive, have sensitive fields, or have a field that may be a misspelt `sensitive`. */
+/**
+ * Returns the spans of secret export values. An export counts if it is sensitive, has sensitive
+ * fields, or has a field that may be a misspelt `sensitive`.
+ */
 export function secretSpansOf(files: readonly FileExports[]): readonly Span[] {
   const exports = files.flatMap((file) => file.exports);
   if (exports.length === 0) return [];
@@ -40,7 +44,7 @@ function wordsIn(type: Node): readonly string[] {
   return textsIn(type).flatMap((text) => text.split(/[\s<>|().]+/));
 }
 
-/** The span of a value, and those of its parts that aliases take from elsewhere. */
+/** Returns a value's span, plus the spans of any nested values that come from aliases. */
 function spansIn(value: Node): readonly Span[] {
   const parts = value.kind === 'map' ? value.entries.map((entry) => entry.value) : [];
   const inner = (value.kind === 'list' ? value.items : parts).flatMap(spansIn);

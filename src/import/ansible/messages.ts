@@ -7,7 +7,10 @@
 export interface AnsibleMessage {
   readonly kind: 'warning' | 'deprecation' | 'error';
   readonly text: string;
-  /** The first origin, which only newer versions of ansible-core print. `line` counts from 1. */
+  /**
+   * The first location reported for the message. Only newer versions of ansible-core print one.
+   * `line` counts from 1.
+   */
   readonly origin: { readonly path: string; readonly line: number } | undefined;
   /** The number of different locations for which the message was printed. */
   readonly count: number;

@@ -1,7 +1,7 @@
 /**
- * Runs one process of the user's Ansible, with the user's configuration, for the duration of an
- * import. It reads the sources, handles vault text and reads the result. Only Ansible decides what
- * the sources mean.
+ * Keeps one Ansible process running throughout an import, using the user's installation and
+ * configuration. The process reads the sources, handles vault text and reads the result. Only
+ * Ansible decides what the sources mean.
  */
 import { join } from 'node:path';
 import { diagnostic, type Diagnostic } from '../../diagnostics/diagnostic.js';
@@ -17,11 +17,11 @@ export interface LogEntry {
   /** The variables file that Ansible was loading when it failed. */
   readonly failedFile?: string;
   readonly stderr: string;
-  /** The file, folder or host list that it was reading. Paths are absolute. */
+  /** The file, folder or host list that Ansible was reading. Paths are absolute. */
   readonly source?: string;
   /** The plugin that read the source, such as `ini`; null if none could. */
   readonly plugin?: string | null;
-  /** The last line that the `ini` plugin read, from 1. */
+  /** The number of the last line that the `ini` plugin read, counting from 1. */
   readonly iniLine?: number;
   /** True if Ansible ended after printing this. */
   readonly isFatal?: true;
@@ -35,7 +35,7 @@ export interface DriverAnswer<T> {
   readonly log: readonly LogEntry[];
 }
 
-/** The JSON of `--list` and of `--list --export`, and all names in the order in which the sources introduce them. */
+/** The JSON output of `--list` and `--list --export`, plus all names in source order. */
 export interface AnsibleReading {
   readonly listed: string;
   readonly exported: string;
@@ -49,7 +49,9 @@ export interface AnsibleSession {
   readonly folder: string;
   /** Reads the sources named by these `ansible-inventory` arguments. Must be the first request. */
   readSources(args: readonly string[]): Promise<DriverAnswer<AnsibleReading>>;
-  /** The JSON of `--list` for an executable inventory, with additional environment variables. */
+  /**
+   * Runs `--list` on an executable inventory with extra environment variables. Returns the JSON.
+   */
   readResult(path: string, env: Readonly<Record<string, string>>): Promise<DriverAnswer<string>>;
   /** Decrypts each vault text. An item is null if no password matches. */
   decrypt(texts: readonly string[]): Promise<DriverAnswer<readonly (string | null)[]>>;

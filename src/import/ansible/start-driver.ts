@@ -39,10 +39,10 @@ export type Start =
 const program = 'ansible-inventory';
 
 /**
- * Starts the driver at `script`, which must be called `ansible.py`. Runs `ansible-inventory`, which
- * may be a wrapper such as a pyenv shim, so that its Python finds the driver on `PYTHONPATH`. If
- * that Python ignores the variable, Ansible prints its version instead; this output includes the
- * interpreter's path, which is then run directly.
+ * Starts the driver at `script`, which must be named `ansible.py`. Because `ansible-inventory` may
+ * be a wrapper such as a pyenv shim, this runs `ansible-inventory --version` with the driver on
+ * `PYTHONPATH`, so that Python loads the driver. If Python ignores that variable, Ansible prints
+ * its version instead. That output names the interpreter, which is then run directly.
  */
 export async function startDriver(system: System, script: string): Promise<Start> {
   const python = pythonOfShebang(system);
@@ -83,7 +83,7 @@ async function connect(
   let lines: AsyncGenerator<string, undefined> | undefined;
   const run = system.run(command, args, {
     cwd: system.cwd,
-    // With a fixed seed, inventory scripts that print Python's sets do so in the same order every time.
+    // A fixed seed makes inventory scripts print Python sets in the same order every time.
     env: { PYTHONHASHSEED: '0', ...system.env, ...importSettings, PYTHONPATH },
     dialogue(stdin, stdout) {
       input = stdin;

@@ -1,6 +1,7 @@
 /**
- * Decides which item each comment belongs to, as a reader would: the item on its line, otherwise the next item. Comments that
- * continue a block, such as a commented-out last host, stay below the previous item.
+ * Attaches each comment to the item that a reader would expect: the item on the same line, or else
+ * the next one. Comments that continue a block, such as a commented-out last host, stay below the
+ * previous item.
  */
 import { isCommentedOut, type Comment, type Item, type ScannedFile } from './item.js';
 
@@ -69,8 +70,8 @@ function trailingLength(previous: Item, lines: readonly Comment[], next: Item | 
 }
 
 /**
- * Removes the indentation from commented-out YAML whose `#` is in the left margin, because the `#`
- * will be written at the column of its item.
+ * Removes the indentation from commented-out YAML if its `#` is in the left margin. In the output,
+ * the `#` itself is indented to the item's column.
  */
 function outdented(comment: Comment, item: Item): Comment {
   const margin = item.column - comment.column;

@@ -25,7 +25,7 @@ export interface SourceMention {
   readonly group?: string | undefined;
 }
 
-/** Both lists are in the order in which Ansible reads the files, so the last item of a variable wins. */
+/** Both lists follow Ansible's reading order, so the last item that sets a variable wins. */
 export interface OwnerOutline {
   readonly mentions: SourceMention[];
   readonly variables: Item[];
@@ -113,7 +113,7 @@ export class Outline {
   private add(owner: Owner, mention: SourceMention, variables?: Item): void {
     this.of(owner).mentions.push(mention);
     if (variables === undefined) return;
-    // Ansible sets the inline variables of a host on the group of the same name, if there is one.
+    // If a host and a group share a name, Ansible sets the host's inline variables on the group.
     const namesake = mention.role === 'member' ? this.owners.group.get(owner.name) : undefined;
     const outline = namesake ?? this.of(owner);
     for (const item of [...this.inheritedBy(variables), ...variables.children]) {

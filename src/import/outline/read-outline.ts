@@ -22,7 +22,7 @@ export interface InputFile {
 
 /** A file that is encrypted as a whole. */
 export interface EncryptedFile {
-  /** The start of the file, without its text. */
+  /** A span at the start of the file. It does not carry the file's text. */
   readonly span: Span;
   readonly vaultText: string;
   /** Undefined for an inventory. */

@@ -1,6 +1,6 @@
 /**
- * Finds the items and comments of an INI inventory that Ansible accepts. The root contains sections, with keys such as
- * `web:vars`; a section contains lines, and the line of a host contains variables.
+ * Finds the items and comments in a valid INI inventory. The root contains sections, with keys such
+ * as `web:vars`. A section contains lines, and a host line contains variables.
  */
 import { startOf, type Source, type Span } from '../../text/source.js';
 import {

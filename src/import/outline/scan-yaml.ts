@@ -1,6 +1,7 @@
 /**
- * Finds the items and comments of a YAML file in the events of the parser. Unlike a syntax tree, items keep aliases, merge
- * keys, duplicate keys and keys that are not strings. A comment is a `#` between two tokens.
+ * Builds a YAML file's items and comments from parser events. Unlike a syntax tree, items keep
+ * aliases, merge keys, duplicate keys and non-string keys. Any `#` between two tokens starts a
+ * comment.
  */
 import {
   COLLECTION_STYLE,
@@ -137,7 +138,7 @@ function nextToken({ source, offset }: OutlineScanner): number {
   return end;
 }
 
-/** Moves over text without scalars, and collects its comments. */
+/** Skips a stretch of text that contains no scalars, collecting its comments. */
 function skipTo(scanner: OutlineScanner, end: number): void {
   const { text } = scanner.source;
   while (scanner.offset < end) {

@@ -9,12 +9,15 @@ import type { Notes } from './field.js';
 export class CommentLedger {
   private readonly written = new Set<Comment>();
 
-  /** Whether the comment has been handed out. */
+  /** Whether the comment has already been taken for the output. */
   has(comment: Comment): boolean {
     return this.written.has(comment);
   }
 
-  /** The lines of the comments that have not been handed out yet, with the blank lines above them. */
+  /**
+   * Takes the comments that are still unwritten. Returns their lines, including any blank lines
+   * above them.
+   */
   take(comments: readonly Comment[]): string[] {
     return comments.flatMap((comment) => {
       if (this.has(comment)) return [];
@@ -24,7 +27,10 @@ export class CommentLedger {
     });
   }
 
-  /** The comments of items that become one field. The last end-of-line comment stays on the line; the others go above it. */
+  /**
+   * Combines the comments from several items that are written as one field. The last end-of-line
+   * comment stays on the line; the others go above it.
+   */
   notesOf(items: readonly Item[], spacing: 'original' | 'single' = 'single'): Notes {
     const comment = items
       .flatMap((item) => item.beside)

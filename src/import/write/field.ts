@@ -1,4 +1,4 @@
-/** The result as a tree of keys and list items with their comments, and its layout as YAML text. */
+/** Represents the output as a tree of keys, list items and comments, and renders it as YAML. */
 
 /** Comment lines start with `#`; an empty string is a blank line. */
 export interface Notes {
@@ -14,7 +14,7 @@ export interface OutputField extends Notes {
   /** The text after the label. Continuation lines are indented relative to the label. */
   readonly text: string;
   readonly children: readonly OutputField[];
-  /** The value inside a flow collection; undefined if it needs lines of its own. */
+  /** The value's text for use in a flow collection; undefined if it needs lines of its own. */
   readonly inline: string | undefined;
   /** Write the children on one line if they fit. */
   readonly prefersInline: boolean;

@@ -113,7 +113,7 @@ interface HostRun extends Foldable {
   readonly outline: OwnerOutline;
 }
 
-/** Equal for hosts with the same tags, variables and comments. */
+/** Returns a key that is equal for hosts with the same tags, variables and comments. */
 function fingerprintOf({ tags, vars }: PlannedHost, { mentions }: OwnerOutline): string {
   const commented = mentions.filter(({ item }) => commentsIn(item).length > 0);
   return JSON.stringify([

@@ -14,8 +14,8 @@ import { transportFields } from './transport.js';
 import { flowText, varsFields, type ValueWriter } from './values.js';
 
 /**
- * Writes the host entries. Keeps blank lines from the sources, and adds one between groups unless
- * both groups take up a single line.
+ * Writes the host entries, keeping blank lines from the sources. Adds a blank line between two
+ * groups unless each takes up only one line.
  */
 export function hostFields(writer: ValueWriter, entries: readonly HostEntry[]): OutputField[] {
   const items = entries.map(

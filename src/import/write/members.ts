@@ -1,6 +1,6 @@
 /**
- * Ansible lists the members in a group, but this format lists the tags of a member. Comments about a membership move with it;
- * commented-out members stay with their group.
+ * In Ansible, a group lists its members; in this format, a member lists its tags. A comment about a
+ * membership therefore moves to the member. Commented-out members stay with their group.
  */
 import { groupedBy } from '../../text/grouped-by.js';
 import { isCommentedOut, type Comment } from '../outline/item.js';

@@ -5,15 +5,15 @@ import type { HostEntry } from './host-entries.js';
 /** The folders next to the inventory. */
 export const splitFolders = ['tags', 'hosts'] as const;
 
-/** A file for each tag with variables, like those in `group_vars`. */
+/** Assigns a file to each tag that has variables, much as `group_vars` does. */
 export function tagFiles(tags: readonly PlannedTag[]): ReadonlyMap<PlannedTag, string> {
   const pathOf = uniquePaths('tags');
   return new Map(tags.filter(({ vars }) => vars.length > 0).map((tag) => [tag, pathOf(tag.name)]));
 }
 
 /**
- * Assigns a file to each run of consecutive hosts with the same first tag. Uses a single file if
- * the tags alternate so often that most of them would get several.
+ * Assigns a file to each run of consecutive hosts with the same first tag. Falls back to a single
+ * file if the tags alternate so often that most would need several files.
  */
 export function hostFiles(
   entries: readonly HostEntry[],

@@ -19,7 +19,7 @@ import { commentFields, varsFields, type ValueWriter } from './values.js';
 export interface TagContext {
   /** Tag → the lines of its commented-out members. */
   readonly formerMembers: ReadonlyMap<string, readonly string[]>;
-  /** Name the files of each group in a comment. */
+  /** Whether to add a comment that lists each group's source files. */
   readonly namesFiles: boolean;
 }
 

@@ -1,6 +1,7 @@
 /**
- * Converts the connection variables of a host to a `transport` that emits exactly the same variables. A transport always sets
- * `ansible_connection`, which overrides the `connection` of plays, so only hosts that already have this variable get one.
+ * Converts a host's connection variables to a `transport` that emits exactly the same variables. A
+ * transport always sets `ansible_connection`, which overrides a play's `connection`. A host
+ * therefore gets a transport only if it already has that variable.
  */
 import { isAbsolute, normalize } from 'node:path';
 import type { Node } from '../../syntax/node.js';
@@ -17,8 +18,8 @@ export interface Connection {
 }
 
 /**
- * Maps each variable to its field in an ssh transport, with a test of whether a value keeps
- * its meaning there.
+ * Maps each variable to its ssh transport field, and to a predicate that checks whether a value
+ * means the same in that field.
  */
 const sshFields = new Map<string, readonly [field: string, accepts: (value: Node) => boolean]>([
   ['ansible_host', ['host', (value) => /^\w[\w.-]*$/.test(textOf(value)) || isIPv6(textOf(value))]],

@@ -28,7 +28,7 @@ export interface ValueWriter {
   readonly anchors: Map<string, { readonly source: Source; readonly notations: readonly string[] }>;
 }
 
-/** The `vars` of a group or host; only its comments if it has no variables. */
+/** Writes the `vars` of a group or host. If there are no variables, writes only the comments. */
 export function varsFields(
   writer: ValueWriter,
   vars: readonly PlannedVariable[],
@@ -157,8 +157,8 @@ function keyText(key: string, { source, start, end, form }: Item): string {
 }
 
 /**
- * Writes the comments of an omitted key with a remark, so that they do not seem to describe the
- * next key.
+ * Writes an omitted key's comments and adds a remark, so that they do not seem to describe the next
+ * key.
  */
 function omittedFields(
   { comments }: ValueWriter,
@@ -249,7 +249,10 @@ function copyNotation(
   return notation;
 }
 
-/** Ordinary block collections are written entry by entry, which gives them the indentation of the result. */
+/**
+ * False for ordinary block collections. These are written entry by entry, so that their indentation
+ * matches the rest of the output.
+ */
 function isCopiedWhole({ form, anchor, hasTag, children }: Item): boolean {
   if (form !== 'block') return form === 'scalar' || form === 'block-scalar' || form === 'flow';
   return anchor !== undefined || hasTag === true || children.some(({ key }) => key === '<<');

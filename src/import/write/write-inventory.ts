@@ -29,7 +29,10 @@ export interface WrittenInventory {
   readonly included: ReadonlyMap<string, string>;
 }
 
-/** Every comment of the outline occurs exactly once in the result, possibly as the `description` of a tag. */
+/**
+ * Writes the inventory. Every comment in the outline appears exactly once in the result, possibly
+ * as a tag's `description`.
+ */
 export function writeInventory(
   plan: Plan,
   outline: Outline,
@@ -116,7 +119,10 @@ function headField(
   return createField('plugin:', { text: ' inventory-script', above });
 }
 
-/** A top-level key with the comments of `items`; only the comments if it would be empty. */
+/**
+ * Writes a top-level section with the comments from `items`. If the section is empty, writes only
+ * the comments.
+ */
 function section(
   { comments }: ValueWriter,
   label: string,
@@ -152,7 +158,7 @@ function hostsSection(writer: ValueWriter, entries: readonly HostEntry[]): Outpu
   return section(writer, 'hosts:', hostFields(writer, entries), items);
 }
 
-/** Settings that keep names which this format would otherwise change or reject. */
+/** Returns the settings needed to preserve names that would otherwise be changed or rejected. */
 function nameSettings({ tags, hosts, vars }: Plan): OutputField[] {
   const hostNames = new Set(hosts.map(({ name }) => name));
   const keepsGroups = tags.some(

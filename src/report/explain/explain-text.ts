@@ -26,7 +26,10 @@ const reasons: Readonly<Record<LossReason, string>> = {
 /** Returns the upstream origins of the references in a scalar. */
 export type OriginsAt = (scalar: Span) => readonly ExportOrigin[];
 
-/** Returns the carrier group of a variable, if any. Takes the name used in the inventory. */
+/**
+ * Returns the group that carries a variable to its hosts, if any. Takes the variable's name as it
+ * appears in the inventory.
+ */
 export type CarrierOf = (variable: string) => string | undefined;
 
 /** Additional information for explanations, if it is known. */

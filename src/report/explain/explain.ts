@@ -1,7 +1,8 @@
 /**
- * Explains where each value of a host comes from and which values it overrides (format reference, section 12). Folds the
- * trace of the merge (`resolve/trace.ts`) into winners and losers, and only runs on demand. A value that contains a sensitive map is one
- * leaf: only keys that some layer states explicitly are explained.
+ * Explains where each of a host's values comes from and what it overrides (format reference,
+ * section 12). Reduces the merge trace (`resolve/trace.ts`) to winners and losers, and runs only on
+ * demand. A value that contains a sensitive map is treated as one leaf: only keys that some layer
+ * sets explicitly are explained.
  */
 import type { Effect } from '../../resolve/overlay.js';
 import {
@@ -28,7 +29,10 @@ export interface Contribution {
   readonly node: Node;
   /** Where the value is written. */
   readonly span: Span;
-  /** Whether the layer states this path explicitly. False below a `!replace` that hides it and within a sensitive map. */
+  /**
+   * Whether the layer sets this path explicitly. False if the path is hidden by a `!replace` on a
+   * parent, or is inside a sensitive map.
+   */
   readonly isSpelled: boolean;
 }
 
@@ -36,7 +40,10 @@ export interface Loser extends Contribution {
   readonly reason: LossReason;
 }
 
-/** One leaf (a scalar, a list or an empty map) of a host's variables, or a map that overrides a value of another kind. */
+/**
+ * A leaf in a host's variables: a scalar, a list or an empty map. A map that overrides a value of
+ * another kind also counts.
+ */
 export interface Leaf {
   readonly keys: readonly string[];
   /**
@@ -46,7 +53,10 @@ export interface Leaf {
   readonly outcome: 'nothing' | 'value' | 'map';
   /** The merged value; a map has no entries here. */
   readonly value: Node | undefined;
-  /** The layers that produce the value, lowest first. Several only if lists were appended; none if the value is not set. */
+  /**
+   * The layers that produce the value, lowest first. There are several only if lists were appended.
+   * Empty if the value is not set.
+   */
   readonly winners: readonly Contribution[];
   /** The overridden contributions, lowest layer first. */
   readonly losers: readonly Loser[];
@@ -99,7 +109,7 @@ function leavesBelow(path: Trace<Layer>, keys: readonly string[]): Leaf[] {
   return ownLeaf.losers.length > 0 ? [ownLeaf, ...leaves] : leaves;
 }
 
-/** The writers of one variable in each order, lowest first. */
+/** The writers that set one variable, grouped by order, lowest first. */
 type WritersByOrder = Writer<Layer>[][];
 
 const variablesByLayers = new WeakMap<readonly Layer[], ReadonlyMap<string, WritersByOrder>>();
@@ -125,8 +135,8 @@ function variableNames(layers: readonly Layer[]): string[] {
 }
 
 /**
- * Traces a path; undefined if no layer sets it. With `depth`, returns the trace of that ancestor,
- * restricted to the path.
+ * Traces a path; undefined if no layer sets it. If `depth` is given, returns the trace of the
+ * ancestor at that depth, covering only this path.
  */
 function traceAt(
   layers: readonly Layer[],

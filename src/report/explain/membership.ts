@@ -21,7 +21,10 @@ interface ExplainedMembership {
   readonly state: string | undefined;
   /** Where the host, or the last tag of `through`, refers to it. */
   readonly span: Span;
-  /** The tags that lead to it, starting with the one that the host lists; empty if the host lists it directly. */
+  /**
+   * The chain of tags that leads to this tag or service, starting with a tag that the host lists.
+   * Empty for a direct assignment.
+   */
   readonly through: readonly string[];
   /** Whether it, or the first tag of `through`, comes from `host_defaults`. */
   readonly isDefault: boolean;

@@ -1,6 +1,6 @@
 /**
- * Finds the hosts and paths that get the value at a source location, and those on which it is
- * overridden. Uses the same layers as `explain`, and computes the result once for all hosts that
+ * Given a value's source location, finds the hosts and paths that get the value and those where it
+ * is overridden. Uses the same layers as `explain`, and computes the result once for all hosts that
  * share a variable's layers.
  */
 import type { Components, HostDefinition, Inventory } from '../../model/inventory.js';
@@ -31,7 +31,7 @@ export type UseTarget =
       readonly span: Span;
     };
 
-/** A host and a path of its variables that a value reaches, or would reach if it were not overridden. */
+/** A host and variable path that a value reaches, or would reach if it were not overridden. */
 export interface Use {
   readonly host: ResolvedHost;
   readonly keys: readonly string[];
@@ -78,7 +78,10 @@ export function useTargetsAt(
   }
 }
 
-/** A variable or a part of one; all variables of the layer if the path ends at `vars`. */
+/**
+ * Returns the target for a variable or nested key. If the path ends at `vars`, covers all variables
+ * in the layer.
+ */
 function variable(
   layer: 'inventory' | 'tag' | 'host',
   name: string | undefined,
@@ -194,7 +197,7 @@ export function usesOf(target: UseTarget, resolved: ResolvedInventory): Use[] {
   }
 }
 
-/** The leaves that hosts have at or below a path of their variables, whichever layer sets them. */
+/** Returns each host's leaves at or below a variable path, regardless of which layer sets them. */
 export function valuesAt(keys: readonly string[], { hosts, inventory }: ResolvedInventory): Use[] {
   const shared = new Map<unknown, readonly Leaf[]>();
   return hosts.flatMap((host) => {
@@ -233,7 +236,10 @@ function hasLayer(
   return host.definition.name.source === node.source && host.definition.name.name === name;
 }
 
-/** Hosts with the same key get the same values for a variable; undefined for a host that sets it itself. */
+/**
+ * Returns a key that is shared by hosts with the same values for a variable; undefined if the host
+ * sets the variable itself.
+ */
 function sharingKey({ host, tags, composed }: ResolvedHost, variable: string | undefined): unknown {
   const { vars, transport } = host.definition;
   if (variable === undefined)

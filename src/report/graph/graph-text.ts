@@ -42,8 +42,8 @@ export interface Branches {
 }
 
 /**
- * The tree as lines, with a final line break. If it would be too large, the contents of each group are printed only once, and
- * repeated or deeply nested groups refer to them.
+ * Renders the tree, with a final line break. If the tree would be too large, each group's contents
+ * are printed only once. Repeated or deeply nested groups then get a cross-reference instead.
  */
 export function graphText(
   inventory: ReadInventory,
@@ -86,7 +86,10 @@ export function graphText(
 const drawnAbove = ' (drawn above)';
 const drawnBelow = ' (drawn below)';
 
-/** The note that replaces the contents of a group in a limited tree; undefined if the contents follow. */
+/**
+ * Returns the cross-reference to print instead of a group's contents, or undefined if the contents
+ * should be printed here.
+ */
 function referenceTo(
   { name, children, hosts }: VisibleGroup,
   depth: number,
@@ -123,7 +126,10 @@ function visibleParts(
   };
 }
 
-/** The groups and hosts above and below the focused ones; empty for upstreams. */
+/**
+ * Returns the focused groups and hosts with their ancestors and descendants. A focused upstream
+ * selects nothing.
+ */
 export function branchesOf(
   focus: readonly Focus[],
   { ansible }: Inventory,

@@ -71,7 +71,8 @@ const strongArrows: Readonly<Partial<Record<ArrowKind, string>>> = {
 };
 
 /**
- * Invisible edges keep tags to the right of hosts, and services and upstreams to the right of tags, if no visible edge does.
+ * Returns invisible edges that enforce the layout where no visible edge does. From left to right,
+ * the order is hosts, tags, then services and upstreams.
  */
 function invisibleEdges({ nodes, arrows }: Picture): readonly (readonly [string, string])[] {
   const reached = new Set(arrows.map((arrow) => arrow.to));

@@ -18,7 +18,8 @@ export interface Focus {
 const kinds = ['host', 'tag', 'service', 'upstream', 'group'] as const;
 
 /**
- * Finds everything with a name, or returns an error. `KIND:NAME` restricts the search to one kind.
+ * Finds everything with the given name, or returns an error. `KIND:NAME` restricts the search to
+ * one kind.
  */
 export function findFocus(
   argument: string,

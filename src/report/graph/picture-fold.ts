@@ -47,7 +47,7 @@ function isHosts({ kind }: PictureNode): boolean {
   return kind === 'hosts';
 }
 
-/** The number of host sets that are drawn in addition to the merged rest. */
+/** The number of host sets that are drawn individually. The rest are merged into one node. */
 const maxSets = 20;
 const minShare = 0.3;
 /** With fewer nodes than this, the diagram of a large inventory would be uninformative. */
@@ -130,7 +130,9 @@ const mergeSmallSets: FoldStep = (picture, pinned) => {
   );
 };
 
-/** Each kind keeps its largest nodes while there is room; the others are merged into one. */
+/**
+ * Keeps as many of each kind's largest nodes as fit, and merges the rest into one node per kind.
+ */
 const mergeRest: FoldStep = (picture, pinned) => {
   const kinds = [...new Set(picture.nodes.map((node) => node.kind))];
   const room = Math.floor(maxNodes / kinds.length) - 1;

@@ -102,7 +102,7 @@ export function nodeText(node: PictureNode): NodeText {
   };
 }
 
-/** The number of hosts of a tag, service or group. */
+/** Describes how many hosts have a tag or service, or are in a group. */
 function hostsPhrase({ kind, hosts }: PictureNode, isSingle: boolean): readonly string[] {
   if (kind !== 'tag' && kind !== 'group' && kind !== 'service') return [];
   if (hosts === 0) return ['no host'];
@@ -113,7 +113,7 @@ function hostsPhrase({ kind, hosts }: PictureNode, isSingle: boolean): readonly 
 
 const maxNames = 4;
 
-/** The first names, and how many more there are. */
+/** Lists the first few names and counts the rest. */
 function someNames(names: readonly string[]): string {
   const firstNames = names.length <= maxNames + 1 ? names : names.slice(0, maxNames);
   const rest = names.length - firstNames.length;

@@ -11,13 +11,13 @@ export interface TreeOfGroups {
 }
 
 /**
- * A tree is printed in full if it has at most `maxUnboundedLines` lines, or at most this many times
- * the lines needed to print each group once.
+ * A tree is printed in full if repeating groups makes it at most this many times longer, or if it
+ * has at most `maxUnboundedLines` lines.
  */
 const maxRepeats = 20;
 const maxUnboundedLines = 20_000;
 
-/** Groups that are nested more deeply are printed after the tree. */
+/** Groups nested more deeply than this are printed after the tree. */
 export const maxDepth = 200;
 
 /** Whether the tree rooted at `start` is too large to repeat the contents of groups. */

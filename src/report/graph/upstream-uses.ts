@@ -1,4 +1,4 @@
-/** Finds the tags, services and hosts that use values from upstreams, and the uses in the inventory itself. */
+/** Finds which upstreams are used by each tag, service and host, and by the inventory itself. */
 import type { Inventory } from '../../model/inventory.js';
 import type { Document, Entry, Node } from '../../syntax/node.js';
 import { memo } from '../../text/memo.js';

@@ -1,6 +1,7 @@
 /**
- * Hosts as a target file for Prometheus (`file_sd_configs`): one target per host, with its address from `ansible_host` or its
- * name, and with the labels `host` and `tags`. Tags are surrounded by commas, like lists in other discovery mechanisms.
+ * Prints hosts as a Prometheus target file (`file_sd_configs`). Each host is one target with the
+ * labels `host` and `tags`. Its address is `ansible_host`, or else the host name. Tags are
+ * surrounded by commas, like lists in other discovery mechanisms.
  */
 import { jsonList, jsonObject, type JsonStyle } from '../../model/json.js';
 import type { HostFacts, HostList, HostOmission } from './host-facts.js';

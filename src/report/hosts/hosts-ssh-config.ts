@@ -1,7 +1,7 @@
 /**
- * Hosts as an SSH configuration, for `ssh -F FILE HOST` or `Include`: address, port, user, key and jump host as Ansible would
- * use them, and those `ssh` arguments that have an equivalent in a configuration. Hosts with other connection types are
- * omitted.
+ * Prints hosts as an SSH configuration, for `ssh -F FILE HOST` or `Include`. Each entry has the
+ * address, port, user, key and jump host that Ansible would use. It also has any `ssh` arguments
+ * that a configuration file can express. Hosts with other connection types are omitted.
  */
 import { pushAll } from '../../text/arrays.js';
 import type { HostFacts, HostList, HostOmission } from './host-facts.js';

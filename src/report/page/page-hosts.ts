@@ -1,6 +1,7 @@
 /**
- * Hosts and their variables for the page. Hosts that list the same tags are of the same kind and share a table of explained
- * variables. Variables from other sources (the host's own `vars`, its transport, expressions) are explained for each host.
+ * Builds the page data for hosts and their variables. Hosts that list the same tags form one "kind"
+ * and share a table of explained variables. Variables from other sources (the host's own `vars`,
+ * its transport, expressions) are explained for each host.
  */
 import type { Inventory } from '../../model/inventory.js';
 import type { ResolvedHost, ResolvedInventory } from '../../resolve/resolve.js';
@@ -18,10 +19,10 @@ export interface NameIndexes {
   readonly services: ReadonlyMap<string, number>;
 }
 
-/** The layers that set a variable, by its name. */
+/** Maps each variable name to the layers that set it. */
 type Setters = ReadonlyMap<string, readonly Layer[]>;
 
-/** Kinds in the order of their first host, hosts in file order. */
+/** Returns the hosts in file order, and their kinds in order of first appearance. */
 export function pageHosts(
   { hosts, inventory }: ResolvedInventory,
   ledger: Ledger,

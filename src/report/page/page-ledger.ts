@@ -91,8 +91,8 @@ export function openLedger(originsAt: (span: Span) => readonly string[] = () => 
 }
 
 /**
- * Builds `PageData.origins`. Its method returns the index of a location and records the exports
- * that the value there comes from.
+ * Builds `PageData.origins`. `location` returns a span's index and records which exports supply the
+ * value at that span.
  */
 function originTable(
   numberOf: (span: Span) => number,
@@ -126,7 +126,7 @@ function escapedTexts(): Pick<Register<string, string>, 'rows'> & {
   };
 }
 
-/** Provides the numbers in the row of a leaf. */
+/** Functions that return the indexes stored in a leaf's row. */
 interface LeafNumbers {
   readonly text: (text: string) => number;
   readonly part: (contribution: Contribution) => number;

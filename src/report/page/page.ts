@@ -81,7 +81,10 @@ export function isReport(start: string): boolean {
   return start.startsWith('<!doctype html>') && start.slice(0, 500).includes(mark);
 }
 
-/** Returns the paths of the pages that an index links to, as `renderSite` returned them; none for any other file. */
+/**
+ * Returns the paths that an index page links to, in the same form as `renderSite`. Empty if `html`
+ * is not an index page.
+ */
 export function pagesOfIndex(html: string): readonly string[] {
   const json = /<script type="application\/json" id="data">([^<]*)/.exec(html)?.[1];
   if (json === undefined || !isReport(html)) return [];
@@ -95,7 +98,7 @@ export function pagesOfIndex(html: string): readonly string[] {
   }
 }
 
-/** JSON that cannot close the block that contains it or start a comment. */
+/** Serializes data as JSON that cannot close its `<script>` element or start an HTML comment. */
 function inScript(data: object): string {
   return JSON.stringify(data).replaceAll('<', '\\u003c');
 }

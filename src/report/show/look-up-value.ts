@@ -1,4 +1,7 @@
-/** One value of a host as Ansible receives it, for `get`. Templates are not evaluated. */
+/**
+ * Looks up a host's value for `get`, in the form that Ansible receives. Does not evaluate
+ * templates.
+ */
 import type { Inventory } from '../../model/inventory.js';
 import { nodeToJson } from '../../model/json.js';
 import { variableName } from '../../model/safe-name.js';
@@ -17,8 +20,8 @@ export interface NoValue {
 }
 
 /**
- * The value at `path`, which may start with `vars.` and index lists. Unless `reveals` is true, the
- * answer for a path into a sensitive value is the same whether or not that path exists.
+ * Looks up `path`, which may start with `vars.` and may contain list indexes. Unless `reveals` is
+ * true, the result does not disclose whether a path inside a sensitive value exists.
  */
 export function lookUpValue(
   host: ResolvedHost,

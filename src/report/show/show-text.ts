@@ -12,8 +12,8 @@ import type { UpstreamStates } from '../../upstream/resolve-reference.js';
 import { displayVariables } from './display-variables.js';
 
 /**
- * The state of each upstream, if there are any; then hosts by name, with tags, transport, one line for each leaf of the
- * variables, and services in order.
+ * Prints the state of each upstream, followed by the hosts sorted by name. Each host shows its
+ * tags, transport, variables (one line per leaf) and services in order.
  */
 export function showText(
   { inventory, hosts }: ResolvedInventory,
@@ -27,7 +27,7 @@ export function showText(
   return blocks.join('\n');
 }
 
-/** When and by which version a state was written, and where it is. */
+/** Describes where a state is stored, when it was written and by which version. */
 function freshnessText(read: StateRead | undefined): string {
   switch (read?.kind) {
     case undefined:
