@@ -1,11 +1,13 @@
 /**
- * Finds the groups that carry shared values with `variables: groups` (format reference, section 11). These groups exist
- * only for this purpose. Each lists exactly the hosts that have all of its values, so two of them can never disagree
- * about a host, and the order in which Ansible merges groups does not matter.
+ * Finds carriers: groups that exist only to hold shared values under `variables: groups` (format
+ * reference, section 11). A carrier lists exactly the hosts that have all of its values. Two
+ * carriers can therefore never disagree about a host, and the order in which Ansible merges groups
+ * does not matter.
  *
- * Values that exactly the same hosts have are grouped together. A set that hardly differs from a larger one is merged
- * into it; otherwise, a few hosts with their own values would split what thousands of hosts share. These few hosts keep
- * all of the values themselves. The entries are counted in a few passes, regardless of the tags.
+ * Values that occur on exactly the same hosts form a set. A set is merged into a larger one if
+ * their hosts are nearly the same. Otherwise, a few hosts with their own values would fragment a
+ * group that thousands of hosts share. Those few hosts keep all of the values as host variables.
+ * Counting the entries takes a few passes and does not depend on tags.
  */
 import { memo } from '../text/memo.js';
 import { byCodePoint } from '../text/order.js';
@@ -66,7 +68,7 @@ export interface SharedValues {
 /** The prefix of every carrier's name. */
 export const carrierPrefix = 'inventory_values_';
 
-/** A carrier must list at least one in this many hosts; smaller sets are not worth a group. */
+/** A carrier must list at least 1/N of all hosts; smaller sets are not worth a group. */
 const hostsPerSmallest = 1000;
 /** Up to this length, repeating a single entry on each host is about as cheap as a group. */
 const maxShortEntryLength = 60;
@@ -77,9 +79,9 @@ const hostCost = 24;
 export interface Exceptions {
   /** Hosts that no carrier may list. */
   readonly hosts: ReadonlySet<string>;
-  /** Variables that never leave a host. */
+  /** Variables that are never moved to a carrier. */
   readonly variables: ReadonlySet<string>;
-  /** Names that other groups and hosts have. */
+  /** Names already taken by other groups and hosts. */
   readonly names: ReadonlySet<string>;
 }
 
@@ -103,7 +105,7 @@ export function shareValues(hosts: HostEntries, exceptions: Exceptions): SharedV
   };
 }
 
-/** Returns a function that lists the entries of a host that none of its carriers provides. */
+/** Returns a function that lists a host's entries, except those provided by its carriers. */
 function remainingEntries(
   { texts, lists, sharedLists, sharedOf }: HostEntries,
   carrierOfEntry: readonly number[],
@@ -128,7 +130,7 @@ function remainingEntries(
   };
 }
 
-/** Entries that exactly the same hosts have. */
+/** Entries that occur on exactly the same hosts. */
 interface EntrySet {
   readonly entries: number[];
   /** How many hosts have them. */
@@ -141,7 +143,7 @@ interface EntrySet {
   parts: number;
   /** For a leader, the number of its hosts that lack one of the joined sets. */
   excludedCount: number;
-  /** The smallest hash of its hosts. The more hosts two sets share, the more likely it is equal. */
+  /** The smallest hash of its hosts. Sets with many hosts in common tend to have the same one. */
   minHash: number;
 }
 
@@ -280,7 +282,7 @@ function findSetsOfHosts(
   return partnerLists;
 }
 
-/** Merges a set into a similar, larger one if that prints less than a separate group would. */
+/** Merges a set into a similar, larger one if the output is shorter than with a separate group. */
 function joinSimilar(entrySets: readonly EntrySet[], setsOfHosts: NumberLists): void {
   const largest = new Map<number, number>();
   const partners = entrySets.map(({ minHash }, index) => {
@@ -294,8 +296,8 @@ function joinSimilar(entrySets: readonly EntrySet[], setsOfHosts: NumberLists): 
     const partner = entrySets[partners[index] ?? none];
     if (partner === undefined) continue;
     const commonCount = common[index] ?? 0;
-    // The extra output for hosts that have only one of the two sets, or that already left the
-    // partner.
+    // Joining adds output for hosts that have only one of the two sets, and for hosts that an
+    // earlier join excluded from the partner.
     const leaving = partner.count - commonCount;
     const joinCost =
       leaving * partner.length + (set.count - commonCount + partner.excludedCount) * set.length;
@@ -307,7 +309,7 @@ function joinSimilar(entrySets: readonly EntrySet[], setsOfHosts: NumberLists): 
   }
 }
 
-/** Set → how many hosts have it and its partner. */
+/** Counts, for each set, the hosts that it has in common with its partner. */
 function countCommon(partners: readonly number[], setsOfHosts: NumberLists): readonly number[] {
   const common = new Array<number>(partners.length).fill(0);
   for (let hostIndex = 0; hostIndex < setsOfHosts.length; hostIndex++) {
@@ -337,7 +339,7 @@ function completeSets(entrySets: readonly EntrySet[], setsOfHosts: NumberLists):
   return complete;
 }
 
-/** Set → its carrier; undefined for a set that is not worth one, or joined another. */
+/** Creates a carrier for each set, or undefined if the set is too small or has joined another. */
 function makeCarriers(
   entrySets: readonly EntrySet[],
   { names, texts }: HostEntries,

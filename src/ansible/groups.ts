@@ -1,7 +1,9 @@
 /**
- * The groups that Ansible receives (format reference, section 11): one for each tag, with the hosts that list it; one
- * for each service, with the hosts where it is present (and one where it is absent); those created by expressions;
- * `all` and `ungrouped`.
+ * The groups that Ansible receives (format reference, section 11):
+ * - a group for each tag, containing the hosts that list the tag;
+ * - groups for each service, containing the hosts where it is present or absent;
+ * - the groups created by expressions;
+ * - `all` and `ungrouped`.
  */
 import { componentData, type Data } from '../model/component-data.js';
 import type { Inventory } from '../model/inventory.js';
@@ -86,7 +88,7 @@ function sortedNames(...names: readonly (Iterable<string> | undefined)[]): reado
   return names.flatMap((name) => [...(name ?? [])]).sort(byCodePoint);
 }
 
-/** Tag → the groups of the tags that include it. */
+/** Maps each tag to its child groups, one for each tag that includes it. */
 function childGroups({ tags, ansible }: Inventory): ReadonlyMap<string, ReadonlySet<string>> {
   const children = new Map<string, Set<string>>();
   for (const tag of tags.values()) {

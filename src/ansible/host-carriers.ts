@@ -1,4 +1,4 @@
-/** The carrier groups of an inventory: selects the hosts and values that may take part. */
+/** Selects the hosts and values that are eligible for an inventory's carrier groups. */
 import type { JsonStyle } from '../model/json.js';
 import type { ResolvedHost, ResolvedInventory } from '../resolve/resolve.js';
 import { safeName } from '../model/safe-name.js';
@@ -77,7 +77,10 @@ function entriesOfHosts(
   return entries;
 }
 
-/** Variables that are secret on any host. The name of a carrier group could confirm a guess of their value. */
+/**
+ * Finds the variables that are secret on any host. A carrier's name is a hash of its values, so it
+ * could be used to confirm a guessed secret.
+ */
 function sensitiveNames(hosts: readonly ResolvedHost[]): ReadonlySet<string> {
   const answers = new Map<Node, boolean>();
   const names = new Set<string>();
@@ -118,7 +121,7 @@ export function carrierNames(resolved: ResolvedInventory): readonly CarrierNames
   );
 }
 
-/** The carrier groups of a host by variable, with the names that Ansible receives. */
+/** Maps a host's variables to their carrier groups, using the names that Ansible receives. */
 export type CarriedVariables = (host: string) => ReadonlyMap<string, string>;
 
 /** Which variables are set on carrier groups instead of hosts; `resolved` must contain every host. */

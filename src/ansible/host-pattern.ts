@@ -16,7 +16,10 @@ import type { ReadInventory } from './read-back.js';
 
 type HostPattern = Spanned<string>;
 
-/** The hosts that the patterns select together; all hosts without patterns, and none after an error. */
+/**
+ * Returns the hosts that the patterns select: all hosts if there are no patterns, and none if there
+ * is an error.
+ */
 export function matchHosts(
   inventory: ReadInventory,
   patterns: readonly HostPattern[],
@@ -94,7 +97,8 @@ function matchOne(
 type Subscript = (hosts: readonly string[]) => readonly string[] | undefined;
 
 /**
- * Parses `x[0]`, `x[-1]`, `x[0:2]` (both ends included) and `x[1:]`. Brackets in a regular expression are part of it.
+ * Parses `x[0]`, `x[-1]`, `x[0:2]` (both ends included) and `x[1:]`. In a regular expression,
+ * brackets are never a subscript.
  */
 function splitSubscript(pattern: string): {
   readonly expression: string;
@@ -124,8 +128,8 @@ function splitSubscript(pattern: string): {
 }
 
 /**
- * The hosts of matching groups, then matching hosts. If a group matches, hosts are matched only by patterns with
- * wildcards or dots.
+ * Lists the members of matching groups, then the hosts whose names match. If a group matches, host
+ * names are tried only if the pattern contains a wildcard or dot.
  */
 function enumerate(
   inventory: ReadInventory,

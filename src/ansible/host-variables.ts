@@ -1,8 +1,8 @@
 /**
- * The variables of a host as Ansible receives them: merged variables, overridden by those of its transport and of
- * expressions, plus `inventory_tags`, `inventory_services` and `inventory_secret_sources`. Names are in their safe
- * form, in code point order. The text of each variable and each shared list is created only once, regardless of how
- * many hosts have it.
+ * The variables of a host as Ansible receives them. Transport variables and composed variables
+ * override merged ones, and `inventory_tags`, `inventory_services` and `inventory_secret_sources`
+ * are added. Names are in their safe form, in code point order. Each variable and each shared list
+ * is serialized only once, however many hosts have it.
  */
 import type { Inventory, Tag, TagService } from '../model/inventory.js';
 import { dataToJson, jsonList, namesJson, nodeToJson, type JsonStyle } from '../model/json.js';
@@ -117,8 +117,8 @@ export interface EntryMakers<T> {
 }
 
 /**
- * Builds entries by passing `"name": value`, indented by `inner`, to `make`. Entries that hosts
- * share are built only once.
+ * Formats each entry as `"name": value` with the indentation `inner`, and passes it to `make`.
+ * Shared entries are built only once.
  */
 export function entryMakers<T>(
   { inventory, names }: ResolvedInventory,
@@ -180,7 +180,7 @@ function isAlike(left: ResolvedHost, right: ResolvedHost): boolean {
   );
 }
 
-/** Returns a memoized look-up of a name's slot among the sorted `names` of merged variables. */
+/** Returns a memoized function that finds a name's slot in the sorted merged variable `names`. */
 function slotFinder(names: readonly string[]): (name: string) => VariableSlot {
   const slotsByName = new Map<string, VariableSlot>();
   return (name) => {

@@ -14,7 +14,10 @@ function styleFor(compact: boolean): JsonStyle {
   return { unit: compact ? '' : '    ', redact: false, markTemplates: true };
 }
 
-/** A chunk of a list. A chunk that is exactly `"name": {…}` in `_meta.hostvars` has the name of its host. */
+/**
+ * A chunk of `--list` output. If the chunk is exactly one entry of `_meta.hostvars`, it also
+ * records the host's name.
+ */
 export interface ListChunk {
   readonly text: string;
   readonly host?: string;

@@ -15,7 +15,7 @@ export class NumberLists {
       larger.set(this.items);
       this.items = larger;
     }
-    // For the few numbers of most lists, this is faster than `set`.
+    // Most lists are so short that a loop is faster than `set`.
     let position = start;
     for (const item of list) this.items[position++] = item;
     this.ends.push(end);

@@ -10,7 +10,10 @@ import { byCodePoint } from '../text/order.js';
 
 const variablesByValue = new WeakMap<Node, readonly ComposedVariable[]>();
 
-/** Returns them sorted by name. Each value has the span of a string that refers to it. */
+/**
+ * Returns a host's secret variables, sorted by name. Each value has the span of a string that
+ * refers to it.
+ */
 export function secretVariablesOf(host: ResolvedHost): readonly ComposedVariable[] {
   const secrets = new Map<string, ComposedVariable>();
   for (const { value } of [...host.variables(), ...transportVariables(host.host)])

@@ -1,7 +1,7 @@
 /**
  * Replaces values that are not known yet in the output for Ansible (format reference, section 9). A variable becomes a
- * template that fails where a play uses it, with a message that names the missing value. An entry of a map is omitted,
- * so that the other entries stay usable. A list with an unknown item is treated like an unknown value. Connection
+ * template that fails where a play uses it, with a message that names the missing value. An unknown map entry is omitted,
+ * so the other entries stay usable. A list with an unknown item is treated like an unknown value. Connection
  * variables are never omitted, since Ansible would then connect to another host. `inventory_unknown` lists all unknown
  * values.
  * Loads late: only inventories with upstreams have unknown values.
@@ -31,7 +31,7 @@ interface Gap {
   readonly nodes: readonly UnknownNode[];
 }
 
-/** A value without its unknown parts. `waiting`: the parts that make the whole value unusable. */
+/** A value without its unknown parts. `waiting` lists those that make the whole value unusable. */
 interface SplitValue {
   readonly value: Node;
   readonly waiting: readonly UnknownNode[];
@@ -199,7 +199,7 @@ function withTransport(host: Host, variables: readonly ComposedVariable[]): Host
   return { ...host, definition };
 }
 
-/** The value, or a template that fails where it is used. */
+/** Returns the value or, if it is unusable, a template that fails when a play uses it. */
 function forAnsible({ value, waiting }: SplitValue): Node {
   if (waiting.length === 0) return value;
   const hint = `known after upstream apply: ${namesOf(waiting)}`.replace(/['\\]|\p{Cc}/gu, '_');

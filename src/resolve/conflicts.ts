@@ -28,7 +28,10 @@ interface ConflictCause {
   readonly hosts: HostTally;
 }
 
-/** One error for each cause; `members` has the names of the selected hosts of each set, in file order. */
+/**
+ * Reports one error for each cause. `members` maps each tag set to the names of its selected hosts,
+ * in file order.
+ */
 export function findConflicts(
   { tags }: Inventory,
   members: ReadonlyMap<TagSet, { readonly names: readonly string[] }>,
@@ -55,8 +58,8 @@ export function findConflicts(
 }
 
 /**
- * Reports conflicts between the `vars` of different files. These apply to all hosts, so the
- * messages name none.
+ * Reports conflicts between the `vars` of different files. They affect every host, so the messages
+ * do not list hosts.
  */
 export function findVarsConflicts({ vars }: Inventory): Diagnostic[] {
   if (vars.length < 2) return [];
@@ -91,7 +94,7 @@ function describeCause(
   );
 }
 
-/** The first value of a variable in an order, and whether another tag sets it to something else. */
+/** A variable's first value among tags of equal order, and whether another of them disagrees. */
 interface FirstSetter {
   readonly value: Node;
   isContested: boolean;
@@ -155,7 +158,7 @@ function* byKey<By>(
     if (setters.length > 1) yield [{ key, parent }, setters];
 }
 
-/** Two values of one order that contradict each other at a path. */
+/** Two values of equal order that contradict each other at a path. */
 export interface SetterClash<By = Tag> {
   readonly path: Path;
   readonly first: Setter<By>;
@@ -163,9 +166,10 @@ export interface SetterClash<By = Tag> {
 }
 
 /**
- * Yields the clashes among values of one order, at a path and below it. Each round reports the
- * values that contradict the first one, and drops those equivalent to it, since they cannot
- * contradict any that remain. A clash inside two sensitive maps is reported on the maps themselves.
+ * Yields the clashes among values of equal order, at a path and below it. Each round takes the
+ * first value and reports the values that contradict it. Values equivalent to the first are then
+ * dropped, since they cannot contradict the remaining ones. A clash inside two sensitive maps is
+ * reported on the maps themselves.
  */
 export function* clashesAt<By>(
   path: Path,

@@ -87,8 +87,8 @@ export function construct({
     if (sensitiveReads.length > 0) continue;
     let scope = scopeOf(host, nothingComposed);
     let composition = nothingComposed;
-    // If values can be sensitive, each expression gets its own scope, which records whether it read
-    // one.
+    // If values can be sensitive, each expression gets its own scope, which records whether the
+    // expression read a sensitive value.
     const nextScope = (): HostScope =>
       inventory.upstreams.length === 0 ? scope : scopeOf(host, composition);
     if (compose.length > 0) {
@@ -216,8 +216,8 @@ function reportTransportClash(
 }
 
 /**
- * Returns a function that adds a host to the groups whose conditions hold. Skips groups whose names
- * are taken, which were already reported.
+ * Returns a function that adds a host to the groups whose conditions hold. Skips a group if its
+ * name is taken; that error was already reported.
  */
 function conditionalGroups(
   conditions: readonly NamedExpression[],

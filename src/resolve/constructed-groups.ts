@@ -60,7 +60,9 @@ export function isWithin(groups: ConstructedGroups, group: string, descendant: s
   return false;
 }
 
-/** Returns a look-up for the owners of names that expressions cannot use. */
+/**
+ * Returns a function that finds the owner of a name. Expressions cannot use a name that has one.
+ */
 export function nameOwners({
   tags,
   services,

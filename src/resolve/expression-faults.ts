@@ -44,7 +44,7 @@ export interface FaultCollector {
     host: string,
     scope: { readonly holdsSecret: boolean },
   ): void;
-  /** All faults, and a warning for each expression that was skipped on every one of the `hostCount` hosts. */
+  /** Returns all faults, plus a warning for each expression skipped on all `hostCount` hosts. */
   diagnostics(describeHosts: DescribeHosts, hostCount: number): Diagnostic[];
 }
 

@@ -1,8 +1,11 @@
-/** Formats the list of hosts in a message that is reported once for all of them. */
+/** Formats the list of hosts for a message that applies to several of them. */
 import type { Host } from '../model/inventory.js';
 import { pushAll } from '../text/arrays.js';
 
-/** Names in any order → "host `a`", "hosts `a` and `b`", "hosts `a`, `b`, `c` and 5 more", in file order. */
+/**
+ * Lists names in file order: "host `a`", "hosts `a` and `b`", "hosts `a`, `b`, `c` and 5 more".
+ * They may be passed in any order.
+ */
 export type DescribeHosts = (names: readonly string[] | HostTally) => string;
 
 /** The hosts that share an error: their total count, and enough names for a message. */

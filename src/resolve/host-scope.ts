@@ -164,7 +164,7 @@ export function groupNames(
   return groups.length === 0 ? ['ungrouped'] : groups.sort(byCodePoint);
 }
 
-/** An address is its own short name. */
+/** Returns the host name up to its first dot. An IP address is not shortened. */
 function shortName(host: string): string {
   return host.includes(':') || /^\d+(?:\.\d+){3}$/.test(host)
     ? host

@@ -9,7 +9,10 @@ import { composedOf, scopeMaker } from './host-scope.js';
 import { valuesByAnsibleName } from './received-values.js';
 import type { ResolvedHost, ResolvedInventory } from './resolve.js';
 
-/** A value as a string, or absent, or withheld with a reason and a placeholder. */
+/**
+ * The result of reading a value. It is a string, absent, or withheld; a withheld value has a reason
+ * and a placeholder.
+ */
 export type HostValue =
   | { readonly kind: 'text'; readonly text: string }
   | { readonly kind: 'absent' }

@@ -1,9 +1,11 @@
 /**
  * Warns about each merge key (`<<`) whose result depends on the version of PyYAML. In a list of
- * maps the first one wins, according to the YAML specification and PyYAML up to 6.0.3. PyYAML 6.0.4
- * instead keeps every pair whose key it has not seen yet, in source order, and the last pair with a
- * name wins. It treats two keys as the same only if they are the same string object: the key of an
- * anchor that is merged twice or, in CPython, two equal one-character keys.
+ * maps the first one wins, according to the YAML specification and PyYAML up to 6.0.3.
+ *
+ * PyYAML 6.0.4 instead goes through the pairs in source order and skips keys that it has already
+ * seen. If a name still occurs twice, the last pair wins. A key counts as seen only if it is the
+ * same string object. That happens when an anchor is merged twice or, in CPython, when the key is a
+ * single character.
  */
 import { diagnostic, type Diagnostic, type Related } from '../diagnostics/diagnostic.js';
 import type { Document, Entry, MergedMap } from '../syntax/node.js';
@@ -34,14 +36,16 @@ export function findMergeOverlaps({ merges = [] }: Document): Diagnostic[] {
       readings.map((reading) => pairsOf(reading, byEntries, merged.entries)),
     );
     if (overlaps.length === 0) return [];
-    // Continue with our winners, so that maps which merge this one do not repeat the warning.
+    // Continue with the entries that win in this tool, so that the warning is not repeated for maps
+    // that merge this one.
     for (const reading of readings) settle(reading, merged.entries, overlaps);
     return [warning(merged, overlaps)];
   });
 }
 
 /**
- * The pairs that PyYAML 6.0.4 computes for each map with merge keys, keyed by our entries for it.
+ * The pairs that PyYAML 6.0.4 computes for each map with merge keys. A map is identified by its
+ * entries as this tool parsed them.
  */
 interface MergeReading {
   /** Returns equal results for keys that PyYAML treats as the same. */

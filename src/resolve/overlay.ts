@@ -18,7 +18,7 @@ export interface Path {
   readonly parent: Path | undefined;
 }
 
-/** Callbacks from `overlay`. If the caller memoizes a pair, each is called at most once for it. */
+/** Callbacks from `overlay`. If the caller memoizes results, they run at most once per pair. */
 export interface OverlayListener {
   /** `higher` has a merge marker and a lower value to act on. */
   marked(higher: Node): void;
@@ -29,7 +29,7 @@ export interface OverlayListener {
 /** What a value does to the one below it. */
 export type Effect = Marker | 'unset' | 'merge';
 
-/** The effect of a value. Other modules ask this instead of interpreting markers. */
+/** Returns a value's effect. Other modules call this instead of interpreting markers. */
 export function effectOf(node: Node): Effect {
   if (node.kind === 'map') return node.marker ?? 'merge';
   if (node.kind === 'list') return node.marker ?? 'replace';
@@ -70,7 +70,10 @@ function merge(lower: Node, higher: MapNode, path: Path, listener: OverlayListen
   return asUnknownMap(lower);
 }
 
-/** Counts all markers over an unknown value as effective, since it may contain a value for them. */
+/**
+ * Treats every marker laid over an unknown value as effective, because the unknown value may
+ * contain something for the marker to act on.
+ */
 function markAll(higher: Node, listener: OverlayListener): void {
   if (markerOf(higher) !== undefined) listener.marked(higher);
   else if (higher.kind === 'map')

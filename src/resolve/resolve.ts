@@ -68,7 +68,8 @@ export function resolveInventory(
   const members = selectHosts(inventory, selection);
   const hosts = resolveHosts(members, selection, merger);
   if (usesMarkers) for (const host of hosts) host.variables();
-  // A marker also has an effect if it was dropped for an identical one that has. The loop visits the added markers too.
+  // A marker that was dropped as a duplicate of an effective marker counts as effective too. The
+  // loop also visits the markers that it adds.
   for (const node of effective) for (const dropped of twins.get(node) ?? []) effective.add(dropped);
   const describeHosts = hostDescriber(inventory.hosts);
   pushAll(diagnostics, findVarsConflicts(inventory));
@@ -194,8 +195,8 @@ function resolveHosts(
 }
 
 /**
- * Creates the `variables` function for each host of a tag set. The result is cached for the whole
- * set or for a range; a single host merges on every call.
+ * Creates the `variables` function for each host of a tag set. Results shared by the whole set or
+ * by a range are cached. For a single host, the variables are merged again on every call.
  */
 function variablesOfSet(
   set: TagSet,

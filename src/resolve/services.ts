@@ -117,7 +117,7 @@ const noFaults: readonly ServiceFault[] = [];
 
 interface ServiceFault {
   readonly key: string;
-  /** Takes the phrase for the hosts that share the fault. */
+  /** Builds the diagnostic from a phrase that lists the affected hosts. */
   readonly diagnose: (hosts: string) => Diagnostic;
 }
 

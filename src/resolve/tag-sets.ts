@@ -127,9 +127,9 @@ function closure(
 const maxChain = 20;
 
 /**
- * Returns a function that gives the shortest `includes` chain from a listed tag to a target, ending
- * with the target. In a chain of more than 20 tags, `… (N more)` replaces some after the first. One
- * search serves all targets.
+ * Returns a function that finds the shortest `includes` chain from a listed tag to a target. The
+ * chain ends with the target. If it has more than 20 tags, its middle is replaced by `… (N more)`.
+ * One search serves all targets.
  */
 export function includeChains(
   listed: readonly string[],

@@ -1,8 +1,9 @@
 /**
- * The merge with its history: for every path of a variable, what each layer did there. `explain`, `diff`, `report` and `lint`
- * fold this history with an algebra and know no rules of merging. The rules come from `overlay.ts` and `unify.ts`, which
- * `--list` uses directly because it needs no history. Law: `tracedValue` equals the settled result of those two.
- * The work is proportional to the number of entries in all layers.
+ * Merges a variable and records what each layer did at every path. `explain`, `diff`, `report` and
+ * `lint` fold this history with an `Algebra`, so they need not know the merge rules. The rules come
+ * from `overlay.ts` and `unify.ts`, which `--list` uses directly because it needs no history.
+ * `tracedValue` must always equal the settled result of those two modules. The work is proportional
+ * to the number of entries in all layers.
  */
 import { findEntry, type Entry, type Node } from '../syntax/node.js';
 import { groupedBy } from '../text/grouped-by.js';
@@ -10,7 +11,7 @@ import { memo } from '../text/memo.js';
 import { effectOf, keepsLower, overlayAlone, settle, withValue, type Effect } from './overlay.js';
 import { contradicts, identical, unify } from './unify.js';
 
-/** A key and its value in one layer. `Layer` is whatever the caller wants to know about it. */
+/** A key and its value in one layer. `Layer` is the caller's own description of that layer. */
 export interface Writer<Layer> {
   readonly layer: Layer;
   readonly entry: Entry;
@@ -21,12 +22,12 @@ export interface Writer<Layer> {
 /** Writers of one path whose layers have the same order. */
 export type Peers<Layer> = readonly [Writer<Layer>, ...Writer<Layer>[]];
 
-/** The layers of one order set the path. */
+/** A step in which layers of equal order set the path. */
 export interface Write<Layer> {
   readonly kind: 'write';
-  /** Several only if their values are, or may be, maps. */
+  /** There is more than one writer only if their values are, or may be, maps. */
   readonly writers: Peers<Layer>;
-  /** Peers with an identical value, which counts once. */
+  /** Peers that only repeat an identical value. */
   readonly twins: readonly Writer<Layer>[];
   /**
    * The combined value of the writers. A map has no entries here: its keys have their own traces.
@@ -49,7 +50,7 @@ export interface Drop<Layer> {
   readonly reason: 'identical' | 'conflict';
 }
 
-/** A value at a parent path covers whatever was set here. */
+/** A step in which a value at a parent path hides whatever was set here. */
 export interface Cover<Layer> {
   readonly kind: 'cover';
   readonly writer: Writer<Layer>;
@@ -64,7 +65,10 @@ export type TraceStep<Layer> = Write<Layer> | Drop<Layer> | Cover<Layer>;
 export interface Trace<Layer> {
   /** Lowest layer first. */
   readonly steps: readonly TraceStep<Layer>[];
-  /** Every key that some layer sets below it: in the order of the merged map, followed by the covered ones. */
+  /**
+   * The trace of every key that any layer sets below this path. Keys are in the order of the merged
+   * map, and covered keys come last.
+   */
   readonly children: ReadonlyMap<string, Trace<Layer>>;
 }
 
@@ -88,8 +92,8 @@ export function fold<Layer, State>({ steps }: Trace<Layer>, algebra: Algebra<Lay
 }
 
 /**
- * Traces one variable. `orders` has the writers of each order, lowest first. With `focus`, the keys of a path inside the
- * variable, only that path and what is below it are traced.
+ * Traces one variable. `orders` lists the writers of each order, lowest first. `focus` restricts
+ * the trace to one path inside the variable and everything below that path.
  */
 export function trace<Layer>(
   orders: Iterable<readonly Writer<Layer>[]>,
@@ -133,9 +137,9 @@ export function tracedValue(path: Trace<unknown>): Node | undefined {
 /** The steps of a path while they are collected. */
 interface MergeHistory<Layer> {
   readonly steps: TraceStep<Layer>[];
-  /** Has the kind of the value so far, but not its content. */
+  /** A node of the same kind as the value merged so far, but without its content. */
   shape: Node | undefined;
-  /** How many covers of the parent path are accounted for. */
+  /** The number of covers from the parent path that have been processed. */
   coverCount: number;
 }
 
@@ -193,7 +197,7 @@ function mayHaveKeys(step: TraceStep<unknown>): boolean {
   );
 }
 
-/** The histories of the keys below a path while they are collected. */
+/** Collects the history of each key below a path. */
 interface Keys<Layer> {
   readonly histories: Map<string, MergeHistory<Layer>>;
   readonly covers: Cover<Layer>[];
@@ -263,9 +267,9 @@ function coverOf<Layer>(step: TraceStep<Layer>): Cover<Layer> | undefined {
 }
 
 /**
- * Returns the history of a key, after adding the covers since its last step. Among consecutive
- * covers, only the first, the last certain one and the last can matter; adding all of them to every
- * key would take quadratic time.
+ * Returns a key's history, after adding the covers that occurred since its last step. Adding every
+ * cover to every key would take quadratic time, so only the three that can matter are added: the
+ * first, the last, and the last one with `isCertain`.
  */
 function historyOf<Layer>(
   { histories, covers, lastCertain }: Keys<Layer>,

@@ -18,7 +18,8 @@ export interface TransportVariable {
 }
 
 /**
- * Returns them sorted by name; empty if the host has no transport (format reference, section 2).
+ * Returns a host's transport variables, sorted by name; empty if it has no transport (format
+ * reference, section 2).
  */
 export function transportVariables({
   definition,
@@ -57,7 +58,10 @@ export function transportVariables({
   }
 }
 
-/** The fields of a host's transport as `show` prints them: `type` first, paths absolute; undefined without a transport. */
+/**
+ * Returns a host's transport fields as `show` prints them, with `type` first and absolute paths.
+ * Returns undefined if the host has no transport.
+ */
 export function transportFields({
   definition,
   address,

@@ -9,7 +9,7 @@ import { markerOf, type Entry, type MapNode, type Node, type StringNode } from '
 import { keyIndexer, withValue, type Path } from './overlay.js';
 import { agreesWithUnknown, isSameUnknown, unifyUnknown } from './unknown.js';
 
-/** Two values of one order that contradict each other, and where. */
+/** Two values of equal order that contradict each other, and the path at which they do. */
 export interface Clash {
   readonly path: Path;
   readonly first: Node;

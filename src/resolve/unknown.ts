@@ -1,7 +1,7 @@
 /**
- * Merges unknown values so that the laws of `unify` and `overlay` still hold. If an unknown value
- * could be a map, merging it with one gives an unknown value that must be a map. A
- * failed value absorbs everything, since its error was already reported.
+ * Merges unknown values so that the laws of `unify` and `overlay` still hold. An unknown value that
+ * could be a map can be merged with a map. The result is still unknown, but must be a map. Merging
+ * anything with a failed value gives a failed value, since the error was already reported.
  */
 import { sensitiveOf } from '../secrecy/secrecy.js';
 import type { Node, UnknownNode } from '../syntax/node.js';

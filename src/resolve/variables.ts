@@ -16,7 +16,8 @@ export interface Variable {
   readonly rank: number;
   readonly value: Node;
   /**
-   * Which hosts share this object: all with one layer, all with a pair of layers, or one tag set.
+   * How widely this object is shared: by all hosts that have a given layer, a given pair of layers,
+   * or a given tag set.
    */
   readonly scope: 'layer' | 'pair' | 'set';
   /** A small number that is unique within the inventory, or -1 if `scope` is `set`. */

@@ -92,8 +92,8 @@ function invalidCondition(condition: Spanned<string>, error: ExpressionError): D
 }
 
 /**
- * A host on which the condition failed. All errors share one `cause`; non-boolean results have one
- * per type.
+ * A host on which the condition failed. All evaluation errors share one `cause`, while non-boolean
+ * results get a separate `cause` for each type.
  */
 interface ConditionFailure {
   readonly host: string;

@@ -80,8 +80,8 @@ function resolveRef(schema: SchemaDraft, definitions: Definitions): SchemaDraft 
 }
 
 /**
- * Makes every field that may hold a reference accept `${…}`. Unconstrained string fields already
- * do.
+ * Allows `${…}` in every field that may hold a reference. Unconstrained string fields need no
+ * change.
  */
 function allowReferences(
   schema: SchemaDraft,

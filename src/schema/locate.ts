@@ -72,8 +72,8 @@ export function variantNames(schema: Schema): readonly string[] {
 }
 
 /**
- * Returns the names of the variants that allow all of a map's fields, or of every variant if none
- * does.
+ * Returns the names of the variants that allow all of a map's fields. If no variant does, returns
+ * all names.
  */
 export function variantsOf(schema: Schema, node: Node): readonly string[] {
   const fields = node.kind === 'map' ? node.entries.map(({ key }) => key) : [];

@@ -250,7 +250,7 @@ export function isAnsibleGroup(node: Node, field: string): boolean {
   );
 }
 
-/** Reports a missing field. If it is present under a wrong name, reports only that name instead. */
+/** Reports a missing field. If the field seems to be misnamed, reports only the wrong name. */
 function missingField(
   located: ErrorLocation,
   field: string,

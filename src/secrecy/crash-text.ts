@@ -5,7 +5,10 @@ import { redacted } from './secrecy.js';
 const harmless =
   /^(?:Maximum call stack size exceeded|Invalid (?:string|array) length|Cannot (?:read|set) properties of (?:undefined|null)|Cannot find (?:module|package) .*)/;
 
-/** The class, code and stack frames of an exception; its whole message only with `INVENTORY_SCRIPT_DEBUG=1`. */
+/**
+ * Formats an exception's class, code and stack frames. The full message is included only with
+ * `INVENTORY_SCRIPT_DEBUG=1`.
+ */
 export function crashText(
   error: unknown,
   env: Readonly<Record<string, string | undefined>>,

@@ -3,7 +3,7 @@ import { memo } from '../text/memo.js';
 import { mergeRanges, type OffsetRange } from '../text/ranges.js';
 import { redacted, type InspectedValue } from './secrecy.js';
 
-/** The strings and numbers in a value, as messages write them. */
+/** Lists the strings and numbers in a value, in the form that they have in messages. */
 export function textsIn({ kind, value, items, entries }: InspectedValue): readonly string[] {
   if (['string', 'unsafe', 'int', 'float'].includes(kind)) return [String(value)];
   return (entries?.map((entry) => entry.value) ?? items ?? []).flatMap(textsIn);

@@ -1,6 +1,6 @@
 /**
- * Decides whether a value may be shown. Everything that prints, compares or stores values asks here. To add a reason to
- * redact, add a row to `policies` and a line to `secrecyOf`.
+ * Decides whether a value may be shown. All code that prints, compares or stores values uses this
+ * module. To add a reason to redact, add a row to `policies` and a line to `secrecyOf`.
  */
 
 /** The placeholder that is displayed instead of a secret. */
@@ -30,7 +30,7 @@ interface Policy {
 const policies = {
   /** A `!vault` value: only the fact that it is encrypted may be shown. */
   'vault-text': { isRedacted: true, isSensitive: false },
-  /** A scalar of a sensitive export or field, encrypted or not, or a string that embeds one. */
+  /** A scalar in a sensitive export or field (encrypted or not), or a string that embeds one. */
   'sensitive-scalar': { isRedacted: true, isSensitive: true },
   /** A map or list of a sensitive export or field, including its keys. */
   'sensitive-collection': { isRedacted: true, isSensitive: true },

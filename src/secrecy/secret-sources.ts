@@ -1,12 +1,12 @@
-/** Sources with parts that no excerpt may show. */
+/** Marks the parts of a source that must not appear in excerpts. */
 import { groupedBy } from '../text/grouped-by.js';
 import { memo } from '../text/memo.js';
 import type { Source, Span } from '../text/source.js';
 
 /**
- * Parses a data file, such as a state, from a copy of `source` that records its secret ranges, so
- * every span in the result is safe to print. If the file is invalid, `secretsOf` returns undefined
- * and the whole file stays secret.
+ * Parses a data file, such as a state. Spans in the result point to a copy of `source` that records
+ * the secret ranges, so they are safe to print. If the file is invalid, `secretsOf` returns
+ * undefined and the whole file stays secret.
  */
 export function readConcealed<T>(
   source: Source,
@@ -24,7 +24,7 @@ export function whollySecret(source: Source): Source {
   return { ...source, secrets: [{ start: 0, end: source.text.length }] };
 }
 
-/** Returns a function that attaches the `secrets` of a span's file to a copy of its source. */
+/** Returns a function that points a span at a copy of its source in which `secrets` are marked. */
 export function spanConcealer(secrets: readonly Span[]): <T extends Span>(span: T) => T {
   const byPath = groupedBy(secrets, ({ source }) => source.path);
   const copies = new Map<Source, Source>();

@@ -20,7 +20,7 @@ export interface AwsSettings {
 /** Section → setting → value, as in an INI file of the AWS tools. */
 type Sections = ReadonlyMap<string, ReadonlyMap<string, string>>;
 
-/** Credential sources of a profile that need a program or another service. */
+/** Profile settings that obtain credentials from a program or another service. */
 const unsupported = [
   'credential_process',
   'sso_session',
@@ -170,7 +170,10 @@ function sectionsOf(system: System, path: string): Sections {
   return 'failure' in read ? new Map() : parseSections(new TextDecoder().decode(read.bytes));
 }
 
-/** The settings of each section, without nested ones (indented lines below a setting without a value). */
+/**
+ * Parses the settings of each section. Skips nested settings, which are indented below a key that
+ * has no value.
+ */
 function parseSections(text: string): Sections {
   const sections = new Map<string, Map<string, string>>();
   let section: Map<string, string> | undefined;

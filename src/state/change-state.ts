@@ -1,7 +1,7 @@
 /**
- * Changes a state completely or not at all: checks whether anything would change, takes the lock, reads the state
- * again, keeps the current version as an earlier one, and replaces the state. Nothing is written if there is an error
- * or no change. The old state stays until the new one is complete.
+ * Changes a state atomically. If anything would change, it takes the lock, reads the state again,
+ * saves the current version in the history, and replaces the state. Nothing is written if there is
+ * an error or no change. The old state stays in place until the new one is complete.
  */
 import { hasErrors, type Outcome } from '../diagnostics/diagnostic.js';
 import type { System } from '../system.js';
@@ -27,7 +27,7 @@ export interface StatePlan {
 export interface ChangeRequest<T> extends LockedWork {
   readonly tool: string;
   readonly sourceDigest: string;
-  /** The version to continue from if there is no state any more, or a damaged one that may be replaced. */
+  /** The version to continue from if the state is missing, or is damaged and may be replaced. */
   readonly base?: State | undefined;
   /** True to replace a damaged state. */
   readonly replacesDamaged?: boolean;
@@ -41,7 +41,7 @@ export interface StateChange<T> {
   readonly plan: T;
   readonly location: string;
   readonly changes: readonly ExportChange[];
-  /** Undefined if there is no state before and after. */
+  /** Undefined if no state exists and none is created. */
   readonly serial: number | undefined;
   /** The new state; undefined if nothing changes. */
   readonly content: StateContent | undefined;

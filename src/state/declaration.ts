@@ -34,8 +34,8 @@ export interface TerraformState extends Span {
 }
 
 /**
- * The location of a state. The span is the `state` section, or the start of an inventory without
- * one.
+ * The location of a state. The span covers the `state` section or, if there is none, points to the
+ * start of the inventory.
  */
 export type StateDeclaration = FileState | S3State | TerraformState;
 

@@ -153,8 +153,8 @@ async function encryptString(
 }
 
 /**
- * Validates existing vault text, and rekeys it on request. Vault text from the inventory or an
- * upstream is left to its author.
+ * Validates existing vault text, and rekeys it on request. Vault text that comes from the inventory
+ * or an upstream is returned unchanged.
  */
 async function checkVaultText(task: Task, node: VaultNode, part: ExportPart): Promise<Node> {
   const { origin, target } = task;

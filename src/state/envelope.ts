@@ -77,7 +77,10 @@ function exportText(content: ExportContent | undefined): string {
   return jsonObject(fields, style, inner);
 }
 
-/** The state in `source`, or why it is not valid. Diagnostics never show its values, since they may be secret. */
+/**
+ * Parses the state in `source`, or reports why it is invalid. Diagnostics never show its values,
+ * since they may be secret.
+ */
 export function readEnvelope(
   source: Source,
 ): { readonly state: State } | { readonly fault: Diagnostic } {

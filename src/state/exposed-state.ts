@@ -1,4 +1,4 @@
-/** Finds unencrypted sensitive values in a state file or its earlier versions that the next commit would publish. */
+/** Finds unencrypted secrets that the next commit would publish in a state file or its history. */
 import { dirname, join } from 'node:path';
 import { trackingOf, type Tracking } from '../git/tracking.js';
 import type { System } from '../system.js';
@@ -18,8 +18,9 @@ export interface Exposure {
 type StoredValues = Iterable<Pick<ExportContent, 'sensitive' | 'value'>>;
 
 /**
- * The exposures of the state, then those of its earlier versions. Empty if there are no secrets, if all are encrypted,
- * if the files are ignored or outside a work tree, or if the state is not a file of inventory-script.
+ * Finds exposed secrets in the state, then in its earlier versions. Only states of type `file` are
+ * checked. A secret is not exposed if it is encrypted, or if its file is ignored by Git or outside
+ * a work tree.
  */
 export async function exposuresOf(
   system: System,
@@ -120,7 +121,10 @@ function untrackCommand({ root, path }: InRepository, isFolder: boolean): string
   return `git -C ${folder} rm --cached -- ${shellWord(path.slice(path.lastIndexOf('/') + 1))}`;
 }
 
-/** A command that adds a line to the `.gitignore` of the top folder, even if its last line has no line break. */
+/**
+ * Builds a command that appends a line to the repository's top-level `.gitignore`. It works even if
+ * that file does not end with a line break.
+ */
 function ignoreCommand(system: System, { root, path }: InRepository, isFolder: boolean): string {
   const file = join(root, '.gitignore');
   const read = system.readFile(file);
@@ -130,7 +134,7 @@ function ignoreCommand(system: System, { root, path }: InRepository, isFolder: b
 
 const lineFeed = 10;
 
-/** The `.gitignore` pattern that matches exactly this path from the top folder. */
+/** Returns a `.gitignore` pattern that matches only this path, relative to the repository root. */
 function patternFor(path: string): string {
   return `/${path.replace(/[\\*?[]/g, '\\$&').replace(/ $/, '\\ ')}`;
 }

@@ -7,7 +7,7 @@ import { basename, dirname, join } from 'node:path';
 import type { System, WriteFailure } from '../system.js';
 import type { StateFault, History, SlotRead } from './slot.js';
 
-/** The folder of the earlier versions of the state at `path`. */
+/** Returns the history folder for the state at `path`. */
 export function historyFolder(path: string): string {
   const name = basename(path);
   const stem = /^\.(.+)\.json$/.exec(name)?.[1] ?? name;
@@ -62,7 +62,7 @@ function keep(system: System, state: string, path: string, text: string): StateF
   const mode = facts?.mode ?? 0o600;
   const isNew = system.kindOf(folder) === undefined;
   let failure = system.makeFolder(folder);
-  // The owner of the state may write its history, regardless of which user applied first.
+  // Keep the history writable for the state's owner, whichever user runs `apply` first.
   const parentFacts =
     isNew && failure === undefined ? machine.metadataOf(dirname(folder)) : undefined;
   if (parentFacts !== undefined) machine.setOwnership(folder, parentFacts);
@@ -84,7 +84,7 @@ function keep(system: System, state: string, path: string, text: string): StateF
   return cannotKeep(state, folder, failure);
 }
 
-/** Removes temporary files of processes that were killed while they saved a version. */
+/** Removes temporary files left by processes that were killed while saving a version. */
 function removeLeftovers(system: System, folder: string): void {
   for (const name of system.listFolder(folder) ?? [])
     if (/^\d+\.json\.[0-9a-f-]{36}\.new$/.test(name)) system.machine().remove(join(folder, name));

@@ -1,9 +1,10 @@
 /**
- * The lock file beside a state file, made by exclusive creation.
- * A stale lock is never simply removed, since two processes that see it could then remove each other's new lock. To
- * take it over, a process first claims it: it exclusively creates a file that is named after the text of that lock. If
- * the owner of a claim has died, its claim is claimed in the same way. Only the process with the last claim, if it
- * still finds the old lock, replaces the lock with its own.
+ * The lock file next to a state file. A process takes the lock by creating the file exclusively.
+ *
+ * A stale lock is never simply removed, because two processes that both see it could remove each
+ * other's new lock. Instead, a process first claims the stale lock by exclusively creating a file
+ * named after the lock's content. If that process dies, another can take over its claim in the same
+ * way. Only the holder of the last claim may replace the lock, and only if the lock is unchanged.
  */
 import { basename, dirname, join } from 'node:path';
 import type { System, WriteFailure } from '../system.js';
@@ -64,7 +65,10 @@ function create(
   return failure.failure === 'exists' ? 'overtaken' : { fault: describe(failure) };
 }
 
-/** Removes files of processes that died while they took over a lock. Call it only while holding the lock. */
+/**
+ * Removes files left by processes that died while taking over a lock. The caller must hold the
+ * lock.
+ */
 export function tidyLock(system: System, path: string): void {
   const start = `${basename(path)}.`;
   for (const name of system.listFolder(dirname(path)) ?? []) {
@@ -103,7 +107,10 @@ function exchange(system: System, path: string, old: string, text: string | unde
   return result;
 }
 
-/** The chain of claims on the lock with this text, ending with our own; or why it cannot be claimed. */
+/**
+ * Claims the lock that has this text. Returns the chain of claims, ending with our own, or the
+ * reason for failure.
+ */
 function claim(
   system: System,
   path: string,

@@ -26,12 +26,12 @@ export function fileBackend(system: System, path: string): Backend {
   };
 }
 
-/** The lock is beside the real file, so that everyone who reaches the file by links shares it. */
+/** The lock is next to the real file, so that all links to a state share one lock. */
 export function lockPath(system: System, path: string): string {
   return `${finalPath(system, path)}.lock`;
 }
 
-/** The target of a path after all links, even if it does not exist yet. */
+/** Follows all links in a path, even if the final target does not exist yet. */
 function finalPath(system: System, path: string): string {
   let final = path;
   for (let links = 0; links < 40; links++) {

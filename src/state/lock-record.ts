@@ -2,7 +2,7 @@
 import type { System } from '../system.js';
 
 export interface LockRecord {
-  /** Unique for each time the lock is taken. */
+  /** A new ID is generated each time the lock is taken. */
   readonly id: string;
   /** `user@host`. */
   readonly owner: string;
@@ -14,9 +14,9 @@ export interface LockRecord {
   readonly processSpace: string;
 }
 
-/** The tolerated difference between the clocks of two machines: an expired lock is taken over only after this time. */
+/** The allowed clock skew between machines. A lock can be taken over this long after it expires. */
 const clockTolerance = 15_000;
-/** How long a lock without a readable record counts as being written; after that, it is stale. */
+/** An unreadable lock may still be being written, so it becomes stale only after this time. */
 const writingTime = 10_000;
 
 /** Creates a lock record for this process. */
@@ -57,7 +57,10 @@ export function parseRecord(text: string): LockRecord | undefined {
   return isWhole ? (data as LockRecord) : undefined;
 }
 
-/** Why a lock is no longer valid; undefined while it is. `changedAt` is when its text was written, if known. */
+/**
+ * Returns why a lock is stale, or undefined if it is still valid. `changedAt` is the time at which
+ * the lock was written, if known.
+ */
 export function staleness(
   system: System,
   text: string,

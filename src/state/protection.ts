@@ -1,4 +1,4 @@
-/** How the secrets in a value are stored, as far as that can be seen without a password. */
+/** Describes how the secrets in a value are stored, without using a password. */
 import { holdsUnencrypted } from '../secrecy/secrecy.js';
 import type { Node } from '../syntax/node.js';
 import { byCodePoint } from '../text/order.js';
@@ -38,7 +38,7 @@ export function exposesSecrets(exports: Iterable<{ readonly value: Node }>): boo
   return [...exports].some(({ value }) => holdsUnencrypted(value));
 }
 
-/** Also marks the secrets of the current declarations, because an export may become sensitive after it was applied. */
+/** Marks values that are now declared sensitive, which they may not have been when applied. */
 export function withDeclaredSecrets(
   state: State,
   declarations: Iterable<Sensitivity & { readonly name: string }>,

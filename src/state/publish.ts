@@ -231,14 +231,14 @@ function parseSuppliedValue(
     'node' in suppliedValue.value || read.diagnostics.length === 0
       ? reservedKeys(declared, read.value)
       : [];
-  // The source of a `--set-file` already hides its values; that of a `--set` does not.
+  // Values from `--set-file` are already hidden in excerpts, but values from `--set` are not.
   if (reserved.length > 0 && 'node' in suppliedValue.value)
     return { ...read, diagnostics: reserved };
   const faults = [...read.diagnostics, ...reserved];
   return { value: recognise(read.value), diagnostics: isSecret ? faults.map(withoutText) : faults };
 }
 
-/** Reports keys that Ansible reserves, since Ansible would read such a map as another value. */
+/** Reports keys that Ansible reserves, since it would misread a map that contains them. */
 function reservedKeys(declared: PublishableExport, node: Node): Diagnostic[] {
   if (node.kind === 'list') return node.items.flatMap((item) => reservedKeys(declared, item));
   if (node.kind !== 'map') return [];

@@ -88,7 +88,9 @@ async function keep(version: Slot, text: string): Promise<StateFault | undefined
   return typeof result === 'object' ? result.fault : undefined;
 }
 
-/** The serials of the earlier versions. `bucket` is the bucket without a key. */
+/**
+ * Lists the serials of earlier versions. `bucket` refers to the bucket itself, not to an object.
+ */
 async function listVersions(bucket: S3Object): Promise<Awaited<ReturnType<History['list']>>> {
   const prefix = `${bucket.declaration.key}.history/`;
   const serials: number[] = [];
@@ -297,7 +299,7 @@ const permissions: Readonly<Record<S3Operation, string>> = {
   remove: '`s3:DeleteObject` on the lock',
 };
 
-/** Converts an error response other than a missing object. */
+/** Converts an error response to a fault. A missing object is handled elsewhere. */
 function refusal(s3Object: S3Object, response: HttpResponse, operation: S3Operation): StateFault {
   const { name, declaration, settings } = s3Object;
   const code = errorCode(response);

@@ -31,9 +31,9 @@ export interface Slot {
   read(): Promise<SlotRead>;
   /** Writes if nothing exists yet. */
   create(text: string): Promise<SlotWrite>;
-  /** Replaces the text of this version. */
+  /** Replaces the document if it still has this version. */
   replace(version: string, text: string): Promise<SlotWrite>;
-  /** Removes the text of this version. */
+  /** Removes the document if it still has this version. */
   remove(version: string): Promise<SlotWrite>;
 }
 
@@ -48,7 +48,7 @@ export interface History {
   keep(serial: number, text: string): Promise<StateFault | undefined>;
   /** Removes a version, if it exists. */
   remove(serial: number): Promise<StateFault | undefined>;
-  /** Removes temporary files of processes that were killed while they saved a version. */
+  /** Removes temporary files left by processes that were killed while saving a version. */
   tidy(): void;
 }
 

@@ -20,7 +20,7 @@ export function sourceDigest(
         name,
         typeKey(type),
         sensitive,
-        // The digest of a secret would let every reader of the state test guesses.
+        // Hashing a secret would let anyone who reads the state check guesses against the digest.
         value === undefined || (hasSecrets({ type, sensitive }) && !isOwnVaultText(value))
           ? null
           : declaredText(value),

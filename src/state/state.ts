@@ -44,7 +44,9 @@ export type StateRead =
   | { readonly kind: 'present'; readonly location: string; readonly state: State }
   | { readonly kind: 'broken'; readonly location: string; readonly diagnostic: Diagnostic };
 
-/** The values of a state that was read, any of which may be secret; undefined if it could not be read. */
+/**
+ * Returns the values in a state, or undefined if it could not be read. Any of them may be secret.
+ */
 export function valuesOf(
   read: { readonly state: State } | { readonly fault: Diagnostic },
 ): readonly Node[] | undefined {

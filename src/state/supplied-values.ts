@@ -1,7 +1,8 @@
 /**
- * Values that users set while they apply an inventory: `--set name=value`, and the JSON of `--set-file`, also in the
- * format of `terraform output -json`. Returns the values with their positions and checks only their syntax. The text of
- * a `--set` value is parsed according to the type of the export (`valueFromText`).
+ * Parses the values that users pass to `apply`: `--set name=value`, and JSON from `--set-file`,
+ * which may be the output of `terraform output -json`. Returns the values with their positions and
+ * checks only their syntax. A `--set` value is parsed according to its export's type
+ * (`valueFromText`).
  */
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
 import { readConcealed } from '../secrecy/secret-sources.js';
@@ -13,7 +14,7 @@ import { fits } from '../types/fits.js';
 import { builtIn, typeText, type Type } from '../types/type.js';
 import { flagField, MalformedDocumentError } from './fields.js';
 
-/** A value for an export. The span is that of the name, and never shows the value. */
+/** A value for an export. The span covers the name, and its excerpt never shows the value. */
 export interface SuppliedValue extends Span {
   readonly name: string;
   /** The text of a `--set`, or a parsed value. */
@@ -121,9 +122,9 @@ function isOutput(node: Node): node is MapNode {
 }
 
 /**
- * Parses a `--set` argument as a value of `type`: strings are taken literally, other types are
- * JSON. If the type allows both, matching JSON takes precedence. Reports a value that does not
- * match the type.
+ * Parses a `--set` argument as a value of `type`. Strings are taken literally, and other types are
+ * parsed as JSON. If the type allows both, the JSON value is preferred as long as it matches the
+ * type. Reports a value that does not match.
  */
 export function valueFromText(
   { name, source: flag }: SuppliedValue,

@@ -7,7 +7,9 @@
 import { findEntry, type Node } from '../syntax/node.js';
 import { builtIn, unionOf, type Field, type Type } from '../types/type.js';
 
-/** Undefined if it is not a type expression. All types allow null, as in Terraform. */
+/**
+ * Converts a type expression; undefined if it is invalid. As in Terraform, all types allow null.
+ */
 export function typeOfTerraform(expression: Node, value: Node | undefined): Type | undefined {
   const type =
     expression.kind === 'string'
@@ -86,7 +88,7 @@ function commonType(expression: Node, values: readonly Node[]): Type | undefined
     : unionOf(types);
 }
 
-/** The type of a value on its own. */
+/** Infers a type from the value alone. */
 function typeOfValue(value: Node): Type {
   switch (value.kind) {
     case 'int':

@@ -1,6 +1,7 @@
 /**
- * Reads the outputs in a local state file (version 4) of Terraform or OpenTofu as a state of inventory-script: values,
- * converted types, sensitivity, lineage and serial. Never writes, and ignores resources.
+ * Reads a local Terraform or OpenTofu state file (version 4) and converts its outputs to an
+ * inventory-script state, with values, types, sensitivity, lineage and serial. Never writes, and
+ * ignores resources.
  */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { readConcealed } from '../secrecy/secret-sources.js';
@@ -25,8 +26,8 @@ import { typeOfTerraform } from './terraform-types.js';
 const version = 4;
 
 /**
- * The state in `source`, or why it is not valid. `inventory` is the inventory that uses it, for messages. Diagnostics
- * never show its values, since they may be secret.
+ * Parses the state in `source`, or reports why it is invalid. `inventory` names the state's
+ * inventory in messages. Diagnostics never show values, since they may be secret.
  */
 export function readTerraformState(
   source: Source,
@@ -62,7 +63,7 @@ function readDocument(
   }
 }
 
-/** How to pass on the values of a state that cannot be read here. */
+/** Returns help on piping in the outputs of a state that this tool cannot read. */
 function pipeHelp(program: string, inventory: string | undefined): string {
   const apply = commandFor(inventory)('apply --set-file -');
   return `use a separate state file for the inventory (\`state: {type: file}\`), and run \`${program} output -json | ${apply}\``;

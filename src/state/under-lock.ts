@@ -18,7 +18,10 @@ export interface LockedWork {
   readonly command: CommandFor;
 }
 
-/** The result of `act`; undefined if the lock could not be taken. Adds a warning if the lock could not be removed. */
+/**
+ * Runs `act` under the lock and returns its result, or undefined if the lock could not be taken.
+ * Adds a warning if the lock could not be removed.
+ */
 export async function underLock<T>(
   system: System,
   work: LockedWork,
@@ -48,7 +51,7 @@ export async function underLock<T>(
   return warnIfStillLocked(outcome, work, attempt.lock.record, cleanupFault);
 }
 
-/** Adds the warning regardless of the outcome, since other runs wait for the remaining lock. */
+/** Warns about a leftover lock whatever the outcome, since the lock will block other runs. */
 function warnIfStillLocked<T>(
   outcome: Outcome<T>,
   { declaration, command }: LockedWork,

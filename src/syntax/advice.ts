@@ -9,12 +9,12 @@ import { didYouMean, knownNames, likelyNames, type NameCollection } from '../tex
 import { isPlainText, quoted } from './scalar-style.js';
 
 /**
- * Rewrites `text`, the source form of the name `actual`, as `intended`. Returns undefined if `text`
- * is something else.
+ * Spells the name `intended` in the same style in which `text` spells `actual`. Returns undefined
+ * if `text` does not spell `actual`.
  */
 export type NameStyle = (text: string, actual: string, intended: string) => string | undefined;
 
-/** A whole key or value. It keeps its quotes, and gets some if it needs them. */
+/** A whole key or value. Existing quotes are kept, and quotes are added if necessary. */
 const asScalar: NameStyle = (text, actual, intended) => {
   if (text === JSON.stringify(actual)) return JSON.stringify(intended);
   if (text === singleQuoted(actual) && !/\p{C}/u.test(intended)) return singleQuoted(intended);
@@ -132,8 +132,8 @@ export function anyOf(text: string, ...alternatives: readonly Advice[]): Advice 
 }
 
 /**
- * Text on several lines is never replaced, because it can contain comments and its indentation matters. Neither is vault text,
- * which the replacement would repeat.
+ * Never replaces multi-line text, because it can contain comments and its indentation matters.
+ * Never replaces vault text either, because the suggestion would display it.
  */
 function replacing(span: Span, replacement: string | undefined, isCertain: boolean): Suggestion[] {
   const text = textAt(span);

@@ -174,7 +174,7 @@ function atPop(builder: Builder): boolean {
   return type === EVENT_ID.POP || type === undefined;
 }
 
-/** False for block maps and for the one pair of `[a: 1]`. */
+/** False for block maps and for the implicit map in `[a: 1]`. */
 function hasBraces(builder: Builder, event: MappingEvent): boolean {
   if (event.style !== COLLECTION_STYLE.FLOW || builder.text.charAt(event.start) !== '{')
     return false;
@@ -182,7 +182,7 @@ function hasBraces(builder: Builder, event: MappingEvent): boolean {
   return first?.type !== EVENT_ID.MAPPING || first.start !== event.start;
 }
 
-/** The offset after the bracket that closes the flow collection whose last child was just read. */
+/** Returns the offset after a flow collection's closing bracket. Call it after the last child. */
 function closingBracket(builder: Builder): number {
   let offset = builder.end;
   for (;;) {

@@ -36,7 +36,7 @@ export function explainIni({ text }: ErrorContext, source: Source): Explanation 
   };
 }
 
-/** A list that starts on the line of its key, or an item among keys. */
+/** Explains a list that starts on the same line as its key, or a list item among map keys. */
 export function explainListItem({
   text,
   refusal,

@@ -48,9 +48,7 @@ export function findIgnoreComments({ source, root }: Document): IgnoreComment[] 
     });
 }
 
-/**
- * Returns the line that a comment applies to: the first from `line` on that is not just a comment.
- */
+/** Returns the line that a comment applies to. Starts at `line` and skips comment-only lines. */
 function targetLine(source: Source, line: number): number {
   let target = line;
   for (const nextLine of linesFrom(source.text, lineRange(source, line).start)) {

@@ -106,7 +106,10 @@ function readUncommonKey(builder: Builder, event: ScalarEvent): void {
   noteKey(builder, node.start, node.end, node);
 }
 
-/** Reports a key of a block map after another value on its line, as in `- "a"b: 1`, which js-yaml adds to an outer map. */
+/**
+ * Reports a block map key that follows another value on the same line, as in `- "a"b: 1`. js-yaml
+ * would add such a key to an outer map.
+ */
 function checkKeyStart(builder: Builder): void {
   const { text, keyStart: start, keyEnd: end } = builder;
   let previous = start - 1;
@@ -171,7 +174,7 @@ export function checkKeyLayout(builder: Builder, isBlock: boolean): void {
   }
 }
 
-/** True if `?` is before a key, with nothing but its tag and anchor between them. */
+/** Whether a `?` precedes the key, ignoring the key's tag and anchor. */
 function isExplicit(text: string, start: number): boolean {
   return /\?\s+(?:[!&]\S*\s+)*$/.test(text.slice(Math.max(0, start - 200), start));
 }

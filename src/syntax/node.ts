@@ -16,8 +16,8 @@ export type Node = ScalarNode | MapNode | ListNode | UnsetNode | UnknownNode;
 interface NodeBase extends Span {
   /**
    * True for a sensitive export's value and everything in it. Such values are passed to Ansible but
-   * never displayed. A map or list that one is merged into becomes sensitive too, since its keys
-   * and length reveal part of the secret.
+   * never displayed. Merging a sensitive value into a map or list makes the result sensitive too,
+   * since its keys and length reveal part of the secret.
    */
   readonly sensitive?: boolean | undefined;
 }
@@ -124,7 +124,7 @@ export interface MapNode extends NodeBase {
   readonly marker?: MarkerFor<'map'> | undefined;
 }
 
-/** One key of a map and its value. The entry is the span of its key. */
+/** One key of a map and its value. The entry's span covers only the key. */
 export interface Entry extends Span {
   readonly key: string;
   readonly value: Node;

@@ -40,8 +40,8 @@ const odd = '[\\xa0\\u1680\\u180e\\u2000-\\u200b\\u202f\\u205f\\u2060\\u3000\\uf
 const anyOdd = new RegExp(odd);
 
 /**
- * A pattern that captures the preceding text and then the characters, and a phrase that describes
- * the position.
+ * A position at which these characters are reported. `pattern` captures the preceding text and the
+ * characters themselves; `where` describes the position in messages.
  */
 type BlankPosition = readonly [pattern: RegExp, where: string];
 
@@ -67,7 +67,7 @@ const inIndentation = 'in the indentation, where YAML expects spaces';
 
 /** An unquoted run of space-like characters. */
 export interface OddBlank extends Span {
-  /** The key or value that YAML reads them as part of. */
+  /** The key or value that contains them, according to YAML. */
   readonly scalar: Span;
   readonly message: string;
 }
@@ -131,8 +131,8 @@ function inPlainKey(key: Entry): readonly OddBlank[] {
 }
 
 /**
- * Checks each line separately, because YAML joins lines that it does not recognize as keys into one
- * value.
+ * Checks each line separately. If YAML does not recognize a line as a key, it appends the line to
+ * the previous value.
  */
 function inPlainValue(value: Span): readonly OddBlank[] {
   const { source, start, end } = value;
@@ -179,7 +179,7 @@ function firstOf(
   return [];
 }
 
-/** True if nothing is before it on its line but blanks and the dashes of a list. */
+/** Whether only blanks and list dashes precede the span on its line. */
 function isFirstOnLine({ source: { text }, start }: Span): boolean {
   const lineStart = start === 0 ? 0 : Math.max(text.lastIndexOf('\n', start - 1) + 1, start - 200);
   return /^[ \t]*(?:- +)*$/.test(text.slice(lineStart, start));

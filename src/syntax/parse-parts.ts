@@ -13,7 +13,10 @@ import { blankComment, rangeReader } from './quick-read.js';
 import { isBoundary, isEnclosed, itemStarts, scanSections, type Section } from './scan/sections.js';
 import { sketchOf, sketchRange } from './sketch.js';
 
-/** Whole lines of a section. The first part of a section is a map with its key; the others are lists. */
+/**
+ * A range of whole lines in a section. The first part includes the section's key and parses as a
+ * map; the other parts parse as lists.
+ */
 interface SectionPart {
   readonly section: Section;
   readonly start: number;
@@ -28,8 +31,8 @@ const defaultItemsPerPart = 32;
 const partsOfBrokenTexts = new WeakMap<Source, readonly SectionPart[]>();
 
 /**
- * Parses a source, one part per step. It must not contain control characters. Returns undefined if
- * it cannot be split and has to be parsed as a whole.
+ * Parses a source, one part per step. The source must not contain control characters. Returns
+ * undefined if it cannot be split and has to be parsed as a whole.
  */
 export function* parseParts(
   source: Source,

@@ -61,9 +61,10 @@ function refuseCharacters(source: Source): Outcome<Document> | undefined {
 }
 
 /**
- * Parses as many sections as possible with the quick reader. The rest go to the full parser, with
- * the others blanked out to preserve offsets. Returns undefined if that would save little or there
- * is an error; the caller then falls back to the full parser.
+ * Parses as many sections as possible with the quick reader, and passes the rest to the full
+ * parser. Sections that were already read are blanked out to preserve offsets. Returns undefined if
+ * this would save little or there is an error; the caller then runs the full parser on the whole
+ * source.
  */
 function readQuickly(source: Source): Outcome<Document> | undefined {
   const map = readBraces(source);

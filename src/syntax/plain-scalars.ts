@@ -24,7 +24,7 @@ const words = new Map<string, PlainType>([
   ['=', 'value'],
 ]);
 
-/** Classifies first characters: 1 may start a keyword, 2 a number or date, and 0 only a string. */
+/** What a scalar can be, by first character: 0 only a string, 1 a keyword, 2 a number or date. */
 const firstCharacters = new Uint8Array(128);
 for (const word of words.keys()) if (word !== '') firstCharacters[word.charCodeAt(0)] = 1;
 for (const character of '+-.0123456789') firstCharacters[character.charCodeAt(0)] = 2;

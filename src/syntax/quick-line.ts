@@ -100,9 +100,9 @@ export function internString({ strings }: Reader, text: string): string | undefi
 }
 
 /**
- * Reads a literal block scalar (`|`, `|-`) under a key or dash at column `indent`. Gives up if a
- * blank line is longer than the indentation, which makes it content, or if the last line has no
- * line break.
+ * Reads a literal block scalar (`|`, `|-`) under a key or dash at column `indent`. Gives up if the
+ * last line has no line break, or if a blank line extends past the indentation (its extra spaces
+ * would be content).
  */
 export function readBlockText(reader: Reader, indent: number): Node | undefined {
   const { source, text, offset: start } = reader;

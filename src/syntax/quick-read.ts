@@ -119,8 +119,8 @@ export function readSections(source: Source): ParsedSection[] | undefined {
 }
 
 /**
- * Returns a function that reads the block map or list in a range of whole lines, or gives up with
- * undefined.
+ * Returns a function that reads the block map or list in a range of whole lines. That function
+ * returns undefined if the range needs the full parser.
  */
 export function rangeReader(source: Source): (start: number, end: number) => Node | undefined {
   // A blank in place of the carriage return keeps all offsets, and matters only in block scalars.

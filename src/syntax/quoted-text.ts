@@ -67,8 +67,8 @@ function isQuoted(event: ScalarEvent): boolean {
 }
 
 /**
- * Folds a run of line breaks. A lone line feed becomes a space; a leading one in a longer run is
- * dropped.
+ * Folds a run of line breaks. A lone line feed becomes a space. If a longer run starts with a line
+ * feed, that line feed is dropped.
  */
 function folded(run: string): string {
   const breaks = breaksOf(run);

@@ -31,7 +31,7 @@ export function buildScalar(builder: Builder, event: ScalarEvent): Node {
   return node;
 }
 
-/** A node for a scalar without a tag, or as if it had none. */
+/** Builds a scalar's node, ignoring any tag. */
 function untagged(builder: Builder, event: ScalarEvent): Node {
   if (event.valueStart < 0) {
     const offset = emptyValueOffset(builder, event);

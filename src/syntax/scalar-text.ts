@@ -1,7 +1,8 @@
 /**
  * Computes a scalar's string value and span from its event. Follows PyYAML rather than YAML 1.2 in
- * two cases: a block scalar at the end of the file has a final line break only if the file does,
- * and U+0085, U+2028 and U+2029 are line breaks.
+ * two cases:
+ * - a block scalar at the end of the file has a final line break only if the file does;
+ * - U+0085, U+2028 and U+2029 are line breaks.
  */
 import type { Builder } from './builder.js';
 import { report, skipBlanks } from './builder.js';

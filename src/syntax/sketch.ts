@@ -47,7 +47,7 @@ function peek({ tokens, index }: SketchReader): Token | undefined {
   return tokens[index];
 }
 
-/** Consumes the next token if it has this kind and is in this many brackets. */
+/** Consumes the next token if it has the given kind and bracket depth. */
 function accept(reader: SketchReader, kind: TokenKind, depth: number): boolean {
   const token = peek(reader);
   if (token?.kind !== kind || token.depth !== depth) return false;
@@ -65,8 +65,8 @@ function emptyValue(reader: SketchReader): Node {
 }
 
 /**
- * The value of a key or dash at column `indent`. If there is both a scalar and a block below it,
- * the scalar is being typed, and the block is the value.
+ * Reads the value of a key or dash at column `indent`. If a scalar is followed by an indented
+ * block, the block is taken as the value and the scalar as unfinished input.
  */
 function readBlockValue(reader: SketchReader, indent: number, isInMap: boolean): Node {
   let value: Node | undefined;

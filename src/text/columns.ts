@@ -55,8 +55,8 @@ const gap = '  ';
 const minColumnWidth = 8;
 
 /**
- * Shrinks columns to a total of `maxWidth`, if possible. The widest shrinks first; the leftmost
- * only as a last resort.
+ * Shrinks columns to a total of `maxWidth`, if possible. The widest column shrinks first, and the
+ * leftmost shrinks only as a last resort.
  */
 function shrinkColumns(widths: readonly number[], maxWidth: number): readonly number[] {
   const newWidths = [...widths];

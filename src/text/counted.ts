@@ -1,4 +1,4 @@
-/** Nouns in the singular or plural. `pluralForm` is only needed if it is not the noun with an s. */
+/** Singular and plural nouns. `pluralForm` defaults to the noun followed by `s`. */
 
 /** The form of a noun for a count: `host`, `hosts`. */
 export function plural(count: number, noun: string, pluralForm = `${noun}s`): string {

@@ -22,7 +22,7 @@ const startsByEdits = new WeakMap<readonly TextEdit[], readonly number[]>();
 
 /**
  * Maps an offset in the edited text back to the original. An offset inside a replacement maps to
- * its start.
+ * the start of the replaced range.
  */
 export function offsetBefore(edits: readonly TextEdit[], offset: number): number {
   const starts = memo(startsByEdits, edits, startsAfter);

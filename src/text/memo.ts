@@ -7,7 +7,7 @@ interface Cache<Key, Value> {
   set(key: Key, value: Value): unknown;
 }
 
-/** The value of `key` in `cache`. If there is none, it is computed and stored first, even if it is `undefined`. */
+/** Returns the cached value for `key`, computing it if necessary. `undefined` is cached too. */
 export function memo<Key, Value>(
   cache: Cache<Key, Value>,
   key: Key,

@@ -1,6 +1,6 @@
 /**
- * Resolves paths relative to the inventory file that declares them. In a symlinked file, a path is
- * relative to the link or, if nothing exists there, to its target.
+ * Resolves paths relative to the inventory file that declares them. If that file is a symlink, a
+ * path is first tried relative to the link, then relative to the link's target.
  */
 import { dirname, isAbsolute, resolve } from 'node:path';
 import type { Source } from './source.js';

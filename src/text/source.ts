@@ -23,7 +23,7 @@ export interface Source {
 export interface SourceLink {
   /** The file's real path. */
   readonly target: string;
-  /** Maps each declared path that exists only relative to the target to its absolute path. */
+  /** Maps declared paths to absolute ones, for paths that exist only relative to the target. */
   readonly paths: Map<string, string>;
 }
 

@@ -51,8 +51,8 @@ export interface LikelyNames {
   /** Another name that is only one edit away too, if there is one. */
   readonly rivals: readonly string[];
   /**
-   * True for an obvious typo: only `name` is within one edit, and the two are not a series like
-   * `db1` and `db2`.
+   * True for an obvious typo: `name` is the only candidate within one edit, and it does not form a
+   * series with the unknown name, as `db1` does with `db2`.
    */
   readonly isCertain: boolean;
 }
@@ -159,8 +159,9 @@ export function knownNames(names: NameCollection): string | undefined {
 }
 
 /**
- * The help text for an unknown name on the command line: the nearest name, the one it abbreviates, or a short list of all.
- * For a name in a file, `unknownNameHelp` of `syntax/advice.ts` also suggests the edit.
+ * Returns help for an unknown name on the command line. It suggests the nearest name, expands an
+ * abbreviation, or lists the names if there are only a few. For a name in a file, use
+ * `unknownNameHelp` in `syntax/advice.ts`, which also suggests an edit.
  */
 export function suggestion(name: string, names: NameCollection): string | undefined {
   const candidates = sizeOf(names) === undefined ? [...iterateNames(names)] : names;

@@ -113,7 +113,9 @@ function characterWidth(character: string): number {
   return wideRanges.some(([first, last]) => code >= first && code <= last) ? 2 : 1;
 }
 
-/** East Asian Width W and F, joined where only unassigned code points lie between. */
+/**
+ * Ranges with East Asian Width W or F. Gaps that contain only unassigned code points are closed.
+ */
 const wideRanges: readonly (readonly [number, number])[] = [
   [0x1100, 0x115f],
   [0x2e80, 0x303e],

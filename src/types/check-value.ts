@@ -195,7 +195,7 @@ function shapeOfNode(node: Node): ValueShape {
   return node.kind === 'map' || node.kind === 'list' ? node.kind : 'scalar';
 }
 
-/** The shapes of a type's values. Null is omitted, since a wrong value was not meant to be null. */
+/** Returns the shapes of a type's values, except null, which is unlikely to be what was meant. */
 function shapesOf(type: Type): readonly ValueShape[] {
   const plain = plainType(type);
   switch (plain.kind) {

@@ -1,6 +1,7 @@
 /**
- * The constraints on values, named as in JSON Schema: which values each applies to, which argument
- * it takes, and when other constraints imply it. Numbers of any size are compared exactly.
+ * The constraints on values, named as in JSON Schema. For each constraint, this module defines the
+ * values it applies to, the argument it takes, and when other constraints imply it. Numbers of any
+ * size are compared exactly.
  */
 import { builtIns, plainType, type BuiltInName, type Constraints, type Type } from './type.js';
 

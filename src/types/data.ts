@@ -134,7 +134,10 @@ export function typeFromData(data: unknown, depth = 0): Type | undefined {
 
 const keys = new WeakMap<Type, string>();
 
-/** A key that is equal exactly for equal types. Ignores order, spans and display names. */
+/**
+ * Returns a key that two types share only if they are equal, ignoring order, spans and display
+ * names.
+ */
 export function typeKey(type: Type): string {
   return memo(keys, type, () => makeKey(type));
 }

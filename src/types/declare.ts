@@ -8,7 +8,7 @@ import { parseType } from './parse.js';
 import { noTypes, type TypeScope } from './parse-text.js';
 import { isBuiltIn, unknownType, type Type } from './type.js';
 
-/** The types of one inventory, as a scope for others. */
+/** The types of one inventory, as a scope in which type names can be looked up. */
 export interface DeclaredTypes extends TypeScope {
   readonly types: ReadonlyMap<string, Type>;
 }
@@ -27,7 +27,8 @@ const maxDepth = 100;
 const maxSize = 10_000;
 
 /**
- * Declares the types in `entries`; the first of duplicate names counts. `outer` has upstream types.
+ * Declares the types in `entries`. If a name is repeated, its first definition is used. `outer`
+ * provides the upstream types.
  */
 export function declareTypes(
   entries: readonly Entry[],

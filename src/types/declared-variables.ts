@@ -123,8 +123,8 @@ function parseVariable(
 }
 
 /**
- * Parses a map declaration. It is a refinement if it has `type` or `enum`, allows any value if it
- * has only `required` or `description`, and is otherwise an object type.
+ * Parses a declaration written as a map. With `type` or `enum`, the map is a refinement. With only
+ * `required` or `description`, it allows any value. Any other map is an object type.
  */
 function typeOf(map: MapNode, entry: Entry, scope: TypeScope): Outcome<Type> {
   if (isRefinement(map) || lacksType(map, scope)) return parseDeclaredType(map, scope, extraKeys);

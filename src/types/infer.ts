@@ -49,7 +49,7 @@ export function inferType(node: Node, typeOfReference: (node: Node) => Type | un
   }
 }
 
-/** Finds the type among those of `nodes` that all the others fit. */
+/** Finds a common type for `nodes`: the type of one node that the types of all others fit. */
 function inferCommon(
   nodes: readonly Node[],
   collection: string,

@@ -21,7 +21,9 @@ export type Narrowed =
   | { readonly type: Type }
   | { readonly fault: string; readonly help?: Help | undefined };
 
-/** The type after one step from a value of `type`. Every member of a union must have the part. */
+/**
+ * Returns the type of the part that `step` selects. In a union, all members must have that part.
+ */
 export function narrow(type: Type, step: TypeStep): Narrowed {
   const plain = plainType(type);
   switch (plain.kind) {

@@ -233,7 +233,7 @@ function fault(
   return unknownType;
 }
 
-/** True after a syntax error, which ends parsing. Unknown names do not. */
+/** True after a syntax error, which ends parsing. An unknown name does not end it. */
 function isBroken({ faults }: Parser): boolean {
   return faults.some((fault) => fault.code === 'types/syntax');
 }

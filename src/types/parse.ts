@@ -86,7 +86,7 @@ function parseObject(map: MapNode, scope: TypeScope): Outcome<Type> {
   return { value: { kind: 'object', fields: [...fields.values()] }, diagnostics };
 }
 
-/** `port: port`, or `port?: port` for one that may be absent. */
+/** Parses a required field (`port: port`) or an optional one (`port?: port`). */
 function parseField(
   entry: Entry,
   scope: TypeScope,

@@ -19,7 +19,8 @@ export interface SchemaParts {
 }
 
 /**
- * Builds one level of a schema. `inner` builds those of nested types, and gets their field, if any.
+ * Builds one level of a schema. `inner` is called to build the schema of each nested type. If that
+ * type belongs to a field, `inner` also receives the field.
  */
 export function schemaWith(
   type: Type,

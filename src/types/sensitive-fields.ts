@@ -47,7 +47,7 @@ export function markSecrets(value: Node, sensitivity: Sensitivity): Node {
   return markParts(value, sensitivePaths(sensitivity));
 }
 
-/** An export's sensitivity, raised just enough to cover the secrets that references put into its value. */
+/** Extends an export's sensitivity just enough to cover the secrets that its value refers to. */
 export function inheritSensitivity(
   declared: Sensitivity,
   value: Node,
@@ -100,7 +100,10 @@ function markParts(value: Node, paths: readonly PartPath[]): Node {
   };
 }
 
-/** The types of references count too, so that the result is the same before their values are applied. */
+/**
+ * Finds the sensitive paths in a value. It also inspects the types of references, so the result
+ * does not depend on whether the upstream has been applied.
+ */
 function pathsInValue(
   value: Node,
   typeOfReference: (node: Node) => Type | undefined,

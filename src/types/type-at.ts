@@ -6,7 +6,7 @@ import { plainType, unionOf, type Literal, type Type } from './type.js';
 /** A key of a map; anything else is an item of a list. */
 type Key = string | number | null;
 
-/** The type at a path of variables, by the most specific declaration; undefined if none covers it. */
+/** Returns a variable path's type from its most specific declaration, if any covers it. */
 export function declaredTypeAt(
   variables: readonly DeclaredVariable[],
   path: readonly Key[],

@@ -136,7 +136,9 @@ export interface NamedType {
   readonly span?: Span | undefined;
 }
 
-/** Replaces a type with an error that was reported elsewhere. It is compatible with every type. */
+/**
+ * A placeholder for an invalid type that was already reported. It is compatible with every type.
+ */
 export interface UnknownType {
   readonly kind: 'unknown-type';
 }

@@ -2,7 +2,7 @@
 import { commandFor } from '../text/own-command.js';
 import type { Peer } from './graph.js';
 
-/** An imperative without a period. `nameOf` turns a path into its name in messages. */
+/** Returns an instruction without a final period. `nameOf` formats a path for messages. */
 export function applyRemedy(
   upstream: Peer | undefined,
   nameOf: (path: string) => string = (path) => path,

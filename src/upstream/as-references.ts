@@ -1,9 +1,11 @@
 /**
- * Turns values that came from references back into references, so that the type of a reference is checked in the same
- * way whether its value is known yet or not.
- * A value of a named type matches only that type, even if it looks like a value of another one. Two kinds of values are
- * checked as they are: those that the export itself declares with an unnamed type, and those whose type is partly
- * unknown, since such a type proves nothing.
+ * Turns substituted values back into references, so that type checking works the same way whether
+ * or not a value is known yet. A value of a named type matches only that type, even if it would be
+ * valid for another.
+ *
+ * Two kinds of values are checked directly instead:
+ * - values that the export itself declares with an unnamed type;
+ * - values whose type is partly unknown, since such a type proves nothing.
  */
 import type { Node } from '../syntax/node.js';
 import type { Span } from '../text/source.js';

@@ -1,7 +1,7 @@
 /**
- * The exports of an inventory, as far as its files define them: written or inferred types, and values without
- * references to other inventories. Reports no errors, since those belong to the inventory itself (`own-exports.ts`); an
- * export with an error has the unknown type.
+ * Reads what an inventory's files alone reveal about its exports: their declared or inferred types,
+ * and any values that do not refer to other inventories. An invalid export gets the unknown type.
+ * Its errors are not reported here, but when that inventory itself is checked (`own-exports.ts`).
  */
 import type { Export, FileDefinitions } from '../model/inventory.js';
 import type { Node } from '../syntax/node.js';
@@ -24,10 +24,10 @@ export interface DeclaredExport extends Span {
   readonly sensitive: boolean;
 }
 
-/** Replaces the references in a value of `peer`, as far as this needs no state. */
+/** Replaces those references in a value of `peer` that can be resolved without a state. */
 export type SubstituteIn = (peer: Peer, value: Node) => Substituted;
 
-/** A value without references, and the types of the values that replaced them. */
+/** A value with its references replaced, and the types of the replacements. */
 export interface Substituted {
   readonly value: Node;
   readonly typeOf: (node: Node) => Type | undefined;

@@ -126,7 +126,8 @@ function stateOrigin(
     return { place: location, serial: undefined, time: undefined, user: undefined, status };
   }
   const { serial, time, user } = read.state;
-  // A re-export may have encrypted the value, so only the times can be compared then.
+  // The re-export may hold an encrypted copy of the value, in which case only times can be
+  // compared.
   const isNewer =
     copy?.value === undefined || holdsUnencrypted(applied.value)
       ? copy?.time !== undefined && time !== undefined && time > copy.time

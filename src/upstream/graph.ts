@@ -1,7 +1,7 @@
 /**
- * The upstreams of an inventory, and their upstreams in turn; each inventory file is read once. Errors of a direct
- * upstream and all cycles are reported at its `source`; errors further away are reported by the inventories concerned.
- * Reads no state.
+ * Builds the graph of an inventory's direct and indirect upstreams. Reads each inventory file once,
+ * and reads no state. Cycles and errors in a direct upstream are reported at that upstream's
+ * `source`. Errors in indirect upstreams are reported by the inventories concerned.
  */
 import { basename, dirname, join } from 'node:path';
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
@@ -19,9 +19,9 @@ import { nearest } from '../text/suggest.js';
 export interface Peer {
   /** The path through which its entry file was reached. */
   readonly path: string;
-  /** The entry file, then the files with its other types. */
+  /** The entry file, followed by the files that define further types. */
   readonly files: readonly FileDefinitions[];
-  /** Its upstreams; undefined for one that cannot be used, which is reported where it is declared. */
+  /** Its upstreams. An unusable upstream is undefined here, and reported at its declaration. */
   readonly upstreams: ReadonlyMap<string, Peer | undefined>;
 }
 
@@ -78,7 +78,7 @@ export function openGraph(
   return { value: peer, diagnostics: walk.diagnostics };
 }
 
-/** The upstreams that the files of one inventory declare. Of duplicates, which are reported, only the first counts. */
+/** Lists an inventory's upstreams. Only the first of each name is used; duplicates are reported. */
 export function upstreamsOf(files: readonly FileDefinitions[]): readonly Upstream[] {
   const upstreamsByName = new Map<string, Upstream>();
   for (const upstream of files.flatMap((file) => file.upstreams))
@@ -133,7 +133,7 @@ function reach(walk: GraphWalk, path: string, real: string): GraphNode {
   return reached;
 }
 
-/** The path of the inventory in the directory of an upstream, or why there is none. */
+/** Finds the inventory file in an upstream's directory, or reports why there is none. */
 function locate(
   reader: PeerReader,
   { value: directory, span }: Spanned<string>,
@@ -178,8 +178,8 @@ function locate(
 }
 
 /**
- * Help for a missing directory: a similar name, the effect of a link, or the base of relative
- * paths.
+ * Returns help for a missing directory. It suggests a similar name, or explains how a symlink or
+ * relative path was resolved.
  */
 function missingHelp(
   { system, nameOf }: PeerReader,

@@ -1,6 +1,6 @@
 /**
  * The exports of the inventory itself, with their written or inferred types and their values as far as they are known.
- * Expects exports whose references are replaced, and checks that each value matches its type.
+ * References must already have been replaced. Checks that each value matches its type.
  * Loads late: only inventories with exports need it.
  */
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';

@@ -1,4 +1,4 @@
-/** The types of the fields that accept references, and the check of references against them. */
+/** Checks references against the types of the fields that receive them. */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import type { Schema } from '../schema/locate.js';
 import type { Node } from '../syntax/node.js';
@@ -38,8 +38,8 @@ interface Receiver {
 }
 
 /**
- * The error if the type of the reference `name` does not match the field. A declared value of an unnamed type may also
- * match by its value.
+ * Returns an error if the reference `name` has the wrong type for the field. If the export declares
+ * its value and has an unnamed type, it is enough for that value to be valid for the field.
  */
 export function checkReceiver(
   name: string,

@@ -5,7 +5,7 @@ import type { Entry, Node, UnknownNode } from '../syntax/node.js';
 import type { Span } from '../text/source.js';
 import { plainType, typeText, unknownType, type Type } from '../types/type.js';
 
-/** A value, one that is not known yet, or a failure that was already reported. */
+/** A known value, a value that is not known yet, or a failure that was already reported. */
 export type ReferenceResult =
   | (ExportedValue & {
       readonly kind: 'known';

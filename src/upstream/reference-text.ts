@@ -149,8 +149,8 @@ function readStep(text: string, start: number): ReferenceStep | ReferenceFault |
 }
 
 /**
- * The text between quotes. A backslash escapes in single quotes as well, which avoids escapes inside double-quoted YAML
- * strings.
+ * Returns the text between quotes. Backslash escapes work in single quotes too. Single quotes are
+ * convenient inside a double-quoted YAML string, where they need no escaping.
  */
 function unquote(quoted: string): string | undefined {
   const inDoubleQuotes = (text: string): string =>
@@ -164,7 +164,7 @@ function unquote(quoted: string): string | undefined {
   }
 }
 
-/** Translates the quotes in a single-quoted key for a double-quoted one. */
+/** Maps the quotes inside a single-quoted key to their spelling inside double quotes. */
 const requoted: Readonly<Record<string, string>> = { '"': '\\"', "\\'": "'" };
 
 /**

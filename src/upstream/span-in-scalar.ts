@@ -6,7 +6,7 @@ import { spanOf, textAt, type Span } from '../text/source.js';
 /**
  * Returns the span of the range `start`–`end`, which is inside a reference that begins at `from`.
  * If the scalar contains escapes or line breaks, the reference is found by counting `${`. If the
- * reference itself contains escapes, all of it is returned.
+ * reference itself contains escapes, the span covers the whole reference.
  */
 export function spanInScalar(node: StringNode, from: number, start: number, end: number): Span {
   const scalarSpan: Span = spanOf(node);

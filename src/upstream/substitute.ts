@@ -1,8 +1,8 @@
 /**
- * Replaces references in strings: a string that consists of one reference becomes its value, with the type of the
- * value; references inside other text become text. The new value has the position of the string. Unknown values and
- * invalid references, which are reported, become unknown nodes. Nodes without references are returned unchanged, as the
- * same objects.
+ * Replaces references in strings. If a string is a single reference, it is replaced by the
+ * referenced value, which keeps its type. References inside a longer string are converted to text.
+ * The new value takes the string's position. Invalid references are reported and, like unknown
+ * values, become unknown nodes. Nodes without references are returned without being copied.
  */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { pythonFloat } from '../model/json.js';
@@ -117,7 +117,7 @@ export function substituteText(substitution: Substitution, node: StringNode): No
   return value === node.value ? node : { ...node, value };
 }
 
-/** A scalar that consists of one reference keeps the type of the value. */
+/** Replaces a scalar that is a single reference. The referenced value keeps its type. */
 function substituteReference(
   substitution: Substitution,
   node: StringNode,

@@ -46,8 +46,8 @@ export function findDanger(
 }
 
 /**
- * Returns a function that finds the fault of a value between `start` and `end` in a template; call it from left to
- * right.
+ * Returns a function that explains why the value between `start` and `end` in the template is
+ * unsafe, if it is. Values must be checked from left to right.
  */
 function faultsIn(
   template: string,
@@ -89,7 +89,10 @@ interface TemplateRange {
   readonly end: number;
 }
 
-/** The first of `ranges` that overlaps `start`–`end`; call it in ascending order. */
+/**
+ * Returns a function that finds the first of `ranges` to overlap `start`–`end`. Calls must be made
+ * in ascending order.
+ */
 function overlapping<T extends TemplateRange>(
   ranges: readonly T[],
 ): (start: number, end: number) => T | undefined {

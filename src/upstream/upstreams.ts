@@ -38,7 +38,7 @@ import { walkMap, type Walk } from './walk-fields.js';
 export interface PendingUpstreams {
   /** Returns help on how to apply an upstream, with this tool or with Terraform. */
   applyRemedy(name: string): string;
-  /** Reads the states of direct upstreams whose files do not determine all their exports. */
+  /** Reads the state of each direct upstream, unless its files alone determine all its exports. */
   readStates(outside: System, sources?: StateSources): Promise<UpstreamStates>;
   /** Continues with these states. Without them, values that come from a state are unknown. */
   withStates(states: UpstreamStates | undefined): Upstreams;

@@ -19,7 +19,7 @@ export interface ValueOrigin {
 /** The codes that concern a value itself, rather than which layer sets it. */
 const valueCodes = /^(?:types|schema|check)\//;
 
-/** Adds related locations for the exports that invalid values came from. */
+/** For each error in a referenced value, adds the value's export as a related location. */
 export function withOrigins(
   diagnostics: readonly Diagnostic[],
   origins: () => readonly ValueOrigin[],

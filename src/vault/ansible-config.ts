@@ -9,7 +9,7 @@ export interface Setting {
   readonly value: string;
   /** The environment variable, or the absolute path of the file. */
   readonly origin: string;
-  /** The folder that a setting of Ansible's type `path` is relative to. */
+  /** The base folder for relative paths, for settings that have Ansible's type `path`. */
   readonly folder: string;
 }
 

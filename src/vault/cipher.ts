@@ -30,8 +30,8 @@ export function encrypt(plaintext: string, { label, bytes }: VaultPassword): str
 }
 
 /**
- * The plaintext; undefined if the password is wrong or the text was altered, which cannot be distinguished. Bytes that
- * are not UTF-8 become U+FFFD.
+ * Returns the plaintext, or undefined if the password is wrong or the text was altered. These two
+ * cases cannot be distinguished. Invalid UTF-8 bytes become U+FFFD.
  */
 export function decrypt({ payload }: VaultText, { bytes }: VaultPassword): string | undefined {
   const vault = new (library().Vault)({ password: bytes });

@@ -13,7 +13,9 @@ export interface VaultOptions {
   readonly passwordFiles: readonly string[];
   readonly askPassword?: boolean;
   readonly encryptVaultId?: string | undefined;
-  /** A vault ID that encrypts even if another one has the same label, as for `ansible-vault rekey`. */
+  /**
+   * The vault ID to encrypt with, even if another has the same label (as in `ansible-vault rekey`).
+   */
   readonly newVaultId?: string | undefined;
 }
 

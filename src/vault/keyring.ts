@@ -43,7 +43,7 @@ interface KeyringState {
 }
 
 /**
- * Opens the passwords from the command line, the environment and `ansible.cfg`. Await each method
+ * Creates a keyring from the command line, the environment and `ansible.cfg`. Await each method
  * call before making the next.
  */
 export function openKeyring(system: System, options: VaultOptions): Keyring {

@@ -12,9 +12,9 @@ import { layOut } from './layout.js';
 type FormatRange = Pick<Span, 'start' | 'end'>;
 
 /**
- * Returns the edits that format a source, in order. With a `range`, formats only its lines, or the
- * enclosing top-level sections if reindenting those lines alone would change a value. A source with
- * syntax errors yields those errors and no edits.
+ * Returns the edits that format a source, in order. With a `range`, only those lines are formatted.
+ * If reindenting them alone would change a value, the range grows to the enclosing top-level
+ * sections. A source with syntax errors yields those errors and no edits.
  */
 export function formatDocument(source: Source, range?: FormatRange): Outcome<readonly TextEdit[]> {
   const { text } = source;
@@ -62,7 +62,10 @@ function sectionsAround(
   };
 }
 
-/** Whether `formatted` has the values of `root`, and the comments, anchors and punctuation of its tokens. */
+/**
+ * Whether `formatted` has the same values as `root`, and the same comments, anchors and punctuation
+ * as `tokens`.
+ */
 function isEquivalent(root: Node, tokens: readonly Token[], formatted: string): boolean {
   const { value, diagnostics } = parseDocument({ ...root.source, text: formatted });
   return (

@@ -46,8 +46,8 @@ export function indentContinuation(
 }
 
 /**
- * Indents a block scalar below its key or dash. Returns its header, and its end including trailing
- * blanks that are a part of its value.
+ * Indents a block scalar below its key or dash. Returns the scalar's header and end offset. The end
+ * includes any trailing blanks that belong to the value.
  */
 export function indentBlock(
   text: string,

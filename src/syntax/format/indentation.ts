@@ -3,7 +3,7 @@ import type { Token } from '../scan/token.js';
 
 export const indentWidth = 2;
 
-/** Entries are aligned with a bracket up to this column, and indented normally beyond it. */
+/** Entries are aligned with their opening bracket, unless the bracket is beyond this column. */
 const maxAlignedColumn = 60;
 
 /** An open block map or list. */
@@ -13,7 +13,7 @@ export interface IndentLevel {
   readonly isList: boolean;
 }
 
-/** An open bracket: the columns of lines that start with an entry, or with its closing bracket. */
+/** An open bracket, with the indentation for its entries and for its closing bracket. */
 interface Bracket {
   readonly column: number;
   readonly closingColumn: number;
@@ -42,8 +42,9 @@ export function valueIndent({ levels, brackets }: Nesting): number {
 }
 
 /**
- * The column of a comment on a line of its own, between the tokens `previous` and `next`. It follows
- * the next line, unless it is at the margin or belongs to a deeper level above it.
+ * Returns the column for a comment on its own line, between the tokens `previous` and `next`. The
+ * comment is aligned with the next line, unless it is in column 0 or belongs to a more deeply
+ * nested block above.
  */
 export function commentIndent(
   nesting: Nesting,
@@ -62,7 +63,10 @@ export function commentIndent(
   return Math.max(nextIndent, level.column + (replacesValue ? indentWidth : 0));
 }
 
-/** Opens and closes collections for a token that is now in `column`; `next` is the next one that is not a comment. */
+/**
+ * Updates the open collections for a token that has been moved to `column`. `next` is the following
+ * token, ignoring comments.
+ */
 export function enterToken(
   nesting: Nesting,
   token: Token,

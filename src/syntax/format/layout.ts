@@ -22,7 +22,7 @@ export interface LayoutEdit {
 /** A comment after a value, or on a line that continues such a comment. */
 interface SideComment {
   readonly token: Token;
-  /** Where the blanks before it start, in the old text and as a column of the new one. */
+  /** The start of the blanks before the comment: an offset in the old text, a column in the new. */
   readonly gapStart: number;
   readonly gapColumn: number;
 }

@@ -2,14 +2,14 @@
 
 const lineRest = /[^\r\n]*/y;
 
-/** True for a blank, a line break, and beyond either end of the text. */
+/** Whether `offset` is at a blank or line break, or outside the text. */
 export function isSpace(text: string, offset: number): boolean {
   if (offset < 0 || offset >= text.length) return true;
   const code = text.charCodeAt(offset);
   return code === 32 || code === 10 || code === 9 || code === 13;
 }
 
-/** True for a line break, and beyond either end of the text. */
+/** Whether `offset` is at a line break or outside the text. */
 export function isLineBreak(text: string, offset: number): boolean {
   if (offset < 0 || offset >= text.length) return true;
   const code = text.charCodeAt(offset);
@@ -79,7 +79,7 @@ export function startOfNextLine(text: string, offset: number): number {
   return Math.min(text.length, end + (text.startsWith('\r\n', end) ? 2 : 1));
 }
 
-/** The start of the line before the one that begins at `start`, which must not be the first. */
+/** Returns the start of the previous line. `start` must begin a line other than the first. */
 export function startOfPreviousLine(text: string, start: number): number {
   return startOfLine(text, start - (text[start - 2] === '\r' && text[start - 1] === '\n' ? 2 : 1));
 }

@@ -73,8 +73,8 @@ export function* linesFrom(text: string, start: number, maxLines = Infinity): Ge
 }
 
 /**
- * The last search that went back further than this is cached, because it repeats on every keystroke
- * in a long list.
+ * If a search goes back further than this, its result is cached. In a long list, the same search is
+ * repeated on every keystroke.
  */
 const maxUncachedDistance = 16_384;
 let longSearch:
@@ -86,7 +86,7 @@ let longSearch:
     }
   | undefined;
 
-/** The nearest line above `child` that content at `column` is nested in. */
+/** Searches upwards from `child` for the line that is the parent of content at `column`. */
 export function parentLine(text: string, child: Line, column: number): Line | undefined {
   const isItem = child.dashes.length > 0;
   const textAbove = text.slice(0, child.start);
@@ -130,7 +130,7 @@ export function isEmptyLine({ isBlank, value, text }: Line): boolean {
   return isBlank && value === text.length;
 }
 
-/** The column of the `#` that starts the comment of a line; the length of the line if it has none. */
+/** Returns the column at which a line's comment starts, or the line's length if there is none. */
 export function commentColumn({ text, value }: Line): number {
   if (!text.includes('#', value)) return text.length;
   const last = lastToken(text, { start: value });

@@ -29,7 +29,7 @@ export function quotedEnd(text: string, start: number, limit = text.length): num
   return -1;
 }
 
-/** The offset after the part of a plain scalar that is on the line of `start`. */
+/** Returns the end of the plain scalar at `start`, ignoring any continuation lines. */
 export function plainEnd(text: string, start: number, inFlow: boolean): number {
   let end = start;
   for (let offset = start; offset < text.length; offset++) {
@@ -68,7 +68,7 @@ export function propertyEnd(text: string, start: number): number {
   return property.test(text) ? property.lastIndex : start;
 }
 
-/** The first offset from `start` on that is not in a tag, an anchor or the blanks after them. */
+/** Skips any tags and anchors at `start`, and the blanks after them. */
 export function skipProperties(text: string, start: number): number {
   let offset = start;
   while (text[offset] === '!' || text[offset] === '&')

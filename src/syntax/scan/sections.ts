@@ -33,7 +33,10 @@ export function scanSections(text: string): Section[] {
   }));
 }
 
-/** The starts of the lines that begin an item; none unless the section is a block list without a tag or anchor. */
+/**
+ * Returns the offset of each item's first line. Empty unless the section is a block list with no
+ * tag or anchor.
+ */
 export function itemStarts(text: string, { start, end }: Section): number[] {
   if (valueOf(readLine(text, start)) !== '') return [];
   const lines = text.slice(0, end);

@@ -33,7 +33,7 @@ export interface Token {
   readonly startsLine: boolean;
   /** The number of brackets that are open before it. */
   readonly depth: number;
-  /** True for the first token of an entry of a block map or list. */
+  /** True if the token starts a block map entry or block list item. */
   readonly startsEntry: boolean;
 }
 

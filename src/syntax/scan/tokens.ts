@@ -151,7 +151,7 @@ function indentOf({ indents }: Scanner): number {
   return indents.at(-1) ?? -1;
 }
 
-/** Closes the collections that a line at `column` is not a part of. */
+/** Closes the collections that end before a line indented to `column`. */
 function enterLine(scanner: Scanner, column: number): void {
   if (scanner.depth > 0) {
     const isClosing = ']}'.includes(scanner.text.charAt(scanner.offset));
@@ -214,7 +214,7 @@ function endOfPlain(scanner: Scanner, start: number): number {
     if (!inFlow && content - startOfLine(text, content) <= indentOf(scanner)) break;
     const contentEnd = plainEnd(text, content, inFlow);
     if (contentEnd === content || isDocumentMarker(text, content)) break;
-    // A key never continues a scalar: the line above it is still being typed.
+    // Never treat a key as the continuation of a scalar; assume that the line above is unfinished.
     if (inFlow ? !isFlowClosed(scanner) : isColon(text, skipBlanks(text, contentEnd), false)) break;
     end = contentEnd;
   }
@@ -230,7 +230,7 @@ function endOfQuoted(scanner: Scanner, start: number): number {
     offset = skipWhitespace(text, offset);
     const isClosing = offset === end - 1;
     if (offset - startOfLine(text, offset) <= indentOf(scanner) && !isClosing) return -1;
-    // Text directly after the quote shows that it opens another scalar.
+    // If text follows directly, this quote opens another scalar instead of closing this one.
     if (!isSpace(text, end) && !',:]}#'.includes(text.charAt(end))) return -1;
   }
   return end;
@@ -256,7 +256,7 @@ function trackStructure(scanner: Scanner, token: OpenToken): void {
   scanner.isInValue = first !== token;
 }
 
-/** Whether the outermost open bracket is closed before anything that cannot be in brackets. */
+/** Whether the outermost open bracket is closed before any token that is invalid in brackets. */
 function isFlowClosed(scanner: Scanner): boolean {
   if (scanner.isStrict) return true;
   const { text, flowStart } = scanner;

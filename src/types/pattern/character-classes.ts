@@ -1,7 +1,7 @@
 /**
- * Groups the characters that a pattern cannot distinguish into classes. `RegExp` itself decides
- * which characters an escape or bracket expression matches, one character at a time, and the
- * results are cached.
+ * Groups characters into classes whose members a pattern cannot distinguish. `RegExp` itself
+ * decides which characters an escape or bracket expression matches, one character at a time, and
+ * the results are cached.
  */
 
 /** Characters that the same tests accept. */

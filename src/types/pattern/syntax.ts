@@ -16,7 +16,7 @@ export type PatternNode =
       readonly kind: 'repeat';
       readonly body: PatternNode;
       readonly min: number;
-      /** Infinity without a limit. */
+      /** `Infinity` if there is no upper limit. */
       readonly max: number;
     };
 
