@@ -81,7 +81,10 @@ function add(node: StringNode, unread: Map<string, UnreadReference>): void {
 
 function report({ node, reference, count }: UnreadReference): Finding {
   const { start, end, upstream } = reference;
-  const suffix = count === 1 ? '' : ` (along with ${count - 1} more ${count === 2 ? 'reference' : 'references'} to \`${upstream.name}\`)`;
+  const suffix =
+    count === 1
+      ? ''
+      : ` (along with ${count - 1} more ${count === 2 ? 'reference' : 'references'} to \`${upstream.name}\`)`;
   return plain(
     diagnostic(
       'lint/literal-reference',

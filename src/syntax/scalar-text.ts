@@ -104,7 +104,9 @@ function checkEscapes(builder: Builder, offset: number, rawText: string): void {
         builder,
         'syntax/invalid',
         { start, end },
-        { message: `\`${match[0]}\` is not a character: the highest code point is \`\\U0010FFFF\`` },
+        {
+          message: `\`${match[0]}\` is not a character: the highest code point is \`\\U0010FFFF\``,
+        },
       );
       return;
     }

@@ -59,8 +59,7 @@ export const applyCommand = defineCommand({
     'new-vault-id': {
       kind: 'text',
       value: 'LABEL@SOURCE',
-      description:
-        'the vault ID to rekey to, which may reuse an old label; implies --rekey',
+      description: 'the vault ID to rekey to, which may reuse an old label; implies --rekey',
     },
     'allow-sensitive': stateFlags.allowSensitive,
     'lock-timeout': stateFlags.lockTimeout,
