@@ -99,7 +99,10 @@ const program = join(root, 'bin', 'inventory-script');
 const steady = await measureTyping(program, text, () => 60);
 /** Pauses of growing length, so that keys arrive in every phase of the analysis. */
 const hesitant = await measureTyping(program, text, (key) => (key % 4 === 0 ? 60 + 5 * key : 60));
-/** Other processes only increase the elapsed time, and concurrent garbage collection only the processor time, so the smaller one is more accurate. */
+/**
+ * Other processes only increase the elapsed time, and concurrent garbage collection only the
+ * processor time, so the smaller one is more accurate.
+ */
 const cost = times.map((time, index) => Math.min(time, cpu[index]));
 const median = (values) => [...values].sort((a, b) => a - b)[values.length >> 1];
 if (process.argv.includes('--json'))

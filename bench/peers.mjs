@@ -1,4 +1,7 @@
-/** The same hosts for other tools: a static YAML inventory, a script that prints ready-made JSON, a tree for reclass. */
+/**
+ * The same hosts for other tools: a static YAML inventory, a script that prints ready-made JSON, a
+ * tree for reclass.
+ */
 import { chmodSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describeShape } from './generate.mjs';

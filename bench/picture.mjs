@@ -1,4 +1,7 @@
-/** A bar chart of the time until a play starts, grouped by shape, with a bar for each kind of inventory. Supports dark mode. */
+/**
+ * A bar chart of the time until a play starts, grouped by shape, with a bar for each kind of
+ * inventory. Supports dark mode.
+ */
 
 /** The columns of the table that the chart shows, with their labels and colours. */
 const bars = [

@@ -141,7 +141,10 @@ function commandsTable() {
   return `## Commands\n\n${table(['shape', 'hosts', ...headings], rows)}`;
 }
 
-/** 8,000 hosts may take at most 4.6 times as long as 2,000, not counting start-up. The run fails if time grows faster. */
+/**
+ * 8,000 hosts may take at most 4.6 times as long as 2,000, not counting start-up. The run fails if
+ * time grows faster.
+ */
 function growth() {
   const [small, large] = [2000, 8000].map((count) => inventoryFile('tags', count));
   const [empty, two, eight] = interleaved([

@@ -236,7 +236,10 @@ function buildLibrary(build) {
   });
 }
 
-/** The packages that the library imports at run time. ajv is bundled, because the validator needs its internal files. */
+/**
+ * The packages that the library imports at run time. ajv is bundled, because the validator needs
+ * its internal files.
+ */
 function dependencies() {
   const { dependencies: all } = JSON.parse(readFileSync(at('package.json'), 'utf8'));
   return Object.keys(all).filter((name) => name !== 'ajv');

@@ -10,7 +10,10 @@ import { fileURLToPath } from 'node:url';
 /** The project's ignored folder for installed tools. */
 export const cacheRoot = join(dirname(dirname(fileURLToPath(import.meta.url))), '.cache');
 
-/** Builds a folder under a temporary name, then renames it. If another run was faster and its folder works, that one is kept. */
+/**
+ * Builds a folder under a temporary name, then renames it. If another run was faster and its folder
+ * works, that one is kept.
+ */
 export async function buildFolder(folder, build, isUsable) {
   await sweep(dirname(folder));
   const staging = `${folder}.building-${process.pid}-${Date.now()}`;

@@ -2,7 +2,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** The licence texts of every package that has a file in one of the bundles. Paths in `metafiles` are relative to `root`. */
+/**
+ * The licence texts of every package that has a file in one of the bundles. Paths in `metafiles`
+ * are relative to `root`.
+ */
 export function licensesOf(root, metafiles) {
   const folders = new Set();
   for (const { inputs } of metafiles) {

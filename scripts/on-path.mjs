@@ -2,7 +2,10 @@
 import { accessSync, constants, statSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 
-/** The folders of the PATH, absolute and without duplicates. Empty entries, which mean the working directory, are skipped. */
+/**
+ * The folders of the PATH, absolute and without duplicates. Empty entries, which mean the working
+ * directory, are skipped.
+ */
 export function foldersOnPath(path = process.env.PATH ?? '') {
   const folders = path.split(delimiter).filter((folder) => folder !== '');
   return [...new Set(folders.map((folder) => resolve(folder)))];

@@ -21,7 +21,10 @@ const { name, version, license, homepage, repository, bugs, keywords } = readJso
   'package.json',
 );
 
-/** Packages that the program loads on demand. Graphviz is omitted, because no command of the extension draws a graph. */
+/**
+ * Packages that the program loads on demand. Graphviz is omitted, because no command of the
+ * extension draws a graph.
+ */
 const lazyPackages = lazyPackageNames(root).filter((id) => !id.includes('graphviz'));
 
 const output = resolve(process.argv[2] ?? join(root, 'build', `${name}-${version}.vsix`));

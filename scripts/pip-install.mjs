@@ -12,7 +12,10 @@ import { unpackDebian } from './debian-packages.mjs';
 // Packages are installed without bytecode, so Python must save it for the few modules in use.
 delete process.env.PYTHONDONTWRITEBYTECODE;
 
-/** Runs a program and waits for it. `input` is its standard input (default: empty); `inherit` connects it to the terminal. */
+/**
+ * Runs a program and waits for it. `input` is its standard input (default: empty); `inherit`
+ * connects it to the terminal.
+ */
 export function run(command, args, { cwd, env, input, inherit } = {}) {
   return new Promise((resolve) => {
     const child = spawn(command, args, {
@@ -34,7 +37,10 @@ export function run(command, args, { cwd, env, input, inherit } = {}) {
   });
 }
 
-/** Installs packages into an empty folder. Returns how to run them: `venv`, or `target` with the folder on PYTHONPATH. */
+/**
+ * Installs packages into an empty folder. Returns how to run them: `venv`, or `target` with the
+ * folder on PYTHONPATH.
+ */
 export async function installWithPip(folder, python, requirements) {
   const pipEnv = { ...process.env, ...(await pipEnvOf(python)) };
   const help = await run(python.path, ['-m', 'pip', '--help'], { env: pipEnv });

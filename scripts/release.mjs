@@ -10,7 +10,10 @@ import { changesOf } from './changelog.mjs';
 const releaseBranch = 'main';
 const steps = ['build', 'docs', 'test:release', 'test:guides'];
 
-/** References to a release, as in `OWNER/inventory-script@v1.2.3`, or in `rev: v1.2.3` below the URL of this repository. */
+/**
+ * References to a release, as in `OWNER/inventory-script@v1.2.3`, or in `rev: v1.2.3` below the URL
+ * of this repository.
+ */
 const pinnedVersion =
   /(inventory-script(?:\.git)?[@#/]v?|inventory-script.*\n[\s#]*(?:rev|version): v)\d+\.\d+\.\d+/g;
 

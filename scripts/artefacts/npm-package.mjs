@@ -1,4 +1,7 @@
-/** The package for npm. It is packed from a copy, so that it has no install scripts and packing never rebuilds `dist/`. */
+/**
+ * The package for npm. It is packed from a copy, so that it has no install scripts and packing
+ * never rebuilds `dist/`.
+ */
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { manifest, root, run, withScratch } from './common.mjs';

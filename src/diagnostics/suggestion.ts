@@ -16,7 +16,10 @@ export interface Suggestion {
 /** A help text together with the edits that it describes. */
 export interface Advice {
   readonly text: string;
-  /** The alternative edits for a diagnostic at `span`, the most likely first; none if the source text does not allow one. */
+  /**
+   * The alternative edits for a diagnostic at `span`, the most likely first; none if the source
+   * text does not allow one.
+   */
   readonly suggestionsAt: (span: Span) => readonly Suggestion[];
 }
 

@@ -68,7 +68,10 @@ export function sectionsOf({ changes, hosts }: Diff): readonly DiffSection[] {
   });
 }
 
-/** The summary in one sentence, such as "212 of 4000 hosts touched, 3 changes"; a change that several hosts share counts once. */
+/**
+ * The summary in one sentence, such as "212 of 4000 hosts touched, 3 changes"; a change that
+ * several hosts share counts once.
+ */
 export function summaryOf({ changes, hosts }: Diff, sections: readonly DiffSection[]): string {
   const count = (action: Change['action']): number =>
     changes.filter((change) => change.subject === 'host' && change.action === action).length;

@@ -8,7 +8,7 @@ import { exactJson } from '../state/changes.js';
 import type { Node } from '../syntax/node.js';
 
 /** A scalar, or a collection that is redacted as a whole. */
-interface Leaf {
+interface ComparedLeaf {
   readonly node: Node;
   /** The keys that lead to it, each in quotes, without list indices. */
   readonly path: string;
@@ -52,7 +52,7 @@ export function mirrorSecrets(node: Node, counterpart: Node | undefined): Node {
   return mirror(node, '');
 }
 
-function leavesOf(node: Node, path: string): readonly Leaf[] {
+function leavesOf(node: Node, path: string): readonly ComparedLeaf[] {
   if (isRedacted(node)) return [{ node, path }];
   if (node.kind === 'list') return node.items.flatMap((item) => leavesOf(item, path));
   return node.kind === 'map'
@@ -61,6 +61,6 @@ function leavesOf(node: Node, path: string): readonly Leaf[] {
 }
 
 /** Identifies a leaf across both sides. The result contains secrets and must not be printed. */
-function idOf({ node, path }: Leaf): string {
+function idOf({ node, path }: ComparedLeaf): string {
   return `${path} ${String(isRedacted(node))} ${exactJson(node)}`;
 }

@@ -160,7 +160,10 @@ function isIgnored(name: string, { ignoredEnds, ignoredPatterns }: AnsibleSettin
   );
 }
 
-/** Whether a pattern from the user's configuration matches. Invalid patterns and patterns that take too long match nothing. */
+/**
+ * Whether a pattern from the user's configuration matches. Invalid patterns and patterns that take
+ * too long match nothing.
+ */
 function isFoundIn(name: string, pattern: string): boolean {
   const matcher = regexMatcher(pattern, 'search');
   return typeof matcher === 'function' && matcher(name) === true;

@@ -105,7 +105,10 @@ export class Client {
     });
   }
 
-  /** Shows `title` while `work` runs, if the editor can show progress. `requestToken` is the token that came with a request. */
+  /**
+   * Shows `title` while `work` runs, if the editor can show progress. `requestToken` is the token
+   * that came with a request.
+   */
   async withProgress<T>(
     title: string,
     work: () => T | Promise<T>,

@@ -30,7 +30,10 @@ export function fileForSection({ drafts }: InventoryIndex, section: string): Dra
   );
 }
 
-/** Adds entries (`key: value`) to a section, which is created if it is missing. Undefined if the section is not a map. */
+/**
+ * Adds entries (`key: value`) to a section, which is created if it is missing. Undefined if the
+ * section is not a map.
+ */
 export function addToSection(
   draft: Draft | undefined,
   section: string,

@@ -60,7 +60,10 @@ export function hasOwnSection(text: string): boolean {
   return hasOwnShape(sectionsOf(text));
 }
 
-/** Whether an inventory can include the text or use it as a service file. Lists, such as plays and tasks, are excluded. */
+/**
+ * Whether an inventory can include the text or use it as a service file. Lists, such as plays and
+ * tasks, are excluded.
+ */
 export function looksLikePart(text: string): boolean {
   return /^(?:- |\w)/m.exec(text)?.[0] !== '- ';
 }

@@ -101,7 +101,10 @@ function resolveLens(
   return { ...lens, command: { title, command, arguments: args } };
 }
 
-/** Lets the user choose a location and opens it. An editor that cannot be asked to open files shows the labels instead. */
+/**
+ * Lets the user choose a location and opens it. An editor that cannot be asked to open files shows
+ * the labels instead.
+ */
 async function openChoice(
   connection: Connection,
   client: Client,

@@ -90,7 +90,10 @@ function serveWorkspace(connection: Connection, requestContext: RequestContext):
   });
 }
 
-/** Answers for a position in the file's first inventory. Other inventories that share the file are found through the name. */
+/**
+ * Answers for a position in the file's first inventory. Other inventories that share the file are
+ * found through the name.
+ */
 function answerAt<T>(
   { first }: RequestContext,
   { textDocument, position }: TextDocumentPositionParams,

@@ -1,4 +1,7 @@
-/** Describes an unexpected exception for a bug report. Its message may quote any value that the program was working on. */
+/**
+ * Describes an unexpected exception for a bug report. Its message may quote any value that the
+ * program was working on.
+ */
 import { redacted } from './secrecy.js';
 
 /** Prefixes of JavaScript engine messages that are known not to quote data. */

@@ -1,4 +1,7 @@
-/** Reads the fields of a machine-written JSON document; a field of the wrong type throws `MalformedDocumentError` with its position. */
+/**
+ * Reads the fields of a machine-written JSON document; a field of the wrong type throws
+ * `MalformedDocumentError` with its position.
+ */
 import { findEntry, type MapNode, type Node } from '../syntax/node.js';
 import type { Span } from '../text/source.js';
 

@@ -4,7 +4,10 @@
  */
 import nativeStyle from 'node:path';
 
-/** The path from `folder` to `path` with `/`, as Git and inventories write it. Absolute if they are on different drives. */
+/**
+ * The path from `folder` to `path` with `/`, as Git and inventories write it. Absolute if they are
+ * on different drives.
+ */
 export function relativePath(folder: string, path: string, style = nativeStyle): string {
   return style.relative(folder, path).replaceAll(style.sep, '/');
 }

@@ -68,7 +68,10 @@ export function likelyNames(unknownName: string, names: NameCollection): LikelyN
   return { name, rivals: [], isCertain };
 }
 
-/** Names such as `db1` and `db2`, or `zone_a` and `zone_b`, are similar on purpose: they differ in a number or a short word. */
+/**
+ * Names such as `db1` and `db2`, or `zone_a` and `zone_b`, are similar on purpose: they differ in a
+ * number or a short word.
+ */
 function isSameSeries(first: string, second: string): boolean {
   const labelsOf = (name: string): string =>
     (name.match(/\p{N}+|\p{Lu}?\p{Ll}+|\p{L}+/gu) ?? [])

@@ -5,7 +5,10 @@
  * Asian Width, as terminals apply it.
  */
 
-/** Controls, line separators, bidirectional and invisible formatting, tags, halves of surrogate pairs, and the noncharacters that YAML forbids. */
+/**
+ * Controls, line separators, bidirectional and invisible formatting, tags, halves of surrogate
+ * pairs, and the noncharacters that YAML forbids.
+ */
 const unsafe =
   /[\p{Cc}\p{Cs}\u2028\u2029\u061c\u200b\u200e\u200f\u202a-\u202e\u2060-\u2069\ufeff\ufff9-\ufffb\ufffe\uffff\u{e0000}-\u{e0fff}]/gu;
 

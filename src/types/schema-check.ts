@@ -209,7 +209,7 @@ function makeValidator(): Ajv {
 type Exact = number | bigint;
 
 /** Where a value is in the data that ajv sees. */
-interface DataLocation {
+interface ErrorLocation {
   readonly parentData: unknown;
   readonly parentDataProperty: unknown;
 }
@@ -228,7 +228,7 @@ function addExactKeywords(instance: Ajv): void {
       validate(
         this: CheckContext,
         argument: unknown,
-        ...[, , dataLocation]: [unknown, unknown, DataLocation?]
+        ...[, , dataLocation]: [unknown, unknown, ErrorLocation?]
       ) {
         const node =
           dataLocation === undefined

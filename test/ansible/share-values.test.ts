@@ -1,4 +1,7 @@
-/** Which values are worth a carrier group. `carriers.test.ts` checks that any choice leaves the variables of hosts unchanged. */
+/**
+ * Which values are worth a carrier group. `carriers.test.ts` checks that any choice leaves the
+ * variables of hosts unchanged.
+ */
 import { expect } from 'chai';
 import { HostEntries, shareValues, variableOf } from '../../src/ansible/carriers.js';
 import { NumberLists } from '../../src/ansible/number-lists.js';

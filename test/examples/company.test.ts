@@ -1,4 +1,7 @@
-/** `examples/company` with its two vault IDs: who can read a secret, where it never appears, and where values come from. */
+/**
+ * `examples/company` with its two vault IDs: who can read a secret, where it never appears, and
+ * where values come from.
+ */
 import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';

@@ -109,7 +109,10 @@ function iniOf(inventory: Sources): string {
   ].join('\n');
 }
 
-/** Writes an inventory in YAML and INI, with variables files next to it and the playbook. Children sort after their parents. */
+/**
+ * Writes an inventory in YAML and INI, with variables files next to it and the playbook. Children
+ * sort after their parents.
+ */
 function writeSources(inventory: Sources): string {
   const folder = temporaryFolder('any');
   const write = (path: string, data: unknown): void => {

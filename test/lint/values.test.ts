@@ -1,4 +1,7 @@
-/** Values without effect. Each row has an inventory and the reported paths, marked `-` (never wins) or `=` (redundant). */
+/**
+ * Values without effect. Each row has an inventory and the reported paths, marked `-` (never wins)
+ * or `=` (redundant).
+ */
 import { expect } from 'chai';
 import { lintOptionsFor } from '../../src/lint/neighbours.js';
 import { lint } from '../../src/lint/lint.js';

@@ -9,7 +9,10 @@ import { overlay } from '../../src/system.js';
 import { runCommandLine } from '../support/command-line.js';
 import { memorySystem } from '../support/memory-system.js';
 
-/** `app` uses `net` directly and through `db`, declares its upstreams in an included file, and all three share a file. */
+/**
+ * `app` uses `net` directly and through `db`, declares its upstreams in an included file, and all
+ * three share a file.
+ */
 const fleet = {
   '/app/inventory.yaml': `include: [parts/*.yaml, ../types.yaml]
 vars: {vpc: "\${net.vpc}", db: "\${db.vpc}"}

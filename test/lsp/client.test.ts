@@ -1,4 +1,7 @@
-/** How the server works with the editor: symbols, lenses and their commands, settings, log, progress and files on disk. */
+/**
+ * How the server works with the editor: symbols, lenses and their commands, settings, log, progress
+ * and files on disk.
+ */
 import { expect } from 'chai';
 import type {
   CodeLens,

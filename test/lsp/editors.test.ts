@@ -34,7 +34,10 @@ const inventories = {
   db: `${consumer}"\${network.vpc_id}"\n`,
 };
 
-/** Runs an editor in a repository of three inventories, with the first code block of a section in the file `recipeName`. */
+/**
+ * Runs an editor in a repository of three inventories, with the first code block of a section in
+ * the file `recipeName`.
+ */
 async function expectSession(
   { command, env }: Neovim,
   args: readonly string[],

@@ -17,7 +17,10 @@ import { createSession } from '../../src/lsp/session.js';
 import { runSteps } from '../../src/text/steps.js';
 import { memorySystem } from '../support/memory-system.js';
 
-/** A server whose analysis goes on until `finish` is called. It answers every request with the number of edits so far. */
+/**
+ * A server whose analysis goes on until `finish` is called. It answers every request with the
+ * number of edits so far.
+ */
 function startServer() {
   const [up, down] = [new PassThrough(), new PassThrough()];
   const events = new EventEmitter();

@@ -1,4 +1,7 @@
-/** Variables, fields and hosts over the protocol: references, rename, definitions, hover, highlights and semantic tokens. */
+/**
+ * Variables, fields and hosts over the protocol: references, rename, definitions, hover, highlights
+ * and semantic tokens.
+ */
 import { expect } from 'chai';
 import type {
   DocumentHighlight,

@@ -1,4 +1,7 @@
-/** A document without a warning about merge keys has the same values here as in the PyYAML of every tested ansible-core. */
+/**
+ * A document without a warning about merge keys has the same values here as in the PyYAML of every
+ * tested ansible-core.
+ */
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { findMergeOverlaps } from '../../src/resolve/merge-overlaps.js';

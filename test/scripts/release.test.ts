@@ -1,4 +1,7 @@
-/** Tagging and publishing, in a small repository. `npm` and `gh` are replaced by scripts that record how they were called. */
+/**
+ * Tagging and publishing, in a small repository. `npm` and `gh` are replaced by scripts that record
+ * how they were called.
+ */
 import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';

@@ -1,4 +1,7 @@
-/** The standalone binaries and the packages made from them: built once, then installed and run as users and Ansible do. */
+/**
+ * The standalone binaries and the packages made from them: built once, then installed and run as
+ * users and Ansible do.
+ */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import {

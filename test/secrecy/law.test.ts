@@ -1,4 +1,7 @@
-/** The law of secrecy: whatever an inventory does with a secret, nothing that people see or that is cached contains it. */
+/**
+ * The law of secrecy: whatever an inventory does with a secret, nothing that people see or that is
+ * cached contains it.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { expect } from 'chai';

@@ -4,7 +4,10 @@ import { join } from 'node:path';
 import { run, type RunResult } from '../../scripts/ansible-core.mjs';
 import { tool } from './ansible.js';
 
-/** Runs `bin/inventory-script` without the user's settings, and without extra certificates, which triple Node's start-up time. */
+/**
+ * Runs `bin/inventory-script` without the user's settings, and without extra certificates, which
+ * triple Node's start-up time.
+ */
 export async function runTool(args: readonly string[], cwd?: string): Promise<RunResult> {
   const env = Object.entries(process.env).filter(
     ([name]) => !/^(?:INVENTORY_SCRIPT_|NODE_EXTRA_CA_CERTS)/.test(name),

@@ -1,4 +1,7 @@
-/** Searches everything with a name or a value: hosts, tags, services, variables, values, owned resources and problems. */
+/**
+ * Searches everything with a name or a value: hosts, tags, services, variables, values, owned
+ * resources and problems.
+ */
 import { bestMatches, labelsOf, type Labels } from './match.js';
 import { groupAt, isGroup, openModel, type Model } from './model.js';
 import { linkTo, withQuery, type ViewName } from './route.js';

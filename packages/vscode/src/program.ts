@@ -46,7 +46,10 @@ function expandPath(setting: string, folder: string): string {
   );
 }
 
-/** How to start the program without a shell. npm packages run on the editor's Node.js, so the machine does not need one. */
+/**
+ * How to start the program without a shell. npm packages run on the editor's Node.js, so the
+ * machine does not need one.
+ */
 export function commandLine(
   { origin, path }: Program,
   words: readonly string[],

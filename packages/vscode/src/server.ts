@@ -98,7 +98,10 @@ export class Server {
     this.problems.clear();
   }
 
-  /** The entry files of the inventories that `file` belongs to, or of all in the workspace. Rejects if the server is not running. */
+  /**
+   * The entry files of the inventories that `file` belongs to, or of all in the workspace. Rejects
+   * if the server is not running.
+   */
   async inventories(file?: Uri): Promise<Uri[]> {
     await this.#restarts;
     if (this.#client?.isRunning() !== true)

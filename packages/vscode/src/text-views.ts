@@ -36,7 +36,10 @@ export class TextViews implements Disposable {
     ),
   );
 
-  /** Opens `text` beside the active editor, replacing an earlier view with this title. Its paths are relative to `folder`. */
+  /**
+   * Opens `text` beside the active editor, replacing an earlier view with this title. Its paths are
+   * relative to `folder`.
+   */
   async show(title: string, text: string, folder: Uri): Promise<void> {
     const uri = Uri.from({ scheme, path: title });
     this.#views.set(uri.path, { text, folder });

@@ -335,7 +335,10 @@ describe('the extension in VS Code', function () {
   });
 });
 
-/** A Git repository with the fixture, and a program in its `node_modules` that writes its command to the file `started`. */
+/**
+ * A Git repository with the fixture, and a program in its `node_modules` that writes its command to
+ * the file `started`.
+ */
 function createWorkspace(home: string): string {
   const folder = join(home, 'fleet');
   cpSync(new URL('fixtures/fleet', import.meta.url), folder, { recursive: true });

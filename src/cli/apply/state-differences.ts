@@ -9,7 +9,7 @@ import { nowhere, type Span } from '../../text/source.js';
 import type { OwnExport } from '../../upstream/own-exports.js';
 
 /** The declarations of exports, and the references to them. */
-export interface ExportContext {
+export interface ExportComparison {
   readonly declared: readonly (Span & { readonly name: string })[];
   /** Undefined if consumers were not searched. */
   readonly uses: readonly ExportUse[] | undefined;
@@ -21,7 +21,7 @@ export interface ExportContext {
  */
 export function stateDifferences(
   changes: readonly StateChange[],
-  { declared, uses }: ExportContext,
+  { declared, uses }: ExportComparison,
 ): readonly Change[] {
   return changes.flatMap((change) => {
     const { name, before, after } = change;

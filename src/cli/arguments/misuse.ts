@@ -97,7 +97,7 @@ export function misuse(
   };
 }
 
-interface Explanation {
+interface UsageExplanation {
   readonly fault: string;
   readonly help: string | undefined;
 }
@@ -106,7 +106,7 @@ function explainTypedError(
   error: Misuse,
   command: CommandUsage,
   commands: readonly CommandUsage[],
-): Explanation | undefined {
+): UsageExplanation | undefined {
   if (error instanceof MisplacedInventory)
     return { fault: misplacedInventory(command, error.operand), help: undefined };
   return error instanceof UnknownCommand
@@ -119,7 +119,7 @@ function explain(
   command: CommandUsage,
   args: readonly string[],
   commands: readonly CommandUsage[],
-): Explanation {
+): UsageExplanation {
   const foreignFlag = /^(?:Unknown|Not enough) argument/.test(message)
     ? explainForeignFlag(command, args)
     : undefined;
@@ -153,7 +153,7 @@ const flagEquivalents: ReadonlyMap<string, string> = new Map([
 function explainForeignFlag(
   command: CommandUsage,
   args: readonly string[],
-): Explanation | undefined {
+): UsageExplanation | undefined {
   for (const argument of args) {
     const [spelling = ''] = argument.split('=');
     const name = flagEquivalents.get(spelling) ?? spelling.slice(1);
@@ -163,7 +163,7 @@ function explainForeignFlag(
   return undefined;
 }
 
-function explainChoice([, name = '', value = '', choices = '']: readonly string[]): Explanation {
+function explainChoice([, name = '', value = '', choices = '']: readonly string[]): UsageExplanation {
   const allowedValues = choices.replaceAll('"', '');
   const near = nearest(value, allowedValues.split(', '));
   return {
@@ -181,7 +181,7 @@ function explainUnknown(
   command: CommandUsage,
   args: readonly string[],
   commands: readonly CommandUsage[],
-): Explanation {
+): UsageExplanation {
   const words = [...new Set(names.flatMap((name) => originalSpelling(name, args)))];
   const [first = names[0] ?? ''] = words;
   if (first.startsWith('--')) {

@@ -50,7 +50,10 @@ function addItem(parent: Item, span: Span, key: string): Item {
   return item;
 }
 
-/** In a `:vars` section, `#` only starts a comment after a Python literal. After other text, it is part of the value. */
+/**
+ * In a `:vars` section, `#` only starts a comment after a Python literal. After other text, it is
+ * part of the value.
+ */
 const literalBeforeComment =
   /^\s*(?:"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|[-+]?(?:0|[1-9]\d*)(?:\.\d*)?|True|False|None|[[{(](?:"[^"]*"|'[^']*'|True|False|None|[^"'#A-Za-z])*[\]})])(?=\s*#)/;
 

@@ -1,4 +1,7 @@
-/** Prints explanations as text or JSON: one line for each leaf and, if a path is given, one for each overridden value. */
+/**
+ * Prints explanations as text or JSON: one line for each leaf and, if a path is given, one for each
+ * overridden value.
+ */
 import { nodeToJson } from '../../model/json.js';
 import type { Node } from '../../syntax/node.js';
 import { positionAt, formatLocation } from '../../text/position.js';

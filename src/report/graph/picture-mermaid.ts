@@ -1,4 +1,7 @@
-/** Writes a diagram as a Mermaid flowchart for Markdown pages. Names are escaped, so they never become syntax or markup. */
+/**
+ * Writes a diagram as a Mermaid flowchart for Markdown pages. Names are escaped, so they never
+ * become syntax or markup.
+ */
 import { nodeText, pictureText, type Picture, type PictureKind } from './picture.js';
 import { arrowStyles, nodeStyles, textColour } from './picture-style.js';
 

@@ -1,4 +1,7 @@
-/** Prepares Graphviz's SVG for web pages: adds a role and titles that describe the nodes, and removes generator comments. */
+/**
+ * Prepares Graphviz's SVG for web pages: adds a role and titles that describe the nodes, and
+ * removes generator comments.
+ */
 import { maxOf, minOf } from '../../text/arrays.js';
 import { counted, nodeText, pictureText, type Picture } from './picture.js';
 

@@ -1,4 +1,7 @@
-/** A reader of the documentation at a terminal: a folder, and a shell that keeps its working directory and variables. */
+/**
+ * A reader of the documentation at a terminal: a folder, and a shell that keeps its working
+ * directory and variables.
+ */
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { run } from '../../../scripts/ansible-core.mjs';
@@ -42,7 +45,10 @@ export class Reader {
     };
   }
 
-  /** Continues in a copy of a folder of the repository, after running its `setup.sh`, if any. `.` copies the examples only. */
+  /**
+   * Continues in a copy of a folder of the repository, after running its `setup.sh`, if any. `.`
+   * copies the examples only.
+   */
   async enter(path: string): Promise<void> {
     this.cwd = this.folder = temporaryFolder('page');
     const part = path === '.' ? 'examples' : '';

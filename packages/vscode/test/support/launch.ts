@@ -1,4 +1,7 @@
-/** Starts VS Code (code-server) with the packaged extension, and opens it in Chromium. Neither uses the network beyond loopback. */
+/**
+ * Starts VS Code (code-server) with the packaged extension, and opens it in Chromium. Neither uses
+ * the network beyond loopback.
+ */
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
