@@ -163,7 +163,12 @@ function explainForeignFlag(
   return undefined;
 }
 
-function explainChoice([, name = '', value = '', choices = '']: readonly string[]): UsageExplanation {
+function explainChoice([
+  ,
+  name = '',
+  value = '',
+  choices = '',
+]: readonly string[]): UsageExplanation {
   const allowedValues = choices.replaceAll('"', '');
   const near = nearest(value, allowedValues.split(', '));
   return {
