@@ -15,7 +15,8 @@ both: &both [*base, *other]
 function keysOf(text: string): string[] {
   return warningsOf(text).map(
     ({ message }) =>
-      /(?:set|overrides) (.*?) (?:to|from a nested)/.exec(message)?.[1]?.replaceAll('`', '') ?? message,
+      /(?:set|overrides) (.*?) (?:to|from a nested)/.exec(message)?.[1]?.replaceAll('`', '') ??
+      message,
   );
 }
 
