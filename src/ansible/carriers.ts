@@ -12,6 +12,7 @@
 import { memo } from '../text/memo.js';
 import { byCodePoint } from '../text/order.js';
 import { shortHash } from '../text/short-hash.js';
+import { foldCarriers, type DraftCarrier } from './fold-carriers.js';
 import { NumberLists } from './number-lists.js';
 
 const none = -1;
@@ -91,16 +92,18 @@ export function shareValues(hosts: HostEntries, exceptions: Exceptions): SharedV
   const setsOfHosts = findSetsOfHosts(sets, hosts, exceptions);
   joinSimilar(sets.entrySets, setsOfHosts);
   const carriedBy = completeSets(sets.entrySets, setsOfHosts);
-  const carriers = makeCarriers(sets.entrySets, hosts, carriedBy, exceptions.names);
+  const drafts = draftCarriers(sets.entrySets, hosts, carriedBy);
   const carrierOfEntry = sets.ofEntry.map((set) => {
     if (set === none) return none;
     const leader = sets.entrySets[set]?.leader ?? none;
-    return carriers[leader] === undefined ? none : leader;
+    return drafts[leader] === undefined ? none : leader;
   });
   return {
-    carriers: carriers
-      .flatMap((carrier) => carrier ?? [])
-      .sort((left, right) => byCodePoint(left.name, right.name)),
+    carriers: finishCarriers(
+      drafts.flatMap((draft) => draft ?? []),
+      hosts.names,
+      exceptions.names,
+    ),
     ownEntries: remainingEntries(hosts, carrierOfEntry, carriedBy),
   };
 }
@@ -339,29 +342,42 @@ function completeSets(entrySets: readonly EntrySet[], setsOfHosts: NumberLists):
   return complete;
 }
 
-/** Creates a carrier for each set, or undefined if the set is too small or has joined another. */
-function makeCarriers(
+/** Drafts a carrier for each set, or undefined if the set is too small or has joined another. */
+function draftCarriers(
   entrySets: readonly EntrySet[],
   { names, texts }: HostEntries,
   carriedBy: NumberLists,
-  taken: ReadonlySet<string>,
-): readonly (Carrier | undefined)[] {
-  const members: string[][] = entrySets.map(() => []);
-  for (const [index, name] of names.entries())
-    for (const set of carriedBy.at(index)) members[set]?.push(name);
-  const values: string[][] = entrySets.map(() => []);
+): readonly (DraftCarrier | undefined)[] {
+  const drafts = entrySets.map(({ length }) => ({
+    members: new Array<number>(),
+    entries: new Array<string>(),
+    length,
+  }));
+  for (const host of names.keys())
+    for (const set of carriedBy.at(host)) drafts[set]?.members.push(host);
   for (const { leader, entries } of entrySets)
-    for (const entry of entries) values[leader]?.push(texts[entry] ?? '');
+    for (const entry of entries) drafts[leader]?.entries.push(texts[entry] ?? '');
   const minHosts = Math.max(2, names.length / hostsPerSmallest);
+  return drafts.map((draft) =>
+    draft.members.length >= minHosts && isWorthGroup(draft.entries) ? draft : undefined,
+  );
+}
+
+/** Folds and names the carriers, and sorts them by name. */
+function finishCarriers(
+  drafts: readonly DraftCarrier[],
+  hostNames: readonly string[],
+  taken: ReadonlySet<string>,
+): readonly Carrier[] {
   const usedNames = new Set(taken);
-  return entrySets.map((_, index) => {
-    const listed = members[index] ?? [];
-    const entries = (values[index] ?? []).sort(byCodePoint);
-    if (listed.length < minHosts || !isWorthGroup(entries)) return undefined;
-    const name = carrierName(entries, usedNames);
-    usedNames.add(name);
-    return { name, hosts: listed, entries };
-  });
+  return foldCarriers(drafts, hostNames.length)
+    .map((draft) => {
+      const entries = draft.entries.toSorted(byCodePoint);
+      const name = carrierName(entries, usedNames);
+      usedNames.add(name);
+      return { name, hosts: draft.members.map((host) => hostNames[host] ?? ''), entries };
+    })
+    .sort((left, right) => byCodePoint(left.name, right.name));
 }
 
 function isWorthGroup(entries: readonly string[]): boolean {

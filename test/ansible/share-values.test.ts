@@ -3,7 +3,9 @@
  * variables of hosts unchanged.
  */
 import { expect } from 'chai';
+import fc from 'fast-check';
 import { HostEntries, shareValues, variableOf } from '../../src/ansible/carriers.js';
+import { foldCarriers } from '../../src/ansible/fold-carriers.js';
 import { NumberLists } from '../../src/ansible/number-lists.js';
 
 /** A variable, its JSON, and the range of hosts that have it, without the end. */
@@ -128,6 +130,44 @@ describe('a carrier group', () => {
     it(title, () => {
       expect(carriersOf(100, values)).to.deep.equal(expected);
     });
+});
+
+describe('a large carrier group', () => {
+  for (const [title, length, start, end, expected] of [
+    ['is folded into groups that partition it', 600, 50, 100, ['a,b: 50', 'a,c: 50']],
+    ['stays if its values are too long to repeat', 601, 50, 100, ['a: 100', 'b: 50', 'c: 50']],
+    ['stays if a host is in no smaller group', 99, 51, 100, ['a: 100', 'b: 50', 'c: 49']],
+    ['stays if the smaller groups overlap', 99, 49, 100, ['a: 100', 'b: 50', 'c: 51']],
+    ['stays if a smaller group has another host', 99, 50, 101, ['a: 100', 'b: 50', 'c: 51']],
+  ] as const)
+    it(title, () => {
+      const values: readonly Value[] = [
+        ['a', sized(length), 0, 100],
+        ['b', '[1]', 0, 50],
+        ['c', '[1]', start, end],
+      ];
+      expect(carriersOf(101, values)).to.deep.equal(expected);
+    });
+
+  it('is folded without changing the entries of any host', () => {
+    const hosts = [0, 1, 2, 3];
+    const entriesByHost = (carriers: ReturnType<typeof foldCarriers>): string[][] =>
+      hosts.map((host) =>
+        carriers.flatMap(({ members, entries }) => (members.includes(host) ? entries : [])).sort(),
+      );
+    fc.assert(
+      fc.property(fc.array(fc.subarray(hosts, { minLength: 1 })), (sets) => {
+        const drafts = sets.map((members, index) => ({
+          members,
+          entries: [`${index}`],
+          length: 1,
+        }));
+        expect(entriesByHost(foldCarriers(drafts, hosts.length))).to.deep.equal(
+          entriesByHost(drafts),
+        );
+      }),
+    );
+  });
 });
 
 describe('many carrier groups', () => {
