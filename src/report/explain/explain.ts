@@ -74,8 +74,8 @@ export function decidingIn({ winners, remover }: Leaf): readonly Contribution[] 
 }
 
 /**
- * Every leaf at or below `keys` that some layer sets, in the order of the merged value. A path into a sensitive map returns the
- * whole map, whether or not the key exists.
+ * Every leaf at or below `keys` that some layer sets, in the order of the merged value. A path into a
+ * sensitive map or an unknown value returns the whole value, whether or not the key exists.
  */
 export function explainLeaves(layers: readonly Layer[], keys: readonly string[]): Leaf[] {
   if (keys.length === 0)
@@ -87,7 +87,8 @@ export function explainLeaves(layers: readonly Layer[], keys: readonly string[])
     const parentKeys = keys.slice(0, depth);
     const parent = traceAt(layers, keys, depth);
     if (parent === undefined) break;
-    if (isHidden(leafOf(parent, parentKeys)))
+    const parentLeaf = leafOf(parent, parentKeys);
+    if (isHidden(parentLeaf) || parentLeaf.value?.kind === 'unknown')
       return leavesBelow(traceAt(layers, parentKeys) ?? parent, parentKeys).slice(0, 1);
   }
   return [];
