@@ -28,6 +28,8 @@ const cachedLines = [commandLines[0], commandLines[0], commandLines[1]];
 const cacheFolder = mkdtempSync(join(tmpdir(), 'inventory-script-'));
 process.on('exit', () => rmSync(cacheFolder, { recursive: true, force: true }));
 const scripts = new Map();
+// The code of `hot.cjs` is taken after the first `--list`: every run pays for loading any more.
+let hotCode;
 
 require.extensions['.cjs'] = (module, path) => {
   const script =
@@ -39,6 +41,7 @@ require.extensions['.cjs'] = (module, path) => {
 
 // The program runs when it is loaded, and has finished when the event loop is empty.
 process.on('beforeExit', () => {
+  hotCode ??= scripts.get('hot.cjs')?.createCachedData();
   if (commandLines.length === 0)
     Object.assign(process.env, {
       INVENTORY_SCRIPT_CACHE: '1',
@@ -57,7 +60,7 @@ process.on('beforeExit', () => {
 function save() {
   const runtime = `${process.version}-${process.arch}`;
   for (const [name, script] of scripts) {
-    const code = script.createCachedData();
+    const code = name === 'hot.cjs' ? hotCode : script.createCachedData();
     if (name === 'cli.cjs')
       writeIfChanged(
         at(`dist/compiled/cli-${runtime}.bin`),
