@@ -245,7 +245,7 @@ function twoRevisions(shape, count) {
   mkdirSync(folder);
   git('init', '--quiet');
   commit(text);
-  commit(text.replace(/value (?:of site|0 of tag )1/, '$&, changed'));
+  commit(text.replace(/value (?:of site|0 of tag )1|name: site1/, '$& changed'));
   return file;
 }
 
