@@ -129,7 +129,7 @@ The [shapes](#method) are described at the end of this page.
 - The two modes of inventory-script are the values of the setting [\`ansible.variables\`](ansible.md).
 - *Lower bound* is the same file with each value kept on only one host. That is not a usable inventory: it shows what Ansible
   needs even if sharing values costs nothing.
-- The static inventory has no services, and does not merge maps.
+- The static inventory has neither services nor merged maps.
 
 ${tableOf(columns, (costs) => costs.map(cost))}
 The same figures as ratios:
