@@ -171,12 +171,9 @@ function checkTimeout({ timeout }: Process): Diagnostic[] {
       ? diagnostic('check/timeout', timeout.span, `the duration \`${timeout.value}\` is too long`, {
           help: `the maximum is \`${maxDuration}\``,
         })
-      : diagnostic(
-          'check/timeout',
-          timeout.span,
-          `\`${timeout.value}\` is not a positive duration`,
-          { help: 'write a number with its unit, e.g. `5s`, `1m30s` or `300ms`' },
-        ),
+      : diagnostic('check/timeout', timeout.span, `\`${timeout.value}\` is not a valid timeout`, {
+          help: 'write a positive number with its unit, e.g. `5s`, `1m30s` or `300ms`',
+        }),
   ];
 }
 

@@ -175,8 +175,8 @@ function checkOptions(options: MapNode | undefined): Diagnostic[] {
         ),
       ];
     }
-    // Ansible's reserved marker keys are reported by a separate check, wherever they occur.
     if (isAddressVariable(entry.key)) return addressVariableFault(entry) ?? [];
+    // Ansible's reserved marker keys are reported by a separate check, wherever they occur.
     if (/^ansible_[A-Za-z0-9_]+$/.test(entry.key) || isReservedKey(entry.key)) return [];
     return [
       diagnostic(

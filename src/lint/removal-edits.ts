@@ -244,8 +244,8 @@ function flowRanges(
 }
 
 /**
- * Rejects flow map ranges that contain a comment, since it is unclear which entry the comment
- * describes.
+ * Returns undefined if any range contains a comment: in a flow map, it is unclear which entry a
+ * comment describes.
  */
 function withoutComments(source: Source, ranges: RangeEdit[]): RangeEdit[] | undefined {
   return ranges.some((range) => findTokens({ source, ...range }, '#').length > 0)

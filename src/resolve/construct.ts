@@ -156,7 +156,7 @@ function composer(
           {
             code: 'resolve/expression',
             span: variable.expression.span,
-            before: `\`${variable.name}\` is infinite or not a number on `,
+            before: `\`${variable.name}\` evaluates to infinity or NaN on `,
           },
           hostName,
         );

@@ -18,7 +18,7 @@ export function findIdleMarkers(
         diagnostic(
           'resolve/marker-no-effect',
           node,
-          `\`${marker}\` has no effect: no host gets this value from a lower layer`,
+          `\`${marker}\` has no effect: no host inherits this key from a lower layer`,
           {
             help: `remove \`${marker}\`, or give the tag a higher order than the layer that it should change`,
           },

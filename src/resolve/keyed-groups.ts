@@ -247,7 +247,7 @@ function collision(
   return {
     code: 'resolve/group-collision',
     span,
-    before: `this would create the group \`${group}\`, which belongs to ${owner.phrase}, on `,
+    before: `the group \`${group}\` belongs to ${owner.phrase}, but this would also create it for `,
     related:
       owner.span === undefined
         ? []

@@ -44,7 +44,7 @@ export interface Substitution {
   readonly secretName?: VariableNamer | undefined;
 }
 
-/** A value with all references in it replaced. Nodes that aliases share stay shared. */
+/** A value with all references in it replaced. A node shared through aliases stays shared. */
 export function substituteDeep(
   substitution: Substitution,
   node: Node,

@@ -1,6 +1,7 @@
 /**
  * The vault passwords of one run. A password is read when it is first needed, and only once, so a run that has nothing
- * to encrypt or decrypt neither prompts nor starts a password script. Passwords never leave this folder.
+ * to encrypt or decrypt neither prompts nor starts a password script. Passwords are never
+ * exposed to code outside `src/vault/`.
  */
 import type { System } from '../system.js';
 import { memo } from '../text/memo.js';

@@ -20,7 +20,7 @@ export const applyCommand = defineCommand({
       kind: 'texts',
       value: 'NAME=VALUE',
       description:
-        'set an export whose value is not in the inventory: text, or JSON for numbers, lists and maps; - prompts for it, or reads standard input',
+        'set an export whose value is not in the inventory: text, or JSON for numbers, lists and maps; NAME=- prompts for it or reads standard input',
     },
     'set-env': {
       kind: 'texts',
