@@ -7,8 +7,8 @@ check/state:
     state: {type: s3, bucket: My_States, key: network/state.json}
     hosts: []
   fix: >-
-    Correct the field that the message names. A bucket has a bare name in lower case, `endpoint` is a URL, and a state file
-    cannot be the inventory itself.
+    Correct the field that the message names. `bucket` is just the name, in lower case, `endpoint` is a URL, and a state
+    file cannot be the inventory itself.
   corrected: |
     state: {type: s3, bucket: my-states, key: network/state.json}
     hosts: []
@@ -34,7 +34,7 @@ check/duplicate-definition:
 
 check/host-defaults:
   cause: >-
-    A file with hosts is included twice, with different `host_defaults`. It is not clear which defaults its hosts have.
+    A file with hosts is included twice, with different `host_defaults`. It is ambiguous which defaults apply to its hosts.
   example:
     inventory.yaml: |
       include: [eu.yaml, us.yaml]
@@ -61,7 +61,7 @@ check/duplicate-host:
       - {name: web1}
       - {name: web1}
   fix: >-
-    Rename or remove one of them. Look at ranges too: `web[1:3]` already contains `web1`.
+    Rename or remove one of them. Check ranges too: `web[1:3]` already contains `web1`.
   corrected: |
     hosts:
       - {name: web1}
@@ -82,7 +82,7 @@ check/host-range:
 
 check/unknown-tag:
   cause: >-
-    A host or a tag names a tag that is not defined. The host would miss the variables and services that you expect it to get.
+    A host or a tag names a tag that is not defined. The host would not get the variables and services that you expect.
   example: |
     tags:
       web: {}
@@ -557,7 +557,7 @@ check/merge-overlap:
       app: {<<: [*fast, *slow]}
     hosts: []
   fix: >-
-    Set the key beside `<<`. That value wins in every version.
+    Set the key explicitly, next to `<<`. That value wins in every version.
   corrected: |
     vars:
       fast: &fast {timeout: 5}
@@ -591,7 +591,7 @@ check/ignored-variable:
 
 check/variable-name:
   cause: >-
-    A variable has a name that Ansible cannot use in plays. It is passed on under a similar name instead.
+    A variable has a name that Ansible cannot use in plays. Ansible receives it with `_` in place of the invalid characters.
   example: |
     vars: {http-port: 80}
     hosts: []
@@ -726,7 +726,7 @@ check/group-like-host:
 
 check/reserved-group:
   cause: >-
-    A tag, a host or a condition has the name of a group that Ansible creates itself, such as `all`.
+    A tag, a host or a conditional group has the name of a group that Ansible creates itself, such as `all`.
   example: |
     tags:
       all: {}

@@ -52,7 +52,7 @@ import/skipped-file:
       web2
   command: import -i sources
   fix: >-
-    Rename the file, or pass it with an additional `-i`. If it is not a part of the inventory, move it away or pass
+    Rename the file, or pass it with an additional `-i`. If it is not a part of the inventory, move it elsewhere or pass
     `--force`.
 
 import/encrypted-file:
@@ -62,8 +62,8 @@ import/encrypted-file:
   situation: >-
     The encrypted file `group_vars/web.yml` sets `pin: 1234`.
   fix: >-
-    Pass the password with `--vault-password-file`. Quote secret numbers with `ansible-vault edit`. If the values that the message
-    lists are not secret, pass `--allow-decrypted`.
+    Pass the password with `--vault-password-file`. To keep a number secret, quote it in the source with
+    `ansible-vault edit`. If the values that the message lists are not secret, pass `--allow-decrypted`.
 
 import/json:
   cause: >-
@@ -142,7 +142,7 @@ import/not-written:
       hosts: []
   command: import -i hosts -o inventory.yaml
   fix: >-
-    Choose another name, or move the existing file away.
+    Choose another name, or move the existing file.
   correctedCommand: import -i hosts -o new.yaml
 
 import/alphabetical-order:
@@ -248,7 +248,7 @@ import/printed-differently:
 
 import/host-order:
   cause: >-
-    The hosts of a group come in a different order than before. No single order of all hosts fits every group.
+    The hosts of a group are in a different order than in the sources. No single order of all hosts fits every group.
   situation: >-
     One group lists `a` before `b`, another one `b` before `a`.
   fix: >-

@@ -296,7 +296,7 @@ lint/literal-reference:
 
 lint/not-written:
   cause: >-
-    `validate --fix` or `lint --fix` cannot write a file that it wants to change. The file is unchanged.
+    `validate --fix` or `lint --fix` cannot write a file that it needs to change. The file is unchanged.
   situation: >-
     The inventory is read-only, or belongs to another user.
   fix: >-

@@ -90,7 +90,7 @@ load/url:
     include: [https://example.org/tags.yaml]
     hosts: []
   fix: >-
-    Download the file, or add it as a Git submodule, and name the local path.
+    Download the file, or add it as a Git submodule, and use the local path.
   corrected:
     inventory.yaml: |
       include: [shared/tags.yaml]
@@ -109,5 +109,5 @@ load/ambiguous-folder:
       hosts: [{name: web2}]
   command: validate production
   fix: >-
-    Remove one of the two files, or name the file itself.
+    Remove one of the two files, or specify the file instead of the folder.
   correctedCommand: validate production/inventory.yaml

@@ -28,7 +28,7 @@ resolve/equal-order-conflict:
     hosts:
       - {name: web1, tags: [web, slow]}
   fix: >-
-    Give the tag that should win the higher `order`, or set the variable in only one of them.
+    Raise the `order` of the tag that should win, or set the variable in only one of them.
   corrected: |
     tags:
       web: {order: 10, vars: {timeout: 5}}
@@ -48,7 +48,7 @@ resolve/vars-conflict:
     site.yaml: |
       vars: {timezone: CET}
   fix: >-
-    Set the variable in one of the files. For a value that should win, use a tag in `host_defaults`.
+    Set the variable in one of the files. To override it, set it in a tag that `host_defaults` assigns to the hosts.
   corrected:
     site.yaml: |
       vars: {site: eu}
@@ -122,7 +122,7 @@ resolve/equal-service-order:
     hosts:
       - {name: web1, tags: [web]}
   fix: >-
-    Give each service an order of its own.
+    Give each service a different `order`.
   corrected: |
     services:
       nginx: {order: 20, binaries: {package: {type: deb, package: nginx}}}
@@ -218,7 +218,7 @@ resolve/condition-skipped:
 
 resolve/condition-not-known:
   cause: >-
-    The condition of `--where` needs a value of an upstream that is not known yet. The hosts concerned are missing from the
+    The condition of `--where` needs an upstream value that is not known yet. The affected hosts are missing from the
     result.
   example:
     inventory.yaml: |

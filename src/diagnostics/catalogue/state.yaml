@@ -145,10 +145,10 @@ state/no-version:
 
 state/lineage:
   cause: >-
-    A state would be replaced by one that is not derived from it. The two inventories may have nothing to do with each
-    other.
+    A state would be replaced by one with a different lineage, that is, one that is not derived from it. The two states
+    may belong to unrelated inventories.
   situation: >-
-    `inventory-script state push` was run on an inventory that was already applied at its new place.
+    `inventory-script state push` was run on an inventory that was already applied at its new location.
   fix: >-
     Check that the file belongs to this inventory. If it does, `--force` replaces the state; the message names the values that
     would be lost.
@@ -172,7 +172,7 @@ state/sensitive:
   command: apply --set token=s3cr3t
   fix: >-
     Pass a vault password with `--vault-id LABEL@FILE`. For a local state that only you can read, you can accept the risk
-    with `--allow-sensitive`. If the export is made from a secret, add `sensitive: true`.
+    with `--allow-sensitive`. If the export contains a secret, add `sensitive: true`.
   correctedCommand: apply --set token=s3cr3t --allow-sensitive
 
 state/vault:

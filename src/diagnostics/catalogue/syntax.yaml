@@ -85,8 +85,8 @@ syntax/duplicate-key:
 
 syntax/key-not-string:
   cause: >-
-    A key is not a string: YAML reads `80` as a number and `yes` as true. Ansible's JSON has only string keys, so the
-    key would silently change.
+    A key is not a string: YAML reads `80` as a number and `yes` as true. Ansible receives the inventory as JSON, which
+    has only string keys, so the key would silently change.
   example: |
     hosts: []
     vars:
@@ -271,7 +271,7 @@ syntax/control-character:
     The file contains a raw control character. YAML forbids these characters, and a terminal may interpret them as
     commands.
   situation: >-
-    Text that was copied from a terminal brought an escape character (U+001B) along.
+    Text copied from a terminal contains an escape character (U+001B).
   fix: >-
     Delete the character, or write it as an escape such as `"\x1b"` inside double quotes.
 
@@ -284,7 +284,7 @@ syntax/reads-differently:
     vars:
       enabled: yes
   fix: >-
-    Write what you mean in a form that every YAML version reads alike: quote text, and use `true`, `false` and decimal
+    Write the value in a form that means the same in every YAML version: quote text, and use `true`, `false` and decimal
     numbers.
   corrected: |
     hosts: []

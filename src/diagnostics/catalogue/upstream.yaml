@@ -13,7 +13,7 @@ upstream/source:
       hosts: []
       exports: {vpc_id: {type: string}}
   fix: >-
-    Name the folder, relative to this file. It must hold exactly one of `inventory.yaml` and `inventory.yml`.
+    Specify the folder, relative to this file. It must contain exactly one of `inventory.yaml` and `inventory.yml`.
   corrected:
     inventory.yaml: |
       upstreams:
@@ -188,9 +188,9 @@ upstream/in-text:
 
 upstream/sensitive:
   cause: >-
-    A secret of an upstream is used in a place that is evaluated before the play can decrypt it. This applies to an expression, a
-    field of a component or transport, a string that contains templates, or a longer string in an export. Sensitive
-    Terraform outputs are refused too, because they are not encrypted.
+    A secret from an upstream is used in a place that is evaluated before the play can decrypt it. This applies to an
+    expression, a field of a component or transport, a string that contains templates, or a longer string in an export.
+    Sensitive Terraform outputs are refused too, because they are not encrypted.
   example:
     inventory.yaml: |
       upstreams: {network: {source: network}}
@@ -226,8 +226,8 @@ upstream/plain-secret:
 
 upstream/reserved-key:
   cause: >-
-    A map from an upstream has a key that starts with `__ansible_`. Ansible marks its own values with such keys, so foreign
-    data could pose as an encrypted or trusted value.
+    A map from an upstream has a key that starts with `__ansible_`. Ansible marks its own values with such keys, so
+    untrusted data could pose as an encrypted or trusted value.
   situation: >-
     The state of `network` holds `{"__ansible_vault": "…"}` as the value of an export.
   fix: >-
@@ -235,7 +235,7 @@ upstream/reserved-key:
 
 upstream/template:
   cause: >-
-    Text from an upstream would become a part of a template, and Ansible would run it as code. Values of other
+    Text from an upstream would become a part of a template, and Ansible would run it as code. Values from other
     inventories are never trusted as code.
   example:
     inventory.yaml: |
@@ -281,7 +281,7 @@ upstream/state-mismatch:
 
 upstream/not-known:
   cause: >-
-    A value of an upstream is not known yet, and this inventory has `unknown: error`. Without that setting, only plays that
+    An upstream value is not known yet, and this inventory has `unknown: error`. Without that setting, only plays that
     use the value would fail.
   example:
     inventory.yaml: |
