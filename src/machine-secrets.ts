@@ -63,7 +63,7 @@ function prompt(question: string): Promise<SecretRead> {
         answer =
           rest + lines.line === ''
             ? { bytes: Buffer.from(line) }
-            : { reason: 'a prompt takes only one line' };
+            : { reason: 'the prompt accepts only one line' };
         lines.close();
       });
     });

@@ -31,7 +31,7 @@ function checkOwner(name: Spanned<string> | undefined, field: string): Diagnosti
     diagnostic('check/owner', span, `\`${field}\`: \`${value}\` ${fault}`, {
       help:
         user === undefined
-          ? 'name an account such as `root`, or its number'
+          ? 'write an account name such as `root`, or a numeric ID'
           : `write \`owner: ${user}\`${group ? ` and \`group: ${group}\`` : ''}`,
     }),
   ];

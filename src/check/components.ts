@@ -156,7 +156,7 @@ function checkUnit({ unit }: Process): Diagnostic[] {
   if (!value.endsWith('@.service')) return [];
   return [
     diagnostic('check/unit', span, `\`${value}\` is a template unit, which cannot be started`, {
-      help: `name an instance, e.g. \`${value.replace('@', '@one')}\``,
+      help: `specify an instance, e.g. \`${value.replace('@', '@one')}\``,
     }),
   ];
 }
@@ -209,9 +209,14 @@ function checkDerivedPath({ path }: Config, derived: string | undefined): Diagno
   if (path === undefined || derived === undefined || posix.normalize(path.value) === derived)
     return [];
   return [
-    diagnostic('check/path', path.span, `\`${path.value}\` is not the path of this unit's file`, {
-      help: writeName(path.value, derived, { suffix: ', or omit `path`' }),
-    }),
+    diagnostic(
+      'check/path',
+      path.span,
+      `\`${path.value}\` is not the expected path of this unit file`,
+      {
+        help: writeName(path.value, derived, { suffix: ', or omit `path`' }),
+      },
+    ),
   ];
 }
 

@@ -18,7 +18,7 @@ export function checkExpressions({ compose, groups, keyedGroups }: AnsibleOption
   return [
     ...compose.flatMap((variable) => [
       ...checkName(variable),
-      ...checkText(`the expression of \`${variable.name}\``, variable.expression, expressionAt),
+      ...checkText(`the expression for \`${variable.name}\``, variable.expression, expressionAt),
     ]),
     ...groups.flatMap((condition) => [
       ...checkGroup(condition),

@@ -35,7 +35,7 @@ export function checkGroupNames(inventory: Inventory): Diagnostic[] {
     const newGroup: GroupClaim = {
       group: constructedGroup(from.name),
       from,
-      label: `the condition \`${from.name}\``,
+      label: `conditional group \`${from.name}\``,
     };
     if (builtInGroups.has(newGroup.group) || isReservedKey(newGroup.group))
       return [reserved(from, newGroup.label, newGroup.group)];

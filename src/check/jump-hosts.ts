@@ -29,7 +29,7 @@ export function checkJumpHosts(
         diagnostic('check/jump-host', jump, `unknown jump host \`${jump.name}\``, {
           help:
             unknownNameHelp(jump.name, byName) ??
-            'name a host of this inventory, or write the address as text: `proxy_jump: admin@192.0.2.1`',
+            'use a host from this inventory, or write the address as a string: `proxy_jump: admin@192.0.2.1`',
         }),
       );
   }
@@ -45,7 +45,7 @@ export function checkJumpHosts(
       next,
     ).map((cycle) =>
       diagnostic('check/jump-cycle', cycle.span, `jump hosts form a cycle: ${cycle.text}`, {
-        help: 'reach one of them without a jump host: `proxy_jump: null` disables a default',
+        help: 'connect to one of them directly: remove its `proxy_jump`, or set it to `null` if it comes from `host_defaults`',
       }),
     ),
   ];
@@ -78,7 +78,7 @@ function checkConnection(jump: Name, { name, definition }: Host): Diagnostic[] {
               : 'its default transport is set here',
           },
         ],
-        help: 'name a host with an ssh transport',
+        help: 'use a host that has an ssh transport',
       },
     ),
   ];

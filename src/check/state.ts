@@ -18,7 +18,7 @@ export function checkState(file: FileDefinitions | undefined): Diagnostic[] {
     if (![file.path, state.source.link?.target].includes(declared.path)) return urls;
     return [
       diagnostic('check/state', state.file.span, 'the state would overwrite the inventory itself', {
-        help: 'name another file',
+        help: 'choose another `file` for the state',
       }),
     ];
   }
@@ -38,7 +38,7 @@ export function checkState(file: FileDefinitions | undefined): Diagnostic[] {
       diagnostic(
         'check/state',
         key.span,
-        `\`${key.value}\` is not a valid key: a part between slashes is empty, \`.\` or \`..\``,
+        `\`${key.value}\` is not a valid S3 key: a path segment is empty, \`.\` or \`..\``,
         {
           help:
             usable.length === 0

@@ -50,7 +50,7 @@ export function checkTransports(
 /** Null disables a default. Without defaults, the user has probably forgotten the value. */
 function missingValue(name: string, span: Span): Diagnostic {
   return diagnostic('schema/wrong-type', span, `\`${name}\` has no value`, {
-    help: `write a value or remove \`${name}\`: null only disables a value from \`host_defaults\``,
+    help: `write a value or remove \`${name}\`: null is only allowed to disable a value from \`host_defaults\``,
   });
 }
 
@@ -215,7 +215,7 @@ function checkClash(definition: HostDefinition): Diagnostic[] {
             },
           ],
           help: isDefault
-            ? "disable the default with a null in the host's `transport`, or remove the variable"
+            ? "set that field to `null` in the host's `transport` to disable the default, or remove the variable"
             : 'keep one of them',
         },
       ),

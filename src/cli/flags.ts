@@ -72,7 +72,8 @@ export const flags = {
 export const stateFlags = {
   allowSensitive: {
     kind: 'switch',
-    description: 'store secrets that cannot be encrypted in a local file that only you can read',
+    description:
+      'if a secret cannot be encrypted, store it unencrypted in a local state file that only you can read',
   },
   lockTimeout: {
     kind: 'text',

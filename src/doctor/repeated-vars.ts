@@ -108,7 +108,7 @@ export function inspectRepeated(
     {
       subject: subjectOf(first),
       level: 'warning',
-      message: `${nameList(names)} ${verb} values of the inventory`,
+      message: `${nameList(names)} ${verb} values that the inventory already sets`,
       remedy: `remove ${names.length === 1 ? 'it' : 'them'}, so that each value has a single source: rm ${names.map(shellWord).join(' ')}`,
     },
     ...findings,
@@ -124,7 +124,7 @@ function partlyRepeatedFinding(
   return {
     subject: subjectOf(file),
     level: 'warning',
-    message: `${nameList(repeatedEntries.map(({ name }) => name))} in \`${displayName(system.cwd, file)}\` ${verb} values of the inventory`,
+    message: `${nameList(repeatedEntries.map(({ name }) => name))} in \`${displayName(system.cwd, file)}\` ${verb} values that the inventory already sets`,
     remedy: `remove ${repeatedEntries.length === 1 ? 'it' : 'them'} there, so that each value has a single source`,
   };
 }

@@ -106,7 +106,7 @@ function overriddenFinding(
     level: 'warning',
     message: `\`${name}\` at ${position} is overridden by the inventory for ${hostsText(hosts, groupHosts)}`,
     remedy:
-      'move it to a tag in the inventory or to `host_vars`, which has precedence, or remove it',
+      'remove it, or move it to a tag in the inventory or to `host_vars` (which overrides the inventory)',
   };
 }
 

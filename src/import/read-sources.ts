@@ -205,7 +205,7 @@ function contentFault(span: Span): Diagnostic {
     span,
     `Ansible cannot read the encrypted file \`${span.source.name}\``,
     {
-      help: 'run `ansible-inventory --list` on the same sources to see the reason, which may quote a secret',
+      help: 'run `ansible-inventory --list` on the same sources to see the error; its output may contain secrets',
     },
   );
 }
@@ -226,7 +226,7 @@ function passwordFault(
     'import/encrypted-file',
     culprit ?? fileStart(system, paths[0] ?? ''),
     `${someNames(files)} ${agreeing(files, 'is', 'are')} encrypted, but ${reason}`,
-    { help: 'pass it with `--vault-password-file`, `--vault-id` or `--ask-vault-pass`' },
+    { help: 'pass the password with `--vault-password-file`, `--vault-id` or `--ask-vault-pass`' },
   );
 }
 

@@ -46,7 +46,7 @@ export function* findIdleValues(linted: Linted): Generator<Finding | undefined> 
       ? removable(warning, `Remove \`${pathText(idle.keys)}\``)
       : plain({
           ...warning,
-          help: 'removing it changes the order of keys, which matters only if plays loop over them',
+          help: 'you can remove it by hand; that changes the order of keys, which matters only if plays loop over them',
         });
   }
 }

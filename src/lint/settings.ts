@@ -68,7 +68,7 @@ function unknownCode(entry: Entry): Diagnostic {
       `\`${key}\` is ${isError ? 'an error' : 'a warning from `validate`'}, not a lint rule`,
       {
         help: isError
-          ? 'remove it; the level of errors cannot be changed'
+          ? 'remove it; the severity of errors cannot be changed'
           : `silence it where it is reported: \`# inventory-script: ignore ${key}\``,
       },
     );

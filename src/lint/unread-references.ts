@@ -91,7 +91,7 @@ function report({ node, reference, count }: UnreadReference): Finding {
       spanInScalar(node, start, start, end),
       `\`\${${referenceName(reference)}}\` is treated as plain text${suffix}: the inventory does not declare \`upstreams\``,
       {
-        help: `to use a value of another inventory, declare \`${upstream.name}\` in \`upstreams\``,
+        help: `to use a value from another inventory, declare \`${upstream.name}\` in \`upstreams\``,
       },
     ),
   );

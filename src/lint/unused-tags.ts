@@ -57,7 +57,7 @@ export function findUnusedServices(linted: Linted): Finding[] {
         })),
         help:
           assignments.length === 0
-            ? 'remove it, or assign it with a tag'
+            ? 'remove it, or assign it in a tag'
             : 'remove it together with its assignments',
       });
       const finding = removable(warning, `Remove the service \`${service.name}\``);

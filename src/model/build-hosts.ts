@@ -134,7 +134,7 @@ function addressesFor(
   diagnostics.push(
     diagnostic('check/host-range', address, message, {
       related: [{ span: definition.name, message: `\`${definition.name.name}\`` }],
-      help: 'give the address a range of the same length, or omit it',
+      help: 'use a range of the same length in the address, or omit the address',
     }),
   );
   return undefined;

@@ -190,7 +190,7 @@ function keyFault({ name, expression }: NamedExpression, value: Node): Expressio
   if (findKey(value, carriesTemplate) === undefined) return undefined;
   return {
     ...origin,
-    before: `\`${name}\` has a key that Ansible could read as a template on `,
+    before: `\`${name}\` has a key that Ansible could read as a template, on `,
     help: 'use keys without `{{`, `{%`, `{#` and `#jinja2:`',
   };
 }

@@ -132,7 +132,7 @@ function notEvaluated(
   text: Spanned<string>,
   error: ExpressionError,
 ): ExpressionFault {
-  const remedy = error.kind === 'undefined' ? 'give it a `default(…)`' : 'fix it';
+  const remedy = error.kind === 'undefined' ? 'add `| default(…)`' : 'fix it';
   return {
     code: 'resolve/expression',
     span: spanWithin(text, error),
@@ -159,7 +159,7 @@ function notACondition(
   return {
     code: 'resolve/not-a-condition',
     span: spanWithin(text, error),
-    before: `${subject}: expected true or false, got ${actualType}; the group excludes `,
+    before: `${subject}: expected true or false, got ${actualType}; the group therefore excludes `,
     help: error.help,
   };
 }
@@ -221,7 +221,7 @@ function errorOf(result: Failure, { value }: Spanned<string>): ExpressionError {
     case 'unknown':
       return {
         kind: 'unsupported',
-        message: `it needs a value ${result.unknown.reason}`,
+        message: `it needs a value that is not available ${result.unknown.reason}`,
         isSafeToShow: true,
         ...fullSpan,
       };

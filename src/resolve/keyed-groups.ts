@@ -247,7 +247,7 @@ function collision(
   return {
     code: 'resolve/group-collision',
     span,
-    before: `the group \`${group}\` belongs to ${owner.phrase}, but this would also create it for `,
+    before: `the group \`${group}\` belongs to ${owner.phrase}, but this keyed group would use the same name for `,
     related:
       owner.span === undefined
         ? []

@@ -130,7 +130,7 @@ function relatedOf({ winner, pyyamlWinner }: Overlap, isList: boolean): readonly
     ? [
         `the first map with ${key} wins here, as in PyYAML up to 6.0.3`,
         winner.key.length < 2
-          ? `${key} of the last map`
+          ? `${key} is also set here, in the last map`
           : `the last map with ${key} wins in PyYAML 6.0.4`,
       ]
     : [`${key} has this value here`, `${key} has this value in PyYAML 6.0.4`];

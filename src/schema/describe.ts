@@ -26,7 +26,8 @@ export function describeExpected(
     return schema.enum
       .filter((value) => typeof value === 'string')
       .map((value) => `\`${value}\``)
-      .join(' or ');
+      .join(', ')
+      .replace(/, (?=`[^`]*`$)/, ' or ');
   if (schema.pattern?.includes('0-7') === true) return 'an octal string such as `"0644"`';
   if (schema.pattern?.includes(':') === true)
     return 'an SELinux context such as `system_u:object_r:etc_t:s0`';
@@ -36,7 +37,8 @@ export function describeExpected(
   const typeList = types
     .map((type) => typeNames[type] ?? type)
     .join(' or ')
-    .replace('true or false or', 'true, false or');
+    .replace('true or false or', 'true, false or')
+    .replace(' or true or false', ', true or false');
   if (schema.maximum !== undefined && (schema.maximum < Number.MAX_SAFE_INTEGER || isOutOfRange)) {
     return `${typeList} from ${schema.minimum ?? 0} to ${schema.maximum}`;
   }

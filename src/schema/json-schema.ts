@@ -48,7 +48,7 @@ export function jsonSchema(kind: FileKind, names?: SchemaNames): object {
   const { $schema, title } = root;
   return {
     $schema,
-    title: `${String(title)}: ${kind === 'included_file' ? 'an included file' : "a service's file"}`,
+    title: `${String(title)}: ${kind === 'included_file' ? 'an included file' : 'a service file'}`,
     ...definitions[kind],
     definitions,
   };

@@ -131,7 +131,7 @@ function unknownField(located: ErrorLocation, field: string, kind: FileKind): Di
   const { pointer } = located;
   const span = entrySpan(located, field);
   if (pointer === '' && kind === 'service_file' && declarationOnly.has(field)) {
-    return diagnostic('check/service-file', span, `a service's file cannot have \`${field}\``, {
+    return diagnostic('check/service-file', span, `a service file cannot have \`${field}\``, {
       help: 'define one service per file, with these top-level fields: `binaries`, `configs`, `processes`',
     });
   }
@@ -139,7 +139,7 @@ function unknownField(located: ErrorLocation, field: string, kind: FileKind): Di
     return diagnostic(
       'check/service-file',
       span,
-      `a service's file cannot wrap the definition in \`${field}\``,
+      `a service file cannot wrap the definition in \`${field}\``,
       {
         help: `remove \`${field}:\` and unindent what is below it`,
       },
@@ -235,7 +235,7 @@ const pluginOptions: readonly (readonly [names: RegExp, help: string])[] = [
     'write `cache: true` or `cache: {timeout: SECONDS}` below `ansible:`',
   ],
   [/^(?:default_value|trailing_separator)$/, 'put it into an item of `ansible.keyed_groups`'],
-  [/^use_(?:extra_vars|vars_plugins)$/, 'remove it: this inventory does not have this option'],
+  [/^use_(?:extra_vars|vars_plugins)$/, 'remove it: inventory-script does not support this option'],
 ];
 
 /** Whether a top-level key looks like a group in Ansible's YAML inventory format. */
@@ -358,7 +358,7 @@ function misplacedVaults(
       diagnostic(
         'schema/wrong-type',
         node,
-        `\`${key}\` cannot be a \`!vault\` value: it is needed unencrypted`,
+        `\`${key}\` cannot be a \`!vault\` value: inventory-script must be able to read it`,
       ),
     );
   } else if (node.kind === 'list') {

@@ -212,7 +212,7 @@ function refusal({ target, declaration }: Task, part: ExportPart, isString: bool
     : 'make it a string, or mark only the secret fields of the type as `sensitive`';
   const flag =
     declaration.type === 'file'
-      ? 'stores it in a file that only you can read'
+      ? 'stores it unencrypted in a file that only you can read'
       : 'works only for a state in a local file';
   return diagnostic(
     'state/sensitive',

@@ -89,7 +89,7 @@ function lockedFault(
   return {
     code: 'state/locked',
     message: `the state \`${location}\` is locked: ${describeHolder(holder)}`,
-    help: `wait until it is released; if no other run is active, run \`${unlock}\``,
+    help: `wait until the lock is released; if no other run is active, run \`${unlock}\``,
   };
 }
 

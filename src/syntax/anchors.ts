@@ -80,7 +80,7 @@ export function buildAlias(builder: Builder, event: AliasEvent): Node {
       { start, end },
       {
         message: `with \`*${name}\`, aliases expand to more than ${builder.budget} values`,
-        help: 'use fewer aliases that contain other aliases',
+        help: 'use fewer nested aliases',
       },
     );
   }
@@ -117,13 +117,13 @@ function reportUnknown(
           message: `\`&${name}\` is set here`,
         },
       ],
-      help: 'repeat the needed part of the value instead',
+      help: 'copy the part that you need instead of using the alias',
     });
     return;
   }
   const near = likelyNames(name, builder.anchors);
   report(builder, 'syntax/unknown-anchor', range, {
-    message: `unknown anchor \`&${name}\`: an alias needs an anchor above it`,
+    message: `unknown anchor \`&${name}\`: an anchor must be defined before its alias`,
     help:
       near === undefined
         ? anyOf('quote the value if it is text', quoteValue(`*${name}`))

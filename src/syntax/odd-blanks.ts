@@ -118,7 +118,7 @@ function overlap(left: Span, right: Span): boolean {
 }
 
 const help: Advice = {
-  text: 'write ordinary spaces, or quote the text if the character is intended',
+  text: 'use ordinary spaces, or quote the text if the character is intended',
   suggestionsAt: (span) => writeText(' '.repeat(span.end - span.start)).suggestionsAt(span),
 };
 

@@ -126,7 +126,7 @@ function reportCycle({ open, entries, diagnostics }: DeclarationContext, name: s
             span: entry,
             message: `\`${entry.key}\` is declared here`,
           })),
-          help: 'break the cycle with `any`: a value of this type would be infinite',
+          help: 'replace one type in the cycle with `any`; recursive types are not supported',
         },
       ),
     );

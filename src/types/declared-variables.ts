@@ -83,7 +83,7 @@ export function parseVariables(
 /** Suggests how to write an invalid path. */
 function pathHelp(key: string): string {
   return /\s/.test(key)
-    ? `write \`${pathText([key])}\`, with the outer quotes, for a name with spaces`
+    ? `for a name with spaces, write \`${pathText([key])}\` and put the whole key in single quotes`
     : 'join keys with dots, and write keys that contain dots or spaces as `a["b.c"]`';
 }
 

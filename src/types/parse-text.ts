@@ -210,7 +210,7 @@ function helpFor(parser: Parser, { text }: TypeToken): string | undefined {
 
 function missing(parser: Parser): Type {
   const last = parser.tokens.at(-1);
-  const help = 'name a type, e.g. `string`';
+  const help = 'specify a type, e.g. `string`';
   if (last === undefined)
     return fault(
       parser,

@@ -30,7 +30,11 @@ export function parseType(node: Node, scope: TypeScope): Outcome<Type> {
     }
     case 'null':
       return node.start === node.end
-        ? failed(node, 'missing type', 'name a type, e.g. `string`; write `null` for the type null')
+        ? failed(
+            node,
+            'missing type',
+            'specify a type, e.g. `string`; for the null type, write `null`',
+          )
         : { value: builtIn('null'), diagnostics: [] };
     case 'map':
       return isRefinement(node) ? parseDeclaredType(node, scope, []) : parseObject(node, scope);

@@ -176,7 +176,8 @@ function fault(text: string, start: number, offset: number): ReferenceFault {
   const end = rest === null ? Math.max(offset, start + 2) : offset + rest[0].length;
   const excerpt = text.slice(start, end).replace(/\s+/g, ' ');
   const problem = rest === null ? 'is not closed by `}`' : 'is not a valid reference';
-  const help = 'write `${name.export}`, then `.field`, `["key"]` or `[0]`; `$${` is a literal `${`';
+  const help =
+    'write `${upstream.export}`, optionally with `.field`, `["key"]` or `[0]` before the `}`; for a literal `${`, write `$${`';
   return {
     message: `\`${shorten(excerpt, 60)}\` ${problem}`,
     help,

@@ -52,7 +52,7 @@ function payloadDamage(payload: string): string | undefined {
     checksum.length === checksumDigits &&
     ciphertext !== '' &&
     ciphertext.length % blockDigits === 0;
-  return isComplete ? undefined : 'digits are missing or were added';
+  return isComplete ? undefined : 'it has the wrong length';
 }
 
 /**

@@ -184,7 +184,7 @@ ansible: {variables: groups}
     [
       'one file, whose value a host overrides itself',
       { 'group_vars/web.yml': 'port: 80\n' },
-      ['warning: `group_vars/web.yml` repeats values of the inventory'],
+      ['warning: `group_vars/web.yml` repeats values that the inventory already sets'],
     ],
     [
       'files whose values all are in the inventory, some of them overridden by others',
@@ -196,20 +196,20 @@ ansible: {variables: groups}
         'host_vars/w2': 'port: 81\n',
       },
       [
-        'warning: `group_vars/all.yml`, `group_vars/idle.yml`, `group_vars/web/main.yml` and 2 more repeat values of the inventory',
+        'warning: `group_vars/all.yml`, `group_vars/idle.yml`, `group_vars/web/main.yml` and 2 more repeat values that the inventory already sets',
       ],
       'remove them, so that each value has a single source: rm group_vars/all.yml group_vars/idle.yml group_vars/web/main.yml group_vars/web/tls.yml host_vars/w2',
     ],
     [
       'a file of a host',
       { 'host_vars/w2.yml': 'port: 81\n' },
-      ['warning: `host_vars/w2.yml` repeats values of the inventory'],
+      ['warning: `host_vars/w2.yml` repeats values that the inventory already sets'],
       'remove it, so that each value has a single source: rm host_vars/w2.yml',
     ],
     [
       'a file with a variable of its own',
       { 'host_vars/w2.yml': 'port: 81\nrack: a\n' },
-      ['warning: `port` in `host_vars/w2.yml` repeats values of the inventory'],
+      ['warning: `port` in `host_vars/w2.yml` repeats values that the inventory already sets'],
       'remove it there, so that each value has a single source',
     ],
     [
@@ -217,7 +217,7 @@ ansible: {variables: groups}
       { 'group_vars/all.yml': 'tz: CET\n', 'host_vars/w1.yml': 'port: 8080\ntz: UTC\n' },
       [
         'warning: `tz` at group_vars/all.yml:1 is overridden by the inventory for every host of the group',
-        'warning: `tz` in `host_vars/w1.yml` repeats values of the inventory',
+        'warning: `tz` in `host_vars/w1.yml` repeats values that the inventory already sets',
         'note: `port` at host_vars/w1.yml:1 overrides the inventory for `w1`',
       ],
     ],
@@ -225,14 +225,16 @@ ansible: {variables: groups}
       'a weaker file, but not one that differs and is stronger',
       { 'group_vars/all.yml': 'tz: UTC\n', 'group_vars/web.yml': 'tz: CET\n' },
       [
-        'warning: `group_vars/all.yml` repeats values of the inventory',
+        'warning: `group_vars/all.yml` repeats values that the inventory already sets',
         'warning: `tz` at group_vars/web.yml:1 is overridden by the inventory for every host of the group',
       ],
     ],
     [
       'a file that a stronger one overrides, which is in the inventory',
       { 'group_vars/all.yml': 'port: 1\n', 'group_vars/web.yml': 'port: 80\n' },
-      ['warning: `group_vars/all.yml` and `group_vars/web.yml` repeat values of the inventory'],
+      [
+        'warning: `group_vars/all.yml` and `group_vars/web.yml` repeat values that the inventory already sets',
+      ],
     ],
     [
       'a file whose value only looks the same',
@@ -286,7 +288,7 @@ describe('doctor, after an import,', () => {
     expect(imported.code, imported.stderr).to.equal(0);
     const findings = (await findingsIn(folder)).filter(({ subject }) => subject.endsWith('-vars'));
     expect(findings.map(({ level, message }) => `${level} ${message}`)).to.deep.equal([
-      'warning `group_vars/all.yml`, `group_vars/prod.yml`, `group_vars/web/main.yml` and 1 more repeat values of the inventory',
+      'warning `group_vars/all.yml`, `group_vars/prod.yml`, `group_vars/web/main.yml` and 1 more repeat values that the inventory already sets',
     ]);
   });
 });

@@ -107,7 +107,7 @@ describe('lint --fix writes', () => {
         stdout: 'inventory.yaml: nothing removed\n',
       });
       expect(stderr).to.equal(
-        `tags.yaml:1:1: error: \`tags.yaml\` cannot be written: ${reason} (fix this and run again; no file was changed) [lint/not-written]\n`,
+        `tags.yaml:1:1: error: \`tags.yaml\` cannot be written: ${reason} (fix the cause and run the command again; no file was changed) [lint/not-written]\n`,
       );
       expect(Object.fromEntries(system.files)).to.deep.equal(two);
     });

@@ -39,13 +39,13 @@ export const valueRows: readonly Row[] = [
   [
     'a: ‹*x›\n',
     'syntax/unknown-anchor',
-    'unknown anchor `&x`: an alias needs an anchor above it',
+    'unknown anchor `&x`: an anchor must be defined before its alias',
     'quote the value if it is text',
   ],
   [
     'a: &base {}\nb: ‹*bas›\n',
     'syntax/unknown-anchor',
-    'unknown anchor `&bas`: an alias needs an anchor above it',
+    'unknown anchor `&bas`: an anchor must be defined before its alias',
     'did you mean `*base`?',
   ],
   [

@@ -38,7 +38,7 @@ const rows: readonly Row[] = [
     'vars:‹\u00a0›\n  a: 1\n',
     'syntax/invalid-space',
     'unexpected character U+00A0 NO-BREAK SPACE after `:`, where YAML expects a space',
-    'write ordinary spaces, or quote the text if the character is intended',
+    'use ordinary spaces, or quote the text if the character is intended',
   ],
   [
     'a: 1\n‹\u3000\u3000›b: 2: 3\n',

@@ -25,7 +25,7 @@ export function Exchange({ model }: ViewProps): JSX.Element {
             {data.state.kind === 'present' && data.state.isOutdated === true && (
               <>
                 {' '}
-                <span class="badge fair">declared values have changed since</span>
+                <span class="badge fair">declared values have changed since the last apply</span>
               </>
             )}
           </p>

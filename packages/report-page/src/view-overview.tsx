@@ -45,7 +45,7 @@ export function Overview({ model }: ViewProps): JSX.Element {
           </Section>
         )}
         {data.secretSources.length > 0 && (
-          <Section title="Secret sources" note="declared, never read">
+          <Section title="Secret sources" note="declared only; inventory-script never reads them">
             <ul class="plain">
               {data.secretSources.map((source) => (
                 <li key={source.name}>

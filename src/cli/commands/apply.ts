@@ -37,7 +37,7 @@ export const applyCommand = defineCommand({
     unset: {
       kind: 'names',
       value: 'NAME',
-      description: 'withdraw the value that was set earlier for this export',
+      description: 'remove the value that was set earlier for this export',
       offers: 'exports',
     },
     all: {
@@ -47,7 +47,7 @@ export const applyCommand = defineCommand({
     consumers: {
       kind: 'names',
       value: 'DIR',
-      description: 'a folder of inventories: list their references to exports that change',
+      description: 'a folder of inventories: show where they use the exports that change',
       offers: 'folders',
     },
     ...vaultFlags,

@@ -51,7 +51,7 @@ export const exportsCommand = defineCommand({
     raw: { kind: 'switch', description: 'print only the value, with text unquoted' },
     declared: {
       kind: 'switch',
-      description: 'print the values in the inventory, without reading its state',
+      description: 'print the values declared in the inventory, without reading its state',
     },
   },
   examples: ['inventory-script exports vpc_id --raw'],
@@ -195,7 +195,7 @@ function printOne(
     return diagnostic(
       'state/not-applied',
       span,
-      `the value of \`${name}\` is not known: ${unknownReason(value)}`,
+      `the value of \`${name}\` is not available (${unknownReason(value)})`,
       {
         help: `run \`${command('apply')}\`, then \`${command(`exports ${name}${json ? ' --json' : ' --raw'}`)}\``,
       },

@@ -34,7 +34,7 @@ import { originOf } from '../files/derived-file.js';
 
 export const hostsCommand = defineCommand({
   name: 'hosts',
-  summary: 'list hosts by pattern, tag, service or variables, in a choice of formats',
+  summary: 'list hosts by pattern, tag, service or variables, in one of several formats',
   operands: {
     PATTERN: {
       description:

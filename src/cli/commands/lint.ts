@@ -29,7 +29,7 @@ export const lintCommand = defineCommand({
       kind: 'names',
       value: 'DIR',
       description:
-        'a folder of inventories that use exports or files of this one; name all such folders',
+        "a folder of inventories that use this inventory's exports or files; pass every such folder",
       offers: 'folders',
     },
     strict: flags.strict,

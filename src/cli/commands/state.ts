@@ -17,7 +17,7 @@ export const stateCommand = defineCommand({
       values: {
         show: 'print the location, serial and lock of the state, and the applied exports',
         history: 'list the stored versions and what each one changed',
-        rollback: 'create a new version with the values set in an earlier one',
+        rollback: 'restore the values set in an earlier version, as a new version',
         pull: 'print the state, or write it to a new file that only you can read',
         push: 'replace the state with a pulled file, e.g. after moving to another backend',
         purge: 'remove all earlier versions, e.g. after a secret has leaked',

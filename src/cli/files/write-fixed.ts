@@ -88,7 +88,7 @@ function notWritten({ path, name }: FixedFile, detail: string): Diagnostic {
     'lint/not-written',
     startOf({ path, name, text: '' }),
     `\`${name}\` cannot be written: ${detail}`,
-    { help: 'fix this and run again; no file was changed' },
+    { help: 'fix the cause and run the command again; no file was changed' },
   );
 }
 

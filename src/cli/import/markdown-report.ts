@@ -51,7 +51,7 @@ function decisionsOf({ raisedTags, retained, winning, moved }: Plan): readonly s
   return [
     ...raisedTags.map(
       ({ tag, rivals, variables }) =>
-        `\`${tag}\` has a raised order, to override ${listOf(variables)} of ${listOf(rivals)}`,
+        `\`${tag}\` was given a higher order so that it overrides ${listOf(variables)} of ${listOf(rivals)}`,
     ),
     ...[...retained].flatMap(([group, names]) => {
       const defaults = [...names].filter((name) => winning.get(group)?.has(name) !== true);
@@ -61,7 +61,9 @@ function decisionsOf({ raisedTags, retained, winning, moved }: Plan): readonly s
     }),
     ...(ungroupedVariables.length === 0
       ? []
-      : [`the hosts of \`ungrouped\` set its variables themselves: ${listOf(ungroupedVariables)}`]),
+      : [
+          `the variables of \`ungrouped\` are set directly on its hosts: ${listOf(ungroupedVariables)}`,
+        ]),
   ];
 }
 

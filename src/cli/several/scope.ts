@@ -27,7 +27,7 @@ export const scopeFlags = {
   changed: {
     kind: 'switch',
     description:
-      'treat each FILE as a changed file, as Git hooks pass them, and use the inventories that depend on it',
+      'treat each FILE as a changed file and use the inventories that depend on it (for Git hooks)',
   },
 } as const satisfies Flags;
 

@@ -19,7 +19,7 @@ export async function unlockState(context: StateContext): Promise<string | Diagn
     return faultOf(declaration, {
       code: 'state/locked',
       message: `state \`${backend.location}\` is locked: ${describeHolder(lockRead.text)}`,
-      help: `wait until it is done; if no other run is active, use \`${command('state unlock --force')}\``,
+      help: `wait until the lock is released; if no other run is active, run \`${command('state unlock --force')}\``,
     });
   }
   const removed = isDryRun ? undefined : await backend.lock.remove(lockRead.version);

@@ -34,8 +34,8 @@ export async function readVersion(
     fault: diagnostic(
       'state/no-version',
       declaration,
-      `serial ${serial} of the state \`${locationOfState(declaration)}\` is not among its earlier versions`,
-      { help: serials === '' ? 'no earlier versions are stored' : `stored: ${serials}` },
+      `the state \`${locationOfState(declaration)}\` has no earlier version with serial ${serial}`,
+      { help: serials === '' ? 'no earlier versions are stored' : `stored serials: ${serials}` },
     ),
   };
 }

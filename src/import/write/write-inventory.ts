@@ -186,7 +186,7 @@ function orderComment({ raisedTags }: Plan): readonly string[] {
     ),
   );
   return [
-    "# Some orders are raised to keep Ansible's precedence:",
+    "# Some tags have a higher order to preserve Ansible's precedence:",
     ...reasons.map((reason) => `#   ${reason}`),
   ];
 }

@@ -152,7 +152,7 @@ function stateText({ place, serial, time, user, status }: StateOrigin): string {
     ...(time === undefined ? [] : [`applied ${time}`]),
     ...(user === undefined ? [] : [`by ${user}`]),
     ...(status === 'missing' ? ['not applied yet'] : []),
-    ...(status === 'newer' ? ['newer than the state above'] : []),
+    ...(status === 'newer' ? ['changed since the state above was applied'] : []),
   ].join(', ');
 }
 

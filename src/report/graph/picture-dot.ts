@@ -97,7 +97,7 @@ function legendText(kinds: readonly ArrowKind[]): string {
   const names: Readonly<Record<ArrowKind, string>> = {
     has: 'grey: has the tag',
     includes: 'dashed: includes',
-    gives: 'green: gives the service',
+    gives: 'green: assigns the service',
     removes: 'red, with a bar: makes it absent',
     uses: 'dotted: uses a value of',
   };

@@ -147,13 +147,19 @@ describe('validate --together', () => {
   const rows: [template: string, warning: RegExp][] = [
     [
       'hosts: [{name: "db[1:9]", vars: {rack: N}}]',
-      /^[^\n]*host `db1` differs between `a.yaml` and `b.yaml` in `rack`[^\n]*\[ansible\/name-clash\]\n$/,
+      /^[^\n]*host `db1` is defined differently in `a.yaml` and `b.yaml`: `rack`[^\n]*\[ansible\/name-clash\]\n$/,
     ],
-    ['hosts: [{name: db, tags: [tN]}]\ntags: {tN: {}}', /host `db` differs .* in its tags/],
-    ['hosts: []\ntags: {my-tag: {vars: {rack: N}}}', /group `my_tag` differs .* in `rack`/],
+    [
+      'hosts: [{name: db, tags: [tN]}]\ntags: {tN: {}}',
+      /host `db` is defined differently .*: its tags/,
+    ],
+    [
+      'hosts: []\ntags: {my-tag: {vars: {rack: N}}}',
+      /group `my_tag` is defined differently .*: `rack`/,
+    ],
     [
       'hosts: []\nservices: {s: {order: 1, binaries: {p: {type: deb, package: pgN}}}}',
-      /`service_s` differs .* in its components/,
+      /`service_s` is defined differently .*: its components/,
     ],
     ['hosts: [{name: db, vars: {rack: 1, onlyN: 1}}]', /^$/],
     ['hosts: [{name: dbN, vars: {rack: N}}]', /^$/],

@@ -121,7 +121,7 @@ const relpath = pathFilter('start?', 'the path relative to another one', (path, 
   ) {
     return fail(
       'unsupported',
-      '`relpath` above the working directory depends on the working directory',
+      '`relpath` with a path above the working directory depends on where the program runs',
     );
   }
   const parts = (text: string): string[] =>
