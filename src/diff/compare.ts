@@ -5,10 +5,12 @@
  */
 import type { ResolvedHost } from '../resolve/resolve.js';
 import { compareExports, type ExportUse } from './exports.js';
+import { exposedSides } from './exposed-sides.js';
 import { compareGroups, compareOptions } from './groups.js';
+import { hidePlainText } from './hide-plain-text.js';
 import { matchHosts, movedHosts, type HostMatches } from './match-hosts.js';
 import { findTagRenames } from './match-tags.js';
-import type { Change, Diff, Side } from './model.js';
+import type { Change, Diff, Side, SideKey } from './model.js';
 import { compareSecretSources, compareServices } from './services.js';
 import { displayText } from './display.js';
 import { compareTags } from './tags.js';
@@ -20,7 +22,8 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
   const matches = matchHosts(old.resolved, current.resolved);
   const renames = findTagRenames(old.resolved, current.resolved);
   const { pairs } = matches;
-  const changes = [
+  const variables = compareVariables(old, current, pairs, renames);
+  let changes: readonly Change[] = [
     ...compareOptions(old, current),
     ...compareHosts(matches, old),
     ...compareTags(old, current, pairs, renames),
@@ -29,11 +32,18 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
     ...compareSecretSources(old, current),
     ...compareExports(old, current, uses),
     ...compareUpstreams(old, current),
-    ...compareVariables(old, current, pairs, renames),
+    ...variables.changes,
   ];
+  const hiddenSides: SideKey[] = [];
+  for (const key of changes.length === 0 ? [] : exposedSides(old, current, variables.differences)) {
+    const hidden = hidePlainText(changes, key === 'old' ? old : current, key);
+    if (changes.some((change, index) => change !== hidden[index])) hiddenSides.push(key);
+    changes = hidden;
+  }
   const touched = new Set(changes.flatMap(({ hosts }) => hosts ?? []));
   return {
     changes,
+    hiddenSides,
     hosts: {
       touched: touched.size,
       old: old.resolved.hosts.length,

@@ -40,7 +40,7 @@ function isSame(
 }
 
 /** The fields of a map; undefined for anything else. */
-function fieldsOf(data: Data | undefined): ReadonlyMap<string, Data> | undefined {
+export function fieldsOf(data: Data | undefined): ReadonlyMap<string, Data> | undefined {
   if (typeof data !== 'object' || Array.isArray(data) || isSpecial(data)) return undefined;
   if (data instanceof Map) return data as ReadonlyMap<string, Data>;
   return new Map(

@@ -33,6 +33,7 @@ export function displayNode(node: Node): DisplayValue {
     json: nodeToJson(node, json, ''),
     words: wordsOf(node),
     isSecret,
+    holdsPlainText: holdsPlainText(node),
     parts: isSecret ? undefined : partsOf(node),
   };
 }
@@ -45,6 +46,13 @@ export function displaySide(node: Node, counterpart: Node | undefined): DisplayV
     node.kind !== 'unknown' &&
     !holdsRedacted(node);
   return mayBeSecret ? redactedDisplay : displayNode(mirrorSecrets(node, counterpart));
+}
+
+function holdsPlainText(node: Node): boolean {
+  if (isRedacted(node)) return false;
+  if (node.kind === 'map') return node.entries.length > 0;
+  if (node.kind === 'list') return node.words !== undefined || node.items.some(holdsPlainText);
+  return 'value' in node && node.kind !== 'bool';
 }
 
 function wordsOf(node: Node): string {

@@ -10,7 +10,7 @@ import { byCodePoint } from '../text/order.js';
 import { hostCollector, namesOf } from './host-sets.js';
 import type { HostPair } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';
-import type { Cause, Change, Side } from './model.js';
+import type { Cause, Change, DisplayValue, Side } from './model.js';
 import { spanAtKeys } from './span-at-keys.js';
 import { displayJson, displayText } from './display.js';
 
@@ -144,6 +144,10 @@ function compareChildren(
     [...(group?.children.keys() ?? [])].sort(byCodePoint),
   );
   if (before?.join() === after?.join()) return [];
+  const display = (names: readonly string[] = []): DisplayValue => ({
+    ...displayJson(names),
+    holdsPlainText: names.length > 0,
+  });
   const spanOf = (group: ConstructedGroup | undefined): GroupOrigin['span'] | undefined =>
     [...(group?.children.values() ?? [])][0]?.span;
   return [
@@ -152,8 +156,8 @@ function compareChildren(
       action: 'changed',
       name,
       keys: ['children'],
-      old: { value: displayJson(before ?? []), span: spanOf(oldGroup) },
-      new: { value: displayJson(after ?? []), span: spanOf(newGroup) },
+      old: { value: display(before), span: spanOf(oldGroup) },
+      new: { value: display(after), span: spanOf(newGroup) },
       hosts: undefined,
       cause: undefined,
     },

@@ -53,9 +53,7 @@ export function hostSets(): (hosts: readonly string[]) => number {
 }
 
 function valuesOf({ old, new: current }: Change): string {
-  return old?.value?.isSecret === true || current?.value?.isSecret === true
-    ? ''
-    : `${old?.value?.words ?? ''} → ${current?.value?.words ?? ''}`;
+  return `${old?.value?.words ?? ''} → ${current?.value?.words ?? ''}`;
 }
 
 /** Merges groups with the same changes into one, if there are at least `minGroups` of them. */

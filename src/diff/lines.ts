@@ -72,7 +72,10 @@ export function sectionsOf({ changes, hosts }: Diff): readonly DiffSection[] {
  * The summary in one sentence, such as "212 of 4000 hosts touched, 3 changes"; a change that
  * several hosts share counts once.
  */
-export function summaryOf({ changes, hosts }: Diff, sections: readonly DiffSection[]): string {
+export function summaryOf(
+  { changes, hosts, hiddenSides }: Diff,
+  sections: readonly DiffSection[],
+): string {
   const count = (action: Change['action']): number =>
     changes.filter((change) => change.subject === 'host' && change.action === action).length;
   const parts = [
@@ -81,9 +84,15 @@ export function summaryOf({ changes, hosts }: Diff, sections: readonly DiffSecti
     ['renamed', count('renamed')],
   ] as const;
   const total = sections.reduce((sum, section) => sum + section.count, 0);
+  const notes = hiddenSides.map((side) => hiddenNotes[side]);
   const hostCounts = parts.flatMap(([verb, number]) => (number === 0 ? [] : [`${number} ${verb}`]));
-  return `${hosts.touched === 0 ? `no ${count('removed') === 0 ? '' : 'remaining '}hosts` : `${hosts.touched} of ${counted(hosts.new, 'host')}`} touched${hostCounts.length === 0 ? '' : ` (${hostCounts.join(', ')})`}, ${counted(total, 'change')}`;
+  return `${hosts.touched === 0 ? `no ${count('removed') === 0 ? '' : 'remaining '}hosts` : `${hosts.touched} of ${counted(hosts.new, 'host')}`} touched${hostCounts.length === 0 ? '' : ` (${hostCounts.join(', ')})`}, ${counted(total, 'change')}${notes.join('')}`;
 }
+
+const hiddenNotes = {
+  old: '; old values are hidden because a secret was added',
+  new: '; new values are hidden because a secret was removed',
+};
 
 const signs: Readonly<Record<Change['action'], ChangeLine['sign']>> = {
   added: '+',

@@ -62,5 +62,12 @@ function leavesOf(node: Node, path: string): readonly ComparedLeaf[] {
 
 /** Identifies a leaf across both sides. The result contains secrets and must not be printed. */
 function idOf({ node, path }: ComparedLeaf): string {
-  return `${path} ${String(isRedacted(node))} ${exactJson(node)}`;
+  return `${path} ${String(isRedacted(node))} ${JSON.stringify(contentOf(node))}`;
+}
+
+/** `exactJson` alone rejects unknown values. */
+function contentOf(node: Node): unknown {
+  if (node.kind === 'list') return node.items.map(contentOf);
+  if (node.kind === 'map') return node.entries.map(({ key, value }) => [key, contentOf(value)]);
+  return node.kind === 'unknown' ? node.text : exactJson(node);
 }

@@ -24,6 +24,8 @@ export interface Side {
   readonly folder: string;
 }
 
+export type SideKey = 'old' | 'new';
+
 export type Subject =
   | 'host'
   | 'tag'
@@ -49,6 +51,8 @@ export interface DisplayValue {
   readonly words: string;
   /** True if a part is redacted, in which case different values may look the same. */
   readonly isSecret: boolean;
+  /** True if it shows a string or number that could be the plain text of a secret. */
+  readonly holdsPlainText?: boolean;
   /** The items of a list or the lines of a string, if nothing in it is redacted. */
   readonly parts?: Parts | undefined;
 }
@@ -146,6 +150,8 @@ export function addedOrRemoved(
 /** All changes, in the order in which they are displayed. */
 export interface Diff {
   readonly changes: readonly Change[];
+  /** The sides on which values are hidden because the other side has a secret of its own. */
+  readonly hiddenSides: readonly SideKey[];
   /** The number of affected hosts on the newer side, and the number of hosts on each side. */
   readonly hosts: { readonly touched: number; readonly old: number; readonly new: number };
 }

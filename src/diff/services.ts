@@ -5,8 +5,9 @@ import type { Service } from '../model/inventory.js';
 import type { Assignment } from '../resolve/services.js';
 import type { ResolvedHost } from '../resolve/resolve.js';
 import { byCodePoint } from '../text/order.js';
+import { pathText } from '../text/path-text.js';
 import type { Span } from '../text/source.js';
-import { dataDifferences } from './data-differences.js';
+import { dataDifferences, fieldsOf } from './data-differences.js';
 import { memoizePairs, hostCollector, namesOf } from './host-sets.js';
 import type { HostPair } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';
@@ -18,6 +19,7 @@ import {
   type DisplayValue,
   type Side,
 } from './model.js';
+import { serviceFiles } from './service-files.js';
 import { spanAtKeys } from './span-at-keys.js';
 import { samePath } from './same-path.js';
 import { displayData, displayJson, redactedDisplay, displayText } from './display.js';
@@ -88,11 +90,12 @@ function compareComponents(
   newService: Service,
 ): Change[] {
   const isSamePath = pathComparer(old, current);
-  const secret = new Set(
-    [oldService, newService].flatMap(({ components }) =>
-      components.configs.filter(({ sensitive }) => sensitive).map(({ name }) => name),
-    ),
-  );
+  const sensitiveByPath = new Map<string, boolean>();
+  for (const { components } of [oldService, newService])
+    for (const { keys, config } of serviceFiles(components)) {
+      const path = pathText([...keys, 'template', 'inline']);
+      if (sensitiveByPath.get(path) !== true) sensitiveByPath.set(path, config.sensitive);
+    }
   return dataDifferences(
     componentData(oldService.components),
     componentData(newService.components),
@@ -106,12 +109,15 @@ function compareComponents(
     old:
       before === undefined
         ? undefined
-        : { value: displayPart(before, keys, secret), span: spanInService(old, oldService, keys) },
+        : {
+            value: displayPart(before, keys, sensitiveByPath),
+            span: spanInService(old, oldService, keys),
+          },
     new:
       after === undefined
         ? undefined
         : {
-            value: displayPart(after, keys, secret),
+            value: displayPart(after, keys, sensitiveByPath),
             span: spanInService(current, newService, keys),
           },
     hosts: undefined,
@@ -119,28 +125,28 @@ function compareComponents(
   }));
 }
 
-/** A part of a component. The text of a config that is sensitive on either side is not shown. */
+/**
+ * A part of a component. The text of a file that is sensitive on either side is not shown.
+ * `sensitiveByPath` has an entry for the inline template of each file.
+ */
 function displayPart(
   data: Data,
-  [section, name = '', ...field]: readonly string[],
-  secret: ReadonlySet<string>,
+  keys: readonly string[],
+  sensitiveByPath: ReadonlyMap<string, boolean>,
 ): DisplayValue {
-  if (section !== 'configs' || !secret.has(name)) return displayData(data);
-  const path = field.join('.');
-  if (path === 'template.inline') return redactedDisplay;
-  return displayData(path === '' ? withoutText(data as ConfigData) : data);
-}
-
-type ConfigData = Readonly<Record<string, Data>> & {
-  readonly template: Readonly<Record<string, Data | undefined>>;
-};
-
-function withoutText({ template, ...rest }: ConfigData): Data {
-  return {
-    ...rest,
-    template:
-      template.inline === undefined ? template : { ...template, inline: redactedDisplay.words },
+  if (sensitiveByPath.get(pathText(keys)) === true) return redactedDisplay;
+  let holdsPlainText = false;
+  const redact = (part: Data, path: readonly string[]): Data => {
+    const isSensitive = sensitiveByPath.get(pathText(path));
+    if (isSensitive === true) return redactedDisplay.words;
+    holdsPlainText ||= isSensitive === false;
+    const fields = fieldsOf(part);
+    return fields === undefined
+      ? part
+      : new Map([...fields].map(([key, field]) => [key, redact(field, [...path, key])]));
   };
+  const value = displayData(redact(data, keys));
+  return { ...value, holdsPlainText };
 }
 
 /** Returns a function that compares paths, allowing for inventories in different folders. */

@@ -46,13 +46,13 @@ interface SharedDifference {
   readonly hosts: ResolvedHost[];
 }
 
-/** All differences between the variables of hosts that exist on both sides. */
+/** All changes to the variables of hosts that exist on both sides, and the values behind them. */
 export function compareVariables(
   old: Side,
   current: Side,
   pairs: readonly HostPair[],
   renames: TagRenames,
-): Change[] {
+): { readonly changes: readonly Change[]; readonly differences: readonly Difference[] } {
   const compareHost = hostComparer(old, current, renames);
   const originOf = sharedOrigins(old, current, renames);
   const shared = new Map<string, SharedDifference>();
@@ -72,7 +72,7 @@ export function compareVariables(
       sharedChange.hosts.push(pair.new);
     }
   }
-  return [...shared.values()].map(changeOf);
+  return { changes: [...shared.values()].map(changeOf), differences: [...byObject.keys()] };
 }
 
 function changeOf({ difference, origin, hosts }: SharedDifference): Change {

@@ -220,11 +220,11 @@ hosts: [{name: web1, vars: {ansible_user: "\${network.token}"}}]
       'a: {path: /a, sensitive: true, template: {inline: omega}}, b: {path: /b, template: {inline: omega}}, d: {path: /d, sensitive: true, template: {inline: omega}}',
     );
     const lines = diffLines(old, current).join('\n');
-    expect(lines).to.not.match(/alpha|omega/);
+    expect(lines).to.not.match(/alpha|omega|seen/);
     expect(lines)
       .to.contain('configs.a.template.inline  different value (not shown)')
-      .and.to.contain('configs.b.template.inline  different value')
-      .and.to.contain('"inline": "seen"');
+      .and.to.contain('configs.b.template.inline  different value');
+    expect(diffLines(old, old.replace(' c: ', ' e: ')).join()).to.contain('"inline": "seen"');
     expect(lines).to.match(/\+ service app configs\.d {2}.*"inline": "<redacted>"/);
   });
 

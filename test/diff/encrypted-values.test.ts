@@ -34,13 +34,16 @@ describe('diff of a value that is encrypted or decrypted', () => {
         expectRedacted(inventory(plain), inventory(encrypted));
       });
 
-  for (const [before, after] of [
-    [`[${vault}, anna]`, `[${vault}, bob]`],
-    ['[{name: anna, password: x}]', `[{name: bob, password: ${vault}}]`],
-  ] as const)
-    it(`shows the other values in ${after}`, () => {
-      expect(linesOf(diffOf(withVariable(before), withVariable(after))).join()).to.match(
-        /anna.*bob/,
-      );
-    });
+  it('shows the other items next to a secret that both sides have', () => {
+    const diff = diffOf(withVariable(`[${vault}, anna]`), withVariable(`[${vault}, bob]`));
+    expect(linesOf(diff).join()).to.match(/anna.*bob/);
+  });
+
+  it('shows the other values on the side that has the secret', () => {
+    const diff = diffOf(
+      withVariable('[{name: anna, password: x}]'),
+      withVariable(`[{name: bob, password: ${vault}}]`),
+    );
+    expect(linesOf(diff).join()).to.include('bob');
+  });
 });

@@ -219,7 +219,8 @@ describe('for random inventories,', () => {
         if (difference.changes.length > 0) different++;
         for (const { subject, name, hosts = [], old: was, new: is } of difference.changes) {
           if (subject !== 'variable') continue;
-          expect(was?.value?.json).to.not.equal(is?.value?.json);
+          if (was?.value?.isSecret !== true || is?.value?.isSecret !== true)
+            expect(was?.value?.json).to.not.equal(is?.value?.json);
           expect(hosts.length, name).to.be.greaterThan(0);
           expect(was?.span !== undefined || is?.span !== undefined, name).to.equal(true);
         }

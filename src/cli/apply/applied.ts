@@ -89,7 +89,7 @@ export function appliedText(
 /** The changes as `diff` prints them, indented. */
 export function changeLines(changes: readonly Change[], paint: DiffPaint): readonly string[] {
   const hosts = { touched: 0, old: 0, new: 0 };
-  return sectionsOf({ changes, hosts }).flatMap(({ blocks }) =>
+  return sectionsOf({ changes, hosts, hiddenSides: [] }).flatMap(({ blocks }) =>
     blocks.flat().map(({ sign, text }) => `  ${paint(sign, lineText(sign, text))}`),
   );
 }
