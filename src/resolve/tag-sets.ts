@@ -97,10 +97,13 @@ function insert(members: number[], rank: number): void {
   members[index] = rank;
 }
 
-/** Encodes ranks as a map key, with one character per rank if they fit. */
+/**
+ * Encodes ranks as a map key, with one character per rank if they fit. Such a key never repeats a
+ * character, so two commas distinguish the other form.
+ */
 function keyOf(ranks: readonly number[]): string {
   return (ranks.at(-1) ?? 0) > 0xffff || ranks.length > 1000
-    ? ranks.join()
+    ? `,,${ranks.join()}`
     : String.fromCharCode(...ranks);
 }
 
