@@ -128,6 +128,27 @@ hosts:
     }
   });
 
+  it('chooses between a host and a group of the same name as Ansible does', () => {
+    const group = { name: 'web', hosts: ['member'], children: [], vars: undefined };
+    const ansibleView = {
+      hosts: new Set(['web', 'member']),
+      groups: new Map([
+        ['all', { ...group, name: 'all' }],
+        ['web', group],
+      ]),
+      membersOf: (name: string) => (name === 'web' ? ['member'] : ['web', 'member']),
+    };
+    for (const [pattern, hosts] of [
+      ['web', 'web'],
+      ['&web', 'member'],
+      ['!web', 'web'],
+      ['web[0:]', 'member'],
+      ['~web', 'member web'],
+      ['we?', 'member web'],
+    ] as const)
+      expect(matchHosts(ansibleView, split(pattern)).value.join(' '), pattern).to.equal(hosts);
+  });
+
   it('reports a slow regular expression once', () => {
     const hosts = new Set(['1', '2'].map((digit) => 'a'.repeat(40) + digit));
     const { diagnostics } = matchHosts(

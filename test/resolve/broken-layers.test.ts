@@ -1,5 +1,7 @@
 /** A missing required variable is reported only for the hosts whose layers have no errors. */
 import { expect } from 'chai';
+import { diagnostic } from '../../src/diagnostics/diagnostic.js';
+import { layersLackedBy } from '../../src/resolve/broken-layers.js';
 import { resolutionOf } from '../support/diff-sides.js';
 
 /** The hosts that are reported to lack a variable if this file is included. Host `a` has no tags. */
@@ -25,6 +27,7 @@ describe('a required variable', () => {
     ['services: {s: 1}', 'a'],
     ['services: {s: 1}\nvars: 1', ''],
     ['tags: 1', ''],
+    ['upstreams: {x: 1}', 'a'],
     ...['plugin', 'secret_sources', 'types', 'variables', 'exports', 'state', 'ansible'].map(
       (section) => [`${section}: {x: 1}`, 'a'] as const,
     ),
@@ -39,5 +42,27 @@ describe('a required variable', () => {
   ] as const)
     it(`is missing on "${hosts}" with ${JSON.stringify(included)}`, () => {
       expect(reportedHosts(included)).to.equal(hosts);
+    });
+});
+
+describe('an error at the boundary of a host', () => {
+  const text = 'hosts: [ {name: a} ]';
+  const [start, end] = [text.indexOf('{'), text.indexOf('}') + 1];
+  for (const [position, offset, isBroken] of [
+    ['before its start', start - 1, false],
+    ['at its start', start, true],
+    ['at its end', end, true],
+    ['after its end', end + 1, false],
+  ] as const)
+    it(`${isBroken ? 'breaks' : 'does not break'} it ${position}`, () => {
+      const { loaded, resolved } = resolutionOf(text);
+      const { documents } = loaded.workspace;
+      const errors = documents.map(({ source }) =>
+        diagnostic('resolve/expression', { source, start: offset, end: offset }, 'an error'),
+      );
+      const lacksLayer = layersLackedBy(documents, errors, true);
+      expect(resolved.inventory.hosts.map((host) => lacksLayer(host, []))).to.deep.equal([
+        isBroken,
+      ]);
     });
 });
