@@ -3,7 +3,7 @@ import { dirname } from 'node:path';
 import { workTreeOf } from '../git/work-tree.js';
 import type { System } from '../system.js';
 import { memo } from '../text/memo.js';
-import { isPathWithin } from '../text/path-within.js';
+import { isWithin } from '../text/relative-path.js';
 
 /**
  * Returns a function that tests whether a file, with links resolved, is in the repository of `inventory`. Without a
@@ -22,5 +22,5 @@ export function editableFiles(
   );
   const results = new Map<string, boolean>();
   return (path) =>
-    memo(results, path, () => roots.some((root) => isPathWithin(root, system.realPath(path))));
+    memo(results, path, () => roots.some((root) => isWithin(root, system.realPath(path))));
 }

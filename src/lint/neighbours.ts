@@ -9,7 +9,7 @@ import { everything } from '../resolve/select.js';
 import type { ParseText } from '../syntax/parse.js';
 import type { System } from '../system.js';
 import { pathFrom } from '../text/path-from.js';
-import { isPathWithin } from '../text/path-within.js';
+import { isWithin } from '../text/relative-path.js';
 import { runSteps } from '../text/steps.js';
 import type { Neighbours, LintedOptions } from './linted.js';
 
@@ -50,7 +50,7 @@ function* findNeighbours(
   if (loaded.workspace.files.some(({ path }) => system.realPath(path) !== entry))
     collect(system, inventoryFolder, nearbyLimits, paths);
   for (const folder of consumers) collect(system, folder, consumerLimits, paths);
-  const localFiles = new Set([...included].filter((path) => isPathWithin(inventoryFolder, path)));
+  const localFiles = new Set([...included].filter((path) => isWithin(inventoryFolder, path)));
   for (const path of peersReading(localFiles, peers)) paths.add(path);
   const resolutions: Resolution[] = [];
   const broken: string[] = [];

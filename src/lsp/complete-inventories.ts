@@ -7,7 +7,8 @@ import { workTreeOf } from '../git/work-tree.js';
 import { isPlainText, quoted } from '../syntax/scalar-style.js';
 import type { System } from '../system.js';
 import { candidate, type Candidate, type CompletionContext } from './candidate.js';
-import { isBelow, isSearched, isYaml, readText } from './find-inventories.js';
+import { isWithin } from '../text/relative-path.js';
+import { isSearched, isYaml, readText } from './find-inventories.js';
 import { isIncludable, isInventoryName, isMarkedEntry } from './recognize.js';
 import type { CompletionTarget } from './completion-target.js';
 
@@ -63,7 +64,7 @@ export function completeInventories(
  */
 function topOf(system: System, folder: string): string {
   const root = workTreeOf(system, folder) ?? system.cwd;
-  return isBelow(folder, root) ? root : dirname(folder);
+  return folder !== root && isWithin(root, folder) ? root : dirname(folder);
 }
 
 /** Yields the YAML files under `start`, then those under each parent folder up to `top`. */
@@ -80,6 +81,6 @@ function* yamlFilesAround(system: System, start: string, top: string): Generator
       if (isYaml(name)) yield path;
       else if (system.kindOf(path) === 'folder') folders.add(path);
     }
-    if (isBelow(folder, top)) folders.add(dirname(folder));
+    if (folder !== top && isWithin(top, folder)) folders.add(dirname(folder));
   }
 }

@@ -3,8 +3,9 @@
  * client's workspace folders. Checks only each candidate's name and first lines, so a candidate
  * must still be loaded to see which files it includes.
  */
-import { basename, dirname, join, sep } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import type { Stamp, System } from '../system.js';
+import { isWithin } from '../text/relative-path.js';
 import { inventoryNames } from '../text/inventory-names.js';
 import { isInventoryName, isMarkedEntry, mayBeEntry } from './recognize.js';
 
@@ -42,7 +43,7 @@ export function* inventoriesAbove(
  * very large folders.
  */
 export function foldersAround(path: string, folders: readonly string[]): readonly string[] {
-  const home = folders.find((folder) => isBelow(path, folder));
+  const home = folders.find((folder) => isWithin(folder, path));
   const ancestors: string[] = [];
   if (home !== undefined)
     for (let folder = dirname(path); folder.length > home.length; folder = dirname(folder))
@@ -85,11 +86,6 @@ export function inventoryFinder(system: System): FindInventories {
     }
     return [...inventories];
   };
-}
-
-/** Whether `path` is in `folder` or in a folder below it. */
-export function isBelow(path: string, folder: string): boolean {
-  return path.startsWith(folder.endsWith(sep) ? folder : folder + sep);
 }
 
 function isCandidate(system: System, path: string): boolean {

@@ -2,7 +2,7 @@
 import { resolve } from 'node:path';
 import { DidChangeWatchedFilesNotification, type Connection } from 'vscode-languageserver/node';
 import type { Client } from './client.js';
-import { isBelow } from './find-inventories.js';
+import { isWithin } from '../text/relative-path.js';
 import type { ObservedDisk } from './observe-disk.js';
 import type { Paths } from './paths.js';
 import type { Session } from './session.js';
@@ -86,7 +86,7 @@ function followFiles({
   const isWatched = (path: string): boolean =>
     isWatching &&
     /\.ya?ml$/.test(path) &&
-    session.folders().some((folder) => isBelow(path, folder));
+    session.folders().some((folder) => isWithin(folder, path));
   const timer = setInterval(() => {
     try {
       touch(disk.changedAmong(session.dependencies().filter((path) => !isWatched(path))));

@@ -5,7 +5,7 @@
  * index.
  */
 import { dirname, join, resolve } from 'node:path';
-import { relativePath } from '../../text/relative-path.js';
+import { isWithin, relativePath } from '../../text/relative-path.js';
 import { hasErrors, type Diagnostic } from '../../diagnostics/diagnostic.js';
 import { validateApplied, type LoadedInventory, type Resolution } from '../../pipeline.js';
 import { isReport, renderPage, renderSite, type ReportInput } from '../../report/page/page.js';
@@ -27,7 +27,7 @@ import { notWritten, writeText } from '../files/write-output.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { flags, selected, selection } from '../flags.js';
 import { everything, type Selection } from '../../resolve/select.js';
-import { isPathWithin, pathAndParents } from '../../text/path-within.js';
+import { pathAndParents } from '../../text/path-and-parents.js';
 import { chooseInventories } from '../several/choose-inventories.js';
 import { filesOperand, scopeFlags, scopeOf, type Scope } from '../several/scope.js';
 import { combineReports } from '../terminal/check-result.js';
@@ -126,7 +126,7 @@ async function writeIndex(
   if (errors.length > 0) return failure(system, errors, colour);
   const root =
     pathAndParents(dirname(paths[0] ?? '')).find((parent) =>
-      paths.every((path) => isPathWithin(parent, path)),
+      paths.every((path) => isWithin(parent, path)),
     ) ?? '';
   const members = [];
   for (const path of paths) {

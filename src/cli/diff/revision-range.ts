@@ -10,7 +10,7 @@ import {
   type Repository,
 } from '../../git/repository.js';
 import type { System } from '../../system.js';
-import { isPathWithin } from '../../text/path-within.js';
+import { isWithin } from '../../text/relative-path.js';
 import { fileWord } from '../../text/shell-word.js';
 import { comparisonOf, type DiffOperand } from './operands.js';
 
@@ -37,7 +37,7 @@ export async function resolveRange(
     return { ...lookup, help: pathHelp(system, revisions[0]) ?? lookup.help };
   const { repository } = lookup;
   const outside = paths.find(
-    (path) => !isPathWithin(repository.root, system.realPath(resolve(system.cwd, path))),
+    (path) => !isWithin(repository.root, system.realPath(resolve(system.cwd, path))),
   );
   if (outside !== undefined)
     return { problem: `\`${outside}\` is outside the repository \`${repository.root}\`` };

@@ -3,7 +3,8 @@ import { dirname, join, resolve } from 'node:path';
 import type { Diagnostic } from '../../diagnostics/diagnostic.js';
 import { isReport, pagesOfIndex } from '../../report/page/page.js';
 import type { System } from '../../system.js';
-import { isPathWithin, pathAndParents } from '../../text/path-within.js';
+import { pathAndParents } from '../../text/path-and-parents.js';
+import { isWithin } from '../../text/relative-path.js';
 import { notWritten } from './write-output.js';
 
 /**
@@ -21,7 +22,7 @@ export function findStalePages(
     return 'bytes' in file ? new TextDecoder().decode(file.bytes) : '';
   };
   const isOwnPage = (path: string): boolean =>
-    isPathWithin(root, path) && system.realPath(path) === path && isReport(read(path));
+    isWithin(root, path) && system.realPath(path) === path && isReport(read(path));
   return pagesOfIndex(read(join(root, 'index.html')))
     .filter((page) => !currentPages.has(join(folder, page)) && isOwnPage(join(root, page)))
     .map((page) => join(folder, page));

@@ -16,7 +16,7 @@ import { groupedBy } from '../../text/grouped-by.js';
 import { inventoryNames } from '../../text/inventory-names.js';
 import { byCodePoint } from '../../text/order.js';
 import { pathFrom } from '../../text/path-from.js';
-import { pathAndParents } from '../../text/path-within.js';
+import { pathAndParents } from '../../text/path-and-parents.js';
 import { startOf, type Spanned } from '../../text/source.js';
 
 /** How an inventory uses a file. */

@@ -9,7 +9,7 @@ import { parseDocument } from '../../syntax/parse.js';
 import type { System } from '../../system.js';
 import { inventoryNames } from '../../text/inventory-names.js';
 import { byCodePoint } from '../../text/order.js';
-import { isPathWithin } from '../../text/path-within.js';
+import { isWithin } from '../../text/relative-path.js';
 import { nearest } from '../../text/suggest.js';
 
 /** Returns the paths to skip below a searched folder, or below a repository inside it. */
@@ -159,7 +159,7 @@ function withoutIncluded(
   return possible.filter(
     (path) =>
       !included.has(system.realPath(path)) &&
-      !unparsed.some((folder) => isPathWithin(folder, path)) &&
+      !unparsed.some((folder) => isWithin(folder, path)) &&
       [path, ...(partsByPath.get(path) ?? [])].some((part) =>
         listsHosts(textOf(system, part) ?? ''),
       ),
