@@ -1,12 +1,13 @@
 /**
  * Hides everything on one side of a diff that could be the plain text of a secret, or be computed
  * from it: strings and numbers of values, inline templates, conditions, and names of keyed groups.
+ * An ordinary edit, which replaces one literal value of a variable with another, stays visible.
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { tagGroup } from '../model/safe-name.js';
 import { redacted } from '../secrecy/secrecy.js';
 import { redactedDisplay } from './display.js';
-import type { Change, Side, SideKey } from './model.js';
+import type { Change, DisplayValue, Side, SideKey } from './model.js';
 
 /** A change with nothing to hide is returned as the same object. */
 export function hidePlainText(
@@ -15,9 +16,13 @@ export function hidePlainText(
   key: SideKey,
 ): readonly Change[] {
   const computed = computedNames(side);
+  const composed = new Set(side.resolved.inventory.ansible.compose.map(({ name }) => name));
   return changes.map((change) => {
-    const { subject, name, cause, [key]: aspect } = change;
+    const { subject, name, keys, cause, [key]: aspect } = change;
     if (aspect === undefined) return change;
+    const counterpart = key === 'old' ? change.new : change.old;
+    const isWritten = subject === 'variable' && !composed.has(keys[0] ?? '');
+    if (isWritten && isOrdinaryEdit(aspect.value, counterpart?.value)) return change;
     let shown = change;
     if (aspect.value?.holdsPlainText === true)
       shown = { ...shown, [key]: { ...aspect, value: redactedDisplay } };
@@ -26,6 +31,22 @@ export function hidePlainText(
     if (cause?.kind === 'groups') shown = { ...shown, cause: { ...cause, name: redacted } };
     return shown;
   });
+}
+
+/** Whether `counterpart` is a literal, and is not just `value` with some text cut out. */
+function isOrdinaryEdit(
+  value: DisplayValue | undefined,
+  counterpart: DisplayValue | undefined,
+): boolean {
+  if (value === undefined || counterpart?.holdsPlainText !== true) return false;
+  const { json, words, isSecret } = counterpart;
+  // The two forms differ if the value is unsafe, or if a part of it is not known yet.
+  if (isSecret || json !== words || holdsTemplate(json)) return false;
+  if (!Number.isNaN(Number(json))) return true;
+  let commonLength = 0;
+  while (commonLength < json.length && json[commonLength] === value.json[commonLength])
+    commonLength++;
+  return !value.json.slice(commonLength).endsWith(json.slice(commonLength));
 }
 
 /** The groups whose names `keyed_groups` computes from values. */

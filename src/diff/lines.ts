@@ -90,8 +90,8 @@ export function summaryOf(
 }
 
 const hiddenNotes = {
-  old: '; old values are hidden because a secret was added',
-  new: '; new values are hidden because a secret was removed',
+  old: '; some old values are hidden because a secret was added',
+  new: '; some new values are hidden because a secret was removed',
 };
 
 const signs: Readonly<Record<Change['action'], ChangeLine['sign']>> = {

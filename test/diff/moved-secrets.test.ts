@@ -30,6 +30,7 @@ const net = 'upstreams: {net: {source: net}}';
 describe('diff hides the plain text of a secret', () => {
   const tags = `tags: {t: {vars: {pass: hunter2}}, u: {vars: {pass: ${vault}}}}`;
   const compose = 'ansible: {compose: {upper: pass | upper}}';
+  const fallback = `ansible: {compose: {login: "pass | default('none')"}}`;
   const rows: Record<string, readonly [plain: string, encrypted: string]> = {
     'that is renamed': [plain, withVars(`vault_pass: ${vault}`)],
     'that is a number': [withVars('pin: 271828'), withVars(`code: ${vault}`)],
@@ -43,6 +44,12 @@ describe('diff hides the plain text of a secret', () => {
     'that is cut out of a string': [
       withVars('url: "db://app:hunter2@db"'),
       withVars(`url: "db://db", pass: ${vault}`),
+    ],
+    'that is replaced with an empty string': [plain, withVars(`pass: "", p: ${vault}`)],
+    'that is removed from a list': [withVars('l: [a, hunter2]'), withVars(`l: [a], p: ${vault}`)],
+    'in a composed variable that falls back to a default': [
+      withVars('pass: hunter2', fallback),
+      withVars(`p: ${vault}`, fallback),
     ],
     'that is a copy of an encrypted value': [
       withVars(`p: ${vault}, pass: hunter2`),
@@ -133,23 +140,24 @@ describe('diff next to secrets', () => {
     ['is not read by a new template', `p: ${vault}`, `p: ${vault}, q: "{{ ntp }}"`],
   ])
     it(`shows both sides if a secret ${title}`, async () => {
-      expect(await diffText(withVars(`ntp: a, ${before}`), withVars(`ntp: b, ${after}`)))
-        .to.include('"a" → "b"')
+      expect(await diffText(withVars(`ntp: a, ${before}`), withVars(`dns: b, ${after}`)))
+        .to.include('"a"')
+        .and.include('"b"')
         .and.not.include('hidden');
     });
 
-  it('shows booleans and the side with the secret, and explains what it hides', async () => {
+  it('shows ordinary edits and the side with the secret, and explains what it hides', async () => {
     const [before, after] = [
-      withVars('ntp: a, tls: false'),
-      withVars(`ntp: b, tls: true, p: ${vault}`),
+      withVars('ntp: a, port: 8080, dns: [a], tls: false, pass: hunter2'),
+      withVars(`ntp: b, port: 80, dns: [b], tls: true, user: admin, p: ${vault}`),
     ];
-    expect(await diffText(before, after))
-      .to.include('<redacted> → "b"')
-      .and.include('false → true')
-      .and.include('; old values are hidden because a secret was added');
+    const added = await diffText(before, after);
+    for (const text of ['"a" → "b"', '8080 → 80', '["a"] → ["b"]', 'false → true', '"admin"'])
+      expect(added).to.include(text);
+    expect(added).to.include('; some old values are hidden because a secret was added');
     expect(await diffText(after, before, '--markdown'))
-      .to.include('"b" → <redacted>')
-      .and.include('; new values are hidden because a secret was removed');
+      .to.include('"b" → "a"')
+      .and.include('; some new values are hidden because a secret was removed');
   });
 
   it('shows both sides if a new host gets a secret from `host_defaults`', async () => {
@@ -158,9 +166,9 @@ describe('diff next to secrets', () => {
     expect(
       await diffText(
         withVars('ntp: a', defaults),
-        `hosts: [{name: b}, {name: a}]\nvars: {ntp: b}\n${defaults}`,
+        `hosts: [{name: b}, {name: a}]\nvars: {dns: b}\n${defaults}`,
       ),
-    ).to.include('"a" → "b"');
+    ).to.include('"a"');
   });
 
   it('has no note if there is nothing to hide', async () => {
