@@ -2,7 +2,13 @@
  * The output of `--list` and `--host` for Ansible (format reference, section 11). Only for inventories that were
  * resolved without errors. Returns the text in chunks, so that a large inventory is never one string.
  */
-import { dataToJson, jsonObject, namesJson, type JsonStyle } from '../model/json.js';
+import {
+  dataToJson,
+  jsonObject,
+  namesJson,
+  namePunctuation,
+  type JsonStyle,
+} from '../model/json.js';
 import type { ResolvedHost, ResolvedInventory } from '../resolve/resolve.js';
 import { byCodePoint } from '../text/order.js';
 import { buildGroups, groupOfAll, type Group } from './groups.js';
@@ -44,23 +50,33 @@ export function* emitListChunks(
     ? withCarriers(resolved, ownGroups, style)
     : { carriers: [], writeHost: hostWriter(resolved, style) };
   const groups = [...ownGroups, ...carriers].sort((a, b) => byCodePoint(a.name, b.name));
-  const allGroup = groupOfAll(resolved, groups);
-  const keys = [...groups, allGroup].sort((a, b) => byCodePoint(a.name, b.name));
-  const open = style.unit === '' ? '{' : `{\n${style.unit}`;
-  const between = style.unit === '' ? ', ' : `,\n${style.unit}`;
-  let lead = open;
-  let metaDone = false;
-  for (const group of keys) {
-    // `all` sorts after `_meta`, so this is always reached.
-    if (!metaDone && byCodePoint('_meta', group.name) < 0) {
-      yield* emitMeta(resolved, writeHost, style, lead);
-      lead = between;
-      metaDone = true;
-    }
-    yield { text: `${lead}${JSON.stringify(group.name)}: ${groupJson(group, style)}` };
-    lead = between;
+  const members: Member[] = [...groups, groupOfAll(resolved, groups)].map((group) => [
+    group.name,
+    emitGroup(group, style),
+  ]);
+  members.push(['_meta', emitMeta(resolved, writeHost, style)]);
+  members.sort(([left], [right]) => byCodePoint(left, right));
+  yield* emitObject(members, style, '');
+  yield { text: '\n' };
+}
+
+/** A key of a JSON object, and the chunks of its value. */
+type Member = readonly [key: string, chunks: Iterable<ListChunk>];
+
+/** Like `jsonObject`, but in chunks. `members` must not be empty. */
+function* emitObject(
+  members: readonly Member[],
+  { unit }: JsonStyle,
+  indent: string,
+): Generator<ListChunk> {
+  const lineStart = unit === '' ? '' : `\n${indent}`;
+  let lead = `{${lineStart}${unit}`;
+  for (const [key, chunks] of members) {
+    yield { text: `${lead}${JSON.stringify(key)}: ` };
+    yield* chunks;
+    lead = `,${lineStart || ' '}${unit}`;
   }
-  yield { text: style.unit === '' ? '}\n' : '\n}\n' };
+  yield { text: `${lineStart}}` };
 }
 
 /** Prints `before`, followed by the variables of the host at `hostIndex`. */
@@ -108,16 +124,15 @@ function* emitMeta(
   { hosts }: ResolvedInventory,
   writeHost: HostWriter,
   style: JsonStyle,
-  lead: string,
 ): Generator<ListChunk> {
   const { unit } = style;
   const [level2, level3] = [unit + unit, unit + unit + unit];
   if (hosts.length === 0) {
-    yield { text: `${lead}"_meta": ${jsonObject([['hostvars', '{}']], style, unit)}` };
+    yield { text: jsonObject([['hostvars', '{}']], style, unit) };
     return;
   }
   const line = unit === '' ? '' : '\n';
-  let before = `${lead}"_meta": {${line}${level2}"hostvars": {${line}${level3}`;
+  let before = `{${line}${level2}"hostvars": {${line}${level3}`;
   const between = unit === '' ? ', ' : `,\n${level3}`;
   for (const [hostIndex, host] of hosts.entries()) {
     yield { text: before };
@@ -127,13 +142,32 @@ function* emitMeta(
   yield { text: `${line}${level2}}${line}${unit}}` };
 }
 
-function groupJson({ hosts, children, vars, entries }: Group, style: JsonStyle): string {
-  const { unit } = style;
-  const inner = unit + unit;
-  const pairs: [string, string][] = [];
-  if (children.length > 0) pairs.push(['children', namesJson(children, style, inner)]);
-  pairs.push(['hosts', namesJson(hosts, style, inner)]);
-  if (vars !== undefined) pairs.push(['vars', dataToJson(vars, style, inner)]);
-  if (entries !== undefined) pairs.push(['vars', entriesWriter(style, inner)([...entries], '')]);
-  return jsonObject(pairs, style, unit);
+function emitGroup(
+  { hosts, children, vars, entries }: Group,
+  style: JsonStyle,
+): Iterable<ListChunk> {
+  const inner = style.unit.repeat(2);
+  const members: Member[] = [];
+  const add = (key: string, text: string): void => void members.push([key, [{ text }]]);
+  if (children.length > 0) add('children', namesJson(children, style, inner));
+  members.push(['hosts', emitHostNames(hosts, style, inner)]);
+  if (vars !== undefined) add('vars', dataToJson(vars, style, inner));
+  if (entries !== undefined) add('vars', entriesWriter(style, inner)([...entries], ''));
+  return emitObject(members, style, style.unit);
+}
+
+/** Small enough for the text to be freed cheaply, however many hosts a group has. */
+const maxNamesPerChunk = 1000;
+
+function* emitHostNames(
+  hosts: readonly string[],
+  style: JsonStyle,
+  indent: string,
+): Generator<ListChunk> {
+  const { open, between, close } = namePunctuation(style, indent);
+  for (let start = 0; start < hosts.length; start += maxNamesPerChunk) {
+    yield { text: start === 0 ? open : between };
+    yield { text: hosts.slice(start, start + maxNamesPerChunk).join(between) };
+  }
+  yield { text: hosts.length === 0 ? '[]' : close };
 }

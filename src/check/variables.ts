@@ -4,7 +4,7 @@
  * collide with another name.
  */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
-import type { FileDefinitions } from '../model/inventory.js';
+import type { FileDefinitions, Transport } from '../model/inventory.js';
 import { variableLayers } from '../model/variable-layers.js';
 import { safeName } from '../model/safe-name.js';
 import { writeName } from '../syntax/advice.js';
@@ -92,11 +92,16 @@ function composedEntries(files: readonly FileDefinitions[]): Entry[] {
  * with the transport.
  */
 function pluginOptions(files: readonly FileDefinitions[]): MapNode[] {
-  return files.flatMap((file) =>
-    [...file.hosts, file.hostDefaults].flatMap((owner) =>
-      owner?.transport?.type === 'plugin' ? (owner.transport.options ?? []) : [],
-    ),
-  );
+  const options: MapNode[] = [];
+  const add = (transport: Transport | undefined): void => {
+    if (transport?.type === 'plugin' && transport.options !== undefined)
+      options.push(transport.options);
+  };
+  for (const { hosts, hostDefaults } of files) {
+    for (const { transport } of hosts) add(transport);
+    add(hostDefaults?.transport);
+  }
+  return options;
 }
 
 /** Values of exports become variables of other inventories. */

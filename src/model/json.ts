@@ -166,13 +166,19 @@ export function jsonList(items: readonly string[], { unit }: JsonStyle, indent: 
 }
 
 /** Serializes host, group or tag names, which never need escaping. */
-export function namesJson(names: readonly string[], { unit }: JsonStyle, indent: string): string {
-  if (names.length === 0) return '[]';
-  const [open, between, close] =
-    unit === ''
-      ? ['["', '", "', '"]']
-      : [`[\n${indent}${unit}"`, `",\n${indent}${unit}"`, `"\n${indent}]`];
-  return `${open}${names.join(between)}${close}`;
+export function namesJson(names: readonly string[], style: JsonStyle, indent: string): string {
+  const { open, between, close } = namePunctuation(style, indent);
+  return names.length === 0 ? '[]' : `${open}${names.join(between)}${close}`;
+}
+
+/** The text before, between and after the names in a list that is not empty, including quotes. */
+export function namePunctuation(
+  { unit }: JsonStyle,
+  indent: string,
+): Readonly<Record<'open' | 'between' | 'close', string>> {
+  return unit === ''
+    ? { open: '["', between: '", "', close: '"]' }
+    : { open: `[\n${indent}${unit}"`, between: `",\n${indent}${unit}"`, close: `"\n${indent}]` };
 }
 
 /** A finite float as Python's `repr` writes it: `1.0`, `1e+16`, `5e-324`. */

@@ -205,14 +205,16 @@ function variablesOfSet(
 ): (host: Host) => () => readonly Variable[] {
   const tagVariables = cacheIf(!isAlone, () => merger.ofTags(set.tags));
   const shared = cacheIf(!isAlone, () => merger.settled(tagVariables()));
+  const mergeWith = (definition: HostDefinition) => (): readonly Variable[] =>
+    merger.settled(merger.withOwn(tagVariables(), definition.vars));
+  const cachedMergeWith = (definition: HostDefinition): (() => readonly Variable[]) =>
+    cacheIf(true, mergeWith(definition));
   let variablesByDefinition: Map<HostDefinition, () => readonly Variable[]> | undefined;
   return ({ name, definition }) => {
     if (definition.vars === undefined) return shared;
-    const merged = (): readonly Variable[] =>
-      merger.settled(merger.withOwn(tagVariables(), definition.vars));
-    if (definition.name.name === name) return merged;
+    if (definition.name.name === name) return mergeWith(definition);
     variablesByDefinition ??= new Map();
-    return memo(variablesByDefinition, definition, () => cacheIf(true, merged));
+    return memo(variablesByDefinition, definition, cachedMergeWith);
   };
 }
 
