@@ -1,5 +1,5 @@
 /** The extremes: start-up on a small inventory, and inventories far larger than any real one. */
-import { writeFileSync } from 'node:fs';
+import { cpSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { cost, measureInTurn, table } from './measure.mjs';
@@ -7,28 +7,52 @@ import { cost, measureInTurn, table } from './measure.mjs';
 /** Differences of a few milliseconds need many rounds. */
 const startUpRounds = 41;
 
+const root = fileURLToPath(new URL('..', import.meta.url));
+
 /** Returns the section that compares commands on a small example with an empty script. */
 export function measureStartUp({ work, tool, env, warm }) {
-  const file = fileURLToPath(new URL('../examples/inventory/richt.yaml', import.meta.url));
-  const commands = {
-    'empty Node.js script': { command: [process.execPath, join(work, 'empty.cjs')], env },
-    '`--list`': { command: [tool, file, '--list'], env },
-    '`--list`, cached': { command: [tool, file, '--list'], env: warm },
-    '`--host`, cached': { command: [tool, file, '--host', 'gena'], env: warm },
-    '`validate`': { command: [tool, file, 'validate'], env },
-    '`explain`': { command: [tool, file, 'explain', 'gena'], env },
+  const file = join(root, 'examples/inventory/richt.yaml');
+  const byDefault = {
+    ...env,
+    INVENTORY_SCRIPT_CACHE: '',
+    INVENTORY_SCRIPT_CACHE_DIR: join(work, 'none'),
   };
-  const times = measureInTurn(Object.values(commands), startUpRounds).map(({ seconds }) => seconds);
-  const rows = Object.keys(commands).map((title, index) => [
-    title,
-    `${Math.round(times[index] * 1000)} ms`,
-    (times[index] / times[0]).toFixed(2),
-  ]);
+  const rows = [
+    ['`--list`', ['--list'], byDefault],
+    ['`--list`, cached', ['--list'], warm],
+    ['`--host`, cached', ['--host', 'gena'], warm],
+    ['`validate`', ['validate'], byDefault],
+    ['`explain`', ['explain', 'gena'], byDefault],
+  ];
+  const tools = [tool, installRelease(join(work, 'release'))];
+  const [empty, ...times] = measureInTurn(
+    [
+      { command: [process.execPath, join(work, 'empty.cjs')], env },
+      ...rows.flatMap(([, args, env]) =>
+        tools.map((path) => ({ command: [path, file, ...args], env })),
+      ),
+    ],
+    startUpRounds,
+  ).map(({ seconds }) => seconds);
+  const cell = (time) => `${Math.round(time * 1000)} ms (${(time / empty).toFixed(2)}×)`;
   return `## Start-up
 
-Commands on \`examples/inventory/richt.yaml\`; medians of ${startUpRounds} rounds.
+Commands on \`examples/inventory/richt.yaml\`, compared with an empty Node.js script, which takes ${Math.round(empty * 1000)} ms.
+Medians of ${startUpRounds} rounds. The npm package saves its [compiled code](install.md#compiled-code) in the first round.
 
-${table(['command', 'time', 'ratio'], rows)}`;
+${table(
+  ['command', 'checkout', 'npm package'],
+  rows.map(([title], index) => [title, ...times.slice(2 * index, 2 * index + 2).map(cell)]),
+)}`;
+}
+
+/** Copies the program without its compiled code, as a release does, and returns its path. */
+function installRelease(folder) {
+  const filter = (path) => path !== join(root, 'dist/compiled');
+  for (const name of ['bin', 'dist', 'package.json'])
+    cpSync(join(root, name), join(folder, name), { recursive: true, filter });
+  symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'));
+  return join(folder, 'bin/inventory-script');
 }
 
 /** Returns the section with the time and memory of `--list` on very large inventories. */

@@ -1,17 +1,18 @@
 /**
  * `precompile.mjs ROOT DIGEST`: runs common commands on the examples, and saves the code that V8
- * compiled for them in `dist/compiled/`, where `bin/inventory-script` and `src/cache/code-cache.ts`
+ * compiled for them in `dist/compiled/`, where `bin/inventory-script` and `src/cache/installed-code.ts`
  * look for it. The code is valid only for this build digest and this version of Node.js.
  */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import Module, { createRequire } from 'node:module';
+import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
-import { basename, dirname, join } from 'node:path';
-import { Script } from 'node:vm';
+import { basename, join } from 'node:path';
+import vm from 'node:vm';
 import { at, writeIfChanged } from './build-files.mjs';
 
 const digest = process.argv[3];
-const require = createRequire(at('dist/cli.cjs'));
+const require = createRequire(import.meta.url);
+const program = require.resolve(at('bin/inventory-script'));
 const hostsByExample = {
   'examples/inventory/richt.yaml': 'gena',
   'examples/company/network/production': 'bastion.prod.example.org',
@@ -31,13 +32,14 @@ const scripts = new Map();
 // The code of `hot.cjs` is taken after the first `--list`: every run pays for loading any more.
 let hotCode;
 
-require.extensions['.cjs'] = (module, path) => {
-  const script =
-    scripts.get(basename(path)) ??
-    new Script(Module.wrap(readFileSync(path, 'utf8')), { filename: path });
-  if (dirname(path) === at('dist')) scripts.set(basename(path), script);
-  script.runInThisContext()(module.exports, createRequire(path), module, path, dirname(path));
-};
+// All runs share one script for each file, so that it collects the code of all of them.
+vm.Script = new Proxy(vm.Script, {
+  construct(Script, [text, { filename }]) {
+    const name = basename(filename);
+    if (!scripts.has(name)) scripts.set(name, new Script(text, { filename }));
+    return scripts.get(name);
+  },
+});
 
 // The program runs when it is loaded, and has finished when the event loop is empty.
 process.on('beforeExit', () => {
@@ -52,9 +54,9 @@ process.on('beforeExit', () => {
     save();
     return;
   }
-  process.argv = [process.execPath, at('bin/inventory-script'), ...args];
-  Reflect.deleteProperty(require.cache, require.resolve('./cli.cjs'));
-  globalThis.setImmediate(() => require('./cli.cjs'));
+  process.argv = [process.execPath, program, ...args];
+  Reflect.deleteProperty(require.cache, program);
+  globalThis.setImmediate(() => require(program));
 });
 
 function save() {

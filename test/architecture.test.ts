@@ -60,7 +60,7 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   'node:v8': ['cli', 'cache'],
   'node:net': ['text/address.ts'],
   'node:module': ['lazy-package.ts', 'cli', 'cache'],
-  'node:buffer': ['cache/code-cache.ts'],
+  'node:buffer': ['cache/evaluate-part.ts'],
   'node:util': ['cli/arguments/quick-parse.ts', 'diagnostics', 'cli/terminal/painter.ts'],
   'node:os': ['cache', 'machine.ts'],
   'node:child_process': ['system.ts', 'machine-secrets.ts'],

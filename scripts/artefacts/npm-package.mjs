@@ -2,7 +2,7 @@
  * The package for npm. It is packed from a copy, so that it has no install scripts and packing
  * never rebuilds `dist/`.
  */
-import { cpSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { manifest, root, run, withScratch } from './common.mjs';
 
@@ -12,10 +12,14 @@ const developmentFields = ['scripts', 'devDependencies', 'workspaces'];
 export function buildNpmPackage({ release }) {
   return withScratch(release, async (scratch) => {
     const included = manifest.files.filter((path) => !path.startsWith('!'));
-    for (const path of [...included, 'README.md', 'LICENSE'])
-      cpSync(join(root, path), join(scratch, path), { recursive: true, verbatimSymlinks: true });
     // Compiled code works only with the Node.js that built it, so only a local `npm pack` keeps it.
-    rmSync(join(scratch, 'dist/compiled'), { recursive: true, force: true });
+    const filter = (path) => path !== join(root, 'dist/compiled');
+    for (const path of [...included, 'README.md', 'LICENSE'])
+      cpSync(join(root, path), join(scratch, path), {
+        recursive: true,
+        verbatimSymlinks: true,
+        filter,
+      });
     const fields = Object.entries(manifest).filter(([name]) => !developmentFields.includes(name));
     writeFileSync(
       join(scratch, 'package.json'),

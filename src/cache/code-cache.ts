@@ -1,16 +1,16 @@
 /**
  * Loads a part of the program together with the code that V8 compiled in an earlier run, and saves
- * that code for the next run. Node 22.12 and later have their own compile cache. On older versions,
- * each part has one cache file, named after the path and stamp of its source. The file is read only
- * if it is complete and belongs to the user, and is replaced if V8 rejects it. If the cache is off,
- * the code precompiled by the build is used, provided that the Node version matches.
+ * that code in the user's cache folder for the next run. Node 22.12 and later have their own compile
+ * cache. On older versions, each part has one cache file, named after the path and stamp of its
+ * source. The file is read only if it is complete and belongs to the user, and is replaced if V8
+ * rejects it. Without a cache folder, the code in the installation is used (`installed-code.ts`).
  */
-import { basename, dirname, join } from 'node:path';
+import { join } from 'node:path';
 import type { System } from '../system.js';
-import { build } from './build.js';
 import { crc32, shortDigest } from './checksum.js';
 import type { Disk } from './disk.js';
 import { append, commitDraft, startDraft } from './draft.js';
+import { evaluatePart, type ProgramPart } from './evaluate-part.js';
 import { isSealed } from './seal.js';
 import { codeFile, tidyCode } from './tidy.js';
 
@@ -25,16 +25,14 @@ const headBytes = 12;
 
 /**
  * Loads the CommonJS module at `path`; `require` must belong to a module in the same folder.
- * `folder` contains the compiled code; if it is undefined, the code precompiled by the build is
- * used.
+ * `folder` contains the compiled code; if it is undefined, `requirePart` loads the module.
  */
 export function loadPart(
   system: System,
   disk: Disk,
-  { path, require }: { readonly path: string; readonly require: NodeJS.Require },
+  { path, require, requirePart }: ProgramPart & { readonly require: NodeJS.Require },
   folder: string | undefined,
 ): LoadedPart {
-  const requirePart = requireCompiled(system, require, dirname(path));
   if (folder === undefined) return { exports: requirePart(path), saveCode: () => undefined };
   const { enableCompileCache } = process.getBuiltinModule('node:module') as NodeModule;
   if (enableCompileCache === undefined)
@@ -47,53 +45,6 @@ export function loadPart(
 type NodeModule = typeof import('node:module') & {
   readonly enableCompileCache?: (folder: string) => unknown;
 };
-
-/** A CommonJS module with its `require`. */
-interface ProgramPart {
-  readonly path: string;
-  readonly requirePart: (id: string) => unknown;
-}
-
-/** A `require` for the parts in `folder` that uses what `scripts/precompile.mjs` has compiled. */
-function requireCompiled(
-  system: System,
-  require: NodeJS.Require,
-  folder: string,
-): ProgramPart['requirePart'] {
-  const digest = build.slice(build.indexOf(' ') + 1);
-  const compiled = join(folder, 'compiled', `${digest}-${process.version}-${process.arch}`);
-  const requirePart = (id: string): unknown => {
-    const path = join(folder, basename(id));
-    if (!id.endsWith('.cjs') || path in require.cache) return require(id);
-    const code = system.readFile(join(compiled, `${basename(id)}.bin`));
-    const source = 'failure' in code ? code : system.readFile(path);
-    if ('failure' in code || 'failure' in source) return require(id);
-    const { exports } = evaluate({ path, requirePart }, source.bytes, code.bytes);
-    require.cache[path] = { exports, loaded: true } as NodeJS.Module;
-    return exports;
-  };
-  return requirePart;
-}
-
-/** Runs a module. V8 compiles the source itself if it rejects `cachedData`. */
-function evaluate(
-  { path, requirePart }: ProgramPart,
-  source: Uint8Array,
-  cachedData: Uint8Array | undefined,
-): { readonly exports: unknown; readonly script: import('node:vm').Script } {
-  const { Script } = process.getBuiltinModule('node:vm');
-  const { isAscii } = process.getBuiltinModule('node:buffer');
-  const text = Buffer.from(source.buffer, source.byteOffset, source.length).toString(
-    isAscii(source) ? 'latin1' : 'utf8',
-  );
-  // Equivalent to `Module.wrap`, but avoids loading `node:module`, which takes a millisecond.
-  const wrapped = `(function (exports, require, module, __filename, __dirname) { ${text}\n});`;
-  const script = new Script(wrapped, { filename: path, ...(cachedData && { cachedData }) });
-  const module: { exports: unknown } = { exports: {} };
-  const run = script.runInThisContext() as (...scope: unknown[]) => void;
-  run.call(module.exports, module.exports, requirePart, module, path, dirname(path));
-  return { exports: module.exports, script };
-}
 
 function loadWithCode(
   system: System,
@@ -108,7 +59,7 @@ function loadWithCode(
     codeFile(shortDigest([path, read.stamp.id, process.version, process.arch].join('\n'))),
   );
   const cachedData = readCode(disk, file, system.now());
-  const { exports, script } = evaluate({ path, requirePart }, read.bytes, cachedData);
+  const { exports, script } = evaluatePart({ path, requirePart }, read.bytes, cachedData);
   return {
     exports,
     saveCode() {

@@ -6,6 +6,7 @@
 import { codeFolder, planCache, type CacheFlag } from '../cache/cache.js';
 import { loadPart, type LoadedPart } from '../cache/code-cache.js';
 import { nodeDisk } from '../cache/disk.js';
+import { requireCompiled, saveInstalledCode, type UnsavedCode } from '../cache/installed-code.js';
 import { nodeSystem } from '../system.js';
 
 /** Set by `scripts/build.mjs`. */
@@ -14,7 +15,12 @@ declare const inventoryScriptBuild: string | undefined;
 /** True in the standalone binary, which contains its parts as modules. */
 declare const inventoryScriptIsSingle: boolean | undefined;
 
+/** `bin/inventory-script` sets `unsavedCode` if it found no compiled code for this file. */
+declare const module: { readonly unsavedCode?: UnsavedCode };
+
 const loaded: LoadedPart[] = [];
+const unsaved: UnsavedCode[] = [];
+let maySave = false;
 
 /**
  * Returns the path by which the program was started. The standalone binary's wrapper script passes
@@ -60,11 +66,17 @@ export async function loadCompletion(): Promise<typeof import('./completion/comp
 /** Caches the compiled code of the loaded parts, after all work is done. */
 export function saveCompiledCode(): void {
   for (const part of loaded) part.saveCode();
+  if (!maySave) return;
+  if (module.unsavedCode !== undefined) unsaved.push(module.unsavedCode);
+  saveInstalledCode(nodeSystem, nodeDisk, __dirname, unsaved);
 }
 
 function load(name: string, flag: CacheFlag): unknown {
-  const folder = codeFolder(nodeDisk, planCache(nodeSystem, flag));
-  const part = loadPart(nodeSystem, nodeDisk, { path: `${__dirname}/${name}`, require }, folder);
+  const plan = planCache(nodeSystem, flag);
+  maySave = plan !== undefined;
+  const requirePart = requireCompiled(nodeSystem, require, __dirname, unsaved);
+  const source = { path: `${__dirname}/${name}`, require, requirePart };
+  const part = loadPart(nodeSystem, nodeDisk, source, codeFolder(nodeDisk, plan));
   loaded.push(part);
   return part.exports;
 }

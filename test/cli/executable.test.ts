@@ -128,7 +128,7 @@ describe('bin/inventory-script', () => {
       );
       if (runs) expect(run).to.include({ status: 0, stdout: 'ran\n', stderr: '' });
       else {
-        const stderr = `inventory-script: this is Node ${version} (${process.execPath}), it needs 20.19, 22.12 or 24 and newer\n`;
+        const stderr = `inventory-script: Node.js ${version} (${process.execPath}) is not supported; install 20.19+, 22.12+ or 24+\n`;
         expect(run).to.include({ status: 1, stdout: '', stderr });
       }
     });
@@ -146,8 +146,7 @@ describe('bin/inventory-script', () => {
       join(checkout('console.log("ran")'), 'bin/inventory-script'),
       temporaryFolder('empty'),
     );
-    const stderr =
-      'inventory-script: no node on the PATH: install Node.js 20.19, 22.12 or 24 and newer\n';
+    const stderr = 'inventory-script: no node on the PATH: install Node.js 20.19+, 22.12+ or 24+\n';
     expect(run).to.include({ status: 1, stdout: '', stderr });
   });
 
@@ -157,7 +156,7 @@ describe('bin/inventory-script', () => {
     expect(run).to.include({
       status: 1,
       stdout: '',
-      stderr: `inventory-script: it is not built: run \`npm ci\` in ${root}\n`,
+      stderr: `inventory-script: the program is not built: run \`npm ci\` in ${root}\n`,
     });
   });
 
@@ -255,8 +254,8 @@ describe('a failing run of bin/inventory-script under Ansible', () => {
     expectedMessage: string,
   ][] = [
     ['no Node', '', temporaryFolder('empty'), 'no node on the PATH'],
-    ['an outdated Node', '', nodeOf('18.20.8'), 'this is Node 18.20.8'],
-    ['no build', undefined, thisNode, 'it is not built'],
+    ['an outdated Node', '', nodeOf('18.20.8'), 'Node.js 18.20.8'],
+    ['no build', undefined, thisNode, 'the program is not built'],
     [
       'an error in the inventory',
       'console.error("inventory.yaml:1:1: error: broken"); process.exitCode = 1',
