@@ -8,8 +8,9 @@ import { holdsSensitive } from '../secrecy/secrecy.js';
 import type { Node } from '../syntax/node.js';
 import { memo } from '../text/memo.js';
 import { byCodePoint } from '../text/order.js';
-import { HostEntries, shareValues, variableOf, type SharedValues } from './carriers.js';
+import { shareValues, type SharedValues } from './carriers.js';
 import { buildGroups, type Group } from './groups.js';
+import { HostEntries, variableOf } from './host-entries.js';
 import { entryMakers, interleave } from './host-variables.js';
 import { knownForAnsible } from './unknown.js';
 

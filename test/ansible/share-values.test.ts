@@ -4,8 +4,9 @@
  */
 import { expect } from 'chai';
 import fc from 'fast-check';
-import { HostEntries, shareValues, variableOf } from '../../src/ansible/carriers.js';
+import { shareValues } from '../../src/ansible/carriers.js';
 import { foldCarriers } from '../../src/ansible/fold-carriers.js';
+import { HostEntries, variableOf } from '../../src/ansible/host-entries.js';
 import { NumberLists } from '../../src/ansible/number-lists.js';
 
 /** A variable, its JSON, and the range of hosts that have it, without the end. */
