@@ -64,13 +64,23 @@ export function temporaryFolder(name = 'folder'): string {
     const root = realpathSync(mkdtempSync(join(tmpdir(), 'inventory-script-test-')));
     temporaryRoot = root;
     process.on('exit', () => {
-      rmSync(root, { recursive: true, force: true });
+      removeTree(root);
     });
   }
   counter += 1;
   const folder = join(temporaryRoot, `${name}-${counter}`);
   mkdirSync(folder);
   return folder;
+}
+
+/** Starts again if a program that is about to exit adds a file; `maxRetries` would not see it. */
+function removeTree(root: string, retriesLeft = 5): void {
+  try {
+    rmSync(root, { recursive: true, force: true });
+  } catch (error) {
+    if (retriesLeft === 0 || (error as NodeJS.ErrnoException).code !== 'ENOTEMPTY') throw error;
+    removeTree(root, retriesLeft - 1);
+  }
 }
 
 /** A PATH on which `inventory-script` is this checkout's, and `node` the one that runs the tests. */
