@@ -80,7 +80,8 @@ function runMocha(node, args) {
     [
       fileURLToPath(import.meta.resolve('mocha/bin/mocha.js')),
       '--parallel',
-      `--jobs=${Math.max(2, Math.min(availableParallelism(), 8))}`,
+      // One job more than there are cores, because many tests wait for timers or other programs.
+      `--jobs=${Math.min(availableParallelism() + 1, 8)}`,
       ...options.filter((option) => option !== '--quick' && option !== '--all'),
       ...args,
     ],
