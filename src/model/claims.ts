@@ -1,6 +1,6 @@
 /**
  * The resources that a service's components own on a host: packages, absolute paths and systemd
- * units (format reference, section 5, "Ownership").
+ * units (`docs/format.md`, "Services").
  */
 import { posix } from 'node:path';
 import type { Span } from '../text/source.js';

@@ -1,8 +1,9 @@
 /**
  * Names the variable that holds a service's definition:
- * `inventory_service_<name>_<digest of the definition>` (format reference, section 11). Ansible
- * merges the `service_<name>` groups of several inventories, including their variables. The digest
- * keeps different definitions apart, and gives equal definitions the same name everywhere.
+ * `inventory_service_<name>_<digest of the definition>` (`docs/format.md`, "What Ansible
+ * receives"). Ansible merges the `service_<name>` groups of several inventories, including their
+ * variables. The digest keeps different definitions apart, and gives equal definitions the same
+ * name everywhere.
  */
 import { memo } from '../text/memo.js';
 import { shortHash } from '../text/short-hash.js';

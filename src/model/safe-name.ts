@@ -1,8 +1,9 @@
 /** Converts names to the forms that Ansible accepts. */
 
 /**
- * The safe form of a group or variable name (format reference, section 11): every character but ASCII letters,
- * digits and `_` becomes `_`, and a leading digit gets `_` before it. An empty name becomes `_`, too.
+ * The safe form of a group or variable name (`docs/format.md`, "What Ansible receives"): every
+ * character but ASCII letters, digits and `_` becomes `_`, and a leading digit gets `_` before it.
+ * An empty name becomes `_`, too.
  */
 export function safeName(name: string): string {
   if (/^[A-Za-z_][A-Za-z0-9_]*$/.test(name)) return name;

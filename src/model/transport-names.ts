@@ -1,4 +1,4 @@
-/** Which Ansible variables a transport sets (format reference, section 2). */
+/** Which Ansible variables a transport sets (`docs/format.md`, "Hosts"). */
 import type { Span } from '../text/source.js';
 import type { Transport } from './inventory.js';
 

@@ -1,8 +1,8 @@
 /**
- * Creates variables and groups from expressions, host by host (format reference, section 10), with
- * the semantics of Ansible's `Constructable`. `compose` runs first; `groups` and then
- * `keyed_groups` see its results. A variable composed from an unknown value is itself unknown, and
- * a host joins no group that depends on such a value.
+ * Creates variables and groups from expressions, host by host (`docs/format.md`, "Variables and
+ * groups from expressions"), with the semantics of Ansible's `Constructable`. `compose` runs first;
+ * `groups` and then `keyed_groups` see its results. A variable composed from an unknown value is
+ * itself unknown, and a host joins no group that depends on such a value.
  */
 import type { Diagnostic } from '../diagnostics/diagnostic.js';
 import { nodeOfResult, nodeOfUnknown } from '../expr/convert.js';

@@ -1,6 +1,7 @@
 /**
  * The values that a host receives, before templates are evaluated. Composed variables override
- * transport variables, which override merged ones (format reference, sections 2 and 10).
+ * transport variables, which override merged ones (`docs/format.md`, "Hosts" and "Variables and
+ * groups from expressions").
  */
 import type { Inventory } from '../model/inventory.js';
 import { variableName } from '../model/safe-name.js';

@@ -1,5 +1,5 @@
 /**
- * Selects hosts and services (format reference, section 6). A host is selected if it matches any
+ * Selects hosts and services (`docs/format.md`, "Selection"). A host is selected if it matches any
  * `--host` or `--tag`; `--service` then restricts its services.
  */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';

@@ -18,8 +18,8 @@ export interface TransportVariable {
 }
 
 /**
- * Returns a host's transport variables, sorted by name; empty if it has no transport (format
- * reference, section 2).
+ * Returns a host's transport variables, sorted by name; empty if it has no transport
+ * (`docs/format.md`, "Hosts").
  */
 export function transportVariables({
   definition,

@@ -1,7 +1,7 @@
 /**
- * Describes where references are allowed (format reference, section 9): in variables, transports,
- * component fields and export values. They are never expanded in keys, names, file paths, sources,
- * types, or fields that determine the shape of others.
+ * Describes where references are allowed (`docs/format.md`, "Values of other inventories"): in
+ * variables, transports, component fields and export values. They are never expanded in keys,
+ * names, file paths, sources, types, or fields that determine the shape of others.
  */
 
 /** `deep` is a value of any shape; `field` is a single scalar whose type the schema defines. */

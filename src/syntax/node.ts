@@ -74,7 +74,7 @@ export interface UnsafeNode extends NodeBase {
   readonly value: string;
 }
 
-/** `!unset`: removes what lower layers set (format reference, section 4). */
+/** `!unset`: removes what lower layers set (`docs/format.md`, "How variables merge"). */
 export interface UnsetNode extends Span {
   readonly kind: 'unset';
 }

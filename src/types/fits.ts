@@ -1,8 +1,9 @@
 /**
- * Assignability: A fits B if every value of A is a value of B (format reference, section 8). The
- * relation is reflexive, transitive and sound: if A fits B, a literal that passes A also passes B.
- * User types are nominal, so a plain type fits a named one only if its values can be listed (as in
- * an enum) and all of them pass. The unknown type fits in both directions.
+ * Assignability: A fits B if every value of A is a value of B (`docs/format.md`, "Types and
+ * declared variables"). The relation is reflexive, transitive and sound: if A fits B, a literal
+ * that passes A also passes B. User types are nominal, so a plain type fits a named one only if its
+ * values can be listed (as in an enum) and all of them pass. The unknown type fits in both
+ * directions.
  */
 import {
   ancestry,

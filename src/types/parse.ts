@@ -1,7 +1,7 @@
 /**
- * Parses types from YAML (format reference, section 8): a string, a plain null, a map with `type`
- * or `enum` (a refinement), a map with only `fields`, or any other map (an object type). Never
- * fails: an invalid part is reported and becomes the unknown type.
+ * Parses types from YAML (`docs/format.md`, "Types and declared variables"): a string, a plain
+ * null, a map with `type` or `enum` (a refinement), a map with only `fields`, or any other map (an
+ * object type). Never fails: an invalid part is reported and becomes the unknown type.
  */
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
 import type { Help } from '../diagnostics/suggestion.js';

@@ -1,7 +1,7 @@
 /**
- * Value types (format reference, section 8) as plain objects, and their notation. Built-in types
- * form a tree (`ipv4` refines `ip`, which refines `string`); user types are nominal. Types are
- * never cyclic: `declare.ts` rejects cycles.
+ * Value types as plain objects, and their notation (`docs/format.md`, "Types and declared
+ * variables"). Built-in types form a tree (`ipv4` refines `ip`, which refines `string`); user types
+ * are nominal. Types are never cyclic: `declare.ts` rejects cycles.
  */
 import { memo } from '../text/memo.js';
 import type { Span } from '../text/source.js';

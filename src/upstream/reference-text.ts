@@ -1,8 +1,9 @@
 /**
- * Parses references in a string: `${name.export}`, followed by any number of `.field`, `["key"]` and `[0]`; `$${` is a
- * literal `${` (format reference, section 9). `${name}` without a dot is text. Returns pieces with offsets into the
- * text, and does not check whether the names exist. `writePieces` is the inverse; `test/upstream/references.test.ts`
- * checks that both agree.
+ * Parses references in a string: `${name.export}`, followed by any number of `.field`, `["key"]`
+ * and `[0]`; `$${` is a literal `${` (`docs/format.md`, "Values of other inventories"). `${name}`
+ * without a dot is text. Returns pieces with offsets into the text, and does not check whether the
+ * names exist. `writePieces` is the inverse; `test/upstream/references.test.ts` checks that both
+ * agree.
  */
 import { shorten } from '../text/shorten.js';
 

@@ -1,7 +1,7 @@
 /**
  * Computes the output of `--list` and `--host` for Ansible. A successful run prints nothing to
- * standard error, a failed run prints nothing to standard output (format reference, section 12).
- * Does not load a command-line library.
+ * standard error, a failed run prints nothing to standard output (see `docs/commands.md`). Does not
+ * load a command-line library.
  */
 import { emitHost, emitListChunks } from '../../ansible/list.js';
 import { planCache, recordList, type CacheSetting } from '../../cache/cache.js';

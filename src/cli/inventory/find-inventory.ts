@@ -1,8 +1,8 @@
 /**
- * Finds the inventory (format reference, section 12, "Finding the inventory"). Takes the name given
- * by the user and the path by which the program was started. Returns an absolute path, or the
- * reason why there is none, which `locate.ts` turns into a message. The file may still be
- * unreadable, which the loader reports.
+ * Finds the inventory as described in `docs/commands.md`. Takes the name given by the user and the
+ * path by which the program was started. Returns an absolute path, or the reason why there is none,
+ * which `locate.ts` turns into a message. The file may still be unreadable, which the loader
+ * reports.
  */
 import { dirname, join, resolve } from 'node:path';
 import type { System } from '../../system.js';

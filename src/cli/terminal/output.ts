@@ -15,7 +15,7 @@ export type WriteResult = 'written' | 'closed' | { readonly failure: string };
  */
 export type OutputPiece = string | Uint8Array;
 
-/** The output and exit code of a command (format reference, section 12). */
+/** The output and exit code of a command (see `docs/commands.md`). */
 export interface CommandResult {
   readonly exitCode: 0 | 1 | 2 | 70;
   /** A string, or a sequence of pieces for large output. */

@@ -1,8 +1,8 @@
 /**
- * Explains where each of a host's values comes from and what it overrides (format reference,
- * section 12). Reduces the merge trace (`resolve/trace.ts`) to winners and losers, and runs only on
- * demand. A value that contains a sensitive map is treated as one leaf: only keys that some layer
- * sets explicitly are explained.
+ * Explains where each of a host's values comes from and what it overrides (see `docs/commands.md`).
+ * Reduces the merge trace (`resolve/trace.ts`) to winners and losers, and runs only on demand. A
+ * value that contains a sensitive map is treated as one leaf: only keys that some layer sets
+ * explicitly are explained.
  */
 import type { Effect } from '../../resolve/overlay.js';
 import {

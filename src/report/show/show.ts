@@ -1,7 +1,7 @@
 /**
- * `show`: prints the resolved inventory as JSON (format reference, section 12). Hosts are sorted by
- * name and services by order. The output has original names, explicit defaults and absolute paths;
- * vault text is redacted.
+ * `show`: prints the resolved inventory as JSON (see `docs/commands.md`). Hosts are sorted by name
+ * and services by order. The output has original names, explicit defaults and absolute paths; vault
+ * text is redacted.
  */
 import { componentData, type Data } from '../../model/component-data.js';
 import { dataToJson, jsonList, jsonObject, nodeToJson, type JsonStyle } from '../../model/json.js';
