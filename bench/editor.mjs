@@ -48,7 +48,10 @@ function summary(times) {
   return `median ${sorted[sorted.length >> 1].toFixed(0)} ms, worst ${sorted.at(-1).toFixed(0)} ms`;
 }
 
-/** A key press in the first tag, then one after the last host: it changes a digit of an order or of a comment. */
+/**
+ * Returns the text after one edit. Edits alternate between the first tag's order and a comment
+ * after the last host.
+ */
 function edited(editNumber) {
   return editNumber % 2 === 0
     ? text.replace(/^( {4}order: )(\d+)/m, (_, lead) => `${lead}${(editNumber % 9) + 1}`)
@@ -59,11 +62,14 @@ const first = timed(() => {
   session.put(path, text);
   session.update();
 });
-// The server does the same when a large inventory is open and idle.
+// Warm up, as the server does when a large inventory is open and idle.
 for (let count = 0; count < 2; count++) Array.from(session.warmUp());
 const times = [];
 const completions = [];
-/** Megabytes in use after garbage collection: after the first edit, then five times. */
+/**
+ * Megabytes in use after garbage collection: after the first edit, and after each fifth of the
+ * edits.
+ */
 const heapSizes = [];
 for (let index = 0; index < edits; index++) {
   const now = edited(index);
@@ -100,8 +106,8 @@ const steady = await measureTyping(program, text, () => 60);
 /** Pauses of growing length, so that keys arrive in every phase of the analysis. */
 const hesitant = await measureTyping(program, text, (key) => (key % 4 === 0 ? 60 + 5 * key : 60));
 /**
- * Other processes only increase the elapsed time, and concurrent garbage collection only the
- * processor time, so the smaller one is more accurate.
+ * Other processes inflate the elapsed time, and concurrent garbage collection inflates the
+ * processor time, so use the smaller of the two.
  */
 const cost = times.map((time, index) => Math.min(time, cpu[index]));
 const median = (values) => [...values].sort((a, b) => a - b)[values.length >> 1];

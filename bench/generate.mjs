@@ -135,7 +135,7 @@ function hostVars(host) {
   ]);
 }
 
-/** A number, a string and a list in turn. */
+/** Cycles through a number, a string and a list. */
 function byTurns(index, values) {
   return values[index % values.length];
 }

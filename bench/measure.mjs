@@ -15,7 +15,10 @@ print(json.dumps({"status": child.returncode, "output": output.decode(errors="re
                   "seconds": seconds, "megabytes": usage.ru_maxrss / 1024}))
 `;
 
-/** Seconds, and the megabytes of the largest process, of one run that must succeed and print `expected`. */
+/**
+ * Measures one run: its duration in seconds, and the peak memory of its largest process in
+ * megabytes. The run must succeed and print `expected`.
+ */
 export function measure(command, env, expected = '') {
   const { stdout, stderr } = spawnSync('python3', ['-c', script, ...command], {
     env,

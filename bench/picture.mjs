@@ -11,7 +11,10 @@ const bars = [
 ];
 const [width, left, barHeight, gap] = [760, 90, 18, 22];
 
-/** The chart as SVG, for the largest number of hosts on the newest core. `rows` come from `until-play.mjs`. */
+/**
+ * The chart as SVG, for the largest number of hosts on the newest ansible-core. `rows` come from
+ * `until-play.mjs`.
+ */
 export function drawPlays(rows) {
   const count = Math.max(...rows.map((row) => row.count));
   const version = rows.at(-1)?.version ?? '';

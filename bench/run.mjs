@@ -250,8 +250,8 @@ function twoRevisions(shape, count) {
 }
 
 /**
- * Inventories with many errors, or with many equal definitions: four times as many may take at most 6 times as long, not counting
- * start-up, and never more than a minute. The run fails otherwise.
+ * Inventories with many errors, or with many equal definitions: the run fails if four times as many
+ * take more than six times as long (not counting start-up), or more than a minute.
  */
 function faultsTable() {
   const sizesOfFaults = [4000, 16000];

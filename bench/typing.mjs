@@ -1,6 +1,7 @@
 /**
- * Types into a large inventory through the built language server, as an editor does: every key sends the change and a request for
- * completion, followed by the requests that editors send by themselves. The text is broken most of the time.
+ * Types into a large inventory through the built language server, as an editor does: every key
+ * press sends the change and a request for completion, followed by the requests that editors send
+ * automatically. The text is broken most of the time.
  */
 import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -97,7 +98,7 @@ async function type(connection, uri, line, pauseBefore) {
       range: { start: { line: Math.max(0, line - 50), character: 0 }, end: position },
       context: { diagnostics: [] },
     };
-    // The server refuses those that the next key makes obsolete.
+    // The server refuses any of these requests that the next key press makes obsolete.
     for (const method of ['inlayHint', 'codeAction', 'documentHighlight', 'semanticTokens/range'])
       connection.sendRequest(`textDocument/${method}`, params).catch(() => undefined);
   }

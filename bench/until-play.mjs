@@ -1,7 +1,8 @@
 /**
- * The time that users wait for: a complete run of `ansible-playbook` with one task on one host, on the oldest supported core and
- * the newest. Each inventory is measured as a static YAML inventory, as a script that only prints ready-made JSON (the output of
- * inventory-script with `variables: hosts`), and with inventory-script in both modes, with and without its cache.
+ * The time that users wait for: a complete run of `ansible-playbook` with one task on one host, on
+ * the oldest and newest supported ansible-core. Each inventory is measured as a static YAML
+ * inventory, as a script that only prints ready-made JSON (the output of inventory-script with
+ * `variables: hosts`), and with inventory-script in both modes, with and without its cache.
  */
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';

@@ -222,7 +222,7 @@ async function readInstall(folder) {
   return await verified({ ...JSON.parse(await readFile(join(folder, marker), 'utf8')), folder });
 }
 
-/** Adds version and interpreter to an install; undefined if it does not run. */
+/** Returns an installation with its version and interpreter added; undefined if it does not run. */
 async function verified(install) {
   const { command, args, env } = commandOf(install, 'ansible-inventory');
   const { code, stdout } = await run(command, [...args, '--version'], {

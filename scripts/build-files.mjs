@@ -37,7 +37,9 @@ export function common() {
   };
 }
 
-/** Replaces a file atomically, so that a program that starts meanwhile reads either the old or the new one. */
+/**
+ * Replaces a file atomically, so that a concurrent reader sees either the old or the new content.
+ */
 export function writeIfChanged(path, text) {
   if (existsSync(path) && readFileSync(path, 'utf8') === text) return;
   mkdirSync(dirname(path), { recursive: true });

@@ -78,7 +78,7 @@ try {
   process.exitCode = 1;
 }
 
-/** The parts of the program. The last one loads the others. */
+/** Builds the parts of the program. The last one, `cli.cjs`, loads the others. */
 async function buildParts(build) {
   const usage = existsSync(at('src/cli/usage.ts')) ? [await usageAsData(build, common())] : [];
   mkdirSync(at('dist'), { recursive: true });

@@ -29,10 +29,12 @@ const cachedLines = [commandLines[0], commandLines[0], commandLines[1]];
 const cacheFolder = mkdtempSync(join(tmpdir(), 'inventory-script-'));
 process.on('exit', () => rmSync(cacheFolder, { recursive: true, force: true }));
 const scripts = new Map();
-// The code of `hot.cjs` is taken after the first `--list`: every run pays for loading any more.
+// Capture the compiled code of `hot.cjs` after the first `--list`. Anything compiled later would
+// only add to the load time of every run.
 let hotCode;
 
-// All runs share one script for each file, so that it collects the code of all of them.
+// All runs share one script for each file, so that the script accumulates the code compiled in
+// every run.
 vm.Script = new Proxy(vm.Script, {
   construct(Script, [text, { filename }]) {
     const name = basename(filename);

@@ -1,6 +1,6 @@
 /**
- * Replaces `src/cli/usage.ts` by the definitions of the commands as data, so that completion and other code that only needs the list
- * of commands does not load the commands themselves.
+ * Replaces `src/cli/usage.ts` with the definitions of the commands as data, so that completion and
+ * other code that only needs the list of commands does not load the commands themselves.
  */
 import { createRequire } from 'node:module';
 import { join } from 'node:path';

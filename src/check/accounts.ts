@@ -1,5 +1,5 @@
 /**
- * Checks user and group names. Many systems allow almost anything (`DOMAIN\\domain users`,
+ * Checks user and group names. Many systems allow almost anything (`DOMAIN\domain users`,
  * `user@domain`), so only names that are invalid everywhere are rejected.
  */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';

@@ -61,7 +61,8 @@ function walk(start: string, edges: Edges, done: Set<string>, cycles: Cycle[]): 
 export function groupsOfCycles(names: Iterable<string>, edges: Edges): ReadonlyMap<string, number> {
   const groups = new Map<string, number>();
   const positions = new Map<string, number>();
-  // Tarjan's algorithm: `lowest` has the earliest position that each open name can reach.
+  // Tarjan's algorithm: `lowest` holds the low-link, the earliest position reachable from each name
+  // on the stack.
   const lowest = new Map<string, number>();
   const open: string[] = [];
   const path: SearchFrame[] = [];
@@ -94,7 +95,7 @@ export function groupsOfCycles(names: Iterable<string>, edges: Edges): ReadonlyM
   return groups;
 }
 
-/** Closes the group of names that were entered since `name`. */
+/** Pops `name` and the names above it off the stack. They form one strongly connected component. */
 function close(
   name: string,
   {

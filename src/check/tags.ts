@@ -48,7 +48,7 @@ function checkIncludes(tag: Tag, tags: Inventory['tags'], complete: boolean): Di
   ];
 }
 
-/** Tags of a cycle cannot have ascending orders, so only the cycle is reported. */
+/** Tags in a cycle cannot have ascending orders, so only the cycle is reported. */
 function checkIncludeOrders(
   tag: Tag,
   tags: Inventory['tags'],

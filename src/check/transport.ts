@@ -82,7 +82,7 @@ function checkFields(
   }
 }
 
-/** Rejects only user names that no system accepts; many allow `user@domain` or `DOMAIN\\user`. */
+/** Rejects only user names that no system accepts; many allow `user@domain` or `DOMAIN\user`. */
 function checkUser(value: TransportField['value']): Diagnostic[] {
   const user = textOf(value) ?? '';
   const fault = faultOfAccount(user);

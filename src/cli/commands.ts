@@ -47,7 +47,10 @@ export const commands: readonly Command[] = [
   versionCommand,
 ];
 
-/** Lists commands under a heading in the help. The rest is listed under "Other commands". */
+/**
+ * Lists commands under a heading in the help. Commands without a heading are listed under "Other
+ * commands".
+ */
 function forTask(task: string, members: readonly Command[]): readonly Command[] {
   return members.map((command) => ({ ...command, task }));
 }

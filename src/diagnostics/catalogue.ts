@@ -8,7 +8,7 @@ import { catalogue } from './catalogue.generated.js';
 import type { CodeDescription, Example } from './code-description.js';
 import type { Code } from './codes.js';
 
-/** A code without an entry is a type error here: add it to `catalogue/FOLDER.yaml`, and build. */
+/** A code without an entry is a type error here: add it to `catalogue/FOLDER.yaml`, and rebuild. */
 const descriptions: Readonly<Record<Code, CodeDescription>> = catalogue;
 
 export function describeCode(code: Code): CodeDescription {

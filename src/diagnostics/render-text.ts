@@ -154,7 +154,7 @@ function source(
   return [edge, ...lines, edge];
 }
 
-/** Columns before the bar: the digits of the highest line number, and a blank before them. */
+/** The width of the gutter before the bar: one space plus the digits of the highest line number. */
 function gutterOf(excerpt: readonly ExcerptLine[]): number {
   return (
     String(

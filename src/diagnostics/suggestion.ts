@@ -9,7 +9,7 @@ export interface Suggestion {
   readonly span: Span;
   /** Source text on one line, with any quotes that it needs. */
   readonly replacement: string;
-  /** True if nothing else can reasonably be meant, so that it may be applied without asking. */
+  /** True if the intent is unambiguous, so the edit may be applied without asking. */
   readonly isCertain: boolean;
 }
 

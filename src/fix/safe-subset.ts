@@ -1,4 +1,4 @@
-/** Finds the fixes that can be applied together, with few trials if most of them can. */
+/** Finds the fixes that can be applied together, using only a few trials if most fixes are safe. */
 
 /**
  * Returns the `fixes` that pass `isSafe` together with `accepted`, in order. Tries all of them

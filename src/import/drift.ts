@@ -26,7 +26,7 @@ export async function findDrift(proof: Proof, path: string): Promise<readonly Di
     const host = hosts.get(owner.name);
     return host && receivedValues(host).get(variable);
   };
-  // Ansible's output does not show which upstream values are sensitive.
+  // Ansible's output does not show which upstream values are sensitive, so redact them here.
   const differences = (await compareDecrypted(proof, reading.value)).map((difference) => {
     const value = difference.onlyIn === undefined ? valueOf(difference) : undefined;
     return value && holdsSensitive(value)

@@ -8,7 +8,7 @@ import type { Resolution } from '../pipeline.js';
 import { memo } from '../text/memo.js';
 import type { Span } from '../text/source.js';
 
-/** Other inventories, and whether they are all known. */
+/** Related inventories, and whether the list is complete. */
 export interface Neighbours {
   readonly resolutions: readonly Resolution[];
   /** True if all consumers were specified, so that anything they do not use can be reported. */

@@ -1,4 +1,4 @@
-/** Completes names of types in type expressions. */
+/** Completes type names in type expressions. */
 import { builtIns } from '../types/type.js';
 import { candidate, type Candidate, type CompletionContext } from './candidate.js';
 import { descriptionIn } from './descriptions.js';

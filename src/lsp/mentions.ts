@@ -34,8 +34,8 @@ export interface Mention {
   readonly kind: NameKind;
   readonly name: string;
   /**
-   * Equal names of the same kind and scope mean the same thing. The scope is the path of an inventory or the location of a
-   * service.
+   * Mentions with the same name, kind and scope refer to the same thing. The scope is the path of
+   * an inventory or the location of a service.
    */
   readonly scope: string;
   /** The name without quotes and without a prefix such as `binary.`. */

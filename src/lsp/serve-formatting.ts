@@ -1,4 +1,7 @@
-/** Formats files and ranges as the `format` command does. The client's tab size is ignored, so that both agree. */
+/**
+ * Formats files and ranges as the `format` command does. The client's tab size is ignored, so that
+ * the editor and the command agree.
+ */
 import type { Connection, TextEdit } from 'vscode-languageserver/node';
 import { formatDocument } from '../syntax/format/format-document.js';
 import type { RequestContext } from './request-context.js';

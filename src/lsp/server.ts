@@ -61,7 +61,7 @@ export function serveConnection(
   connection.onInitialize((params): InitializeResult => {
     client.initialize(params);
     const folders = foldersOf(params, paths);
-    // As if `validate` ran in that folder.
+    // Behave as if `validate` were run in the first workspace folder.
     const cwd = folders[0] ?? system.cwd;
     session = createSession(overlay(disk.system, { cwd }), { inventory, folders });
     return initializeResult(client, version);
@@ -154,7 +154,7 @@ function workAfterEdit(server: () => Server): ScheduledWork {
     },
     *answer() {
       const { session, requests } = server();
-      // The first request would otherwise compute all of this in one step.
+      // Precompute these in separate steps, or the first request would compute them all at once.
       for (const analysis of requests.isEmpty() ? [] : session.analyses()) {
         analysis.bestResolution();
         yield;

@@ -30,7 +30,7 @@ export interface SessionState {
   folders: readonly string[];
   readonly find: FindInventories;
   readonly buffers: Map<string, Buffer>;
-  /** By the path of the entry file, with symbolic links resolved. */
+  /** The open inventories, keyed by the real path of their entry file. */
   readonly roots: Map<string, Root>;
   /** Inventories in the client's folders that no open file needs. */
   readonly closedRoots: Map<string, Root<InventoryIndex>>;

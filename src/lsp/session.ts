@@ -166,7 +166,8 @@ function documentMethods(
       buffers.delete(path);
       sessionState.orphans.delete(path);
       sessionState.roles.delete(path);
-      // The version on disk may include open files that the closed document did not.
+      // Reassign the open files: the version on disk may `include` some that the closed document
+      // did not.
       for (const openPath of buffers.keys()) unassigned.add(openPath);
       invalidate(sessionState, [path, system.realPath(path)]);
     },

@@ -35,7 +35,7 @@ export interface HostDefinition {
 export interface OptOut {
   /** `default_tags: false`. */
   readonly tags: boolean;
-  /** The key `transport` if its value is null. */
+  /** The span of the `transport` key, if its value is null. */
   readonly transport: Span | undefined;
 }
 
@@ -45,13 +45,13 @@ export interface HostDefaults extends Span {
   readonly transport: Transport | undefined;
 }
 
-/** One host, ranges expanded. */
+/** A single host, after ranges have been expanded. */
 export interface Host {
   readonly name: string;
   readonly definition: HostDefinition;
   /** This host's `ansible_host`, if the definition's address is a range. */
   readonly address: string | undefined;
-  /** The ssh arguments for `proxy_jump: {host: NAME}`, set during resolving. */
+  /** The ssh arguments for `proxy_jump: {host: NAME}`, set during resolution. */
   readonly jump?: Node | undefined;
 }
 
@@ -257,7 +257,7 @@ export interface CacheOptions {
 /** The definitions of one file. */
 export interface FileDefinitions {
   readonly path: string;
-  /** The key `hosts`, undefined if the file has none. */
+  /** The span of the `hosts` key; undefined if the file has none. */
   readonly hostsKey: Span | undefined;
   readonly hosts: readonly HostDefinition[];
   readonly hostDefaults: HostDefaults | undefined;

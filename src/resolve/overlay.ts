@@ -1,9 +1,9 @@
 /**
  * Merges values of different orders. The higher value wins: maps merge, and everything else is
- * replaced (`docs/format.md`, "How variables merge"). Markers compose before a base is known, so
- * `overlay` is associative in values: `overlay(overlay(a, b), c)` equals
- * `overlay(a, overlay(b, c))`. `settle` finishes the merge once no lower layer remains. Values of
- * equal order are merged by `unify.ts`.
+ * replaced (`docs/format.md`, "How variables merge"). Markers can be combined before the lower
+ * value is known, so the merged value does not depend on grouping: `overlay(overlay(a, b), c)`
+ * equals `overlay(a, overlay(b, c))`. `settle` finishes the merge once no lower layer remains.
+ * Values of equal order are merged by `unify.ts`.
  *
  * Leaves are never copied. An unknown value is a leaf, but if it may be a map, merging a map over
  * it gives an unknown result. The same holds for appending to one that may be a list.

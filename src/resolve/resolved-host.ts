@@ -1,4 +1,4 @@
-/** The result of resolving: each selected host with its tags, services and variables. */
+/** The result of resolution: each selected host with its tags, services and variables. */
 import type { Host, Inventory, Tag } from '../model/inventory.js';
 import type { Node } from '../syntax/node.js';
 import type { ConstructedGroups, Membership } from './constructed-groups.js';

@@ -69,7 +69,7 @@ function memberRanks(
   return members;
 }
 
-/** Above this, sorting is faster than inserting. */
+/** With more tags than this, sorting once is faster than inserting each tag in order. */
 const maxUnindexedTags = 64;
 
 function sortedRanks(
@@ -98,8 +98,9 @@ function insert(members: number[], rank: number): void {
 }
 
 /**
- * Encodes ranks as a map key, with one character per rank if they fit. Such a key never repeats a
- * character, so two commas distinguish the other form.
+ * Encodes ranks as a map key, with one character per rank if they fit. Otherwise the key is a
+ * comma-separated list with the prefix `,,`. The two forms cannot collide, because the first never
+ * repeats a character.
  */
 function keyOf(ranks: readonly number[]): string {
   return (ranks.at(-1) ?? 0) > 0xffff || ranks.length > 1000

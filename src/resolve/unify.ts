@@ -1,8 +1,9 @@
 /**
  * Merges values of equal order, where neither wins: maps merge, identical values count once, and
- * anything else is a clash (`docs/format.md`, "How variables merge"). `unify` is commutative in
- * values and associative. On a clash it keeps the first value; `findClashes` lists the clashes. A
- * marked value unifies only with an identical one. For unknown values, see `unknown.ts`.
+ * anything else is a clash (`docs/format.md`, "How variables merge"). `unify` is associative, and
+ * commutative apart from key order and source locations. On a clash it keeps the first value;
+ * `findClashes` lists the clashes. A marked value unifies only with an identical one. For unknown
+ * values, see `unknown.ts`.
  */
 import { isSensitive, sensitiveOf } from '../secrecy/secrecy.js';
 import { markerOf, type Entry, type MapNode, type Node, type StringNode } from '../syntax/node.js';

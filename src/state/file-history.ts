@@ -1,7 +1,7 @@
 /**
  * Earlier versions of a state file, in a folder beside it: `.inventory.state.history/7.json` for
- * `.inventory.state.json`. The name starts with a dot, so that Ansible never reads the folder as inventory. A version
- * is written completely, then renamed into place.
+ * `.inventory.state.json`. The name starts with a dot, so that Ansible never reads the folder as
+ * inventory. Each version is written in full, then renamed into place.
  */
 import { basename, dirname, join } from 'node:path';
 import type { System, WriteFailure } from '../system.js';

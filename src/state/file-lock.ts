@@ -38,7 +38,7 @@ function read(system: System, path: string): SlotRead {
     return { kind: 'present', text, version: text };
   }
   if (file.failure === 'missing') return { kind: 'absent' };
-  // It is being written right now.
+  // Another process is writing the lock file, so treat the lock as held.
   if (file.failure === 'changed-while-read') return { kind: 'present', text: '', version: '' };
   return {
     kind: 'failed',

@@ -1,6 +1,7 @@
 /**
- * Computes the exports of the new state from the declared exports, the values that are set now, and those that were set
- * before. If there is an error among the diagnostics, nothing may be written. Pure: reads and writes nothing.
+ * Computes the exports of the new state from the declared exports, the values supplied in this run,
+ * and those supplied earlier. If the diagnostics contain an error, the caller must not write the
+ * state. Pure: reads and writes nothing.
  */
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
 import type { Node } from '../syntax/node.js';
@@ -186,7 +187,7 @@ function contentOf(
     const { value, diagnostics } = parseSuppliedValue(declared, suppliedValue);
     return { value: { value, type, sensitive, origin: 'given' }, diagnostics };
   }
-  // A value that the inventory declared before, but no longer does, is unknown.
+  // Only supplied values carry over. A value that the inventory no longer declares becomes unknown.
   if (previous?.origin !== 'given') return { value: undefined, diagnostics: [] };
   return {
     value: { value: previous.value, type, sensitive, origin: 'given' },

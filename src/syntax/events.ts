@@ -1,6 +1,6 @@
 /**
  * Parses YAML into js-yaml's event stream: a flat array of documents, maps, lists, scalars and
- * aliases with their offsets. This is the fast path and the only importer of `js-yaml`;
+ * aliases with their offsets. The full parser tries this first. No other module imports `js-yaml`;
  * `yaml-events.ts` produces the same stream with `yaml`.
  */
 import {

@@ -73,7 +73,9 @@ function readScalarKey(builder: Builder, event: ScalarEvent): void {
   readUncommonKey(builder, event);
 }
 
-/** Errors that `buildScalar` wrongly reports for a merge key, because it assumes a value. */
+/**
+ * Errors that `buildScalar` wrongly reports for a merge key, because it treats the key as a value.
+ */
 const valueOnlyCodes = new Set(['syntax/reserved-scalar', 'syntax/tag-mismatch']);
 
 /**

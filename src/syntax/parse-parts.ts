@@ -103,7 +103,7 @@ function* hasSoundBoundaries(text: string, parts: readonly SectionPart[]): Steps
     (sum, { node, start, end }) => sum + (node ? 0 : end - start),
     0,
   );
-  // Dividing would not save anything.
+  // If most of the text needs the full parser anyway, splitting it saves no time.
   if (unreadLength > text.length * 0.75) return false;
   let runStart: number | undefined;
   for (const { node, start } of parts) {

@@ -107,7 +107,7 @@ function lastUpTo<Part extends Positioned>(
   return parts[low - 1];
 }
 
-/** Blanks on the same line belong to what is before them. */
+/** Blanks belong to the preceding token on the same line. */
 function isBlankBetween(text: string, start: number, end: number): boolean {
   return /^[ \t]*$/.test(text.slice(start, end));
 }

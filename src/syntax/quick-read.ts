@@ -123,7 +123,8 @@ export function readSections(source: Source): ParsedSection[] | undefined {
  * returns undefined if the range needs the full parser.
  */
 export function rangeReader(source: Source): (start: number, end: number) => Node | undefined {
-  // A blank in place of the carriage return keeps all offsets, and matters only in block scalars.
+  // Replacing each carriage return with a space preserves offsets. It changes values only in block
+  // scalars.
   const wholeText = source.text.replaceAll('\r\n', ' \n');
   const hasCrlf = source.text.includes('\r\n');
   const strings = new Map<string, string>();

@@ -6,8 +6,8 @@
  */
 
 /**
- * Controls, line separators, bidirectional and invisible formatting, tags, halves of surrogate
- * pairs, and the noncharacters that YAML forbids.
+ * Control characters, line separators, bidirectional and invisible formatting characters, Unicode
+ * tag characters, lone surrogates, and the noncharacters that YAML forbids.
  */
 const unsafe =
   /[\p{Cc}\p{Cs}\u2028\u2029\u061c\u200b\u200e\u200f\u202a-\u202e\u2060-\u2069\ufeff\ufff9-\ufffb\ufffe\uffff\u{e0000}-\u{e0fff}]/gu;
@@ -117,7 +117,7 @@ function characterWidth(character: string): number {
 }
 
 /**
- * Ranges with East Asian Width W or F. Gaps that contain only unassigned code points are closed.
+ * Ranges with East Asian Width W or F. Ranges separated only by unassigned code points are merged.
  */
 const wideRanges: readonly (readonly [number, number])[] = [
   [0x1100, 0x115f],

@@ -3,7 +3,7 @@
  * parse one, and parses literals at start-up even if they are never used.
  */
 
-/** An expression with the flag `u` that is parsed at its first use. */
+/** Creates a regular expression with the `u` flag that is parsed on first use. */
 export function unicodePattern(source: string): Pick<RegExp, 'test'> {
   let pattern: RegExp | undefined;
   return { test: (text) => (pattern ??= new RegExp(source, 'u')).test(text) };

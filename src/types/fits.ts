@@ -1,9 +1,9 @@
 /**
  * Assignability: A fits B if every value of A is a value of B (`docs/format.md`, "Types and
  * declared variables"). The relation is reflexive, transitive and sound: if A fits B, a literal
- * that passes A also passes B. User types are nominal, so a plain type fits a named one only if its
- * values can be listed (as in an enum) and all of them pass. The unknown type fits in both
- * directions.
+ * that is valid for A is also valid for B. User types are nominal, so a plain type fits a named one
+ * only if its values can be listed (as in an enum) and all of them are valid for the named type.
+ * The unknown type fits in both directions.
  */
 import {
   ancestry,

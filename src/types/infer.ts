@@ -49,7 +49,7 @@ export function inferType(node: Node, typeOfReference: (node: Node) => Type | un
   }
 }
 
-/** Finds a common type for `nodes`: the type of one node that the types of all others fit. */
+/** Finds a common type for `nodes`: one of their types to which all the others are assignable. */
 function inferCommon(
   nodes: readonly Node[],
   collection: string,

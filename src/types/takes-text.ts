@@ -1,4 +1,4 @@
-/** Which types have strings among their values. */
+/** Determines which types accept strings. */
 import { ancestry } from './constraints.js';
 import { isAny, type Literal, type Type } from './type.js';
 

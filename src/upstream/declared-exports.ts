@@ -45,7 +45,7 @@ export function declarations(substituteIn: SubstituteIn): PeerDeclarations {
   const typesOf = (peer: Peer): DeclaredTypes => {
     let declaredTypes = types.get(peer);
     if (declaredTypes === undefined) {
-      // Inventories may use each other's values in a cycle: a second visit finds no exports.
+      // Store a placeholder first, so that a cycle of inventories cannot cause endless recursion.
       types.set(peer, nothingDeclared);
       types.set(
         peer,

@@ -33,7 +33,7 @@ export interface ExportOrigin {
 
 /** A state that contains a value. If it was not read, only `place` is known. */
 export interface StateOrigin {
-  /** An absolute path, or the address of an object. */
+  /** An absolute path, or an `s3://` URL. */
   readonly place: string;
   readonly serial: number | undefined;
   readonly time: string | undefined;

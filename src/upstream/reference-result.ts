@@ -10,7 +10,8 @@ export type ReferenceResult =
   | (ExportedValue & {
       readonly kind: 'known';
       readonly value: Node;
-      /** True if the export declares the value. */ readonly isDeclared: boolean;
+      /** True if the export declares the value. */
+      readonly isDeclared: boolean;
     })
   | (ExportedValue & { readonly kind: 'unknown'; readonly reason: string })
   | { readonly kind: 'failed' };

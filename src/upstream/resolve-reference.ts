@@ -40,7 +40,7 @@ export interface Consumer {
   readonly report: (diagnostic: Diagnostic) => void;
   /** The upstreams with at least one reference. */
   readonly used: Set<string>;
-  /** The result of each export, by upstream and name, so that each is checked once. */
+  /** The result for each export, keyed by upstream and name, so that each is checked once. */
   readonly values: Map<string, ReferenceResult>;
 }
 

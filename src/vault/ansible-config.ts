@@ -1,6 +1,6 @@
 /**
- * Reads settings of the section `[defaults]` as Ansible does: from the environment, or else from the first `ansible.cfg`
- * that exists. Ansible itself need not be installed.
+ * Reads settings from the `[defaults]` section as Ansible does: from the environment, or else from
+ * the first `ansible.cfg` that exists. Ansible itself need not be installed.
  */
 import { dirname, join, resolve } from 'node:path';
 import type { System } from '../system.js';

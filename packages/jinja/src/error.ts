@@ -4,7 +4,10 @@
  */
 import type { Unknown } from './values.js';
 
-/** The kind of failure. Ansible has all of them except for `unsupported` and `limit`. */
+/**
+ * The kind of failure. `unsupported` and `limit` are specific to this package; the others also
+ * occur in Ansible.
+ */
 export type ErrorKind =
   | 'syntax'
   | 'undefined'

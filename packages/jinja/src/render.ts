@@ -65,7 +65,7 @@ function renderBody(frame: Frame, statements: readonly Statement[]): void {
       case 'set block': {
         const inner: Frame = { ...frame, output: [] };
         renderBody(inner, statement.body);
-        // Undefined output fails where the name is used, not here.
+        // If the output is undefined, the error is raised where the variable is used, not here.
         frame.locals.set(
           statement.name,
           inner.output.find(isUndefined) ?? joinOutput(frame.run, inner.output),

@@ -1,6 +1,6 @@
 /**
- * Finds features that inventories cannot use before an expression is evaluated, including those in branches that no
- * host may reach, and in names that are passed to filters such as `map`.
+ * Checks an expression, without evaluating it, for features that inventories cannot use. Covers
+ * branches that might never be taken, and names that are passed to filters such as `map`.
  */
 import { parameterNames, type Definition, type StaticCall } from './bind.js';
 import type { Span, PluginKind } from './error.js';

@@ -1,7 +1,8 @@
 /**
- * The values of Jinja expressions, with Python's types: an int is a bigint, a float is a number, a str is a string,
- * bool and None are themselves, and everything else is an object with a `kind`. Containers have `Raw` items: a string
- * that is itself a template stays a `Template` until it is read. Values are immutable.
+ * The values of Jinja expressions, with Python's types: an int is a bigint, a float is a number, a
+ * str is a string, a bool is a boolean, None is null, and everything else is an object with a
+ * `kind`. Containers have `Raw` items: a string that is itself a template stays a `Template` until
+ * it is read. Values are immutable.
  */
 import { holdsTemplate } from './template-markers.js';
 

@@ -15,7 +15,7 @@ import type { ViewProps } from './view.js';
 
 interface Row {
   readonly hosts: readonly number[];
-  /** The state of each of their services, by index. */
+  /** Service index → its state on these hosts: 0 for present, 1 for absent. */
   readonly services: ReadonlyMap<number, 0 | 1>;
 }
 

@@ -69,7 +69,7 @@ export class Problems implements Disposable {
       .get(uri.toString())
       ?.filter((diagnostic) => !liveKeys.has(keyOf(diagnostic)));
     const diagnostics = withoutDuplicates(uri, [...live, ...(validated ?? [])]);
-    // Setting diagnostics raises the event that calls this method.
+    // Setting diagnostics triggers this method again, so set them only if they have changed.
     const published = this.#collection.get(uri) ?? [];
     if (
       diagnostics.length !== published.length ||

@@ -18,7 +18,7 @@ export function folderOf(file: Uri): Uri {
 }
 
 /**
- * Runs a command and resolves whatever its exit code. Rejects if the program cannot start or the
+ * Runs a command. Resolves regardless of the exit code. Rejects if the program cannot start or the
  * user cancels it. Also rejects in an untrusted workspace, where a command could run programs from
  * the Git configuration or send credentials to a state's URL.
  */

@@ -64,8 +64,8 @@ export interface Operand {
   readonly values?: Readonly<Record<string, string>>;
   readonly offers?: Offer;
   /**
-   * A noun phrase for the first operand, such as "a host". Used in the error if an inventory is
-   * passed instead.
+   * A noun phrase for the first operand, such as "a host". Used in the error message if an
+   * inventory is passed instead.
    */
   readonly names?: string;
 }

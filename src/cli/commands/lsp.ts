@@ -32,7 +32,7 @@ export const lspCommand = defineCommand({
       value: 'PORT',
       description: 'connect to the editor at this TCP port of 127.0.0.1',
     },
-    // The protocol's library reads this flag from the command line itself.
+    // The LSP library reads this flag from the command line itself.
     clientProcessId: {
       kind: 'text',
       value: 'PID',

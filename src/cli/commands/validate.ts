@@ -108,7 +108,8 @@ async function validateSeveral(
       inventories,
       paths.map((path) => reportOf(nameOf(path), validate(path), strict)),
     );
-  // A clash is reported in the later of two inventories, so the unaffected ones come first.
+  // A clash is reported in the later of two inventories, so put the unaffected ones first: the
+  // clash then appears in an affected one.
   const affected = new Set(paths);
   const unaffected = allPaths.filter((path) => !affected.has(path));
   const validated = [...unaffected, ...paths].map((path) => ({

@@ -198,7 +198,7 @@ async function inventoriesAt(
     );
   }
   const entry = findEntry(reader.system, origin);
-  // The comparison reports why a folder is ambiguous.
+  // Keep an ambiguous folder, so that the comparison reports the problem.
   if ('problem' in entry) return [target];
   return entry.path === undefined ? [] : [entry.path];
 }

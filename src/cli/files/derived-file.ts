@@ -10,7 +10,7 @@ export interface FileOrigin {
   readonly files: readonly string[];
   /** Folders whose permissions also restrict access to those files. */
   readonly folders?: readonly string[];
-  /** True if it contains data that was encrypted before. */
+  /** True if the file contains decrypted data. Only its owner may then read it. */
   readonly isDecrypted?: boolean;
 }
 

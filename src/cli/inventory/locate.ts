@@ -140,7 +140,7 @@ function suggestInventories(
   return `specify one of these inventories: ${flags.join(', ')}${rest > 0 ? ` and ${String(rest)} more` : ''}${canRecurse ? '; or use `--recursive` for all of them' : ''}`;
 }
 
-/** The start of a file that was not read. */
+/** Returns a span at the start of a file, without reading the file. */
 function startOfFile(system: System, path: string): Span {
   return startOf({ path, name: displayName(system.cwd, path), text: '' });
 }

@@ -134,7 +134,7 @@ function topLevelKeys(path: string, text: string): ReadonlyMap<string, string | 
   return new Map([...lines].map(([, key = '', word]) => [key, word]));
 }
 
-/** The `possible` inventories that have hosts and are not a part of another one. */
+/** The `possible` inventories that have hosts and are not included by another inventory. */
 function withoutIncluded(
   store: FileStore,
   possible: readonly string[],

@@ -65,7 +65,7 @@ function observedSystem(system: System, cells: Int32Array): System {
       Atomics.add(cells, filesRead, 1);
       return system.readFile(path);
     },
-    // Painting would erase a prompt, including that of a password script.
+    // Drawing the progress line would erase a prompt, including that of a password script.
     machine() {
       const machine = system.machine();
       const secrets: Machine['secrets'] = {

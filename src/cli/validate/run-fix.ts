@@ -85,7 +85,7 @@ function withDiff(
   ]);
   const isForPeople =
     isTerminal('stdout') || decideColour({ flag: colour, env: system.env, isTerminal: false });
-  // `safeResult` escapes a single string, but not a list of pieces.
+  // Return a list of pieces, because `safeResult` would escape a single string.
   if (!isForPeople) return [...lines.map(([, text]) => `${text}\n`), escapeLines(report)];
   const paint = painter(system, colour);
   const diff = lines.map(

@@ -51,7 +51,7 @@ function attachBetween(previous: Item, run: readonly Comment[], next: Item | und
 function trailingLength(previous: Item, lines: readonly Comment[], next: Item | undefined): number {
   if (next === undefined) return lines.length;
   if (next.parent === previous) return 0;
-  // A paragraph that touches the previous item but not the next one.
+  // Comments directly below the previous item belong to it if a blank line follows them.
   let length = Math.max(
     [...lines, next].findIndex((line) => line.hasBlankAbove),
     0,

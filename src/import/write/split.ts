@@ -2,7 +2,7 @@
 import type { PlannedTag } from '../plan.js';
 import type { HostEntry } from './host-entries.js';
 
-/** The folders next to the inventory. */
+/** The folders that `--split` creates next to the inventory. */
 export const splitFolders = ['tags', 'hosts'] as const;
 
 /** Assigns a file to each tag that has variables, much as `group_vars` does. */

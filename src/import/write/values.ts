@@ -157,8 +157,8 @@ function keyText(key: string, { source, start, end, form }: Item): string {
 }
 
 /**
- * Writes an omitted key's comments and adds a remark, so that they do not seem to describe the next
- * key.
+ * Writes an omitted key's comments and adds a remark, so that the comments do not seem to describe
+ * the next key.
  */
 function omittedFields(
   { comments }: ValueWriter,

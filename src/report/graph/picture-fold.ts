@@ -54,8 +54,8 @@ const minShare = 0.3;
 const minFoldedNodes = 12;
 
 /**
- * Limits the iterative steps. Beyond this many rounds, distant neighbours no longer distinguish
- * roles, and newly equivalent nodes are no longer merged.
+ * The maximum number of rounds for the steps that repeat until nothing changes (`mergeTwins` and
+ * `mergeParts`). At the limit, they return the result so far.
  */
 const maxRounds = 100;
 

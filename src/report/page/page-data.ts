@@ -40,7 +40,7 @@ export interface ReportInput {
   readonly nameOf: (path: string) => string;
 }
 
-/** The maximum number of diagnostics; the rest is only counted. */
+/** The maximum number of diagnostics; the rest are only counted. */
 const maxDiagnostics = 1000;
 const excerptWidth = 120;
 

@@ -1,7 +1,7 @@
 /**
  * Divides a file into its top-level keys, and their lists into items, by indentation alone. This
- * takes a few milliseconds for a megabyte. A line in brackets can be indented like a key or an
- * item; `isBoundary` rules that out.
+ * takes a few milliseconds for a megabyte. A line inside brackets can look like a key or an item;
+ * use `isBoundary` to check.
  */
 import { memo } from '../../text/memo.js';
 import { lineIndex } from '../../text/position.js';

@@ -137,7 +137,7 @@ function sum(run: Run, value: Value, args: BoundArguments): Value {
   );
 }
 
-/** Floats are added with error compensation, as in Python since 3.12. */
+/** Floats are added with compensated summation, as in Python since 3.12. */
 function addAll(run: Run, values: readonly Value[], start: Value): Value {
   let total = start;
   let compensation = 0;

@@ -45,8 +45,8 @@ function normpath(path: string): string {
 }
 
 /**
- * Exactly two slashes at the start are kept, since POSIX leaves their meaning to the system; any other number becomes
- * one.
+ * Exactly two slashes at the start are kept, since POSIX leaves their meaning to the system; three
+ * or more collapse to one.
  */
 function rootOf(path: string): '' | '/' | '//' {
   if (!path.startsWith('/')) return '';
