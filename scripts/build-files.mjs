@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 const root = process.argv[2] ?? fileURLToPath(new URL('..', import.meta.url));
 
 /** Resolves a path relative to the project root. */
-export const at = (...parts) => join(root, ...parts);
+export const fromRoot = (...parts) => join(root, ...parts);
 
 /** Imports a development dependency, or throws an error that explains how to install it. */
 export async function importOrExplain(name) {

@@ -1,16 +1,20 @@
 /** Runs the build, unless none of its inputs has changed since the last build started. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { at } from './build-files.mjs';
+import { fromRoot } from './build-files.mjs';
 
 const files = ['package.json', 'package-lock.json', 'tsconfig.json', 'tsconfig.build.json'];
 const folders = ['src', 'scripts', 'packages/jinja/src', 'packages/report-page/src'];
 
 const inputs = folders
-  .flatMap((folder) => readdirSync(at(folder), { recursive: true }).map((name) => at(folder, name)))
+  .flatMap((folder) =>
+    readdirSync(fromRoot(folder), { recursive: true }).map((name) => fromRoot(folder, name)),
+  )
   .filter((path) => !path.includes('.generated.'))
-  .concat(files.map((file) => at(file)))
+  .concat(files.map((file) => fromRoot(file)))
   .map((path) => statSync(path));
-const buildTime = existsSync(at('dist/built')) ? Number(readFileSync(at('dist/built'))) : 0;
+const buildTime = existsSync(fromRoot('dist/built'))
+  ? Number(readFileSync(fromRoot('dist/built')))
+  : 0;
 
 if (inputs.some((input) => input.isFile() && input.ctimeMs >= buildTime))
   await import('./build.mjs');

@@ -25,7 +25,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, join } from 'node:path';
-import { at, common, importOrExplain, writeIfChanged } from './build-files.mjs';
+import { common, fromRoot, importOrExplain, writeIfChanged } from './build-files.mjs';
 import { buildCatalogue } from './catalogue.mjs';
 import { licensesOf } from './licenses.mjs';
 import { usageAsData } from './usage-data.mjs';
@@ -47,29 +47,29 @@ try {
   buildCatalogue();
   const generated = [
     ...(await buildValidators(build)),
-    ...(existsSync(at('packages/report-page')) ? [await buildPage(build)] : []),
+    ...(existsSync(fromRoot('packages/report-page')) ? [await buildPage(build)] : []),
   ];
   for (const entry of ['src/cli/main.ts', 'src/index.ts']) {
-    if (!existsSync(at(entry))) throw new Error(`${entry} does not exist`);
+    if (!existsSync(fromRoot(entry))) throw new Error(`${entry} does not exist`);
   }
   const parts = await buildParts(build);
   const [library] = await Promise.all([buildLibrary(build), buildTypes()]);
   const digest = digestOf(parts);
   const isCompiled = existsSync(
-    at('dist/compiled', `${digest}-${process.version}-${process.arch}`),
+    fromRoot('dist/compiled', `${digest}-${process.version}-${process.arch}`),
   );
-  if (!isCompiled) rmSync(at('dist/compiled'), { recursive: true, force: true });
+  if (!isCompiled) rmSync(fromRoot('dist/compiled'), { recursive: true, force: true });
   for (const { path, text } of [...nameBuild(parts, digest), ...library.outputFiles])
     writeIfChanged(path, text);
   writeIfChanged(
-    at('dist/THIRD-PARTY-LICENSES.txt'),
+    fromRoot('dist/THIRD-PARTY-LICENSES.txt'),
     licensesOf(
-      at(),
+      fromRoot(),
       [...generated, ...parts, library].map((each) => each.metafile),
     ),
   );
   if (!isCompiled) precompile(digest);
-  writeFileSync(at('dist/built'), String(performance.timeOrigin));
+  writeFileSync(fromRoot('dist/built'), String(performance.timeOrigin));
 } catch (error) {
   const isReported = Array.isArray(error.errors);
   console.error(
@@ -80,17 +80,19 @@ try {
 
 /** Builds the parts of the program. The last one, `cli.cjs`, loads the others. */
 async function buildParts(build) {
-  const usage = existsSync(at('src/cli/usage.ts')) ? [await usageAsData(build, common())] : [];
-  mkdirSync(at('dist'), { recursive: true });
+  const usage = existsSync(fromRoot('src/cli/usage.ts'))
+    ? [await usageAsData(build, common())]
+    : [];
+  mkdirSync(fromRoot('dist'), { recursive: true });
   const late = await Promise.all(lateModules().map((path) => describeLate(build, path)));
   const others = { late, plugins: [loadLate(late), ...usage] };
   const parts = await Promise.all([
     ...late.map(({ path, file }) => {
-      const rest = late.filter((each) => each.path !== path);
+      const rest = late.filter((other) => other.path !== path);
       return buildPart(build, path, file, { late: rest, plugins: [loadLate(rest), ...usage] });
     }),
     ...partFiles
-      .filter(([source]) => existsSync(at(source)))
+      .filter(([source]) => existsSync(fromRoot(source)))
       .map(([source, file]) => buildPart(build, source, file, others)),
     buildPart(build, 'src/cli/main.ts', 'cli.cjs', others),
   ]);
@@ -100,10 +102,10 @@ async function buildParts(build) {
 
 /** Modules that only some runs need. Their opening comment contains `Loads late: ` and the reason. */
 function lateModules() {
-  return readdirSync(at('src'), { recursive: true })
+  return readdirSync(fromRoot('src'), { recursive: true })
     .filter((name) => name.endsWith('.ts') && !name.endsWith('.d.ts'))
     .map((name) => `src/${name.replaceAll('\\', '/')}`)
-    .filter((path) => headOf(readFileSync(at(path), 'utf8')).includes('Loads late: '))
+    .filter((path) => headOf(readFileSync(fromRoot(path), 'utf8')).includes('Loads late: '))
     .sort();
 }
 
@@ -117,7 +119,7 @@ function headOf(text) {
  * behave differently in the program and in the sources, so it is an error.
  */
 function checkLate(late, parts) {
-  const scratch = mkdtempSync(at('dist/late-'));
+  const scratch = mkdtempSync(fromRoot('dist/late-'));
   try {
     for (const { outputFiles } of parts)
       writeFileSync(join(scratch, basename(outputFiles[0].path)), outputFiles[0].text);
@@ -148,8 +150,8 @@ function checkLate(late, parts) {
 async function describeLate(build, path) {
   const { metafile } = await build({
     ...common(),
-    entryPoints: [at(path)],
-    outfile: at('dist/late.js'),
+    entryPoints: [fromRoot(path)],
+    outfile: fromRoot('dist/late.js'),
     format: 'esm',
     packages: 'external',
   });
@@ -160,8 +162,8 @@ async function describeLate(build, path) {
 function buildPart(build, source, file, { late, plugins }) {
   return build({
     ...common(),
-    entryPoints: [at(source)],
-    outfile: at('dist', file),
+    entryPoints: [fromRoot(source)],
+    outfile: fromRoot('dist', file),
     format: 'cjs',
     // Node reads and V8 scans ASCII faster.
     charset: 'ascii',
@@ -191,7 +193,7 @@ function loadLate(late) {
         onLoad({ filter: new RegExp(`/${path.replaceAll('.', '\\.')}$`) }, () => ({
           contents: `let part;\nconst load = () => (part ??= require('./${file}'));\n${exports.map((name) => `export const ${name} = (...args) => load().${name}(...args);\n`).join('')}`,
           loader: 'js',
-          resolveDir: at('src'),
+          resolveDir: fromRoot('src'),
         }));
       }
     },
@@ -200,7 +202,7 @@ function loadLate(late) {
 
 /** The program also works without compiled code, so a failure here does not fail the build. */
 function precompile(digest) {
-  spawnSync(process.execPath, [at('scripts/precompile.mjs'), at(), digest], {
+  spawnSync(process.execPath, [fromRoot('scripts/precompile.mjs'), fromRoot(), digest], {
     env: {
       INVENTORY_SCRIPT_CACHE: '0',
       TMPDIR: process.env.TMPDIR,
@@ -218,7 +220,7 @@ function digestOf(parts) {
 
 /** Replaces `buildMark` in the parts with the version and a digest, which identify this build in the cache. */
 function nameBuild(parts, digest) {
-  const { version } = JSON.parse(readFileSync(at('package.json'), 'utf8'));
+  const { version } = JSON.parse(readFileSync(fromRoot('package.json'), 'utf8'));
   const name = `${version} ${digest}`;
   return parts.map(({ outputFiles: [{ path, text }] }) => ({
     path,
@@ -229,8 +231,8 @@ function nameBuild(parts, digest) {
 function buildLibrary(build) {
   return build({
     ...common(),
-    entryPoints: [at('src/index.ts')],
-    outfile: at('dist/index.js'),
+    entryPoints: [fromRoot('src/index.ts')],
+    outfile: fromRoot('dist/index.js'),
     format: 'esm',
     external: dependencies(),
   });
@@ -241,7 +243,7 @@ function buildLibrary(build) {
  * its internal files.
  */
 function dependencies() {
-  const { dependencies: all } = JSON.parse(readFileSync(at('package.json'), 'utf8'));
+  const { dependencies: all } = JSON.parse(readFileSync(fromRoot('package.json'), 'utf8'));
   return Object.keys(all).filter((name) => name !== 'ajv');
 }
 
@@ -252,9 +254,9 @@ async function buildTypes() {
     importOrExplain('rollup-plugin-dts'),
   ]);
   const bundle = await rollup({
-    input: at('src/index.ts'),
+    input: fromRoot('src/index.ts'),
     plugins: [
-      dts({ tsconfig: at('tsconfig.build.json'), includeExternal: [/^@inventory-script\//] }),
+      dts({ tsconfig: fromRoot('tsconfig.build.json'), includeExternal: [/^@inventory-script\//] }),
     ],
     external: (name) => !/^[./]|^@inventory-script\//.test(name),
     onwarn: ({ message }) => {
@@ -263,7 +265,7 @@ async function buildTypes() {
   });
   const { output } = await bundle.generate({ format: 'es' });
   await bundle.close();
-  writeIfChanged(at('dist/index.d.ts'), output[0].code);
+  writeIfChanged(fromRoot('dist/index.d.ts'), output[0].code);
 }
 
 /** Builds a module that exports the HTML report's script and style sheet as strings, for inlining in the page. */
@@ -272,22 +274,22 @@ async function buildPage(build) {
   const [code, style] = await Promise.all([
     build({
       ...options,
-      entryPoints: [at('packages/report-page/src/main.tsx')],
-      outfile: at('page.js'),
+      entryPoints: [fromRoot('packages/report-page/src/main.tsx')],
+      outfile: fromRoot('page.js'),
       format: 'iife',
       jsx: 'automatic',
       jsxImportSource: 'preact',
     }),
     build({
       ...options,
-      entryPoints: [at('packages/report-page/src/page.css')],
-      outfile: at('page.css'),
+      entryPoints: [fromRoot('packages/report-page/src/page.css')],
+      outfile: fromRoot('page.css'),
     }),
   ]);
   const [script, css] = [code, style].map(({ outputFiles }) => outputFiles[0].text.trim());
   if (/<\/script|<!--/i.test(script) || /<\/style/i.test(css))
     throw new Error('the script or the style sheet of the page would close its own HTML element');
-  const target = at('src/report/page/page.generated');
+  const target = fromRoot('src/report/page/page.generated');
   const head = '// Generated from packages/report-page by scripts/build.mjs. Do not edit.\n';
   writeIfChanged(
     `${target}.js`,

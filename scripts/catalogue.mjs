@@ -11,7 +11,7 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { parse } from 'yaml';
-import { at, writeIfChanged } from './build-files.mjs';
+import { fromRoot, writeIfChanged } from './build-files.mjs';
 
 const folder = 'src/diagnostics/catalogue';
 const stringFields = ['cause', 'command', 'situation', 'fix', 'correctedCommand'];
@@ -22,7 +22,7 @@ export function buildCatalogue() {
   const entries = Object.assign({}, ...sourceFiles().map(readEntries));
   const names = Object.keys(entries).map((code) => JSON.stringify(code));
   const head = `// Generated from ${folder} by scripts/catalogue.mjs. Do not edit.\n`;
-  const target = at('src/diagnostics/catalogue.generated');
+  const target = fromRoot('src/diagnostics/catalogue.generated');
   writeIfChanged(
     `${target}.js`,
     `${head}export const catalogue = ${JSON.stringify(entries, null, 1)};\n`,
@@ -34,14 +34,14 @@ export function buildCatalogue() {
 }
 
 function sourceFiles() {
-  return readdirSync(at(folder))
+  return readdirSync(fromRoot(folder))
     .filter((name) => name.endsWith('.yaml'))
     .sort();
 }
 
 /** Reads and validates one file. Its codes must start with the file's base name. */
 function readEntries(file) {
-  const entries = parse(readFileSync(at(folder, file), 'utf8'));
+  const entries = parse(readFileSync(fromRoot(folder, file), 'utf8'));
   return Object.fromEntries(
     Object.entries(entries).map(([code, entry]) => {
       const fault = faultOf(code, entry, file);

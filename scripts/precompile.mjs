@@ -8,11 +8,11 @@ import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import vm from 'node:vm';
-import { at, writeIfChanged } from './build-files.mjs';
+import { fromRoot, writeIfChanged } from './build-files.mjs';
 
 const digest = process.argv[3];
 const require = createRequire(import.meta.url);
-const program = require.resolve(at('bin/inventory-script'));
+const program = require.resolve(fromRoot('bin/inventory-script'));
 const hostsByExample = {
   'examples/inventory/richt.yaml': 'gena',
   'examples/company/network/production': 'bastion.prod.example.org',
@@ -20,7 +20,7 @@ const hostsByExample = {
 };
 const commandLines = Object.entries(hostsByExample).flatMap(([example, host]) =>
   [['--list'], ['--host', host], ['validate'], ['explain', host]].map((args) => [
-    at(example),
+    fromRoot(example),
     ...args,
   ]),
 );
@@ -67,9 +67,9 @@ function save() {
     const code = name === 'hot.cjs' ? hotCode : script.createCachedData();
     if (name === 'cli.cjs')
       writeIfChanged(
-        at(`dist/compiled/cli-${runtime}.bin`),
-        Buffer.concat([readFileSync(at('dist', name)), code]),
+        fromRoot(`dist/compiled/cli-${runtime}.bin`),
+        Buffer.concat([readFileSync(fromRoot('dist', name)), code]),
       );
-    else writeIfChanged(at(`dist/compiled/${digest}-${runtime}/${name}.bin`), code);
+    else writeIfChanged(fromRoot(`dist/compiled/${digest}-${runtime}/${name}.bin`), code);
   }
 }

@@ -1,6 +1,6 @@
 /** The precompiled validators of the inventory's schema: `src/schema/*.generated.js` and their types. */
 import { readFileSync } from 'node:fs';
-import { at, common, importOrExplain, writeIfChanged } from './build-files.mjs';
+import { common, fromRoot, importOrExplain, writeIfChanged } from './build-files.mjs';
 
 /** Sections that most inventories do not have. They have a separate validator that loads late. */
 const lateSections = ['host_defaults', 'types', 'variables', 'upstreams', 'exports', 'state'];
@@ -15,7 +15,7 @@ const lateSections = ['host_defaults', 'types', 'variables', 'upstreams', 'expor
  */
 export async function buildValidators(build) {
   const { definitions = {}, ...inventory } = withoutDescriptions(
-    JSON.parse(readFileSync(at('src/schema/inventory.schema.json'), 'utf8')),
+    JSON.parse(readFileSync(fromRoot('src/schema/inventory.schema.json'), 'utf8')),
   );
   delete inventory.$schema; // only allowed at the root of a schema
   const files = ['inventory', ...Object.keys(definitions).filter((name) => name.endsWith('_file'))];
@@ -78,7 +78,7 @@ async function buildValidator(build, definitions, { module, names, late }) {
     late === undefined ? '' : `export const lateSections = ${JSON.stringify(late)};\n`;
   const { outputFiles, metafile } = await build({
     ...common(),
-    stdin: { contents: code + sections, resolveDir: at(), sourcefile: `${module}.js` },
+    stdin: { contents: code + sections, resolveDir: fromRoot(), sourcefile: `${module}.js` },
     format: 'esm',
     minifySyntax: true,
     minifyWhitespace: true,
@@ -89,7 +89,7 @@ async function buildValidator(build, definitions, { module, names, late }) {
     (late === undefined ? '' : 'export declare const lateSections: readonly string[];\n');
   const validator =
     'export interface Validator {\n  (data: unknown): boolean;\n  errors?: ErrorObject[] | null;\n}\n';
-  const target = at(`src/schema/${module}.generated`);
+  const target = fromRoot(`src/schema/${module}.generated`);
   writeIfChanged(`${target}.js`, banner + outputFiles[0].text);
   writeIfChanged(
     `${target}.d.ts`,

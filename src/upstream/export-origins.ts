@@ -31,10 +31,10 @@ export interface ExportOrigin {
   readonly state: StateOrigin | undefined;
 }
 
-/** A state that contains a value. If it was not read, only `place` is known. */
+/** A state that contains a value. If it was not read, only `location` is known. */
 export interface StateOrigin {
   /** An absolute path, or an `s3://` URL. */
-  readonly place: string;
+  readonly location: string;
   readonly serial: number | undefined;
   readonly time: string | undefined;
   /** Who applied it: `user@host`. */
@@ -123,7 +123,7 @@ function stateOrigin(
   const applied = read?.kind === 'present' ? read.state.exports.get(name) : undefined;
   if (read?.kind !== 'present' || applied === undefined) {
     const status = read === undefined || read.kind === 'broken' ? 'unread' : 'missing';
-    return { place: location, serial: undefined, time: undefined, user: undefined, status };
+    return { location, serial: undefined, time: undefined, user: undefined, status };
   }
   const { serial, time, user } = read.state;
   // The re-export may hold an encrypted copy of the value, in which case only times can be
@@ -132,7 +132,7 @@ function stateOrigin(
     copy?.value === undefined || holdsUnencrypted(applied.value)
       ? copy?.time !== undefined && time !== undefined && time > copy.time
       : !isSameValue(withoutUnsafe(copy.value), withoutUnsafe(applied.value));
-  return { place: location, serial, time, user, status: isNewer ? 'newer' : 'applied' };
+  return { location, serial, time, user, status: isNewer ? 'newer' : 'applied' };
 }
 
 /** Only inventories with upstreams have references. */

@@ -77,31 +77,31 @@ export const explainCommand = defineCommand({
     'inventory-script explain check/unknown-tag',
   ],
   prints: printsByJson,
-  run(context, { HOST: host, PATH: path, at, all, group, json }) {
+  run(context, { HOST: host, PATH: path, at: position, all, group, json }) {
     if (group !== undefined) {
-      if (all || (at ?? host) !== undefined)
+      if (all || (position ?? host) !== undefined)
         throw new Misuse('--group cannot be combined with HOST, PATH, --all or --at');
       return runExplainGroup(context, group, json);
     }
     if (all) {
-      if (host === undefined || (at ?? path) !== undefined)
+      if (host === undefined || (position ?? path) !== undefined)
         throw new Misuse('--all requires a PATH, without HOST or --at');
       return runExplainAll(context, host, json);
     }
-    if (at === undefined && host === undefined)
+    if (position === undefined && host === undefined)
       throw new Misuse(
         'explain requires HOST [PATH], PATH --all, --group NAME, --at FILE:LINE, or a code',
       );
-    if (at !== undefined && host !== undefined)
+    if (position !== undefined && host !== undefined)
       throw new Misuse('--at cannot be combined with HOST or PATH');
     if (host !== undefined && isAboutCode(context.system, host)) {
       if (path !== undefined) throw new Misuse('a code cannot be combined with PATH');
       return runExplainCode(host, json);
     }
     const request = { ...context, json };
-    return at === undefined
+    return position === undefined
       ? runExplain(context.system, { ...request, host, path })
-      : runExplainAt(context.system, request, at);
+      : runExplainAt(context.system, request, position);
   },
 });
 

@@ -145,9 +145,9 @@ export function exportOriginText({ name, depth, exported, state }: ExportOrigin)
   return `${'  '.repeat(depth)}${name}  ${formatLocation(exported)}  ${state === undefined ? 'declared' : stateText(state)}`;
 }
 
-function stateText({ place, serial, time, user, status }: StateOrigin): string {
+function stateText({ location, serial, time, user, status }: StateOrigin): string {
   return [
-    `state ${place}`,
+    `state ${location}`,
     ...(serial === undefined ? [] : [`serial ${serial}`]),
     ...(time === undefined ? [] : [`applied ${time}`]),
     ...(user === undefined ? [] : [`by ${user}`]),
@@ -224,7 +224,7 @@ export function originData({ name, depth, exported, state }: ExportOrigin): obje
       state === undefined
         ? null
         : {
-            place: state.place,
+            place: state.location,
             serial: state.serial ?? null,
             time: state.time ?? null,
             user: state.user ?? null,

@@ -96,8 +96,8 @@ export function pageData({
 /** Replaces the absolute path of a state file with its display name. */
 function withNamedState(origin: ExportOrigin, nameOf: ReportInput['nameOf']): ExportOrigin {
   const { state } = origin;
-  if (state === undefined || !isAbsolute(state.place)) return origin;
-  return { ...origin, state: { ...state, place: nameOf(state.place) } };
+  if (state === undefined || !isAbsolute(state.location)) return origin;
+  return { ...origin, state: { ...state, location: nameOf(state.location) } };
 }
 
 function withAge(
