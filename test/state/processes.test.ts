@@ -28,11 +28,12 @@ describe('real processes', () => {
 
   /**
    * Asserts that every earlier version is a complete state with its own serial, and returns the
-   * serials.
+   * serials. A killed process may leave a temporary file, which the next run must remove.
    */
-  function expectWholeHistory(folder: string): readonly number[] {
+  function expectWholeHistory(folder: string, wasKilled = false): readonly number[] {
     const history = join(folder, '.inventory.state.history');
     return readdirSync(history)
+      .filter((name) => !(wasKilled && name.endsWith('.new')))
       .map((name) => {
         const { serial } = JSON.parse(readFileSync(join(history, name), 'utf8')) as Envelope;
         expect(name).to.equal(`${serial}.json`);
@@ -131,11 +132,12 @@ describe('real processes', () => {
       const expected = index % 2 === 0 ? 1 : 0;
       const isNew = done || after.serial > before.serial;
       expect(after.exports.n0?.value).to.equal(isNew ? expected : before.exports.n0?.value);
-      expectWholeHistory(folder);
+      expectWholeHistory(folder, !done);
     }
     const { code, stderr } = await runTool(['apply', '--set', 'n0=100'], folder);
     expect([code, stderr]).to.deep.equal([0, '']);
     expect(readdirSync(folder).sort()).to.deep.equal([...withHistory, 'one.json'].sort());
+    expectWholeHistory(folder);
   });
 
   it('that apply and roll back at the same time each create one version', async function () {
