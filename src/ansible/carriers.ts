@@ -1,8 +1,8 @@
 /**
- * Finds carriers: groups that exist only to hold shared values under `variables: groups` (format
- * reference, section 11). A carrier lists exactly the hosts that have all of its values. Two
- * carriers can therefore never disagree about a host, and the order in which Ansible merges groups
- * does not matter.
+ * Finds carriers: groups that exist only to hold shared values under `variables: groups`
+ * (`docs/format.md`, "What Ansible receives"). A carrier lists exactly the hosts that have all of
+ * its values. Two carriers can therefore never disagree about a host, and the order in which Ansible
+ * merges groups does not matter.
  */
 import { byCodePoint } from '../text/order.js';
 import { hashInteger, shortHash } from '../text/short-hash.js';

@@ -1,6 +1,7 @@
 /**
- * The output of `--list` and `--host` for Ansible (format reference, section 11). Only for inventories that were
- * resolved without errors. Returns the text in chunks, so that a large inventory is never one string.
+ * The output of `--list` and `--host` (`docs/format.md`, "What Ansible receives"). Only for
+ * inventories that were resolved without errors. Returns the text in chunks, so that a large
+ * inventory is never one string.
  */
 import {
   dataToJson,

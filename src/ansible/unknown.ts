@@ -1,5 +1,6 @@
 /**
- * Replaces values that are not known yet in the output for Ansible (format reference, section 9). A variable becomes a
+ * Replaces values that are not known yet in the output for Ansible (`docs/format.md`, "Values of
+ * other inventories"). A variable becomes a
  * template that fails where a play uses it, with a message that names the missing value. An unknown map entry is omitted,
  * so the other entries stay usable. A list with an unknown item is treated like an unknown value. Connection
  * variables are never omitted, since Ansible would then connect to another host. `inventory_unknown` lists all unknown
