@@ -10,7 +10,7 @@ import type { Disk } from './disk.js';
 import { evaluatePart, type ProgramPart, type Script } from './evaluate-part.js';
 import { partPath } from './tidy.js';
 
-/** A script that has no file in `dist/compiled/` yet. */
+/** A script whose file in `dist/compiled/` is missing, or was rejected by V8. */
 export interface UnsavedCode {
   /** The path of that file. */
   readonly path: string;
@@ -20,8 +20,8 @@ export interface UnsavedCode {
 }
 
 /**
- * Returns a `require` for the parts in `folder` that uses their compiled code. Parts that have none
- * are added to `unsaved`.
+ * Returns a `require` for the parts in `folder` that uses their compiled code. Parts without usable
+ * code are added to `unsaved`.
  */
 export function requireCompiled(
   system: System,
@@ -40,7 +40,7 @@ export function requireCompiled(
     const code = system.readFile(codePath);
     const cachedData = 'failure' in code ? undefined : code.bytes;
     const { exports, script } = evaluatePart({ path, requirePart }, source.bytes, cachedData);
-    if (cachedData === undefined) unsaved.push({ path: codePath, script });
+    if (script.cachedDataRejected !== false) unsaved.push({ path: codePath, script });
     require.cache[path] = { exports, loaded: true } as NodeJS.Module;
     return exports;
   };

@@ -15,7 +15,7 @@ declare const inventoryScriptBuild: string | undefined;
 /** True in the standalone binary, which contains its parts as modules. */
 declare const inventoryScriptIsSingle: boolean | undefined;
 
-/** `bin/inventory-script` sets `unsavedCode` if it found no compiled code for this file. */
+/** `bin/inventory-script` sets `unsavedCode` if it found no usable compiled code for this file. */
 declare const module: { readonly unsavedCode?: UnsavedCode };
 
 const loaded: LoadedPart[] = [];

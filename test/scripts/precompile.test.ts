@@ -66,6 +66,16 @@ describe('an installation without compiled code', () => {
     expect(modes).to.deep.equal([0o644, 0o644, 0o644].map((mode) => mode & ~umask));
   });
 
+  it('replaces code that V8 rejects', () => {
+    const { root, compiled } = install();
+    runNode(root, [...program, '--list']);
+    const { size } = statSync(join(root, 'dist/cli.cjs'));
+    for (const name of readdirSync(compiled, { recursive: true, encoding: 'utf8' }))
+      if (name.endsWith('.bin')) truncateSync(join(compiled, name), size + 1000);
+    expect(runNode(root, [...program, '--list']).stderr).to.equal('');
+    expect(runNode(root, [...withSpy, '--list']).stderr).to.equal('cli.cjs\nhot.cjs\n');
+  });
+
   for (const [title, args, env] of [
     ['with --no-cache', [...program, '--list', '--no-cache'], {}],
     ['if the cache is off', [...program, '--list'], { INVENTORY_SCRIPT_CACHE: '0' }],
