@@ -21,8 +21,8 @@ export function hidePlainText(
     const { subject, name, keys, cause, [key]: aspect } = change;
     if (aspect === undefined) return change;
     const counterpart = key === 'old' ? change.new : change.old;
-    const isWritten = subject === 'variable' && !composed.has(keys[0] ?? '');
-    if (isWritten && isOrdinaryEdit(aspect.value, counterpart?.value)) return change;
+    const isEditedInPlace = change.isSameLayer === true && !composed.has(keys[0] ?? '');
+    if (isEditedInPlace && isOrdinaryEdit(aspect.value, counterpart?.value)) return change;
     let shown = change;
     if (aspect.value?.holdsPlainText === true)
       shown = { ...shown, [key]: { ...aspect, value: redactedDisplay } };
@@ -33,7 +33,7 @@ export function hidePlainText(
   });
 }
 
-/** Whether `counterpart` is a literal, and is not just `value` with some text cut out. */
+/** Whether `counterpart` is a literal of the same kind, and not just `value` with text cut out. */
 function isOrdinaryEdit(
   value: DisplayValue | undefined,
   counterpart: DisplayValue | undefined,
@@ -42,11 +42,21 @@ function isOrdinaryEdit(
   const { json, words, isSecret } = counterpart;
   // The two forms differ if the value is unsafe, or if a part of it is not known yet.
   if (isSecret || json !== words || holdsTemplate(json)) return false;
-  if (!Number.isNaN(Number(json))) return true;
-  let commonLength = 0;
-  while (commonLength < json.length && json[commonLength] === value.json[commonLength])
-    commonLength++;
-  return !value.json.slice(commonLength).endsWith(json.slice(commonLength));
+  if (isNumber(json) && isNumber(value.json)) return true;
+  // The first character tells strings, lists and maps apart.
+  return json.startsWith(value.json.charAt(0)) && !isSubsequence(json, value.json);
+}
+
+function isNumber(json: string): boolean {
+  return !Number.isNaN(Number(json));
+}
+
+/** Whether deleting characters from `text` can produce `part`. */
+function isSubsequence(part: string, text: string): boolean {
+  let matched = 0;
+  for (const character of text)
+    if (part.startsWith(character, matched)) matched += character.length;
+  return matched === part.length;
 }
 
 /** The groups whose names `keyed_groups` computes from values. */

@@ -117,6 +117,8 @@ export interface Change {
   /** The affected hosts, in the order of the newer side; undefined if the change does not affect hosts directly. */
   readonly hosts: readonly string[] | undefined;
   readonly cause: Cause | undefined;
+  /** For a variable: whether the same layer sets it on both sides. */
+  readonly isSameLayer?: boolean;
   /**
    * For an added or removed host, its tags. For a tag that hosts get indirectly, the tags that
    * include it.

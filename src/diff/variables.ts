@@ -91,6 +91,7 @@ function changeOf({ difference, origin, hosts }: SharedDifference): Change {
     new: current && { value: displaySide(current, old), span: origin.new },
     hosts: namesOf(hosts),
     cause: origin.cause,
+    isSameLayer: origin.isSameLayer,
   };
 }
 

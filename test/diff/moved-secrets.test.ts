@@ -45,6 +45,22 @@ describe('diff hides the plain text of a secret', () => {
       withVars('url: "db://app:hunter2@db"'),
       withVars(`url: "db://db", pass: ${vault}`),
     ],
+    'that is cut out in several places': [
+      withVars('users: [{name: a, pass: hunter1}, {name: b, pass: hunter2}]'),
+      withVars(`users: [{name: a}, {name: b}], p: ${vault}`),
+    ],
+    'in a string that becomes a map': [
+      withVars('db: "db://app:hunter2@db"'),
+      withVars(`db: {host: db}, p: ${vault}`),
+    ],
+    'in a map that becomes a number': [
+      withVars('db: {port: 1, pass: hunter2}'),
+      withVars(`db: 5432, p: ${vault}`),
+    ],
+    'that is removed from a host, which then gets a default': [
+      'hosts: [{name: a, vars: {pass: hunter2}}]\nvars: {pass: none}',
+      withVars(`pass: none, p: ${vault}`),
+    ],
     'that is replaced with an empty string': [plain, withVars(`pass: "", p: ${vault}`)],
     'that is removed from a list': [withVars('l: [a, hunter2]'), withVars(`l: [a], p: ${vault}`)],
     'in a composed variable that falls back to a default': [
