@@ -12,7 +12,7 @@ const developmentFields = ['scripts', 'devDependencies', 'workspaces'];
 export function buildNpmPackage({ release }) {
   return withScratch(release, async (scratch) => {
     const included = manifest.files.filter((path) => !path.startsWith('!'));
-    // Compiled code works only with the Node.js that built it, so only a local `npm pack` keeps it.
+    // Compiled code is not published, and a running program may be adding files to it.
     const filter = (path) => path !== join(root, 'dist/compiled');
     for (const path of [...included, 'README.md', 'LICENSE'])
       cpSync(join(root, path), join(scratch, path), {
