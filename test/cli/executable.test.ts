@@ -150,6 +150,19 @@ describe('bin/inventory-script', () => {
     expect(run).to.include({ status: 1, stdout: '', stderr });
   });
 
+  it('stops `npm ci` on an unsupported Node.js with one line', () => {
+    const root = checkout();
+    cpSync(join(projectRoot, 'scripts/prepare.mjs'), join(root, 'scripts/prepare.mjs'));
+    const { status, stderr } = spawnSync(process.execPath, [join(root, 'scripts/prepare.mjs')], {
+      encoding: 'utf8',
+      env: { NODE_OPTIONS: `-r ${nodeOf('18.20.8')}/version.cjs` },
+    });
+    expect(status).to.equal(1);
+    expect(stderr).to.match(
+      /^inventory-script: Node\.js 18\.20\.8 .* is not supported; install .*\n$/,
+    );
+  });
+
   it('reports in one line that it is not built', () => {
     const root = checkout();
     const run = start(join(root, 'bin/inventory-script'), thisNode);
