@@ -1,9 +1,9 @@
 /**
  * Replaces values that are not known yet in the output for Ansible (`docs/format.md`, "Values of
- * other inventories"). A variable becomes a
- * template that fails where a play uses it, with a message that names the missing value. An unknown map entry is omitted,
- * so the other entries stay usable. A list with an unknown item is treated like an unknown value. Connection
- * variables are never omitted, since Ansible would then connect to another host. `inventory_unknown` lists all unknown
+ * other inventories"). A variable becomes a template that fails where a play uses it, with a message
+ * that names the missing value. An unknown map entry is omitted, so the other entries stay usable. A
+ * list with an unknown item is treated like an unknown value. Connection variables are never
+ * omitted, since Ansible would then connect to another host. `inventory_unknown` lists all unknown
  * values.
  * Loads late: only inventories with upstreams have unknown values.
  */

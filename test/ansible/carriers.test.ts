@@ -219,3 +219,42 @@ describe('names of carrier groups', () => {
     expect(nameOf(new Set([name]))).to.match(new RegExp(`^${name}[0-9a-f]{8}$`));
   });
 });
+
+describe('the output with carrier groups', () => {
+  const inGroupsMode = (text: string): ResolvedInventory =>
+    withMode(resolutionOf(text).resolved, 'groups');
+
+  for (const count of [1000, 1001, 2001])
+    it(`is formatted like any JSON for groups of ${count} hosts`, () => {
+      const resolved = inGroupsMode(
+        `tags: {web: {vars: {a: [1]}}}\nhosts: [{name: "h[1:${count}]", tags: [web]}]`,
+      );
+      const text = [...emitList(resolved, false)].join('');
+      expect(text).to.equal(`${JSON.stringify(JSON.parse(text), undefined, 4)}\n`);
+      const names = Array.from({ length: count }, (_, index) => `h${index + 1}`);
+      expect(listed(resolved, 'groups').groups.web?.hosts).to.deep.equal(names);
+    });
+
+  it('gives the values of each tag their own group, even if the tags have equally many hosts', () => {
+    const tags = ['a', 'b', 'c'];
+    const resolved = inGroupsMode(
+      `tags: {${tags.map((tag) => `${tag}: {vars: {${tag}: [1]}}`).join(', ')}}\n` +
+        `hosts: [${tags.map((tag) => `{name: "${tag}[1:2]", tags: [${tag}]}`).join(', ')}]`,
+    );
+    const carriers = carriersIn(listed(resolved, 'groups')).map(
+      ([, group]) =>
+        `${tags.filter((tag) => tag in carried(group)).join()}: ${group.hosts?.join()}`,
+    );
+    expect(carriers).to.include.members(['a: a1,a2', 'b: b1,b2', 'c: c1,c2']);
+  });
+
+  it('has the group names that `explain` reports, even for generated values that are unsafe', () => {
+    const resolved = inGroupsMode(
+      'secret_sources: {default: {type: yaml, file: "a{#b.yaml"}}\n' +
+        'tags: {web: {}}\nhosts: [{name: "h[1:2]", tags: [web]}]',
+    );
+    expect([carriedVariables(resolved)('h1').get('inventory_secret_sources')]).to.deep.equal(
+      carriersIn(listed(resolved, 'groups')).map(([name]) => name),
+    );
+  });
+});

@@ -65,6 +65,25 @@ describe('a carrier group', () => {
     ).to.deep.equal(['a: 2', 'b: 2']);
   });
 
+  it('lists a host that has the value on its own, outside a shared list', () => {
+    const hosts = new HostEntries();
+    const entry = hosts.numberOf('"a": [1]');
+    const list = hosts.addShared([entry]);
+    hosts.add('w', []);
+    hosts.add('x', [entry]);
+    for (const name of ['y', 'z']) hosts.add(name, [], list);
+    expect(shareValues(hosts, noExceptions).carriers[0]?.hosts).to.deep.equal(['x', 'y', 'z']);
+  });
+
+  it('is not divided by a host that it may not list', () => {
+    const hosts = new HostEntries();
+    const entries = ['a', 'b'].map((name) => hosts.numberOf(`"${name}": ${sized(2000)}`));
+    for (const name of ['x', 'y']) hosts.add(name, entries);
+    hosts.add('z', entries.slice(1));
+    const { carriers } = shareValues(hosts, { ...noExceptions, hosts: new Set(['z']) });
+    expect(carriers.map((carrier) => carrier.hosts)).to.deep.equal([['x', 'y']]);
+  });
+
   it('takes in a subset although an unrelated group is larger', () => {
     const values: readonly Value[] = [
       ['a', '[1]', 0, 60],
