@@ -68,6 +68,7 @@ describe('a carrier group', () => {
   it('lists a host that has the value on its own, outside a shared list', () => {
     const hosts = new HostEntries();
     const entry = hosts.numberOf('"a": [1]');
+    hosts.addShared([]);
     const list = hosts.addShared([entry]);
     hosts.add('w', []);
     hosts.add('x', [entry]);
