@@ -131,7 +131,7 @@ function warningOf(
   return diagnostic(
     'ansible/name-clash',
     span,
-    `${kind} \`${name}\` is defined differently in \`${earlier.file}\` and \`${file}\`: ${labels.slice(0, maxShownValues).join(', ')}${rest}`,
+    `${kind} \`${name}\` is defined differently in \`${earlier.file}\` and \`${file}\`; the differences are in ${labels.slice(0, maxShownValues).join(', ')}${rest}`,
     {
       related: [{ span: earlier.span, message: 'the other definition' }],
       help: consequences[kind],

@@ -203,7 +203,7 @@ function referenceChanges(
   };
 }
 
-/** Finds the references in a span. They are sorted on the first request. */
+/** Returns a function that finds the references in a span. Its first call sorts them by position. */
 function usesWithin(uses: readonly ReferenceUse[]): (span: Span) => readonly ReferenceUse[] {
   let byFile: Map<string, { readonly use: ReferenceUse; readonly span: Span }[]> | undefined;
   return ({ source, start, end }) => {

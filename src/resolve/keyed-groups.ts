@@ -133,7 +133,9 @@ function namesOf(
     case 'list':
       return value.items.every((item) => add(isEmpty(item) ? (fallback ?? item) : item))
         ? names
-        : refuse('the key of this keyed group contains a value that cannot be part of a name on ');
+        : refuse(
+            'the key of this keyed group contains a value that is not usable in a group name, on ',
+          );
     case 'dict':
       return [...value.entries.values()].every((entry) => {
         const isBare = isEmpty(entry.value) && fallback === undefined && !trailingSeparator;
@@ -141,7 +143,9 @@ function namesOf(
         return isBare ? add(entry.key) : add(entry.key, separator, item);
       })
         ? names
-        : refuse('the key of this keyed group contains a value that cannot be part of a name on ');
+        : refuse(
+            'the key of this keyed group contains a value that is not usable in a group name, on ',
+          );
   }
 }
 

@@ -104,6 +104,6 @@ function faultOf(text: Spanned<string>, read: VariableRead, secret: Node): Expre
     span: spanWithin(text, read),
     before: `an expression cannot use \`${text.value.slice(read.start, read.end)}\`, which contains a sensitive value on `,
     related: [{ span: spanOf(secret), message: 'the sensitive value is set here' }],
-    help: 'only a play can decrypt it: use a template in `vars`, or `group_by` in the play',
+    help: 'only a play can decrypt it: use a template in `vars`, or use `group_by` in the play',
   };
 }

@@ -23,7 +23,7 @@ export interface Source {
 export interface SourceLink {
   /** The file's real path. */
   readonly target: string;
-  /** Maps declared paths to absolute ones, for paths that exist only relative to the target. */
+  /** Path as written → absolute path, for files that exist only relative to the link's target. */
   readonly paths: Map<string, string>;
 }
 

@@ -261,18 +261,19 @@ function secretFault(
   pieces: readonly Piece[],
   secret: Reference,
 ): Diagnostic | undefined {
-  const [fault, help] =
+  const fault = literalFault(pieces);
+  if (secretName !== undefined && fault === undefined) return undefined;
+  const [problem, help] =
     secretName === undefined
       ? [
-          'is not the value of a variable',
-          'use the reference as the whole value, and build the text in `vars`',
+          'is secret, and only variables can embed a secret in a longer string',
+          'use the reference as the whole value, or build the string in `vars`',
         ]
       : [
-          literalFault(pieces),
+          `is secret and cannot be used inside text that ${fault}`,
           'assign it to a separate variable, and use that variable in a template',
         ];
-  if (fault === undefined) return undefined;
-  const message = `\`${referenceName(secret)}\` is secret and cannot be used inside text that ${fault}`;
+  const message = `\`${referenceName(secret)}\` ${problem}`;
   return diagnostic('upstream/sensitive', referenceSpan(secret, node), message, { help });
 }
 

@@ -1,6 +1,6 @@
 /**
  * `diff [OLD] [NEW]`: shows what changes for Ansible. The implementation is loaded late:
- * `diff/run-diff.ts`.
+ * `cli/diff/run-diff.ts`.
  */
 import { defineCommand } from '../arguments/define-command.js';
 import { runDiff } from '../diff/run-diff.js';
@@ -14,7 +14,7 @@ export const diffCommand = defineCommand({
   operands: {
     OLD: {
       description:
-        'a file, folder or revision; HEAD if omitted, or if only one file or folder is given',
+        'a file, folder or revision (default: HEAD); a single file or folder is compared with its version in HEAD',
       isOptional: true,
       offers: 'revisions',
     },

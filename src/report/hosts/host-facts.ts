@@ -32,7 +32,7 @@ export interface HostFacts {
   connection(part: ConnectionPart): HostValue;
 }
 
-/** Returns a function that reads the facts of hosts in `resolved`; `read` returns the groups. */
+/** Returns a function that gives the facts of a host. `read` is called only if groups are needed. */
 export function factsReader(
   resolved: ResolvedInventory,
   read: () => ReadInventory,

@@ -82,7 +82,7 @@ function linesOf(host: HostFacts, omissions: HostOmission[]): readonly string[] 
     const { lines: options, rest } = sshOptions(value.text.replace(/\s*[\r\n]\s*/g, ' '));
     pushAll(lines, options);
     for (const argument of rest)
-      omit(`\`${argument}\` of \`${name}\``, 'there is no equivalent in an SSH configuration');
+      omit(`\`${argument}\` from \`${name}\``, 'an SSH configuration has no equivalent option');
   }
   return lines;
 }

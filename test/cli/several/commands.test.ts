@@ -147,19 +147,19 @@ describe('validate --together', () => {
   const rows: [template: string, warning: RegExp][] = [
     [
       'hosts: [{name: "db[1:9]", vars: {rack: N}}]',
-      /^[^\n]*host `db1` is defined differently in `a.yaml` and `b.yaml`: `rack`[^\n]*\[ansible\/name-clash\]\n$/,
+      /^[^\n]*host `db1` is defined differently in `a.yaml` and `b.yaml`; the differences are in `rack`[^\n]*\[ansible\/name-clash\]\n$/,
     ],
     [
       'hosts: [{name: db, tags: [tN]}]\ntags: {tN: {}}',
-      /host `db` is defined differently .*: its tags/,
+      /host `db` is defined differently .*; the differences are in its tags/,
     ],
     [
       'hosts: []\ntags: {my-tag: {vars: {rack: N}}}',
-      /group `my_tag` is defined differently .*: `rack`/,
+      /group `my_tag` is defined differently .*; the differences are in `rack`/,
     ],
     [
       'hosts: []\nservices: {s: {order: 1, binaries: {p: {type: deb, package: pgN}}}}',
-      /`service_s` is defined differently .*: its components/,
+      /`service_s` is defined differently .*; the differences are in its components/,
     ],
     ['hosts: [{name: db, vars: {rack: 1, onlyN: 1}}]', /^$/],
     ['hosts: [{name: dbN, vars: {rack: N}}]', /^$/],
