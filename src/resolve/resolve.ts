@@ -205,6 +205,7 @@ function variablesOfSet(
 ): (host: Host) => () => readonly Variable[] {
   const tagVariables = cacheIf(!isAlone, () => merger.ofTags(set.tags));
   const shared = cacheIf(!isAlone, () => merger.settled(tagVariables()));
+  // Defined here and not for each host, so that a host retains only one closure.
   const mergeWith = (definition: HostDefinition) => (): readonly Variable[] =>
     merger.settled(merger.withOwn(tagVariables(), definition.vars));
   const cachedMergeWith = (definition: HostDefinition): (() => readonly Variable[]) =>
