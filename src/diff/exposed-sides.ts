@@ -6,12 +6,12 @@
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import type { Inventory, Transport } from '../model/inventory.js';
 import { safeName } from '../model/safe-name.js';
+import { serviceFiles } from '../model/service-files.js';
 import { isRedacted, isSensitive } from '../secrecy/secrecy.js';
 import type { Entry, MapNode, Node } from '../syntax/node.js';
 import { memo } from '../text/memo.js';
 import type { Side, SideKey } from './model.js';
 import type { Difference } from './node-differences.js';
-import { serviceFiles } from './service-files.js';
 
 /** A secret, or a word in a template, which may be the name of one. Must not be printed. */
 interface Candidate {

@@ -2,6 +2,7 @@
 import { componentData, type Data } from '../model/component-data.js';
 import { secretSourceData } from '../model/secret-source-data.js';
 import type { Service } from '../model/inventory.js';
+import { serviceFiles } from '../model/service-files.js';
 import type { Assignment } from '../resolve/services.js';
 import type { ResolvedHost } from '../resolve/resolve.js';
 import { byCodePoint } from '../text/order.js';
@@ -19,7 +20,6 @@ import {
   type DisplayValue,
   type Side,
 } from './model.js';
-import { serviceFiles } from './service-files.js';
 import { spanAtKeys } from './span-at-keys.js';
 import { samePath } from './same-path.js';
 import { displayData, displayJson, redactedDisplay, displayText } from './display.js';

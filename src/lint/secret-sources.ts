@@ -4,7 +4,8 @@
  * template cannot be read, all sources count as used. Plays are not checked.
  */
 import { diagnostic } from '../diagnostics/diagnostic.js';
-import type { Config, Service, Template } from '../model/inventory.js';
+import type { Service, Template } from '../model/inventory.js';
+import { serviceFiles } from '../model/service-files.js';
 import { variableLayers } from '../model/variable-layers.js';
 import { pathFrom } from '../text/path-from.js';
 import { plain, type Finding } from './finding.js';
@@ -44,14 +45,7 @@ export function findUnusedSecretSources(linted: Linted): Finding[] {
 }
 
 function templatesOf({ components }: Service): readonly Template[] {
-  const configs: readonly Config[] = [
-    ...components.configs,
-    ...components.processes.flatMap((serviceProcess) => [
-      ...(serviceProcess.unitFile === undefined ? [] : [serviceProcess.unitFile]),
-      ...serviceProcess.overrides,
-    ]),
-  ];
-  return configs.flatMap(({ template }) => template ?? []);
+  return serviceFiles(components).flatMap(({ config }) => config.template ?? []);
 }
 
 function readTemplate({ read }: Linted, { file }: Template): string | undefined {

@@ -8,6 +8,7 @@ import { basename, dirname, join } from 'node:path';
 import { loadWorkspace, type Workspace } from '../../load/load.js';
 import { readDeclarations } from '../../load/read-declarations.js';
 import type { FileDefinitions, Service } from '../../model/inventory.js';
+import { serviceFiles } from '../../model/service-files.js';
 import { stateDeclarationOf } from '../../state/declaration.js';
 import { createFileStore, type FileStore } from '../../load/file-store.js';
 import { overlay, type System } from '../../system.js';
@@ -193,9 +194,8 @@ function hasInventoryName(path: string): boolean {
   return inventoryNames.some((name) => name === basename(path));
 }
 
-function templatesOf({ components: { configs, processes } }: Service): readonly string[] {
-  const unitConfigs = processes.flatMap(({ unitFile, overrides }) => [unitFile, ...overrides]);
-  return [...configs, ...unitConfigs].flatMap((config) => pathOf(config?.template?.file));
+function templatesOf({ components }: Service): readonly string[] {
+  return serviceFiles(components).flatMap(({ config }) => pathOf(config.template?.file));
 }
 
 function stateOf(entry: FileDefinitions | undefined): readonly string[] {

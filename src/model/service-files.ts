@@ -1,5 +1,5 @@
 /** The files of a service: its configs, and the unit files and overrides of its processes. */
-import type { Components, Config } from '../model/inventory.js';
+import type { Components, Config } from './inventory.js';
 
 export interface ServiceFile {
   /** The keys that lead to it in the data of the components. */
@@ -7,6 +7,7 @@ export interface ServiceFile {
   readonly config: Config;
 }
 
+/** Lists the configs first, then the unit file and overrides of each process. */
 export function serviceFiles({ configs, processes }: Components): readonly ServiceFile[] {
   return [
     ...configs.map((config) => ({ keys: ['configs', config.name], config })),
