@@ -1,11 +1,11 @@
 /** Compares with reclass and reclass-rs: each prints all nodes with their merged parameters as JSON. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { buildFolder, cacheRoot } from '../scripts/cache-folder.mjs';
-import { debianPackages, unpackDebian } from '../scripts/debian-packages.mjs';
-import { programOnPath } from '../scripts/on-path.mjs';
-import { installIntoFolder } from '../scripts/pip-install.mjs';
-import { findPythons } from '../scripts/pythons.mjs';
+import { buildFolder, cacheRoot } from '../scripts/tools/cache-folder.mjs';
+import { debianPackages, unpackDebian } from '../scripts/tools/debian-packages.mjs';
+import { programOnPath } from '../scripts/tools/on-path.mjs';
+import { installIntoFolder } from '../scripts/tools/pip-install.mjs';
+import { findPythons } from '../scripts/tools/pythons.mjs';
 import { cost, measureInTurn, table } from './measure.mjs';
 import { writeReclassTree } from './peers.mjs';
 

@@ -7,7 +7,7 @@
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { commandOf, findAnsibles } from '../scripts/ansible-core.mjs';
+import { commandOf, findAnsibles } from '../scripts/tools/ansible-core.mjs';
 import { cost, measureInTurn, table } from './measure.mjs';
 import { writeReadyScript, writeStaticYaml } from './peers.mjs';
 

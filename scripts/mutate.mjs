@@ -5,7 +5,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { buildFolder, cacheRoot } from './cache-folder.mjs';
+import { buildFolder, cacheRoot } from './tools/cache-folder.mjs';
 
 /** The last release that runs on Node.js 20. */
 const version = '9.6.1';

@@ -5,7 +5,7 @@
 import { mkdir, rm, symlink } from 'node:fs/promises';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { commandOf, findAnyAnsible, isolatedEnv, run } from './ansible-core.mjs';
+import { commandOf, findAnyAnsible, isolatedEnv, run } from './tools/ansible-core.mjs';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const example = join(root, 'examples', 'apply');

@@ -11,8 +11,8 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { findAnsibles } from './ansible-core.mjs';
-import { findOtherNodes } from './other-nodes.mjs';
+import { findAnsibles } from './tools/ansible-core.mjs';
+import { findOtherNodes } from './tools/other-nodes.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
@@ -23,7 +23,7 @@ const systemTests = [
   'test/ansible/carriers-play.test.ts',
   'test/ansible/hostile-text.test.ts',
   'test/import/import.test.ts',
-  'test/report/page/page.test.ts',
+  'test/report/page.test.ts',
   'test/pages.test.ts',
   'test/scripts/',
   'test/robustness.test.ts',
@@ -32,7 +32,7 @@ const systemTests = [
   'test/vault/plays.test.ts',
   'test/lsp/editors.test.ts',
   'test/lsp/registries.test.ts',
-  'test/report/page/index-page.test.ts',
+  'test/report/index-page.test.ts',
   'test/readme-pictures.test.ts',
 ];
 const startsAnsible = /ansibleVersions|support\/import\b/;
@@ -57,7 +57,7 @@ const quick = [...remaining];
 // Slow files start first, so that none of them runs alone at the end.
 if (options.includes('--quick')) runMocha(process.execPath, quick);
 else if (options.includes('--all')) {
-  await import('./test-tools.mjs');
+  await import('./tools/test-tools.mjs');
   runMocha(process.execPath, [...system, ...withAnsible, ...withProgram, ...quick]);
   for (const { version, path } of await findOtherNodes()) {
     console.log(`Node.js ${version}: repeating the tests that need no other tools`);

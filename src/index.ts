@@ -38,17 +38,17 @@ export {
   type Leaf,
   type Loser,
   type LossReason,
-} from './report/explain/explain.js';
-export { explainJson, explainText } from './report/explain/explain-text.js';
-export { layersOf, type Layer } from './report/explain/layers.js';
-export { showJson } from './report/show/show.js';
+} from './query/explain/explain.js';
+export { explainJson, explainText } from './query/explain/explain-text.js';
+export { layersOf, type Layer } from './query/explain/layers.js';
+export { showJson } from './query/show/show.js';
 export { parsePath, pathText } from './text/path-text.js';
 export type { ResolvedHost, ResolvedInventory } from './resolve/resolve.js';
 export { everything, type Selection } from './resolve/select.js';
 export type { Node } from './syntax/node.js';
-export { nodeSystem, type System } from './system.js';
-export { formatLocation, positionAt, type Position } from './text/position.js';
-export type { Source, Span } from './text/source.js';
+export { nodeSystem, type System } from './platform/system.js';
+export { formatLocation, positionAt, type Position } from './source/position.js';
+export type { Source, Span } from './source/source.js';
 export type { DeclaredVariable, DeclaredVariables } from './types/declared-variables.js';
 export { typeToSchema, type JsonSchema } from './types/schema.js';
 export { typeText, type Type } from './types/type.js';

@@ -21,15 +21,15 @@ import {
   withoutSilenced,
   type IgnoreComment,
 } from './syntax/ignore-comments.js';
-import { findOddBlanks, warnOfOddBlank, type OddBlank } from './syntax/odd-blanks.js';
+import { findOddBlanks, warnOfOddBlank, type OddBlank } from './syntax/errors/odd-blanks.js';
 import { findDifferentReadings } from './syntax/readings.js';
-import type { System } from './system.js';
+import type { System } from './platform/system.js';
 import type { StateRead } from './state/state.js';
 import { ownExports, type OwnExport } from './upstream/own-exports.js';
 import type { StateSources } from './upstream/state-sources.js';
-import { oncePerObject } from './text/memo.js';
-import type { Span } from './text/source.js';
-import { runSteps, type Steps } from './text/steps.js';
+import { oncePerObject } from './collections/memo.js';
+import type { Span } from './source/source.js';
+import { runSteps, type Steps } from './collections/steps.js';
 
 /** An inventory that was loaded and checked. */
 export interface LoadedInventory {

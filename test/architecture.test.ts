@@ -40,30 +40,30 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   picomatch: ['load/paths.ts'],
   'fastest-levenshtein': ['text/suggest.ts'],
   'node:fs': [
-    'system.ts',
-    'machine.ts',
-    'machine-files.ts',
-    'machine-secrets.ts',
-    'raw-path.ts',
+    'platform/system.ts',
+    'platform/machine.ts',
+    'platform/machine-files.ts',
+    'platform/machine-secrets.ts',
+    'platform/raw-path.ts',
     'cli/terminal/output.ts',
     'cli/terminal/progress.ts',
     'cache',
   ],
-  'node:crypto': ['cache', 'system.ts', 'machine.ts'],
-  'node:tty': ['cli/terminal/output.ts', 'machine-secrets.ts'],
-  'node:readline': ['machine-secrets.ts'],
+  'node:crypto': ['cache', 'platform/system.ts', 'platform/machine.ts'],
+  'node:tty': ['cli/terminal/output.ts', 'platform/machine-secrets.ts'],
+  'node:readline': ['platform/machine-secrets.ts'],
   'node:worker_threads': ['cli/terminal/progress.ts'],
-  'node:http': ['http-request.ts'],
-  'node:https': ['http-request.ts'],
-  'node:zlib': ['cache', 'http-request.ts'],
+  'node:http': ['platform/http-request.ts'],
+  'node:https': ['platform/http-request.ts'],
+  'node:zlib': ['cache', 'platform/http-request.ts'],
   'node:vm': ['cli', 'cache'],
   'node:v8': ['cli', 'cache'],
   'node:net': ['text/address.ts'],
-  'node:module': ['lazy-package.ts', 'cli', 'cache'],
+  'node:module': ['platform/lazy-package.ts', 'cli', 'cache'],
   'node:buffer': ['cache/evaluate-part.ts'],
   'node:util': ['cli/arguments/quick-parse.ts', 'diagnostics', 'cli/terminal/painter.ts'],
-  'node:os': ['cache', 'machine.ts'],
-  'node:child_process': ['system.ts', 'machine-secrets.ts'],
+  'node:os': ['cache', 'platform/machine.ts'],
+  'node:child_process': ['platform/system.ts', 'platform/machine-secrets.ts'],
 };
 
 /** May be imported anywhere: pure functions. */
@@ -170,8 +170,7 @@ describe('in the sources,', () => {
   it('only the entry point and the system access `process`', () => {
     const touches =
       /\bprocess\.(?:argv|env|exit|exitCode|cwd|std\w+|platform|arch|version|versions|pid|hrtime|getuid|kill|on)\b/;
-    const allowed =
-      /^(?:raw-path\.ts|system\.ts|machine(?:-secrets)?\.ts|lsp\/channel\.ts|cli\/|cache\/)/;
+    const allowed = /^(?:platform\/|lsp\/protocol\/channel\.ts|cli\/|cache\/)/;
     expect(files.filter((file) => !allowed.test(file) && touches.test(code(file)))).to.deep.equal(
       [],
     );

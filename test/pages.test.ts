@@ -6,7 +6,7 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { findAnsibleTools } from '../scripts/ansible-tools.mjs';
+import { findAnsibleTools } from '../scripts/tools/ansible-tools.mjs';
 import { ansibleVersions, projectRoot } from './support/ansible.js';
 import { Reader } from './support/pages/reader.js';
 import {

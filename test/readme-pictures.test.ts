@@ -5,7 +5,7 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium } from 'playwright-core';
-import { findChromium } from '../scripts/chromium.mjs';
+import { findChromium } from '../scripts/tools/chromium.mjs';
 import { runProgram } from '../src/cli/program.js';
 import { renderText } from '../src/diagnostics/render-text.js';
 import { validatePath } from '../src/pipeline.js';

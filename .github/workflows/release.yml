@@ -47,7 +47,7 @@ jobs:
       - uses: actions/attest-build-provenance@v2
         with:
           subject-path: build/release/inventory-script*
-      - run: node scripts/publish.mjs github "$GITHUB_REF_NAME" --yes
+      - run: node scripts/release/publish.mjs github "$GITHUB_REF_NAME" --yes
         env:
           GH_TOKEN: ${{ github.token }}
 
@@ -70,4 +70,4 @@ jobs:
         with:
           name: release
           path: build/release
-      - run: node scripts/publish.mjs npm "$GITHUB_REF_NAME" --yes
+      - run: node scripts/release/publish.mjs npm "$GITHUB_REF_NAME" --yes

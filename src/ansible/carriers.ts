@@ -4,8 +4,8 @@
  * its values. Two carriers can therefore never disagree about a host, and the order in which Ansible
  * merges groups does not matter.
  */
-import { byCodePoint } from '../text/order.js';
-import { hashInteger, shortHash } from '../text/short-hash.js';
+import { byCodePoint } from '../collections/order.js';
+import { hashInteger, shortHash } from '../collections/short-hash.js';
 import { groupEntries, type EntrySet, type Exceptions } from './entry-sets.js';
 import { foldCarriers, type DraftCarrier } from './fold-carriers.js';
 import { none, onOneLine, type HostEntries } from './host-entries.js';

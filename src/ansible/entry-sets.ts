@@ -6,8 +6,8 @@
  * group that thousands of hosts share. Those few hosts keep all of the values as host variables.
  * This takes a few passes over the entries and does not depend on tags.
  */
-import { memo } from '../text/memo.js';
-import { hashInteger } from '../text/short-hash.js';
+import { memo } from '../collections/memo.js';
+import { hashInteger } from '../collections/short-hash.js';
 import { none, onOneLine, variableOf, type HostEntries } from './host-entries.js';
 import { NumberLists } from './number-lists.js';
 

@@ -10,7 +10,7 @@ import type { Inventory } from '../model/inventory.js';
 import { definitionVariable } from '../model/definition-variable.js';
 import { serviceGroup, tagGroup } from '../model/safe-name.js';
 import type { ResolvedInventory } from '../resolve/resolve.js';
-import { byCodePoint } from '../text/order.js';
+import { byCodePoint } from '../collections/order.js';
 
 export interface Group {
   readonly name: string;

@@ -1,5 +1,5 @@
 /** The printed variables of all hosts, in a form in which equal values are cheap to find. */
-import { memo } from '../text/memo.js';
+import { memo } from '../collections/memo.js';
 import { NumberLists } from './number-lists.js';
 
 /** Stands for a missing index. */

@@ -8,8 +8,8 @@
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
 import { regexMatcher } from '../expr/expressions.js';
 import { counted } from '../text/counted.js';
-import { memo } from '../text/memo.js';
-import type { Spanned } from '../text/source.js';
+import { memo } from '../collections/memo.js';
+import type { Spanned } from '../source/source.js';
 import { nearest, didYouMean } from '../text/suggest.js';
 import { compileGlob } from './glob.js';
 import type { ReadInventory } from './read-back.js';

@@ -12,8 +12,8 @@ import { serviceData } from '../resolve/service-data.js';
 import type { Assignment } from '../resolve/services.js';
 import { transportVariables, type TransportVariable } from '../resolve/transport.js';
 import type { Variable } from '../resolve/variables.js';
-import { pushAll } from '../text/arrays.js';
-import { byCodePoint } from '../text/order.js';
+import { pushAll } from '../collections/arrays.js';
+import { byCodePoint } from '../collections/order.js';
 
 /** The position of a generated or host-specific variable among the merged variables. */
 interface VariableSlot {

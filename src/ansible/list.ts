@@ -11,7 +11,7 @@ import {
   type JsonStyle,
 } from '../model/json.js';
 import type { ResolvedHost, ResolvedInventory } from '../resolve/resolve.js';
-import { byCodePoint } from '../text/order.js';
+import { byCodePoint } from '../collections/order.js';
 import { buildGroups, groupOfAll, type Group } from './groups.js';
 import { carriersOf, onlyKnown } from './host-carriers.js';
 import { entriesWriter, hostVariablesWriter } from './host-variables.js';

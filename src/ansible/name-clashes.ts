@@ -11,9 +11,9 @@ import { receivedValues } from '../resolve/received-values.js';
 import type { ResolvedInventory } from '../resolve/resolve.js';
 import { identical } from '../resolve/unify.js';
 import type { Node } from '../syntax/node.js';
-import { groupedBy } from '../text/grouped-by.js';
-import { memo } from '../text/memo.js';
-import type { Span } from '../text/source.js';
+import { groupedBy } from '../collections/grouped-by.js';
+import { memo } from '../collections/memo.js';
+import type { Span } from '../source/source.js';
 
 type DefinedValue = Node | string;
 

@@ -5,8 +5,8 @@
  */
 import type { Data } from '../model/component-data.js';
 import type { ResolvedInventory } from '../resolve/resolve.js';
-import { memo } from '../text/memo.js';
-import { byCodePoint } from '../text/order.js';
+import { memo } from '../collections/memo.js';
+import { byCodePoint } from '../collections/order.js';
 import { buildGroups, groupOfAll } from './groups.js';
 
 /** A group with its direct hosts and child groups. */

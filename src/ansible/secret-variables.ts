@@ -5,8 +5,8 @@
 import type { ComposedVariable, ResolvedHost } from '../resolve/resolved-host.js';
 import { transportVariables } from '../resolve/transport.js';
 import type { Node } from '../syntax/node.js';
-import { memo } from '../text/memo.js';
-import { byCodePoint } from '../text/order.js';
+import { memo } from '../collections/memo.js';
+import { byCodePoint } from '../collections/order.js';
 
 const variablesByValue = new WeakMap<Node, readonly ComposedVariable[]>();
 

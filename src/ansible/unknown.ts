@@ -17,12 +17,12 @@ import type { ResolvedHost, ResolvedInventory } from '../resolve/resolve.js';
 import { transportVariables } from '../resolve/transport.js';
 import type { Variable } from '../resolve/variables.js';
 import type { Entry, MapNode, Node, UnknownNode, UnknownReference } from '../syntax/node.js';
-import { memo } from '../text/memo.js';
-import { byCodePoint } from '../text/order.js';
+import { memo } from '../collections/memo.js';
+import { byCodePoint } from '../collections/order.js';
 import { commandFor } from '../text/own-command.js';
-import { pathFrom } from '../text/path-from.js';
+import { pathFrom } from '../source/path-from.js';
 import { pathText } from '../text/path-text.js';
-import { spanOf, type Span } from '../text/source.js';
+import { spanOf, type Span } from '../source/source.js';
 import { mayBecomeTemplate } from '@inventory-script/jinja/template-markers';
 import { withSecretVariables } from './secret-variables.js';
 

@@ -33,7 +33,7 @@
  * intact: the seal shows that the file was neither modified nor cut short by a crash.
  */
 import { isAbsolute, join, resolve } from 'node:path';
-import type { System } from '../system.js';
+import type { System } from '../platform/system.js';
 import { build } from './build.js';
 import { shortDigest } from './checksum.js';
 import type { Disk } from './disk.js';

@@ -3,7 +3,7 @@
  * user's private folder already has the user's access. zlib is used only for large data, since
  * loading it takes longer than the rest of a run.
  */
-import { shortHash } from '../text/short-hash.js';
+import { shortHash } from '../collections/short-hash.js';
 
 /** Returns the CRC-32 of `bytes`. To continue a checksum, pass the previous result as `start`. */
 export function crc32(bytes: Uint8Array, start = 0): number {

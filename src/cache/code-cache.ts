@@ -6,7 +6,7 @@
  * rejects it. Without a cache folder, the code in the installation is used (`installed-code.ts`).
  */
 import { join } from 'node:path';
-import type { System } from '../system.js';
+import type { System } from '../platform/system.js';
 import { crc32, shortDigest } from './checksum.js';
 import type { Disk } from './disk.js';
 import { append, commitDraft, startDraft } from './draft.js';

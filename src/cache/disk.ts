@@ -1,5 +1,5 @@
 /**
- * Access to the cache's own folder, separate from `system.ts` because it works on open files. Nothing here throws: if
+ * Access to the cache's own folder, separate from `platform/system.ts` because it works on open files. Nothing here throws: if
  * an operation fails, the result is undefined or false, and the caller continues without a cache. Since the cache
  * contains inventory data, only folders and files that no other user can access are used. Compiled code in the
  * installation is the exception: every user may read it.
@@ -23,7 +23,7 @@ import {
   type Stats,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { isRunning, makeFolders } from '../machine.js';
+import { isRunning, makeFolders } from '../platform/machine.js';
 
 /** A file that is open for reading. */
 export interface OpenFile {

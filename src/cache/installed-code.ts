@@ -4,7 +4,7 @@
  * the owner of the installation runs it.
  */
 import { basename, join } from 'node:path';
-import type { System } from '../system.js';
+import type { System } from '../platform/system.js';
 import { build } from './build.js';
 import type { Disk } from './disk.js';
 import { evaluatePart, type ProgramPart, type Script } from './evaluate-part.js';

@@ -3,7 +3,7 @@
  * so that a later run can repeat them. This includes missing files, folder listings and link
  * targets. `cache.ts` explains why equal answers mean equal output.
  */
-import type { Stamp, System, Unreadable } from '../system.js';
+import type { Stamp, System, Unreadable } from '../platform/system.js';
 
 /**
  * What a call asks for: a file's `content`, a path's `kind`, the `names` in a folder, or a path's

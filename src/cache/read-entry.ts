@@ -4,7 +4,7 @@
  * broken. Only one chunk of the body is in memory at a time.
  */
 import { crc32 } from './checksum.js';
-import { shortHash } from '../text/short-hash.js';
+import { shortHash } from '../collections/short-hash.js';
 import type { Disk, OpenFile } from './disk.js';
 import {
   decodeSlot,

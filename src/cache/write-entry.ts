@@ -3,7 +3,7 @@
  * silently discarded.
  */
 import { crc32 } from './checksum.js';
-import { shortHash } from '../text/short-hash.js';
+import { shortHash } from '../collections/short-hash.js';
 import type { Disk } from './disk.js';
 import { append, discardDraft, commitDraft, startDraft, type CacheDraft } from './draft.js';
 import {

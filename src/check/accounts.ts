@@ -4,7 +4,7 @@
  */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import type { Config } from '../model/inventory.js';
-import type { Spanned } from '../text/source.js';
+import type { Spanned } from '../source/source.js';
 
 /** The `user:group` form of `chown`, which must be split into two fields here. */
 const userAndGroup = /^([\w.@$-]+):([\w.@$-]*)$/;

@@ -4,7 +4,7 @@
  */
 import type { Name } from '../model/inventory.js';
 import { chainOf } from '../text/name-chain.js';
-import type { Span } from '../text/source.js';
+import type { Span } from '../source/source.js';
 
 export interface Cycle {
   /** The chain of names, starting and ending with the one that was reached first. */

@@ -10,8 +10,8 @@ import {
 import type { AnsibleOptions, KeyedGroup, NamedExpression } from '../model/inventory.js';
 import { safeName } from '../model/safe-name.js';
 import { writeName } from '../syntax/advice.js';
-import { spanWithin } from '../text/span-within.js';
-import type { Spanned } from '../text/source.js';
+import { spanWithin } from '../source/span-within.js';
+import type { Spanned } from '../source/source.js';
 
 /** Reports the errors in expressions that can be found without evaluating them on a host. */
 export function checkExpressions({ compose, groups, keyedGroups }: AnsibleOptions): Diagnostic[] {

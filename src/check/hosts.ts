@@ -9,7 +9,7 @@ import type {
   NameList,
 } from '../model/inventory.js';
 import { unknownNameHelp } from '../syntax/advice.js';
-import { pushAll } from '../text/arrays.js';
+import { pushAll } from '../collections/arrays.js';
 
 /** Checks the tags that hosts list themselves. */
 export function checkHostTags(

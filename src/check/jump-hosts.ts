@@ -4,7 +4,7 @@ import { jumpHostOf, jumpsThroughHost, ownJump } from '../model/default-jumps.js
 import { isWrittenBy } from '../model/host-owner.js';
 import type { Host, Inventory, Name } from '../model/inventory.js';
 import { unknownNameHelp } from '../syntax/advice.js';
-import { pushAll } from '../text/arrays.js';
+import { pushAll } from '../collections/arrays.js';
 import { findCycles } from './cycles.js';
 
 /** Reports each invalid jump once. `complete` is false if a missing file may define more hosts. */

@@ -6,7 +6,7 @@ import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { claimsOf, type Claim } from '../model/claims.js';
 import { checkLocal } from '../model/local-path.js';
 import type { Components, Inventory, SecretSource, Service } from '../model/inventory.js';
-import { oncePerObject } from '../text/memo.js';
+import { oncePerObject } from '../collections/memo.js';
 import { checkComponents } from './components.js';
 
 /** Checks the definitions of services. A file that several services use is checked once. */

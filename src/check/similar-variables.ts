@@ -12,7 +12,7 @@ import { variableLayers } from '../model/variable-layers.js';
 import { isSensitive } from '../secrecy/secrecy.js';
 import { suggestName } from '../syntax/advice.js';
 import type { Entry, MapNode, Node } from '../syntax/node.js';
-import { memo, oncePerObject } from '../text/memo.js';
+import { memo, oncePerObject } from '../collections/memo.js';
 import { pathText } from '../text/path-text.js';
 import type { DeclaredVariables } from '../types/declared-variables.js';
 

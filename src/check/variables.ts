@@ -9,9 +9,9 @@ import { variableLayers } from '../model/variable-layers.js';
 import { safeName } from '../model/safe-name.js';
 import { writeName } from '../syntax/advice.js';
 import type { Entry, MapNode, Node } from '../syntax/node.js';
-import { memo } from '../text/memo.js';
+import { memo } from '../collections/memo.js';
 import { isReservedKey } from '../text/reserved-keys.js';
-import type { Source, Span } from '../text/source.js';
+import type { Source, Span } from '../source/source.js';
 import { reservedByAnsible, shadowedByAnsible } from './ansible-names.js';
 import { addressVariableFault, isAddressVariable } from './transport.js';
 

@@ -3,9 +3,9 @@
  * code that computes an answer and the full command line are separate parts that are loaded only
  * when needed. An internal error exits with code 70 and a report.
  */
-import { processArguments } from '../raw-path.js';
+import { processArguments } from '../platform/raw-path.js';
 import { crashText } from '../secrecy/crash-text.js';
-import { nodeSystem } from '../system.js';
+import { nodeSystem } from '../platform/system.js';
 import { mayBeCommand, parseHotArguments, type HotRequest } from './ansible/hot-arguments.js';
 import { deliver, writeErr, type CommandResult } from './terminal/output.js';
 import {

@@ -7,9 +7,9 @@ import { codeFolder, planCache, type CacheFlag } from '../cache/cache.js';
 import { loadPart, type LoadedPart } from '../cache/code-cache.js';
 import { nodeDisk } from '../cache/disk.js';
 import { requireCompiled, saveInstalledCode, type UnsavedCode } from '../cache/installed-code.js';
-import { nodeSystem } from '../system.js';
+import { nodeSystem } from '../platform/system.js';
 
-/** Set by `scripts/build.mjs`. */
+/** Set by `scripts/build/build.mjs`. */
 declare const inventoryScriptBuild: string | undefined;
 
 /** True in the standalone binary, which contains its parts as modules. */

@@ -1,6 +1,6 @@
 /**
  * All commands as plain data, without their implementations, for completion. The build replaces
- * this module with the data itself (`scripts/usage-data.mjs`), so that completion does not load any
+ * this module with the data itself (`scripts/build/usage-data.mjs`), so that completion does not load any
  * command.
  */
 import type { CommandUsage } from './arguments/define-command.js';

@@ -1,6 +1,6 @@
 /**
  * The catalogue of codes: the cause, an example and the fix for each code, and a link to the reference. The entries are in
- * `catalogue/*.yaml`; `scripts/catalogue.mjs` converts them to a module at build time.
+ * `catalogue/*.yaml`; `scripts/build/catalogue.mjs` converts them to a module at build time.
  * Loads late: only editors, SARIF and `explain CODE` show what a code means.
  */
 import packageJson from '../../package.json' with { type: 'json' };

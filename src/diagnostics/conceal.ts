@@ -4,8 +4,8 @@
  */
 import { textRedactor } from '../secrecy/redact-text.js';
 import { spanConcealer } from '../secrecy/secret-sources.js';
-import { overlapTest } from '../text/ranges.js';
-import type { Span } from '../text/source.js';
+import { overlapTest } from '../source/ranges.js';
+import type { Span } from '../source/source.js';
 import type { Diagnostic } from './diagnostic.js';
 
 export interface Secrets {

@@ -1,5 +1,5 @@
 /** Diagnostics: one for each cause, always with a location. */
-import { spanOf, isNowhere, type Span } from '../text/source.js';
+import { spanOf, isNowhere, type Span } from '../source/source.js';
 import { codes, type Code, type Severity } from './codes.js';
 import type { Suggestion, Help } from './suggestion.js';
 

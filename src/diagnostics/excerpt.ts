@@ -4,8 +4,8 @@
  * are redacted. The running time does not depend on line length.
  */
 import { redacted } from '../secrecy/secrecy.js';
-import { lineRange, positionAt } from '../text/position.js';
-import type { Source, Span } from '../text/source.js';
+import { lineRange, positionAt } from '../source/position.js';
+import type { Source, Span } from '../source/source.js';
 import { cellsOf, type Cell } from '../text/terminal.js';
 import { secretRanges, type RedactedRange } from './redact.js';
 

@@ -11,9 +11,9 @@ import {
   type Line,
 } from '../syntax/scan/lines.js';
 import { isQuote, quotedEnd, skipProperties } from '../syntax/scan/scalars.js';
-import { memo } from '../text/memo.js';
-import { mergeRanges, overlappingRanges } from '../text/ranges.js';
-import type { Source } from '../text/source.js';
+import { memo } from '../collections/memo.js';
+import { mergeRanges, overlappingRanges } from '../source/ranges.js';
+import type { Source } from '../source/source.js';
 
 export interface RedactedRange {
   readonly start: number;

@@ -3,8 +3,8 @@
  *   ::error title=CODE,file=FILE,line=L,endLine=L,col=C,endColumn=C::MESSAGE
  * A hint becomes a notice. Columns are only given for a range within one line, because GitHub ignores them otherwise.
  */
-import { formatLocation, positionAt } from '../text/position.js';
-import { isNowhere, type Source, type Span } from '../text/source.js';
+import { formatLocation, positionAt } from '../source/position.js';
+import { isNowhere, type Source, type Span } from '../source/source.js';
 import { escapeControls } from '../text/terminal.js';
 import type { Diagnostic } from './diagnostic.js';
 import { titleOf } from './suggestion.js';

@@ -8,8 +8,8 @@
  * messages: relative to the working directory if it is inside it, otherwise absolute. Command-line errors have no
  * `file` and no position.
  */
-import { positionAt } from '../text/position.js';
-import { isNowhere, type Span } from '../text/source.js';
+import { positionAt } from '../source/position.js';
+import { isNowhere, type Span } from '../source/source.js';
 import { escapeJson } from '../text/terminal.js';
 import type { Severity } from './codes.js';
 import type { Diagnostic } from './diagnostic.js';

@@ -6,8 +6,8 @@
  */
 import { isAbsolute } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { positionAt } from '../text/position.js';
-import { isNowhere, type Source, type Span } from '../text/source.js';
+import { positionAt } from '../source/position.js';
+import { isNowhere, type Source, type Span } from '../source/source.js';
 import { describeCode, markdownOfCode, summarizeCode, urlOfCode } from './catalogue.js';
 import { codes, type Code, type Severity } from './codes.js';
 import type { Diagnostic, Related } from './diagnostic.js';

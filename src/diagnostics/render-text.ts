@@ -6,10 +6,10 @@
  * With excerpts, for terminals, the source lines are shown and marked. User text is always escaped.
  */
 import { styleText } from 'node:util';
-import { maxOf, pushAll } from '../text/arrays.js';
-import { formatLocation } from '../text/position.js';
+import { maxOf, pushAll } from '../collections/arrays.js';
+import { formatLocation } from '../source/position.js';
 import { shorten } from '../text/shorten.js';
-import { isNowhere, type Span } from '../text/source.js';
+import { isNowhere, type Span } from '../source/source.js';
 import { escapeControls } from '../text/terminal.js';
 import type { Severity } from './codes.js';
 import { forExcerpts } from './conceal.js';

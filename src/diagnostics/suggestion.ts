@@ -2,7 +2,7 @@
  * Suggestions: edits that fix a diagnostic. Quick fixes, SARIF, GitHub annotations and `validate --fix` read them; nothing
  * reads the wording of a help text. `syntax/advice.ts` creates them together with their help.
  */
-import type { Span } from '../text/source.js';
+import type { Span } from '../source/source.js';
 
 /** One way to fix a diagnostic: `replacement` takes the place of `span`. */
 export interface Suggestion {

@@ -1,6 +1,6 @@
 /** Compares the types and values of exports, and finds the references to those that changed. */
 import { identical } from '../resolve/unify.js';
-import { byCodePoint } from '../text/order.js';
+import { byCodePoint } from '../collections/order.js';
 import { typeKey, typeToData } from '../types/data.js';
 import { markSecrets } from '../types/sensitive-fields.js';
 import { typeText } from '../types/type.js';

@@ -9,7 +9,7 @@ import { safeName } from '../model/safe-name.js';
 import { serviceFiles } from '../model/service-files.js';
 import { isRedacted, isSensitive } from '../secrecy/secrecy.js';
 import type { Entry, MapNode, Node } from '../syntax/node.js';
-import { memo } from '../text/memo.js';
+import { memo } from '../collections/memo.js';
 import type { Side, SideKey } from './model.js';
 import type { Difference } from './node-differences.js';
 

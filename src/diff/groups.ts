@@ -6,7 +6,7 @@ import type { AnsibleOptions } from '../model/inventory.js';
 import { tagGroup } from '../model/safe-name.js';
 import type { ConstructedGroup, GroupOrigin } from '../resolve/constructed-groups.js';
 import type { ResolvedHost } from '../resolve/resolve.js';
-import { byCodePoint } from '../text/order.js';
+import { byCodePoint } from '../collections/order.js';
 import { hostCollector, namesOf } from './host-sets.js';
 import type { HostPair } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';

@@ -5,7 +5,7 @@
  */
 import type { Cause, Change } from './model.js';
 import { causeKey } from './variables.js';
-import { groupedBy } from '../text/grouped-by.js';
+import { groupedBy } from '../collections/grouped-by.js';
 
 export interface HostGroup {
   readonly hosts: readonly string[];

@@ -1,6 +1,6 @@
 /** Helpers for grouping the hosts that share a change, and for caching comparisons. */
 import type { ResolvedHost } from '../resolve/resolve.js';
-import { memo } from '../text/memo.js';
+import { memo } from '../collections/memo.js';
 
 /** A change, and the hosts that share it. */
 export interface SharedChange<T> {

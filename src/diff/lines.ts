@@ -3,11 +3,11 @@
  * sections. Each line begins with a sign: `+` and `-` for additions and removals, `~` for changes,
  * `@` for hosts and the cause, and a space for everything else.
  */
-import { exportOriginText } from '../report/explain/explain-text.js';
-import { describeLayer } from '../report/explain/layers.js';
+import { exportOriginText } from '../query/explain/explain-text.js';
+import { describeLayer } from '../query/explain/layers.js';
 import { namesText } from '../text/fold-ranges.js';
-import { groupedBy } from '../text/grouped-by.js';
-import { formatLocation } from '../text/position.js';
+import { groupedBy } from '../collections/grouped-by.js';
+import { formatLocation } from '../source/position.js';
 import { escapeControls } from '../text/terminal.js';
 import { pathText } from '../text/path-text.js';
 import { groupByHosts, type HostGroup } from './host-groups.js';

@@ -6,7 +6,7 @@ import type { ResolvedHost, ResolvedInventory } from '../resolve/resolve.js';
 import { receivedValues } from '../resolve/received-values.js';
 import { isSensitive } from '../secrecy/secrecy.js';
 import type { Node } from '../syntax/node.js';
-import { groupedBy } from '../text/grouped-by.js';
+import { groupedBy } from '../collections/grouped-by.js';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 
 /** A host on both sides. The names differ if it was renamed. */

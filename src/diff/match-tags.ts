@@ -6,7 +6,7 @@ import type { Tag } from '../model/inventory.js';
 import type { ResolvedInventory } from '../resolve/resolve.js';
 import { identical } from '../resolve/unify.js';
 import { findEntry } from '../syntax/node.js';
-import { groupedBy } from '../text/grouped-by.js';
+import { groupedBy } from '../collections/grouped-by.js';
 import { displayNode } from './display.js';
 
 /** The renamed tags, old name → new name. */

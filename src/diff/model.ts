@@ -3,10 +3,10 @@
  * each difference, which lists all hosts that share it. Values are already formatted for display
  * and contain no secrets.
  */
-import type { Layer } from '../report/explain/layers.js';
+import type { Layer } from '../query/explain/layers.js';
 import type { ResolvedInventory } from '../resolve/resolve.js';
 import type { Document } from '../syntax/node.js';
-import type { Span } from '../text/source.js';
+import type { Span } from '../source/source.js';
 import type { ExportOrigin } from '../upstream/export-origins.js';
 import type { OwnExport } from '../upstream/own-exports.js';
 import type { ReferenceUse } from '../upstream/upstreams.js';

@@ -7,7 +7,7 @@ import { keyIndexer } from '../resolve/overlay.js';
 import { identical } from '../resolve/unify.js';
 import { isSensitive } from '../secrecy/secrecy.js';
 import type { MapNode, Node } from '../syntax/node.js';
-import { pushAll } from '../text/arrays.js';
+import { pushAll } from '../collections/arrays.js';
 
 /** A path in the compared values, with the value of each side. */
 export interface Difference {

@@ -4,10 +4,10 @@
  */
 import type { ResolvedHost } from '../resolve/resolve.js';
 import { identical } from '../resolve/unify.js';
-import { explainLeaves, type Contribution, type Leaf } from '../report/explain/explain.js';
-import { layersOf, type Layer } from '../report/explain/layers.js';
-import { memo } from '../text/memo.js';
-import { textAt, spanOf, type Span } from '../text/source.js';
+import { explainLeaves, type Contribution, type Leaf } from '../query/explain/explain.js';
+import { layersOf, type Layer } from '../query/explain/layers.js';
+import { memo } from '../collections/memo.js';
+import { textAt, spanOf, type Span } from '../source/source.js';
 import type { ReferenceUse } from '../upstream/upstreams.js';
 import type { HostPair } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';

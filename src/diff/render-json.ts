@@ -3,9 +3,9 @@
  * marked with `redacted`. Each list of hosts is written once, and changes refer to it by index.
  */
 import { jsonList, jsonObject, type JsonStyle } from '../model/json.js';
-import { positionAt } from '../text/position.js';
-import type { Span } from '../text/source.js';
-import { originData } from '../report/explain/explain-text.js';
+import { positionAt } from '../source/position.js';
+import type { Span } from '../source/source.js';
+import { originData } from '../query/explain/explain-text.js';
 import { hostSets } from './host-groups.js';
 import type { Aspect, Cause, Change, Diff } from './model.js';
 import type { SideName, SideNames } from './render-text.js';

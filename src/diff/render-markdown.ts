@@ -4,7 +4,7 @@
  * interpreted as markup. The result has at most `limit` characters; lines that do not fit are
  * counted.
  */
-import { maxOf } from '../text/arrays.js';
+import { maxOf } from '../collections/arrays.js';
 import { escapeControls } from '../text/terminal.js';
 import { sectionsOf, summaryOf, type Block, type ChangeLine, type DiffSection } from './lines.js';
 import type { Diff } from './model.js';

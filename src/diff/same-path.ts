@@ -1,6 +1,6 @@
 /** Compares absolute paths from two inventories that may be in different folders. */
 import { isAbsolute } from 'node:path';
-import { relativePath } from '../text/relative-path.js';
+import { relativePath } from '../source/relative-path.js';
 
 /** Whether two paths are equal, either absolutely or relative to the folders of their inventories. */
 export function samePath(

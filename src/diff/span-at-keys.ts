@@ -1,6 +1,6 @@
 /** Finds where the files of a side define something. */
 import { findEntry, type Document, type Node } from '../syntax/node.js';
-import type { Span } from '../text/source.js';
+import type { Span } from '../source/source.js';
 
 /**
  * Returns the span of the value at `keys` in the file `path`, or else of the innermost key that

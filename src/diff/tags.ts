@@ -2,9 +2,9 @@
 import type { Inventory, Tag } from '../model/inventory.js';
 import { includeChains } from '../resolve/tag-sets.js';
 import type { ResolvedHost } from '../resolve/resolve.js';
-import { memo } from '../text/memo.js';
-import { byCodePoint } from '../text/order.js';
-import type { Span } from '../text/source.js';
+import { memo } from '../collections/memo.js';
+import { byCodePoint } from '../collections/order.js';
+import type { Span } from '../source/source.js';
 import { memoizePairs, hostCollector, namesOf } from './host-sets.js';
 import type { HostPair } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';

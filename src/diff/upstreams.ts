@@ -1,11 +1,11 @@
 /** Compares the values of upstream references. Each changed value is reported once. */
 import { identical } from '../resolve/unify.js';
-import { byCodePoint } from '../text/order.js';
+import { byCodePoint } from '../collections/order.js';
 import { typeKey } from '../types/data.js';
 import { typeText } from '../types/type.js';
-import { relativePath } from '../text/relative-path.js';
-import { pathFrom } from '../text/path-from.js';
-import type { Span } from '../text/source.js';
+import { relativePath } from '../source/relative-path.js';
+import { pathFrom } from '../source/path-from.js';
+import type { Span } from '../source/source.js';
 import type { ReferenceUse } from '../upstream/upstreams.js';
 import { addedOrRemoved, type Change, type DisplayValue, type Side } from './model.js';
 import { redactedDisplay, displaySide, displayText } from './display.js';

@@ -4,9 +4,9 @@
  * compared only once. Unchanged files have identical nodes on both sides, which are skipped at no
  * cost.
  */
-import { pushAll } from '../text/arrays.js';
-import { memo } from '../text/memo.js';
-import { byCodePoint } from '../text/order.js';
+import { pushAll } from '../collections/arrays.js';
+import { memo } from '../collections/memo.js';
+import { byCodePoint } from '../collections/order.js';
 import { safeName } from '../model/safe-name.js';
 import { pathText } from '../text/path-text.js';
 import type { MapNode, Node } from '../syntax/node.js';

@@ -3,7 +3,7 @@
  * directory.
  */
 import { join } from 'node:path';
-import type { System } from '../system.js';
+import type { System } from '../platform/system.js';
 import type { CommandFor } from '../text/own-command.js';
 import { ok, type CheckResult } from './finding.js';
 import { findProgram } from './source-file.js';

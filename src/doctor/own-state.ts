@@ -3,8 +3,8 @@ import type { LoadedInventory } from '../pipeline.js';
 import { stateDeclarationOf } from '../state/declaration.js';
 import { exposuresOf } from '../state/exposed-state.js';
 import { readState } from '../state/read-state.js';
-import type { System } from '../system.js';
-import { startOf } from '../text/source.js';
+import type { System } from '../platform/system.js';
+import { startOf } from '../source/source.js';
 import { ok, type CheckResult } from './finding.js';
 
 /**

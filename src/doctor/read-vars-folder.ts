@@ -2,10 +2,10 @@
 import { basename, extname, join } from 'node:path';
 import { readSource } from '../load/read-source.js';
 import type { Node } from '../syntax/node.js';
-import { parseDocument } from '../syntax/parse.js';
-import { displayName } from '../text/display-name.js';
-import type { System } from '../system.js';
-import { positionAt } from '../text/position.js';
+import { parseDocument } from '../syntax/read/parse.js';
+import { displayName } from '../source/display-name.js';
+import type { System } from '../platform/system.js';
+import { positionAt } from '../source/position.js';
 
 /** A variable in a file. */
 export interface VarsEntry {

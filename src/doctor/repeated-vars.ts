@@ -6,12 +6,12 @@
  * - Another file overrides the variable, and the inventory has the overriding value.
  */
 import { basename, dirname } from 'node:path';
-import { displayName } from '../text/display-name.js';
-import { groupedBy } from '../text/grouped-by.js';
+import { displayName } from '../source/display-name.js';
+import { groupedBy } from '../collections/grouped-by.js';
 import { shellWord } from '../text/shell-word.js';
 import type { Node } from '../syntax/node.js';
 import { identical } from '../resolve/unify.js';
-import type { System } from '../system.js';
+import type { System } from '../platform/system.js';
 import type { AnsibleView } from './ansible-view.js';
 import type { CheckResult } from './finding.js';
 import type { VarsEntry, VarsFolder } from './read-vars-folder.js';

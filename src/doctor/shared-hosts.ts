@@ -5,8 +5,8 @@
  */
 import { resolve } from 'node:path';
 import { validatePath, type Resolution } from '../pipeline.js';
-import type { System } from '../system.js';
-import { displayName } from '../text/display-name.js';
+import type { System } from '../platform/system.js';
+import { displayName } from '../source/display-name.js';
 import type { CheckResult } from './finding.js';
 
 /**

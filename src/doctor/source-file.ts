@@ -4,8 +4,8 @@
  */
 import { basename, delimiter, dirname, extname, isAbsolute, join, resolve } from 'node:path';
 
-import { displayName } from '../text/display-name.js';
-import type { System } from '../system.js';
+import { displayName } from '../source/display-name.js';
+import type { System } from '../platform/system.js';
 import { commandFor } from '../text/own-command.js';
 import { fileWord, shellWord } from '../text/shell-word.js';
 import { ok, type CheckResult } from './finding.js';

@@ -5,7 +5,7 @@
  * are overridden by both.
  */
 import { join } from 'node:path';
-import type { System } from '../system.js';
+import type { System } from '../platform/system.js';
 import type { AnsibleView } from './ansible-view.js';
 import { ok, type CheckResult } from './finding.js';
 import { readVarsFolder, type VarsEntry, type VarsFolder } from './read-vars-folder.js';

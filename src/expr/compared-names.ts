@@ -4,8 +4,8 @@
  * `inventory_services … is contains('app')`, `inventory_hostname == 'web1'`,
  * `stage in ['dev', 'prod']`.
  */
-import { wordSpan } from '../text/word-span.js';
-import { spanOf, type Span, type Spanned } from '../text/source.js';
+import { wordSpan } from '../source/word-span.js';
+import { spanOf, type Span, type Spanned } from '../source/source.js';
 import { expressionAt, partsOf, type Expression } from './expressions.js';
 import { codeRanges, type JinjaForm, type ValueKeys } from './scan-jinja.js';
 

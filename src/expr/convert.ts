@@ -5,7 +5,7 @@
  */
 import { isSpecial, type Data } from '../model/component-data.js';
 import { unknownText, type Entry, type Node, type UnknownNode } from '../syntax/node.js';
-import type { Span, Spanned } from '../text/source.js';
+import type { Span, Spanned } from '../source/source.js';
 import { mayBecomeTemplate } from '@inventory-script/jinja/template-markers';
 import { textOfResult, trusted, type Final, type Raw, type Unknown } from './expressions.js';
 import { dictOf, list } from '@inventory-script/jinja';

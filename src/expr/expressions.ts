@@ -5,8 +5,8 @@
  */
 import type { Help } from '../diagnostics/suggestion.js';
 import { asWord, nearestName } from '../syntax/advice.js';
-import { memo } from '../text/memo.js';
-import type { Span, Spanned } from '../text/source.js';
+import { memo } from '../collections/memo.js';
+import type { Span, Spanned } from '../source/source.js';
 import {
   findUnavailable,
   findUnavailableIn,

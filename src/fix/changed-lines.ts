@@ -7,8 +7,8 @@ import { secretRanges } from '../diagnostics/redact.js';
 import type { Resolution } from '../pipeline.js';
 import { redactRanges } from '../secrecy/redact-text.js';
 import { redacted } from '../secrecy/secrecy.js';
-import { lineRange, positionAt } from '../text/position.js';
-import type { Source } from '../text/source.js';
+import { lineRange, positionAt } from '../source/position.js';
+import type { Source } from '../source/source.js';
 import type { FixOutcome } from './apply-suggestions.js';
 import type { FixedFile } from './edited-files.js';
 

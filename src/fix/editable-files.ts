@@ -1,9 +1,9 @@
 /** Limits the files that `format` and `--fix` may edit, because an inventory can include or link to any file. */
 import { dirname } from 'node:path';
 import { workTreeOf } from '../git/work-tree.js';
-import type { System } from '../system.js';
-import { memo } from '../text/memo.js';
-import { isWithin } from '../text/relative-path.js';
+import type { System } from '../platform/system.js';
+import { memo } from '../collections/memo.js';
+import { isWithin } from '../source/relative-path.js';
 
 /**
  * Returns a function that tests whether a file, with links resolved, is in the repository of `inventory`. Without a

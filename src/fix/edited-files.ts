@@ -2,11 +2,11 @@
  * An immutable set of files with unsaved edits. Each round of edits returns a new set, so a fix can
  * be tried and discarded.
  */
-import { overlay, type FileRead, type System } from '../system.js';
-import { edited, offsetBefore, type TextEdit } from '../text/edits.js';
-import { groupedBy } from '../text/grouped-by.js';
-import { memo } from '../text/memo.js';
-import type { Source, Span } from '../text/source.js';
+import { overlay, type FileRead, type System } from '../platform/system.js';
+import { edited, offsetBefore, type TextEdit } from '../source/edits.js';
+import { groupedBy } from '../collections/grouped-by.js';
+import { memo } from '../collections/memo.js';
+import type { Source, Span } from '../source/source.js';
 
 /** A file and its new text. */
 export interface FixedFile {

@@ -1,6 +1,6 @@
 /** Asks Git which files differ between two revisions, and which files it ignores. */
 import { join, resolve } from 'node:path';
-import type { System } from '../system.js';
+import type { System } from '../platform/system.js';
 import { openRepository, runGit, type GitFailure, type Repository } from './repository.js';
 
 /**

@@ -3,8 +3,8 @@
  * `System`. Failures are returned as a message with help. Revisions are not trusted: they can never become options.
  */
 import { dirname, join, sep } from 'node:path';
-import { relativePath } from '../text/relative-path.js';
-import type { ProgramRun, System } from '../system.js';
+import { relativePath } from '../source/relative-path.js';
+import type { ProgramRun, System } from '../platform/system.js';
 import { nearest, didYouMean } from '../text/suggest.js';
 
 /** The reason why a Git operation failed, as a message for users. */

@@ -5,8 +5,8 @@
  * `fetchMissing` then loads all such files at once.
  */
 import { join } from 'node:path';
-import type { System } from '../system.js';
-import { memo } from '../text/memo.js';
+import type { System } from '../platform/system.js';
+import { memo } from '../collections/memo.js';
 import { openRepository, type Commit, type GitFailure, type Repository } from './repository.js';
 import {
   isLink,

@@ -2,8 +2,8 @@
  * Checks whether Git would commit a file. Git itself is asked, so that all its ignore rules apply.
  */
 import { dirname, join } from 'node:path';
-import { relativePath } from '../text/relative-path.js';
-import type { ProgramRun, System } from '../system.js';
+import { relativePath } from '../source/relative-path.js';
+import type { ProgramRun, System } from '../platform/system.js';
 import { openRepository, type Repository } from './repository.js';
 
 export type Tracking =

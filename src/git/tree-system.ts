@@ -4,8 +4,8 @@
  * it for the next fetch.
  */
 import { dirname, isAbsolute, join, resolve } from 'node:path';
-import { relativePath } from '../text/relative-path.js';
-import { maxFileBytes, type FileRead, type System, type Unreadable } from '../system.js';
+import { relativePath } from '../source/relative-path.js';
+import { maxFileBytes, type FileRead, type System, type Unreadable } from '../platform/system.js';
 import type { Repository } from './repository.js';
 
 /** A file, a link, or the location of a submodule. */

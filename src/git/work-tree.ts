@@ -1,6 +1,6 @@
 /** Finds Git work trees without running Git. */
 import { dirname, join } from 'node:path';
-import type { System } from '../system.js';
+import type { System } from '../platform/system.js';
 
 /** Returns the root of the work tree that contains a folder. A home directory under version control does not count. */
 export function workTreeOf(system: System, folder: string): string | undefined {

@@ -7,7 +7,7 @@
 import type { Node } from '../syntax/node.js';
 import { overlay, settle, type OverlayListener } from '../resolve/overlay.js';
 import { identical } from '../resolve/unify.js';
-import { memo } from '../text/memo.js';
+import { memo } from '../collections/memo.js';
 import { noVariables, type AnsibleInventory } from './ansible-document.js';
 import type { GroupTree, GroupCombination, RankedGroup } from './group-tree.js';
 

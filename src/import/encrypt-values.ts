@@ -6,8 +6,8 @@
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
 import type { Node } from '../syntax/node.js';
-import { pushAll } from '../text/arrays.js';
-import { groupedBy } from '../text/grouped-by.js';
+import { pushAll } from '../collections/arrays.js';
+import { groupedBy } from '../collections/grouped-by.js';
 import { asSensitive } from '../secrecy/secrecy.js';
 import { ownersOf, variablesOf, withVariables, type AnsibleInventory } from './ansible-document.js';
 import type { AnsibleSession } from './ansible/session.js';

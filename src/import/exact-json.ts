@@ -2,9 +2,9 @@
  * Reads Ansible's JSON output without loss: integers keep every digit, `1.0` stays a float. All
  * values get the same location, because they do not come from a file.
  */
-import { readPythonJson, type JsonRead } from '../syntax/json.js';
+import { readPythonJson, type JsonRead } from '../syntax/read/json.js';
 import { findEntry, type MapNode, type Node } from '../syntax/node.js';
-import type { Source, Span } from '../text/source.js';
+import type { Source, Span } from '../source/source.js';
 
 /** The placeholder location for values that do not come from a file. */
 export const nowhere: Span = {

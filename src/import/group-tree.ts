@@ -5,8 +5,8 @@
  */
 import type { Node } from '../syntax/node.js';
 import { identical } from '../resolve/unify.js';
-import { memo } from '../text/memo.js';
-import { byCodePoint } from '../text/order.js';
+import { memo } from '../collections/memo.js';
+import { byCodePoint } from '../collections/order.js';
 import { noVariables, type AnsibleInventory, type Variables } from './ansible-document.js';
 
 /** A group; `rank` is its index in `GroupTree.groups`. */

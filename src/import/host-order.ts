@@ -2,8 +2,8 @@
  * Decides the order in which hosts are written. Starts from the source order and adjusts it so
  * that, as far as possible, every group keeps the order of its hosts.
  */
-import { memo } from '../text/memo.js';
-import { byCodePoint } from '../text/order.js';
+import { memo } from '../collections/memo.js';
+import { byCodePoint } from '../collections/order.js';
 import type { AnsibleGroup } from './ansible-document.js';
 
 export interface HostOrder {

@@ -1,6 +1,6 @@
 /** The inputs of an import: the files that Ansible read, and the folders that could add or hide files. */
 import { dirname, resolve } from 'node:path';
-import type { System } from '../system.js';
+import type { System } from '../platform/system.js';
 
 export interface ImportOrigin {
   /**

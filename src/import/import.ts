@@ -6,7 +6,7 @@
  */
 import { hasErrors, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { safeName } from '../model/safe-name.js';
-import type { System } from '../system.js';
+import type { System } from '../platform/system.js';
 import { withVariables, type AnsibleInventory } from './ansible-document.js';
 import { withAnsible, type AnsibleSession } from './ansible/session.js';
 import { checkRepresentable } from './check-representable.js';

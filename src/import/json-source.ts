@@ -6,7 +6,7 @@
  * left to Ansible.
  */
 import type { Entry, MapNode, Node } from '../syntax/node.js';
-import type { Source, Span } from '../text/source.js';
+import type { Source, Span } from '../source/source.js';
 import { entriesOf, isNotFinite, nowhere, readExactJson, valueAt } from './exact-json.js';
 
 export interface ScriptOutput {

@@ -6,7 +6,7 @@
 import type { Node } from '../syntax/node.js';
 import { settle } from '../resolve/overlay.js';
 import { identical, unify } from '../resolve/unify.js';
-import { memo } from '../text/memo.js';
+import { memo } from '../collections/memo.js';
 import { merged, type GroupValue, type Contest, type HashBehaviour } from './contests.js';
 import type { GroupCombination, RankedGroup } from './group-tree.js';
 import { retainedCandidates, type Retained } from './orders.js';

@@ -5,12 +5,12 @@
 import { resolve } from 'node:path';
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { readSource } from '../load/read-source.js';
-import type { System } from '../system.js';
+import type { System } from '../platform/system.js';
 import { counted } from '../text/counted.js';
-import { displayName } from '../text/display-name.js';
-import { lineRange } from '../text/position.js';
+import { displayName } from '../source/display-name.js';
+import { lineRange } from '../source/position.js';
 import { fileWord } from '../text/shell-word.js';
-import { startOf, type Span } from '../text/source.js';
+import { startOf, type Span } from '../source/source.js';
 import { readMessages, reportsSkipping, type AnsibleMessage } from './ansible/messages.js';
 import type { LogEntry } from './ansible/session.js';
 import { entriesOf, printed, readExactJson, valueAt } from './exact-json.js';

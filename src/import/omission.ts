@@ -1,6 +1,6 @@
 /** Parts of the sources that the result does not have. The summary counts them, and the report lists them. */
 import { counted } from '../text/counted.js';
-import type { Span } from '../text/source.js';
+import type { Span } from '../source/source.js';
 
 const kinds = ['value', 'comment', 'file'] as const;
 

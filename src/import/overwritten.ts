@@ -5,9 +5,9 @@
 import { dirname } from 'node:path';
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
 import { identical } from '../resolve/unify.js';
-import { plainType } from '../syntax/plain-scalars.js';
-import { groupedBy } from '../text/grouped-by.js';
-import { formatLocation } from '../text/position.js';
+import { plainType } from '../syntax/read/plain-scalars.js';
+import { groupedBy } from '../collections/grouped-by.js';
+import { formatLocation } from '../source/position.js';
 import { ownersOf, variablesOf } from './ansible-document.js';
 import { merged, type HashBehaviour } from './contests.js';
 import type { Omission } from './omission.js';

@@ -5,7 +5,7 @@
 import type { MapNode, Node } from '../syntax/node.js';
 import { settle } from '../resolve/overlay.js';
 import { identical } from '../resolve/unify.js';
-import { memo } from '../text/memo.js';
+import { memo } from '../collections/memo.js';
 import { noVariables, type AnsibleInventory } from './ansible-document.js';
 import { findContests, merged, type Contest, type HashBehaviour } from './contests.js';
 import { nowhere } from './exact-json.js';

@@ -11,10 +11,10 @@ import {
   type Related,
 } from '../diagnostics/diagnostic.js';
 import { resolvePath } from '../pipeline.js';
-import type { System } from '../system.js';
-import { groupedBy } from '../text/grouped-by.js';
+import type { System } from '../platform/system.js';
+import { groupedBy } from '../collections/grouped-by.js';
 import { shellWord } from '../text/shell-word.js';
-import { nowhere, type Span } from '../text/source.js';
+import { nowhere, type Span } from '../source/source.js';
 import {
   parseAnsibleDocument,
   type AnsibleDocument,

@@ -5,9 +5,9 @@
 import { join, resolve } from 'node:path';
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
 import { readSource } from '../load/read-source.js';
-import { parseDocument } from '../syntax/parse.js';
-import type { System } from '../system.js';
-import type { Span } from '../text/source.js';
+import { parseDocument } from '../syntax/read/parse.js';
+import type { System } from '../platform/system.js';
+import type { Span } from '../source/source.js';
 import {
   joinDocuments,
   ownersOf,

@@ -1,6 +1,6 @@
 /** Finds the most precise source location for a group, host or variable. */
 import { identical } from '../resolve/unify.js';
-import type { Span } from '../text/source.js';
+import type { Span } from '../source/source.js';
 import type { GroupTree } from './group-tree.js';
 import type { Owner } from './outline/outline.js';
 import type { Sources } from './read-sources.js';

@@ -1,7 +1,7 @@
 /** Reports source files and folders that have no effect, which users may not be aware of. */
 import { resolve } from 'node:path';
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
-import type { System } from '../system.js';
+import type { System } from '../platform/system.js';
 import { fileWord } from '../text/shell-word.js';
 import { nearest, didYouMean } from '../text/suggest.js';
 import type { AnsibleInventory } from './ansible-document.js';

@@ -5,7 +5,7 @@
  */
 import { dirname, extname, join, resolve } from 'node:path';
 import { regexMatcher } from '../expr/expressions.js';
-import type { System } from '../system.js';
+import type { System } from '../platform/system.js';
 import type { AnsibleInventory } from './ansible-document.js';
 import type { AnsibleSettings } from './ansible/settings.js';
 

@@ -2,7 +2,7 @@
 import type { Diagnostic } from '../diagnostics/diagnostic.js';
 import type { Document } from '../syntax/node.js';
 import { pathAt } from '../syntax/path-at.js';
-import { textAt } from '../text/source.js';
+import { textAt } from '../source/source.js';
 import type { Fix } from './finding.js';
 
 export function fixOfAdopted(

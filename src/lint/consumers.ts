@@ -6,7 +6,7 @@ import { dirname } from 'node:path';
 import { diagnostic } from '../diagnostics/diagnostic.js';
 import type { Resolution } from '../pipeline.js';
 import { commandFor } from '../text/own-command.js';
-import { pathFrom } from '../text/path-from.js';
+import { pathFrom } from '../source/path-from.js';
 import { mayHoldReferences, parseReferences } from '../upstream/reference-text.js';
 import { plain, type Finding } from './finding.js';
 import { inventoryOf, type Linted } from './linted.js';

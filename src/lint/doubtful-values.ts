@@ -9,7 +9,7 @@ import { variableLayers } from '../model/variable-layers.js';
 import { isSensitive } from '../secrecy/secrecy.js';
 import { quoteValue } from '../syntax/advice.js';
 import type { Entry, Node } from '../syntax/node.js';
-import { textAt } from '../text/source.js';
+import { textAt } from '../source/source.js';
 import { plain, type Finding } from './finding.js';
 import { filesOf, type Linted } from './linted.js';
 

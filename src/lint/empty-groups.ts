@@ -4,8 +4,8 @@
  */
 import { diagnostic } from '../diagnostics/diagnostic.js';
 import { constructedGroup } from '../model/safe-name.js';
-import { memo } from '../text/memo.js';
-import type { Span, Spanned } from '../text/source.js';
+import { memo } from '../collections/memo.js';
+import type { Span, Spanned } from '../source/source.js';
 import { removable, type Finding } from './finding.js';
 import { hasHosts, inventoryOf, type Linted } from './linted.js';
 import { unknownNamesIn } from './unknown-names.js';

@@ -1,7 +1,7 @@
 /** A lint finding: a diagnostic and, optionally, a fix that does not affect any host. */
 import type { Code } from '../diagnostics/codes.js';
 import type { Diagnostic } from '../diagnostics/diagnostic.js';
-import type { Span } from '../text/source.js';
+import type { Span } from '../source/source.js';
 
 /** A map entry to remove, identified by its key, or a range of text. */
 export type Removal =

@@ -11,10 +11,10 @@ import { editedFiles, type FixedFile, type EditedFiles } from '../fix/edited-fil
 import { safeSubset } from '../fix/safe-subset.js';
 import { validatePath, type Resolution } from '../pipeline.js';
 import type { ResolvedInventory } from '../resolve/resolve.js';
-import type { System } from '../system.js';
-import type { TextEdit } from '../text/edits.js';
-import { byCodePoint } from '../text/order.js';
-import type { Span } from '../text/source.js';
+import type { System } from '../platform/system.js';
+import type { TextEdit } from '../source/edits.js';
+import { byCodePoint } from '../collections/order.js';
+import type { Span } from '../source/source.js';
 import { findingsWithAdopted } from './lint.js';
 import type { Finding, Fix } from './finding.js';
 import { lintOptionsFor, type RelatedInventories } from './neighbours.js';

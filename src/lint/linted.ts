@@ -5,8 +5,8 @@
 import { dirname, join } from 'node:path';
 import type { FileDefinitions, Inventory, Service, Tag } from '../model/inventory.js';
 import type { Resolution } from '../pipeline.js';
-import { memo } from '../text/memo.js';
-import type { Span } from '../text/source.js';
+import { memo } from '../collections/memo.js';
+import type { Span } from '../source/source.js';
 
 /** Related inventories, and whether the list is complete. */
 export interface Neighbours {

@@ -6,8 +6,8 @@
 import { fold, traceEntries, type Algebra, type Trace, type Write } from '../resolve/trace.js';
 import { identical } from '../resolve/unify.js';
 import type { Entry, Node } from '../syntax/node.js';
-import { pushAll } from '../text/arrays.js';
-import type { Span } from '../text/source.js';
+import { pushAll } from '../collections/arrays.js';
+import type { Span } from '../source/source.js';
 
 /** The effect of each source value on the hosts. A non-empty map is classified by its entries. */
 export interface Marks {

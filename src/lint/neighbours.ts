@@ -6,11 +6,11 @@
 import { dirname, join } from 'node:path';
 import { resolvePath, type Resolution } from '../pipeline.js';
 import { everything } from '../resolve/select.js';
-import type { ParseText } from '../syntax/parse.js';
-import type { System } from '../system.js';
-import { pathFrom } from '../text/path-from.js';
-import { isWithin } from '../text/relative-path.js';
-import { runSteps } from '../text/steps.js';
+import type { ParseText } from '../syntax/read/parse.js';
+import type { System } from '../platform/system.js';
+import { pathFrom } from '../source/path-from.js';
+import { isWithin } from '../source/relative-path.js';
+import { runSteps } from '../collections/steps.js';
 import type { Neighbours, LintedOptions } from './linted.js';
 
 /** The maximum folder depth and number of files for each search. */

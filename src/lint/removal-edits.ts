@@ -16,9 +16,9 @@ import {
 import { isCommentLine, linesBefore } from '../syntax/scan/lines.js';
 import { isProperty } from '../syntax/scan/token.js';
 import { tokensIn } from '../syntax/scan/tokens.js';
-import { pushAll } from '../text/arrays.js';
-import type { TextEdit } from '../text/edits.js';
-import type { Source, Span } from '../text/source.js';
+import { pushAll } from '../collections/arrays.js';
+import type { TextEdit } from '../source/edits.js';
+import type { Source, Span } from '../source/source.js';
 import type { Removal } from './finding.js';
 import {
   blockRange,

@@ -18,7 +18,7 @@ import {
   readLine,
   type Line,
 } from '../syntax/scan/lines.js';
-import type { Span } from '../text/source.js';
+import type { Span } from '../source/source.js';
 
 export interface RangeEdit {
   readonly start: number;

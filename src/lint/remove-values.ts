@@ -6,8 +6,8 @@
  */
 import { effectOf } from '../resolve/overlay.js';
 import type { Entry, Node } from '../syntax/node.js';
-import { groupedBy } from '../text/grouped-by.js';
-import { memo } from '../text/memo.js';
+import { groupedBy } from '../collections/grouped-by.js';
+import { memo } from '../collections/memo.js';
 import { isSame, isSameWithout, mergedOf, pruned } from './merge-without.js';
 import type { Rank } from './trace-values.js';
 

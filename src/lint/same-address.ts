@@ -8,7 +8,7 @@ import { ownValues, receivedValues } from '../resolve/received-values.js';
 import type { ResolvedHost } from '../resolve/resolve.js';
 import { isSensitive } from '../secrecy/secrecy.js';
 import { findEntry, type Node } from '../syntax/node.js';
-import { groupedBy } from '../text/grouped-by.js';
+import { groupedBy } from '../collections/grouped-by.js';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { plain, type Finding } from './finding.js';
 import type { Linted } from './linted.js';

@@ -7,7 +7,7 @@ import { diagnostic } from '../diagnostics/diagnostic.js';
 import type { Service, Template } from '../model/inventory.js';
 import { serviceFiles } from '../model/service-files.js';
 import { variableLayers } from '../model/variable-layers.js';
-import { pathFrom } from '../text/path-from.js';
+import { pathFrom } from '../source/path-from.js';
 import { plain, type Finding } from './finding.js';
 import { filesOf, inventoryOf, type Linted } from './linted.js';
 import { textsIn } from './texts.js';

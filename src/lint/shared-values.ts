@@ -7,7 +7,7 @@ import { emitList } from '../ansible/list.js';
 import { diagnostic } from '../diagnostics/diagnostic.js';
 import type { ResolvedInventory } from '../resolve/resolve.js';
 import { findEntry } from '../syntax/node.js';
-import { startOf, type Span } from '../text/source.js';
+import { startOf, type Span } from '../source/source.js';
 import { plain, type Finding } from './finding.js';
 import { inventoryOf, type Linted } from './linted.js';
 

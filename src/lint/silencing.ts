@@ -2,7 +2,7 @@
 import { codes, type Code } from '../diagnostics/codes.js';
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { mayBeSilenced, type IgnoreComment } from '../syntax/ignore-comments.js';
-import { spanOf, type Span } from '../text/source.js';
+import { spanOf, type Span } from '../source/source.js';
 import { plain, type Finding } from './finding.js';
 import { suggestedCode } from './settings.js';
 

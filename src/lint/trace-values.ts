@@ -7,9 +7,9 @@ import type { HostDefinition, Tag } from '../model/inventory.js';
 import { transportNames } from '../model/transport-names.js';
 import type { ResolvedHost, ResolvedInventory } from '../resolve/resolve.js';
 import { findEntry, type Entry, type MapNode, type Node } from '../syntax/node.js';
-import { groupedBy } from '../text/grouped-by.js';
+import { groupedBy } from '../collections/grouped-by.js';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
-import { memo } from '../text/memo.js';
+import { memo } from '../collections/memo.js';
 import { choose, valueMarker, type Marks } from './needed-values.js';
 
 /** Records how the values of an inventory are used. */

@@ -9,8 +9,8 @@ import { buildExports } from '../model/build-shared.js';
 import { secretSpansOf } from '../model/secret-spans.js';
 import { findEntry, type MapNode, type Node } from '../syntax/node.js';
 import { endOfLine, skipBlanks } from '../syntax/scan/characters.js';
-import { sketchOf } from '../syntax/sketch.js';
-import { textAt, type Source, type Span } from '../text/source.js';
+import { sketchOf } from '../syntax/read/sketch.js';
+import { textAt, type Source, type Span } from '../source/source.js';
 
 /**
  * Redacts the errors in `source`, keeping their order. An error inside a secret keeps only its code

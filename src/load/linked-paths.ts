@@ -1,12 +1,12 @@
 /**
  * Resolves the relative paths in a symlinked file once, at load time, so that later uses
- * (`text/path-from.ts`) need no disk access.
+ * (`source/path-from.ts`) need no disk access.
  */
 import { basename, dirname, resolve } from 'node:path';
 import { defaultStatePath } from '../state/declaration.js';
 import type { MapNode, Node } from '../syntax/node.js';
-import type { System } from '../system.js';
-import type { Source } from '../text/source.js';
+import type { System } from '../platform/system.js';
+import type { Source } from '../source/source.js';
 import { resolveFrom } from './paths.js';
 
 /** The fields that hold a path, in every kind of file. */

@@ -21,15 +21,15 @@ import {
   type Node,
   type StringNode,
 } from '../syntax/node.js';
-import { withoutOddBlanks } from '../syntax/odd-blanks.js';
-import type { ParseText } from '../syntax/parse.js';
-import type { System } from '../system.js';
-import { pushAll } from '../text/arrays.js';
-import { displayName } from '../text/display-name.js';
-import { memo } from '../text/memo.js';
+import { withoutOddBlanks } from '../syntax/errors/odd-blanks.js';
+import type { ParseText } from '../syntax/read/parse.js';
+import type { System } from '../platform/system.js';
+import { pushAll } from '../collections/arrays.js';
+import { displayName } from '../source/display-name.js';
+import { memo } from '../collections/memo.js';
 import { nameChain } from '../text/name-chain.js';
-import { linkHelp, pathFrom } from '../text/path-from.js';
-import { startOf, spanOf, type Source, type Span, type Spanned } from '../text/source.js';
+import { linkHelp, pathFrom } from '../source/path-from.js';
+import { startOf, spanOf, type Source, type Span, type Spanned } from '../source/source.js';
 import { nearest } from '../text/suggest.js';
 import type { UpstreamStates } from '../upstream/resolve-reference.js';
 import { openUpstreams, type Upstreams, type PendingUpstreams } from '../upstream/upstreams.js';

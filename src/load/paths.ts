@@ -3,8 +3,8 @@
  */
 import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { regexMatcher } from '../expr/expressions.js';
-import { lazyPackage } from '../lazy-package.js';
-import type { System } from '../system.js';
+import { lazyPackage } from '../platform/lazy-package.js';
+import type { System } from '../platform/system.js';
 
 /** A file's path and, if that goes through a symlink, its real path. */
 export interface NamedFile {

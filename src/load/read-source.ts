@@ -1,9 +1,9 @@
 /** Reads a file into a `Source`, or returns one diagnostic that explains why it cannot be read. */
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
-import type { System } from '../system.js';
-import { displayName } from '../text/display-name.js';
-import { startOf, type Source } from '../text/source.js';
-import { decodeUtf8, describeByte, type NotText } from '../text/utf8.js';
+import type { System } from '../platform/system.js';
+import { displayName } from '../source/display-name.js';
+import { startOf, type Source } from '../source/source.js';
+import { decodeUtf8, describeByte, type NotText } from '../source/utf8.js';
 
 /** Reads `path` as UTF-8 and strips any byte-order mark. `target` is its real path. */
 export function readSource(

@@ -11,20 +11,20 @@ import {
   type InitializeParams,
   type InitializeResult,
 } from 'vscode-languageserver/node';
-import { nodeSystem, overlay, type System } from '../system.js';
-import { connect, type Channel } from './channel.js';
-import { Client } from './client.js';
-import { toDiagnostic } from './convert.js';
-import { followWorkspace } from './follow-workspace.js';
-import { guardHandlers } from './guard-handlers.js';
-import { observeDisk } from './observe-disk.js';
-import { createPaths, type Paths } from './paths.js';
-import { hasOwnSection } from './recognize.js';
-import { RequestQueue } from './request-queue.js';
-import { Scheduler, type ScheduledWork } from './scheduler.js';
-import { serveFeatures, capabilities } from './serve-features.js';
-import { lensCapabilities } from './serve-lenses.js';
-import { createSession, type Session } from './session.js';
+import { nodeSystem, overlay, type System } from '../platform/system.js';
+import { connect, type Channel } from './protocol/channel.js';
+import { Client } from './protocol/client.js';
+import { toDiagnostic } from './protocol/convert.js';
+import { followWorkspace } from './protocol/follow-workspace.js';
+import { guardHandlers } from './protocol/guard-handlers.js';
+import { observeDisk } from './session/observe-disk.js';
+import { createPaths, type Paths } from './protocol/paths.js';
+import { hasOwnSection } from './session/recognize.js';
+import { RequestQueue } from './protocol/request-queue.js';
+import { Scheduler, type ScheduledWork } from './session/scheduler.js';
+import { serveFeatures, capabilities } from './protocol/serve-features.js';
+import { lensCapabilities } from './protocol/serve-lenses.js';
+import { createSession, type Session } from './session/session.js';
 
 export interface ServerOptions {
   readonly inventory: string | undefined;

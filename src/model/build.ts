@@ -3,7 +3,7 @@
  * because `schema/validate.ts` checks the same tree and reports them.
  */
 import { findEntry, type Entry, type MapNode, type Node } from '../syntax/node.js';
-import type { Span, Spanned } from '../text/source.js';
+import type { Span, Spanned } from '../source/source.js';
 import { buildAnsible } from './build-ansible.js';
 import { buildComponents } from './build-components.js';
 import { buildExports, buildUpstreams } from './build-shared.js';

@@ -3,7 +3,7 @@
  * units (`docs/format.md`, "Services").
  */
 import { posix } from 'node:path';
-import type { Span } from '../text/source.js';
+import type { Span } from '../source/source.js';
 import type { Components, Config, Process } from './inventory.js';
 
 /** A component's ownership of one resource. */

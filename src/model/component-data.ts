@@ -4,9 +4,9 @@
  * point order. Unset fields without a default are omitted.
  */
 import { posix } from 'node:path';
-import { byCodePoint } from '../text/order.js';
+import { byCodePoint } from '../collections/order.js';
 import type { Node } from '../syntax/node.js';
-import { pathFrom } from '../text/path-from.js';
+import { pathFrom } from '../source/path-from.js';
 import { overridePath, unitFilePath } from './claims.js';
 import type {
   Binary,

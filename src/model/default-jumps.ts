@@ -3,7 +3,7 @@
  * so the default applies neither to the jump host nor to the hosts on the route to it.
  */
 import { findEntry } from '../syntax/node.js';
-import { memo } from '../text/memo.js';
+import { memo } from '../collections/memo.js';
 import { expandRange } from './host-range.js';
 import type {
   FileDefinitions,

@@ -5,8 +5,8 @@
  * variables. The digest keeps different definitions apart, and gives equal definitions the same
  * name everywhere.
  */
-import { memo } from '../text/memo.js';
-import { shortHash } from '../text/short-hash.js';
+import { memo } from '../collections/memo.js';
+import { shortHash } from '../collections/short-hash.js';
 import { componentData } from './component-data.js';
 import type { Service } from './inventory.js';
 import { dataToJson } from './json.js';

@@ -5,8 +5,8 @@
  */
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
 import type { MapNode } from '../syntax/node.js';
-import { memo } from '../text/memo.js';
-import type { Span } from '../text/source.js';
+import { memo } from '../collections/memo.js';
+import type { Span } from '../source/source.js';
 import { createJumpIndex, type JumpIndex } from './default-jumps.js';
 import type {
   FileDefinitions,

@@ -1,5 +1,5 @@
 /** Helpers for messages about an entry of `hosts`. */
-import type { Span } from '../text/source.js';
+import type { Span } from '../source/source.js';
 import type { HostDefinition } from './inventory.js';
 
 /**

@@ -4,7 +4,7 @@
  * has reported it. Nothing here is resolved per host.
  */
 import type { Entry, MapNode, Node, ScalarNode, UnknownNode } from '../syntax/node.js';
-import type { Span, Spanned } from '../text/source.js';
+import type { Span, Spanned } from '../source/source.js';
 
 /** A name with the span of its definition or reference. */
 export interface Name extends Span {

@@ -1,6 +1,6 @@
 /** Paths in an inventory are local files. */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
-import type { Spanned } from '../text/source.js';
+import type { Spanned } from '../source/source.js';
 
 /** Reports a path that is a URL or contains a NUL character. */
 export function checkLocal(path: Spanned<string>): Diagnostic[] {

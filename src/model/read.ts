@@ -1,6 +1,6 @@
 /** Reads fields from a syntax tree. A value of the wrong type is treated as absent. */
 import { findEntry, type Entry, type ListNode, type MapNode, type Node } from '../syntax/node.js';
-import type { Spanned } from '../text/source.js';
+import type { Spanned } from '../source/source.js';
 import type { Name, NameList, SettingNode } from './inventory.js';
 
 export function textOf(node: Node | undefined): string | undefined {

@@ -1,5 +1,5 @@
 /** Declared secret sources as data: name → type and absolute file. The files are never opened. */
-import { pathFrom } from '../text/path-from.js';
+import { pathFrom } from '../source/path-from.js';
 import { byName, type Data } from './component-data.js';
 import type { SecretSource } from './inventory.js';
 

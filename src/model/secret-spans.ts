@@ -5,8 +5,8 @@
  */
 import { textsIn } from '../secrecy/redact-text.js';
 import { findKey, type Node } from '../syntax/node.js';
-import { memo } from '../text/memo.js';
-import { spanOf, type Span } from '../text/source.js';
+import { memo } from '../collections/memo.js';
+import { spanOf, type Span } from '../source/source.js';
 import type { FileDefinitions } from './inventory.js';
 
 type FileExports = Pick<FileDefinitions, 'exports' | 'types'>;

@@ -1,5 +1,5 @@
 /** Which Ansible variables a transport sets (`docs/format.md`, "Hosts"). */
-import type { Span } from '../text/source.js';
+import type { Span } from '../source/source.js';
 import type { Transport } from './inventory.js';
 
 /** Field of an ssh transport → the variable it becomes. */

@@ -5,7 +5,7 @@
  * gives the same values.
  */
 import type { Node } from '../syntax/node.js';
-import { isBlockText, isPlainText, quoted } from '../syntax/scalar-style.js';
+import { isBlockText, isPlainText, quoted } from '../syntax/format/scalar-style.js';
 import { pythonFloat } from './json.js';
 
 const step = '  ';

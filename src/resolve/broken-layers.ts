@@ -6,7 +6,7 @@
 import type { Diagnostic } from '../diagnostics/diagnostic.js';
 import type { Host, Tag } from '../model/inventory.js';
 import type { Document, Entry, MapNode } from '../syntax/node.js';
-import { memo } from '../text/memo.js';
+import { memo } from '../collections/memo.js';
 
 /** Whether any layer of a host with these tags could not be built. */
 export type LacksLayer = (host: Host, tags: readonly Tag[]) => boolean;

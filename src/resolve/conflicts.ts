@@ -8,7 +8,7 @@ import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import type { Inventory, Tag } from '../model/inventory.js';
 import { isSensitive } from '../secrecy/secrecy.js';
 import type { Entry, Node } from '../syntax/node.js';
-import { memo } from '../text/memo.js';
+import { memo } from '../collections/memo.js';
 import { createHostTally, type DescribeHosts, type HostTally } from './host-list.js';
 import type { Path } from './overlay.js';
 import { variablePath } from './path-text.js';

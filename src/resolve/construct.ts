@@ -20,7 +20,7 @@ import type { Inventory, NamedExpression } from '../model/inventory.js';
 import { constructedGroup } from '../model/safe-name.js';
 import { transportNames } from '../model/transport-names.js';
 import { findKey, type Node } from '../syntax/node.js';
-import { byCodePoint } from '../text/order.js';
+import { byCodePoint } from '../collections/order.js';
 import { isReservedKey } from '../text/reserved-keys.js';
 import { carriesTemplate } from '@inventory-script/jinja/template-markers';
 import { faultCollector, type ExpressionFault, type FaultCollector } from './expression-faults.js';

@@ -5,9 +5,9 @@
  */
 import type { Inventory } from '../model/inventory.js';
 import { serviceGroup, tagGroup } from '../model/safe-name.js';
-import { memo } from '../text/memo.js';
+import { memo } from '../collections/memo.js';
 import { isReservedKey } from '../text/reserved-keys.js';
-import type { Span } from '../text/source.js';
+import type { Span } from '../source/source.js';
 import type { FaultCollector } from './expression-faults.js';
 
 /** An expression in the `ansible` section that creates a group. */

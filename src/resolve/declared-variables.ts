@@ -9,7 +9,7 @@ import type { Host } from '../model/inventory.js';
 import { transportNames } from '../model/transport-names.js';
 import { findEntry, type Node } from '../syntax/node.js';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
-import { memo } from '../text/memo.js';
+import { memo } from '../collections/memo.js';
 import { findViolations, type TypeViolation } from '../types/check-value.js';
 import type { DeclaredVariable } from '../types/declared-variables.js';
 import { asReferences, type ReferenceTypeOf } from '../upstream/as-references.js';

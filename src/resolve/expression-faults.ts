@@ -4,8 +4,8 @@
 import type { Code } from '../diagnostics/codes.js';
 import { diagnostic, type Diagnostic, type Related } from '../diagnostics/diagnostic.js';
 import type { ConditionResult, EvalResult, ExpressionError } from '../expr/expressions.js';
-import { spanWithin } from '../text/span-within.js';
-import type { Span, Spanned } from '../text/source.js';
+import { spanWithin } from '../source/span-within.js';
+import type { Span, Spanned } from '../source/source.js';
 import type { DescribeHosts } from './host-list.js';
 
 /** A fault before its hosts are known. */

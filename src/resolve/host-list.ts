@@ -1,6 +1,6 @@
 /** Formats the list of hosts for a message that applies to several of them. */
 import type { Host } from '../model/inventory.js';
-import { pushAll } from '../text/arrays.js';
+import { pushAll } from '../collections/arrays.js';
 
 /**
  * Lists names in file order: "host `a`", "hosts `a` and `b`", "hosts `a`, `b`, `c` and 5 more".

@@ -3,7 +3,7 @@ import { evaluate, expressionAt, textOfResult } from '../expr/expressions.js';
 import { isSensitive, redacted } from '../secrecy/secrecy.js';
 import type { Node } from '../syntax/node.js';
 import { unknownText } from '../syntax/node.js';
-import { startOf } from '../text/source.js';
+import { startOf } from '../source/source.js';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { composedOf, scopeMaker } from './host-scope.js';
 import { valuesByAnsibleName } from './received-values.js';

@@ -14,8 +14,8 @@ import {
 } from '../expr/expressions.js';
 import type { KeyedGroup } from '../model/inventory.js';
 import { constructedGroup, tagGroup } from '../model/safe-name.js';
-import { memo } from '../text/memo.js';
-import type { Span, Spanned } from '../text/source.js';
+import { memo } from '../collections/memo.js';
+import type { Span, Spanned } from '../source/source.js';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import type { FaultCollector } from './expression-faults.js';
 import type { HostScope } from './host-scope.js';

@@ -9,7 +9,7 @@
  */
 import { diagnostic, type Diagnostic, type Related } from '../diagnostics/diagnostic.js';
 import type { Document, Entry, MergedMap } from '../syntax/node.js';
-import { pushAll } from '../text/arrays.js';
+import { pushAll } from '../collections/arrays.js';
 import { identical } from './unify.js';
 
 /** A key whose value depends on the version. */

@@ -4,7 +4,7 @@
  */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import type { Host, Inventory } from '../model/inventory.js';
-import { nowhere } from '../text/source.js';
+import { nowhere } from '../source/source.js';
 import { suggestion } from '../text/suggest.js';
 import type { TagSet } from './tag-sets.js';
 

@@ -11,9 +11,9 @@ import { readsOfExpression, readsOfTemplate, type VariableRead } from '../expr/r
 import type { Inventory } from '../model/inventory.js';
 import { isSensitive } from '../secrecy/secrecy.js';
 import { findEntry, type Node } from '../syntax/node.js';
-import { memo } from '../text/memo.js';
-import { spanWithin } from '../text/span-within.js';
-import { spanOf, type Spanned } from '../text/source.js';
+import { memo } from '../collections/memo.js';
+import { spanWithin } from '../source/span-within.js';
+import { spanOf, type Spanned } from '../source/source.js';
 import { pathsBelow, sensitivePaths } from '../types/sensitive-fields.js';
 import { typeOfUnknown } from '../upstream/reference-result.js';
 import type { ExpressionFault } from './expression-faults.js';

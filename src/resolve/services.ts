@@ -6,7 +6,7 @@
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { claimsOf, type Claim } from '../model/claims.js';
 import type { Inventory, Service, Tag, TagService } from '../model/inventory.js';
-import { memo, oncePerObject } from '../text/memo.js';
+import { memo, oncePerObject } from '../collections/memo.js';
 import { nameChain } from '../text/name-chain.js';
 import { createHostTally, type DescribeHosts, type HostTally } from './host-list.js';
 import { includeChains, type TagSet } from './tag-sets.js';

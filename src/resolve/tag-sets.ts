@@ -4,7 +4,7 @@
  */
 import type { HostDefinition, Inventory, Tag } from '../model/inventory.js';
 import { omittedNames } from '../text/name-chain.js';
-import { byCodePoint } from '../text/order.js';
+import { byCodePoint } from '../collections/order.js';
 
 /** The tags of some hosts, by ascending order, then by name. */
 export interface TagSet {

@@ -6,8 +6,8 @@
  * to the number of entries in all layers.
  */
 import { findEntry, type Entry, type Node } from '../syntax/node.js';
-import { groupedBy } from '../text/grouped-by.js';
-import { memo } from '../text/memo.js';
+import { groupedBy } from '../collections/grouped-by.js';
+import { memo } from '../collections/memo.js';
 import { effectOf, keepsLower, overlayAlone, settle, withValue, type Effect } from './overlay.js';
 import { contradicts, identical, unify } from './unify.js';
 

@@ -2,14 +2,14 @@
 import type { Host } from '../model/inventory.js';
 import { sshVariables } from '../model/transport-names.js';
 import type { Node, StringNode, UnsafeNode } from '../syntax/node.js';
-import type { Span } from '../text/source.js';
-import { byCodePoint } from '../text/order.js';
+import type { Span } from '../source/source.js';
+import { byCodePoint } from '../collections/order.js';
 import {
   holdsTemplate,
   mayBecomeTemplate,
   templateMarkers,
 } from '@inventory-script/jinja/template-markers';
-import { pathFrom } from '../text/path-from.js';
+import { pathFrom } from '../source/path-from.js';
 
 /** A variable that a transport sets. */
 export interface TransportVariable {

@@ -6,7 +6,7 @@
 import type { Inventory, Tag } from '../model/inventory.js';
 import type { MapNode, Node } from '../syntax/node.js';
 import { variableName } from '../model/safe-name.js';
-import { byCodePoint } from '../text/order.js';
+import { byCodePoint } from '../collections/order.js';
 import { overlay, settle, effectOf, type OverlayListener } from './overlay.js';
 import { unify, type TwinListener } from './unify.js';
 

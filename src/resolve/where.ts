@@ -13,9 +13,9 @@ import {
   type Raw,
 } from '../expr/expressions.js';
 import { rawOfData } from '../expr/convert.js';
-import { byCodePoint } from '../text/order.js';
-import { spanWithin } from '../text/span-within.js';
-import type { Spanned } from '../text/source.js';
+import { byCodePoint } from '../collections/order.js';
+import { spanWithin } from '../source/span-within.js';
+import type { Spanned } from '../source/source.js';
 import { faultCollector, withoutValues } from './expression-faults.js';
 import { hostDescriber } from './host-list.js';
 import { composedOf, groupNames, scopeMaker, type HostScope } from './host-scope.js';

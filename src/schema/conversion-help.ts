@@ -2,7 +2,7 @@
 import type { Help } from '../diagnostics/suggestion.js';
 import { writeText } from '../syntax/advice.js';
 import { findEntry, type MapNode, type Node } from '../syntax/node.js';
-import { textAt } from '../text/source.js';
+import { textAt } from '../source/source.js';
 import type { DataLocation, Schema } from './locate.js';
 import { inlineText } from './inline-text.js';
 

@@ -1,7 +1,7 @@
 /** Phrases for schema errors: the expected value, and how to quote a scalar. */
 import type { Help } from '../diagnostics/suggestion.js';
 import { quoteValue } from '../syntax/advice.js';
-import { textAt } from '../text/source.js';
+import { textAt } from '../source/source.js';
 import type { DataLocation, Schema } from './locate.js';
 
 const typeNames: Readonly<Record<string, string>> = {

@@ -5,7 +5,7 @@
 import type { Help } from '../diagnostics/suggestion.js';
 import { anyOf, suggestName, writeText } from '../syntax/advice.js';
 import { findEntry, type Node } from '../syntax/node.js';
-import { textAt } from '../text/source.js';
+import { textAt } from '../source/source.js';
 import { nearest, didYouMean } from '../text/suggest.js';
 import { fieldsOf, type DataLocation } from './locate.js';
 import { fitsPointer, inlineText } from './inline-text.js';

@@ -1,6 +1,6 @@
 /** Helpers for suggesting corrections: matching JSON pointers and quoting a value's source text. */
 import type { Node } from '../syntax/node.js';
-import { textAt } from '../text/source.js';
+import { textAt } from '../source/source.js';
 
 /**
  * Whether a JSON pointer matches a pattern, in which `*` is any one key or index. Component

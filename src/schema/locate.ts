@@ -1,5 +1,5 @@
 /** Maps a JSON pointer back to its syntax node and schema. */
-import type { Span } from '../text/source.js';
+import type { Span } from '../source/source.js';
 import { findEntry, type Node } from '../syntax/node.js';
 import schemaText from './inventory.schema.json' with { type: 'json' };
 

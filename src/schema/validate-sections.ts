@@ -1,6 +1,6 @@
 /**
  * Checks the sections of a file that most inventories do not have (`lateSections` in
- * `scripts/validators.mjs`).
+ * `scripts/build/validators.mjs`).
  * Loads late: most inventories have none of these sections.
  */
 import type { ErrorObject } from 'ajv';

@@ -9,7 +9,7 @@ import { suggestName, nearestName, unknownNameHelp, writeText } from '../syntax/
 import { describeNode } from '../syntax/describe-node.js';
 import { findEntry, type Node } from '../syntax/node.js';
 import { importHelp } from '../text/own-command.js';
-import type { Span } from '../text/source.js';
+import type { Span } from '../source/source.js';
 import { describeExpected, quoteHelp } from './describe.js';
 import {
   fieldsOf,

@@ -1,6 +1,6 @@
 /** Removes secrets from messages that may quote them. */
-import { memo } from '../text/memo.js';
-import { mergeRanges, type OffsetRange } from '../text/ranges.js';
+import { memo } from '../collections/memo.js';
+import { mergeRanges, type OffsetRange } from '../source/ranges.js';
 import { redacted, type InspectedValue } from './secrecy.js';
 
 /** Lists the strings and numbers in a value, in the form that they have in messages. */

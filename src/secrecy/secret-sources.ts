@@ -1,7 +1,7 @@
 /** Marks the parts of a source that must not appear in excerpts. */
-import { groupedBy } from '../text/grouped-by.js';
-import { memo } from '../text/memo.js';
-import type { Source, Span } from '../text/source.js';
+import { groupedBy } from '../collections/grouped-by.js';
+import { memo } from '../collections/memo.js';
+import type { Source, Span } from '../source/source.js';
 
 /**
  * Parses a data file, such as a state. Spans in the result point to a copy of `source` that records

@@ -3,7 +3,7 @@
  * then the environment, then the profile in the shared credentials and config files. Files are read only if needed.
  */
 import { join } from 'node:path';
-import type { System } from '../system.js';
+import type { System } from '../platform/system.js';
 import { isHttpUrl } from '../text/http-url.js';
 import type { S3State } from './declaration.js';
 import type { StateFault } from './slot.js';

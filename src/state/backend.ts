@@ -1,5 +1,5 @@
 /** The backend of a state declaration, if the state can be written. */
-import type { System } from '../system.js';
+import type { System } from '../platform/system.js';
 import type { StateDeclaration } from './declaration.js';
 import { lockFileTime } from './file-lock.js';
 import { fileBackend, lockPath } from './file-state.js';

@@ -4,7 +4,7 @@
  * an error or no change. The old state stays in place until the new one is complete.
  */
 import { hasErrors, type Outcome } from '../diagnostics/diagnostic.js';
-import type { System } from '../system.js';
+import type { System } from '../platform/system.js';
 import { backendOf } from './backend.js';
 import { changesBetween, type ExportChange } from './changes.js';
 import type { StateDeclaration } from './declaration.js';

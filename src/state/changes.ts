@@ -2,7 +2,7 @@
 import { nodeToJson } from '../model/json.js';
 import { redacted } from '../secrecy/secrecy.js';
 import type { Node } from '../syntax/node.js';
-import { byCodePoint } from '../text/order.js';
+import { byCodePoint } from '../collections/order.js';
 import { shorten } from '../text/shorten.js';
 import { escapeControls } from '../text/terminal.js';
 import { typeKey } from '../types/data.js';

@@ -4,8 +4,8 @@
  */
 import { basename, dirname, extname, join } from 'node:path';
 import type { FileDefinitions } from '../model/inventory.js';
-import { pathFrom } from '../text/path-from.js';
-import type { Span, Spanned } from '../text/source.js';
+import { pathFrom } from '../source/path-from.js';
+import type { Span, Spanned } from '../source/source.js';
 
 export interface FileState extends Span {
   readonly type: 'file';

@@ -12,9 +12,9 @@ import {
   type UnsafeNode,
   type VaultNode,
 } from '../syntax/node.js';
-import { pushAll } from '../text/arrays.js';
+import { pushAll } from '../collections/arrays.js';
 import { pathText } from '../text/path-text.js';
-import { spanOf } from '../text/source.js';
+import { spanOf } from '../source/source.js';
 import { isCovered, pathsBelow, sensitivePaths, type PartPath } from '../types/sensitive-fields.js';
 import type { VaultFault } from '../vault/identities.js';
 import type { Keyring } from '../vault/keyring.js';

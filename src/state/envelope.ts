@@ -8,10 +8,10 @@
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { jsonObject, nodeToJson, type JsonStyle } from '../model/json.js';
 import { readConcealed } from '../secrecy/secret-sources.js';
-import { readJson } from '../syntax/json.js';
+import { readJson } from '../syntax/read/json.js';
 import { findEntry, type Entry, type Node } from '../syntax/node.js';
-import { byCodePoint } from '../text/order.js';
-import { startOf, type Source } from '../text/source.js';
+import { byCodePoint } from '../collections/order.js';
+import { startOf, type Source } from '../source/source.js';
 import { typeFromData, typeToData } from '../types/data.js';
 import { markSecrets } from '../types/sensitive-fields.js';
 import {

@@ -1,7 +1,7 @@
 /** Finds unencrypted secrets that the next commit would publish in a state file or its history. */
 import { dirname, join } from 'node:path';
 import { trackingOf, type Tracking } from '../git/tracking.js';
-import type { System } from '../system.js';
+import type { System } from '../platform/system.js';
 import { fileWord, shellWord } from '../text/shell-word.js';
 import type { FileState, StateDeclaration } from './declaration.js';
 import { readEnvelope, type ExportContent } from './envelope.js';

@@ -3,7 +3,7 @@
  * `MalformedDocumentError` with its position.
  */
 import { findEntry, type MapNode, type Node } from '../syntax/node.js';
-import type { Span } from '../text/source.js';
+import type { Span } from '../source/source.js';
 
 /** A document with an unexpected structure. The reader of the document catches it. */
 export class MalformedDocumentError extends Error {

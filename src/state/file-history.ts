@@ -4,7 +4,7 @@
  * inventory. Each version is written in full, then renamed into place.
  */
 import { basename, dirname, join } from 'node:path';
-import type { System, WriteFailure } from '../system.js';
+import type { System, WriteFailure } from '../platform/system.js';
 import type { StateFault, History, SlotRead } from './slot.js';
 
 /** Returns the history folder for the state at `path`. */

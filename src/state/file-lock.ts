@@ -7,7 +7,7 @@
  * way. Only the holder of the last claim may replace the lock, and only if the lock is unchanged.
  */
 import { basename, dirname, join } from 'node:path';
-import type { System, WriteFailure } from '../system.js';
+import type { System, WriteFailure } from '../platform/system.js';
 import { newRecord, recordText, staleness } from './lock-record.js';
 import type { StateFault, Slot, SlotRead, SlotWrite } from './slot.js';
 

@@ -1,16 +1,16 @@
 /**
  * A state in a local file. The new text is written completely to a temporary file, which then replaces the old one, so
  * that readers and crashes see either the old or the new text. The owner and links of the file are kept
- * (`replace-file.ts`). Only the holder of the lock writes. A symbolic link is followed, not replaced.
+ * (`platform/replace-file.ts`). Only the holder of the lock writes. A symbolic link is followed, not replaced.
  */
 import { basename, dirname, join, resolve } from 'node:path';
-import { isReadOnly, replaceFile } from '../replace-file.js';
-import type { System, WriteFailure } from '../system.js';
+import { isReadOnly, replaceFile } from '../platform/replace-file.js';
+import type { System, WriteFailure } from '../platform/system.js';
 import { fileHistory } from './file-history.js';
 import { fileLock, tidyLock } from './file-lock.js';
-import { positionAt } from '../text/position.js';
+import { positionAt } from '../source/position.js';
 import { shellWord } from '../text/shell-word.js';
-import { decodeUtf8, describeByte } from '../text/utf8.js';
+import { decodeUtf8, describeByte } from '../source/utf8.js';
 import type { Backend, StateFault, Slot, SlotRead, SlotWrite } from './slot.js';
 
 /** The suffix of temporary files with a new state: `<state>.<random>.new`. */

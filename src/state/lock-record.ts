@@ -1,5 +1,5 @@
 /** The content of a lock: who holds it, for which operation, and until when. */
-import type { System } from '../system.js';
+import type { System } from '../platform/system.js';
 
 export interface LockRecord {
   /** A new ID is generated each time the lock is taken. */

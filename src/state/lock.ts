@@ -3,7 +3,7 @@
  * its owner died or the lock expired, another process can claim it and take it over. The owner checks that it still
  * holds the lock before it writes. The backends implement this (`file-lock.ts`, `s3.ts`).
  */
-import type { System } from '../system.js';
+import type { System } from '../platform/system.js';
 import {
   describeHolder,
   isInForce,

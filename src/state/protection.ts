@@ -1,7 +1,7 @@
 /** Describes how the secrets in a value are stored, without using a password. */
 import { holdsUnencrypted } from '../secrecy/secrecy.js';
 import type { Node } from '../syntax/node.js';
-import { byCodePoint } from '../text/order.js';
+import { byCodePoint } from '../collections/order.js';
 import { markSecrets, type Sensitivity } from '../types/sensitive-fields.js';
 import { parseVaultText } from '../vault/vault-text.js';
 import type { State } from './state.js';

@@ -6,11 +6,11 @@
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
 import type { Node } from '../syntax/node.js';
 import { describeNode } from '../syntax/describe-node.js';
-import { pushAll } from '../text/arrays.js';
-import { byCodePoint } from '../text/order.js';
+import { pushAll } from '../collections/arrays.js';
+import { byCodePoint } from '../collections/order.js';
 import type { CommandFor } from '../text/own-command.js';
 import { isReservedKey } from '../text/reserved-keys.js';
-import { startOf, type Span } from '../text/source.js';
+import { startOf, type Span } from '../source/source.js';
 import { suggestion } from '../text/suggest.js';
 import { checkValue } from '../types/check-value.js';
 import { hasSecrets, markSecrets } from '../types/sensitive-fields.js';

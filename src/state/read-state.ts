@@ -5,9 +5,9 @@
  * Loads late: only inventories with upstreams read states.
  */
 import { diagnostic } from '../diagnostics/diagnostic.js';
-import type { System } from '../system.js';
-import { displayName } from '../text/display-name.js';
-import type { Source } from '../text/source.js';
+import type { System } from '../platform/system.js';
+import { displayName } from '../source/display-name.js';
+import type { Source } from '../source/source.js';
 import { locationOfState, type StateDeclaration, type TerraformState } from './declaration.js';
 import { readEnvelope } from './envelope.js';
 import { readStateFile } from './file-state.js';

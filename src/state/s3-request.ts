@@ -3,8 +3,8 @@
  * increasing delays. The last response is returned as a value, even if it reports an error; only a missing response is
  * a failure.
  */
-import type { HttpFailure, HttpResponse } from '../machine.js';
-import type { System } from '../system.js';
+import type { HttpFailure, HttpResponse } from '../platform/machine.js';
+import type { System } from '../platform/system.js';
 import type { AwsSettings } from './aws-settings.js';
 import { signRequest, type S3Request } from './sign-request.js';
 

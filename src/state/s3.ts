@@ -4,8 +4,8 @@
  * lock is taken, and rejected. A state is absent only if the service responds with `NoSuchKey`.
  * Loads late: only states in S3 need it.
  */
-import type { HttpFailure, HttpResponse } from '../machine.js';
-import type { System } from '../system.js';
+import type { HttpFailure, HttpResponse } from '../platform/machine.js';
+import type { System } from '../platform/system.js';
 import { awsSettings, type AwsSettings } from './aws-settings.js';
 import { locationOfState, type S3State } from './declaration.js';
 import { sendS3Request, type S3Answer } from './s3-request.js';

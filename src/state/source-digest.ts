@@ -1,9 +1,9 @@
 /** A digest of the declared exports. It changes only if a type, a value or `sensitive` changes. */
 import { nodeToJson } from '../model/json.js';
-import type { System } from '../system.js';
+import type { System } from '../platform/system.js';
 import type { Node } from '../syntax/node.js';
-import { byCodePoint } from '../text/order.js';
-import { textAt } from '../text/source.js';
+import { byCodePoint } from '../collections/order.js';
+import { textAt } from '../source/source.js';
 import { typeKey } from '../types/data.js';
 import { hasSecrets } from '../types/sensitive-fields.js';
 import type { PublishableExport } from './publish.js';

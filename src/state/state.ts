@@ -1,7 +1,7 @@
 /** The applied values of an inventory, and the possible results of reading them. */
 import type { Diagnostic } from '../diagnostics/diagnostic.js';
 import type { Node } from '../syntax/node.js';
-import type { Source, Span } from '../text/source.js';
+import type { Source, Span } from '../source/source.js';
 import type { Type } from '../types/type.js';
 
 /** An applied export. The span is that of its name in the state. */

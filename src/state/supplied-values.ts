@@ -6,9 +6,9 @@
  */
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
 import { readConcealed } from '../secrecy/secret-sources.js';
-import { readJson } from '../syntax/json.js';
+import { readJson } from '../syntax/read/json.js';
 import { findEntry, type MapNode, type Node } from '../syntax/node.js';
-import { startOf, type Source, type Span } from '../text/source.js';
+import { startOf, type Source, type Span } from '../source/source.js';
 import { checkValue } from '../types/check-value.js';
 import { fits } from '../types/fits.js';
 import { builtIn, typeText, type Type } from '../types/type.js';

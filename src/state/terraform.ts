@@ -5,11 +5,11 @@
  */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { readConcealed } from '../secrecy/secret-sources.js';
-import { readJson } from '../syntax/json.js';
+import { readJson } from '../syntax/read/json.js';
 import { findEntry, type Entry, type MapNode, type Node } from '../syntax/node.js';
-import { byCodePoint } from '../text/order.js';
+import { byCodePoint } from '../collections/order.js';
 import { commandFor } from '../text/own-command.js';
-import type { Source } from '../text/source.js';
+import type { Source } from '../source/source.js';
 import { markSecrets } from '../types/sensitive-fields.js';
 import {
   countField,

@@ -1,6 +1,6 @@
 /** Runs operations on a state while holding its lock, and converts faults to diagnostics. */
 import { diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
-import type { System } from '../system.js';
+import type { System } from '../platform/system.js';
 import type { CommandFor } from '../text/own-command.js';
 import { lockTime } from './backend.js';
 import type { StateDeclaration } from './declaration.js';

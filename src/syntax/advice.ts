@@ -4,9 +4,9 @@
  * literally in the source, rather than, say, through a reference.
  */
 import type { Advice, Help, Suggestion } from '../diagnostics/suggestion.js';
-import { spanOf, textAt, type Span } from '../text/source.js';
+import { spanOf, textAt, type Span } from '../source/source.js';
 import { didYouMean, knownNames, likelyNames, type NameCollection } from '../text/suggest.js';
-import { isPlainText, quoted } from './scalar-style.js';
+import { isPlainText, quoted } from './format/scalar-style.js';
 
 /**
  * Spells the name `intended` in the same style in which `text` spells `actual`. Returns undefined

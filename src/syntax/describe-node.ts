@@ -1,7 +1,7 @@
 /** Describes values for error messages. */
 import { isSensitive } from '../secrecy/secrecy.js';
 import { shorten } from '../text/shorten.js';
-import { textAt } from '../text/source.js';
+import { textAt } from '../source/source.js';
 import type { Node } from './node.js';
 
 const maxQuotedLength = 60;

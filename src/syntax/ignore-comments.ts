@@ -5,8 +5,8 @@
  */
 import { codes, type Code } from '../diagnostics/codes.js';
 import type { Diagnostic } from '../diagnostics/diagnostic.js';
-import { lineRange, positionAt } from '../text/position.js';
-import type { Source, Span } from '../text/source.js';
+import { lineRange, positionAt } from '../source/position.js';
+import type { Source, Span } from '../source/source.js';
 import type { Document } from './node.js';
 import { isCommentLine, linesFrom } from './scan/lines.js';
 import { tokenFinder } from './scan/sections.js';

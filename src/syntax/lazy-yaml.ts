@@ -1,7 +1,7 @@
 /**
  * Loads `yaml` on demand. It is needed only to write YAML or to explain why js-yaml rejects a file.
  */
-import { lazyPackage } from '../lazy-package.js';
+import { lazyPackage } from '../platform/lazy-package.js';
 
 /** The part of the `yaml` package that the syntax layer uses. */
 export type YamlLibrary = typeof import('yaml');

@@ -7,7 +7,7 @@
  * from existing entries and never copies a leaf, so each value keeps its source location.
  */
 import type { Diagnostic, Outcome } from '../diagnostics/diagnostic.js';
-import type { Source, Span } from '../text/source.js';
+import type { Source, Span } from '../source/source.js';
 import type { Marker, MarkerFor } from './markers.js';
 
 export type Node = ScalarNode | MapNode | ListNode | UnsetNode | UnknownNode;

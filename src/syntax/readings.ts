@@ -3,14 +3,14 @@
  * tools use. Each spelling gets one warning, with both readings and an unambiguous alternative.
  */
 import type { Help } from '../diagnostics/suggestion.js';
-import type { Span } from '../text/source.js';
+import type { Span } from '../source/source.js';
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { anyOf, writeText } from './advice.js';
 import { findEntry, type Document, type ListNode, type MapNode, type Node } from './node.js';
-import { parseFloatingPoint, parseInteger } from './numbers.js';
-import { boolValue, plainType } from './plain-scalars.js';
+import { parseFloatingPoint, parseInteger } from './read/numbers.js';
+import { boolValue, plainType } from './read/plain-scalars.js';
 import { hasTag, isPlain } from './source-text.js';
-import { isoText } from './timestamps.js';
+import { isoText } from './read/timestamps.js';
 
 interface ScalarReading {
   readonly type: 'string' | 'null' | 'bool' | 'number' | 'date';

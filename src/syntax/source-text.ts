@@ -1,5 +1,5 @@
 /** Inspects a value's source form, for rules that depend on quotes or tags. */
-import type { Span } from '../text/source.js';
+import type { Span } from '../source/source.js';
 import type { Node } from './node.js';
 
 /** Whether a node is a non-empty plain scalar, rather than a quoted or block scalar. */

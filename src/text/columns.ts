@@ -1,5 +1,5 @@
 /** Measures and aligns text by its display width in a terminal. */
-import { maxOf } from './arrays.js';
+import { maxOf } from '../collections/arrays.js';
 import { cellsOf } from './terminal.js';
 
 /** Returns the display width in columns. Unsafe characters are measured in their escaped form. */

@@ -4,7 +4,7 @@
  * that still takes too long is abandoned.
  */
 import { foldCase } from './fold-case.js';
-import { memo } from './memo.js';
+import { memo } from '../collections/memo.js';
 
 /** The maximum number of prefixes that one search compares. */
 const maxPrefixes = 3_000;

@@ -1,7 +1,7 @@
 /** "Did you mean" suggestions: finds the known name closest to an unknown one. */
 import { distance } from 'fastest-levenshtein';
 import { foldCase } from './fold-case.js';
-import { memo } from './memo.js';
+import { memo } from '../collections/memo.js';
 import { createNameIndex, type NameIndex } from './name-index.js';
 
 /** The known names: an iterable, or the keys of a map. */

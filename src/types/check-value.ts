@@ -10,7 +10,7 @@ import { nearestName, quoteValue, unknownNameHelp, writeText } from '../syntax/a
 import { describeNode } from '../syntax/describe-node.js';
 import { findEntry, type Node } from '../syntax/node.js';
 import { parsePath, pathText } from '../text/path-text.js';
-import { textAt, type Span } from '../text/source.js';
+import { textAt, type Span } from '../source/source.js';
 import { repeatedItem } from './exact-values.js';
 import { fits } from './fits.js';
 import { expectation, typeExpectation } from './phrases.js';

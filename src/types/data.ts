@@ -2,7 +2,7 @@
  * Converts types to and from JSON, for storing them next to values. Only spans are lost. Reading
  * accepts any JSON, and returns undefined if it does not describe a type.
  */
-import { memo } from '../text/memo.js';
+import { memo } from '../collections/memo.js';
 import { constraintEntry, type ConstraintName } from './constraints.js';
 import { patternFault } from './pattern/pattern.js';
 import {

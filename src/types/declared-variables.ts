@@ -7,9 +7,9 @@ import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagno
 import { anyOf, nearestName, writeName } from '../syntax/advice.js';
 import { describeNode } from '../syntax/describe-node.js';
 import { findEntry, type Entry, type MapNode } from '../syntax/node.js';
-import { pushAll } from '../text/arrays.js';
+import { pushAll } from '../collections/arrays.js';
 import { parsePath, pathText } from '../text/path-text.js';
-import { spanOf, type Span } from '../text/source.js';
+import { spanOf, type Span } from '../source/source.js';
 import { constraintEntry } from './constraints.js';
 import { narrow } from './narrow.js';
 import { isRefinement, parseDeclaredType, parseType } from './parse.js';

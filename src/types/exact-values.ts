@@ -1,6 +1,6 @@
 /** Compares values exactly: `1`, `1.0` and `"1"` all differ, and integers keep all their digits. */
 import type { ListNode, Node } from '../syntax/node.js';
-import { memo } from '../text/memo.js';
+import { memo } from '../collections/memo.js';
 import type { Literal } from './type.js';
 
 /** The index of the first item that repeats an earlier one, if any. */

@@ -5,7 +5,7 @@
 import type { Help } from '../diagnostics/suggestion.js';
 import { anyOf, asWord, suggestName, unknownNameHelp, writeText } from '../syntax/advice.js';
 import type { Code } from '../diagnostics/codes.js';
-import { memo } from '../text/memo.js';
+import { memo } from '../collections/memo.js';
 import { builtIn, builtIns, isBuiltIn, unionOf, unknownType, type Type } from './type.js';
 
 /** The user types that an expression may refer to. */

@@ -8,7 +8,7 @@ import type { Help } from '../diagnostics/suggestion.js';
 import { writeText } from '../syntax/advice.js';
 import { describeNode } from '../syntax/describe-node.js';
 import { findEntry, type Entry, type MapNode, type Node } from '../syntax/node.js';
-import { spanWithin } from '../text/span-within.js';
+import { spanWithin } from '../source/span-within.js';
 import { parseRefinement } from './parse-refinement.js';
 import { parseTypeText, type TypeScope } from './parse-text.js';
 import { builtIn, unknownType, type Field, type Type } from './type.js';

@@ -7,8 +7,8 @@
  */
 import { Ajv, type ErrorObject, type ValidateFunction } from 'ajv';
 import type { ListNode, MapNode, Node } from '../syntax/node.js';
-import { memo } from '../text/memo.js';
-import type { Span } from '../text/source.js';
+import { memo } from '../collections/memo.js';
+import type { Span } from '../source/source.js';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { isMultiple } from './constraints.js';
 import { isAmong, numberOf, repeatedItem } from './exact-values.js';

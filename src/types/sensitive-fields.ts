@@ -4,7 +4,7 @@
  */
 import { asSensitive, isSensitive } from '../secrecy/secrecy.js';
 import type { Node } from '../syntax/node.js';
-import { memo } from '../text/memo.js';
+import { memo } from '../collections/memo.js';
 import { plainType, type Type } from './type.js';
 
 /** The path to a part of a value. Undefined matches every key of a map or item of a list. */

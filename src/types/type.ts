@@ -3,8 +3,8 @@
  * variables"). Built-in types form a tree (`ipv4` refines `ip`, which refines `string`); user types
  * are nominal. Types are never cyclic: `declare.ts` rejects cycles.
  */
-import { memo } from '../text/memo.js';
-import type { Span } from '../text/source.js';
+import { memo } from '../collections/memo.js';
+import type { Span } from '../source/source.js';
 
 export type Type =
   | BuiltInType

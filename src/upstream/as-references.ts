@@ -8,7 +8,7 @@
  * - values whose type is partly unknown, since such a type proves nothing.
  */
 import type { Node } from '../syntax/node.js';
-import type { Span } from '../text/source.js';
+import type { Span } from '../source/source.js';
 import type { Type } from '../types/type.js';
 import { unknownAt } from './reference-result.js';
 import { holdsUnknown, isPlain } from './receivers.js';

@@ -5,7 +5,7 @@
  */
 import type { Export, FileDefinitions } from '../model/inventory.js';
 import type { Node } from '../syntax/node.js';
-import type { Span } from '../text/source.js';
+import type { Span } from '../source/source.js';
 import { declareTypes, throughUpstream, type DeclaredTypes } from '../types/declare.js';
 import { inferType } from '../types/infer.js';
 import { parseType } from '../types/parse.js';

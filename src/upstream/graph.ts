@@ -8,10 +8,10 @@ import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagno
 import type { Help } from '../diagnostics/suggestion.js';
 import type { FileDefinitions, Upstream } from '../model/inventory.js';
 import { anyOf, suggestName, writeName } from '../syntax/advice.js';
-import type { System } from '../system.js';
+import type { System } from '../platform/system.js';
 import { inventoryNames } from '../text/inventory-names.js';
-import { linkHelp, pathFrom } from '../text/path-from.js';
-import type { Spanned } from '../text/source.js';
+import { linkHelp, pathFrom } from '../source/path-from.js';
+import type { Spanned } from '../source/source.js';
 import { nameChain } from '../text/name-chain.js';
 import { nearest } from '../text/suggest.js';
 

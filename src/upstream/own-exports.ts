@@ -7,7 +7,7 @@ import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagno
 import type { Export } from '../model/inventory.js';
 import { asSensitive, holdsUnencrypted } from '../secrecy/secrecy.js';
 import type { Node } from '../syntax/node.js';
-import { spanOf, type Span } from '../text/source.js';
+import { spanOf, type Span } from '../source/source.js';
 import { checkValue } from '../types/check-value.js';
 import { inferType } from '../types/infer.js';
 import { parseType } from '../types/parse.js';

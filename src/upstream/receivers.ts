@@ -2,7 +2,7 @@
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import type { Schema } from '../schema/locate.js';
 import type { Node } from '../syntax/node.js';
-import type { Span } from '../text/source.js';
+import type { Span } from '../source/source.js';
 import { checkValue } from '../types/check-value.js';
 import { fits } from '../types/fits.js';
 import { builtIn, typeText, type Type } from '../types/type.js';

@@ -2,7 +2,7 @@
 import { mayBecomeTemplate } from '@inventory-script/jinja/template-markers';
 import { isSensitive } from '../secrecy/secrecy.js';
 import type { Entry, Node, UnknownNode } from '../syntax/node.js';
-import type { Span } from '../text/source.js';
+import type { Span } from '../source/source.js';
 import { plainType, typeText, unknownType, type Type } from '../types/type.js';
 
 /** A known value, a value that is not known yet, or a failure that was already reported. */

@@ -4,7 +4,7 @@
  * so an upstream's value never becomes part of the template's syntax.
  */
 import { holdsTemplate, startsWithHeader } from '@inventory-script/jinja/template-markers';
-import { spanOf } from '../text/source.js';
+import { spanOf } from '../source/source.js';
 import type { Node, StringNode } from '../syntax/node.js';
 import { referenceName, type Piece, type Reference } from './reference-text.js';
 

@@ -1,7 +1,7 @@
 /** Maps a range in a string value to a span in its source, as precisely as the source allows. */
 import type { StringNode } from '../syntax/node.js';
-import { spanWithin } from '../text/span-within.js';
-import { spanOf, textAt, type Span } from '../text/source.js';
+import { spanWithin } from '../source/span-within.js';
+import { spanOf, textAt, type Span } from '../source/source.js';
 
 /**
  * Returns the span of the range `start`–`end`, which is inside a reference that begins at `from`.

@@ -2,7 +2,7 @@
 import { locationOfState, type StateDeclaration } from '../state/declaration.js';
 import { interpret, readState } from '../state/read-state.js';
 import type { StateRead } from '../state/state.js';
-import type { System } from '../system.js';
+import type { System } from '../platform/system.js';
 import type { UpstreamStates } from './resolve-reference.js';
 
 /** Overrides for where states are read from. */

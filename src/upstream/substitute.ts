@@ -8,10 +8,10 @@ import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { pythonFloat } from '../model/json.js';
 import { holdsSensitive, isRedacted } from '../secrecy/secrecy.js';
 import { findKey, type Entry, type Node, type StringNode } from '../syntax/node.js';
-import { memo } from '../text/memo.js';
+import { memo } from '../collections/memo.js';
 import { isReservedKey } from '../text/reserved-keys.js';
 import { carriesTemplate, mayBecomeTemplate } from '@inventory-script/jinja/template-markers';
-import { spanOf, type Span } from '../text/source.js';
+import { spanOf, type Span } from '../source/source.js';
 import { builtIn, typeText, type Type } from '../types/type.js';
 import {
   failedAt,

@@ -1,7 +1,7 @@
 /** Tracks the secrets in the files and states of upstreams. */
 import type { FileDefinitions } from '../model/inventory.js';
 import { withDeclaredSecrets } from '../state/protection.js';
-import { pushAll } from '../text/arrays.js';
+import { pushAll } from '../collections/arrays.js';
 import type { Peer, PeerReader } from './graph.js';
 import type { Consumer, UpstreamStates } from './resolve-reference.js';
 

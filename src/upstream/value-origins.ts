@@ -3,8 +3,8 @@
  * the upstream. Errors about the reference itself already have that location.
  */
 import type { Diagnostic, Related } from '../diagnostics/diagnostic.js';
-import { memo } from '../text/memo.js';
-import type { Span } from '../text/source.js';
+import { memo } from '../collections/memo.js';
+import type { Span } from '../source/source.js';
 
 /** The details of a reference that messages about its value need. */
 export interface ValueOrigin {

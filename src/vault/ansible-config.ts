@@ -3,7 +3,7 @@
  * the first `ansible.cfg` that exists. Ansible itself need not be installed.
  */
 import { dirname, join, resolve } from 'node:path';
-import type { System } from '../system.js';
+import type { System } from '../platform/system.js';
 
 export interface Setting {
   readonly value: string;

@@ -2,7 +2,7 @@
  * Encrypts and decrypts Ansible Vault text with the package `ansible-vault`. The package accepts damaged text that
  * Ansible rejects, so it only ever gets text that `vault-text.ts` has parsed.
  */
-import { lazyPackage } from '../lazy-package.js';
+import { lazyPackage } from '../platform/lazy-package.js';
 import { defaultLabel, type VaultText } from './vault-text.js';
 
 /** A password and its vault ID. Passwords are bytes, since a password file need not be text. */

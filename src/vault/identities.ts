@@ -2,7 +2,7 @@
  * Finds the vault IDs that Ansible would use, and the one to encrypt with. Does not read passwords
  * or run programs.
  */
-import type { System } from '../system.js';
+import type { System } from '../platform/system.js';
 import { ansibleConfig, expandPath, unquote } from './ansible-config.js';
 import { defaultLabel, isValidLabel } from './vault-text.js';
 

@@ -3,8 +3,8 @@
  * to encrypt or decrypt neither prompts nor starts a password script. Passwords are never
  * exposed to code outside `src/vault/`.
  */
-import type { System } from '../system.js';
-import { memo } from '../text/memo.js';
+import type { System } from '../platform/system.js';
+import { memo } from '../collections/memo.js';
 import { decrypt, encrypt, type VaultPassword } from './cipher.js';
 import {
   encryptingIdentity,

@@ -3,9 +3,9 @@
  * Ansible.
  */
 import { parse } from 'node:path';
-import type { SecretRead } from '../machine.js';
-import type { System } from '../system.js';
-import { displayName } from '../text/display-name.js';
+import type { SecretRead } from '../platform/machine.js';
+import type { System } from '../platform/system.js';
+import { displayName } from '../source/display-name.js';
 import type { VaultPassword } from './cipher.js';
 import type { Identity, VaultFault } from './identities.js';
 

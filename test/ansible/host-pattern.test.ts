@@ -13,7 +13,7 @@ import { splitPattern } from '../../src/ansible/split-pattern.js';
 import { hasErrors } from '../../src/diagnostics/diagnostic.js';
 import { resolvePath } from '../../src/pipeline.js';
 import { ansibleVersions, projectRoot, temporaryFolder } from '../support/ansible.js';
-import type { Spanned } from '../../src/text/source.js';
+import type { Spanned } from '../../src/source/source.js';
 import { runCommandLine } from '../support/command-line.js';
 import { fixtureFolder, systemIn } from '../support/golden.js';
 

@@ -6,7 +6,7 @@
 import { expect } from 'chai';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { run } from '../../scripts/ansible-core.mjs';
+import { run } from '../../scripts/tools/ansible-core.mjs';
 import {
   ansibleVersions,
   isAtLeast,

@@ -4,7 +4,7 @@ import { compileGlob } from '../../src/ansible/glob.js';
 import { matchHosts } from '../../src/ansible/host-pattern.js';
 import { readBack } from '../../src/ansible/read-back.js';
 import { splitPattern } from '../../src/ansible/split-pattern.js';
-import { nowhere, type Spanned } from '../../src/text/source.js';
+import { nowhere, type Spanned } from '../../src/source/source.js';
 import { resolutionOf } from '../support/diff-sides.js';
 
 function split(value: string): Spanned<string>[] {

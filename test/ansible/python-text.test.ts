@@ -1,7 +1,7 @@
 /** The data of services as Python's `str()` prints it. */
 import { expect } from 'chai';
 import { pythonTextOfData } from '../../src/ansible/python-text.js';
-import { nowhere } from '../../src/text/source.js';
+import { nowhere } from '../../src/source/source.js';
 
 describe('data as Python prints it', () => {
   const unsafe = { special: { ...nowhere, kind: 'unsafe', value: '{{ x }}' } } as const;

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { run, type RunResult } from '../../scripts/ansible-core.mjs';
+import { run, type RunResult } from '../../scripts/tools/ansible-core.mjs';
 import { temporaryFolder, tool } from '../support/ansible.js';
 
 /** An object store that supports conditional writes and ignores signatures. */

@@ -3,7 +3,7 @@
  * from it.
  */
 import { expect } from 'chai';
-import { commandsPage, manPage } from '../../scripts/manual.mjs';
+import { commandsPage, manPage } from '../../scripts/build/manual.mjs';
 import { defineCommand, type Command } from '../../src/cli/arguments/define-command.js';
 import * as surroundings from '../../src/cli/arguments/environment.js';
 import * as help from '../../src/cli/arguments/help.js';

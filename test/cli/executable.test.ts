@@ -152,11 +152,15 @@ describe('bin/inventory-script', () => {
 
   it('stops `npm ci` on an unsupported Node.js with one line', () => {
     const root = checkout();
-    cpSync(join(projectRoot, 'scripts/prepare.mjs'), join(root, 'scripts/prepare.mjs'));
-    const { status, stderr } = spawnSync(process.execPath, [join(root, 'scripts/prepare.mjs')], {
-      encoding: 'utf8',
-      env: { NODE_OPTIONS: `-r ${nodeOf('18.20.8')}/version.cjs` },
-    });
+    cpSync(join(projectRoot, 'scripts/build/prepare.mjs'), join(root, 'scripts/build/prepare.mjs'));
+    const { status, stderr } = spawnSync(
+      process.execPath,
+      [join(root, 'scripts/build/prepare.mjs')],
+      {
+        encoding: 'utf8',
+        env: { NODE_OPTIONS: `-r ${nodeOf('18.20.8')}/version.cjs` },
+      },
+    );
     expect(status).to.equal(1);
     expect(stderr).to.match(
       /^inventory-script: Node\.js 18\.20\.8 .* is not supported; install .*\n$/,

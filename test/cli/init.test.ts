@@ -6,7 +6,7 @@ import { runInit } from '../../src/cli/commands/init.js';
 import { starterConfig, starterIgnore, starterInventory } from '../../src/cli/init/starter.js';
 import { renderText } from '../../src/diagnostics/render-text.js';
 import { validatePath } from '../../src/pipeline.js';
-import { nodeSystem } from '../../src/system.js';
+import { nodeSystem } from '../../src/platform/system.js';
 import { shellWord } from '../../src/text/shell-word.js';
 import { temporaryFolder } from '../support/ansible.js';
 import { memorySystem, type MemoryEntry } from '../support/memory-system.js';

@@ -16,7 +16,7 @@ import {
 import { catalogue } from '../../src/diagnostics/catalogue.generated.js';
 import type { Example } from '../../src/diagnostics/code-description.js';
 import { codes, type Code } from '../../src/diagnostics/codes.js';
-import type { System } from '../../src/system.js';
+import type { System } from '../../src/platform/system.js';
 import { ansibleVersions, temporaryFolder, tool } from '../support/ansible.js';
 import { startAnsible, type AnsibleServer } from '../support/ansible-server.js';
 import { runCommandLine, type CommandOutput } from '../support/command-line.js';

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { expect } from 'chai';
 import * as catalogue from '../../src/diagnostics/catalogue.js';
 import { codes } from '../../src/diagnostics/codes.js';
-import { codesPage } from '../../scripts/codes-page.mjs';
+import { codesPage } from '../../scripts/build/codes-page.mjs';
 import { fixtureFolder } from '../support/golden.js';
 
 /** Returns the expected output of all fixtures of one kind. */
@@ -38,7 +38,7 @@ const covered = [
     'state/lock-not-removed.test.ts',
     'state/exposed-state.test.ts',
     'cli/format.test.ts',
-    'report/page/page-data.test.ts',
+    'report/page-data.test.ts',
     'cli/get.test.ts',
     'cli/several/commands.test.ts',
     'lint/fix.test.ts',

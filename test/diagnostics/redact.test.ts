@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { secretRanges } from '../../src/diagnostics/redact.js';
-import type { Source } from '../../src/text/source.js';
+import type { Source } from '../../src/source/source.js';
 
 function sourceOf(text: string): Source {
   return { path: '/inventory.yaml', name: 'inventory.yaml', text };

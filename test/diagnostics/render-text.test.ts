@@ -5,7 +5,7 @@ import type { Code } from '../../src/diagnostics/codes.js';
 import { diagnostic, type Diagnostic, type Related } from '../../src/diagnostics/diagnostic.js';
 import { renderJson } from '../../src/diagnostics/render-json.js';
 import { renderText } from '../../src/diagnostics/render-text.js';
-import type { Source, Span } from '../../src/text/source.js';
+import type { Source, Span } from '../../src/source/source.js';
 
 const source = (text: string, name = 'inventory.yaml'): Source => ({
   path: `/fleet/${name}`,

@@ -2,9 +2,9 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { expect } from 'chai';
-import { run } from '../../scripts/ansible-core.mjs';
-import type { Machine } from '../../src/machine.js';
-import { nodeSystem, type System } from '../../src/system.js';
+import { run } from '../../scripts/tools/ansible-core.mjs';
+import type { Machine } from '../../src/platform/machine.js';
+import { nodeSystem, type System } from '../../src/platform/system.js';
 import { ansibleVersions, temporaryFolder, tool } from '../support/ansible.js';
 import { about, body, findingsIn, fleet, programs } from '../support/doctor.js';
 import { runTool, writeInventory } from '../support/tool.js';

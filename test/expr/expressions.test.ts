@@ -8,7 +8,7 @@ import {
   type Expression,
 } from '../../src/expr/expressions.js';
 import { resolvePath } from '../../src/pipeline.js';
-import { startOf } from '../../src/text/source.js';
+import { startOf } from '../../src/source/source.js';
 import { runCommandLine } from '../support/command-line.js';
 import { parseInventory } from '../support/inventory-json.js';
 import { memorySystem } from '../support/memory-system.js';

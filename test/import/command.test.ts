@@ -13,7 +13,7 @@ import {
 import { delimiter, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { expect } from 'chai';
-import { overlay } from '../../src/system.js';
+import { overlay } from '../../src/platform/system.js';
 import { ansibleVersions, temporaryFolder, tool } from '../support/ansible.js';
 import type { CommandOutput } from '../support/command-line.js';
 import { fixtureFolder } from '../support/golden.js';

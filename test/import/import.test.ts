@@ -8,7 +8,7 @@
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { nodeSystem, type System } from '../../src/system.js';
+import { nodeSystem, type System } from '../../src/platform/system.js';
 import { copyOfSources, importIn, importServers } from '../support/import.js';
 import type { AnsibleServer } from '../support/ansible-server.js';
 import { fixtureFolder } from '../support/golden.js';

@@ -11,7 +11,7 @@ import { nodeToJson } from '../../src/model/json.js';
 import { entriesToYaml } from '../../src/model/yaml.js';
 import { identical } from '../../src/resolve/unify.js';
 import type { Node } from '../../src/syntax/node.js';
-import { parseDocument } from '../../src/syntax/parse.js';
+import { parseDocument } from '../../src/syntax/read/parse.js';
 
 const style = { unit: '', redact: false, markTemplates: false };
 

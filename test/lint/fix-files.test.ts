@@ -15,7 +15,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import type { System } from '../../src/system.js';
+import type { System } from '../../src/platform/system.js';
 import { runCommandLine } from '../support/command-line.js';
 import { systemIn } from '../support/golden.js';
 import { memorySystem } from '../support/memory-system.js';

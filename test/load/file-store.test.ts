@@ -2,10 +2,10 @@
 import { expect } from 'chai';
 import { createFileStore } from '../../src/load/file-store.js';
 import { loadWorkspace } from '../../src/load/load.js';
-import { sketchOf } from '../../src/syntax/sketch.js';
+import { sketchOf } from '../../src/syntax/read/sketch.js';
 import { loadApplied } from '../../src/pipeline.js';
-import { parseDocument } from '../../src/syntax/parse.js';
-import { overlay } from '../../src/system.js';
+import { parseDocument } from '../../src/syntax/read/parse.js';
+import { overlay } from '../../src/platform/system.js';
 import { runCommandLine } from '../support/command-line.js';
 import { memorySystem } from '../support/memory-system.js';
 

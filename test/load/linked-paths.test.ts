@@ -14,9 +14,9 @@ import {
 import { dirname, join } from 'node:path';
 import { expect } from 'chai';
 import { namesIn } from '../../src/cli/completion/names.js';
-import { definitionsAt, linksIn } from '../../src/lsp/navigate.js';
-import { createSession, type Session } from '../../src/lsp/session.js';
-import type { System } from '../../src/system.js';
+import { definitionsAt, linksIn } from '../../src/lsp/navigate/navigate.js';
+import { createSession, type Session } from '../../src/lsp/session/session.js';
+import type { System } from '../../src/platform/system.js';
 import { ansibleVersions, quietly, temporaryFolder, tool } from '../support/ansible.js';
 import { runCommandLine } from '../support/command-line.js';
 import { systemIn } from '../support/golden.js';

@@ -1,11 +1,11 @@
 /** Completions at a cursor (`|>`), including in documents that do not parse. */
 import { expect } from 'chai';
-import { complete } from '../../src/lsp/complete.js';
-import { hoverAt } from '../../src/lsp/hover.js';
-import { hintsIn } from '../../src/lsp/outline.js';
+import { complete } from '../../src/lsp/complete/complete.js';
+import { hoverAt } from '../../src/lsp/navigate/hover.js';
+import { hintsIn } from '../../src/lsp/navigate/outline.js';
 import { edit, type Editing } from '../support/editing.js';
 import { files, editing } from '../support/editor-fleet.js';
-import { hostsLens } from '../../src/lsp/lenses.js';
+import { hostsLens } from '../../src/lsp/navigate/lenses.js';
 
 function labels({ system, session, located, text, offset }: Editing): string[] {
   const offered = complete(

@@ -2,10 +2,10 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { expect } from 'chai';
-import { run } from '../../scripts/ansible-core.mjs';
-import { findEmacs } from '../../scripts/emacs.mjs';
-import { findNeovim, findRecentNeovim, type Neovim } from '../../scripts/neovim.mjs';
-import { defaultSettings } from '../../src/lsp/settings.js';
+import { run } from '../../scripts/tools/ansible-core.mjs';
+import { findEmacs } from '../../scripts/tools/emacs.mjs';
+import { findNeovim, findRecentNeovim, type Neovim } from '../../scripts/tools/neovim.mjs';
+import { defaultSettings } from '../../src/lsp/session/settings.js';
 import { projectRoot, temporaryFolder, tool } from '../support/ansible.js';
 import { files } from '../support/editor-fleet.js';
 import { useEditors } from '../support/protocol-editor.js';

@@ -3,9 +3,9 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import type { Diagnostic } from '../../src/diagnostics/diagnostic.js';
-import type { Edit } from '../../src/lsp/edits.js';
-import { fixesFor } from '../../src/lsp/fixes.js';
-import { createSession } from '../../src/lsp/session.js';
+import type { Edit } from '../../src/lsp/actions/edits.js';
+import { fixesFor } from '../../src/lsp/actions/fixes.js';
+import { createSession } from '../../src/lsp/session/session.js';
 import { fixtureFolder, systemIn } from '../support/golden.js';
 import { memorySystem } from '../support/memory-system.js';
 

@@ -9,8 +9,8 @@ import {
   TextDocument,
   type TextDocumentContentChangeEvent,
 } from 'vscode-languageserver-textdocument';
-import { createSession } from '../../src/lsp/session.js';
-import { nodeSystem } from '../../src/system.js';
+import { createSession } from '../../src/lsp/session/session.js';
+import { nodeSystem } from '../../src/platform/system.js';
 import { temporaryFolder } from '../support/ansible.js';
 import { startClient, type LanguageClient } from '../support/language-client.js';
 

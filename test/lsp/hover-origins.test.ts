@@ -1,6 +1,6 @@
 /** The hover of a reference names the state that its value comes from. */
 import { expect } from 'chai';
-import { hoverAt } from '../../src/lsp/hover.js';
+import { hoverAt } from '../../src/lsp/navigate/hover.js';
 import { edit } from '../support/editing.js';
 
 describe('the hover of a reference', () => {

@@ -1,6 +1,6 @@
 /** The hover text at a cursor (`|>`). */
 import { expect } from 'chai';
-import { hoverAt } from '../../src/lsp/hover.js';
+import { hoverAt } from '../../src/lsp/navigate/hover.js';
 import { files, editing } from '../support/editor-fleet.js';
 
 /** [file, old text, new text, expected hover] */

@@ -6,12 +6,12 @@ import type { Diagnostic } from '../../src/diagnostics/diagnostic.js';
 import { isLintCode } from '../../src/diagnostics/lint-codes.js';
 import { lintOptionsFor } from '../../src/lint/neighbours.js';
 import { findingsWithAdopted } from '../../src/lint/lint.js';
-import { complete } from '../../src/lsp/complete.js';
-import type { QuickFix } from '../../src/lsp/edits.js';
-import { removalsFor, ignoreFixesFor } from '../../src/lsp/lint-fixes.js';
-import { createSession, type Session } from '../../src/lsp/session.js';
+import { complete } from '../../src/lsp/complete/complete.js';
+import type { QuickFix } from '../../src/lsp/actions/edits.js';
+import { removalsFor, ignoreFixesFor } from '../../src/lsp/actions/lint-fixes.js';
+import { createSession, type Session } from '../../src/lsp/session/session.js';
 import { validatePath } from '../../src/pipeline.js';
-import { edited } from '../../src/text/edits.js';
+import { edited } from '../../src/source/edits.js';
 import { fixtureFolder, systemIn, formatDiagnostics } from '../support/golden.js';
 import { memorySystem } from '../support/memory-system.js';
 

@@ -1,7 +1,7 @@
 /** Definitions, references and renaming, from a cursor (`|>`). */
 import { expect } from 'chai';
-import { definitionsAt, mentionAt, mentionsOf } from '../../src/lsp/navigate.js';
-import { rename } from '../../src/lsp/rename.js';
+import { definitionsAt, mentionAt, mentionsOf } from '../../src/lsp/navigate/navigate.js';
+import { rename } from '../../src/lsp/actions/rename.js';
 import { edit, places } from '../support/editing.js';
 import { base, files, editing } from '../support/editor-fleet.js';
 

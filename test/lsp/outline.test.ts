@@ -1,9 +1,9 @@
 /** Outline, links, hints and lenses. */
 import { expect } from 'chai';
-import { linksIn } from '../../src/lsp/navigate.js';
-import { hintsIn, outlineOf } from '../../src/lsp/outline.js';
+import { linksIn } from '../../src/lsp/navigate/navigate.js';
+import { hintsIn, outlineOf } from '../../src/lsp/navigate/outline.js';
 import { editing } from '../support/editor-fleet.js';
-import { hostsLens, lensesIn } from '../../src/lsp/lenses.js';
+import { hostsLens, lensesIn } from '../../src/lsp/navigate/lenses.js';
 
 describe('the editor', () => {
   const { system, located, text } = editing('inventory.yaml', 'hosts:', '|>hosts:');

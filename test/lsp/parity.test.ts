@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import type { Diagnostic } from '../../src/diagnostics/diagnostic.js';
-import { createSession } from '../../src/lsp/session.js';
+import { createSession } from '../../src/lsp/session/session.js';
 import { validatePath } from '../../src/pipeline.js';
 import { fixtureFolder, systemIn, formatDiagnostics } from '../support/golden.js';
 

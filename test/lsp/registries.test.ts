@@ -5,8 +5,8 @@ import { expect } from 'chai';
 import entry from '../../editors/schemastore/catalog-entry.json' with { type: 'json' };
 import project from '../../package.json' with { type: 'json' };
 import manifest from '../../packages/vscode/manifest.json' with { type: 'json' };
-import { run } from '../../scripts/ansible-core.mjs';
-import { findNeovim } from '../../scripts/neovim.mjs';
+import { run } from '../../scripts/tools/ansible-core.mjs';
+import { findNeovim } from '../../scripts/tools/neovim.mjs';
 import { projectRoot, temporaryFolder, tool } from '../support/ansible.js';
 
 const script = `

@@ -11,10 +11,10 @@ import {
   StreamMessageWriter,
   type ResponseError,
 } from 'vscode-languageserver/node';
-import { RequestQueue } from '../../src/lsp/request-queue.js';
-import { Scheduler } from '../../src/lsp/scheduler.js';
-import { createSession } from '../../src/lsp/session.js';
-import { runSteps } from '../../src/text/steps.js';
+import { RequestQueue } from '../../src/lsp/protocol/request-queue.js';
+import { Scheduler } from '../../src/lsp/session/scheduler.js';
+import { createSession } from '../../src/lsp/session/session.js';
+import { runSteps } from '../../src/collections/steps.js';
 import { memorySystem } from '../support/memory-system.js';
 
 /**

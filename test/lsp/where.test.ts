@@ -1,6 +1,6 @@
 /** The context of a cursor (`|`), derived from the lines of a document. */
 import { expect } from 'chai';
-import { completionTargetAt } from '../../src/lsp/completion-target.js';
+import { completionTargetAt } from '../../src/lsp/complete/completion-target.js';
 
 /** [document with the cursor, path, key or value, the part of the word before the cursor] */
 const rows: readonly (readonly [string, string, 'key' | 'value', string])[] = [

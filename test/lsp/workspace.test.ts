@@ -4,13 +4,13 @@
  */
 import { expect } from 'chai';
 import fc from 'fast-check';
-import { definitionsAt, mentionAt, mentionsOf } from '../../src/lsp/navigate.js';
-import { rename } from '../../src/lsp/rename.js';
-import { createPaths } from '../../src/lsp/paths.js';
-import { createSession, type Session } from '../../src/lsp/session.js';
+import { definitionsAt, mentionAt, mentionsOf } from '../../src/lsp/navigate/navigate.js';
+import { rename } from '../../src/lsp/actions/rename.js';
+import { createPaths } from '../../src/lsp/protocol/paths.js';
+import { createSession, type Session } from '../../src/lsp/session/session.js';
 import { memorySystem } from '../support/memory-system.js';
 import { places } from '../support/editing.js';
-import { hostsLens } from '../../src/lsp/lenses.js';
+import { hostsLens } from '../../src/lsp/navigate/lenses.js';
 
 const common = 'tags:\n  home: {order: 1, vars: {a: 1}}\n';
 const environments = {

@@ -5,8 +5,8 @@ import { componentData } from '../../src/model/component-data.js';
 import { definitionVariable } from '../../src/model/definition-variable.js';
 import { dataToJson } from '../../src/model/json.js';
 import { resolvePath, type Resolution } from '../../src/pipeline.js';
-import { layersOf } from '../../src/report/explain/layers.js';
-import { shortHash } from '../../src/text/short-hash.js';
+import { layersOf } from '../../src/query/explain/layers.js';
+import { shortHash } from '../../src/collections/short-hash.js';
 import { diffOf, linesOf } from '../support/diff-sides.js';
 import { memorySystem } from '../support/memory-system.js';
 

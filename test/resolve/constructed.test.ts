@@ -8,7 +8,7 @@ import { chmodSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { emitList } from '../../src/ansible/list.js';
 import { resolvePath } from '../../src/pipeline.js';
-import { nodeSystem } from '../../src/system.js';
+import { nodeSystem } from '../../src/platform/system.js';
 import {
   ansibleVersions,
   isAtLeast,

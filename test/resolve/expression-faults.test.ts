@@ -9,7 +9,7 @@ import {
   type Raw,
 } from '../../src/expr/expressions.js';
 import { withoutValues } from '../../src/resolve/expression-faults.js';
-import { startOf } from '../../src/text/source.js';
+import { startOf } from '../../src/source/source.js';
 
 const secret = 'Zq7xPw9k';
 const variables = new Map<string, Raw>([

@@ -5,7 +5,7 @@ import { keepsLower, overlayAlone, settle } from '../../src/resolve/overlay.js';
 import { traceEntries } from '../../src/resolve/trace.js';
 import { contradicts, findClashes, identical, unify } from '../../src/resolve/unify.js';
 import type { MapNode, Node, UnknownNode } from '../../src/syntax/node.js';
-import { nowhere } from '../../src/text/source.js';
+import { nowhere } from '../../src/source/source.js';
 
 const path = { key: 'v', parent: undefined };
 

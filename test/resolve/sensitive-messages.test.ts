@@ -2,7 +2,7 @@
  * The keys and values of sensitive exports never appear in messages, diffs or editor completions.
  */
 import { expect } from 'chai';
-import { complete } from '../../src/lsp/complete.js';
+import { complete } from '../../src/lsp/complete/complete.js';
 import { edit } from '../support/editing.js';
 import { memorySystem } from '../support/memory-system.js';
 import { declared, network, printed, secretFleet } from '../support/secret-fleet.js';

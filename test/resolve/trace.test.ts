@@ -3,13 +3,13 @@
  */
 import { expect } from 'chai';
 import fc from 'fast-check';
-import { explainLeaves } from '../../src/report/explain/explain.js';
-import type { Layer } from '../../src/report/explain/layers.js';
+import { explainLeaves } from '../../src/query/explain/explain.js';
+import type { Layer } from '../../src/query/explain/layers.js';
 import { overlayAlone, settle } from '../../src/resolve/overlay.js';
 import { trace, tracedValue, type Trace, type Writer } from '../../src/resolve/trace.js';
 import { unify } from '../../src/resolve/unify.js';
 import { findEntry, type MapNode, type Node } from '../../src/syntax/node.js';
-import { nowhere } from '../../src/text/source.js';
+import { nowhere } from '../../src/source/source.js';
 import { compatibleNodes, markedNode, textOf } from '../support/arbitrary-nodes.js';
 import { propertyRuns } from '../support/property-runs.js';
 

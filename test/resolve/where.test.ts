@@ -1,7 +1,7 @@
 /** A failing condition of `hosts --where` is either an error or a warning, never both. */
 import { expect } from 'chai';
 import { hostsWhere } from '../../src/resolve/where.js';
-import { nowhere } from '../../src/text/source.js';
+import { nowhere } from '../../src/source/source.js';
 import { resolutionOf } from '../support/diff-sides.js';
 
 describe('a condition that fails', () => {

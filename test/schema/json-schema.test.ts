@@ -11,7 +11,7 @@ import { hasErrors } from '../../src/diagnostics/diagnostic.js';
 import { validatePath } from '../../src/pipeline.js';
 import { jsonSchema } from '../../src/schema/json-schema.js';
 import { toPlain } from '../../src/schema/plain.js';
-import { parseDocument } from '../../src/syntax/parse.js';
+import { parseDocument } from '../../src/syntax/read/parse.js';
 import { runCommandLine } from '../support/command-line.js';
 import { fixtureFolder, systemIn } from '../support/golden.js';
 import { memorySystem } from '../support/memory-system.js';

@@ -9,7 +9,7 @@ import { isOrdinaryHost } from '../../src/schema/ordinary-host.js';
 import { toPlain } from '../../src/schema/plain.js';
 import { sections } from '../../src/schema/sections-validator.generated.js';
 import { findEntry } from '../../src/syntax/node.js';
-import { parseDocument } from '../../src/syntax/parse.js';
+import { parseDocument } from '../../src/syntax/read/parse.js';
 
 const scalar = fc.constantFrom(
   '"x"',

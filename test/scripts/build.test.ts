@@ -1,4 +1,4 @@
-/** `scripts/build.mjs` on a tiny project, whose output is easy to predict. */
+/** `scripts/build/build.mjs` on a tiny project, whose output is easy to predict. */
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,7 +16,7 @@ function run(...args: string[]): { status: number | null; stdout: string; stderr
   return spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' });
 }
 
-const build = (): ReturnType<typeof run> => run(join(projectRoot, 'scripts/build.mjs'), root);
+const build = (): ReturnType<typeof run> => run(join(projectRoot, 'scripts/build/build.mjs'), root);
 
 const schema = {
   type: 'object',
@@ -32,7 +32,7 @@ const main = `
   console.log(describe());
 `;
 
-describe('scripts/build.mjs', () => {
+describe('scripts/build/build.mjs', () => {
   before(() => {
     for (const name of ['package.json', 'tsconfig.json', 'tsconfig.build.json'])
       cpSync(join(projectRoot, name), join(root, name));

@@ -5,11 +5,11 @@
 import { chmodSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative } from 'node:path';
 import { expect } from 'chai';
-import { commandOf, findAnyAnsible } from '../../scripts/ansible-core.mjs';
-import { findChromium, findSystemChromium } from '../../scripts/chromium.mjs';
-import { findNeovim, findSystemNeovim } from '../../scripts/neovim.mjs';
-import { foldersOnPath, programOnPath } from '../../scripts/on-path.mjs';
-import { findPythons } from '../../scripts/pythons.mjs';
+import { commandOf, findAnyAnsible } from '../../scripts/tools/ansible-core.mjs';
+import { findChromium, findSystemChromium } from '../../scripts/tools/chromium.mjs';
+import { findNeovim, findSystemNeovim } from '../../scripts/tools/neovim.mjs';
+import { foldersOnPath, programOnPath } from '../../scripts/tools/on-path.mjs';
+import { findPythons } from '../../scripts/tools/pythons.mjs';
 import { temporaryFolder } from '../support/ansible.js';
 
 /**

@@ -24,7 +24,12 @@ describe('the package', function () {
   let paths: string[] = [];
 
   before(() => {
-    execFileSync(process.execPath, [join(root, 'scripts/package.mjs'), 'npm', '--out', folder]);
+    execFileSync(process.execPath, [
+      join(root, 'scripts/release/package.mjs'),
+      'npm',
+      '--out',
+      folder,
+    ]);
     execFileSync(
       'npm',
       [

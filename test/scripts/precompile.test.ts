@@ -114,10 +114,14 @@ describe('code compiled by the build', () => {
     expect(uncompiled.stdout).to.include('gena');
 
     // Compiled again, because the tests may run on another Node than the build.
-    execFileSync(process.execPath, [join(projectRoot, 'scripts/precompile.mjs'), root, digest], {
-      env,
-      stdio: 'ignore',
-    });
+    execFileSync(
+      process.execPath,
+      [join(projectRoot, 'scripts/build/precompile.mjs'), root, digest],
+      {
+        env,
+        stdio: 'ignore',
+      },
+    );
     expect(run('--list')).to.deep.equal({ ...uncompiled, stderr: 'cli.cjs\nhot.cjs\n' });
     expect(run('validate').stderr).to.equal('cli.cjs\nprogram.cjs\n');
 

@@ -17,13 +17,13 @@ import {
 import { basename, join } from 'node:path';
 import { expect } from 'chai';
 import manifest from '../../package.json' with { type: 'json' };
-import { findEmulator, findRpm } from '../../scripts/package-tools.mjs';
-import { version } from '../../src/cli/version.js';
+import { findEmulator, findRpm } from '../../scripts/tools/package-tools.mjs';
+import { version } from '../../src/platform/version.js';
 import { ansibleVersions, projectRoot, temporaryFolder, toolPath } from '../support/ansible.js';
 import { startClient } from '../support/language-client.js';
 import { writeInventory } from '../support/tool.js';
 
-const script = join(projectRoot, 'scripts/package.mjs');
+const script = join(projectRoot, 'scripts/release/package.mjs');
 const out = temporaryFolder('build');
 const release = join(out, 'release');
 const wrapper = join(out, 'inventory-script');

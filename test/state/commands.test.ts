@@ -6,7 +6,7 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { memo } from '../../src/text/memo.js';
+import { memo } from '../../src/collections/memo.js';
 import { runCommandLine } from '../support/command-line.js';
 import { expectGolden, fixtureFolder } from '../support/golden.js';
 import { memorySystem, type MemorySystem } from '../support/memory-system.js';

@@ -7,7 +7,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { starterIgnore } from '../../src/cli/init/starter.js';
-import { run } from '../../scripts/ansible-core.mjs';
+import { run } from '../../scripts/tools/ansible-core.mjs';
 import { temporaryFolder, tool } from '../support/ansible.js';
 import { runTool } from '../support/tool.js';
 

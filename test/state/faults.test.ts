@@ -4,8 +4,8 @@
  * processes.
  */
 import { expect } from 'chai';
-import type { Machine } from '../../src/machine.js';
-import type { System, WriteFailure } from '../../src/system.js';
+import type { Machine } from '../../src/platform/machine.js';
+import type { System, WriteFailure } from '../../src/platform/system.js';
 import { runCommandLine } from '../support/command-line.js';
 import { memorySystem, type MemorySystem } from '../support/memory-system.js';
 

@@ -3,8 +3,8 @@
  * inventory argument. The exit code depends only on whether the state was written.
  */
 import { expect } from 'chai';
-import type { HttpRequest, HttpResponse, Machine } from '../../src/machine.js';
-import type { System } from '../../src/system.js';
+import type { HttpRequest, HttpResponse, Machine } from '../../src/platform/machine.js';
+import type { System } from '../../src/platform/system.js';
 import { runCommandLine, type CommandOutput } from '../support/command-line.js';
 import { memorySystem } from '../support/memory-system.js';
 

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { run } from '../../scripts/ansible-core.mjs';
+import { run } from '../../scripts/tools/ansible-core.mjs';
 import { temporaryFolder, tool } from '../support/ansible.js';
 import { runTool } from '../support/tool.js';
 

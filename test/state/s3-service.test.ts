@@ -6,7 +6,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from 'node:net';
 import { expect } from 'chai';
 import type { Backend } from '../../src/state/slot.js';
-import { nodeSystem, type System } from '../../src/system.js';
+import { nodeSystem, type System } from '../../src/platform/system.js';
 import type { Keys } from '../support/s3.js';
 import { declare, open, summarizeResult } from '../support/s3-state.js';
 

@@ -3,7 +3,7 @@ import { AwsV4Signer } from 'aws4fetch';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { signRequest } from '../../src/state/sign-request.js';
-import { nodeSystem } from '../../src/system.js';
+import { nodeSystem } from '../../src/platform/system.js';
 
 const machine = nodeSystem.machine();
 const word = fc.stringMatching(/^[A-Za-z0-9/+=._-]{1,40}$/);

@@ -7,7 +7,12 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { createConnection } from 'node:net';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { nodeSystem, type ProgramRun, type RunOptions, type System } from '../../src/system.js';
+import {
+  nodeSystem,
+  type ProgramRun,
+  type RunOptions,
+  type System,
+} from '../../src/platform/system.js';
 import { importSettings } from '../../src/import/ansible/start-driver.js';
 import { temporaryFolder, type Ansible } from './ansible.js';
 

@@ -15,8 +15,8 @@ import {
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import * as core from '../../scripts/ansible-core.mjs';
-import { findPythons, pythonsOf } from '../../scripts/pythons.mjs';
+import * as core from '../../scripts/tools/ansible-core.mjs';
+import { findPythons, pythonsOf } from '../../scripts/tools/pythons.mjs';
 
 export type RunResult = core.RunResult;
 

@@ -5,7 +5,7 @@ import { expect } from 'chai';
 import { nodeDisk } from '../../src/cache/disk.js';
 import { examine } from '../../src/doctor/doctor.js';
 import type { CheckResult } from '../../src/doctor/finding.js';
-import { nodeSystem, type System } from '../../src/system.js';
+import { nodeSystem, type System } from '../../src/platform/system.js';
 import { temporaryFolder, tool, type Ansible } from './ansible.js';
 import { writeInventory } from './tool.js';
 

@@ -1,7 +1,11 @@
 /** An editor without a protocol: files in memory, one of them with a cursor. */
-import { createSession, type LocatedDocument, type Session } from '../../src/lsp/session.js';
-import type { System } from '../../src/system.js';
-import type { Span } from '../../src/text/source.js';
+import {
+  createSession,
+  type LocatedDocument,
+  type Session,
+} from '../../src/lsp/session/session.js';
+import type { System } from '../../src/platform/system.js';
+import type { Span } from '../../src/source/source.js';
 import { memorySystem } from './memory-system.js';
 
 export interface Editing {

@@ -3,12 +3,12 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect } from 'chai';
-import { version } from '../../src/cli/version.js';
+import { version } from '../../src/platform/version.js';
 import type { Diagnostic } from '../../src/diagnostics/diagnostic.js';
 import { everything, type Selection } from '../../src/resolve/select.js';
-import { nodeSystem, type System } from '../../src/system.js';
-import { formatLocation } from '../../src/text/position.js';
-import { isNowhere } from '../../src/text/source.js';
+import { nodeSystem, type System } from '../../src/platform/system.js';
+import { formatLocation } from '../../src/source/position.js';
+import { isNowhere } from '../../src/source/source.js';
 
 const fixtures = fileURLToPath(new URL('../fixtures/', import.meta.url));
 

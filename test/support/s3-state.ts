@@ -2,7 +2,7 @@
 import type { S3State } from '../../src/state/declaration.js';
 import { s3Backend } from '../../src/state/s3.js';
 import type { Backend, SlotRead, SlotWrite } from '../../src/state/slot.js';
-import type { System } from '../../src/system.js';
+import type { System } from '../../src/platform/system.js';
 
 export function declare(endpoint: string | undefined, overrides: Partial<S3State> = {}): S3State {
   const source = { path: '/net/inventory.yaml', name: 'inventory.yaml', text: '' };

@@ -1,9 +1,9 @@
 /**
- * A real S3-compatible server with buckets and users (`scripts/s3-server.mjs`), started once per
+ * A real S3-compatible server with buckets and users (`scripts/tools/s3-server.mjs`), started once per
  * process. It checks signatures and policies on every request from a test.
  */
 import { AwsV4Signer } from 'aws4fetch';
-import { startS3Server } from '../../scripts/s3-server.mjs';
+import { startS3Server } from '../../scripts/tools/s3-server.mjs';
 
 export interface Keys {
   readonly accessKeyId: string;

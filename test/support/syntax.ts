@@ -1,8 +1,8 @@
 /** Compact views of syntax trees, so that an expectation fits on one line. */
-import { parseDocument } from '../../src/syntax/parse.js';
+import { parseDocument } from '../../src/syntax/read/parse.js';
 import type { Diagnostic, Outcome } from '../../src/diagnostics/diagnostic.js';
 import type { Document, Node } from '../../src/syntax/node.js';
-import type { Source } from '../../src/text/source.js';
+import type { Source } from '../../src/source/source.js';
 
 /** A source with this text. */
 export function sourceOf(text: string): Source {

@@ -1,7 +1,7 @@
 /** Runs the executable of this checkout, and writes inventories for it. */
 import { chmodSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { run, type RunResult } from '../../scripts/ansible-core.mjs';
+import { run, type RunResult } from '../../scripts/tools/ansible-core.mjs';
 import { tool } from './ansible.js';
 
 /**

@@ -5,11 +5,11 @@
  */
 import { expect } from 'chai';
 import fc from 'fast-check';
-import { isRefusal, readEvents, type Event } from '../../src/syntax/events.js';
-import { unfoldFlow } from '../../src/syntax/flow-layout.js';
+import { isRefusal, readEvents, type Event } from '../../src/syntax/read/events.js';
+import { unfoldFlow } from '../../src/syntax/read/flow-layout.js';
 import { loadYaml } from '../../src/syntax/lazy-yaml.js';
-import { buildDocument } from '../../src/syntax/tree.js';
-import { readYamlEvents } from '../../src/syntax/yaml-events.js';
+import { buildDocument } from '../../src/syntax/read/tree.js';
+import { readYamlEvents } from '../../src/syntax/read/yaml-events.js';
 import constructs from '../data/yaml-constructs.json' with { type: 'json' };
 import scalars from '../data/yaml-scalars.json' with { type: 'json' };
 import { parse, sourceOf, spansOf, summarizeDiagnostic, treeOf } from '../support/syntax.js';

@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import fc from 'fast-check';
 import { Lexer } from 'yaml';
 import { formatDocument } from '../../src/syntax/format/format-document.js';
-import { edited } from '../../src/text/edits.js';
+import { edited } from '../../src/source/edits.js';
 import { parse, rootOf, sourceOf, treeOf } from '../support/syntax.js';
 import { mutated, wellFormed } from '../support/yaml-documents.js';
 import { yamlSamples } from '../support/yaml-samples.js';

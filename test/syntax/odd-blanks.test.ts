@@ -5,7 +5,7 @@
  */
 import { expect } from 'chai';
 import { validatePath } from '../../src/pipeline.js';
-import { formatLocation } from '../../src/text/position.js';
+import { formatLocation } from '../../src/source/position.js';
 import { memorySystem } from '../support/memory-system.js';
 
 /**

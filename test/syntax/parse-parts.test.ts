@@ -2,12 +2,12 @@
 import { expect } from 'chai';
 import fc from 'fast-check';
 import type { Outcome } from '../../src/diagnostics/diagnostic.js';
-import { readText } from '../../src/syntax/full-parse.js';
+import { readText } from '../../src/syntax/read/full-parse.js';
 import type { Document } from '../../src/syntax/node.js';
-import { parseSteps } from '../../src/syntax/parse.js';
-import { parseParts, sketchParts } from '../../src/syntax/parse-parts.js';
-import { sketchOf } from '../../src/syntax/sketch.js';
-import { runSteps } from '../../src/text/steps.js';
+import { parseSteps } from '../../src/syntax/read/parse.js';
+import { parseParts, sketchParts } from '../../src/syntax/read/parse-parts.js';
+import { sketchOf } from '../../src/syntax/read/sketch.js';
+import { runSteps } from '../../src/collections/steps.js';
 import { parse, sourceOf, spansOf, summarizeDiagnostic, treeOf } from '../support/syntax.js';
 import { mutated, wellFormed } from '../support/yaml-documents.js';
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect } from 'chai';
 import fc from 'fast-check';
-import { parseDocument } from '../../src/syntax/parse.js';
+import { parseDocument } from '../../src/syntax/read/parse.js';
 import { fullTree, bare, agrees, values } from '../support/quick-read.js';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import type { Entry, Node } from '../../src/syntax/node.js';
 import { lineAt } from '../../src/syntax/scan/lines.js';
 import { scanTokens } from '../../src/syntax/scan/tokens.js';
-import { sketchOf, sketchRange } from '../../src/syntax/sketch.js';
+import { sketchOf, sketchRange } from '../../src/syntax/read/sketch.js';
 import { parse, sourceOf, writtenText } from '../support/syntax.js';
 import { anyPieces, mutated, wellFormed } from '../support/yaml-documents.js';
 import { yamlSamples } from '../support/yaml-samples.js';

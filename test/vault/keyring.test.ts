@@ -2,7 +2,7 @@
 import { chmodSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect } from 'chai';
-import { nodeSystem, overlay, type System } from '../../src/system.js';
+import { nodeSystem, overlay, type System } from '../../src/platform/system.js';
 import type { VaultOptions } from '../../src/vault/identities.js';
 import { openKeyring, type Keyring } from '../../src/vault/keyring.js';
 import { temporaryFolder } from '../support/ansible.js';

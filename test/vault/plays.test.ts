@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { nodeSystem, overlay } from '../../src/system.js';
+import { nodeSystem, overlay } from '../../src/platform/system.js';
 import {
   ansibleVersions,
   moreAnsibleVersions,

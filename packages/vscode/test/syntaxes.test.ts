@@ -4,7 +4,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect } from 'chai';
-import { findWorkbench } from '../../../scripts/vscode-tools.mjs';
+import { findWorkbench } from '../../../scripts/tools/vscode-tools.mjs';
 
 interface Grammar {
   tokenizeLine(

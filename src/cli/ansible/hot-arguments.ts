@@ -5,7 +5,7 @@
  * know the command names: `mayBeCommand` only checks whether the FILE argument looks like one.
  */
 import type { CacheFlag } from '../../cache/cache.js';
-import { memo } from '../../text/memo.js';
+import { memo } from '../../collections/memo.js';
 
 interface Request {
   /**

@@ -19,7 +19,7 @@ import {
 } from '../../pipeline.js';
 import type { ResolvedInventory } from '../../resolve/resolve.js';
 import { everything } from '../../resolve/select.js';
-import type { System } from '../../system.js';
+import type { System } from '../../platform/system.js';
 import { suggestion } from '../../text/suggest.js';
 import type { HostRequest, HotRequest, ListRequest } from './hot-arguments.js';
 import { locateInventory } from '../inventory/locate.js';

@@ -5,9 +5,9 @@
 import { planCache, storedHost, storedList } from '../../cache/cache.js';
 import { nodeDisk, type Disk } from '../../cache/disk.js';
 import type { Delivery } from '../../cache/write-entry.js';
-import type { System } from '../../system.js';
+import type { System } from '../../platform/system.js';
 import type { HotRequest } from './hot-arguments.js';
-import { findInventory } from '../inventory/find-inventory.js';
+import { findInventory } from '../../discover/find-inventory.js';
 import type { CommandResult } from '../terminal/output.js';
 
 /**

@@ -8,12 +8,12 @@ import {
   type SuppliedValue,
   type TextValue,
 } from '../../state/supplied-values.js';
-import type { System } from '../../system.js';
-import { pushAll } from '../../text/arrays.js';
-import { displayName } from '../../text/display-name.js';
-import { startOf, type Source } from '../../text/source.js';
+import type { System } from '../../platform/system.js';
+import { pushAll } from '../../collections/arrays.js';
+import { displayName } from '../../source/display-name.js';
+import { startOf, type Source } from '../../source/source.js';
 import { escapeControls } from '../../text/terminal.js';
-import { decodeUtf8, describeByte } from '../../text/utf8.js';
+import { decodeUtf8, describeByte } from '../../source/utf8.js';
 import { Misuse } from '../arguments/misuse.js';
 
 /** The unparsed flags of `apply` that supply values. */

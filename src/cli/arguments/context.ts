@@ -1,5 +1,5 @@
 /** The part of the command line that is common to all commands. */
-import type { System } from '../../system.js';
+import type { System } from '../../platform/system.js';
 
 /** Options common to all commands: the inventory, and the format of messages. */
 export interface CommandRequest {

@@ -3,10 +3,10 @@
  * usage, summary, operands, flags and examples. The help of the whole program also lists commands,
  * environment variables and exit codes.
  */
-import { maxOf } from '../../text/arrays.js';
+import { maxOf } from '../../collections/arrays.js';
 import { plural } from '../../text/counted.js';
 import type { CommandUsage, Flag } from './define-command.js';
-import { groupedBy } from '../../text/grouped-by.js';
+import { groupedBy } from '../../collections/grouped-by.js';
 import { wrap } from '../../text/wrap.js';
 import { environment, exitCodes } from './environment.js';
 import { commonFlagsOf, ownFlags } from './known-flags.js';

@@ -3,7 +3,7 @@
  * messages of yargs, or a `Misuse`. The exit code is 2.
  */
 import { resolve } from 'node:path';
-import type { System } from '../../system.js';
+import type { System } from '../../platform/system.js';
 import { plural } from '../../text/counted.js';
 import { nearest } from '../../text/suggest.js';
 import { fileWord } from '../../text/shell-word.js';

@@ -1,6 +1,6 @@
 /** `affected [REVISIONS]`: prints the inventories in the working tree that a change can affect. */
 import { jsonForTerminals } from '../../diagnostics/render-json.js';
-import { displayName } from '../../text/display-name.js';
+import { displayName } from '../../source/display-name.js';
 import { escapeControls } from '../../text/terminal.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { flags, printsByJson } from '../flags.js';

@@ -8,7 +8,7 @@ import { nodeDisk, type Disk, type FileInFolder } from '../../cache/disk.js';
 import type { Header } from '../../cache/layout.js';
 import { closeEntry, openEntry } from '../../cache/read-entry.js';
 import { clearFolder, entriesIn, maxFolderBytes } from '../../cache/tidy.js';
-import type { System } from '../../system.js';
+import type { System } from '../../platform/system.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { locateInventory } from '../inventory/locate.js';
 import type { CommandResult } from '../terminal/output.js';

@@ -6,20 +6,21 @@ import { nodeDisk } from '../../cache/disk.js';
 import { bySubject, examine, examineInventory, examineMachine } from '../../doctor/doctor.js';
 import type { CheckResult, CheckLevel } from '../../doctor/finding.js';
 import { jsonForTerminals } from '../../diagnostics/render-json.js';
-import type { System } from '../../system.js';
-import { pushAll } from '../../text/arrays.js';
-import { displayName } from '../../text/display-name.js';
+import type { System } from '../../platform/system.js';
+import { pushAll } from '../../collections/arrays.js';
+import { displayName } from '../../source/display-name.js';
 import { escapeControls } from '../../text/terminal.js';
-import { fileVariable } from '../inventory/find-inventory.js';
+import { fileVariable } from '../../discover/find-inventory.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { locateInventory } from '../inventory/locate.js';
 import type { CommandResult } from '../terminal/output.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { flags, formatFlag, printsByFormat } from '../flags.js';
 import { chooseInventories } from '../several/choose-inventories.js';
-import { filesOperand, scopeFlags, scopeOf, type Scope } from '../several/scope.js';
+import type { Scope } from '../../discover/scope.js';
+import { filesOperand, scopeFlags, scopeOf } from '../several/scope.js';
 import { totalOf } from '../terminal/check-result.js';
-import { nodeVersion } from '../version.js';
+import { nodeVersion } from '../../platform/version.js';
 import { counted } from '../../text/counted.js';
 
 export const doctorCommand = defineCommand({

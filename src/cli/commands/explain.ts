@@ -9,18 +9,18 @@ import { codes } from '../../diagnostics/codes.js';
 import { diagnostic, hasErrors, type Diagnostic } from '../../diagnostics/diagnostic.js';
 import { safeName } from '../../model/safe-name.js';
 import { inReadingOrder, loadApplied, resolveHosts, type LoadedInventory } from '../../pipeline.js';
-import { explainLeaves, spelledKeys } from '../../report/explain/explain.js';
-import { explainJson, explainText, type CarrierOf } from '../../report/explain/explain-text.js';
+import { explainLeaves, spelledKeys } from '../../query/explain/explain.js';
+import { explainJson, explainText, type CarrierOf } from '../../query/explain/explain-text.js';
 import {
   membershipJson,
   membershipText,
   type MembershipKind,
-} from '../../report/explain/membership.js';
-import { layersOf, type Layer } from '../../report/explain/layers.js';
+} from '../../query/explain/membership.js';
+import { layersOf, type Layer } from '../../query/explain/layers.js';
 import { parsePath, pathText } from '../../text/path-text.js';
 import { everything } from '../../resolve/select.js';
-import type { System } from '../../system.js';
-import { nowhere } from '../../text/source.js';
+import type { System } from '../../platform/system.js';
+import { nowhere } from '../../source/source.js';
 import { suggestion } from '../../text/suggest.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { failure, notAppliedText } from '../terminal/report-failure.js';

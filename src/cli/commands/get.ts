@@ -1,9 +1,9 @@
 /** `get HOST PATH`: prints one value for scripts. The exit code is 1 if there is none to print. */
 import { diagnostic } from '../../diagnostics/diagnostic.js';
 import { resolveApplied } from '../../pipeline.js';
-import { lookUpValue, plainText } from '../../report/show/look-up-value.js';
+import { lookUpValue, plainText } from '../../query/show/look-up-value.js';
 import { everything } from '../../resolve/select.js';
-import { nowhere } from '../../text/source.js';
+import { nowhere } from '../../source/source.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { isMisplaced, MisplacedInventory } from '../arguments/misuse.js';
 import { flags, printsByFormat, formatFlag } from '../flags.js';

@@ -7,7 +7,7 @@ import { readBack } from '../../ansible/read-back.js';
 import { knownForAnsible } from '../../ansible/unknown.js';
 import { diagnostic, type Diagnostic } from '../../diagnostics/diagnostic.js';
 import { resolveApplied, type Resolution } from '../../pipeline.js';
-import { branchesOf, graphText, type TreePart } from '../../report/graph/graph-text.js';
+import { branchesOf, graphText, type TreePart } from '../../query/graph/graph-text.js';
 import {
   drawPicture,
   pictureJson,
@@ -16,10 +16,10 @@ import {
   writeMermaid,
   writeSvg,
   type Focus,
-} from '../../report/graph/graph-picture.js';
-import type { System } from '../../system.js';
-import { pushAll } from '../../text/arrays.js';
-import { nowhere } from '../../text/source.js';
+} from '../../query/graph/graph-picture.js';
+import type { System } from '../../platform/system.js';
+import { pushAll } from '../../collections/arrays.js';
+import { nowhere } from '../../source/source.js';
 import { suggestion } from '../../text/suggest.js';
 import { decideColour } from '../terminal/colour.js';
 import type { CommandRequest } from '../arguments/context.js';

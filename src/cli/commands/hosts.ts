@@ -13,15 +13,15 @@ import {
   type Outcome,
 } from '../../diagnostics/diagnostic.js';
 import { inReadingOrder, loadApplied, resolveHosts, type LoadedInventory } from '../../pipeline.js';
-import type { HostList, HostOmission } from '../../report/hosts/host-facts.js';
-import { faultOfColumn, listHosts, type HostListFormat } from '../../report/hosts/host-lists.js';
+import type { HostList, HostOmission } from '../../query/hosts/host-facts.js';
+import { faultOfColumn, listHosts, type HostListFormat } from '../../query/hosts/host-lists.js';
 import { hostDescriber } from '../../resolve/host-list.js';
 import type { ResolvedHost, ResolvedInventory } from '../../resolve/resolve.js';
 import { everything, type Selection } from '../../resolve/select.js';
 import { hostsWhere } from '../../resolve/where.js';
-import type { System } from '../../system.js';
-import { groupedBy } from '../../text/grouped-by.js';
-import type { Source, Spanned } from '../../text/source.js';
+import type { System } from '../../platform/system.js';
+import { groupedBy } from '../../collections/grouped-by.js';
+import type { Source, Spanned } from '../../source/source.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { locateInventory } from '../inventory/locate.js';
 import { isMisplaced, MisplacedInventory, Misuse } from '../arguments/misuse.js';

@@ -7,8 +7,8 @@
  * settings are in place.
  */
 import { join, resolve } from 'node:path';
-import { displayName } from '../../text/display-name.js';
-import type { System } from '../../system.js';
+import { displayName } from '../../source/display-name.js';
+import type { System } from '../../platform/system.js';
 import { shellWord } from '../../text/shell-word.js';
 import { escapeControls } from '../../text/terminal.js';
 import type { CommandResult, TextResult } from '../terminal/output.js';

@@ -1,14 +1,14 @@
 /** `lsp`: runs the language server until the editor ends it. */
 import { serve } from '../../lsp/server.js';
-import type { System } from '../../system.js';
+import type { System } from '../../platform/system.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { locateInventory } from '../inventory/locate.js';
 import type { CommandResult } from '../terminal/output.js';
 import { failure } from '../terminal/report-failure.js';
-import { version } from '../version.js';
+import { version } from '../../platform/version.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { operands } from '../flags.js';
-import type { Channel } from '../../lsp/channel.js';
+import type { Channel } from '../../lsp/protocol/channel.js';
 import { Misuse } from '../arguments/misuse.js';
 
 export const lspCommand = defineCommand({

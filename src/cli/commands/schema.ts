@@ -8,7 +8,7 @@ import type { CommandResult } from '../terminal/output.js';
 import { failure } from '../terminal/report-failure.js';
 import { loadInventory, type LoadedInventory } from '../../pipeline.js';
 import { jsonSchema, type SchemaNames } from '../../schema/json-schema.js';
-import type { System } from '../../system.js';
+import type { System } from '../../platform/system.js';
 import { typeText } from '../../types/type.js';
 import { formatFlag } from '../flags.js';
 import { defineCommand } from '../arguments/define-command.js';

@@ -3,10 +3,10 @@
  * those about upstreams that have not been applied.
  */
 import { resolveApplied } from '../../pipeline.js';
-import { showJson } from '../../report/show/show.js';
-import { showText } from '../../report/show/show-text.js';
-import { jsonToYaml } from '../../syntax/write-yaml.js';
-import type { System } from '../../system.js';
+import { showJson } from '../../query/show/show.js';
+import { showText } from '../../query/show/show-text.js';
+import { jsonToYaml } from '../../syntax/format/write-yaml.js';
+import type { System } from '../../platform/system.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { failure, notAppliedText } from '../terminal/report-failure.js';
 import { locateInventory } from '../inventory/locate.js';

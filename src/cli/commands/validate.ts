@@ -3,16 +3,17 @@ import { findNameClashes } from '../../ansible/name-clashes.js';
 import type { Diagnostic } from '../../diagnostics/diagnostic.js';
 import { validatePath, type Resolution } from '../../pipeline.js';
 import { everything, type Selection } from '../../resolve/select.js';
-import type { System } from '../../system.js';
+import type { System } from '../../platform/system.js';
 import { counted } from '../../text/counted.js';
-import { displayName } from '../../text/display-name.js';
+import { displayName } from '../../source/display-name.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
 import { flags, formatFlag, printsByFormat, selected, selection } from '../flags.js';
 import { locateInventory } from '../inventory/locate.js';
 import { chooseInventories } from '../several/choose-inventories.js';
-import { filesOperand, scopeFlags, scopeOf, type Scope } from '../several/scope.js';
+import type { Scope } from '../../discover/scope.js';
+import { filesOperand, scopeFlags, scopeOf } from '../several/scope.js';
 import {
   checkResult,
   combineReports,

@@ -7,8 +7,8 @@
 import { basename, resolve } from 'node:path';
 import { codes } from '../../diagnostics/codes.js';
 import { safeName, serviceGroup } from '../../model/safe-name.js';
-import type { System } from '../../system.js';
-import { findInventory } from '../inventory/find-inventory.js';
+import type { System } from '../../platform/system.js';
+import { findInventory } from '../../discover/find-inventory.js';
 import type { CommandUsage, Flag, Offer as Offered } from '../arguments/define-command.js';
 import { flagsOf, knownFlags } from '../arguments/known-flags.js';
 import { usages as allUsages } from '../usage.js';

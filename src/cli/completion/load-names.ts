@@ -5,7 +5,7 @@
  */
 import { expandRange } from '../../model/host-range.js';
 import { loadWorkspace } from '../../load/load.js';
-import type { System } from '../../system.js';
+import type { System } from '../../platform/system.js';
 import type { InventoryNames } from './scan-names.js';
 
 /** The names that could be read; none if the file is not YAML. */

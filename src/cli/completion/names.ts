@@ -5,7 +5,7 @@
  */
 import { expandRange } from '../../model/host-range.js';
 import { expandFrom, isGlob, resolveFrom } from '../../load/paths.js';
-import type { System } from '../../system.js';
+import type { System } from '../../platform/system.js';
 import { loadNames } from './load-names.js';
 import { scanNames, type InventoryNames, type ScannedNames } from './scan-names.js';
 

@@ -3,8 +3,8 @@
  * directly, so that completion does not have to start Git. Unreadable files are skipped.
  */
 import { dirname, join, resolve } from 'node:path';
-import type { System } from '../../system.js';
-import { byCodePoint } from '../../text/order.js';
+import type { System } from '../../platform/system.js';
+import { byCodePoint } from '../../collections/order.js';
 
 const kinds = ['heads', 'tags', 'remotes'] as const;
 

@@ -4,8 +4,8 @@
  */
 import { findEntry, type Entry, type Node } from '../../syntax/node.js';
 import { isEnclosed, itemStarts, scanSections, type Section } from '../../syntax/scan/sections.js';
-import { sketchRange } from '../../syntax/sketch.js';
-import { textAt, type Source } from '../../text/source.js';
+import { sketchRange } from '../../syntax/read/sketch.js';
+import { textAt, type Source } from '../../source/source.js';
 
 /** Names by kind. */
 export type InventoryNames = Readonly<

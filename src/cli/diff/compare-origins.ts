@@ -2,13 +2,13 @@
 import { compareInventories } from '../../diff/compare.js';
 import type { Compared } from '../../diff/render-several.js';
 import type { GitFailure } from '../../git/repository.js';
-import type { ParseText } from '../../syntax/parse.js';
-import type { System } from '../../system.js';
-import { formatLocation } from '../../text/position.js';
+import type { ParseText } from '../../syntax/read/parse.js';
+import type { System } from '../../platform/system.js';
+import { formatLocation } from '../../source/position.js';
 import { escapeControls } from '../../text/terminal.js';
 import { diagnosticsText, notAppliedText } from '../terminal/report-failure.js';
-import { findUses } from './consumers.js';
-import { findEntry, loadSide, type LoadedSide, type SideOrigin } from './side.js';
+import { findUses } from '../../diff/consumers.js';
+import { findEntry, loadSide, type LoadedSide, type SideOrigin } from '../../diff/side.js';
 
 export interface Origins {
   readonly old: SideOrigin;

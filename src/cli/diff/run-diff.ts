@@ -5,8 +5,8 @@
  * Loads late: only `diff` needs it.
  */
 import { dirname, join, resolve } from 'node:path';
-import { pushAll } from '../../text/arrays.js';
-import { isWithin } from '../../text/relative-path.js';
+import { pushAll } from '../../collections/arrays.js';
+import { isWithin } from '../../source/relative-path.js';
 import type { Diagnostic } from '../../diagnostics/diagnostic.js';
 import { renderDiffJson } from '../../diff/render-json.js';
 import { renderDiffMarkdown } from '../../diff/render-markdown.js';
@@ -26,7 +26,7 @@ import {
   type Repository,
 } from '../../git/repository.js';
 import { openRevision } from '../../git/revision-tree.js';
-import type { System } from '../../system.js';
+import type { System } from '../../platform/system.js';
 import { commandFor } from '../../text/own-command.js';
 import { fileWord, shellWord } from '../../text/shell-word.js';
 import { escapeControls } from '../../text/terminal.js';
@@ -37,11 +37,15 @@ import {
   type Origins,
   type SideOutcome,
 } from './compare-origins.js';
-import { comparisonOf, type Comparison, type DiffOperand } from './operands.js';
-import { pairInventories, type InventoryPair, type PairOptions } from './pair-inventories.js';
-import { commitsOf, failureText } from './revision-range.js';
-import { cachingParser, type SideOrigin } from './side.js';
-import { fileVariable } from '../inventory/find-inventory.js';
+import { comparisonOf, type Comparison, type DiffOperand } from '../../diff/operands.js';
+import {
+  pairInventories,
+  type InventoryPair,
+  type PairOptions,
+} from '../../diff/pair-inventories.js';
+import { commitsOf, failureText } from '../../diff/revision-range.js';
+import { cachingParser, type SideOrigin } from '../../diff/side.js';
+import { fileVariable } from '../../discover/find-inventory.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { locateInventory } from '../inventory/locate.js';
 import type { CommandResult } from '../terminal/output.js';

@@ -5,13 +5,13 @@
 import type { ExportUse } from '../../diff/exports.js';
 import type { LoadedInventory } from '../../pipeline.js';
 import { pathAt } from '../../syntax/path-at.js';
-import { parseDocument } from '../../syntax/parse.js';
-import type { System } from '../../system.js';
+import { parseDocument } from '../../syntax/read/parse.js';
+import type { System } from '../../platform/system.js';
 import { counted } from '../../text/counted.js';
-import { offsetAt, formatLocation, positionAt } from '../../text/position.js';
-import type { Span } from '../../text/source.js';
+import { offsetAt, formatLocation, positionAt } from '../../source/position.js';
+import type { Span } from '../../source/source.js';
 import { escapeControls } from '../../text/terminal.js';
-import { findUses } from '../diff/consumers.js';
+import { findUses } from '../../diff/consumers.js';
 
 /** An export of the inventory and the references to it, ordered by file and position. */
 export interface ExportConsumers {

@@ -6,17 +6,13 @@ import { readBack } from '../../ansible/read-back.js';
 import { diagnostic, type Diagnostic } from '../../diagnostics/diagnostic.js';
 import { serviceGroup, tagGroup } from '../../model/safe-name.js';
 import { resolveApplied, type Resolution } from '../../pipeline.js';
-import { explainGroup } from '../../report/explain/explain-group.js';
-import {
-  alikeHostsJson,
-  alikeHostsText,
-  explainHosts,
-} from '../../report/explain/explain-hosts.js';
-import { spelledKeys } from '../../report/explain/explain.js';
-import { layersOf } from '../../report/explain/layers.js';
+import { explainGroup } from '../../query/explain/explain-group.js';
+import { alikeHostsJson, alikeHostsText, explainHosts } from '../../query/explain/explain-hosts.js';
+import { spelledKeys } from '../../query/explain/explain.js';
+import { layersOf } from '../../query/explain/layers.js';
 import type { ResolvedInventory } from '../../resolve/resolve.js';
 import { parsePath, pathText } from '../../text/path-text.js';
-import { nowhere } from '../../text/source.js';
+import { nowhere } from '../../source/source.js';
 import { nearest, didYouMean, suggestion } from '../../text/suggest.js';
 import type { Context } from '../arguments/context.js';
 import { Misuse } from '../arguments/misuse.js';

@@ -6,7 +6,7 @@
 import { basename, resolve } from 'node:path';
 import { diagnostic, hasErrors, type Diagnostic } from '../../diagnostics/diagnostic.js';
 import { inReadingOrder, loadApplied, resolveHosts, type LoadedInventory } from '../../pipeline.js';
-import { originText, valueText } from '../../report/explain/explain-text.js';
+import { originText, valueText } from '../../query/explain/explain-text.js';
 import { consumersAt, consumersJson, consumersText } from './consumers-at.js';
 import {
   servicesIn,
@@ -14,16 +14,16 @@ import {
   useTargetsAt,
   type Use,
   type UseTarget,
-} from '../../report/explain/uses.js';
+} from '../../query/explain/uses.js';
 import type { ResolvedInventory } from '../../resolve/resolve.js';
 import { everything } from '../../resolve/select.js';
 import { pathAt } from '../../syntax/path-at.js';
-import type { System } from '../../system.js';
+import type { System } from '../../platform/system.js';
 import { inventoryNames } from '../../text/inventory-names.js';
 import { pathText } from '../../text/path-text.js';
-import { offsetAt, formatLocation, positionAt } from '../../text/position.js';
-import { nowhere, type Span } from '../../text/source.js';
-import { displayName } from '../../text/display-name.js';
+import { offsetAt, formatLocation, positionAt } from '../../source/position.js';
+import { nowhere, type Span } from '../../source/source.js';
+import { displayName } from '../../source/display-name.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { locateInventory } from '../inventory/locate.js';
 import { Misuse } from '../arguments/misuse.js';

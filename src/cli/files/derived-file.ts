@@ -3,7 +3,7 @@
  * its sources. As with any new file, access is also limited by the folder and the user's umask.
  */
 import type { LoadedInventory } from '../../pipeline.js';
-import type { System, WriteFailure } from '../../system.js';
+import type { System, WriteFailure } from '../../platform/system.js';
 
 /** The sources of a derived file. */
 export interface FileOrigin {

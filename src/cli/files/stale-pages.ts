@@ -1,10 +1,10 @@
 /** Finds and removes the pages that an earlier `report --index` wrote and the new index no longer lists. */
 import { dirname, join, resolve } from 'node:path';
 import type { Diagnostic } from '../../diagnostics/diagnostic.js';
-import { isReport, pagesOfIndex } from '../../report/page/page.js';
-import type { System } from '../../system.js';
-import { pathAndParents } from '../../text/path-and-parents.js';
-import { isWithin } from '../../text/relative-path.js';
+import { isReport, pagesOfIndex } from '../../report/page.js';
+import type { System } from '../../platform/system.js';
+import { pathAndParents } from '../../source/path-and-parents.js';
+import { isWithin } from '../../source/relative-path.js';
 import { notWritten } from './write-output.js';
 
 /**

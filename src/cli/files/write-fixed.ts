@@ -1,14 +1,18 @@
 /**
  * Replaces several files, all or none: complete copies are written to disk before the first file is
- * replaced. Keeps a byte-order mark and everything that `replace-file.ts` keeps. Fails if a file
+ * replaced. Keeps a byte-order mark and everything that `platform/replace-file.ts` keeps. Fails if a file
  * has changed in the meantime.
  */
 import { basename, dirname, join } from 'node:path';
 import { diagnostic, type Diagnostic } from '../../diagnostics/diagnostic.js';
 import type { FixedFile } from '../../fix/edited-files.js';
-import type { FileRead, System } from '../../system.js';
-import { startOf } from '../../text/source.js';
-import { prepareReplacement, replaceFile, type PreparedReplacement } from '../../replace-file.js';
+import type { FileRead, System } from '../../platform/system.js';
+import { startOf } from '../../source/source.js';
+import {
+  prepareReplacement,
+  replaceFile,
+  type PreparedReplacement,
+} from '../../platform/replace-file.js';
 
 /** A changed file, and the copy that will replace it. */
 interface PreparedFile {

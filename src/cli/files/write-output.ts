@@ -5,12 +5,12 @@
  */
 import { dirname, join, resolve } from 'node:path';
 import { diagnostic, type Diagnostic } from '../../diagnostics/diagnostic.js';
-import type { System, WriteFailure } from '../../system.js';
-import { displayName } from '../../text/display-name.js';
-import { nowhere } from '../../text/source.js';
+import type { System, WriteFailure } from '../../platform/system.js';
+import { displayName } from '../../source/display-name.js';
+import { nowhere } from '../../source/source.js';
 import type { CommandResult } from '../terminal/output.js';
 import { diagnosticsText } from '../terminal/report-failure.js';
-import { isReadOnly, replaceFile } from '../../replace-file.js';
+import { isReadOnly, replaceFile } from '../../platform/replace-file.js';
 import { shellWord } from '../../text/shell-word.js';
 import { createDerived, type FileOrigin } from './derived-file.js';
 

@@ -10,15 +10,15 @@ import { createFileStore, type FileStore } from '../../load/file-store.js';
 import { loadWorkspace } from '../../load/load.js';
 import { formatDocument } from '../../syntax/format/format-document.js';
 import { counted } from '../../text/counted.js';
-import { displayName } from '../../text/display-name.js';
-import { edited, type TextEdit } from '../../text/edits.js';
-import { oncePerObject } from '../../text/memo.js';
-import { spanOf, type Source } from '../../text/source.js';
+import { displayName } from '../../source/display-name.js';
+import { edited, type TextEdit } from '../../source/edits.js';
+import { oncePerObject } from '../../collections/memo.js';
+import { spanOf, type Source } from '../../source/source.js';
 import type { Context } from '../arguments/context.js';
 import { writeFixed } from '../files/write-fixed.js';
 import { locateInventory } from '../inventory/locate.js';
 import { chooseInventories } from '../several/choose-inventories.js';
-import type { Scope } from '../several/scope.js';
+import type { Scope } from '../../discover/scope.js';
 import {
   checkResult,
   combineReports,

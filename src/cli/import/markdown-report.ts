@@ -5,8 +5,8 @@
 import type { Diagnostic } from '../../diagnostics/diagnostic.js';
 import type { ImportResult } from '../../import/import.js';
 import type { Plan } from '../../import/plan.js';
-import { formatLocation } from '../../text/position.js';
-import { isNowhere, type Span } from '../../text/source.js';
+import { formatLocation } from '../../source/position.js';
+import { isNowhere, type Span } from '../../source/source.js';
 import { escapeControls } from '../../text/terminal.js';
 import type { ImportOptions } from './request.js';
 import { nextSteps, summaryOf } from './summary.js';

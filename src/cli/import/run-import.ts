@@ -8,9 +8,9 @@ import { diagnostic, hasErrors, type Diagnostic } from '../../diagnostics/diagno
 import { renderJson } from '../../diagnostics/render-json.js';
 import { failedImport, importInventory, type ImportResult } from '../../import/import.js';
 import { splitFolders } from '../../import/write/split.js';
-import type { System } from '../../system.js';
-import { displayName } from '../../text/display-name.js';
-import { nowhere } from '../../text/source.js';
+import type { System } from '../../platform/system.js';
+import { displayName } from '../../source/display-name.js';
+import { nowhere } from '../../source/source.js';
 import { createDerived } from '../files/derived-file.js';
 import type { CommandResult } from '../terminal/output.js';
 import { diagnosticsText } from '../terminal/report-failure.js';

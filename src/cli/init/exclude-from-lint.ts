@@ -3,10 +3,10 @@
  * has no other way to skip the file. Does nothing if ansible-lint is not configured.
  */
 import { basename, dirname, join } from 'node:path';
-import { relativePath } from '../../text/relative-path.js';
-import { replaceFile } from '../../replace-file.js';
-import { addToYamlList } from '../../syntax/yaml-list.js';
-import type { System } from '../../system.js';
+import { relativePath } from '../../source/relative-path.js';
+import { replaceFile } from '../../platform/replace-file.js';
+import { addToYamlList } from '../../syntax/format/yaml-list.js';
+import type { System } from '../../platform/system.js';
 
 /** The settings file, the path to add to it, and the reason if that failed. */
 export interface LintExclusion {

@@ -3,8 +3,8 @@
  * Ansible's `-i` reads that inventory from any working directory. Never replaces anything.
  */
 import { dirname, join, relative, resolve, sep } from 'node:path';
-import type { System } from '../../system.js';
-import { displayName } from '../../text/display-name.js';
+import type { System } from '../../platform/system.js';
+import { displayName } from '../../source/display-name.js';
 import { shellWord } from '../../text/shell-word.js';
 import { escapeControls } from '../../text/terminal.js';
 import type { TextResult } from '../terminal/output.js';

@@ -4,14 +4,19 @@
  */
 import { basename, dirname, join } from 'node:path';
 import { diagnostic, type Diagnostic } from '../../diagnostics/diagnostic.js';
-import { displayName } from '../../text/display-name.js';
-import type { System } from '../../system.js';
+import { displayName } from '../../source/display-name.js';
+import type { System } from '../../platform/system.js';
 import { inventoryNames } from '../../text/inventory-names.js';
 import { fileWord, shellWord } from '../../text/shell-word.js';
-import { nowhere, startOf, type Span } from '../../text/source.js';
+import { nowhere, startOf, type Span } from '../../source/source.js';
 import { nearest } from '../../text/suggest.js';
-import { fileVariable, findInventory, type FindRequest, type NotFound } from './find-inventory.js';
-import { foldersWithInventory } from './inventories-below.js';
+import {
+  fileVariable,
+  findInventory,
+  type FindRequest,
+  type NotFound,
+} from '../../discover/find-inventory.js';
+import { foldersWithInventory } from '../../discover/inventories-below.js';
 
 export type LocatedInventory = { readonly path: string } | { readonly error: Diagnostic };
 

@@ -1,7 +1,7 @@
 /** Builds command lines for messages, naming the inventory the way the user did. */
 import { dirname } from 'node:path';
-import type { System } from '../../system.js';
-import { displayName } from '../../text/display-name.js';
+import type { System } from '../../platform/system.js';
+import { displayName } from '../../source/display-name.js';
 import { commandFor, type CommandFor } from '../../text/own-command.js';
 
 /**

@@ -12,16 +12,16 @@ import { findingsWithAdopted } from '../../lint/lint.js';
 import { createFileStore, type FileStore } from '../../load/file-store.js';
 import { validatePath, type Resolution } from '../../pipeline.js';
 import { everything } from '../../resolve/select.js';
-import type { System } from '../../system.js';
+import type { System } from '../../platform/system.js';
 import { counted } from '../../text/counted.js';
-import { displayName } from '../../text/display-name.js';
-import { memo } from '../../text/memo.js';
-import { formatLocation } from '../../text/position.js';
+import { displayName } from '../../source/display-name.js';
+import { memo } from '../../collections/memo.js';
+import { formatLocation } from '../../source/position.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { writeFixed } from '../files/write-fixed.js';
 import { locateInventory } from '../inventory/locate.js';
 import { chooseInventories } from '../several/choose-inventories.js';
-import type { Scope } from '../several/scope.js';
+import type { Scope } from '../../discover/scope.js';
 import {
   checkResult,
   combineReports,

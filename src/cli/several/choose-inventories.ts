@@ -7,16 +7,16 @@ import { diagnostic, type Diagnostic } from '../../diagnostics/diagnostic.js';
 import { changedFiles, ignoredFiles } from '../../git/changed-files.js';
 import { findRepository } from '../../git/repository.js';
 import type { FileStore } from '../../load/file-store.js';
-import type { System } from '../../system.js';
-import { displayName } from '../../text/display-name.js';
-import { nowhere } from '../../text/source.js';
+import type { System } from '../../platform/system.js';
+import { displayName } from '../../source/display-name.js';
+import { nowhere } from '../../source/source.js';
 import { Misuse } from '../arguments/misuse.js';
-import { failureText, resolveRange } from '../diff/revision-range.js';
+import { failureText, resolveRange } from '../../diff/revision-range.js';
 import { locateInventory } from '../inventory/locate.js';
-import { affectedInventories, type AffectingFile } from './affected-inventories.js';
-import type { Scope } from './scope.js';
-import { searchFolders } from './search-folders.js';
-import { shareFiles } from './share-files.js';
+import { affectedInventories, type AffectingFile } from '../../discover/affected-inventories.js';
+import type { Scope } from '../../discover/scope.js';
+import { searchFolders } from '../../discover/search-folders.js';
+import { shareFiles } from '../../discover/share-files.js';
 
 export interface Inventories {
   /**

@@ -1,4 +1,5 @@
 /** The operands and flags that make a command work on several inventories. */
+import type { Scope } from '../../discover/scope.js';
 import type { Context } from '../arguments/context.js';
 import type { Flags, Operand } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
@@ -30,19 +31,6 @@ export const scopeFlags = {
       'treat each FILE as a changed file and use the inventories that depend on it (for Git hooks)',
   },
 } as const satisfies Flags;
-
-/** Which inventories a command works on. */
-export interface Scope {
-  /** Files and folders from the command line; at least one. */
-  readonly operands: readonly string[];
-  readonly isRecursive: boolean;
-  /**
-   * Limits the scope to the inventories affected by a change, specified by `revisions` (as for
-   * `diff`) or by `changed` files.
-   */
-  readonly revisions?: readonly string[] | undefined;
-  readonly changed?: readonly string[] | undefined;
-}
 
 interface ScopeOptions {
   readonly FILE: readonly string[];

@@ -11,13 +11,13 @@ import { envelopeText, readEnvelope } from '../../state/envelope.js';
 import { exposesSecrets } from '../../state/protection.js';
 import { readState } from '../../state/read-state.js';
 import type { State } from '../../state/state.js';
-import { displayName } from '../../text/display-name.js';
+import { displayName } from '../../source/display-name.js';
 import { escapeControls, escapeJson } from '../../text/terminal.js';
-import { describeChange, toolName } from '../apply/apply-inventory.js';
-import { withoutChanges, type Applied } from '../apply/applied.js';
+import { describeChange, toolName } from '../../apply/apply-inventory.js';
+import { withoutChanges, type Applied } from '../../apply/applied.js';
 import { readInputFile } from '../apply/supplied-values.js';
 import { Misuse } from '../arguments/misuse.js';
-import { notApplied } from '../inventory/own-state.js';
+import { notApplied } from '../../apply/own-state.js';
 import { isTerminal } from '../terminal/output.js';
 import { faultOf, type StateContext } from './state-context.js';
 

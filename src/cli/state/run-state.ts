@@ -4,13 +4,13 @@
  * Loads late: only `state` needs it.
  */
 import type { Outcome } from '../../diagnostics/diagnostic.js';
-import type { System } from '../../system.js';
-import { appliedJson, appliedText, type Applied } from '../apply/applied.js';
+import type { System } from '../../platform/system.js';
+import { appliedJson, appliedText, type Applied } from '../../apply/applied.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { Misuse } from '../arguments/misuse.js';
 import { locateInventory } from '../inventory/locate.js';
 import { ownCommand } from '../inventory/own-command.js';
-import { findOwnState } from '../inventory/own-state.js';
+import { findOwnState } from '../../apply/own-state.js';
 import type { CommandResult } from '../terminal/output.js';
 import { painter } from '../terminal/painter.js';
 import { diagnosticsText, failure } from '../terminal/report-failure.js';

@@ -11,12 +11,12 @@ import { readState } from '../../state/read-state.js';
 import type { SlotRead } from '../../state/slot.js';
 import { sourceDigest } from '../../state/source-digest.js';
 import type { AppliedExport, State } from '../../state/state.js';
-import type { System } from '../../system.js';
+import type { System } from '../../platform/system.js';
 import type { CommandFor } from '../../text/own-command.js';
 import { escapeControls } from '../../text/terminal.js';
 import { typeToData } from '../../types/data.js';
 import { typeText } from '../../types/type.js';
-import { notApplied } from '../inventory/own-state.js';
+import { notApplied } from '../../apply/own-state.js';
 import { faultOf, type StateContext } from './state-context.js';
 
 export async function showState(context: StateContext): Promise<string | Diagnostic> {

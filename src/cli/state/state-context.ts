@@ -2,7 +2,7 @@
 import { diagnostic, type Diagnostic } from '../../diagnostics/diagnostic.js';
 import type { StateDeclaration } from '../../state/declaration.js';
 import type { StateFault } from '../../state/slot.js';
-import type { System } from '../../system.js';
+import type { System } from '../../platform/system.js';
 import type { CommandFor } from '../../text/own-command.js';
 import type { VaultOptions } from '../../vault/identities.js';
 

@@ -11,7 +11,7 @@ import { readState } from '../../state/read-state.js';
 import type { Backend, History } from '../../state/slot.js';
 import type { State } from '../../state/state.js';
 import { underLock } from '../../state/under-lock.js';
-import { maxOf } from '../../text/arrays.js';
+import { maxOf } from '../../collections/arrays.js';
 import { plural } from '../../text/counted.js';
 import { escapeControls } from '../../text/terminal.js';
 import { faultOf, type StateContext } from './state-context.js';

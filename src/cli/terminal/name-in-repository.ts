@@ -1,8 +1,8 @@
 /** Names files for CI annotations and code scanning. */
 import { isAbsolute } from 'node:path';
-import { relativePath } from '../../text/relative-path.js';
-import type { System } from '../../system.js';
-import type { Source } from '../../text/source.js';
+import { relativePath } from '../../source/relative-path.js';
+import type { System } from '../../platform/system.js';
+import type { Source } from '../../source/source.js';
 
 /**
  * Returns a function that names files relative to `GITHUB_WORKSPACE`, if that is set and contains

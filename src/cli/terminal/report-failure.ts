@@ -4,7 +4,7 @@
  */
 import type { Diagnostic } from '../../diagnostics/diagnostic.js';
 import { renderText } from '../../diagnostics/render-text.js';
-import type { System } from '../../system.js';
+import type { System } from '../../platform/system.js';
 import { decideColour } from './colour.js';
 import { isTerminal, terminalWidth, type CommandResult } from './output.js';
 

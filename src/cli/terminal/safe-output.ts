@@ -3,7 +3,7 @@
  * other programs is not changed.
  */
 import { escapeJson, escapeLines } from '../../text/terminal.js';
-import type { System } from '../../system.js';
+import type { System } from '../../platform/system.js';
 import { decideColour } from './colour.js';
 import { isTerminal, type CommandResult } from './output.js';
 import type { CommandUsage, Flag, OutputKind } from '../arguments/define-command.js';

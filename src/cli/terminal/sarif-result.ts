@@ -5,8 +5,8 @@
 import type { Diagnostic } from '../../diagnostics/diagnostic.js';
 import { renderSarif } from '../../diagnostics/render-sarif.js';
 import { limitForSarif } from '../../diagnostics/sarif-limits.js';
-import type { Source } from '../../text/source.js';
-import { version } from '../version.js';
+import type { Source } from '../../source/source.js';
+import { version } from '../../platform/version.js';
 import type { CommandResult } from './output.js';
 
 export function sarifResult(

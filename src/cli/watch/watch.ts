@@ -5,8 +5,8 @@
  * Ctrl-C stops it.
  */
 import { revalidate, observe, type Observation } from '../../cache/observe.js';
-import { overlay, type System } from '../../system.js';
-import { displayName } from '../../text/display-name.js';
+import { overlay, type System } from '../../platform/system.js';
+import { displayName } from '../../source/display-name.js';
 import { escapeControls } from '../../text/terminal.js';
 import { deliver, isTerminal, writeErr, type CommandResult } from '../terminal/output.js';
 import { watchFiles, type StopWatching } from './watch-files.js';

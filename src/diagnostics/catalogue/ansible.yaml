@@ -1,4 +1,4 @@
-# Ansible's host patterns, and inventories that it reads together. See scripts/catalogue.mjs for the entry format.
+# Ansible's host patterns, and inventories that it reads together. See scripts/build/catalogue.mjs for the entry format.
 
 ansible/host-pattern:
   cause: >-

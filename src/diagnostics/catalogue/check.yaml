@@ -1,4 +1,4 @@
-# Definitions and references, whether a host uses them or not. See scripts/catalogue.mjs for the entry format.
+# Definitions and references, whether a host uses them or not. See scripts/build/catalogue.mjs for the entry format.
 
 check/state:
   cause: >-

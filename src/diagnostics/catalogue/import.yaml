@@ -1,4 +1,4 @@
-# Turning an inventory of Ansible into one of this format. See scripts/catalogue.mjs for the entry format.
+# Turning an inventory of Ansible into one of this format. See scripts/build/catalogue.mjs for the entry format.
 
 import/no-ansible:
   cause: >-

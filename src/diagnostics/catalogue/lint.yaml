@@ -1,4 +1,4 @@
-# Unused and questionable configuration. See scripts/catalogue.mjs for the entry format.
+# Unused and questionable configuration. See scripts/build/catalogue.mjs for the entry format.
 
 lint/unused-tag:
   cause: >-

@@ -1,4 +1,4 @@
-# Finding and reading files. See scripts/catalogue.mjs for the entry format.
+# Finding and reading files. See scripts/build/catalogue.mjs for the entry format.
 
 load/not-found:
   cause: >-

@@ -1,4 +1,4 @@
-# Results that are lists, pages and files. See scripts/catalogue.mjs for the entry format.
+# Results that are lists, pages and files. See scripts/build/catalogue.mjs for the entry format.
 
 report/no-value:
   cause: >-

@@ -1,4 +1,4 @@
-# What the selected hosts get. See scripts/catalogue.mjs for the entry format.
+# What the selected hosts get. See scripts/build/catalogue.mjs for the entry format.
 
 resolve/marker-no-effect:
   cause: >-

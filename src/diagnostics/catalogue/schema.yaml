@@ -1,4 +1,4 @@
-# The shape of one file. See scripts/catalogue.mjs for the entry format.
+# The shape of one file. See scripts/build/catalogue.mjs for the entry format.
 
 schema/unknown-field:
   cause: >-

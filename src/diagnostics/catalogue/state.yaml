@@ -1,4 +1,4 @@
-# States: where applied values of exports are kept. See scripts/catalogue.mjs for the entry format.
+# States: where applied values of exports are kept. See scripts/build/catalogue.mjs for the entry format.
 
 state/unreadable:
   cause: >-

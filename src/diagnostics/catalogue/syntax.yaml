@@ -1,4 +1,4 @@
-# The text of one file. See scripts/catalogue.mjs for the entry format.
+# The text of one file. See scripts/build/catalogue.mjs for the entry format.
 
 syntax/invalid:
   cause: >-

@@ -1,4 +1,4 @@
-# Types and declared variables. See scripts/catalogue.mjs for the entry format.
+# Types and declared variables. See scripts/build/catalogue.mjs for the entry format.
 
 types/syntax:
   cause: >-

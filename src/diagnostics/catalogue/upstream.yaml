@@ -1,4 +1,4 @@
-# Values of other inventories. See scripts/catalogue.mjs for the entry format.
+# Values of other inventories. See scripts/build/catalogue.mjs for the entry format.
 
 upstream/source:
   cause: >-

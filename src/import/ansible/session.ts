@@ -5,8 +5,8 @@
  */
 import { join } from 'node:path';
 import { diagnostic, type Diagnostic } from '../../diagnostics/diagnostic.js';
-import type { ProgramRun, System, WriteFailure } from '../../system.js';
-import { nowhere } from '../../text/source.js';
+import type { ProgramRun, System, WriteFailure } from '../../platform/system.js';
+import { nowhere } from '../../source/source.js';
 import { driver } from './driver.js';
 import { readMessages } from './messages.js';
 import type { AnsibleSettings } from './settings.js';

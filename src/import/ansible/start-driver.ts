@@ -3,7 +3,7 @@
  * Ansible was installed.
  */
 import { delimiter, dirname, resolve } from 'node:path';
-import type { InputPipe, OutputPipe, ProgramRun, System } from '../../system.js';
+import type { InputPipe, OutputPipe, ProgramRun, System } from '../../platform/system.js';
 
 /**
  * Overrides for the user's settings, to get plain messages and no prompts. They also make Ansible

@@ -1,5 +1,5 @@
 /** The surface syntax of a source file: keys, list items and INI lines, with their comments. */
-import type { Span } from '../../text/source.js';
+import type { Span } from '../../source/source.js';
 
 export interface Comment {
   /** From `#` to the end of the line. The `;` of an INI file is replaced by `#`. */

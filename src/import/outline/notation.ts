@@ -4,7 +4,7 @@
 import { hasErrors } from '../../diagnostics/diagnostic.js';
 import { identical } from '../../resolve/unify.js';
 import type { Node } from '../../syntax/node.js';
-import { parseDocument } from '../../syntax/parse.js';
+import { parseDocument } from '../../syntax/read/parse.js';
 import { shellWords } from '../../text/shell-words.js';
 import { printed } from '../exact-json.js';
 import type { Item } from './item.js';

@@ -4,7 +4,7 @@
  */
 import { expandRange } from '../../model/host-range.js';
 import { safeName } from '../../model/safe-name.js';
-import type { Span } from '../../text/source.js';
+import type { Span } from '../../source/source.js';
 import { createItem, subtreeOf, type Item } from './item.js';
 
 /** A group or a host. */

@@ -3,9 +3,9 @@
  * are kept.
  */
 import { readSource } from '../../load/read-source.js';
-import type { System } from '../../system.js';
+import type { System } from '../../platform/system.js';
 import { counted } from '../../text/counted.js';
-import { startOf, type Source, type Span } from '../../text/source.js';
+import { startOf, type Source, type Span } from '../../source/source.js';
 import type { AnsibleSession } from '../ansible/session.js';
 import type { Omission } from '../omission.js';
 import { attachComments } from './attach-comments.js';

@@ -2,7 +2,7 @@
  * Finds the items and comments in a valid INI inventory. The root contains sections, with keys such
  * as `web:vars`. A section contains lines, and a host line contains variables.
  */
-import { startOf, type Source, type Span } from '../../text/source.js';
+import { startOf, type Source, type Span } from '../../source/source.js';
 import {
   commentAt,
   createItem,

@@ -12,9 +12,9 @@ import {
   type MappingEvent,
   type ScalarEvent,
   type SequenceEvent,
-} from '../../syntax/events.js';
-import { eventsOf } from '../../syntax/full-parse.js';
-import { startOf, type Source } from '../../text/source.js';
+} from '../../syntax/read/events.js';
+import { eventsOf } from '../../syntax/read/full-parse.js';
+import { startOf, type Source } from '../../source/source.js';
 import {
   commentAt,
   createItem,

@@ -2,7 +2,7 @@
  * In Ansible, a group lists its members; in this format, a member lists its tags. A comment about a
  * membership therefore moves to the member. Commented-out members stay with their group.
  */
-import { groupedBy } from '../../text/grouped-by.js';
+import { groupedBy } from '../../collections/grouped-by.js';
 import { isCommentedOut, type Comment } from '../outline/item.js';
 import type { SourceMention, Outline } from '../outline/outline.js';
 import type { Plan } from '../plan.js';

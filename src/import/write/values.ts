@@ -6,9 +6,9 @@
 import { entriesToYaml, textToYaml } from '../../model/yaml.js';
 import { identical } from '../../resolve/unify.js';
 import { markerOf, type Node } from '../../syntax/node.js';
-import { quoted } from '../../syntax/scalar-style.js';
-import { groupedBy } from '../../text/grouped-by.js';
-import type { Source } from '../../text/source.js';
+import { quoted } from '../../syntax/format/scalar-style.js';
+import { groupedBy } from '../../collections/grouped-by.js';
+import type { Source } from '../../source/source.js';
 import { escapeControls } from '../../text/terminal.js';
 import { commentsIn, subtreeOf, type Item } from '../outline/item.js';
 import { notationOf, readNotation } from '../outline/notation.js';

@@ -1,9 +1,9 @@
 /** Formats a YAML document, and verifies that its values, their order and its comments are unchanged. */
 import { diagnostic, type Outcome } from '../../diagnostics/diagnostic.js';
-import { edited, type TextEdit } from '../../text/edits.js';
-import { startOf, type Source, type Span } from '../../text/source.js';
+import { edited, type TextEdit } from '../../source/edits.js';
+import { startOf, type Source, type Span } from '../../source/source.js';
 import { markerOf, type Node } from '../node.js';
-import { parseDocument } from '../parse.js';
+import { parseDocument } from '../read/parse.js';
 import { startOfLine, startOfNextLine } from '../scan/characters.js';
 import { isLeaf, type Token } from '../scan/token.js';
 import { scanTokens } from '../scan/tokens.js';

@@ -1,5 +1,5 @@
 /** Formats scalars: removes needless quotes, and indents the lines after the first. */
-import { isPlainText } from '../scalar-style.js';
+import { isPlainText } from './scalar-style.js';
 import { endOfLine, isLineBreak, skipBlanks, startOfNextLine } from '../scan/characters.js';
 import { scanBlockScalar } from '../scan/scalars.js';
 import type { Token } from '../scan/token.js';

@@ -3,8 +3,8 @@
  * takes a few milliseconds for a megabyte. A line inside brackets can look like a key or an item;
  * use `isBoundary` to check.
  */
-import { memo } from '../../text/memo.js';
-import { lineIndex } from '../../text/position.js';
+import { memo } from '../../collections/memo.js';
+import { lineIndex } from '../../source/position.js';
 import { isDash, skipBlanks, startOfNextLine } from './characters.js';
 import { linesFrom, readLine, valueOf } from './lines.js';
 import { keyEnd, unquoted } from './scalars.js';

@@ -3,8 +3,8 @@
  * the parser. On invalid YAML the damage stays local: an unclosed quote ends with its line, and an
  * unclosed bracket ends with the block indented under its key or dash.
  */
-import { memo } from '../../text/memo.js';
-import type { Source, Span } from '../../text/source.js';
+import { memo } from '../../collections/memo.js';
+import type { Source, Span } from '../../source/source.js';
 import {
   endOfLine,
   isDocumentMarker,

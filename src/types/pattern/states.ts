@@ -3,7 +3,7 @@
  * States are built backwards from the end of the pattern, so except in loops, each refers only to
  * existing states.
  */
-import { memo } from '../../text/memo.js';
+import { memo } from '../../collections/memo.js';
 import type { Edge, PatternNode } from './syntax.js';
 
 /** A state, and the states that it leads to. */

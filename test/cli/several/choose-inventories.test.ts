@@ -2,8 +2,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { searchFolders, sections } from '../../../src/cli/several/search-folders.js';
-import { shareFiles } from '../../../src/cli/several/share-files.js';
+import { searchFolders, sections } from '../../../src/discover/search-folders.js';
+import { shareFiles } from '../../../src/discover/share-files.js';
 import { schemaOf } from '../../../src/schema/locate.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { memorySystem } from '../../support/memory-system.js';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { maxMarkdownLength } from '../../../src/diff/render-markdown.js';
-import { overlay, type System } from '../../../src/system.js';
+import { overlay, type System } from '../../../src/platform/system.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { memorySystem, type MemoryEntry } from '../../support/memory-system.js';
 import { testRepository } from '../../support/repository.js';

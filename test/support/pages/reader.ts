@@ -4,8 +4,8 @@
  */
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { run } from '../../../scripts/ansible-core.mjs';
-import { nodeSystem } from '../../../src/system.js';
+import { run } from '../../../scripts/tools/ansible-core.mjs';
+import { nodeSystem } from '../../../src/platform/system.js';
 import { projectRoot, temporaryFolder, tool, type Ansible } from '../ansible.js';
 import { runCommandLine } from '../command-line.js';
 

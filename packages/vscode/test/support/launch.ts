@@ -15,8 +15,8 @@ import {
   createMessageConnection,
   type MessageConnection,
 } from 'vscode-languageserver-protocol/node';
-import { findChromium } from '../../../../scripts/chromium.mjs';
-import { findExtensionTools, findWorkbench } from '../../../../scripts/vscode-tools.mjs';
+import { findChromium } from '../../../../scripts/tools/chromium.mjs';
+import { findExtensionTools, findWorkbench } from '../../../../scripts/tools/vscode-tools.mjs';
 
 export const projectRoot = fileURLToPath(new URL('../../../..', import.meta.url));
 
@@ -119,7 +119,7 @@ export async function launch(
 async function startServer(home: string, cleanups: Cleanups): Promise<string> {
   const [{ node, entry }, tools] = await Promise.all([findWorkbench(), findExtensionTools()]);
   const vsix = join(home, 'extension.vsix');
-  await execute(process.execPath, [join(projectRoot, 'scripts/package-vscode.mjs'), vsix]);
+  await execute(process.execPath, [join(projectRoot, 'scripts/release/package-vscode.mjs'), vsix]);
   await writeProfile(home);
   const env = {
     PATH: process.env.PATH,

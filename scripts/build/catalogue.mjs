@@ -1,0 +1,83 @@
+/**
+ * Converts the catalogue of codes, `src/diagnostics/catalogue/*.yaml`, to a module, so that the program can explain a code without
+ * parsing YAML. An entry has these fields:
+ *   cause             what is wrong and why it matters; lists show only the first sentence
+ *   example           an inventory that produces the code, or several files by name; a test runs it
+ *   command           the command that reports it (default: `lint` for codes of lint, else `validate`)
+ *   situation         a description, if no file can serve as an example
+ *   fix               what to change
+ *   corrected         the example after the fix: only the files that change
+ *   correctedCommand  the command after the fix, if the command was wrong
+ */
+import { readdirSync, readFileSync } from 'node:fs';
+import { parse } from 'yaml';
+import { fromRoot, writeIfChanged } from './build-files.mjs';
+
+const folder = 'src/diagnostics/catalogue';
+const stringFields = ['cause', 'command', 'situation', 'fix', 'correctedCommand'];
+const required = ['cause', 'fix'];
+
+/** Writes `catalogue.generated.js` and its types; throws if an entry is incomplete. */
+export function buildCatalogue() {
+  const entries = Object.assign({}, ...sourceFiles().map(readEntries));
+  const names = Object.keys(entries).map((code) => JSON.stringify(code));
+  const head = `// Generated from ${folder} by scripts/build/catalogue.mjs. Do not edit.\n`;
+  const target = fromRoot('src/diagnostics/catalogue.generated');
+  writeIfChanged(
+    `${target}.js`,
+    `${head}export const catalogue = ${JSON.stringify(entries, null, 1)};\n`,
+  );
+  writeIfChanged(
+    `${target}.d.ts`,
+    `${head}import type { CodeDescription } from './code-description.js';\nexport declare const catalogue: Readonly<Record<\n  | ${names.join('\n  | ')},\n  CodeDescription\n>>;\n`,
+  );
+}
+
+function sourceFiles() {
+  return readdirSync(fromRoot(folder))
+    .filter((name) => name.endsWith('.yaml'))
+    .sort();
+}
+
+/** Reads and validates one file. Its codes must start with the file's base name. */
+function readEntries(file) {
+  const entries = parse(readFileSync(fromRoot(folder, file), 'utf8'));
+  return Object.fromEntries(
+    Object.entries(entries).map(([code, entry]) => {
+      const fault = faultOf(code, entry, file);
+      if (fault !== undefined) throw new Error(`${folder}/${file}: \`${code}\` ${fault}`);
+      return [code, describe(code, entry)];
+    }),
+  );
+}
+
+function faultOf(code, entry, file) {
+  if (!code.startsWith(file.replace('.yaml', '/'))) return 'belongs in another file';
+  const missing = required.find((field) => typeof entry?.[field] !== 'string');
+  if (missing !== undefined) return `has no \`${missing}\``;
+  if ((entry.example === undefined) === (entry.situation === undefined))
+    return 'needs either an `example` or a `situation`';
+  const fields = [...stringFields, 'example', 'corrected'];
+  const unknown = Object.keys(entry).find((field) => !fields.includes(field));
+  return unknown === undefined ? undefined : `has the unknown field \`${unknown}\``;
+}
+
+function describe(code, { cause, situation, fix, ...rest }) {
+  const { command = code.startsWith('lint/') ? 'lint' : 'validate' } = rest;
+  const { example, corrected, correctedCommand } = rest;
+  const isCorrected = corrected !== undefined || correctedCommand !== undefined;
+  return {
+    cause: cause.trim(),
+    ...(situation && { situation: situation.trim() }),
+    ...(example !== undefined && { example: { files: filesOf(example), command } }),
+    fix: fix.trim(),
+    ...(isCorrected && {
+      corrected: { files: filesOf(corrected ?? {}), command: correctedCommand ?? command },
+    }),
+  };
+}
+
+/** A plain string is shorthand for a single file, `inventory.yaml`. */
+function filesOf(example) {
+  return typeof example === 'string' ? { 'inventory.yaml': example } : example;
+}

@@ -1,0 +1,120 @@
+/** The precompiled validators of the inventory's schema: `src/schema/*.generated.js` and their types. */
+import { readFileSync } from 'node:fs';
+import { common, fromRoot, importOrExplain, writeIfChanged } from './build-files.mjs';
+
+/** Sections that most inventories do not have. They have a separate validator that loads late. */
+const lateSections = ['host_defaults', 'types', 'variables', 'upstreams', 'exports', 'state'];
+
+/**
+ * Compiles the schema to two self-contained modules with type declarations. Files are only written
+ * if they changed.
+ *
+ * `inventory-validator` exports `inventory` for a whole inventory, a validator for each definition
+ * whose name ends in `_file`, and `lateSections`, the sections that these skip.
+ * `sections-validator` exports `sections`, which checks those sections.
+ */
+export async function buildValidators(build) {
+  const { definitions = {}, ...inventory } = withoutDescriptions(
+    JSON.parse(readFileSync(fromRoot('src/schema/inventory.schema.json'), 'utf8')),
+  );
+  delete inventory.$schema; // only allowed at the root of a schema
+  const files = ['inventory', ...Object.keys(definitions).filter((name) => name.endsWith('_file'))];
+  const late = lateSections.filter((name) => inventory.properties?.[name] !== undefined);
+  const sections = {
+    type: 'object',
+    properties: Object.fromEntries(late.map((name) => [name, inventory.properties[name]])),
+  };
+  const schemas = { ...definitions, inventory, sections };
+  for (const name of files) schemas[name] = withUncheckedSections(schemas[name], late);
+  return Promise.all([
+    buildValidator(build, schemas, { module: 'inventory-validator', names: files, late }),
+    buildValidator(build, schemas, { module: 'sections-validator', names: ['sections'] }),
+  ]);
+}
+
+/**
+ * Strips descriptions to save space: a validator embeds the schema of every map with many fields.
+ */
+function withoutDescriptions(schema) {
+  return JSON.parse(JSON.stringify(schema), (key, value) => {
+    if (typeof value === 'object' && typeof value?.description === 'string')
+      delete value.description;
+    return value;
+  });
+}
+
+/** The schema of a file, changed to accept any value for these sections. */
+function withUncheckedSections(file, sections) {
+  const properties = Object.entries(file.properties ?? {}).map(([name, value]) => [
+    name,
+    sections.includes(name) ? true : value,
+  ]);
+  return { ...file, ...(file.properties && { properties: Object.fromEntries(properties) }) };
+}
+
+/**
+ * Writes a module that exports a validator for each of `names`, and `late` as `lateSections`. ajv's
+ * messages are omitted, because the program has its own.
+ */
+async function buildValidator(build, definitions, { module, names, late }) {
+  const { default: Ajv } = await importOrExplain('ajv');
+  const { default: standaloneCode } = await importOrExplain('ajv/dist/standalone/index.js');
+  const ajv = new Ajv({
+    allErrors: true,
+    discriminator: true,
+    strict: true,
+    allowUnionTypes: true,
+    messages: false,
+    code: { source: true, esm: true },
+  });
+  ajv.addSchema({ definitions }, 'all');
+  const code = gatherInPlace(
+    standaloneCode(
+      ajv,
+      Object.fromEntries(names.map((name) => [name, `all#/definitions/${name}`])),
+    ),
+  );
+  const sections =
+    late === undefined ? '' : `export const lateSections = ${JSON.stringify(late)};\n`;
+  const { outputFiles, metafile } = await build({
+    ...common(),
+    stdin: { contents: code + sections, resolveDir: fromRoot(), sourcefile: `${module}.js` },
+    format: 'esm',
+    minifySyntax: true,
+    minifyWhitespace: true,
+  });
+  const banner =
+    '// Generated from inventory.schema.json by scripts/build/build.mjs. Do not edit.\n';
+  const types =
+    names.map((name) => `export declare const ${name}: Validator;\n`).join('') +
+    (late === undefined ? '' : 'export declare const lateSections: readonly string[];\n');
+  const validator =
+    'export interface Validator {\n  (data: unknown): boolean;\n  errors?: ErrorObject[] | null;\n}\n';
+  const target = fromRoot(`src/schema/${module}.generated`);
+  writeIfChanged(`${target}.js`, banner + outputFiles[0].text);
+  writeIfChanged(
+    `${target}.d.ts`,
+    `${banner}import type { ErrorObject } from 'ajv';\n${validator}${types}`,
+  );
+  return { metafile };
+}
+
+/**
+ * Patches the generated code to append errors in place. ajv copies all previous errors for each
+ * invalid part, which takes quadratic time for thousands of invalid hosts.
+ */
+function gatherInPlace(code) {
+  const gathered = code.replace(
+    /vErrors === null \? (\w+\.errors) : vErrors\.concat\(\1\)/g,
+    'appendErrors(vErrors, $1)',
+  );
+  if (/\bvErrors\.concat\(/.test(gathered))
+    throw new Error('the generated code of ajv has changed: cannot find where it collects errors');
+  return `${gathered}
+function appendErrors(errors, added) {
+  if (errors === null) return added;
+  for (const error of added) errors.push(error);
+  return errors;
+}
+`;
+}

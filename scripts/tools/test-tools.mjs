@@ -1,0 +1,38 @@
+/**
+ * Installs external test tools up front, before the test files run in parallel. These include several versions of
+ * ansible-core, an S3 server, Emacs, Neovim and Chromium. Missing tools are reported on stderr, and the tests that need them fail. A
+ * test file that is run on its own installs the tools it needs.
+ */
+import { findAnsibles, findCores } from './ansible-core.mjs';
+import { architectures, nodeFor } from '../release/artefacts/binary.mjs';
+import { findChromium } from './chromium.mjs';
+import { findEmacs } from './emacs.mjs';
+import { findNeovim, findRecentNeovim } from './neovim.mjs';
+import { findEmulator, findRpm } from './package-tools.mjs';
+import { findS3Server } from './s3-server.mjs';
+import { findExtensionTools, findWorkbench } from './vscode-tools.mjs';
+
+const tools = {
+  'ansible-core': () => findAnsibles(),
+  'ansible-core 2.16 and 2.18': () => findCores(['2.16', '2.18']),
+  'an S3 server': () => findS3Server(),
+  rpm: () => findRpm('rpmbuild'),
+  QEMU: () => findEmulator(),
+  'Node.js for the binaries': () => Promise.all(architectures.map((arch) => nodeFor(arch))),
+  Neovim: () => findNeovim(),
+  'VS Code': () => findWorkbench(),
+  vsce: () => findExtensionTools(),
+  'Neovim 0.11': () => findRecentNeovim(),
+  Emacs: () => findEmacs(),
+  Chromium: () => findChromium(),
+};
+
+await Promise.all(
+  Object.entries(tools).map(async ([name, find]) => {
+    try {
+      await find();
+    } catch (error) {
+      process.stderr.write(`${name}: ${error.message}\n`);
+    }
+  }),
+);

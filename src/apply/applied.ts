@@ -1,0 +1,171 @@
+/** Prints what `apply` changed in each inventory, or would change, for people and for programs. */
+import type { Diagnostic } from '../diagnostics/diagnostic.js';
+import { sectionsOf } from '../diff/lines.js';
+import type { Change } from '../diff/model.js';
+import { changeJson } from '../diff/render-json.js';
+import { lineText, type DiffPaint } from '../diff/render-text.js';
+import { jsonList, jsonObject, type JsonStyle } from '../model/json.js';
+import type { System } from '../platform/system.js';
+import { counted } from '../text/counted.js';
+import { displayName } from '../source/display-name.js';
+import { escapeControls } from '../text/terminal.js';
+
+/** `skipped`: an upstream failed. `read_only`: the state belongs to Terraform or OpenTofu. */
+export type Result = 'changed' | 'unchanged' | 'failed' | 'skipped' | 'read_only';
+
+/** The result for one inventory. */
+export interface Applied {
+  /** Absolute. */
+  readonly path: string;
+  readonly result: Result;
+  /** The location of its state for messages; undefined if it failed or was skipped. */
+  readonly location: string | undefined;
+  /** Undefined if there is no state. */
+  readonly serial: number | undefined;
+  readonly changes: readonly Change[];
+  /** Exports without a value so far. */
+  readonly unknown: readonly string[];
+  /** Terraform outputs that are not declared as exports. */
+  readonly ignoredOutputs: readonly string[];
+  /** Exports whose values do not belong on a command line. */
+  readonly sensitive?: readonly string[];
+  /** Further notes, one line each. */
+  readonly notes?: readonly string[];
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+/** The result for an inventory without changes. */
+export function withoutChanges(
+  path: string,
+  result: Result,
+  diagnostics: readonly Diagnostic[] = [],
+): Applied {
+  return {
+    path,
+    result,
+    location: undefined,
+    serial: undefined,
+    changes: [],
+    unknown: [],
+    ignoredOutputs: [],
+    diagnostics,
+  };
+}
+
+/**
+ * Formats the result for one inventory. Returns '' if it failed or was skipped, because the reason
+ * goes to standard error.
+ */
+export function appliedText(
+  system: System,
+  applied: Applied,
+  isDryRun: boolean,
+  paint: DiffPaint,
+): string {
+  const { path, result, changes, unknown, ignoredOutputs, notes: extraNotes = [] } = applied;
+  const name = displayName(system.cwd, path);
+  if (result === 'failed' || result === 'skipped') return '';
+  if (result === 'read_only')
+    return `${escapeControls(`${name}: read-only, because its state belongs to Terraform or OpenTofu`)}\n`;
+  const sensitive = new Set(applied.sensitive);
+  const notes = [
+    ...extraNotes,
+    ...unknown.map(
+      (exportName) =>
+        `not known yet: ${exportName} (set it with --set ${exportName}=${sensitive.has(exportName) ? '-' : '…'})`,
+    ),
+    ...(ignoredOutputs.length === 0
+      ? []
+      : [`ignored, because they are not declared as exports: ${ignoredOutputs.join(', ')}`]),
+  ];
+  return [
+    escapeControls(`${name}: ${headText(system, applied, isDryRun)}`),
+    ...changeLines(changes, paint),
+    ...notes.map((note) => `  ${escapeControls(note)}`),
+    '',
+  ].join('\n');
+}
+
+/** The changes as `diff` prints them, indented. */
+export function changeLines(changes: readonly Change[], paint: DiffPaint): readonly string[] {
+  const hosts = { touched: 0, old: 0, new: 0 };
+  return sectionsOf({ changes, hosts, hiddenSides: [] }).flatMap(({ blocks }) =>
+    blocks.flat().map(({ sign, text }) => `  ${paint(sign, lineText(sign, text))}`),
+  );
+}
+
+function headText(
+  system: System,
+  { result, location = '', serial, changes, unknown }: Applied,
+  isDryRun: boolean,
+): string {
+  const stateName = location.startsWith('/') ? displayName(system.cwd, location) : location;
+  const isChanged = result === 'changed';
+  const state =
+    serial === undefined
+      ? 'no state exists'
+      : `${isDryRun && isChanged ? 'would become ' : ''}serial ${serial} in ${stateName}`;
+  const count = new Set(changes.map((change) => change.name)).size;
+  const exportCount = count === 0 ? 'no export' : counted(count, 'export');
+  const isEmpty = count === 0 && unknown.length === 0 && serial === undefined;
+  return isEmpty
+    ? `nothing to publish; ${state}`
+    : `${exportCount} ${isDryRun ? 'would change' : 'changed'}; ${state}`;
+}
+
+const resultWords: Readonly<Record<Result, string>> = {
+  changed: 'changed',
+  unchanged: 'unchanged',
+  failed: 'failed',
+  skipped: 'skipped',
+  read_only: 'read-only',
+};
+
+/** "5 inventories: 2 changed, 3 unchanged". */
+export function summaryText(results: readonly Applied[], isDryRun: boolean): string {
+  const parts = Object.entries(resultWords).flatMap(([result, words]) => {
+    const count = results.filter((applied) => applied.result === result).length;
+    const verb = isDryRun && result === 'changed' ? 'would change' : words;
+    return count === 0 ? [] : [`${count} ${verb}`];
+  });
+  return `${counted(results.length, 'inventory', 'inventories')}: ${parts.join(', ')}\n`;
+}
+
+const style: JsonStyle = { unit: '  ', redact: true, markTemplates: false };
+
+/** `{"format", "dry_run", "inventories": [{"path", "result", "state", "serial", "changes", "unknown", "ignored"}]}` */
+export function appliedJson(results: readonly Applied[], isDryRun: boolean): string {
+  const inner = '      ';
+  const inventories = results.map((applied) =>
+    jsonObject(
+      [
+        ['path', JSON.stringify(applied.path)],
+        ['result', JSON.stringify(applied.result)],
+        ['state', JSON.stringify(applied.location ?? null)],
+        ['serial', JSON.stringify(applied.serial ?? null)],
+        [
+          'changes',
+          jsonList(
+            applied.changes.map((change) => changeJson(change)),
+            style,
+            inner,
+          ),
+        ],
+        ['unknown', JSON.stringify(applied.unknown)],
+        ['ignored', JSON.stringify(applied.ignoredOutputs)],
+      ],
+      style,
+      '    ',
+    ),
+  );
+  const text = jsonObject(
+    [
+      ['format', '1'],
+      ['dry_run', String(isDryRun)],
+      ['inventories', jsonList(inventories, style, '  ')],
+    ],
+    style,
+    '',
+  );
+  return `${text}\n`;
+}

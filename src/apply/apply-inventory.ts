@@ -1,0 +1,141 @@
+/**
+ * Publishes the exports of one inventory to its state, or computes what that would change. Either
+ * all exports are published or none.
+ */
+import { withoutSecrets } from '../diagnostics/conceal.js';
+import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
+import type { ExportUse } from '../diff/exports.js';
+import type { FileStore } from '../load/file-store.js';
+import {
+  changeState,
+  planChange,
+  type StateChange,
+  type ChangeRequest,
+} from '../state/change-state.js';
+import type { StateDeclaration } from '../state/declaration.js';
+import { encryptExports, type Encryption } from '../state/encrypt-exports.js';
+import { envelopeText } from '../state/envelope.js';
+import { exposuresOf } from '../state/exposed-state.js';
+import type { SuppliedValue, WithdrawnValue } from '../state/supplied-values.js';
+import { publish, type Published } from '../state/publish.js';
+import { sourceDigest } from '../state/source-digest.js';
+import type { System } from '../platform/system.js';
+import type { CommandFor } from '../text/own-command.js';
+import { hasSecrets } from '../types/sensitive-fields.js';
+import { openOwnState, type OwnState } from './own-state.js';
+import { version } from '../platform/version.js';
+import { withoutChanges, type Applied } from './applied.js';
+import { secretNotes } from './secret-notes.js';
+import { stateDifferences } from './state-differences.js';
+
+export interface ApplyRequest extends Pick<Encryption, 'keyring' | 'allowSensitive' | 'rekey'> {
+  /** The inventory files of this run. */
+  readonly store: FileStore;
+  readonly supplied: readonly SuppliedValue[];
+  readonly withdrawn: readonly WithdrawnValue[];
+  /** How long to wait for a lock held by another process, in milliseconds. */
+  readonly patience: number;
+  /**
+   * The state documents that a dry run would have written so far, by location; undefined in a real
+   * run.
+   */
+  readonly drafts: Map<string, string> | undefined;
+  /** References from other inventories to the exports; undefined if consumers were not searched. */
+  readonly uses: readonly ExportUse[] | undefined;
+  /** Creates a command line for the inventory, for messages. */
+  readonly command: CommandFor;
+}
+
+/** The name and version of the program that writes the state. */
+export const toolName = `inventory-script ${version}`;
+
+export async function applyInventory(
+  system: System,
+  path: string,
+  request: ApplyRequest,
+): Promise<Applied> {
+  const { drafts, store, command } = request;
+  const state = await openOwnState(system, path, { drafts, store }, command);
+  if ('diagnostics' in state)
+    return withoutChanges(
+      path,
+      'failed',
+      state.diagnostics.filter((diagnostic) => diagnostic.severity === 'error'),
+    );
+  const { value, diagnostics } = await (drafts === undefined ? changeState : planChange)(
+    system,
+    changeRequest(system, state, request),
+  );
+  if (value === undefined)
+    return withoutChanges(
+      path,
+      'failed',
+      withoutSecrets([...state.notApplied, ...diagnostics], state.secrets),
+    );
+  if (value.content !== undefined) drafts?.set(value.location, envelopeText(value.content));
+  const exposed =
+    drafts === undefined ? await findExposure(system, state.declaration, value.plan) : [];
+  return {
+    path,
+    ...describeChange(value, state, request.uses),
+    unknown: value.plan.unknown,
+    ignoredOutputs: value.plan.leftOut,
+    sensitive: state.declared.filter(hasSecrets).map(({ name }) => name),
+    notes: secretNotes(value.changes, state, request),
+    diagnostics: withoutSecrets([...diagnostics, ...exposed], state.secrets),
+  };
+}
+
+/** The changes of a state, for `appliedText`. */
+export function describeChange(
+  { location, serial, changes, content }: StateChange<unknown>,
+  { declared }: Pick<OwnState, 'declared'>,
+  uses: readonly ExportUse[] | undefined,
+): Pick<Applied, 'result' | 'location' | 'serial' | 'changes'> {
+  return {
+    result: content === undefined ? 'unchanged' : 'changed',
+    location,
+    serial,
+    changes: stateDifferences(changes, { declared, uses }),
+  };
+}
+
+function changeRequest(
+  system: System,
+  { declared, declaration }: OwnState,
+  { supplied, withdrawn, keyring, rekey, allowSensitive, patience, command }: ApplyRequest,
+): ChangeRequest<Published> {
+  return {
+    declaration,
+    operation: 'apply',
+    patience,
+    tool: toolName,
+    sourceDigest: sourceDigest(system, declared),
+    command,
+    plan: (previous) =>
+      encryptExports(
+        publish({ declared, suppliedValues: supplied, withdrawn, previous, command }),
+        {
+          keyring,
+          declared,
+          declaration,
+          stored: previous?.exports,
+          supplied: new Set(supplied.map(({ name }) => name)),
+          allowSensitive,
+          rekey,
+        },
+      ),
+  };
+}
+
+/** Returns a warning if Git would commit unencrypted sensitive values. */
+async function findExposure(
+  system: System,
+  declaration: StateDeclaration,
+  { exports }: Published,
+): Promise<readonly Diagnostic[]> {
+  const exposures = await exposuresOf(system, declaration, exports.values());
+  return exposures
+    .filter(({ isCertain }) => isCertain)
+    .map(({ message, help }) => diagnostic('state/not-ignored', declaration, message, { help }));
+}

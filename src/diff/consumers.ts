@@ -1,0 +1,94 @@
+/**
+ * Finds the consumers of an inventory's exports by searching all inventories in the given folders
+ * for references. The folders are read from the new side of the diff. Errors in these inventories
+ * are not reported.
+ */
+import { dirname, join, resolve } from 'node:path';
+import { isWithin } from '../source/relative-path.js';
+import type { ExportUse } from './exports.js';
+import type { GitFailure } from '../git/repository.js';
+import type { RevisionTree } from '../git/revision-tree.js';
+import { loadWorkspace } from '../load/load.js';
+import type { ParseText } from '../syntax/read/parse.js';
+import type { System } from '../platform/system.js';
+import { byCodePoint } from '../collections/order.js';
+import { formatLocation } from '../source/position.js';
+import { pathFrom } from '../source/path-from.js';
+
+/** The folders to search for consumers, either in a revision or on disk. */
+interface ConsumerScope {
+  readonly folders: readonly string[];
+  readonly tree: RevisionTree | undefined;
+}
+
+/** Finds the references to exports of the inventory at `path`, ordered by file and position. */
+export async function findUses(
+  system: System,
+  { folders, tree }: ConsumerScope,
+  path: string,
+  parse: ParseText,
+): Promise<readonly ExportUse[] | GitFailure> {
+  const files = tree?.system ?? system;
+  const roots = folders.map((folder) => resolve(system.cwd, folder));
+  const missing = roots.findIndex((root) => files.kindOf(root) !== 'folder');
+  if (missing >= 0)
+    return { problem: `folder \`${folders[missing] ?? ''}\` for consumers does not exist` };
+  await tree?.prefetch(
+    (file) => roots.some((root) => isWithin(root, file)) && /\.ya?ml$/.test(file),
+  );
+  let uses: readonly ExportUse[];
+  do {
+    const inventories = [
+      ...new Set(roots.flatMap((root) => [...inventoriesBelow(files, root, [])])),
+    ].sort(byCodePoint);
+    uses = inventories
+      .filter((inventory) => inventory !== path)
+      .flatMap((inventory) => usesIn(files, inventory, path, parse));
+  } while ((await tree?.fetchMissing()) === true);
+  // Remove duplicates: an included file that declares upstreams is also found as an inventory.
+  return [...new Map(uses.map((use) => [formatLocation(use.span), use])).values()];
+}
+
+/**
+ * Yields every file with an `upstreams` or `include` section. Skips hidden folders and
+ * `node_modules`.
+ */
+function* inventoriesBelow(
+  files: System,
+  folder: string,
+  ancestors: readonly string[],
+): Generator<string> {
+  const real = files.realPath(folder);
+  if (ancestors.includes(real)) return;
+  for (const name of files.listFolder(folder) ?? []) {
+    const path = join(folder, name);
+    if (/\.ya?ml$/.test(name) && mayHaveUpstreams(files, path)) yield path;
+    else if (!name.startsWith('.') && name !== 'node_modules' && files.kindOf(path) === 'folder')
+      yield* inventoriesBelow(files, path, [...ancestors, real]);
+  }
+}
+
+function mayHaveUpstreams(files: System, path: string): boolean {
+  const read = files.readFile(path);
+  return (
+    'bytes' in read &&
+    /^(["']?)(?:upstreams|include)\1\s*:/m.test(new TextDecoder().decode(read.bytes))
+  );
+}
+
+function usesIn(files: System, consumer: string, path: string, parse: ParseText): ExportUse[] {
+  const { files: definitions, upstreams } = loadWorkspace(files, consumer, { parse }).value;
+  const folder = files.realPath(dirname(path));
+  const names = new Set(
+    (upstreams === undefined ? [] : definitions.flatMap((file) => file.upstreams)).flatMap(
+      ({ name, directory }) =>
+        directory !== undefined &&
+        files.realPath(pathFrom(directory.span.source, directory.value)) === folder
+          ? [name]
+          : [],
+    ),
+  );
+  return (upstreams?.uses ?? [])
+    .filter(({ upstream }) => names.has(upstream))
+    .map(({ name, exported, locate }) => ({ exported, reference: name, span: locate() }));
+}

@@ -1,0 +1,216 @@
+/**
+ * Pairs up the inventories of two revisions or two folders by path, for a `diff` of several
+ * inventories. An inventory may exist on one side only.
+ */
+import { basename, dirname, join, relative, resolve } from 'node:path';
+import { ignoredFiles } from '../git/changed-files.js';
+import {
+  findRepository,
+  resolveRevision,
+  type Commit,
+  type GitFailure,
+  type Repository,
+} from '../git/repository.js';
+import { openRevision } from '../git/revision-tree.js';
+import type { ParseText } from '../syntax/read/parse.js';
+import type { FileStore } from '../load/file-store.js';
+import type { System } from '../platform/system.js';
+import { pushAll } from '../collections/arrays.js';
+import { displayName } from '../source/display-name.js';
+import { byCodePoint } from '../collections/order.js';
+import { affectedInventories, type AffectingFile } from '../discover/affected-inventories.js';
+import type { Scope } from '../discover/scope.js';
+import { searchFolders } from '../discover/search-folders.js';
+import { shareFiles } from '../discover/share-files.js';
+import { resolveRange } from './revision-range.js';
+import { findEntry, type SideOrigin } from './side.js';
+
+export interface InventoryPair {
+  /** The display name of the inventory. */
+  readonly file: string;
+  readonly old: SideOrigin;
+  readonly new: SideOrigin;
+  /**
+   * The changed files that affect the inventory; undefined if there are none. Always empty when
+   * comparing folders, whose changed files are unknown.
+   */
+  readonly causes: readonly AffectingFile[] | undefined;
+}
+
+export interface PairOptions {
+  /** Revisions and paths, in any order. */
+  readonly operands: readonly string[];
+  /** The values of `-i`. */
+  readonly files: readonly string[];
+  readonly recursive: boolean;
+  /** True if an operand that is both a revision and a path means the revision. */
+  readonly git: boolean;
+}
+
+/**
+ * Returns the pairs, sorted by path; undefined if the command line specifies a single inventory.
+ */
+export async function pairInventories(
+  system: System,
+  options: PairOptions,
+  parse: ParseText,
+): Promise<readonly InventoryPair[] | GitFailure | undefined> {
+  const { operands, files, recursive, git } = options;
+  const words = [...operands, ...files];
+  const paths: string[] = [];
+  const revisions: string[] = [];
+  for (const word of operands) ((await isPath(system, word, git)) ? paths : revisions).push(word);
+  const [oldFolder, newFolder] = paths;
+  if (oldFolder !== undefined && newFolder !== undefined && words.length === 2 && !git)
+    return recursive
+      ? await pairFolders(shareFiles(system, parse), oldFolder, newFolder)
+      : undefined;
+  pushAll(paths, files);
+  // A range counts as two operands, so a path next to it selects an inventory.
+  const ranges = revisions.filter((revision) => /^[^:]*\.\./.test(revision));
+  if (!recursive && new Set(paths).size < 2 && operands.length + ranges.length < 3)
+    return undefined;
+  return await pairRevisions(
+    { system, parse },
+    { operands: paths.length === 0 ? ['.'] : paths, isRecursive: recursive, revisions },
+  );
+}
+
+async function isPath(system: System, word: string, prefersRevisions: boolean): Promise<boolean> {
+  const path = resolve(system.cwd, word);
+  if (word === '' || system.kindOf(path) === undefined) return /^\.{0,2}\//.test(word);
+  if (!prefersRevisions) return true;
+  const lookup = await findRepository(system, path);
+  return 'problem' in lookup || 'problem' in (await resolveRevision(lookup.repository, word));
+}
+
+async function pairFolders(
+  store: FileStore,
+  oldFolder: string,
+  newFolder: string,
+): Promise<readonly InventoryPair[] | GitFailure> {
+  const { system } = store;
+  const names = new Set<string>();
+  for (const argument of [oldFolder, newFolder]) {
+    const root = resolve(system.cwd, argument);
+    if (system.kindOf(root) !== 'folder') return { problem: `\`${argument}\` is not a folder` };
+    for (const path of await searchFolders(store, [root], (folder) => ignoredFiles(system, folder)))
+      names.add(relative(root, path));
+  }
+  if (names.size === 0)
+    return { problem: `no inventory found below \`${oldFolder}\` or \`${newFolder}\`` };
+  const originOf = (name: string): SideOrigin => ({
+    kind: 'path',
+    name,
+    commit: undefined,
+    target: resolve(system.cwd, name),
+    tree: undefined,
+  });
+  return [...names].sort(byCodePoint).map((file) => ({
+    file,
+    old: originOf(join(oldFolder, file)),
+    new: originOf(join(newFolder, file)),
+    causes: [],
+  }));
+}
+
+/**
+ * The system, and a parser that reuses the syntax trees of files that are the same on both sides.
+ */
+interface SnapshotReader {
+  readonly system: System;
+  readonly parse: ParseText;
+}
+
+/** A revision or the working tree. */
+type Snapshot = Omit<SideOrigin, 'target'>;
+
+async function pairRevisions(
+  reader: SnapshotReader,
+  { operands, isRecursive, revisions = [] }: Scope,
+): Promise<readonly InventoryPair[] | GitFailure> {
+  const { system } = reader;
+  const range = await resolveRange(system, operands, revisions);
+  if ('problem' in range) return range;
+  const before = await openSnapshot(system, range.repository, range.old);
+  if ('problem' in before) return before;
+  const after = await openSnapshot(system, range.repository, range.new);
+  if ('problem' in after) return after;
+  const inventories = new Set<string>();
+  for (const operand of operands) {
+    const target = throughFolderLinks(system, resolve(system.cwd, operand));
+    const paths = [
+      ...(await inventoriesAt(reader, { ...before, target }, isRecursive)),
+      ...(await inventoriesAt(reader, { ...after, target }, isRecursive)),
+    ];
+    if (paths.length === 0)
+      return {
+        problem: `no inventory found at \`${operand}\` on either side`,
+        help: isRecursive ? undefined : 'use --recursive to search subfolders',
+      };
+    for (const path of paths) inventories.add(path);
+  }
+  const targets = [...inventories].sort(byCodePoint);
+  const causes = await readingFrom(reader, after, (sideStore) =>
+    affectedInventories(sideStore, targets, range.changed),
+  );
+  return targets.map((target) => ({
+    file: displayName(system.cwd, target),
+    old: { ...before, target },
+    new: { ...after, target },
+    causes: causes.get(target),
+  }));
+}
+
+/**
+ * Resolves links to folders, to get the path that Git uses. A link to a file is kept, because it
+ * counts as a separate inventory.
+ */
+function throughFolderLinks(system: System, path: string): string {
+  return system.kindOf(path) === 'folder'
+    ? system.realPath(path)
+    : join(system.realPath(dirname(path)), basename(path));
+}
+
+async function openSnapshot(
+  system: System,
+  repository: Repository,
+  commit: Commit | undefined,
+): Promise<Snapshot | GitFailure> {
+  if (commit === undefined) return { kind: 'working tree', name: '', commit, tree: undefined };
+  const tree = await openRevision(system, repository, commit);
+  return 'problem' in tree
+    ? tree
+    : { kind: 'revision', name: commit.revision, commit: commit.id, tree };
+}
+
+async function inventoriesAt(
+  reader: SnapshotReader,
+  origin: SideOrigin,
+  isRecursive: boolean,
+): Promise<readonly string[]> {
+  const { target, tree } = origin;
+  if (isRecursive && (tree ?? reader).system.kindOf(target) === 'folder') {
+    const ignoredBelow =
+      tree === undefined ? (folder: string) => ignoredFiles(reader.system, folder) : undefined;
+    return await readingFrom(reader, origin, (sideStore) =>
+      searchFolders(sideStore, [target], ignoredBelow),
+    );
+  }
+  const entry = findEntry(reader.system, origin);
+  // Keep an ambiguous folder, so that the comparison reports the problem.
+  if ('problem' in entry) return [target];
+  return entry.path === undefined ? [] : [entry.path];
+}
+
+/** Repeats `read` until all the files that it needs have been fetched from Git. */
+async function readingFrom<T>(
+  { system, parse }: SnapshotReader,
+  { tree }: Snapshot,
+  read: (store: FileStore) => T | Promise<T>,
+): Promise<T> {
+  let result: T;
+  do result = await read(shareFiles(tree?.system ?? system, parse));
+  while ((await tree?.fetchMissing()) === true);
+  return result;
+}

@@ -1,0 +1,209 @@
+/**
+ * Finds the inventories that changed files can affect. The dependencies of an inventory are
+ * recorded while it is loaded, so includes, globs, links and upstreams follow the loader's own
+ * rules. Files that are referenced but not loaded, such as templates and states, are added
+ * afterwards. No state is read.
+ */
+import { basename, dirname, join } from 'node:path';
+import { loadWorkspace, type Workspace } from '../load/load.js';
+import { readDeclarations } from '../load/read-declarations.js';
+import type { FileDefinitions, Service } from '../model/inventory.js';
+import { serviceFiles } from '../model/service-files.js';
+import { stateDeclarationOf } from '../state/declaration.js';
+import { createFileStore, type FileStore } from '../load/file-store.js';
+import { overlay, type System } from '../platform/system.js';
+import { displayName } from '../source/display-name.js';
+import { groupedBy } from '../collections/grouped-by.js';
+import { inventoryNames } from '../text/inventory-names.js';
+import { byCodePoint } from '../collections/order.js';
+import { pathFrom } from '../source/path-from.js';
+import { pathAndParents } from '../source/path-and-parents.js';
+import { startOf, type Spanned } from '../source/source.js';
+
+/** How an inventory uses a file. */
+type Role =
+  | 'inventory'
+  | 'include'
+  | 'service'
+  | 'template'
+  | 'secrets'
+  | 'state'
+  | 'upstream'
+  | 'variables';
+
+/** A changed file, by its display name. */
+export interface AffectingFile {
+  readonly file: string;
+  readonly role: Role;
+}
+
+/**
+ * Maps each affected inventory to the changed files that it depends on, keeping the order of
+ * `inventories`. All paths are absolute. Changed paths may be folders, or may no longer exist.
+ */
+export function affectedInventories(
+  store: FileStore,
+  inventories: readonly string[],
+  changed: readonly string[],
+): ReadonlyMap<string, readonly AffectingFile[]> {
+  const affected = new Map<string, readonly AffectingFile[]>();
+  if (changed.length === 0) return affected;
+  const system = withRemovedFiles(store.system, changed);
+  const changesAt = changeFinder(system, changed);
+  const restored = { ...store, system };
+  for (const inventory of inventories) {
+    const causes = new Map<string, AffectingFile>();
+    for (const [dependency, role] of dependenciesOf(restored, inventory))
+      for (const path of [...changesAt(dependency), ...brokenLinksAt(system, dependency)])
+        if (!causes.has(path)) causes.set(path, { file: displayName(system.cwd, path), role });
+    if (causes.size > 0)
+      affected.set(
+        inventory,
+        [...causes.values()].sort((a, b) => byCodePoint(a.file, b.file)),
+      );
+  }
+  return affected;
+}
+
+/**
+ * Returns a function that finds the changes affecting a path. These include changes to files below
+ * the path, and to a link or submodule above it.
+ */
+function changeFinder(
+  system: System,
+  changed: readonly string[],
+): (path: string) => readonly string[] {
+  const byTarget = groupedBy(changed, (path) => system.realPath(path));
+  const withParents = changed.flatMap((path) =>
+    pathAndParents(path).map((parent) => ({ parent, path })),
+  );
+  const byParent = groupedBy(withParents, ({ parent }) => parent);
+  return (dependency) => {
+    const target = system.realPath(dependency);
+    return [
+      ...pathAndParents(target).flatMap((parent) => byTarget.get(parent) ?? []),
+      ...(byParent.get(target) ?? []).map(({ path }) => path),
+    ];
+  };
+}
+
+/**
+ * Finds dangling links in `path`. They count as changed, because their former targets are unknown.
+ */
+function brokenLinksAt(system: System, path: string): readonly string[] {
+  if (system.kindOf(path) !== undefined) return [];
+  return pathAndParents(path).filter(
+    (link) =>
+      system.kindOf(link) === undefined &&
+      system.listFolder(dirname(link))?.includes(basename(link)) === true,
+  );
+}
+
+/** Lists removed files as if they still existed, so that the globs that matched them try to read them. */
+function withRemovedFiles(system: System, changed: readonly string[]): System {
+  const isMissing = (path: string): boolean => system.kindOf(path) === undefined;
+  const removed = new Set(changed.filter(isMissing).flatMap(pathAndParents).filter(isMissing));
+  const byFolder = groupedBy([...removed], dirname);
+  const realPath = (path: string): string =>
+    isMissing(path) && dirname(path) !== path
+      ? join(realPath(dirname(path)), basename(path))
+      : system.realPath(path);
+  return overlay(system, {
+    realPath,
+    kindOf(path) {
+      if (!removed.has(realPath(path))) return system.kindOf(path);
+      return byFolder.has(realPath(path)) ? 'folder' : 'file';
+    },
+    listFolder(folder) {
+      const names = byFolder.get(realPath(folder))?.map((path) => basename(path));
+      return names === undefined
+        ? system.listFolder(folder)
+        : [...(system.listFolder(folder) ?? []), ...names].sort();
+    },
+  });
+}
+
+type Dependency = readonly [path: string, role: Role];
+
+/**
+ * Lists the files and folders that an inventory depends on. If a path has several roles, the most
+ * specific comes first.
+ */
+function dependenciesOf(store: FileStore, inventory: string): readonly Dependency[] {
+  const { workspace, readPaths, missingFolders } = loadAndRecord(store, inventory);
+  const services = workspace.files.flatMap((file) => file.services);
+  const secretSources = workspace.files.flatMap((file) => file.secretSources);
+  const upstreamFolders = workspace.files
+    .flatMap((file) => file.upstreams)
+    .flatMap(({ directory }) => pathOf(directory));
+  const upstreams = readPaths.filter((path) => path !== inventory && hasInventoryName(path));
+  const pathsByRole: readonly (readonly [Role, readonly string[]])[] = [
+    ['inventory', [inventory]],
+    ['include', workspace.inclusions.map(({ file }) => file)],
+    ['include', missingFolders],
+    ['service', services.flatMap(({ file }) => pathOf(file))],
+    ['template', services.flatMap(templatesOf)],
+    ['secrets', secretSources.flatMap(({ file }) => pathOf(file))],
+    ['state', stateOf(workspace.files[0])],
+    ['variables', ['group_vars', 'host_vars'].map((name) => join(dirname(inventory), name))],
+    ['upstream', readPaths],
+    ['upstream', upstreamFolders.filter((folder) => store.system.kindOf(folder) !== 'folder')],
+    ['upstream', upstreams.flatMap((path) => stateOf(readDeclarations(store, path).value[0]))],
+  ];
+  return pathsByRole.flatMap(([role, paths]) => paths.map((path): Dependency => [path, role]));
+}
+
+/**
+ * Loads an inventory and records the paths that the loader accesses. `readPaths` includes missing
+ * files, and both possible file names of each upstream. `missingFolders` are the folders that a
+ * glob could not search.
+ */
+function loadAndRecord(
+  store: FileStore,
+  inventory: string,
+): {
+  readonly workspace: Workspace;
+  readonly readPaths: readonly string[];
+  readonly missingFolders: readonly string[];
+} {
+  const paths = new Set<string>();
+  const missingFolders: string[] = [];
+  const system = overlay(store.system, {
+    kindOf(path) {
+      const kind = store.system.kindOf(path);
+      if (kind === undefined || hasInventoryName(path)) paths.add(path);
+      return kind;
+    },
+    listFolder(folder) {
+      const names = store.system.listFolder(folder);
+      if (names === undefined) missingFolders.push(folder);
+      return names;
+    },
+  });
+  const open: FileStore['open'] = (path) => {
+    paths.add(path);
+    return store.open(path);
+  };
+  const workspace = loadWorkspace(system, inventory, {
+    store: { ...createFileStore(system), open },
+  }).value;
+  return { workspace, readPaths: [...paths], missingFolders };
+}
+
+function hasInventoryName(path: string): boolean {
+  return inventoryNames.some((name) => name === basename(path));
+}
+
+function templatesOf({ components }: Service): readonly string[] {
+  return serviceFiles(components).flatMap(({ config }) => pathOf(config.template?.file));
+}
+
+function stateOf(entry: FileDefinitions | undefined): readonly string[] {
+  const declaration =
+    entry && stateDeclarationOf(entry, startOf({ path: entry.path, name: '', text: '' }));
+  return declaration === undefined || declaration.type === 's3' ? [] : [declaration.path];
+}
+
+function pathOf(file: Spanned<string> | undefined): readonly string[] {
+  return file === undefined ? [] : [pathFrom(file.span.source, file.value)];
+}

@@ -1,0 +1,12 @@
+/** Which inventories a command works on. */
+export interface Scope {
+  /** Files and folders from the command line; at least one. */
+  readonly operands: readonly string[];
+  readonly isRecursive: boolean;
+  /**
+   * Limits the scope to the inventories affected by a change, specified by `revisions` (as for
+   * `diff`) or by `changed` files.
+   */
+  readonly revisions?: readonly string[] | undefined;
+  readonly changed?: readonly string[] | undefined;
+}

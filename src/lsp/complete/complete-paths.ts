@@ -1,0 +1,90 @@
+/** Completes paths of files and folders, relative to the file that contains them. */
+import { dirname, isAbsolute, join, resolve } from 'node:path';
+import { resolveFrom } from '../../load/paths.js';
+import type { FileKind } from '../../schema/locate.js';
+import { inventoryNames } from '../../text/inventory-names.js';
+import {
+  candidate,
+  matches,
+  stepsInService,
+  type Candidate,
+  type CompletionContext,
+} from './candidate.js';
+import { completeInventories } from './complete-inventories.js';
+import type { CursorStep, CompletionTarget } from './completion-target.js';
+
+/** Returns the kind of file that the field at `path` refers to, if it holds a file path. */
+export function pathKindAt(
+  kind: FileKind,
+  path: readonly CursorStep[],
+): 'yaml' | 'any' | 'inventory' | undefined {
+  const inService = stepsInService(kind, path);
+  if (inService.at(-2) === 'template' && inService.at(-1) === 'file') return 'any';
+  if (kind === 'service_file') return undefined;
+  if (matches(path, ['upstreams', '*', 'source'])) return 'inventory';
+  if (
+    matches(path, ['include', 0]) ||
+    matches(path, ['services', '*', 'file']) ||
+    matches(path, ['secret_sources', '*', 'file'])
+  )
+    return 'yaml';
+  return matches(path, ['hosts', 0, 'transport', 'identity_file']) ||
+    matches(path, ['host_defaults', 'transport', 'identity_file']) ||
+    matches(path, ['state', 'file'])
+    ? 'any'
+    : undefined;
+}
+
+export function completePaths(context: CompletionContext, target: CompletionTarget): Candidate[] {
+  const {
+    system,
+    located: { draft },
+  } = context;
+  const pathKind = target.slot === 'value' ? pathKindAt(draft.kind, target.path) : undefined;
+  if (pathKind === undefined) return [];
+  const isRelative = !isAbsolute(target.before) && draft.source.link === undefined;
+  if (isRelative && (pathKind === 'inventory' || target.path[0] === 'include'))
+    return completeInventories(context, target);
+  const slash = target.before.lastIndexOf('/') + 1;
+  const typed = target.before.slice(slash);
+  const start = target.start + slash;
+  const { path, link } = draft.source;
+  const folders = [path, ...(link === undefined ? [] : [link.target])].map((file) =>
+    resolve(dirname(file), target.before.slice(0, slash)),
+  );
+  const names = new Set(folders.flatMap((folder) => system.listFolder(folder) ?? []));
+  return [...names].flatMap((name): Candidate[] => {
+    if (name.startsWith('.') !== typed.startsWith('.')) return [];
+    const resolvedPath = resolveFrom(
+      system,
+      draft.source,
+      `${target.before.slice(0, slash)}${name}`,
+    );
+    const kind = system.kindOf(resolvedPath);
+    if (
+      resolvedPath === path ||
+      resolvedPath === link?.target ||
+      kind === undefined ||
+      kind === 'other'
+    )
+      return [];
+    if (
+      kind === 'file' &&
+      (pathKind === 'inventory' || (pathKind === 'yaml' && !/\.ya?ml$/.test(name)))
+    )
+      return [];
+    const isInventory =
+      kind === 'folder' &&
+      pathKind === 'inventory' &&
+      inventoryNames.some((name) => system.kindOf(join(resolvedPath, name)) === 'file');
+    return [
+      {
+        ...candidate(target, kind === 'file' ? 'file' : 'folder', name, {
+          rank: kind === 'file' || isInventory ? 0 : 1,
+          insert: kind === 'folder' && pathKind !== 'inventory' ? `${name}/` : name,
+        }),
+        start,
+      },
+    ];
+  });
+}

@@ -1,0 +1,119 @@
+/** Finds the values nested in an export, using its type and, if known, its value. */
+import { nodeToJson } from '../../model/json.js';
+import { isSensitive } from '../../secrecy/secrecy.js';
+import type { Node } from '../../syntax/node.js';
+import { shorten } from '../../text/shorten.js';
+import { checkValue } from '../../types/check-value.js';
+import { fits } from '../../types/fits.js';
+import { narrow, type TypeStep } from '../../types/narrow.js';
+import { plainType, type Type } from '../../types/type.js';
+import type { OwnExport } from '../../upstream/own-exports.js';
+import { isPlain } from '../../upstream/receivers.js';
+
+/** A value or a part of one. */
+export interface ValuePart {
+  readonly type: Type;
+  /** Undefined while it is not known. */
+  readonly value: Node | undefined;
+  /** True for a sensitive export and its parts. */
+  readonly isSensitive?: boolean | undefined;
+}
+
+/** The maximum number of list items. */
+const maxItems = 20;
+
+/** The part at a path; undefined if there is none. */
+export function partBelow(whole: ValuePart, steps: readonly TypeStep[]): ValuePart | undefined {
+  let part = whole;
+  for (const step of steps) {
+    const narrowed = narrow(part.type, step);
+    if ('fault' in narrowed) return undefined;
+    part = {
+      type: narrowed.type,
+      value: part.value && valueAt(part.value, step),
+      isSensitive: part.isSensitive,
+    };
+  }
+  return part;
+}
+
+function valueAt(value: Node, step: TypeStep): Node | undefined {
+  if (value.kind === 'map' && step.kind !== 'index')
+    return value.entries.find((entry) => entry.key === step.name)?.value;
+  return value.kind === 'list' && step.kind === 'index' ? value.items[step.index] : undefined;
+}
+
+/**
+ * Lists all parts with their keys or indexes. For a sensitive value, lists only the parts that its
+ * type declares.
+ */
+export function partsOf(whole: ValuePart): readonly (readonly [string | number, ValuePart])[] {
+  return childrenOf(whole).map(([name, part]) => [
+    name,
+    { ...part, isSensitive: isHidden(whole) || isHidden(part) },
+  ]);
+}
+
+function childrenOf({
+  type,
+  value: rawValue,
+}: ValuePart): readonly (readonly [string | number, ValuePart])[] {
+  const plain = plainType(type);
+  const value = rawValue !== undefined && isSensitive(rawValue) ? undefined : rawValue;
+  if (plain.kind === 'object')
+    return plain.fields.map(({ sensitive, ...field }) => [
+      field.name,
+      {
+        type: field.type,
+        value: value && valueAt(value, { kind: 'key', name: field.name }),
+        isSensitive: sensitive,
+      },
+    ]);
+  if (plain.kind === 'map' && value?.kind === 'map')
+    return value.entries.map((entry) => [entry.key, { type: plain.value, value: entry.value }]);
+  if (plain.kind !== 'list') return [];
+  return (value?.kind === 'list' ? value.items.slice(0, maxItems) : [undefined]).map(
+    (item, index) => [index, { type: plain.item, value: item }],
+  );
+}
+
+/** The whole value of an export. */
+export function partOfExport({ type, value, sensitive }: OwnExport): ValuePart {
+  const isSecret = isHidden({ type, value, isSensitive: sensitive });
+  return { type, value: isSecret ? undefined : value, isSensitive: isSecret };
+}
+
+function isHidden(part: ValuePart): boolean {
+  return part.isSensitive === true || (part.value !== undefined && isSensitive(part.value));
+}
+
+/**
+ * Whether the part is assignable to `expected`: by its type or, if the type is unnamed, by its
+ * declared value.
+ */
+export function partFits({ type, value }: ValuePart, expected: Type): boolean {
+  if (fits(type, expected)) return true;
+  return (
+    isPlain(type) &&
+    value !== undefined &&
+    value.kind !== 'unknown' &&
+    checkValue(value, expected).length === 0
+  );
+}
+
+/** Longer values are shortened. */
+export const maxValueLength = 160;
+
+/** The current value in Markdown, or why it is not shown. */
+export function partValueText(part: ValuePart): string {
+  const { value } = part;
+  if (isHidden(part)) return 'sensitive: the value is never shown';
+  if (value === undefined) return 'known after apply';
+  if (value.kind === 'unknown')
+    return `not known yet: ${value.references.map(({ name, reason }) => `\`${name}\` (${reason})`).join(', ')}`;
+  const json =
+    value.kind === 'unset'
+      ? '!unset'
+      : nodeToJson(value, { unit: '', redact: true, markTemplates: false }, '');
+  return `value: \`${shorten(json, maxValueLength).replaceAll('`', '\\u0060')}\``;
+}

@@ -1,0 +1,63 @@
+/** The parts of a reference after the export: `.field`, `["key"]`, `[0]`, each with its type, value and location. */
+import { pathAt } from '../../syntax/path-at.js';
+import type { Span } from '../../source/source.js';
+import type { TypeStep } from '../../types/narrow.js';
+import type { OwnExport } from '../../upstream/own-exports.js';
+import { spanInScalar } from '../../upstream/span-in-scalar.js';
+import { mayHoldReferences, parseReferences } from '../../upstream/reference-text.js';
+import type { Analysis } from '../session/analysis.js';
+import { fieldDescription } from '../language/descriptions.js';
+import { exportsOf } from '../session/exports-of.js';
+import { partBelow, partOfExport, type ValuePart } from '../language/parts.js';
+import type { LocatedDocument } from '../session/session.js';
+import { entriesOf } from '../language/tree.js';
+
+export interface ReferencePart extends ValuePart {
+  /** The text of the reference up to this part. */
+  readonly name: string;
+  readonly span: Span;
+  readonly description: string | undefined;
+  /** The location of the part in the export's value, or else of the export itself. */
+  readonly definition: Span;
+}
+
+export function referencePartAt(
+  { analysis, draft }: LocatedDocument,
+  offset: number,
+  analyses: readonly Analysis[],
+): ReferencePart | undefined {
+  const node = pathAt(draft.root, offset).at(-1)?.node;
+  if (node?.kind !== 'string' || !mayHoldReferences(node.value) || analysis.upstreams.size === 0)
+    return undefined;
+  for (const piece of parseReferences(node.value).pieces) {
+    if (piece.kind !== 'reference') continue;
+    const exported = exportsOf(analyses, analysis.upstreams.get(piece.upstream.name)).find(
+      (declared) => declared.name === piece.export.name,
+    );
+    for (const [index, step] of piece.steps.entries()) {
+      const span = spanInScalar(node, piece.start, step.start, step.end);
+      if (exported === undefined || offset < span.start || offset > span.end) continue;
+      const part = partAt(exported, piece.steps.slice(0, index), step, analyses);
+      return part && { ...part, name: node.value.slice(piece.upstream.start, step.end), span };
+    }
+  }
+  return undefined;
+}
+
+function partAt(
+  exported: OwnExport,
+  parentSteps: readonly TypeStep[],
+  step: TypeStep,
+  analyses: readonly Analysis[],
+): Omit<ReferencePart, 'name' | 'span'> | undefined {
+  const parent = partBelow({ ...partOfExport(exported), value: exported.value }, parentSteps);
+  const part = parent && partBelow(parent, [step]);
+  if (parent === undefined || part === undefined) return undefined;
+  if (step.kind === 'index')
+    return { ...part, description: undefined, definition: part.value ?? exported };
+  return {
+    ...part,
+    description: fieldDescription(parent.type, step.name, analyses),
+    definition: entriesOf(parent.value).find(({ key }) => key === step.name) ?? exported,
+  };
+}

@@ -1,0 +1,122 @@
+/** Converts the program's results to LSP types. */
+import {
+  DiagnosticSeverity,
+  DiagnosticTag,
+  DocumentSymbol,
+  SymbolKind,
+  type Diagnostic as ProtocolDiagnostic,
+  type Location,
+  type SymbolInformation,
+  type TextEdit,
+  type WorkspaceEdit,
+} from 'vscode-languageserver/node';
+import { urlOfCode } from '../../diagnostics/catalogue.js';
+import type { Diagnostic } from '../../diagnostics/diagnostic.js';
+import { reportsUnusedConfig } from '../../lint/finding.js';
+import type { Span } from '../../source/source.js';
+import type { Edit } from '../actions/edits.js';
+import type { NameKind } from '../navigate/mentions.js';
+import type { OutlineSymbol } from '../navigate/outline.js';
+import { rangeOf } from './positions.js';
+import type { WorkspaceName } from '../navigate/workspace-symbols.js';
+
+/** Returns the URI that the client uses for a path. */
+export interface Uris {
+  uriOf(path: string): string;
+}
+
+const severities = {
+  error: DiagnosticSeverity.Error,
+  warning: DiagnosticSeverity.Warning,
+  hint: DiagnosticSeverity.Hint,
+} as const;
+
+export function toDiagnostic(
+  { code, severity, span, message, related, help }: Diagnostic,
+  uris: Uris,
+): ProtocolDiagnostic {
+  return {
+    range: rangeOf(span),
+    severity: severities[severity],
+    code,
+    codeDescription: { href: urlOfCode(code) },
+    source: 'inventory-script',
+    ...(reportsUnusedConfig(code) ? { tags: [DiagnosticTag.Unnecessary] } : {}),
+    message: help === undefined ? message : `${message}\n${help}`,
+    ...(related.length === 0
+      ? {}
+      : {
+          relatedInformation: related.map((note) => ({
+            location: toLocation(note.span, uris),
+            message: note.message,
+          })),
+        }),
+  };
+}
+
+export function toLocation(span: Span, uris: Uris): Location {
+  return { uri: uris.uriOf(span.source.path), range: rangeOf(span) };
+}
+
+export function toWorkspaceEdit(edits: readonly Edit[], paths: Uris): WorkspaceEdit {
+  const changes: Record<string, TextEdit[]> = {};
+  for (const { span, text } of edits)
+    (changes[paths.uriOf(span.source.path)] ??= []).push({ range: rangeOf(span), newText: text });
+  return { changes };
+}
+
+const symbolKinds: Readonly<Record<OutlineSymbol['kind'], SymbolKind>> = {
+  section: SymbolKind.Namespace,
+  host: SymbolKind.Object,
+  tag: SymbolKind.Constant,
+  service: SymbolKind.Module,
+  component: SymbolKind.Field,
+  type: SymbolKind.Class,
+  value: SymbolKind.Variable,
+  upstream: SymbolKind.Package,
+};
+
+export function toSymbol({
+  name,
+  detail,
+  kind,
+  span,
+  nameSpan,
+  children,
+}: OutlineSymbol): DocumentSymbol {
+  return DocumentSymbol.create(
+    name,
+    detail,
+    symbolKinds[kind],
+    rangeOf(span),
+    rangeOf(nameSpan),
+    children.map(toSymbol),
+  );
+}
+
+const outlineKinds: Readonly<Record<NameKind, OutlineSymbol['kind']>> = {
+  host: 'host',
+  tag: 'tag',
+  service: 'service',
+  binary: 'component',
+  config: 'component',
+  process: 'component',
+  type: 'type',
+  upstream: 'upstream',
+  export: 'value',
+  variable: 'value',
+  field: 'value',
+  'secret source': 'value',
+};
+
+export function toWorkspaceSymbol(
+  { name, kind, span, inventory }: WorkspaceName,
+  uris: Uris,
+): SymbolInformation {
+  return {
+    name,
+    kind: symbolKinds[outlineKinds[kind]],
+    location: toLocation(span, uris),
+    containerName: `${kind} in ${inventory}`,
+  };
+}

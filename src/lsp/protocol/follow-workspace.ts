@@ -1,0 +1,100 @@
+/** Keeps a session in sync with the editor's folders and settings, and with files on disk. */
+import { resolve } from 'node:path';
+import { DidChangeWatchedFilesNotification, type Connection } from 'vscode-languageserver/node';
+import type { Client } from './client.js';
+import { isWithin } from '../../source/relative-path.js';
+import type { ObservedDisk } from '../session/observe-disk.js';
+import type { Paths } from './paths.js';
+import type { Session } from '../session/session.js';
+
+export interface WorkspaceContext {
+  readonly connection: Connection;
+  readonly client: Client;
+  readonly session: Session;
+  readonly paths: Paths;
+  readonly disk: ObservedDisk;
+  /** The inventory given on the command line. The editor setting overrides it. */
+  readonly inventory: string | undefined;
+  /** Called after the session has learned of a change. */
+  readonly onChange: () => void;
+}
+
+/** The polling interval for files that the editor does not watch. */
+const pollMilliseconds = 500;
+
+/** Call this once the editor has sent `initialized`. */
+export function followWorkspace(workspace: WorkspaceContext): void {
+  followFolders(workspace);
+  followFiles(workspace);
+  applySettings(workspace);
+  workspace.client.followSettings(() => {
+    applySettings(workspace);
+    workspace.onChange();
+  });
+}
+
+function applySettings({ client, session, paths, disk, inventory }: WorkspaceContext): void {
+  const { settings } = client;
+  const path = settings.inventory === '' ? inventory : resolve(paths.home(), settings.inventory);
+  if (path !== undefined && disk.system.kindOf(path) === undefined)
+    client.log('error', `inventoryScript.inventory: ${path} does not exist`);
+  session.configure({ inventory: path, lint: settings.lint });
+}
+
+function followFolders({ connection, client, session, paths, onChange }: WorkspaceContext): void {
+  if (client.capabilities.workspace?.workspaceFolders !== true) return;
+  connection.workspace.onDidChangeWorkspaceFolders(({ added, removed }) => {
+    const removedFolders = new Set(removed.map(({ uri }) => paths.folderOf(uri)));
+    session.setFolders([
+      ...session.folders().filter((folder) => !removedFolders.has(folder)),
+      ...added.flatMap(({ uri }) => paths.folderOf(uri) ?? []),
+    ]);
+    onChange();
+  });
+}
+
+/**
+ * Watches files, and polls those that the editor does not cover: upstreams and included files can
+ * be outside its folders.
+ */
+function followFiles({
+  connection,
+  client,
+  session,
+  paths,
+  disk,
+  onChange,
+}: WorkspaceContext): void {
+  const touch = (changedPaths: readonly string[]): void => {
+    if (changedPaths.length === 0) return;
+    client.log('debug', `changed on disk: ${changedPaths.join(', ')}`);
+    session.touch(changedPaths);
+    onChange();
+  };
+  connection.onDidChangeWatchedFiles(({ changes }) => {
+    touch(changes.flatMap(({ uri }) => paths.pathOf(uri) ?? []));
+  });
+  let isWatching = false;
+  if (client.capabilities.workspace?.didChangeWatchedFiles?.dynamicRegistration === true)
+    client.inBackground(
+      connection.client
+        .register(DidChangeWatchedFilesNotification.type, {
+          watchers: [{ globPattern: '**/*.{yaml,yml}' }],
+        })
+        .then(() => (isWatching = true)),
+    );
+  const isWatched = (path: string): boolean =>
+    isWatching &&
+    /\.ya?ml$/.test(path) &&
+    session.folders().some((folder) => isWithin(folder, path));
+  const timer = setInterval(() => {
+    try {
+      touch(disk.changedAmong(session.dependencies().filter((path) => !isWatched(path))));
+    } catch (error) {
+      client.logCrash(error);
+    }
+  }, pollMilliseconds).unref();
+  connection.onShutdown(() => {
+    clearInterval(timer);
+  });
+}

@@ -1,0 +1,16 @@
+/** The context shared by all request handlers. */
+import type { Client } from './client.js';
+import type { Paths } from './paths.js';
+import type { OpenDocument } from './positions.js';
+import type { LocatedDocument, Session } from '../session/session.js';
+
+export interface RequestContext {
+  /** Locates the file in every inventory that it belongs to. */
+  readonly locateAll: (uri: string) => readonly LocatedDocument[];
+  /** Locates the file in the first inventory that it belongs to. */
+  readonly first: (uri: string) => LocatedDocument | undefined;
+  readonly session: () => Session;
+  readonly documents: { get(uri: string): OpenDocument | undefined };
+  readonly paths: Paths;
+  readonly client: Client;
+}

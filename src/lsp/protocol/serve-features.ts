@@ -1,0 +1,164 @@
+/** Registers the handlers for LSP requests. */
+import {
+  InlayHintKind,
+  MarkupKind,
+  type Connection,
+  type ServerCapabilities,
+} from 'vscode-languageserver/node';
+import type { System } from '../../platform/system.js';
+import { displayName } from '../../source/display-name.js';
+import type { Span } from '../../source/source.js';
+import type { RequestContext } from './request-context.js';
+import { complete } from '../complete/complete.js';
+import { toCompletions } from './completion-items.js';
+import { toLocation, toSymbol } from './convert.js';
+import { hoverAt } from '../navigate/hover.js';
+import { definitionsAt, linksIn } from '../navigate/navigate.js';
+import { hintsIn, outlineOf } from '../navigate/outline.js';
+import { rangeOf, unitOffset } from './positions.js';
+import { actionCapabilities, serveActions } from './serve-actions.js';
+import { serveFormatting } from './serve-formatting.js';
+import { serveLenses } from './serve-lenses.js';
+import { nameCapabilities, serveNames } from './serve-names.js';
+import { serveTokens, tokenCapabilities } from './serve-tokens.js';
+import type { LocatedDocument } from '../session/session.js';
+
+/** The capabilities of the server besides diagnostics. */
+export const capabilities: ServerCapabilities = {
+  completionProvider: { triggerCharacters: ['{', '.', '[', ' ', '/', '"', "'", '|', '!', '<'] },
+  hoverProvider: true,
+  documentFormattingProvider: true,
+  documentRangeFormattingProvider: true,
+  definitionProvider: true,
+  ...nameCapabilities,
+  ...tokenCapabilities,
+  documentSymbolProvider: true,
+  documentLinkProvider: {},
+  inlayHintProvider: true,
+  ...actionCapabilities,
+  workspace: { workspaceFolders: { supported: true, changeNotifications: true } },
+};
+
+export function serveFeatures(
+  connection: Connection,
+  system: System,
+  {
+    session,
+    documents,
+    paths,
+    client,
+  }: Pick<RequestContext, 'session' | 'documents' | 'paths' | 'client'>,
+): void {
+  const locateAll = (uri: string): readonly LocatedDocument[] => {
+    const path = paths.pathOf(uri);
+    return path === undefined ? [] : session().locate(path);
+  };
+  const requestContext: RequestContext = {
+    locateAll,
+    first: (uri) => locateAll(uri)[0],
+    session,
+    documents,
+    paths,
+    client,
+  };
+  serveFormatting(connection, requestContext);
+  serveCursorRequests(connection, system, requestContext);
+  serveNames(connection, requestContext);
+  serveFiles(connection, system, requestContext);
+  serveTokens(connection, requestContext);
+  serveLenses(connection, requestContext);
+  serveActions(connection, requestContext);
+}
+
+function serveCursorRequests(
+  connection: Connection,
+  system: System,
+  { locateAll, session, documents, paths, client }: RequestContext,
+): void {
+  connection.onCompletion(({ textDocument, position }) => {
+    const path = paths.pathOf(textDocument.uri);
+    const document = documents.get(textDocument.uri);
+    const [located] = path === undefined ? [] : session().locateCached(path);
+    if (document === undefined || located === undefined) return [];
+    const candidates = complete(
+      { system, located, analyses: session().analyses() },
+      document.getText(),
+      document.offsetAt(position),
+    );
+    return toCompletions(candidates, document, client);
+  });
+  connection.onHover(({ textDocument, position }) => {
+    const hovers = locateAll(textDocument.uri).flatMap((locatedFile) => {
+      const hover = hoverAt(
+        locatedFile,
+        unitOffset(locatedFile.draft.source, position),
+        session().analyses(),
+      );
+      return hover === undefined
+        ? []
+        : [{ ...hover, inventory: displayName(paths.home(), locatedFile.analysis.path) }];
+    });
+    const [first] = hovers;
+    const texts = new Set(hovers.map((hover) => hover.text));
+    const value =
+      texts.size < 2
+        ? first?.text
+        : hovers.map((hover) => `*${hover.inventory}*\n\n${hover.text}`).join('\n\n---\n\n');
+    return first && value !== undefined
+      ? { contents: { kind: MarkupKind.Markdown, value }, range: rangeOf(first.span) }
+      : undefined;
+  });
+  connection.onDefinition(({ textDocument, position }) =>
+    distinct(
+      locateAll(textDocument.uri).flatMap((located) =>
+        definitionsAt(
+          system,
+          located,
+          unitOffset(located.draft.source, position),
+          session().analyses(),
+        ),
+      ),
+    ).map((span) => toLocation(span, paths)),
+  );
+}
+
+/** Removes duplicate locations. */
+function distinct(spans: readonly Span[]): readonly Span[] {
+  return [
+    ...new Map(
+      spans.map((span) => [`${span.start} ${span.end} ${span.source.path}`, span]),
+    ).values(),
+  ];
+}
+
+function serveFiles(
+  connection: Connection,
+  system: System,
+  { first, paths, client }: RequestContext,
+): void {
+  connection.onDocumentSymbol(({ textDocument }) => {
+    const located = first(textDocument.uri);
+    return located === undefined ? [] : outlineOf(located).map(toSymbol);
+  });
+  connection.onDocumentLinks(({ textDocument }) => {
+    const located = first(textDocument.uri);
+    return located === undefined
+      ? []
+      : linksIn(system, located).map(({ span, target }) => ({
+          range: rangeOf(span),
+          target: paths.uriOf(target),
+        }));
+  });
+  connection.languages.inlayHint.on(({ textDocument, range }) => {
+    const located = client.settings.inlayHints ? first(textDocument.uri) : undefined;
+    if (located === undefined) return [];
+    const { source } = located.draft;
+    return hintsIn(located, unitOffset(source, range.start), unitOffset(source, range.end)).map(
+      (hint) => ({
+        position: rangeOf(hint.span).start,
+        label: hint.text,
+        ...(hint.kind === 'type' ? { kind: InlayHintKind.Type } : {}),
+      }),
+    );
+  });
+}

@@ -1,0 +1,143 @@
+/**
+ * Assigns open files to their inventories. The result depends only on the files' current contents,
+ * not on the order in which they were opened.
+ */
+import { basename, dirname } from 'node:path';
+import { workTreeOf } from '../../git/work-tree.js';
+import type { InventoryIndex } from './analysis.js';
+import { foldersAround, inventoriesAbove } from './find-inventories.js';
+import {
+  hasOwnSection,
+  isInventoryName,
+  isMarkedEntry,
+  looksLikePart,
+  mayBeEntry,
+} from './recognize.js';
+import {
+  draftIn,
+  belongsToInventory,
+  openRoot,
+  readClosed,
+  type SessionState,
+} from './session-state.js';
+
+/**
+ * Returns the folders to search for inventories: the client's folders, each widened to its Git work
+ * tree, since an editor may have opened just one inventory of many. If the client has no folders,
+ * uses the work trees of the open files.
+ */
+export function searchRoots({ system, folders, buffers }: SessionState): readonly string[] {
+  const roots =
+    folders.length > 0
+      ? folders.map((folder) => workTreeOf(system, folder) ?? folder)
+      : [...buffers.keys()].flatMap((path) => workTreeOf(system, dirname(path)) ?? []);
+  return [...new Set(roots)];
+}
+
+/** Whether the loaded files really are an inventory rather than another tool's YAML. */
+export function isInventory(sessionState: SessionState, { path, drafts }: InventoryIndex): boolean {
+  const text = drafts[0]?.source.text ?? '';
+  return (
+    isExplicitEntry(sessionState, path, text) ||
+    (mayBeEntry(text) && drafts.some(({ source }) => hasOwnSection(source.text)))
+  );
+}
+
+/** Omits files that look like inventories but are included by another one. */
+export function withoutParts(inventories: readonly InventoryIndex[]): readonly InventoryIndex[] {
+  const parts = new Set(
+    inventories.flatMap(({ drafts }) => drafts.slice(1).map(({ source }) => source.path)),
+  );
+  return inventories.filter(
+    ({ path, drafts }) => !parts.has(path) || isMarkedEntry(path, drafts[0]?.source.text ?? ''),
+  );
+}
+
+/**
+ * Opens the inventories that a file belongs to. Searches its folder and its parents, and also the
+ * client's folders if the file looks includable.
+ */
+export function assignInventories(sessionState: SessionState, path: string): void {
+  const { system, roots, buffers, inventory } = sessionState;
+  const text = buffers.get(path)?.text ?? '';
+  if (isExplicitEntry(sessionState, path, text)) {
+    openRoot(sessionState, path);
+    return;
+  }
+  const folders = searchRoots(sessionState);
+  const realPath = system.realPath(path);
+  const candidates = [
+    ...(inventory === undefined ? [] : [inventory]),
+    ...inventoriesAbove(system, path, folders),
+    ...(looksLikePart(text) ? sessionState.find(foldersAround(path, folders)) : []),
+  ];
+  const owners = [...new Set(candidates)].flatMap((candidate) => {
+    const key = system.realPath(candidate);
+    const names =
+      key === realPath
+        ? undefined
+        : (roots.get(key)?.analysis ?? readClosed(sessionState, candidate));
+    if (names === undefined || draftIn(sessionState, names, path) === undefined) return [];
+    return isInventory(sessionState, names) ? [names] : [];
+  });
+  // An inventory that is included by another counts as part of the including one.
+  const topLevelOwners = owners.filter(
+    (owner) =>
+      isInventoryName(basename(owner.path)) ||
+      !owners.some(
+        (parent) => parent !== owner && draftIn(sessionState, parent, owner.path) !== undefined,
+      ),
+  );
+  for (const owner of topLevelOwners.length > 0 ? topLevelOwners : owners.slice(0, 1))
+    openRoot(sessionState, owner.path);
+  if (!mayBeEntry(text) || belongsToInventory(sessionState, path)) return;
+  const names = readClosed(sessionState, path);
+  if (names !== undefined && isInventory(sessionState, names)) openRoot(sessionState, path);
+}
+
+/** Drops inventories that no open file needs, and opens the upstreams of the rest. */
+export function prune(sessionState: SessionState): void {
+  const { system, roots } = sessionState;
+  const neededRoots = new Set<string>();
+  const markNeeded = (key: string): void => {
+    const root = neededRoots.has(key) ? undefined : roots.get(key);
+    if (root === undefined) return;
+    neededRoots.add(key);
+    for (const path of root.analysis.upstreams.values()) {
+      openRoot(sessionState, path);
+      markNeeded(system.realPath(path));
+    }
+  };
+  for (const key of [...roots.keys()]) if (isNeeded(sessionState, key)) markNeeded(key);
+  for (const key of [...roots.keys()]) if (!neededRoots.has(key)) roots.delete(key);
+}
+
+/**
+ * Whether any open file belongs to the inventory. Merely opening a file does not make it an
+ * inventory.
+ */
+function isNeeded(sessionState: SessionState, key: string): boolean {
+  const { roots, buffers } = sessionState;
+  const root = roots.get(key);
+  if (root === undefined) return false;
+  const { analysis } = root;
+  if (!isInventory(sessionState, analysis)) return false;
+  const open = [...buffers.values()].filter(
+    (buffer) =>
+      buffer.path === analysis.path || draftIn(sessionState, analysis, buffer.path) !== undefined,
+  );
+  const entryBuffer = open.find((buffer) => buffer.path === analysis.path || buffer.real === key);
+  if (entryBuffer === undefined)
+    return open.some((buffer) => !isExplicitEntry(sessionState, buffer.path, buffer.text));
+  if (isExplicitEntry(sessionState, entryBuffer.path, entryBuffer.text)) return true;
+  const isPart = [...roots].some(
+    ([parentKey, { analysis: parent }]) =>
+      parentKey !== key && draftIn(sessionState, parent, entryBuffer.path) !== undefined,
+  );
+  return !isPart;
+}
+
+/** Whether the name or the text of a file marks it as an inventory, even if others include it. */
+function isExplicitEntry({ inventory }: SessionState, path: string, text: string): boolean {
+  return path === inventory || isMarkedEntry(path, text);
+}

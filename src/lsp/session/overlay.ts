@@ -1,0 +1,70 @@
+/**
+ * A `System` that overlays the editor's open documents on the disk and records the paths accessed.
+ */
+import { overlay, type FileRead, type Stamp, type System } from '../../platform/system.js';
+
+/** A document that is open in the editor. */
+export interface Buffer {
+  readonly path: string;
+  /** The path with symbolic links resolved. */
+  readonly real: string;
+  readonly text: string;
+  readonly version: number;
+  /**
+   * Whether the document is unedited. If so, the bytes on disk are preferred because they preserve
+   * encoding problems.
+   */
+  readonly isUnedited: boolean;
+}
+
+/**
+ * Adds every accessed file and folder to `dependencies`, under both its given and its real path.
+ */
+export function overlaySystem(
+  system: System,
+  buffers: ReadonlyMap<string, Buffer>,
+  dependencies: Set<string>,
+): System {
+  const byReal = new Map([...buffers.values()].map((buffer) => [buffer.real, buffer]));
+  const bufferAt = (path: string): Buffer | undefined =>
+    buffers.get(path) ??
+    byReal.get(path) ??
+    (byReal.size === 0 ? undefined : byReal.get(system.realPath(path)));
+  const recordAccess = (path: string): void => {
+    dependencies.add(path);
+    const real = system.realPath(path);
+    if (real !== path) dependencies.add(real);
+  };
+  const stampOf = ({ path, version }: Buffer): Stamp => ({
+    id: `buffer ${version} ${path}`,
+    changedAt: 0,
+  });
+  return overlay(system, {
+    readFile(path): FileRead {
+      recordAccess(path);
+      const buffer = bufferAt(path);
+      if (buffer === undefined) return system.readFile(path);
+      const onDisk = buffer.isUnedited ? system.readFile(path) : undefined;
+      if (
+        onDisk !== undefined &&
+        !('failure' in onDisk) &&
+        new TextDecoder().decode(onDisk.bytes) === buffer.text
+      )
+        return onDisk;
+      return { bytes: new TextEncoder().encode(buffer.text), stamp: stampOf(buffer) };
+    },
+    stampOf(path) {
+      const buffer = bufferAt(path);
+      return buffer === undefined ? system.stampOf(path) : stampOf(buffer);
+    },
+    listFolder(path) {
+      recordAccess(path);
+      return system.listFolder(path);
+    },
+    kindOf(path) {
+      recordAccess(path);
+      return bufferAt(path) === undefined ? system.kindOf(path) : 'file';
+    },
+    realPath: (path) => system.realPath(path),
+  });
+}

@@ -1,0 +1,62 @@
+/** Explains one variable over all hosts. Hosts with the same value for the same reason are shown together. */
+import { jsonList, jsonObject, type JsonStyle } from '../../model/json.js';
+import type { ResolvedInventory } from '../../resolve/resolve.js';
+import { counted } from '../../text/counted.js';
+import { namesText } from '../../text/fold-ranges.js';
+import { memo } from '../../collections/memo.js';
+import { pathText } from '../../text/path-text.js';
+import { explainJson, explainText, type ExplainContext } from './explain-text.js';
+import { explainLeaves, type Leaf } from './explain.js';
+import { layersOf } from './layers.js';
+
+export interface AlikeHosts {
+  /** In file order. */
+  readonly hosts: string[];
+  /** Empty if nothing sets the variable on these hosts. */
+  readonly leaves: readonly Leaf[];
+}
+
+const maxNames = 12;
+
+/** Groups hosts by the explanation of their value at `keys`, largest set first. */
+export function explainHosts(
+  { hosts, inventory }: ResolvedInventory,
+  keys: readonly string[],
+): readonly AlikeHosts[] {
+  const sets = new Map<string, AlikeHosts>();
+  for (const host of hosts) {
+    const leaves = explainLeaves(layersOf(host, inventory), keys);
+    memo(sets, explainText(leaves, true), (): AlikeHosts => ({ hosts: [], leaves })).hosts.push(
+      host.host.name,
+    );
+  }
+  return [...sets.values()].sort((a, b) => b.hosts.length - a.hosts.length);
+}
+
+/** Prints a paragraph for each set: its hosts, followed by their shared explanation. */
+export function alikeHostsText(
+  sets: readonly AlikeHosts[],
+  keys: readonly string[],
+  context: ExplainContext,
+): string {
+  const paragraphs = sets.map(({ hosts, leaves }) => {
+    const explanation =
+      leaves.length === 0 ? `${pathText(keys)} is not set\n` : explainText(leaves, true, context);
+    return `${counted(hosts.length, 'host')}: ${namesText(hosts, maxNames)}\n${explanation.replace(/^(?=.)/gm, '  ')}`;
+  });
+  return paragraphs.join('\n');
+}
+
+/** Prints `{path, sets: [{hosts, leaves}]}`; `leaves` has the same form as for a single host. */
+export function alikeHostsJson(
+  sets: readonly AlikeHosts[],
+  keys: readonly string[],
+  context: ExplainContext,
+): string {
+  const style: JsonStyle = { unit: '  ', redact: true, markTemplates: false };
+  const items = sets.map(({ hosts, leaves }) =>
+    explainJson(hosts, leaves, true, context).trimEnd().replaceAll('\n', '\n    '),
+  );
+  const fields = { path: JSON.stringify(pathText(keys)), sets: jsonList(items, style, '  ') };
+  return `${jsonObject(Object.entries(fields), style, '')}\n`;
+}

@@ -1,0 +1,265 @@
+/**
+ * Prints explanations as text or JSON: one line for each leaf and, if a path is given, one for each
+ * overridden value.
+ */
+import { nodeToJson } from '../../model/json.js';
+import type { Node } from '../../syntax/node.js';
+import { positionAt, formatLocation } from '../../source/position.js';
+import { shorten } from '../../text/shorten.js';
+import type { Span } from '../../source/source.js';
+import type { ExportOrigin, StateOrigin } from '../../upstream/export-origins.js';
+import { pathText } from '../../text/path-text.js';
+import { escapeControls } from '../../text/terminal.js';
+import {
+  isConflict,
+  type Contribution,
+  type Leaf,
+  type Loser,
+  type LossReason,
+} from './explain.js';
+import { describeLayer } from './layers.js';
+
+const reasons: Readonly<Record<LossReason, string>> = {
+  replaced: 'replaced',
+  identical: 'identical',
+  unset: 'unset',
+  conflict: 'CONFLICT',
+};
+
+/** Returns the upstream origins of the references in a scalar. */
+export type OriginsAt = (scalar: Span) => readonly ExportOrigin[];
+
+/**
+ * Returns the group that carries a variable to its hosts, if any. Takes the variable's name as it
+ * appears in the inventory.
+ */
+export type CarrierOf = (variable: string) => string | undefined;
+
+/** Additional information for explanations, if it is known. */
+export interface ExplainContext {
+  readonly originsAt?: OriginsAt | undefined;
+  readonly carrierOf?: CarrierOf | undefined;
+}
+
+/** Prints explanations as text. `withLosers` adds overridden values and upstream origins. */
+export function explainText(
+  leaves: readonly Leaf[],
+  withLosers: boolean,
+  { originsAt = () => [], carrierOf = () => undefined }: ExplainContext = {},
+): string {
+  const lines = (withLosers ? leaves : leaves.filter(isListedByDefault)).flatMap((leaf) => {
+    const [first = '', ...rest] = withLosers ? linesWithLosers(leaf, originsAt) : [leafLine(leaf)];
+    const carrier = carrierIn(leaf, carrierOf);
+    return [carrier === undefined ? first : `${first}  on the group ${carrier}`, ...rest];
+  });
+  return lines.map((line) => `${escapeControls(line)}\n`).join('');
+}
+
+/**
+ * Explanations as JSON: `{"host", "leaves": [{"path", "value", "winners": [{place, layer, upstreams?}], "carrier", "losers": […],
+ * "remover"}]}`; for a list of hosts, `"hosts"` replaces `"host"`.
+ */
+export function explainJson(
+  host: string | readonly string[],
+  leaves: readonly Leaf[],
+  withLosers: boolean,
+  { originsAt = () => [], carrierOf = () => undefined }: ExplainContext = {},
+): string {
+  const contributionData = (contribution: Contribution): object =>
+    dataOf(contribution, originsAt(contribution.span));
+  const listedLeaves = withLosers ? leaves : leaves.filter(isListedByDefault);
+  const data = listedLeaves.map((leaf) => ({
+    path: rawJson(JSON.stringify(pathText(leaf.keys))),
+    ...(leaf.outcome === 'value' ? { value: rawJson(valueText(leaf)) } : {}),
+    winners: leaf.winners.map(contributionData),
+    ...carrierData(carrierIn(leaf, carrierOf)),
+    ...(leaf.remover === undefined ? {} : { remover: contributionData(leaf.remover) }),
+    ...(withLosers || isConflict(leaf)
+      ? {
+          losers: leaf.losers.map((loser) => ({
+            ...contributionData(loser),
+            ...valueData(loser),
+            reason: loser.reason,
+          })),
+        }
+      : {}),
+  }));
+  return `${stringify({ [typeof host === 'string' ? 'host' : 'hosts']: host, leaves: data })}\n`;
+}
+
+/** Returns the carrier group of a leaf; undefined if it has no value or no carrier. */
+function carrierIn({ keys, outcome }: Leaf, carrierOf: CarrierOf): string | undefined {
+  return outcome === 'value' ? carrierOf(keys[0] ?? '') : undefined;
+}
+
+function carrierData(carrier: string | undefined): object {
+  return carrier === undefined ? {} : { carrier };
+}
+
+/** Whether a leaf is listed when no path is given. Only values and conflicts are. */
+function isListedByDefault(leaf: Leaf): boolean {
+  return leaf.outcome === 'value' || isConflict(leaf);
+}
+
+function leafLine(leaf: Leaf): string {
+  const conflicts = leaf.losers.filter((loser) => loser.reason === 'conflict');
+  const origin = originText(leaf.remover === undefined ? leaf.winners : [leaf.remover]);
+  return [
+    headText(leaf),
+    origin,
+    ...conflicts.map(
+      (conflict) => `CONFLICT with ${displayText(conflict.node)}  ${originText([conflict])}`,
+    ),
+  ].join('  ');
+}
+
+function linesWithLosers(leaf: Leaf, originsAt: OriginsAt): string[] {
+  const addition = ({ node }: Contribution): string =>
+    node.kind === 'list' ? 'appended' : 'merged';
+  const rows: (readonly [string, Contribution])[] = [
+    ...leaf.winners.map(
+      (winner, index) => [index === 0 ? 'wins' : addition(winner), winner] as const,
+    ),
+    ...[...leaf.losers].reverse().map((loser: Loser) => [reasons[loser.reason], loser] as const),
+  ];
+  if (leaf.remover !== undefined) rows.unshift(['wins', leaf.remover]);
+  return [
+    headText(leaf),
+    ...rows.flatMap(([label, writer]) => [
+      `  ${label.padEnd(9)}  ${shorten(displayText(writer.node), 120)}  ${originText([writer])}`,
+      ...originsAt(writer.span).map((origin) => `${' '.repeat(13)}${exportOriginText(origin)}`),
+    ]),
+  ];
+}
+
+function headText(leaf: Leaf): string {
+  const values = { nothing: 'is not set', map: '= a map', value: `= ${valueText(leaf, true)}` };
+  return `${pathText(leaf.keys)} ${values[leaf.outcome]}`;
+}
+
+/**
+ * Formats an origin, such as "network.vpc_id network/inventory.yaml:3:3 declared". For an applied
+ * value, the state replaces "declared". Indirect origins are indented.
+ */
+export function exportOriginText({ name, depth, exported, state }: ExportOrigin): string {
+  return `${'  '.repeat(depth)}${name}  ${formatLocation(exported)}  ${state === undefined ? 'declared' : stateText(state)}`;
+}
+
+function stateText({ location, serial, time, user, status }: StateOrigin): string {
+  return [
+    `state ${location}`,
+    ...(serial === undefined ? [] : [`serial ${serial}`]),
+    ...(time === undefined ? [] : [`applied ${time}`]),
+    ...(user === undefined ? [] : [`by ${user}`]),
+    ...(status === 'missing' ? ['not applied yet'] : []),
+    ...(status === 'newer' ? ['changed since the state above was applied'] : []),
+  ].join(', ');
+}
+
+/** The locations of contributions and their layers. */
+export function originText(contributions: readonly Contribution[]): string {
+  return contributions
+    .map(
+      (contribution) =>
+        `${formatLocation(contribution.span)}  ${describeLayer(contribution.layer)}`,
+    )
+    .join('  and  ');
+}
+
+/** The merged value of a leaf. */
+export function valueText({ value }: Leaf, inWords = false): string {
+  return value === undefined ? 'null' : nodeText(value, inWords);
+}
+
+/**
+ * Formats a source value on one line, without secrets. With `inWords`, unknown values are replaced
+ * by a description.
+ */
+export function nodeText(node: Node, inWords = false): string {
+  if (node.kind === 'unset') return '!unset';
+  return nodeToJson(
+    withUnsetAsString(node),
+    { unit: '', redact: true, inWords, markTemplates: false },
+    '',
+  );
+}
+
+/** Formats a value for text output, with descriptions for unknown values. */
+function displayText(node: Node): string {
+  return nodeText(node, true);
+}
+
+/** A source value may contain `!unset`, which has no equivalent in JSON. */
+function withUnsetAsString(node: Node): Node {
+  if (node.kind === 'unset') return { ...node, kind: 'string', value: '!unset' };
+  return node.kind === 'map'
+    ? {
+        ...node,
+        entries: node.entries.map((entry) => ({ ...entry, value: withUnsetAsString(entry.value) })),
+      }
+    : node;
+}
+
+/** The overridden value; `!unset` has none. */
+function valueData({ node }: Contribution): object {
+  return node.kind === 'unset' ? {} : { value: rawJson(nodeText(node)) };
+}
+
+function dataOf({ span, layer }: Contribution, origins: readonly ExportOrigin[]): object {
+  return {
+    place: locationData(span),
+    layer: { kind: layer.kind, name: layer.name, order: layer.order },
+    ...(origins.length === 0 ? {} : { upstreams: origins.map(originData) }),
+  };
+}
+
+/** JSON output, with fixed keys and `null` for unknown values. */
+export function originData({ name, depth, exported, state }: ExportOrigin): object {
+  return {
+    export: name,
+    depth,
+    place: locationData(exported),
+    declared: state === undefined,
+    state:
+      state === undefined
+        ? null
+        : {
+            place: state.location,
+            serial: state.serial ?? null,
+            time: state.time ?? null,
+            user: state.user ?? null,
+            status: state.status,
+          },
+  };
+}
+
+function locationData(span: Span): object {
+  return { file: span.source.path, ...positionAt(span.source, span.start) };
+}
+
+/** JSON text that is embedded unchanged in other JSON, so that numbers keep every digit. */
+interface RawJson {
+  readonly raw: string;
+}
+
+function rawJson(raw: string): RawJson {
+  return { raw };
+}
+
+/** Like `JSON.stringify` with an indentation of 2, but inserts `RawJson` values verbatim. */
+function stringify(data: object): string {
+  const raws: string[] = [];
+  const mark = '\uE000raw:';
+  const text = JSON.stringify(
+    data,
+    (_key, value: unknown) => {
+      if (typeof value !== 'object' || value === null || !('raw' in value)) return value;
+      return `${mark}${raws.push((value as RawJson).raw) - 1}`;
+    },
+    2,
+  );
+  return text.replace(
+    new RegExp(`"${mark}(\\d+)"`, 'g'),
+    (_match, index: string) => raws[Number(index)] ?? 'null',
+  );
+}
