@@ -32,13 +32,13 @@ const covered = [
   normalizeCodes(printed('hosts')),
   // Test tables cover the codes that need a network, a broken disk or a conflicting file.
   ...[
-    'state/s3.test.ts',
+    'state/s3.system.test.ts',
     'state/s3-service.test.ts',
     'state/faults.test.ts',
     'state/lock-not-removed.test.ts',
-    'state/exposed-state.test.ts',
+    'state/exposed-state.program.test.ts',
     'cli/format.test.ts',
-    'report/page-data.test.ts',
+    'report/page-data.program.test.ts',
     'cli/get.test.ts',
     'cli/several/commands.test.ts',
     'lint/fix.test.ts',
