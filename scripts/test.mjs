@@ -1,77 +1,48 @@
 /**
- * `node scripts/test.mjs [--quick | --all] [OPTION…]`: runs test files in parallel, and passes other
- * options on to mocha.
+ * `node scripts/test.mjs [--quick | --all | --release] [OPTION…]`: runs test files in parallel, and
+ * passes other options on to mocha. The suffix of a file says what it needs:
  *
- *   --quick   only the files that start no program; they need no tools and no fresh `dist/`
- *   default   everything except `systemTests`
- *   --all     everything; then the files that need no tools again, on the oldest and newest Node.js
+ *   NAME.test.ts           nothing, not even a fresh `dist/`           --quick
+ *   NAME.program.test.ts   the built program                           default
+ *   NAME.ansible.test.ts   the oldest and the newest ansible-core      default
+ *   NAME.system.test.ts    other tools, or much time                   --all
+ *   NAME.release.test.ts   a throw-away host or a large server         --release
+ *
+ * Each mode includes those above it. `--all` repeats the first two kinds on other versions of Node.js.
  */
 import { spawnSync } from 'node:child_process';
-import { readFileSync, readdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { delimiter, dirname, join } from 'node:path';
+import { delimiter, dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { findAnsibles } from './tools/ansible-core.mjs';
 import { findOtherNodes } from './tools/other-nodes.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
-/** Files and folders that are slow, or need more tools than two versions of Ansible. Slowest first. */
-const systemTests = [
-  'test/examples/',
-  'packages/vscode/test/',
-  'test/ansible/carriers-play.system.test.ts',
-  'test/ansible/hostile-text.system.test.ts',
-  'test/import/import.system.test.ts',
-  'test/report/page.system.test.ts',
-  'test/pages.system.test.ts',
-  'test/scripts/',
-  'test/robustness.system.test.ts',
-  'test/state/processes.system.test.ts',
-  'test/state/s3.system.test.ts',
-  'test/vault/plays.system.test.ts',
-  'test/lsp/editors.system.test.ts',
-  'test/lsp/registries.system.test.ts',
-  'test/report/index-page.system.test.ts',
-  'test/readme-pictures.system.test.ts',
-];
-const startsAnsible = /ansibleVersions|support\/import\b/;
-const startsProgram =
-  /child_process|\/scripts\/|\btoolPath\b|support\/(?:tool|terminal|language-client)\b/;
-
 const options = process.argv.slice(2);
-const remaining = new Set(
-  ['test', 'packages']
-    .flatMap((folder) =>
-      readdirSync(join(root, folder), { recursive: true }).map((name) => join(folder, name)),
-    )
-    .filter((path) => path.endsWith('.test.ts') && !path.includes('node_modules'))
-    .sort(),
-);
-const system = systemTests.flatMap((prefix) => take((path) => path.startsWith(prefix)));
-const [withAnsible, withProgram] = [startsAnsible, startsProgram].map((pattern) =>
-  take((path) => pattern.test(readFileSync(join(root, path), 'utf8'))),
-);
-const quick = [...remaining];
+const modes = ['--quick', '--all', '--release'];
+const everyFile = '{test,packages/*/test}/**/*.test.ts';
+const tier = (suffix) => everyFile.replace('*.test.ts', `*.${suffix}.test.ts`);
+const without = (...suffixes) => suffixes.map((suffix) => `--ignore=${tier(suffix)}`);
 
 // Slow files start first, so that none of them runs alone at the end.
-if (options.includes('--quick')) runMocha(process.execPath, quick);
-else if (options.includes('--all')) {
+if (options.includes('--quick')) {
+  runMocha(process.execPath, [everyFile, ...without('program', 'ansible', 'system', 'release')]);
+} else if (options.includes('--all') || options.includes('--release')) {
   await import('./tools/test-tools.mjs');
-  runMocha(process.execPath, [...system, ...withAnsible, ...withProgram, ...quick]);
+  const files = [tier('system'), tier('ansible'), tier('program'), everyFile];
+  runMocha(process.execPath, [...files, ...without('release')]);
   for (const { version, path } of await findOtherNodes()) {
     console.log(`Node.js ${version}: repeating the tests that need no other tools`);
-    runMocha(path, ['--reporter=dot', ...withProgram, ...quick]);
+    const others = without('ansible', 'system', 'release');
+    runMocha(path, ['--reporter=dot', tier('program'), everyFile, ...others]);
   }
+  if (options.includes('--release')) runMocha(process.execPath, ['--no-parallel', tier('release')]);
 } else {
   await findAnsibles();
-  runMocha(process.execPath, [...withAnsible, ...withProgram, ...quick]);
-  console.log(`\`npm test -- --all\` also runs ${system.length} files of slow system tests.`);
-}
-
-/** Removes the matching files from `remaining`, and returns them. */
-function take(matches) {
-  return [...remaining].filter((path) => matches(path) && remaining.delete(path));
+  const files = [tier('ansible'), tier('program'), everyFile];
+  runMocha(process.execPath, [...files, ...without('system', 'release')]);
+  console.log('`npm test -- --all` also runs the slow system tests.');
 }
 
 function runMocha(node, args) {
@@ -82,7 +53,7 @@ function runMocha(node, args) {
       '--parallel',
       // One job more than there are cores, because many tests wait for timers or other programs.
       `--jobs=${Math.min(availableParallelism() + 1, 8)}`,
-      ...options.filter((option) => option !== '--quick' && option !== '--all'),
+      ...options.filter((option) => !modes.includes(option)),
       ...args,
     ],
     {

@@ -11,6 +11,7 @@
  *   dist/built                    when the last successful build started, for `build-if-stale.mjs`
  *   dist/index.js, dist/index.d.ts  the library and its types; its dependencies are imported, not bundled
  *   dist/THIRD-PARTY-LICENSES.txt the licences of all bundled packages
+ * With `SKIP_TYPES=1` it omits `index.d.ts`, which takes most of the time.
  * Prints nothing on success. On failure, prints the cause on stderr and exits with code 1.
  */
 import { spawnSync } from 'node:child_process';
@@ -53,7 +54,10 @@ try {
     if (!existsSync(fromRoot(entry))) throw new Error(`${entry} does not exist`);
   }
   const parts = await buildParts(build);
-  const [library] = await Promise.all([buildLibrary(build), buildTypes()]);
+  const [library] = await Promise.all([
+    buildLibrary(build),
+    process.env.SKIP_TYPES === '1' ? undefined : buildTypes(),
+  ]);
   const digest = digestOf(parts);
   const isCompiled = existsSync(
     fromRoot('dist/compiled', `${digest}-${process.version}-${process.arch}`),
