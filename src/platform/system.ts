@@ -2,7 +2,7 @@
  * The file system, environment and clock as an object that is passed to functions, so that tests
  * can run in memory. Failures are returned, not thrown, including those for missing or unreadable
  * files. Services that only some commands need are behind `machine()`. Apart from these, only the
- * cache and the terminal (`cli/terminal/`) do their own I/O; `test/architecture.program.test.ts` lists all
+ * cache and the terminal (`cli/terminal/`) do their own I/O; `test/architecture.test.ts` lists all
  * exceptions.
  */
 import {

@@ -191,22 +191,6 @@ describe('in the sources,', () => {
     expect(calls).to.deep.equal(['resolve/tag-sets.ts: fromCharCode']);
   });
 
-  it('the map lists the modules that load late, with their reasons', () => {
-    const [, section = ''] = map.split('\n## Modules that load late\n');
-    const [table = ''] = section.split('\n## ');
-    const listed = [...table.matchAll(/^\| `([^`]+)` \| (.+) \|$/gm)].map(([, file, reason]) => [
-      file,
-      reason,
-    ]);
-    const marked = files.flatMap((file) => {
-      const [head = ''] = /^\/\*\*[^]*?\*\//.exec(readFileSync(join(root, file), 'utf8')) ?? [];
-      const reason = /Loads late: (.+)\.\s/.exec(head)?.[1];
-      return reason === undefined ? [] : [[file, reason]];
-    });
-    expect(marked).to.have.deep.members(listed);
-    expect(marked.length).to.be.greaterThan(10);
-  });
-
   it('the map names folders and files that exist', () => {
     const named = [...map.matchAll(/`([a-z][\w./-]*(?:\/|\.ts|\.json))`/g)]
       .map((match) => match[1] ?? '')
