@@ -82,9 +82,7 @@ function validated(folder: string): readonly Diagnostic[] {
     file: request.file ?? 'inventory.yaml',
     scriptPath: join(folder, 'script'),
   });
-  return 'error' in located
-    ? [located.error]
-    : validatePath(system, located.path, request).diagnostics;
+  return located.ok ? validatePath(system, located.value, request).diagnostics : [located.error];
 }
 
 function resolved(folder: string): ReturnType<typeof resolvePath>['resolved'] {

@@ -114,6 +114,7 @@ function readCommon(
     files,
     file: files[0],
     canRecurse: command.flags.recursive !== undefined,
+    takesHosts: command.name !== '' && command.flags.host !== undefined,
     colour: colourOf(parsed),
     commandNames: commands.map(({ name }) => name),
     helpFor(name) {

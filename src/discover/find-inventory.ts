@@ -15,6 +15,8 @@ export interface FindRequest {
   readonly scriptPath: string;
   /** True if the command has `--recursive`, which a message can then suggest. */
   readonly canRecurse?: boolean;
+  /** True if the command has `--host`. A FILE that does not exist may then be a host name. */
+  readonly takesHosts?: boolean;
   /** Words to suggest if a file does not exist. */
   readonly commandNames?: readonly string[] | undefined;
 }

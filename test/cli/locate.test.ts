@@ -152,7 +152,7 @@ describe('locateInventory', () => {
   ];
   for (const { title, finds, ...row } of successes) {
     it(`finds ${title}`, () => {
-      expect(locate(row)).to.deep.equal({ path: finds });
+      expect(locate(row)).to.deep.equal({ ok: true, value: finds });
     });
   }
 
@@ -256,7 +256,7 @@ describe('locateInventory', () => {
   for (const { title, row, expectedMessage, location, help, code } of errors) {
     it(`finds ${title}`, () => {
       const located = locate(row);
-      if (!('error' in located)) throw new Error(`found ${located.path}`);
+      if (located.ok) throw new Error(`found ${located.value}`);
       const { error } = located;
       expect(error.message).to.equal(expectedMessage);
       expect(error.code).to.equal(code ?? 'load/not-found');

@@ -39,9 +39,9 @@ export function answerAnsible(
 ): CommandResult | Promise<CommandResult> {
   const { file, commandNames } = request;
   const located = locateInventory(system, { file, scriptPath, commandNames });
-  if ('error' in located) return failure(system, [located.error]);
-  if (request.kind === 'list') return list(system, request, located.path, disk);
-  const loaded = loadApplied(system, located.path);
+  if (!located.ok) return failure(system, [located.error]);
+  if (request.kind === 'list') return list(system, request, located.value, disk);
+  const loaded = loadApplied(system, located.value);
   return loaded instanceof Promise
     ? loaded.then((outcome) => host(system, request, outcome))
     : host(system, request, loaded);

@@ -49,7 +49,7 @@ export async function runApply(
   options: ApplyOptions,
 ): Promise<CommandResult> {
   const located = locateInventory(system, commandRequest);
-  if ('error' in located) return failed(system, commandRequest, [located.error]);
+  if (!located.ok) return failed(system, commandRequest, [located.error]);
   const values = await readSuppliedValues(system, options);
   if (hasErrors(values.diagnostics)) return failed(system, commandRequest, values.diagnostics);
   const drafts = options.isDryRun ? new Map<string, string>() : undefined;
@@ -59,7 +59,7 @@ export async function runApply(
   const store = createFileStore(system);
   const keyring = openKeyring(system, options.vault);
   const apply = async (path: string): Promise<AppliedStep> => {
-    const isNamed = path === located.path;
+    const isNamed = path === located.value;
     return await applyInventory(system, path, {
       store,
       supplied: isNamed ? values.value : [],
@@ -74,8 +74,8 @@ export async function runApply(
     });
   };
   const results = options.all
-    ? await applyAll(store, located.path, apply)
-    : [await apply(located.path)];
+    ? await applyAll(store, located.value, apply)
+    : [await apply(located.value)];
   return resultOf(system, commandRequest, options, results);
 }
 

@@ -11,6 +11,8 @@ export interface CommandRequest {
   readonly colour: boolean | undefined;
   /** The names of commands, to suggest one if the inventory does not exist. */
   readonly commandNames: readonly string[];
+  /** True if the command selects hosts with `--host`. */
+  readonly takesHosts?: boolean;
 }
 
 /** The context that a command runs in. */

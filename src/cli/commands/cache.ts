@@ -56,8 +56,7 @@ function runCache(
   disk: Disk = nodeDisk,
 ): CommandResult {
   const located = request.file === undefined ? undefined : locateInventory(system, request);
-  if (located !== undefined && 'error' in located)
-    return failure(system, [located.error], request.colour);
+  if (located?.ok === false) return failure(system, [located.error], request.colour);
   const folder = cacheFolder(system);
   if (folder === undefined)
     return {
@@ -65,8 +64,8 @@ function runCache(
       stdout: '',
       stderr: 'inventory-script: cannot locate the cache folder: HOME is not set\n',
     };
-  const files = listCacheFiles(system, disk, folder, located?.path);
-  if (action === 'clear') return clear(disk, folder, files, located?.path);
+  const files = listCacheFiles(system, disk, folder, located?.value);
+  if (action === 'clear') return clear(disk, folder, files, located?.value);
   const contents: Contents = { folder, state: disk.folderStatus(folder), files };
   return success(request.format === 'json' ? asJson(system, contents) : asText(system, contents));
 }

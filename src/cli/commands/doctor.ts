@@ -70,8 +70,9 @@ interface DoctorCommandRequest extends CommandRequest {
 
 async function runDoctor(system: System, request: DoctorCommandRequest): Promise<CommandResult> {
   const located = locateInventory(system, request);
-  const inventory =
-    'path' in located ? located : { missing: located.error.message, remedy: located.error.help };
+  const inventory = located.ok
+    ? { path: located.value }
+    : { missing: located.error.message, remedy: located.error.help };
   const fromEnvironment = system.env[fileVariable] ?? '';
   const named = request.file ?? (fromEnvironment === '' ? undefined : fromEnvironment);
   const { playbookFolder, otherInventories } = request;

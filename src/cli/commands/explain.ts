@@ -8,7 +8,7 @@ import { carriedVariables } from '../../ansible/host-carriers.js';
 import { codes } from '../../diagnostics/codes.js';
 import { diagnostic, hasErrors, type Diagnostic } from '../../diagnostics/diagnostic.js';
 import { safeName } from '../../model/safe-name.js';
-import { inReadingOrder, loadApplied, resolveHosts, type LoadedInventory } from '../../pipeline.js';
+import { inReadingOrder, resolveHosts, type LoadedInventory } from '../../pipeline.js';
 import { explainLeaves, spelledKeys } from '../../query/explain/explain.js';
 import { explainJson, explainText, type CarrierOf } from '../../query/explain/explain-text.js';
 import {
@@ -24,7 +24,6 @@ import { nowhere } from '../../source/source.js';
 import { suggestion } from '../../text/suggest.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { failure, notAppliedText } from '../terminal/report-failure.js';
-import { locateInventory } from '../inventory/locate.js';
 import { MisplacedInventory, Misuse } from '../arguments/misuse.js';
 import type { CommandResult } from '../terminal/output.js';
 import { defineCommand } from '../arguments/define-command.js';
@@ -32,6 +31,7 @@ import { flags, printsByJson } from '../flags.js';
 import { runExplainAll, runExplainGroup } from '../explain/explain-all.js';
 import { runExplainAt } from '../explain/explain-at.js';
 import { looksLikeCode, runExplainCode } from '../explain/explain-code.js';
+import { withLoadedInventory } from '../inventory/with-inventory.js';
 
 export const explainCommand = defineCommand({
   name: 'explain',
@@ -124,49 +124,48 @@ interface ExplainRequest extends CommandRequest {
 
 async function runExplain(system: System, request: ExplainRequest): Promise<CommandResult> {
   const { host = '', path } = request;
-  const located = locateInventory(system, request);
-  if ('error' in located) return failure(system, [located.error], request.colour);
-  const loaded = await loadApplied(system, located.path);
-  const isKnown = loaded.value.inventory.hosts.some((candidate) => candidate.name === host);
-  if (
-    !isKnown &&
-    request.file === undefined &&
-    system.kindOf(resolve(system.cwd, host)) !== undefined
-  )
-    throw new MisplacedInventory(host);
-  const { value: resolved, diagnostics } = resolveHosts(loaded.value, {
-    ...everything,
-    hosts: [host],
+  return await withLoadedInventory(system, request, (loaded) => {
+    const isKnown = loaded.value.inventory.hosts.some((candidate) => candidate.name === host);
+    if (
+      !isKnown &&
+      request.file === undefined &&
+      system.kindOf(resolve(system.cwd, host)) !== undefined
+    )
+      throw new MisplacedInventory(host);
+    const { value: resolved, diagnostics } = resolveHosts(loaded.value, {
+      ...everything,
+      hosts: [host],
+    });
+    if (!isKnown) rejectVariable(host, resolved.names);
+    const [resolvedHost] = resolved.hosts;
+    const faults = inReadingOrder(loaded.value, [...loaded.diagnostics, ...diagnostics]).filter(
+      (fault) => fault.severity === 'error',
+    );
+    if (!isKnown || resolvedHost === undefined) return failure(system, faults, request.colour);
+    const layers = layersOf(resolvedHost, resolved.inventory);
+    const kind = membershipKinds.find(
+      (kind) => kind === path && !spelledKeys(layers, []).includes(kind),
+    );
+    const keys = path === undefined ? [] : keysOf(layers, path);
+    const leaves = keys === undefined ? [] : explainLeaves(layers, keys);
+    if (kind === undefined && path !== undefined && leaves.length === 0)
+      return failure(system, [...faults, unknownPath(host, path, layers)], request.colour);
+    const explainContext = {
+      originsAt: loaded.value.workspace.upstreams?.originsAt,
+      carrierOf: carrierFinder(loaded.value, host),
+    };
+    const renderLeaves = (): string =>
+      request.json
+        ? explainJson(host, leaves, path !== undefined, explainContext)
+        : explainText(leaves, path !== undefined, explainContext);
+    const stdout =
+      kind === undefined
+        ? renderLeaves()
+        : (request.json ? membershipJson : membershipText)(kind, resolvedHost, resolved.inventory);
+    return faults.length === 0
+      ? { exitCode: 0, stdout, stderr: notAppliedText(system, loaded.diagnostics, request.colour) }
+      : { ...failure(system, faults, request.colour), stdout };
   });
-  if (!isKnown) rejectVariable(host, resolved.names);
-  const [resolvedHost] = resolved.hosts;
-  const faults = inReadingOrder(loaded.value, [...loaded.diagnostics, ...diagnostics]).filter(
-    (fault) => fault.severity === 'error',
-  );
-  if (!isKnown || resolvedHost === undefined) return failure(system, faults, request.colour);
-  const layers = layersOf(resolvedHost, resolved.inventory);
-  const kind = membershipKinds.find(
-    (kind) => kind === path && !spelledKeys(layers, []).includes(kind),
-  );
-  const keys = path === undefined ? [] : keysOf(layers, path);
-  const leaves = keys === undefined ? [] : explainLeaves(layers, keys);
-  if (kind === undefined && path !== undefined && leaves.length === 0)
-    return failure(system, [...faults, unknownPath(host, path, layers)], request.colour);
-  const explainContext = {
-    originsAt: loaded.value.workspace.upstreams?.originsAt,
-    carrierOf: carrierFinder(loaded.value, host),
-  };
-  const renderLeaves = (): string =>
-    request.json
-      ? explainJson(host, leaves, path !== undefined, explainContext)
-      : explainText(leaves, path !== undefined, explainContext);
-  const stdout =
-    kind === undefined
-      ? renderLeaves()
-      : (request.json ? membershipJson : membershipText)(kind, resolvedHost, resolved.inventory);
-  return faults.length === 0
-    ? { exitCode: 0, stdout, stderr: notAppliedText(system, loaded.diagnostics, request.colour) }
-    : { ...failure(system, faults, request.colour), stdout };
 }
 
 /** Throws a `Misuse` if the HOST operand is actually a variable path. */

@@ -98,15 +98,15 @@ async function runExports(
   if (
     name !== undefined &&
     request.file === undefined &&
-    'error' in located &&
+    !located.ok &&
     system.kindOf(resolve(system.cwd, name)) !== undefined
   )
     throw new MisplacedInventory(name);
-  if ('error' in located) return failure(system, [located.error], request.colour);
-  const command = ownCommand(system, request, located.path);
+  if (!located.ok) return failure(system, [located.error], request.colour);
+  const command = ownCommand(system, request, located.value);
   const listing = options.declared
-    ? await listDeclared(system, located.path, command)
-    : await listApplied(system, located.path, command);
+    ? await listDeclared(system, located.value, command)
+    : await listApplied(system, located.value, command);
   if ('diagnostics' in listing) return failure(system, listing.diagnostics, request.colour);
   if (name !== undefined) {
     const match = listing.exports.find((exported) => exported.name === name);

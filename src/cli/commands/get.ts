@@ -1,14 +1,13 @@
 /** `get HOST PATH`: prints one value for scripts. The exit code is 1 if there is none to print. */
 import { diagnostic } from '../../diagnostics/diagnostic.js';
-import { resolveApplied } from '../../pipeline.js';
 import { lookUpValue, plainText } from '../../query/show/look-up-value.js';
 import { everything } from '../../resolve/select.js';
 import { nowhere } from '../../source/source.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { isMisplaced, MisplacedInventory } from '../arguments/misuse.js';
 import { flags, printsByFormat, formatFlag } from '../flags.js';
-import { locateInventory } from '../inventory/locate.js';
 import { failure } from '../terminal/report-failure.js';
+import { withResolvedInventory } from '../inventory/with-inventory.js';
 
 export const getCommand = defineCommand({
   name: 'get',
@@ -29,21 +28,19 @@ export const getCommand = defineCommand({
   async run(context, { HOST: name, PATH: path, reveal, json }) {
     const { system, colour } = context;
     if (isMisplaced(system, context, name)) throw new MisplacedInventory(name);
-    const located = locateInventory(system, context);
-    if ('error' in located) return failure(system, [located.error], colour);
-    const { resolved, valid, diagnostics } = await resolveApplied(system, located.path, {
-      ...everything,
-      hosts: [name],
+    const selection = { ...everything, hosts: [name] };
+    return await withResolvedInventory(system, context, selection, (resolution) => {
+      const { resolved, diagnostics, valid } = resolution;
+      const [host] = resolved.hosts;
+      if (!valid || host === undefined) return failure(system, diagnostics, colour);
+      const value = lookUpValue(host, resolved.inventory, path, reveal);
+      if ('problem' in value)
+        return failure(
+          system,
+          [diagnostic('report/no-value', nowhere, value.problem, { help: value.help })],
+          colour,
+        );
+      return { exitCode: 0, stdout: plainText(value, json), stderr: '' };
     });
-    const [host] = resolved.hosts;
-    if (!valid || host === undefined) return failure(system, diagnostics, colour);
-    const value = lookUpValue(host, resolved.inventory, path, reveal);
-    if ('problem' in value)
-      return failure(
-        system,
-        [diagnostic('report/no-value', nowhere, value.problem, { help: value.help })],
-        colour,
-      );
-    return { exitCode: 0, stdout: plainText(value, json), stderr: '' };
   },
 });

@@ -6,7 +6,7 @@ import { basename } from 'node:path';
 import { readBack } from '../../ansible/read-back.js';
 import { knownForAnsible } from '../../ansible/unknown.js';
 import { diagnostic, type Diagnostic } from '../../diagnostics/diagnostic.js';
-import { resolveApplied, type Resolution } from '../../pipeline.js';
+import type { Resolution } from '../../pipeline.js';
 import { branchesOf, graphText, type TreePart } from '../../query/graph/graph-text.js';
 import {
   drawPicture,
@@ -24,7 +24,6 @@ import { suggestion } from '../../text/suggest.js';
 import { decideColour } from '../terminal/colour.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { layOut } from '../graph/graphviz.js';
-import { locateInventory } from '../inventory/locate.js';
 import { isMisplaced, MisplacedInventory, Misuse } from '../arguments/misuse.js';
 import { isTerminal, type CommandResult } from '../terminal/output.js';
 import { failure, notAppliedText } from '../terminal/report-failure.js';
@@ -33,6 +32,7 @@ import { defineCommand } from '../arguments/define-command.js';
 import { flags, formatFlag, printsByFormat, selected, selection } from '../flags.js';
 import type { Selection } from '../../resolve/select.js';
 import { originOf } from '../files/derived-file.js';
+import { withResolvedInventory } from '../inventory/with-inventory.js';
 
 export const graphCommand = defineCommand({
   name: 'graph',
@@ -106,20 +106,19 @@ async function runGraph(
   if (variables && format !== 'text') throw new Misuse('--vars requires --format text');
   if (group !== undefined && format !== 'text')
     throw new Misuse(`GROUP requires --format text; for a diagram, use --focus ${group}`);
-  const located = locateInventory(system, request, true);
   if (isMisplaced(system, request, group)) throw new MisplacedInventory(group);
-  if ('error' in located) return failure(system, [located.error], request.colour);
-  const resolution = await resolveApplied(system, located.path, request);
-  if (!resolution.valid) return failure(system, resolution.diagnostics, request.colour);
-  const drawing = await draw(system, request, options, resolution);
-  if (typeof drawing !== 'string')
-    return 'exitCode' in drawing ? drawing : failure(system, [drawing], request.colour);
-  const stderr = notAppliedText(system, resolution.diagnostics, request.colour);
-  return await writeOutput(
-    system,
-    { ...options, colour: request.colour, origin: originOf(resolution.loaded) },
-    { exitCode: 0, stdout: drawing, stderr },
-  );
+  return await withResolvedInventory(system, request, request, async (resolution) => {
+    if (!resolution.valid) return failure(system, resolution.diagnostics, request.colour);
+    const drawing = await draw(system, request, options, resolution);
+    if (typeof drawing !== 'string')
+      return 'exitCode' in drawing ? drawing : failure(system, [drawing], request.colour);
+    const stderr = notAppliedText(system, resolution.diagnostics, request.colour);
+    return await writeOutput(
+      system,
+      { ...options, colour: request.colour, origin: originOf(resolution.loaded) },
+      { exitCode: 0, stdout: drawing, stderr },
+    );
+  });
 }
 
 async function draw(

@@ -12,7 +12,7 @@ import {
   type Diagnostic,
   type Outcome,
 } from '../../diagnostics/diagnostic.js';
-import { inReadingOrder, loadApplied, resolveHosts, type LoadedInventory } from '../../pipeline.js';
+import { inReadingOrder, resolveHosts, type LoadedInventory } from '../../pipeline.js';
 import type { HostList, HostOmission } from '../../query/hosts/host-facts.js';
 import { faultOfColumn, listHosts, type HostListFormat } from '../../query/hosts/host-lists.js';
 import { hostDescriber } from '../../resolve/host-list.js';
@@ -23,7 +23,6 @@ import type { System } from '../../platform/system.js';
 import { groupedBy } from '../../collections/grouped-by.js';
 import type { Source, Spanned } from '../../source/source.js';
 import type { CommandRequest } from '../arguments/context.js';
-import { locateInventory } from '../inventory/locate.js';
 import { isMisplaced, MisplacedInventory, Misuse } from '../arguments/misuse.js';
 import { terminalWidth, type CommandResult } from '../terminal/output.js';
 import { diagnosticsText, failure, notAppliedText } from '../terminal/report-failure.js';
@@ -31,6 +30,7 @@ import { writeOutput } from '../files/write-output.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { flags, formatFlag, printsByFormat, selected, selection } from '../flags.js';
 import { originOf } from '../files/derived-file.js';
+import { withLoadedInventory } from '../inventory/with-inventory.js';
 
 export const hostsCommand = defineCommand({
   name: 'hosts',
@@ -130,32 +130,31 @@ async function runHosts(
 ): Promise<CommandResult> {
   checkOptions(options);
   const { pattern } = options;
-  const located = locateInventory(system, request, true);
   if (isMisplaced(system, request, pattern)) throw new MisplacedInventory(pattern);
-  if ('error' in located) return failure(system, [located.error], request.colour);
-  const { value: loaded, diagnostics } = await loadApplied(system, located.path);
-  const matches = chooseHosts(system, loaded, request, options);
-  const allDiagnostics = inReadingOrder(loaded, [...diagnostics, ...matches.diagnostics]);
-  if (hasErrors(allDiagnostics))
-    return failure(
+  return await withLoadedInventory(system, request, async ({ value: loaded, diagnostics }) => {
+    const matches = chooseHosts(system, loaded, request, options);
+    const allDiagnostics = inReadingOrder(loaded, [...diagnostics, ...matches.diagnostics]);
+    if (hasErrors(allDiagnostics))
+      return failure(
+        system,
+        allDiagnostics.filter((diagnostic) => diagnostic.severity === 'error'),
+        request.colour,
+      );
+    const { text, omissions } = render(matches, request, options);
+    const warnings = [...matches.warnings, ...omissionWarnings(omissions, loaded)];
+    const noMatchMessage =
+      matches.hosts.length === 0 && matches.isFiltered ? 'inventory-script: no hosts match\n' : '';
+    const usesValues = options.where !== undefined || request.format !== 'names';
+    const stderr =
+      (usesValues ? notAppliedText(system, diagnostics, request.colour) : '') +
+      diagnosticsText(system, warnings, request.colour) +
+      noMatchMessage;
+    return await writeOutput(
       system,
-      allDiagnostics.filter((diagnostic) => diagnostic.severity === 'error'),
-      request.colour,
+      { ...options, colour: request.colour, origin: originOf(loaded) },
+      { exitCode: noMatchMessage === '' ? 0 : 1, stdout: text, stderr },
     );
-  const { text, omissions } = render(matches, request, options);
-  const warnings = [...matches.warnings, ...omissionWarnings(omissions, loaded)];
-  const noMatchMessage =
-    matches.hosts.length === 0 && matches.isFiltered ? 'inventory-script: no hosts match\n' : '';
-  const usesValues = options.where !== undefined || request.format !== 'names';
-  const stderr =
-    (usesValues ? notAppliedText(system, diagnostics, request.colour) : '') +
-    diagnosticsText(system, warnings, request.colour) +
-    noMatchMessage;
-  return await writeOutput(
-    system,
-    { ...options, colour: request.colour, origin: originOf(loaded) },
-    { exitCode: noMatchMessage === '' ? 0 : 1, stdout: text, stderr },
-  );
+  });
 }
 
 function checkOptions({ columns, port, where }: HostsOptions): void {

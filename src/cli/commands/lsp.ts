@@ -2,14 +2,13 @@
 import { serve } from '../../lsp/server.js';
 import type { System } from '../../platform/system.js';
 import type { CommandRequest } from '../arguments/context.js';
-import { locateInventory } from '../inventory/locate.js';
 import type { CommandResult } from '../terminal/output.js';
-import { failure } from '../terminal/report-failure.js';
 import { version } from '../../platform/version.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { operands } from '../flags.js';
 import type { Channel } from '../../lsp/protocol/channel.js';
 import { Misuse } from '../arguments/misuse.js';
+import { withInventoryPath } from '../inventory/with-inventory.js';
 
 export const lspCommand = defineCommand({
   name: 'lsp',
@@ -51,11 +50,13 @@ async function runLsp(
   request: CommandRequest,
   channel: Channel,
 ): Promise<CommandResult> {
-  const located = request.file === undefined ? undefined : locateInventory(system, request);
-  if (located !== undefined && 'error' in located)
-    return failure(system, [located.error], request.colour);
-  serve(system, channel, { inventory: located?.path, version });
-  return await new Promise<never>(() => undefined);
+  const serveForever = (inventory?: string): Promise<never> => {
+    serve(system, channel, { inventory, version });
+    return new Promise<never>(() => undefined);
+  };
+  return request.file === undefined
+    ? await serveForever()
+    : await withInventoryPath(system, request, serveForever);
 }
 
 interface ChannelOptions {

@@ -18,7 +18,6 @@ import { startOf } from '../../source/source.js';
 import { escapeControls } from '../../text/terminal.js';
 import type { CommandRequest, Context } from '../arguments/context.js';
 import { findStalePages, removePages } from '../files/stale-pages.js';
-import { locateInventory } from '../inventory/locate.js';
 import { Misuse } from '../arguments/misuse.js';
 import type { CommandResult } from '../terminal/output.js';
 import { diagnosticsText, failure } from '../terminal/report-failure.js';
@@ -34,6 +33,7 @@ import { filesOperand, scopeFlags, scopeOf } from '../several/scope.js';
 import { combineReports } from '../terminal/check-result.js';
 import { originOf, type FileOrigin } from '../files/derived-file.js';
 import { counted } from '../../text/counted.js';
+import { withInventoryPath } from '../inventory/with-inventory.js';
 
 export const reportCommand = defineCommand({
   name: 'report',
@@ -93,26 +93,30 @@ async function runReport(
   if (output === undefined)
     throw new Misuse('report requires -o FILE; use -o - for standard output');
   if (output === '') throw new Misuse('expected a name, got an empty string');
-  const located = locateInventory(system, request, true);
-  if ('error' in located) return failure(system, [located.error], request.colour);
-  const availability = output === '-' ? 'free' : checkOutputPath(system, output, force);
-  if (typeof availability !== 'string') return failure(system, [availability], request.colour);
-  const resolution = await validateApplied(system, located.path, request);
-  const { diagnostics, loaded } = resolution;
-  const unknown = diagnostics.filter(
-    (diagnostic) => diagnostic.code === 'resolve/unknown-selection',
-  );
-  if (unknown.length > 0) return failure(system, unknown, request.colour);
-  const page = renderPage(await reportedOf(system, resolution), digester(system));
-  const stderr = problemsText(system, diagnostics, request.colour);
-  const exitCode = hasErrors(diagnostics) ? 1 : 0;
-  if (output === '-') return { exitCode, stdout: page, stderr };
-  const failed = await writeText(system, output, page, {
-    force: availability === 'replaceable',
-    origin: originOf(loaded),
+  return await withInventoryPath(system, request, async (path) => {
+    const availability = output === '-' ? 'free' : checkOutputPath(system, output, force);
+    if (typeof availability !== 'string') return failure(system, [availability], request.colour);
+    const resolution = await validateApplied(system, path, request);
+    const { diagnostics, loaded } = resolution;
+    const unknown = diagnostics.filter(
+      (diagnostic) => diagnostic.code === 'resolve/unknown-selection',
+    );
+    if (unknown.length > 0) return failure(system, unknown, request.colour);
+    const page = renderPage(await reportedOf(system, resolution), digester(system));
+    const stderr = problemsText(system, diagnostics, request.colour);
+    const exitCode = hasErrors(diagnostics) ? 1 : 0;
+    if (output === '-') return { exitCode, stdout: page, stderr };
+    const failed = await writeText(system, output, page, {
+      force: availability === 'replaceable',
+      origin: originOf(loaded),
+    });
+    if (failed !== undefined) return failure(system, [failed], request.colour);
+    return {
+      exitCode,
+      stdout: `wrote ${escapeControls(output)}: ${summary(resolution)}\n`,
+      stderr,
+    };
   });
-  if (failed !== undefined) return failure(system, [failed], request.colour);
-  return { exitCode, stdout: `wrote ${escapeControls(output)}: ${summary(resolution)}\n`, stderr };
 }
 
 /** Writes nothing if an inventory is missing, or if a file that is not a report is in the way. */

@@ -3,7 +3,6 @@
  * the schema includes all names that can be read from it.
  */
 import type { CommandRequest } from '../arguments/context.js';
-import { locateInventory } from '../inventory/locate.js';
 import type { CommandResult } from '../terminal/output.js';
 import { failure } from '../terminal/report-failure.js';
 import { loadInventory, type LoadedInventory } from '../../pipeline.js';
@@ -12,6 +11,7 @@ import type { System } from '../../platform/system.js';
 import { typeText } from '../../types/type.js';
 import { formatFlag } from '../flags.js';
 import { defineCommand } from '../arguments/define-command.js';
+import { withInventoryPath } from '../inventory/with-inventory.js';
 
 export const schemaCommand = defineCommand({
   name: 'schema',
@@ -42,13 +42,17 @@ const kinds = {
 
 type SchemaKind = keyof typeof kinds;
 
-function runSchema(system: System, request: CommandRequest, kind: SchemaKind): CommandResult {
+async function runSchema(
+  system: System,
+  request: CommandRequest,
+  kind: SchemaKind,
+): Promise<CommandResult> {
   if (request.file === undefined) return schemaResult(jsonSchema(kinds[kind]));
-  const located = locateInventory(system, request);
-  if ('error' in located) return failure(system, [located.error], request.colour);
-  const { value: loaded, diagnostics } = loadInventory(system, located.path);
-  if (loaded.workspace.files.length === 0) return failure(system, diagnostics, request.colour);
-  return schemaResult(jsonSchema(kinds[kind], namesOf(loaded)));
+  return await withInventoryPath(system, request, (path) => {
+    const { value: loaded, diagnostics } = loadInventory(system, path);
+    if (loaded.workspace.files.length === 0) return failure(system, diagnostics, request.colour);
+    return schemaResult(jsonSchema(kinds[kind], namesOf(loaded)));
+  });
 }
 
 function schemaResult(schema: object): CommandResult {

@@ -2,19 +2,18 @@
  * `show`: prints the resolved hosts as JSON, YAML or text. Warnings are left to `validate`, except
  * those about upstreams that have not been applied.
  */
-import { resolveApplied } from '../../pipeline.js';
 import { showJson } from '../../query/show/show.js';
 import { showText } from '../../query/show/show-text.js';
 import { jsonToYaml } from '../../syntax/format/write-yaml.js';
 import type { System } from '../../platform/system.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { failure, notAppliedText } from '../terminal/report-failure.js';
-import { locateInventory } from '../inventory/locate.js';
 import type { CommandResult } from '../terminal/output.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { flags, formatFlag, operands, printsByFormat, selected, selection } from '../flags.js';
 import { watchedOrOnce } from '../watch/watched-or-once.js';
 import type { Selection } from '../../resolve/select.js';
+import { withResolvedInventory } from '../inventory/with-inventory.js';
 
 export const showCommand = defineCommand({
   name: 'show',
@@ -35,17 +34,17 @@ interface ShowRequest extends CommandRequest, Selection {
 }
 
 async function runShow(system: System, request: ShowRequest): Promise<CommandResult> {
-  const located = locateInventory(system, request, true);
-  if ('error' in located) return failure(system, [located.error], request.colour);
-  const { resolved, diagnostics, valid, loaded } = await resolveApplied(
-    system,
-    located.path,
-    request,
-  );
-  if (!valid) return failure(system, diagnostics, request.colour);
-  const stderr = notAppliedText(system, diagnostics, request.colour);
-  if (request.format === 'text')
-    return { exitCode: 0, stdout: showText(resolved, loaded.workspace.upstreams?.states), stderr };
-  const json = showJson(resolved);
-  return { exitCode: 0, stdout: request.format === 'yaml' ? jsonToYaml(json) : json, stderr };
+  return await withResolvedInventory(system, request, request, (resolution) => {
+    const { resolved, diagnostics, valid, loaded } = resolution;
+    if (!valid) return failure(system, diagnostics, request.colour);
+    const stderr = notAppliedText(system, diagnostics, request.colour);
+    if (request.format === 'text')
+      return {
+        exitCode: 0,
+        stdout: showText(resolved, loaded.workspace.upstreams?.states),
+        stderr,
+      };
+    const json = showJson(resolved);
+    return { exitCode: 0, stdout: request.format === 'yaml' ? jsonToYaml(json) : json, stderr };
+  });
 }

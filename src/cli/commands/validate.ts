@@ -85,11 +85,11 @@ interface ValidateRequest extends CommandRequest, Selection {
 }
 
 function validateOne(system: System, request: ValidateRequest): CheckReport {
-  const located = locateInventory(system, request, true);
-  if ('error' in located) return { diagnostics: [located.error], lines: ['no inventory'] };
+  const located = locateInventory(system, request);
+  if (!located.ok) return { diagnostics: [located.error], lines: ['no inventory'] };
   return reportOf(
-    displayName(system.cwd, located.path),
-    validatePath(system, located.path, request),
+    displayName(system.cwd, located.value),
+    validatePath(system, located.value, request),
     request.strict,
   );
 }

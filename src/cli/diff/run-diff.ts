@@ -133,7 +133,7 @@ function missingPathErrors(
   if (old.kind !== 'path' || newOperand.kind !== 'path' || request.file !== undefined) return [];
   return [old, newOperand].flatMap(({ argument }) => {
     const located = locateInventory(system, { ...request, file: argument });
-    return 'error' in located ? [located.error] : [];
+    return located.ok ? [] : [located.error];
   });
 }
 
@@ -260,7 +260,7 @@ function targetOf(
   const named = request.file ?? system.env[fileVariable] ?? '';
   if (named !== '') return resolve(system.cwd, named);
   const located = locateInventory(system, request);
-  if ('path' in located) return dirname(located.path);
+  if (located.ok) return dirname(located.value);
   return operandsWithPath.length === 0 ? system.cwd : undefined;
 }
 
@@ -290,7 +290,7 @@ function notFoundResult(
 ): CommandResult {
   const path = [comparison.old, comparison.new].find((side) => side.kind === 'path')?.argument;
   const located = locateInventory(system, { ...request, file: request.file ?? path });
-  if (request.file === undefined && 'error' in located && old.target === newOrigin.target)
+  if (request.file === undefined && !located.ok && old.target === newOrigin.target)
     return {
       exitCode: 2,
       stdout: '',

@@ -5,7 +5,7 @@
 import { readBack } from '../../ansible/read-back.js';
 import { diagnostic, type Diagnostic } from '../../diagnostics/diagnostic.js';
 import { serviceGroup, tagGroup } from '../../model/safe-name.js';
-import { resolveApplied, type Resolution } from '../../pipeline.js';
+import type { Resolution } from '../../pipeline.js';
 import { explainGroup } from '../../query/explain/explain-group.js';
 import { alikeHostsJson, alikeHostsText, explainHosts } from '../../query/explain/explain-hosts.js';
 import { spelledKeys } from '../../query/explain/explain.js';
@@ -16,9 +16,10 @@ import { nowhere } from '../../source/source.js';
 import { nearest, didYouMean, suggestion } from '../../text/suggest.js';
 import type { Context } from '../arguments/context.js';
 import { Misuse } from '../arguments/misuse.js';
-import { locateInventory } from '../inventory/locate.js';
 import type { CommandResult } from '../terminal/output.js';
 import { failure, notAppliedText } from '../terminal/report-failure.js';
+import { withResolvedInventory } from '../inventory/with-inventory.js';
+import { everything } from '../../resolve/select.js';
 
 /** `explain PATH --all`. Throws a `Misuse` if `path` is not a path. */
 export function runExplainAll(
@@ -64,15 +65,14 @@ async function explainInventory(
   explain: (resolution: Resolution) => string | Diagnostic,
 ): Promise<CommandResult> {
   const { system, colour } = context;
-  const located = locateInventory(system, context);
-  if ('error' in located) return failure(system, [located.error], colour);
-  const resolution = await resolveApplied(system, located.path);
-  const { valid, diagnostics } = resolution;
-  const stdout = explain(resolution);
-  if (typeof stdout !== 'string') return failure(system, valid ? [stdout] : diagnostics, colour);
-  return valid
-    ? { exitCode: 0, stdout, stderr: notAppliedText(system, diagnostics, colour) }
-    : { ...failure(system, diagnostics, colour), stdout };
+  return await withResolvedInventory(system, context, everything, (resolution) => {
+    const { valid, diagnostics } = resolution;
+    const stdout = explain(resolution);
+    if (typeof stdout !== 'string') return failure(system, valid ? [stdout] : diagnostics, colour);
+    return valid
+      ? { exitCode: 0, stdout, stderr: notAppliedText(system, diagnostics, colour) }
+      : { ...failure(system, diagnostics, colour), stdout };
+  });
 }
 
 function notFound(message: string, help: string | undefined): Diagnostic {

@@ -5,7 +5,7 @@
  */
 import { basename, resolve } from 'node:path';
 import { diagnostic, hasErrors, type Diagnostic } from '../../diagnostics/diagnostic.js';
-import { inReadingOrder, loadApplied, resolveHosts, type LoadedInventory } from '../../pipeline.js';
+import { inReadingOrder, resolveHosts, type LoadedInventory } from '../../pipeline.js';
 import { originText, valueText } from '../../query/explain/explain-text.js';
 import { consumersAt, consumersJson, consumersText } from './consumers-at.js';
 import {
@@ -25,12 +25,12 @@ import { offsetAt, formatLocation, positionAt } from '../../source/position.js';
 import { nowhere, type Span } from '../../source/source.js';
 import { displayName } from '../../source/display-name.js';
 import type { CommandRequest } from '../arguments/context.js';
-import { locateInventory } from '../inventory/locate.js';
 import { Misuse } from '../arguments/misuse.js';
 import type { CommandResult } from '../terminal/output.js';
 import { failure, notAppliedText } from '../terminal/report-failure.js';
 import { escapeControls } from '../../text/terminal.js';
 import { counted } from '../../text/counted.js';
+import { withLoadedInventory } from '../inventory/with-inventory.js';
 
 interface FilePosition {
   readonly file: string;
@@ -47,34 +47,31 @@ export async function runExplainAt(
   const path = resolve(system.cwd, position.file);
   const isInventory =
     request.file === undefined && (inventoryNames as readonly string[]).includes(basename(path));
-  const located = locateInventory(
-    system,
-    isInventory ? { ...request, file: position.file } : request,
-  );
-  if ('error' in located) return failure(system, [located.error], request.colour);
-  const { value: loaded, diagnostics } = await loadApplied(system, located.path);
-  const { value: resolved, diagnostics: conflicts } = resolveHosts(loaded, everything);
-  const faults = inReadingOrder(loaded, [...diagnostics, ...conflicts]).filter(
-    (fault) => fault.severity === 'error',
-  );
-  const consumers = await consumersAt(system, loaded, path, position);
-  if (consumers !== undefined) {
-    const stdout = request.json ? consumersJson(consumers) : consumersText(consumers);
-    return {
-      ...failure(system, faults, request.colour),
-      exitCode: hasErrors(faults) ? 1 : 0,
-      stdout,
-    };
-  }
-  const matches = find(system, loaded, path, position);
-  if ('severity' in matches) return failure(system, [...faults, matches], request.colour);
-  const [subject] = matches;
-  if (subject === undefined) return failure(system, faults, request.colour);
-  const uses = matches.flatMap((match) => usesOf(match, resolved));
-  const stdout = request.json ? json(subject, uses) : text(subject, uses, resolved);
-  return faults.length === 0
-    ? { exitCode: 0, stdout, stderr: notAppliedText(system, diagnostics, request.colour) }
-    : { ...failure(system, faults, request.colour), stdout };
+  const named = isInventory ? { ...request, file: position.file } : request;
+  return await withLoadedInventory(system, named, async ({ value: loaded, diagnostics }) => {
+    const { value: resolved, diagnostics: conflicts } = resolveHosts(loaded, everything);
+    const faults = inReadingOrder(loaded, [...diagnostics, ...conflicts]).filter(
+      (fault) => fault.severity === 'error',
+    );
+    const consumers = await consumersAt(system, loaded, path, position);
+    if (consumers !== undefined) {
+      const stdout = request.json ? consumersJson(consumers) : consumersText(consumers);
+      return {
+        ...failure(system, faults, request.colour),
+        exitCode: hasErrors(faults) ? 1 : 0,
+        stdout,
+      };
+    }
+    const matches = find(system, loaded, path, position);
+    if ('severity' in matches) return failure(system, [...faults, matches], request.colour);
+    const [subject] = matches;
+    if (subject === undefined) return failure(system, faults, request.colour);
+    const uses = matches.flatMap((match) => usesOf(match, resolved));
+    const stdout = request.json ? json(subject, uses) : text(subject, uses, resolved);
+    return faults.length === 0
+      ? { exitCode: 0, stdout, stderr: notAppliedText(system, diagnostics, request.colour) }
+      : { ...failure(system, faults, request.colour), stdout };
+  });
 }
 
 function parsePosition(argument: string): FilePosition {

@@ -92,8 +92,8 @@ async function planAll(
     };
   }
   const located = locateInventory(system, context);
-  if ('error' in located) return { plans: [], report: { diagnostics: [located.error], lines: [] } };
-  const plan = planFormat(createFileStore(system), located.path);
+  if (!located.ok) return { plans: [], report: { diagnostics: [located.error], lines: [] } };
+  const plan = planFormat(createFileStore(system), located.value);
   return { plans: [plan], report: reportOf(plan, isCheck) };
 }
 

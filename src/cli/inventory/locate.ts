@@ -17,38 +17,27 @@ import {
   type NotFound,
 } from '../../discover/find-inventory.js';
 import { foldersWithInventory } from '../../discover/inventories-below.js';
-
-export type LocatedInventory = { readonly path: string } | { readonly error: Diagnostic };
+import { fail, ok, type Result } from '../../collections/result.js';
 
 const [firstName, secondName] = inventoryNames;
 const maxShownFolders = 6;
 
-/**
- * Set `takesHosts` if the command has a `--host` flag. A FILE that does not exist may then have
- * been meant as a host name.
- */
-export function locateInventory(
-  system: System,
-  request: FindRequest,
-  takesHosts = false,
-): LocatedInventory {
+/** Returns the absolute path of the inventory. */
+export function locateInventory(system: System, request: FindRequest): Result<string, Diagnostic> {
   const located = findInventory(system, request);
-  if ('path' in located) return located;
+  if ('path' in located) return ok(located.path);
   const error = describe(system, located, request);
-  if (
-    !takesHosts ||
-    error.help !== undefined ||
-    located.cause !== 'missing' ||
-    located.namedBy !== undefined ||
-    /\/|\.ya?ml$/.test(located.argument)
-  )
-    return { error };
-  return {
-    error: {
-      ...error,
-      help: `for a host, use \`--host ${shellWord(located.argument)}\``,
-    },
-  };
+  const mayBeHost =
+    request.takesHosts === true &&
+    error.help === undefined &&
+    located.cause === 'missing' &&
+    located.namedBy === undefined &&
+    !/\/|\.ya?ml$/.test(located.argument);
+  return fail(
+    mayBeHost
+      ? { ...error, help: `for a host, use \`--host ${shellWord(located.argument)}\`` }
+      : error,
+  );
 }
 
 function describe(

@@ -74,8 +74,8 @@ export async function runLint(
 
 async function lintOne(system: System, settings: LintRunOptions): Promise<CheckReport> {
   const located = locateInventory(system, settings);
-  if ('error' in located) return { diagnostics: [located.error], lines: ['no inventory'] };
-  const { path } = located;
+  if (!located.ok) return { diagnostics: [located.error], lines: ['no inventory'] };
+  const path = located.value;
   if (!settings.fix) return check(system, validatePath(system, path), settings);
   const { report, edited } = planFixes(system, path, settings);
   const failure = await write(system, edited, settings);

@@ -63,7 +63,7 @@ async function inventoriesAt(
   const path = resolve(system.cwd, operand);
   if (!isRecursive || system.kindOf(path) !== 'folder') {
     const located = locateInventory(system, { file: operand, scriptPath: '', canRecurse: true });
-    return 'error' in located ? located.error : [located.path];
+    return located.ok ? [located.value] : located.error;
   }
   const paths = await searchFolders(store, [path], (folder) => ignoredFiles(system, folder));
   if (paths.length > 0) return paths;

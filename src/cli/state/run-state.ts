@@ -8,7 +8,6 @@ import type { System } from '../../platform/system.js';
 import { appliedJson, appliedText, type Applied } from '../../apply/applied.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { Misuse } from '../arguments/misuse.js';
-import { locateInventory } from '../inventory/locate.js';
 import { ownCommand } from '../inventory/own-command.js';
 import { findOwnState } from '../../apply/own-state.js';
 import type { CommandResult } from '../terminal/output.js';
@@ -20,6 +19,7 @@ import { showState } from './show-state.js';
 import type { StateOptions, StateContext } from './state-context.js';
 import { unlockState } from './unlock-state.js';
 import { purgeHistory, showHistory } from './versions.js';
+import { withInventoryPath } from '../inventory/with-inventory.js';
 
 export async function runState(
   system: System,
@@ -30,32 +30,31 @@ export async function runState(
   if (argument !== undefined && !['rollback', 'pull', 'push'].includes(action))
     // Uses the wording of yargs, so that it is explained like any other unexpected argument.
     throw new Misuse(`Unknown argument: ${argument}`);
-  const located = locateInventory(system, commandRequest);
-  if ('error' in located) return failure(system, [located.error], commandRequest.colour);
-  const { path } = located;
-  const declaration = findOwnState(system, path);
-  if ('diagnostics' in declaration)
-    return failure(system, declaration.diagnostics, commandRequest.colour);
-  const command = ownCommand(system, commandRequest, path);
-  const context: StateContext = { system, path, declaration, command, options };
-  switch (action) {
-    case 'rollback':
-      return appliedResult(context, commandRequest, await rollBack(context));
-    case 'push':
-      return appliedResult(context, commandRequest, await pushState(context));
-    case 'purge':
-      return outcomeResult(context, commandRequest, await purgeHistory(context));
-    case 'show':
-    case 'history':
-    case 'pull':
-    case 'unlock': {
-      const run = { show: showState, history: showHistory, pull: pullState, unlock: unlockState };
-      const result = await run[action](context);
-      return typeof result === 'string'
-        ? { exitCode: 0, stdout: result, stderr: '' }
-        : failure(system, [result], commandRequest.colour);
+  return await withInventoryPath(system, commandRequest, async (path) => {
+    const declaration = findOwnState(system, path);
+    if ('diagnostics' in declaration)
+      return failure(system, declaration.diagnostics, commandRequest.colour);
+    const command = ownCommand(system, commandRequest, path);
+    const context: StateContext = { system, path, declaration, command, options };
+    switch (action) {
+      case 'rollback':
+        return appliedResult(context, commandRequest, await rollBack(context));
+      case 'push':
+        return appliedResult(context, commandRequest, await pushState(context));
+      case 'purge':
+        return outcomeResult(context, commandRequest, await purgeHistory(context));
+      case 'show':
+      case 'history':
+      case 'pull':
+      case 'unlock': {
+        const run = { show: showState, history: showHistory, pull: pullState, unlock: unlockState };
+        const result = await run[action](context);
+        return typeof result === 'string'
+          ? { exitCode: 0, stdout: result, stderr: '' }
+          : failure(system, [result], commandRequest.colour);
+      }
     }
-  }
+  });
 }
 
 function appliedResult(

@@ -103,15 +103,15 @@ async function inventoriesOf(
     const { paths, allPaths } = await chooseInventories(system, request.scope);
     return { paths, neighbours: allPaths };
   }
-  const located = locateInventory(system, request, true);
-  if ('error' in located) return { paths: [], neighbours: [] };
+  const located = locateInventory(system, request);
+  if (!located.ok) return { paths: [], neighbours: [] };
   const { resolutions, broken } = lintOptionsFor(
     system,
-    resolvePath(system, located.path),
+    resolvePath(system, located.value),
     [],
   ).neighbours;
   return {
-    paths: [located.path],
+    paths: [located.value],
     neighbours: [...resolutions.map(({ loaded }) => loaded.workspace.path), ...broken],
   };
 }
