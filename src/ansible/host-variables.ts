@@ -232,11 +232,10 @@ function serviceWriter(
   const textsByService = new Map<TagService, string>();
   return (assignment) => {
     let text = textsByService.get(assignment.tagService);
-    if (text === undefined)
-      textsByService.set(
-        assignment.tagService,
-        (text = dataToJson(serviceData(assignment, inventory), style, indent)),
-      );
+    if (text === undefined) {
+      const json = dataToJson(serviceData(assignment, inventory), style, indent);
+      textsByService.set(assignment.tagService, (text = style.share?.(json) ?? json));
+    }
     return text;
   };
 }

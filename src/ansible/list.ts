@@ -44,21 +44,38 @@ export function* emitListChunks(
   compact: boolean,
 ): Generator<ListChunk> {
   const style = styleFor(compact);
-  const resolved = onlyKnown(resolvedInventory);
-  const ownGroups = buildGroups(resolved);
-  const shared = resolved.inventory.ansible.variables === 'groups';
-  const { carriers, writeHost } = shared
-    ? withCarriers(resolved, ownGroups, style)
-    : { carriers: [], writeHost: hostWriter(resolved, style) };
-  const groups = [...ownGroups, ...carriers].sort((a, b) => byCodePoint(a.name, b.name));
-  const members: Member[] = [...groups, groupOfAll(resolved, groups)].map((group) => [
-    group.name,
-    emitGroup(group, style),
-  ]);
-  members.push(['_meta', emitMeta(resolved, writeHost, style)]);
+  const plan = planList(resolvedInventory, style);
+  const members: Member[] = plan.groups.map((group) => [group.name, emitGroup(group, style)]);
+  members.push(['_meta', emitMeta(plan.resolved, hostWriter(plan, style), style)]);
   members.sort(([left], [right]) => byCodePoint(left, right));
   yield* emitObject(members, style, '');
   yield { text: '\n' };
+}
+
+/** What Ansible receives, from the script or through the inventory plugin. */
+export interface ListPlan {
+  /** The inventory without unknown values. */
+  readonly resolved: ResolvedInventory;
+  /** Every group, including `all`, in the order in which Ansible reads them. */
+  readonly groups: readonly Group[];
+  /** The entries that stay on a host; undefined if hosts keep all their variables. */
+  readonly ownEntries: ((hostIndex: number) => string[]) | undefined;
+}
+
+/** Decides which groups Ansible receives, and which values they carry for their hosts. */
+export function planList(resolvedInventory: ResolvedInventory, style: JsonStyle): ListPlan {
+  const resolved = onlyKnown(resolvedInventory);
+  const ownGroups = buildGroups(resolved);
+  const { carriers, ownEntries } =
+    resolved.inventory.ansible.variables === 'groups'
+      ? withCarriers(resolved, ownGroups, style)
+      : { carriers: [], ownEntries: undefined };
+  const groups = [...ownGroups, ...carriers].sort(byName);
+  return { resolved, groups: [...groups, groupOfAll(resolved, groups)].sort(byName), ownEntries };
+}
+
+function byName(left: Group, right: Group): number {
+  return byCodePoint(left.name, right.name);
 }
 
 /** A key of a JSON object, and the chunks of its value. */
@@ -83,21 +100,24 @@ function* emitObject(
 /** Prints `before`, followed by the variables of the host at `hostIndex`. */
 type HostWriter = (host: ResolvedHost, before: string, hostIndex: number) => ListChunk;
 
-/** Prints hosts with all their variables. The cache answers `--host` from these chunks. */
-function hostWriter(resolved: ResolvedInventory, style: JsonStyle): HostWriter {
-  const write = hostVariablesWriter(resolved, style, style.unit.repeat(3));
+/** Prints hosts. The cache answers `--host` from the chunks that have all variables of a host. */
+function hostWriter({ resolved, ownEntries }: ListPlan, style: JsonStyle): HostWriter {
+  const indent = style.unit.repeat(3);
+  if (ownEntries !== undefined) {
+    const writeOwn = entriesWriter(style, indent);
+    return (_, before, hostIndex) => ({ text: writeOwn(ownEntries(hostIndex), before) });
+  }
+  const write = hostVariablesWriter(resolved, style, indent);
   return (host, before) => ({ text: write(host, before), host: host.host.name });
 }
 
-/** Returns the carrier groups, and a writer that omits their values from the hosts. */
+/** Returns the carrier groups, and the entries that stay on each host. */
 function withCarriers(
   resolved: ResolvedInventory,
   groups: readonly Group[],
   style: JsonStyle,
-): { readonly carriers: readonly Group[]; readonly writeHost: HostWriter } {
-  const indent = style.unit.repeat(3);
-  const { carriers, ownEntries } = carriersOf(resolved, groups, style, indent + style.unit);
-  const write = entriesWriter(style, indent);
+): { readonly carriers: readonly Group[]; readonly ownEntries: ListPlan['ownEntries'] } {
+  const { carriers, ownEntries } = carriersOf(resolved, groups, style, style.unit.repeat(4));
   return {
     carriers: carriers.map(({ name, hosts, entries }) => ({
       name,
@@ -106,7 +126,7 @@ function withCarriers(
       vars: undefined,
       entries: entries.map((entry) => entry.replaceAll(`\n${style.unit}`, '\n')),
     })),
-    writeHost: (_, before, hostIndex) => ({ text: write(ownEntries(hostIndex), before) }),
+    ownEntries,
   };
 }
 
@@ -143,7 +163,8 @@ function* emitMeta(
   yield { text: `${line}${level2}}${line}${unit}}` };
 }
 
-function emitGroup(
+/** The JSON object of a group, in chunks. */
+export function emitGroup(
   { hosts, children, vars, entries }: Group,
   style: JsonStyle,
 ): Iterable<ListChunk> {

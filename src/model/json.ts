@@ -22,6 +22,8 @@ export interface JsonStyle {
   readonly inWords?: boolean;
   /** True to mark strings in plain data as unsafe if Ansible could mistake them for templates. */
   readonly markTemplates: boolean;
+  /** Replaces the text of a map or list that is a member of another, such as with a reference. */
+  readonly share?: (json: string) => string;
 }
 
 /** The JSON text of a merged value; lines after the first are indented by `indent`. */
@@ -49,7 +51,7 @@ export function nodeToJson(node: Node, style: JsonStyle, indent: string): string
     case 'list':
       return jsonList(
         node.words?.map((word) => quoted(word, style)) ??
-          node.items.map((item) => nodeToJson(item, style, indent + style.unit)),
+          node.items.map((item) => memberToJson(item, style, indent + style.unit)),
         style,
         indent,
       );
@@ -58,6 +60,13 @@ export function nodeToJson(node: Node, style: JsonStyle, indent: string): string
     case 'unknown':
       return unknownToJson(node, style, indent);
   }
+}
+
+function memberToJson(node: Node, style: JsonStyle, indent: string): string {
+  const json = nodeToJson(node, style, indent);
+  return style.share !== undefined && (node.kind === 'map' || node.kind === 'list')
+    ? style.share(json)
+    : json;
 }
 
 /** Describes an unknown value for display. For any other output, callers must remove it first. */
@@ -96,7 +105,7 @@ function mapToJson({ entries }: MapNode, style: JsonStyle, indent: string): stri
   let text = style.unit === '' ? '{' : `{\n${inner}`;
   let lead = '';
   for (const { key, value } of entries) {
-    text += `${lead}${quoted(key, style)}: ${nodeToJson(value, style, inner)}`;
+    text += `${lead}${quoted(key, style)}: ${memberToJson(value, style, inner)}`;
     lead = between;
   }
   return style.unit === '' ? `${text}}` : `${text}\n${indent}}`;
