@@ -1,6 +1,6 @@
 /**
  * `npm run bench -- [PART …] [OPTION …]`: runs the benchmarks in `parts` below, by default all of
- * them, and prints their tables. `--write` also replaces those tables in `docs/performance.md`.
+ * them, and prints their tables. `--write` also replaces those that `docs/performance.md` has.
  * Commands run in turn, round by round, so that a busy machine affects all of them equally.
  * Requires a built `dist/`.
  */
@@ -85,12 +85,13 @@ ${availableParallelism()} cores (${cpus()[0].model}), ${process.platform}-${proc
 Runs of more than ${maxRepeatedSeconds} seconds are measured once.
 `);
 
-/** Replaces the section with the same heading in the page, or appends it. */
+/** Replaces the section with the same heading in the page, if it has one. */
 function writeSection(section) {
   const page = join(root, 'docs', 'performance.md');
   const sections = readFileSync(page, 'utf8').split(/\n(?=## )/);
   const index = sections.findIndex((old) => old.split('\n')[0] === section.split('\n')[0]);
-  sections[index === -1 ? sections.length : index] = section;
+  if (index === -1) return;
+  sections[index] = section;
   writeFileSync(page, sections.join('\n'));
 }
 

@@ -1,4 +1,4 @@
-/** What `docs/platforms.md` promises, as far as it can be tested on Linux. */
+/** What `docs/install.md` promises about platforms, as far as it can be tested on Linux. */
 import { execFileSync } from 'node:child_process';
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, posix, win32 } from 'node:path';
