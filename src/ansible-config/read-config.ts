@@ -87,7 +87,7 @@ function configure(
       if (variable !== undefined) return read(variables[variable] ?? '', variable, system.cwd);
       const text = ini
         .map((name) => file?.lookUp(name.replace(/\.[^.]*$/, ''), name.replace(/^.*\./, '')))
-        .findLast((found) => found !== undefined);
+        .findLast((written) => written !== undefined);
       if (file === undefined || text === undefined) return undefined;
       return read(type === 'string' ? unquote(text) : text, file.path, dirname(file.path));
     },

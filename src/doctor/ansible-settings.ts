@@ -1,25 +1,19 @@
-/**
- * Checks Ansible's settings for the inventory, as `ansible-config` prints them in the working
- * directory.
- */
+/** Checks the settings that Ansible has in the working directory. */
 import { join } from 'node:path';
+import {
+  isWorldWritable,
+  readAnsibleConfig,
+  type AnsibleConfig,
+} from '../ansible-config/read-config.js';
+import { settings } from '../ansible-config/settings.js';
 import type { System } from '../platform/system.js';
 import type { CommandFor } from '../text/own-command.js';
 import { ok, type CheckResult } from './finding.js';
 import { findProgram } from './source-file.js';
 
-interface DumpedSetting {
-  readonly name: string;
-  readonly value: unknown;
-  readonly origin?: string;
-}
-
 const configVariable = 'ANSIBLE_CONFIG';
 
-export async function inspectAnsible(
-  system: System,
-  command: CommandFor,
-): Promise<readonly CheckResult[]> {
+export function inspectAnsible(system: System, command: CommandFor): readonly CheckResult[] {
   const ignored = inspectIgnoredConfig(system);
   if (findProgram(system, 'ansible-config') === undefined) {
     return [
@@ -32,49 +26,26 @@ export async function inspectAnsible(
       },
     ];
   }
-  const run = await system.run('ansible-config', ['dump', '--only-changed', '--format', 'json'], {
-    env: { ...system.env, ANSIBLE_NOCOLOR: '1' },
-    cwd: system.cwd,
-  });
-  const settings = 'failure' in run ? undefined : parseSettings(run.stdout);
-  if (settings === undefined) {
-    const reason = 'failure' in run ? run.detail : (run.stderr.trim().split('\n').at(-1) ?? '');
-    return [
-      ...ignored,
-      {
-        subject: 'ansible-settings',
-        level: 'warning',
-        message: `cannot read the Ansible settings from \`ansible-config dump\`: ${reason}`,
-        remedy: 'run it manually and fix the problem that it reports',
-      },
-    ];
-  }
-  return [inspectUnparsed(settings), inspectPlugins(settings), ...ignored];
+  const config = readAnsibleConfig(system);
+  if (config.file?.rejection === undefined)
+    return [inspectUnparsed(config), inspectPlugins(config), ...ignored];
+  return [
+    ...ignored,
+    {
+      subject: 'ansible-settings',
+      level: 'warning',
+      message: `Ansible cannot read \`${config.file.path}\`: ${config.file.rejection}`,
+      remedy: 'correct the file, until `ansible-config dump` succeeds',
+    },
+  ];
 }
 
-/**
- * Parses the settings that differ from Ansible's defaults, skipping any warnings before the JSON.
- */
-function parseSettings(text: string): readonly DumpedSetting[] | undefined {
-  try {
-    const settings: unknown = JSON.parse(text.slice(Math.max(0, text.indexOf('['))));
-    return Array.isArray(settings)
-      ? settings.filter(
-          (setting): setting is DumpedSetting =>
-            typeof (setting as Partial<DumpedSetting> | null)?.name === 'string',
-        )
-      : undefined;
-  } catch {
-    return undefined;
-  }
-}
-
-function inspectUnparsed(settings: readonly DumpedSetting[]): CheckResult {
-  const setting = settings.find((setting) => setting.name === 'INVENTORY_ANY_UNPARSED_IS_FAILED');
+function inspectUnparsed(config: AnsibleConfig): CheckResult {
+  const setting = config.get(settings.INVENTORY_ANY_UNPARSED_IS_FAILED);
   if (setting?.value === true)
     return ok(
       'ansible-settings',
-      `plays stop if the inventory fails (\`any_unparsed_is_failed\`, set in \`${setting.origin ?? ''}\`)`,
+      `plays stop if the inventory fails (\`any_unparsed_is_failed\`, set in \`${setting.origin}\`)`,
     );
   return {
     subject: 'ansible-settings',
@@ -86,13 +57,11 @@ function inspectUnparsed(settings: readonly DumpedSetting[]): CheckResult {
   };
 }
 
-function inspectPlugins(settings: readonly DumpedSetting[]): CheckResult {
-  const setting = settings.find((setting) => setting.name === 'INVENTORY_ENABLED');
-  const names = Array.isArray(setting?.value)
-    ? setting.value.map((plugin) => String(plugin).replace(/^ansible\.(?:builtin|legacy)\./, ''))
-    : undefined;
-  if (names === undefined) return ok('enable-plugins', '`enable_plugins` has its default value');
-  const settingLabel = `\`enable_plugins\` (set in \`${setting?.origin ?? ''}\`)`;
+function inspectPlugins(config: AnsibleConfig): CheckResult {
+  const setting = config.get(settings.INVENTORY_ENABLED);
+  if (setting === undefined) return ok('enable-plugins', '`enable_plugins` has its default value');
+  const names = setting.value.map((plugin) => plugin.replace(/^ansible\.(?:builtin|legacy)\./, ''));
+  const settingLabel = `\`enable_plugins\` (set in \`${setting.origin}\`)`;
   if (!names.includes('script'))
     return {
       subject: 'enable-plugins',
@@ -118,13 +87,11 @@ function inspectPlugins(settings: readonly DumpedSetting[]): CheckResult {
   };
 }
 
-const writableByAll = 0o002;
-
 /** Ansible ignores an `ansible.cfg` in a world-writable folder. */
 function inspectIgnoredConfig(system: System): readonly CheckResult[] {
   const config = join(system.cwd, 'ansible.cfg');
   if (system.kindOf(config) !== 'file' || (system.env[configVariable] ?? '') !== '') return [];
-  if (((system.machine().modeOf(system.cwd) ?? 0) & writableByAll) === 0)
+  if (!isWorldWritable(system, system.cwd))
     return [ok('ansible-cfg', '`ansible.cfg` in the working directory is used')];
   return [
     {

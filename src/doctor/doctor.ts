@@ -1,6 +1,6 @@
 /**
  * Finds problems with how Ansible uses an inventory, and returns them with their fixes in the order
- * of `subjects`. Reads files and runs `ansible-config`, but does not change anything.
+ * of `subjects`. Reads files, but does not change anything.
  */
 import { dirname, resolve } from 'node:path';
 import { carriedVariables } from '../ansible/host-carriers.js';
@@ -62,18 +62,18 @@ export async function examine(
             ...(inventory.remedy === undefined ? {} : { remedy: inventory.remedy }),
           } as const,
         ]),
-    ...(await examineMachine(system, request)),
+    ...examineMachine(system, request),
   ];
   return bySubject(findings);
 }
 
 /** The findings that are the same for all inventories: Ansible's settings, Node and the cache. */
-export async function examineMachine(
+export function examineMachine(
   system: System,
   { named, node, disk }: Pick<DoctorRequest, 'named' | 'node' | 'disk'>,
-): Promise<readonly CheckResult[]> {
+): readonly CheckResult[] {
   return [
-    ...(await inspectAnsible(system, commandFor(named))),
+    ...inspectAnsible(system, commandFor(named)),
     ok('node', `Node ${node}`),
     ...inspectCache(system, disk),
   ];

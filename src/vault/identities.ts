@@ -3,7 +3,9 @@
  * or run programs.
  */
 import type { System } from '../platform/system.js';
-import { ansibleConfig, expandPath, unquote } from './ansible-config.js';
+import { expandPath } from '../ansible-config/expand-path.js';
+import { readAnsibleConfig } from '../ansible-config/read-config.js';
+import { settings } from '../ansible-config/settings.js';
 import { defaultLabel, isValidLabel } from './vault-text.js';
 
 /** The vault options of a command line, named as in Ansible. */
@@ -49,39 +51,33 @@ export interface VaultFault {
 }
 
 export function findIdentities(system: System, options: VaultOptions): Identities {
-  const setting = ansibleConfig(system);
-  const fallbackLabel = setting('vault_identity')?.value ?? defaultLabel;
-  const parse = (vaultId: string, origin: string, folder = system.cwd): Identity => {
+  const config = readAnsibleConfig(system);
+  const fallbackLabel = config.get(settings.DEFAULT_VAULT_IDENTITY)?.value ?? defaultLabel;
+  const parse = (vaultId: string, origin: string): Identity => {
     const separator = vaultId.indexOf('@');
     const source = vaultId.slice(separator + 1);
     const isPrompt = source === 'prompt' || source === 'prompt_ask_vault_pass';
     return {
       label: separator > 0 ? vaultId.slice(0, separator) : fallbackLabel,
       isLabelled: separator > 0,
-      path: isPrompt ? undefined : expandPath(system, folder, source),
+      path: isPrompt ? undefined : expandPath(system, system.cwd, source),
       origin,
     };
   };
-  const list = setting('vault_identity_list');
-  const file = setting('vault_password_file');
-  const ask = setting('ask_vault_pass');
+  const list = config.get(settings.DEFAULT_VAULT_IDENTITY_LIST);
+  const file = config.get(settings.DEFAULT_VAULT_PASSWORD_FILE);
+  const ask = config.get(settings.DEFAULT_ASK_VAULT_PASS);
   const identities = [
     ...(list?.value
-      .split(',')
-      .map((vaultId) => unquote(vaultId.trim()))
       .filter((vaultId) => vaultId !== '')
       .map((vaultId) => parse(vaultId, list.origin)) ?? []),
     ...options.vaultIds.map((vaultId) => parse(vaultId, '--vault-id')),
     ...options.passwordFiles.map((path) =>
       parse(`${fallbackLabel}@${path}`, '--vault-password-file'),
     ),
-    ...(file === undefined
-      ? []
-      : [parse(`${fallbackLabel}@${file.value}`, file.origin, file.folder)]),
+    ...(file === undefined ? [] : [parse(`${fallbackLabel}@${file.value}`, file.origin)]),
     ...(options.askPassword === true ? [parse('prompt', '--ask-vault-pass')] : []),
-    ...(ask !== undefined && /^(?:y|yes|on|1|t|true)$/i.test(ask.value)
-      ? [parse('prompt', ask.origin)]
-      : []),
+    ...(ask?.value === true ? [parse('prompt', ask.origin)] : []),
   ];
   const distinct = new Map(
     identities.map((identity) => [`${identity.label}@${identity.path ?? ''}`, identity]),
@@ -92,7 +88,8 @@ export function findIdentities(system: System, options: VaultOptions): Identitie
   }
   return {
     candidates: [...distinct.values()],
-    encryptLabel: options.encryptVaultId ?? setting('vault_encrypt_identity')?.value,
+    encryptLabel:
+      options.encryptVaultId ?? config.get(settings.DEFAULT_VAULT_ENCRYPT_IDENTITY)?.value,
   };
 }
 

@@ -6,7 +6,7 @@ import { nodeDisk } from '../../src/cache/disk.js';
 import { examine } from '../../src/doctor/doctor.js';
 import type { CheckResult } from '../../src/doctor/finding.js';
 import { nodeSystem, type System } from '../../src/platform/system.js';
-import { temporaryFolder, tool, type Ansible } from './ansible.js';
+import { temporaryFolder, tool } from './ansible.js';
 import { writeInventory } from './tool.js';
 
 /** A folder with the program, for a PATH. */
@@ -19,7 +19,6 @@ export interface Situation {
   readonly env?: Readonly<Record<string, string>>;
   /** The path to examine. Defaults to the inventory file. */
   readonly named?: string;
-  readonly ansible?: Ansible;
   /** The folder of the playbooks, and other inventories of the same plays. */
   readonly playbookFolder?: string;
   readonly otherInventories?: readonly string[];
@@ -30,24 +29,12 @@ export interface Situation {
 /** The findings in a folder; passed checks are omitted unless requested. */
 export async function findingsIn(
   folder: string,
-  { env = {}, named = 'inventory.yaml', ansible, overrides = {}, ...doctorOptions }: Situation = {},
+  { env = {}, named = 'inventory.yaml', overrides = {}, ...doctorOptions }: Situation = {},
 ): Promise<readonly CheckResult[]> {
-  const running: Partial<System> =
-    ansible === undefined
-      ? {}
-      : {
-          run: async (program, args, options = {}) => {
-            const { code, stdout, stderr } = await ansible.run(program, args, {
-              cwd: options.cwd ?? folder,
-            });
-            return { exitCode: Number(code), stdout, stderr };
-          },
-        };
   const system: System = {
     ...nodeSystem,
     cwd: folder,
     env: { PATH: programs, HOME: folder, ...env },
-    ...running,
     ...overrides,
   };
   const path = named === '.' ? join(folder, 'inventory.yaml') : join(folder, named);

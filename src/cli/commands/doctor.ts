@@ -108,7 +108,7 @@ async function examineSeveral(
       message,
       ...(help === undefined ? {} : { remedy: help }),
     })),
-    ...(await examineMachine(system, { named: undefined, node: nodeVersion, disk: nodeDisk })),
+    ...examineMachine(system, { named: undefined, node: nodeVersion, disk: nodeDisk }),
   ]);
   const inventories: { readonly file: string; readonly findings: readonly CheckResult[] }[] = [];
   const problems = new Map<string, CheckResult>();

@@ -7,6 +7,8 @@
  * settings are in place.
  */
 import { join, resolve } from 'node:path';
+import { readSettingsFile } from '../../ansible-config/read-config.js';
+import { settings } from '../../ansible-config/settings.js';
 import { displayName } from '../../source/display-name.js';
 import type { System } from '../../platform/system.js';
 import { shellWord } from '../../text/shell-word.js';
@@ -155,18 +157,8 @@ function describe(name: string, result: StarterResult, advice: string): string[]
 /** True if an existing `ansible.cfg` already contains the setting. */
 function isConfigComplete(system: System, folder: string, result: StarterResult): boolean {
   if (result !== 'kept') return false;
-  const read = system.readFile(join(folder, configName));
-  if ('failure' in read) return false;
-  let section = '';
-  for (const line of new TextDecoder().decode(read.bytes).split(/\r?\n/)) {
-    section = /^\s*\[([^\]]*)\]/.exec(line)?.[1]?.trim() ?? section;
-    if (
-      section === 'inventory' &&
-      /^\s*any_unparsed_is_failed\s*[=:]\s*(true|yes|on|1|t|y)\s*([#;].*)?$/i.test(line)
-    )
-      return true;
-  }
-  return false;
+  const config = readSettingsFile(system, join(folder, configName));
+  return config.get(settings.INVENTORY_ANY_UNPARSED_IS_FAILED)?.value === true;
 }
 
 /** The lines to add to an existing `.gitignore`, so that states are not committed by accident. */

@@ -1,11 +1,8 @@
-/**
- * `doctor` on a real disk, with one situation per row. Ansible's settings come from real
- * ansible-cores.
- */
+/** `doctor` on a real disk, with one situation per row. */
 import { chmodSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { ansibleVersions, temporaryFolder } from '../support/ansible.js';
+import { temporaryFolder } from '../support/ansible.js';
 import type { CheckResult } from '../../src/doctor/finding.js';
 import { about, bad, findingsIn, fleet, programs } from '../support/doctor.js';
 import { runTool } from '../support/tool.js';
@@ -201,7 +198,7 @@ describe("doctor, checking Ansible's settings,", () => {
   const withAnsible = { PATH: `${programs}:${temporaryFolder('ansible')}` };
 
   before(() => {
-    // This program only has to exist. The cores below provide the settings.
+    // This program only has to exist.
     const path = join(withAnsible.PATH.split(':')[1] ?? '', 'ansible-config');
     writeFileSync(path, '#!/bin/sh\nexit 1\n');
     chmodSync(path, 0o755);
@@ -229,24 +226,19 @@ describe("doctor, checking Ansible's settings,", () => {
   ];
   for (const [settings, expected] of rows) {
     it(`checks ${JSON.stringify(settings)}`, async () => {
-      const versions = await ansibleVersions();
-      expect(versions).to.not.be.empty;
       const folder = fleet(plain);
       writeFileSync(join(folder, 'ansible.cfg'), settings);
-      for (const ansible of versions)
-        expect(
-          bad(await findingsIn(folder, { env: withAnsible, ansible })),
-          ansible.label,
-        ).to.deep.equal(expected);
+      expect(bad(await findingsIn(folder, { env: withAnsible }))).to.deep.equal(expected);
     });
   }
 
-  it('reports what was not checked if Ansible is missing or fails', async () => {
+  it('reports what was not checked if Ansible is missing or cannot read its settings', async () => {
     const folder = fleet(plain);
     expect(about(await findingsIn(folder), 'ansible-settings').level).to.equal('note');
-    expect(bad(await findingsIn(folder, { env: withAnsible }))).to.deep.equal([
-      'warning ansible-settings',
-    ]);
+    writeFileSync(join(folder, 'ansible.cfg'), 'forks = 1\n');
+    expect(
+      about(await findingsIn(folder, { env: withAnsible }), 'ansible-settings').message,
+    ).to.match(/ansible\.cfg`: line 1 comes before the first section$/);
   });
 
   it('reports settings that are ignored in a world-writable folder', async () => {
