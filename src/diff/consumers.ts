@@ -4,6 +4,7 @@
  * are not reported.
  */
 import { dirname, join, resolve } from 'node:path';
+import { decodeLeniently } from '../source/decode.js';
 import { isWithin } from '../source/relative-path.js';
 import type { ExportUse } from './exports.js';
 import type { GitFailure } from '../git/repository.js';
@@ -71,8 +72,7 @@ function* inventoriesBelow(
 function mayHaveUpstreams(files: System, path: string): boolean {
   const read = files.readFile(path);
   return (
-    'bytes' in read &&
-    /^(["']?)(?:upstreams|include)\1\s*:/m.test(new TextDecoder().decode(read.bytes))
+    'bytes' in read && /^(["']?)(?:upstreams|include)\1\s*:/m.test(decodeLeniently(read.bytes))
   );
 }
 

@@ -5,6 +5,7 @@
 import { basename, dirname, join } from 'node:path';
 import { readDeclarations } from '../load/read-declarations.js';
 import type { FileStore } from '../load/file-store.js';
+import { decodeLeniently } from '../source/decode.js';
 import { parseDocument } from '../syntax/read/parse.js';
 import type { System } from '../platform/system.js';
 import { inventoryNames } from '../text/inventory-names.js';
@@ -172,8 +173,6 @@ function listsHosts(text: string): boolean {
   return /^hosts:\s*(?:\[\]|[-[][\s{]*(?:name|tags|vars|transport|<<):)/m.test(withoutComments);
 }
 
-const decoder = new TextDecoder();
-
 /**
  * Reads a file, or returns undefined if it is unreadable. For a file without an extension, returns
  * only the start, which is enough to check the shebang.
@@ -181,5 +180,5 @@ const decoder = new TextDecoder();
 function textOf(system: System, path: string): string | undefined {
   const read = system.readFile(path);
   if ('failure' in read) return undefined;
-  return decoder.decode(basename(path).includes('.') ? read.bytes : read.bytes.subarray(0, 256));
+  return decodeLeniently(basename(path).includes('.') ? read.bytes : read.bytes.subarray(0, 256));
 }

@@ -7,6 +7,7 @@
 import { join } from 'node:path';
 import type { System } from '../platform/system.js';
 import { memo } from '../collections/memo.js';
+import { decodeLeniently } from '../source/decode.js';
 import { openRepository, type Commit, type GitFailure, type Repository } from './repository.js';
 import {
   isLink,
@@ -139,9 +140,7 @@ function readBatch(output: Uint8Array, contents: Tree['contents']): void {
   for (let offset = 0; offset < output.length;) {
     const end = output.indexOf(lineBreak, offset);
     if (end < 0) return;
-    const [id = '', type = '', size] = new TextDecoder()
-      .decode(output.subarray(offset, end))
-      .split(' ');
+    const [id = '', type = '', size] = decodeLeniently(output.subarray(offset, end)).split(' ');
     offset = end + 1;
     if (size === undefined) continue;
     if (type === 'blob') contents.set(id, output.subarray(offset, offset + Number(size)));

@@ -4,6 +4,7 @@
  * it for the next fetch.
  */
 import { dirname, isAbsolute, join, resolve } from 'node:path';
+import { decodeLeniently } from '../source/decode.js';
 import { relativePath } from '../source/relative-path.js';
 import { maxFileBytes, type FileRead, type System, type Unreadable } from '../platform/system.js';
 import type { Repository } from './repository.js';
@@ -83,7 +84,7 @@ function follow(tree: Tree, path: string): Location | string {
       return resolve(
         tree.root,
         dirname(prefix),
-        new TextDecoder().decode(target),
+        decodeLeniently(target),
         end < 0 ? '.' : path.slice(end + 1),
       );
     }

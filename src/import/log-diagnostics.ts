@@ -2,7 +2,7 @@
  * Turns the messages that Ansible printed while reading the sources into diagnostics. Each cause
  * gets one, located in the affected file.
  */
-import { resolve } from 'node:path';
+import { extname, resolve } from 'node:path';
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { readSource } from '../load/read-source.js';
 import type { System } from '../platform/system.js';
@@ -13,6 +13,7 @@ import { fileWord } from '../text/shell-word.js';
 import { startOf, type Span } from '../source/source.js';
 import { readMessages, reportsSkipping, type AnsibleMessage } from './ansible/messages.js';
 import type { LogEntry } from './ansible/session.js';
+import { findEncodingFault, findMarkInIni } from './encoding-fault.js';
 import { entriesOf, printed, readExactJson, valueAt } from './exact-json.js';
 
 /** Finds the name that a message is about. */
@@ -35,10 +36,16 @@ export function logDiagnostics(
       .map(withoutVariables)
       .map((message) => (entry.isFatal ? message : { ...message, kind: 'warning' as const }));
     const span = source === undefined ? fallback : fileStart(system, source);
+    const mark = entry.plugin?.endsWith('ini') === true ? findMarkInIni(system, span) : undefined;
+    if (mark !== undefined) return [mark];
     if (entry.plugin === null || messages.some(reportsSkipping)) {
       const text = entry.isServed ? '#!' : readSource(system, span.source.path).value?.text;
       if (isScriptOutput(text ?? '')) return [scriptOutputFault(span)];
-      if (entry.plugin === null) return [unreadSource(system, span, { ...entry, text }, messages)];
+      if (entry.plugin === null)
+        return [
+          misencodedSource(system, span, text) ??
+            unreadSource(system, span, { ...entry, text }, messages),
+        ];
     }
     return messages.map((message) =>
       messageDiagnostic(
@@ -145,6 +152,14 @@ function unreadSource(
     originOf(system, { origin }) ?? span,
     `Ansible cannot read \`${name}\`: ${detail.slice(prefix.length).replaceAll(path, name)}`,
   );
+}
+
+function misencodedSource(system: System, span: Span, text = ''): Diagnostic | undefined {
+  const { path } = span.source;
+  const plugin = pluginFor(path, text);
+  const isProgram =
+    plugin === 'script' || (extname(path) === '' && system.machine().mayExecute(path));
+  return isProgram ? undefined : findEncodingFault(system, span, plugin === 'ini');
 }
 
 function pluginFor(path: string, text: string): string {

@@ -15,6 +15,7 @@ import {
   type AnsibleInventory,
 } from './ansible-document.js';
 import type { AnsibleSession, LogEntry } from './ansible/session.js';
+import { findEncodingFault } from './encoding-fault.js';
 import { originOfImport, type ImportOrigin } from './import-origin.js';
 import { fileStart, hasUnreadSource, logDiagnostics } from './log-diagnostics.js';
 import type { Omission } from './omission.js';
@@ -184,6 +185,10 @@ function failureDiagnostics(
       const [encrypted] = vaultedFiles(system, isLocated ? [error.span.source.path] : failedFiles);
       if (encrypted !== undefined) return contentFault(fileStart(system, encrypted));
       const suspects = failedFiles.length > 0 ? failedFiles : varsFiles;
+      const [misencoded] = (isLocated ? [error.span.source.path] : suspects)
+        .filter((path) => varsFiles.includes(path))
+        .flatMap((path) => findEncodingFault(system, fileStart(system, path), false) ?? []);
+      if (misencoded !== undefined) return misencoded;
       return isLocated
         ? error
         : {

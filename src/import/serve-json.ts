@@ -13,7 +13,8 @@ import { someNames } from './some-names.js';
  * Creates a script that prints the contents of `file` in a form that every Ansible version reads.
  */
 export function serveJson(system: System, file: string, script: string): Outcome<true | undefined> {
-  const { value: source, diagnostics } = readSource(system, resolve(system.cwd, file));
+  const path = resolve(system.cwd, file);
+  const { value: source, diagnostics } = readSource(system, path, undefined, { utf16: true });
   if (source === undefined) return { value: undefined, diagnostics };
   const span = startOf(source);
   const output = readScriptOutput(source);

@@ -6,6 +6,7 @@
 import { dirname, extname, join, resolve } from 'node:path';
 import { regexMatcher } from '../expr/expressions.js';
 import type { System } from '../platform/system.js';
+import { decodeLeniently } from '../source/decode.js';
 import type { AnsibleInventory } from './ansible-document.js';
 import type { AnsibleSettings } from './ansible/settings.js';
 
@@ -183,8 +184,7 @@ export function vaultedFiles(system: System, paths: Iterable<string>): readonly 
   return [...new Set(paths)].filter((path) => {
     const read = system.readFile(path);
     return (
-      'bytes' in read &&
-      new TextDecoder().decode(read.bytes.subarray(0, vaultMark.length)) === vaultMark
+      'bytes' in read && decodeLeniently(read.bytes.subarray(0, vaultMark.length)) === vaultMark
     );
   });
 }

@@ -6,6 +6,7 @@
 import { dirname, join } from 'node:path';
 import { resolvePath, type Resolution } from '../pipeline.js';
 import { everything } from '../resolve/select.js';
+import { decodeLeniently } from '../source/decode.js';
 import type { ParseText } from '../syntax/read/parse.js';
 import type { System } from '../platform/system.js';
 import { pathFrom } from '../source/path-from.js';
@@ -109,7 +110,7 @@ export function* lintOptionSteps(
 ): Generator<undefined, LintedOptions> {
   const read = (path: string): string | undefined => {
     const file = system.readFile(path);
-    return 'failure' in file ? undefined : new TextDecoder().decode(file.bytes);
+    return 'failure' in file ? undefined : decodeLeniently(file.bytes);
   };
   return {
     neighbours: yield* findNeighbours(system, resolution, options),
@@ -158,6 +159,6 @@ const flowPattern =
 function looksLikeInventory(system: System, path: string): boolean {
   const read = system.readFile(path);
   if ('failure' in read) return false;
-  const text = new TextDecoder().decode(read.bytes);
+  const text = decodeLeniently(read.bytes);
   return (/^\s*\{/.test(text) ? flowPattern : blockPattern).test(text);
 }

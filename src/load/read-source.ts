@@ -1,16 +1,21 @@
 /** Reads a file into a `Source`, or returns one diagnostic that explains why it cannot be read. */
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
 import type { System } from '../platform/system.js';
+import {
+  decodeText,
+  describeNotText,
+  type NotText,
+  type OtherEncodings,
+} from '../source/decode.js';
 import { displayName } from '../source/display-name.js';
 import { startOf, type Source } from '../source/source.js';
-import { decodeUtf8, describeByte, type NotText } from '../source/utf8.js';
 
-/** Reads `path` as UTF-8 and strips any byte-order mark. `target` is its real path. */
+/** Reads `path` as UTF-8, or one of the `encodings`, and strips any byte-order mark. `target` is its real path. */
 export function readSource(
   system: System,
   path: string,
-
   target: string = system.realPath(path),
+  encodings: OtherEncodings = {},
 ): Outcome<Source | undefined> {
   const name = displayName(system.cwd, path);
   const link = target === path ? undefined : { target, paths: new Map<string, string>() };
@@ -25,20 +30,13 @@ export function readSource(
       diagnostics: [diagnostic(code, fileStart, `cannot read \`${name}\`: ${read.detail}`)],
     };
   }
-  const kind = describeBytes(read.bytes);
-  const text = kind === undefined ? decodeUtf8(read.bytes, true) : undefined;
-  if (text === undefined) {
-    const message = `the file is ${kind ?? ''}, not UTF-8 text`;
-    return { value: undefined, diagnostics: [diagnostic('load/not-text', fileStart, message)] };
-  }
-  if (typeof text !== 'string')
-    return { value: undefined, diagnostics: [describeFault(source(text.text), text)] };
-  return checkShebang(source, text);
+  const decoded = decodeText(read.bytes, encodings);
+  return decoded.ok
+    ? checkShebang(source(decoded.value.text), decoded.value.hasMark)
+    : { value: undefined, diagnostics: [describeFault(source, decoded.error)] };
 }
 
-function checkShebang(source: (text: string) => Source, text: string): Outcome<Source> {
-  const hasBom = text.startsWith('\uFEFF');
-  const value = source(hasBom ? text.slice(1) : text);
+function checkShebang(value: Source, hasBom: boolean): Outcome<Source> {
   const firstLine = value.text.slice(0, value.text.indexOf('\n') + 1);
   if (!firstLine.startsWith('#!') || (!hasBom && !firstLine.endsWith('\r\n')))
     return { value, diagnostics: [] };
@@ -57,21 +55,16 @@ function checkShebang(source: (text: string) => Source, text: string): Outcome<S
 }
 
 /** Reports invalid UTF-8 at the offending byte, which is otherwise hard to find. */
-function describeFault(source: Source, { offset, byte }: NotText): Diagnostic {
-  const { name, latin1 } = describeByte(byte);
+function describeFault(source: (text: string) => Source, fault: NotText): Diagnostic {
+  const message = `the file is ${describeNotText(fault)}`;
+  if (fault.invalid === undefined) return diagnostic('load/not-text', startOf(source('')), message);
+  const { text, offset, latin1 } = fault.invalid;
   return diagnostic(
     'load/not-text',
-    { source, start: offset, end: offset + 1 },
-    `the file is not valid UTF-8 text: unexpected byte ${name}`,
+    { source: source(text), start: offset, end: offset + 1 },
+    message,
     {
       help: `save the file as UTF-8${latin1 === undefined ? '' : ` (in Latin-1 the byte is \`${latin1}\`)`}`,
     },
   );
-}
-
-/** Names the file's format if it is clearly not UTF-8 text. */
-function describeBytes(bytes: Uint8Array): string | undefined {
-  const [first, second] = bytes;
-  if ((first === 0xff && second === 0xfe) || (first === 0xfe && second === 0xff)) return 'UTF-16';
-  return bytes.subarray(0, 8192).includes(0) ? 'binary data' : undefined;
 }

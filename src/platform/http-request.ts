@@ -18,7 +18,9 @@ export interface HttpResponse {
   readonly status: number;
   /** Looks up a header by its lower-case name. */
   readonly header: (name: string) => string | undefined;
+  /** The body with U+FFFD for invalid bytes. Content that is kept is decoded from `bytes`. */
   readonly body: string;
+  readonly bytes?: Uint8Array;
 }
 
 /** The reason why there is no usable response. */
@@ -83,7 +85,8 @@ async function readResponse(response: IncomingMessage): Promise<HttpResponse | H
       const value = response.headers[name];
       return Array.isArray(value) ? value.join(', ') : value;
     },
-    body: new TextDecoder().decode(bytes),
+    body: bytes.toString(),
+    bytes,
   };
 }
 

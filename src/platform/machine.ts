@@ -81,6 +81,8 @@ export interface Machine {
   fetch(request: HttpRequest): Promise<HttpResponse | HttpFailure>;
   /** Reads all of standard input as text. */
   readInput(): string | WriteFailure;
+  /** Reads all of standard input as bytes. An implementation that has only text returns that. */
+  readInput(form: 'bytes'): Uint8Array | string | WriteFailure;
   /** Reads passwords and other secrets. */
   readonly secrets: SecretInput;
   /** The host name, and the name of the current user. */
@@ -235,13 +237,14 @@ function mounts(): string {
   return text;
 }
 
-function readInput(): string | WriteFailure {
-  let text = '';
-  return (
-    attempt(() => {
-      text = readFileSync(0, 'utf8');
-    }) ?? text
-  );
+function readInput(): string | WriteFailure;
+function readInput(form: 'bytes'): Uint8Array | WriteFailure;
+function readInput(form?: 'bytes'): Uint8Array | string | WriteFailure {
+  let bytes = Buffer.of();
+  const failure = attempt(() => {
+    bytes = readFileSync(0);
+  });
+  return failure ?? (form === 'bytes' ? bytes : bytes.toString());
 }
 
 /** Whether a process with this ID is running on this machine. */

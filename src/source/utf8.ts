@@ -1,38 +1,7 @@
-/** Decodes UTF-8, and locates the first invalid byte if that fails. */
+/** Locates invalid UTF-8, which `TextDecoder` only detects. */
 
-/** A decoding failure. */
-export interface NotText {
-  /** The decoded text, with U+FFFD for invalid bytes and no byte-order mark. */
-  readonly text: string;
-  /** The offset of the first invalid byte in `text`. */
-  readonly offset: number;
-  /** The first invalid byte. */
-  readonly byte: number;
-}
-
-/** Decodes bytes or describes the failure. Strips a byte-order mark unless `keepsMark` is set. */
-export function decodeUtf8(bytes: Uint8Array, keepsMark = false): string | NotText {
-  try {
-    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: keepsMark }).decode(bytes);
-  } catch {
-    const invalidIndex = firstInvalidByte(bytes);
-    const decoder = new TextDecoder();
-    return {
-      text: decoder.decode(bytes),
-      offset: decoder.decode(bytes.subarray(0, invalidIndex)).length,
-      byte: bytes[invalidIndex] ?? 0,
-    };
-  }
-}
-
-/** Formats a byte as "0xE9", with its character in Latin-1, the most likely actual encoding. */
-export function describeByte(byte: number): { readonly name: string; readonly latin1?: string } {
-  const name = `0x${byte.toString(16).toUpperCase().padStart(2, '0')}`;
-  return byte > 0xa0 && byte !== 0xad ? { name, latin1: String.fromCharCode(byte) } : { name };
-}
-
-/** Returns the index of the first invalid sequence. */
-function firstInvalidByte(bytes: Uint8Array): number {
+/** Returns the index of the first invalid sequence, or the length if there is none. */
+export function firstInvalidByte(bytes: Uint8Array): number {
   let offset = 0;
   while (offset < bytes.length) {
     const length = sequenceAt(bytes, offset);

@@ -4,6 +4,7 @@
  */
 import { join } from 'node:path';
 import type { System } from '../platform/system.js';
+import { decodeLeniently } from '../source/decode.js';
 import { isHttpUrl } from '../text/http-url.js';
 import type { S3State } from './declaration.js';
 import type { StateFault } from './slot.js';
@@ -167,7 +168,7 @@ function readProfile(system: System, name: string): Profile {
 
 function sectionsOf(system: System, path: string): Sections {
   const read = system.readFile(path);
-  return 'failure' in read ? new Map() : parseSections(new TextDecoder().decode(read.bytes));
+  return 'failure' in read ? new Map() : parseSections(decodeLeniently(read.bytes));
 }
 
 /**

@@ -5,6 +5,7 @@
  */
 import { basename, dirname, join } from 'node:path';
 import type { System, WriteFailure } from '../platform/system.js';
+import { decodeLeniently } from '../source/decode.js';
 import type { StateFault, History, SlotRead } from './slot.js';
 
 /** Returns the history folder for the state at `path`. */
@@ -40,7 +41,7 @@ function serialsIn(system: System, folder: string): readonly number[] {
 function read(system: System, path: string): SlotRead {
   const fileRead = system.readFile(path);
   if (!('failure' in fileRead)) {
-    const text = new TextDecoder().decode(fileRead.bytes);
+    const text = decodeLeniently(fileRead.bytes);
     return { kind: 'present', text, version: text };
   }
   if (fileRead.failure === 'missing') return { kind: 'absent' };

@@ -8,6 +8,7 @@
  */
 import { basename, dirname, join } from 'node:path';
 import type { System, WriteFailure } from '../platform/system.js';
+import { decodeLeniently } from '../source/decode.js';
 import { newRecord, recordText, staleness } from './lock-record.js';
 import type { StateFault, Slot, SlotRead, SlotWrite } from './slot.js';
 
@@ -34,7 +35,7 @@ export function lockFileTime(system: System, path: string): number | undefined {
 function read(system: System, path: string): SlotRead {
   const file = system.readFile(path);
   if (!('failure' in file)) {
-    const text = new TextDecoder().decode(file.bytes);
+    const text = decodeLeniently(file.bytes);
     return { kind: 'present', text, version: text };
   }
   if (file.failure === 'missing') return { kind: 'absent' };

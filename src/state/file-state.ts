@@ -6,11 +6,10 @@
 import { basename, dirname, join, resolve } from 'node:path';
 import { isReadOnly, replaceFile } from '../platform/replace-file.js';
 import type { System, WriteFailure } from '../platform/system.js';
+import { decodeState } from './decode-state.js';
 import { fileHistory } from './file-history.js';
 import { fileLock, tidyLock } from './file-lock.js';
-import { positionAt } from '../source/position.js';
 import { shellWord } from '../text/shell-word.js';
-import { decodeUtf8, describeByte } from '../source/utf8.js';
 import type { Backend, StateFault, Slot, SlotRead, SlotWrite } from './slot.js';
 
 /** The suffix of temporary files with a new state: `<state>.<random>.new`. */
@@ -69,18 +68,7 @@ export function readStateFile(system: System, path: string): SlotRead {
       },
     };
   }
-  const text = decodeUtf8(file.bytes);
-  if (typeof text !== 'string') {
-    const { line, column } = positionAt({ path, name: path, text: text.text }, text.offset);
-    return {
-      kind: 'failed',
-      fault: {
-        code: 'state/invalid',
-        message: `the state \`${path}\` is not UTF-8 text: invalid byte ${describeByte(text.byte).name} at ${line}:${column}`,
-      },
-    };
-  }
-  return { kind: 'present', text, version: text };
+  return decodeState(path, file.bytes);
 }
 
 async function write(

@@ -8,6 +8,7 @@ import type { HttpFailure, HttpResponse } from '../platform/machine.js';
 import type { System } from '../platform/system.js';
 import { awsSettings, type AwsSettings } from './aws-settings.js';
 import { locationOfState, type S3State } from './declaration.js';
+import { decodeState } from './decode-state.js';
 import { sendS3Request, type S3Answer } from './s3-request.js';
 import type { Backend, StateFault, History, Slot, SlotRead, SlotWrite } from './slot.js';
 
@@ -148,7 +149,8 @@ async function read(s3Object: S3Object): Promise<SlotRead> {
   if ('failure' in response) return { kind: 'failed', fault: unreachableFault(s3Object, response) };
   if (response.status === 200) {
     const version = response.header('etag');
-    if (version !== undefined) return { kind: 'present', text: response.body, version };
+    if (version !== undefined)
+      return decodeState(s3Object.url, response.bytes ?? Buffer.from(response.body), version);
     return {
       kind: 'failed',
       fault: {

@@ -1,7 +1,8 @@
 /** Reads the values passed to `apply`: from the command line, the environment, a prompt, standard input and files. */
-import { resolve } from 'node:path';
+import { fail, ok, type Result } from '../../collections/result.js';
 import { diagnostic, type Diagnostic, type Outcome } from '../../diagnostics/diagnostic.js';
-import { whollySecret } from '../../secrecy/secret-sources.js';
+import { readInputFile, readStandardInput } from '../../load/read-input.js';
+import { decodeText, decodeVariable } from '../../source/decode.js';
 import {
   parseSet,
   parseSetFile,
@@ -10,10 +11,7 @@ import {
 } from '../../state/supplied-values.js';
 import type { System } from '../../platform/system.js';
 import { pushAll } from '../../collections/arrays.js';
-import { displayName } from '../../source/display-name.js';
-import { startOf, type Source } from '../../source/source.js';
 import { escapeControls } from '../../text/terminal.js';
-import { decodeUtf8, describeByte } from '../../source/utf8.js';
 import { Misuse } from '../arguments/misuse.js';
 
 /** The unparsed flags of `apply` that supply values. */
@@ -41,16 +39,20 @@ export async function readSuppliedValues(
     throw new Misuse('`-` is given more than once, but standard input can only be read once');
   const results = variables.map((assignment) => fromEnvironment(system, assignment));
   for (const literal of literals)
-    results.push(literal.value.text === '-' ? await fromInput(system, literal) : literal);
+    results.push(
+      literal.value.text === '-'
+        ? await fromInput(system, literal)
+        : fromText(literal, literal.value.text),
+    );
   const diagnostics = results.filter((result) => 'severity' in result);
   const value = results.filter((result) => 'name' in result);
   for (const file of setFiles) {
     const source = readInputFile(system, file, 'state/set-file');
-    if ('severity' in source) {
-      diagnostics.push(source);
+    if (!source.ok) {
+      diagnostics.push(source.error);
       continue;
     }
-    const parsed = parseSetFile(source);
+    const parsed = parseSetFile(source.value);
     pushAll(value, parsed.value);
     pushAll(diagnostics, parsed.diagnostics);
   }
@@ -72,10 +74,20 @@ function parseAssignment(argument: string, flag: string, form: string): TextValu
 function fromEnvironment({ env }: System, assignment: TextValue): SuppliedValue | Diagnostic {
   const { name, value } = assignment;
   const text = Object.hasOwn(env, value.text) ? env[value.text] : undefined;
-  if (text !== undefined && text !== '') return { ...assignment, value: { text } };
+  if (text !== undefined && text !== '') return fromText(assignment, text);
   const message = `the environment variable for \`${name}\` is ${text === '' ? 'empty' : 'not set'}`;
   return diagnostic('state/set-value', assignment, message, {
     help: 'export the variable, and pass its name without `$`',
+  });
+}
+
+/** Takes the value of an argument or a variable, unless bytes were lost on the way. */
+function fromText(assignment: TextValue, text: string): SuppliedValue | Diagnostic {
+  const decoded = decodeVariable(text);
+  if (decoded.ok) return { ...assignment, value: { ...assignment.value, text: decoded.value } };
+  const message = `the value of \`${assignment.name}\` is ${decoded.error.reason}`;
+  return diagnostic('state/set-value', assignment, message, {
+    help: 'convert it to UTF-8, for example with `iconv`',
   });
 }
 
@@ -85,8 +97,8 @@ async function fromInput(
 ): Promise<SuppliedValue | Diagnostic> {
   const { name } = assignment;
   const text = await readValue(system, `Value of ${escapeControls(name)}: `);
-  if (typeof text === 'string' && text !== '') return { ...assignment, value: { text } };
-  const reason = typeof text === 'string' ? 'the input is empty' : text.reason;
+  if (text.ok && text.value !== '') return { ...assignment, value: { text: text.value } };
+  const reason = text.ok ? 'the input is empty' : text.error;
   return diagnostic(
     'state/set-value',
     assignment,
@@ -101,50 +113,17 @@ async function fromInput(
  * Reads a value from a prompt or standard input. The final line break is removed from a single
  * line, but multi-line input, such as a private key, is kept unchanged.
  */
-async function readValue(
-  system: System,
-  question: string,
-): Promise<string | { readonly reason: string }> {
-  const machine = system.machine();
-  if (machine.secrets.isInteractive()) {
-    const answer = await machine.secrets.prompt(question);
-    return 'reason' in answer ? answer : Buffer.from(answer.bytes).toString();
-  }
-  const text = machine.readInput();
-  if (typeof text !== 'string') return { reason: text.detail };
-  return text.includes('\ufffd')
-    ? { reason: 'it is not UTF-8 text' }
-    : text.replace(/^(.*)\r?\n$/, '$1');
+async function readValue(system: System, question: string): Promise<Result<string>> {
+  const { secrets } = system.machine();
+  const read = secrets.isInteractive() ? await ask(system, question) : readStandardInput(system);
+  if (!read.ok) return read;
+  const decoded = decodeText(read.value, { utf16: true });
+  return decoded.ok
+    ? ok(decoded.value.text.replace(/^(.*)\r?\n$/, '$1'))
+    : fail(`it is ${decoded.error.reason}`);
 }
 
-/** The text of a file, or of standard input for `-`; errors use `code`. */
-export function readInputFile(
-  system: System,
-  file: string,
-  code: 'state/set-file' | 'state/unreadable',
-): Source | Diagnostic {
-  if (file === '-') {
-    const text = system.machine().readInput();
-    const source: Source = {
-      path: '-',
-      name: 'standard input',
-      text: typeof text === 'string' ? text : '',
-    };
-    return typeof text === 'string'
-      ? source
-      : diagnostic(code, startOf(source), `standard input cannot be read: ${text.detail}`);
-  }
-  const path = resolve(system.cwd, file);
-  const source: Source = { path, name: displayName(system.cwd, path), text: '' };
-  const read = system.readFile(path);
-  if ('failure' in read)
-    return diagnostic(code, startOf(source), `cannot read \`${source.name}\`: ${read.detail}`);
-  const text = decodeUtf8(read.bytes);
-  if (typeof text === 'string') return { ...source, text };
-  const redactedSource = whollySecret({ ...source, text: text.text });
-  return diagnostic(
-    code,
-    { source: redactedSource, start: text.offset, end: text.offset + 1 },
-    `\`${source.name}\` is not valid UTF-8: unexpected byte ${describeByte(text.byte).name}`,
-  );
+async function ask(system: System, question: string): Promise<Result<Uint8Array>> {
+  const answer = await system.machine().secrets.prompt(question);
+  return 'bytes' in answer ? ok(answer.bytes) : fail(answer.reason);
 }

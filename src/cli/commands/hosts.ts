@@ -12,6 +12,7 @@ import {
   type Diagnostic,
   type Outcome,
 } from '../../diagnostics/diagnostic.js';
+import { readInputFile } from '../../load/read-input.js';
 import { inReadingOrder, resolveHosts, type LoadedInventory } from '../../pipeline.js';
 import type { HostList, HostOmission } from '../../query/hosts/host-facts.js';
 import { faultOfColumn, listHosts, type HostListFormat } from '../../query/hosts/host-lists.js';
@@ -255,20 +256,16 @@ function limitPatterns(
 ): readonly Spanned<string>[] {
   return splitPattern(argumentSource('--limit', limit)).flatMap((pattern) => {
     if (!pattern.value.startsWith('@')) return [pattern];
-    const name = pattern.value.slice(1);
-    const path = resolve(system.cwd, name);
-    const read = system.readFile(path);
-    if ('failure' in read) {
-      diagnostics.push(
-        diagnostic(
-          'ansible/host-pattern',
-          pattern.span,
-          `\`${name}\` cannot be read: ${read.detail}`,
-        ),
-      );
+    const read = readInputFile(
+      system,
+      resolve(system.cwd, pattern.value.slice(1)),
+      'ansible/host-pattern',
+    );
+    if (!read.ok) {
+      diagnostics.push({ ...read.error, span: pattern.span });
       return [];
     }
-    const source: Source = { path, name, text: new TextDecoder().decode(read.bytes) };
+    const source = read.value;
     return [...source.text.matchAll(/[^\n]+/g)].flatMap((line) => {
       const value = line[0].trim();
       const start = line.index + line[0].indexOf(value);

@@ -5,6 +5,7 @@
  * index.
  */
 import { dirname, join, resolve } from 'node:path';
+import { decodeLeniently } from '../../source/decode.js';
 import { isWithin, relativePath } from '../../source/relative-path.js';
 import { hasErrors, type Diagnostic } from '../../diagnostics/diagnostic.js';
 import { validateApplied, type LoadedInventory, type Resolution } from '../../pipeline.js';
@@ -307,6 +308,6 @@ function isReplaceable(system: System, path: string): boolean {
   const read = system.readFile(path);
   return (
     'bytes' in read &&
-    (read.bytes.length === 0 || isReport(new TextDecoder().decode(read.bytes.subarray(0, 600))))
+    (read.bytes.length === 0 || isReport(decodeLeniently(read.bytes.subarray(0, 600))))
   );
 }

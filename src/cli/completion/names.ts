@@ -6,6 +6,7 @@
 import { expandRange } from '../../model/host-range.js';
 import { expandFrom, isGlob, resolveFrom } from '../../load/paths.js';
 import type { System } from '../../platform/system.js';
+import { decodeLeniently } from '../../source/decode.js';
 import { loadNames } from './load-names.js';
 import { scanNames, type InventoryNames, type ScannedNames } from './scan-names.js';
 
@@ -34,7 +35,7 @@ function scanAll(
   visited.add(real);
   const read = system.readFile(path);
   if ('failure' in read) return [];
-  const names = scanNames(new TextDecoder().decode(read.bytes));
+  const names = scanNames(decodeLeniently(read.bytes));
   if (names === undefined) return undefined;
   const file = { path, link: real === path ? undefined : { target: real } };
   const allNames = [names];

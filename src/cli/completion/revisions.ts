@@ -5,6 +5,7 @@
 import { dirname, join, resolve } from 'node:path';
 import type { System } from '../../platform/system.js';
 import { byCodePoint } from '../../collections/order.js';
+import { decodeLeniently } from '../../source/decode.js';
 
 const kinds = ['heads', 'tags', 'remotes'] as const;
 
@@ -58,5 +59,5 @@ function* namesBelow(
 
 function textOf(system: System, path: string): string {
   const read = system.readFile(path);
-  return 'failure' in read ? '' : new TextDecoder().decode(read.bytes);
+  return 'failure' in read ? '' : decodeLeniently(read.bytes);
 }

@@ -3,6 +3,7 @@ import { dirname, join, resolve } from 'node:path';
 import type { Diagnostic } from '../../diagnostics/diagnostic.js';
 import { isReport, pagesOfIndex } from '../../report/page.js';
 import type { System } from '../../platform/system.js';
+import { decodeLeniently } from '../../source/decode.js';
 import { pathAndParents } from '../../source/path-and-parents.js';
 import { isWithin } from '../../source/relative-path.js';
 import { notWritten } from './write-output.js';
@@ -19,7 +20,7 @@ export function findStalePages(
   const root = system.realPath(resolve(system.cwd, folder));
   const read = (path: string): string => {
     const file = system.readFile(path);
-    return 'bytes' in file ? new TextDecoder().decode(file.bytes) : '';
+    return 'bytes' in file ? decodeLeniently(file.bytes) : '';
   };
   const isOwnPage = (path: string): boolean =>
     isWithin(root, path) && system.realPath(path) === path && isReport(read(path));

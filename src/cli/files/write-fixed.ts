@@ -7,6 +7,7 @@ import { basename, dirname, join } from 'node:path';
 import { diagnostic, type Diagnostic } from '../../diagnostics/diagnostic.js';
 import type { FixedFile } from '../../fix/edited-files.js';
 import type { FileRead, System } from '../../platform/system.js';
+import { decodeText } from '../../source/decode.js';
 import { startOf } from '../../source/source.js';
 import {
   prepareReplacement,
@@ -58,7 +59,8 @@ async function prepare(system: System, file: FixedFile): Promise<PreparedFile | 
   const read = system.readFile(path);
   if ('failure' in read) return notWritten(file, read.detail);
   const byteOrderMark = byteOrderMarkOf(read);
-  if (new TextDecoder().decode(read.bytes) !== before)
+  const decoded = decodeText(read.bytes);
+  if (!decoded.ok || decoded.value.text !== before)
     return notWritten(file, 'it was changed in the meantime');
   const target = system.realPath(path);
   const copy = await prepareReplacement(system, {
@@ -98,7 +100,6 @@ function notWritten({ path, name }: FixedFile, detail: string): Diagnostic {
 
 /** Returns the byte-order mark at the start of a file, or an empty string. */
 export function byteOrderMarkOf(read: FileRead): string {
-  const hasMark =
-    'bytes' in read && [0xef, 0xbb, 0xbf].every((byte, index) => read.bytes[index] === byte);
-  return hasMark ? '\ufeff' : '';
+  const decoded = 'bytes' in read ? decodeText(read.bytes) : undefined;
+  return decoded?.ok === true && decoded.value.hasMark ? '\ufeff' : '';
 }

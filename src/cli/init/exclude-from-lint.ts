@@ -3,6 +3,7 @@
  * has no other way to skip the file. Does nothing if ansible-lint is not configured.
  */
 import { basename, dirname, join } from 'node:path';
+import { byteOrderMark, decodeText, describeNotText } from '../../source/decode.js';
 import { relativePath } from '../../source/relative-path.js';
 import { replaceFile } from '../../platform/replace-file.js';
 import { addToYamlList } from '../../syntax/format/yaml-list.js';
@@ -35,17 +36,17 @@ export async function excludeFromLint(
   const added = relativePath(folder, inventory);
   const read = system.readFile(settings);
   if ('failure' in read) return { settings, added, failure: read.detail };
-  const change = addToYamlList(
-    new TextDecoder().decode(read.bytes),
-    'exclude_paths',
-    added,
-    (items) => items.some((item) => isExcluded(added, item)),
+  const decoded = decodeText(read.bytes);
+  if (!decoded.ok) return { settings, added, failure: `it is ${describeNotText(decoded.error)}` };
+  const change = addToYamlList(decoded.value.text, 'exclude_paths', added, (items) =>
+    items.some((item) => isExcluded(added, item)),
   );
   if (change === 'present') return undefined;
   if (change === 'invalid') return { settings, added, failure: '`exclude_paths` is not a list' };
   const path = system.realPath(settings);
   const scratch = join(dirname(path), `.${basename(path)}.${system.machine().randomId()}.new`);
-  const failure = await replaceFile(system, { path, text: change.text, scratch });
+  const text = (decoded.value.hasMark ? byteOrderMark : '') + change.text;
+  const failure = await replaceFile(system, { path, text, scratch });
   return { settings, added, failure: failure?.detail };
 }
 

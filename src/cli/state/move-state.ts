@@ -4,6 +4,7 @@
  */
 import { resolve } from 'node:path';
 import { diagnostic, type Diagnostic, type Outcome } from '../../diagnostics/diagnostic.js';
+import { readInputFile } from '../../load/read-input.js';
 import { changeState, planChange, type StatePlan } from '../../state/change-state.js';
 import { changesBetween } from '../../state/changes.js';
 import { locationOfState } from '../../state/declaration.js';
@@ -15,7 +16,6 @@ import { displayName } from '../../source/display-name.js';
 import { escapeControls, escapeJson } from '../../text/terminal.js';
 import { describeChange, toolName } from '../../apply/apply-inventory.js';
 import { withoutChanges, type Applied } from '../../apply/applied.js';
-import { readInputFile } from '../apply/supplied-values.js';
 import { Misuse } from '../arguments/misuse.js';
 import { notApplied } from '../../apply/own-state.js';
 import { isTerminal } from '../terminal/output.js';
@@ -56,8 +56,8 @@ export async function pushState(context: StateContext): Promise<Applied> {
   if (options.argument === undefined)
     throw new Misuse('state push requires the FILE of a state, or - for standard input');
   const source = readInputFile(system, options.argument, 'state/unreadable');
-  if ('severity' in source) return withoutChanges(path, 'failed', [source]);
-  const pushed = readEnvelope(source);
+  if (!source.ok) return withoutChanges(path, 'failed', [source.error]);
+  const pushed = readEnvelope(source.value);
   if ('fault' in pushed) return withoutChanges(path, 'failed', [pushed.fault]);
   const lost = new Set<string>();
   const { value, diagnostics } = await (options.isDryRun ? planChange : changeState)(system, {

@@ -4,6 +4,7 @@
  */
 import { delimiter, dirname, resolve } from 'node:path';
 import type { InputPipe, OutputPipe, ProgramRun, System } from '../../platform/system.js';
+import { decodeLeniently } from '../../source/decode.js';
 
 /**
  * Overrides for the user's settings, to get plain messages and no prompts. They also make Ansible
@@ -69,7 +70,7 @@ function pythonOfShebang(system: System): readonly string[] | undefined {
   const path = findAnsible(system);
   const file = path === undefined ? undefined : system.readFile(path);
   if (file === undefined || 'failure' in file) return undefined;
-  const head = new TextDecoder().decode(file.bytes.subarray(0, 512));
+  const head = decodeLeniently(file.bytes.subarray(0, 512));
   return /^#! *(\S*\/python[\d.]*) +(-\w*[EI]\w*)\n/.exec(head)?.slice(1);
 }
 

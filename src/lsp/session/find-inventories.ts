@@ -5,6 +5,7 @@
  */
 import { basename, dirname, join } from 'node:path';
 import type { Stamp, System } from '../../platform/system.js';
+import { decodeLeniently } from '../../source/decode.js';
 import { isWithin } from '../../source/relative-path.js';
 import { inventoryNames } from '../../text/inventory-names.js';
 import { isInventoryName, isMarkedEntry, mayBeEntry } from './recognize.js';
@@ -100,7 +101,7 @@ export function readText(system: System, path: string): string | undefined {
   const read = system.readFile(path);
   return 'failure' in read || read.bytes.length > maxBytes
     ? undefined
-    : new TextDecoder().decode(read.bytes);
+    : decodeLeniently(read.bytes);
 }
 
 function stampText(stamp: Stamp | object): string {

@@ -2,6 +2,7 @@
  * A `System` that overlays the editor's open documents on the disk and records the paths accessed.
  */
 import { overlay, type FileRead, type Stamp, type System } from '../../platform/system.js';
+import { decodeLeniently } from '../../source/decode.js';
 
 /** A document that is open in the editor. */
 export interface Buffer {
@@ -48,7 +49,7 @@ export function overlaySystem(
       if (
         onDisk !== undefined &&
         !('failure' in onDisk) &&
-        new TextDecoder().decode(onDisk.bytes) === buffer.text
+        decodeLeniently(onDisk.bytes) === buffer.text
       )
         return onDisk;
       return { bytes: new TextEncoder().encode(buffer.text), stamp: stampOf(buffer) };
