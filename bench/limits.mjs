@@ -1,5 +1,5 @@
 /** The extremes: start-up on a small inventory, and inventories far larger than any real one. */
-import { cpSync, symlinkSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { cost, measureInTurn, table } from './measure.mjs';
@@ -24,13 +24,10 @@ export function measureStartUp({ work, tool, env, warm }) {
     ['`validate`', ['validate'], byDefault],
     ['`explain`', ['explain', 'gena'], byDefault],
   ];
-  const tools = [tool, installRelease(join(work, 'release'))];
   const [empty, ...times] = measureInTurn(
     [
       { command: [process.execPath, join(work, 'empty.cjs')], env },
-      ...rows.flatMap(([, args, env]) =>
-        tools.map((path) => ({ command: [path, file, ...args], env })),
-      ),
+      ...rows.map(([, args, env]) => ({ command: [tool, file, ...args], env })),
     ],
     startUpRounds,
   ).map(({ seconds }) => seconds);
@@ -38,21 +35,12 @@ export function measureStartUp({ work, tool, env, warm }) {
   return `## Start-up
 
 Commands on \`examples/inventory/richt.yaml\`, compared with an empty Node.js script, which takes ${Math.round(empty * 1000)} ms.
-Medians of ${startUpRounds} rounds. The npm package saves its [compiled code](install.md#compiled-code) in the first round.
+Medians of ${startUpRounds} rounds.
 
 ${table(
-  ['command', 'checkout', 'npm package'],
-  rows.map(([title], index) => [title, ...times.slice(2 * index, 2 * index + 2).map(cell)]),
+  ['command', 'time'],
+  rows.map(([title], index) => [title, cell(times[index])]),
 )}`;
-}
-
-/** Copies the program without its compiled code, as a release does, and returns its path. */
-function installRelease(folder) {
-  const filter = (path) => path !== join(root, 'dist/compiled');
-  for (const name of ['bin', 'dist', 'package.json'])
-    cpSync(join(root, name), join(folder, name), { recursive: true, filter });
-  symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'));
-  return join(folder, 'bin/inventory-script');
 }
 
 /** Returns the section with the time and memory of `--list` on very large inventories. */

@@ -46,9 +46,8 @@ function copyFiles() {
     cpSync(join(source, file), join(stage, file), { recursive: true });
   for (const file of ['LICENSE', 'docs/inventory.schema.json'])
     cpSync(join(root, file), join(stage, basename(file)));
-  // Skip the library (`dist/index.*`), which the program does not use, and the code cache, which
-  // only works with the Node.js version that built it.
-  const filter = (path) => !/^(?:index\.|compiled$)/.test(basename(path));
+  // The program does not use the library.
+  const filter = (path) => !basename(path).startsWith('index.');
   for (const folder of ['bin', 'dist'])
     cpSync(join(root, folder), join(stage, 'server', folder), { recursive: true, filter });
   const manifest = {

@@ -6,9 +6,8 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'esbuild';
+import { buildMark } from '../build/parts.mjs';
 import { usageAsData } from '../build/usage-data.mjs';
-
-const buildMark = '(the build)';
 
 /**
  * Returns the bundle's `text` and esbuild's `metafile`. Requires the schema validators, which
@@ -69,7 +68,7 @@ function inlineLazyPackages(root) {
   return {
     name: 'inline-lazy-packages',
     setup({ onLoad }) {
-      onLoad({ filter: /\/src\/lazy-package\.ts$/ }, () => ({
+      onLoad({ filter: /\/src\/platform\/lazy-package\.ts$/ }, () => ({
         contents: `const packages = { ${list.join(' ')} };\nexport function lazyPackage(name) {\n  let loaded;\n  return () => (loaded ??= packages[name]());\n}\n`,
         loader: 'js',
         resolveDir: join(root, 'src'),

@@ -32,7 +32,7 @@
  * avoid reading a large body twice, its checksum is skipped while the file's seal (`seal.ts`) is
  * intact: the seal shows that the file was neither modified nor cut short by a crash.
  */
-import { isAbsolute, join, resolve } from 'node:path';
+import { dirname, isAbsolute, join, resolve } from 'node:path';
 import type { System } from '../platform/system.js';
 import { build } from './build.js';
 import { shortDigest } from './checksum.js';
@@ -184,14 +184,15 @@ export function entryStatus(
 }
 
 /**
- * The folder for compiled code, which contains no user data. It is used only if the cache is enabled or already exists,
- * so that nothing is written for users who never enabled it.
+ * The folder for Node's compile cache, which contains no user data. Unless the user enabled the
+ * cache, it is created only inside a folder of the user, so that `sudo` leaves nothing in another home.
  */
 export function codeFolder(disk: Disk, plan: CachePlan | undefined): string | undefined {
   if (plan === undefined) return undefined;
-  const isUsable = plan.isEnabledByUser
-    ? ensureFolder(disk, plan.folder)
-    : disk.folderStatus(plan.folder) === 'usable';
+  const isUsable =
+    plan.isEnabledByUser || disk.ownsFolder(dirname(plan.folder))
+      ? ensureFolder(disk, plan.folder)
+      : disk.folderStatus(plan.folder) === 'usable';
   return isUsable ? join(plan.folder, codeFolderName) : undefined;
 }
 

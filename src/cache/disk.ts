@@ -1,15 +1,12 @@
 /**
  * Access to the cache's own folder, separate from `platform/system.ts` because it works on open files. Nothing here throws: if
  * an operation fails, the result is undefined or false, and the caller continues without a cache. Since the cache
- * contains inventory data, only folders and files that no other user can access are used. Compiled code in the
- * installation is the exception: every user may read it.
+ * contains inventory data, only folders and files that no other user can access are used.
  */
 import {
-  accessSync,
   closeSync,
   constants,
   fstatSync,
-  fsyncSync,
   futimesSync,
   lstatSync,
   openSync,
@@ -22,7 +19,7 @@ import {
   writeSync,
   type Stats,
 } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { isRunning, makeFolders } from '../platform/machine.js';
 
 /** A file that is open for reading. */
@@ -56,10 +53,8 @@ export interface Disk {
   readAt(descriptor: number, target: Uint8Array, position: number): boolean;
   /** Creates a file that only the user can access, open for writing. */
   create(path: string): number | undefined;
-  /** Whether a folder belongs to the user, who can also write to it. */
-  ownsWritableFolder(path: string): boolean;
-  /** Creates a file that all users can read, and its folder, and flushes it to disk. */
-  createPublic(path: string, bytes: Uint8Array): boolean;
+  /** Whether a folder exists and belongs to the user. */
+  ownsFolder(path: string): boolean;
   write(descriptor: number, bytes: Uint8Array): boolean;
   /** The time of the last change to an open file or its metadata. */
   changedAt(descriptor: number): number | undefined;
@@ -122,25 +117,8 @@ export const nodeDisk: Disk = {
       ),
     );
   },
-  ownsWritableFolder: (path) =>
-    attempt(() => {
-      accessSync(path, constants.W_OK);
-      return statSync(path).uid === process.geteuid?.();
-    }) ?? false,
-  createPublic(path, bytes) {
-    const descriptor = attempt(() => {
-      makeFolders(dirname(path), 0o755);
-      return openSync(path, 'wx', 0o644);
-    });
-    if (descriptor === undefined) return false;
-    const isComplete =
-      nodeDisk.write(descriptor, bytes) &&
-      succeeds(() => {
-        fsyncSync(descriptor);
-      });
-    nodeDisk.close(descriptor);
-    return isComplete;
-  },
+  ownsFolder: (path) =>
+    attempt(() => statSync(path, { throwIfNoEntry: false }))?.uid === process.geteuid?.(),
   write(descriptor, bytes) {
     for (let done = 0; done < bytes.length;) {
       const from = done;

@@ -7,11 +7,7 @@ export const maxFolderBytes = 1024 ** 3;
 /** The maximum size of an entry; larger output is not cached. */
 export const maxEntryBytes = maxFolderBytes / 2;
 
-/** Leaves room for several program versions, each with several compiled parts. */
-const maxCodeFiles = 8;
-
 const entryEnding = '.entry';
-const codeEnding = '.code';
 const partEnding = '.part';
 
 /**
@@ -23,11 +19,6 @@ const abandonedMilliseconds = 60 * 60 * 1000;
 /** The file name of the entry with this name. */
 export function entryFile(name: string): string {
   return `${name}${entryEnding}`;
-}
-
-/** The file name of the compiled code with this name. */
-export function codeFile(name: string): string {
-  return `${name}${codeEnding}`;
 }
 
 /** Returns a unique temporary path for a file that will be renamed to `path`. */
@@ -69,16 +60,6 @@ export function clearFolder(disk: Disk, folder: string): readonly FileInFolder[]
     .filter(
       ({ name, path }) => endings.some((ending) => name.endsWith(ending)) && disk.remove(path),
     );
-}
-
-/** Removes abandoned files, and all compiled code except for the newest. */
-export function tidyCode(disk: Disk, folder: string, currentTime: number): void {
-  const files = disk.list(folder);
-  for (const file of files) if (isAbandoned(disk, file, currentTime)) disk.remove(file.path);
-  const code = files
-    .filter(({ name }) => name.endsWith(codeEnding))
-    .sort((a, b) => b.modifiedAt - a.modifiedAt);
-  for (const { path } of code.slice(maxCodeFiles)) disk.remove(path);
 }
 
 function isAbandoned(disk: Disk, { name, modifiedAt }: FileInFolder, currentTime: number): boolean {

@@ -8,14 +8,7 @@ import { crashText } from '../secrecy/crash-text.js';
 import { nodeSystem } from '../platform/system.js';
 import { mayBeCommand, parseHotArguments, type HotRequest } from './ansible/hot-arguments.js';
 import { deliver, writeErr, type CommandResult } from './terminal/output.js';
-import {
-  saveCompiledCode,
-  loadCompletion,
-  loadHot,
-  loadProgram,
-  loadUsage,
-  scriptPathOf,
-} from './parts.js';
+import { loadCompletion, loadHot, loadProgram, loadUsage, scriptPathOf } from './parts.js';
 import { answerFromCache } from './ansible/stored.js';
 import { escapeLines } from '../text/terminal.js';
 
@@ -63,11 +56,9 @@ async function main(): Promise<void> {
   // Node.js would print the whole message of an exception in a timer or listener, as in `--watch`.
   process.on('uncaughtException', (error) => process.exit(reportBug(error)));
   try {
-    const exitCode = deliver(
+    process.exitCode = deliver(
       await run(processArguments(), scriptPathOf(process.argv, process.env)),
     );
-    process.exitCode = exitCode;
-    if (exitCode === 0) saveCompiledCode();
   } catch (error) {
     process.exitCode = reportBug(error);
   }

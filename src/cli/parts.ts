@@ -1,12 +1,9 @@
 /**
  * The parts of the program that `main.ts` loads on demand. In the build, each is a separate file
- * next to the program, loaded with its cached compiled code if there is any. When running from
- * source, each is a normal module.
+ * next to the program (`scripts/build/parts.mjs`). When running from source, each is a normal module.
  */
 import { codeFolder, planCache, type CacheFlag } from '../cache/cache.js';
-import { loadPart, type LoadedPart } from '../cache/code-cache.js';
 import { nodeDisk } from '../cache/disk.js';
-import { requireCompiled, saveInstalledCode, type UnsavedCode } from '../cache/installed-code.js';
 import { nodeSystem } from '../platform/system.js';
 
 /** Set by `scripts/build/build.mjs`. */
@@ -15,12 +12,10 @@ declare const inventoryScriptBuild: string | undefined;
 /** True in the standalone binary, which contains its parts as modules. */
 declare const inventoryScriptIsSingle: boolean | undefined;
 
-/** `bin/inventory-script` sets `unsavedCode` if it found no usable compiled code for this file. */
-declare const module: { readonly unsavedCode?: UnsavedCode };
-
-const loaded: LoadedPart[] = [];
-const unsaved: UnsavedCode[] = [];
-let maySave = false;
+/** Node.js 20 has no compile cache. */
+interface CompileCache {
+  readonly enableCompileCache?: (folder: string) => unknown;
+}
 
 /**
  * Returns the path by which the program was started. The standalone binary's wrapper script passes
@@ -63,20 +58,11 @@ export async function loadCompletion(): Promise<typeof import('./completion/comp
   return load('complete.cjs', undefined) as typeof import('./completion/complete.js');
 }
 
-/** Caches the compiled code of the loaded parts, after all work is done. */
-export function saveCompiledCode(): void {
-  for (const part of loaded) part.saveCode();
-  if (!maySave) return;
-  if (module.unsavedCode !== undefined) unsaved.push(module.unsavedCode);
-  saveInstalledCode(nodeSystem, nodeDisk, __dirname, unsaved);
-}
-
 function load(name: string, flag: CacheFlag): unknown {
-  const plan = planCache(nodeSystem, flag);
-  maySave = plan !== undefined;
-  const requirePart = requireCompiled(nodeSystem, require, __dirname, unsaved);
-  const source = { path: `${__dirname}/${name}`, require, requirePart };
-  const part = loadPart(nodeSystem, nodeDisk, source, codeFolder(nodeDisk, plan));
-  loaded.push(part);
-  return part.exports;
+  const { enableCompileCache } = module.constructor as CompileCache;
+  if (enableCompileCache !== undefined) {
+    const folder = codeFolder(nodeDisk, planCache(nodeSystem, flag));
+    if (folder !== undefined) enableCompileCache(folder);
+  }
+  return require(`${__dirname}/${name}`);
 }

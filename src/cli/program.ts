@@ -7,7 +7,7 @@ import type { Context } from './arguments/context.js';
 import type { Command, CommandUsage } from './arguments/define-command.js';
 import { commandFirst, commandOf, valueFlags } from './arguments/file-first.js';
 import { helpText } from './arguments/help.js';
-import { checkCommand, isMisuse, Misuse, misuse } from './arguments/misuse.js';
+import { checkCommand, Misuse, misuse } from './arguments/misuse.js';
 import { quickParse } from './arguments/quick-parse.js';
 import { readFiles, readOptions, type ParsedArguments } from './arguments/read-options.js';
 import { withOutputFormat } from './arguments/output-format.js';
@@ -69,7 +69,7 @@ export async function runProgram(
     const result = await selectedCommand.run(context, readOptions(selectedCommand, parsed));
     return safeResult(system, result, outputKind(selectedCommand, parsed), context.colour);
   } catch (error) {
-    if (isMisuse(error)) return misuse(error, selectedCommand, args, commands);
+    if (error instanceof Misuse) return misuse(error, selectedCommand, args, commands);
     throw error;
   }
 }

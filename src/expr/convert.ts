@@ -8,7 +8,7 @@ import { unknownText, type Entry, type Node, type UnknownNode } from '../syntax/
 import type { Span, Spanned } from '../source/source.js';
 import { mayBecomeTemplate } from '@inventory-script/jinja/template-markers';
 import { textOfResult, trusted, type Final, type Raw, type Unknown } from './expressions.js';
-import { dictOf, list } from '@inventory-script/jinja';
+import { dictOf, list } from '@inventory-script/jinja/values';
 
 /** Converts a merged value. A string may be a template unless it is marked `!unsafe`. */
 export function rawOfNode(node: Node): Raw {

@@ -61,7 +61,7 @@ export function startOf(source: Source): Span {
  */
 export const nowhere: Span = startOf({ path: '', name: '', text: '' });
 
-/** Whether a span is `nowhere`. Compares by value, because each bundle has its own copy. */
+/** Whether a span is `nowhere`. Compares by value, because redaction copies sources. */
 export function isNowhere({ source }: Span): boolean {
   return source.path === '' && source.name === '' && source.text === '';
 }

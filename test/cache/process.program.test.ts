@@ -140,14 +140,15 @@ describe('the cache between processes', () => {
     expect(entriesIn(sandbox)).to.deep.equal([]);
   });
 
-  it('continues if the cached compiled code is damaged', () => {
+  it('continues if the compile cache of Node.js is damaged', () => {
     const sandbox = createSandbox('hosts: [{name: gena}]\n');
     const args = ['--list', '--refresh-cache'];
     const first = start(sandbox, args);
-    const files = filesIn(join(sandbox.cache, 'v8'))
-      .map((name) => join(sandbox.cache, 'v8', name))
+    const files = filesIn(sandbox.cache)
+      .filter((name) => name.startsWith('v8'))
+      .map((name) => join(sandbox.cache, name))
       .filter((path) => !isFolder(path));
-    expect(files).to.not.be.empty;
+    expect(files.length > 0).to.equal('enableCompileCache' in process.getBuiltinModule('module'));
     for (const damage of [
       (bytes: Buffer) => bytes.fill(7, bytes.length >> 1),
       (bytes: Buffer) => bytes.subarray(0, 40),

@@ -3,7 +3,7 @@
  * completion loads no command.
  */
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { projectRoot, temporaryFolder } from '../support/ansible.js';
@@ -64,6 +64,17 @@ describe('the parts of the program', () => {
       expect(loaded.includes('program.cjs')).to.equal(parts.includes('program.cjs'));
     });
   }
+
+  it('that a plain --list loads contain neither the Jinja engine nor a YAML library', () => {
+    const code = run('inventory.yaml --list')
+      .parts.split(' ')
+      .map((name) => readFileSync(join(projectRoot, 'dist', name), 'utf8'))
+      .join('');
+    const has = (name: string): boolean => code.includes(name);
+    expect(
+      ['function readSections(', 'function parseTemplate(', 'YAMLException'].map(has),
+    ).to.deep.equal([true, false, false]);
+  });
 
   it('treat the name of a command as a command, even if a folder has the same name', () => {
     expect(run('show --list')).to.deep.include({

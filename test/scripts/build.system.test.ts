@@ -1,6 +1,14 @@
 /** `scripts/build/build.mjs` on a tiny project, whose output is easy to predict. */
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { projectRoot, temporaryFolder } from '../support/ansible.js';
@@ -40,7 +48,7 @@ describe('scripts/build/build.mjs', () => {
     write('src/schema/inventory.schema.json', JSON.stringify(schema));
     mkdirSync(join(root, 'src/diagnostics/catalogue'), { recursive: true });
     write('src/cli/main.ts', main);
-    for (const part of ['hot', 'program']) write(`src/cli/${part}.ts`, 'export {};\n');
+    for (const part of ['ansible/hot', 'program']) write(`src/cli/${part}.ts`, 'export {};\n');
     write(
       'src/index.ts',
       `import { distance } from 'fastest-levenshtein';\n/** Edits. */\nexport function edits(a: string, b: string): number { return distance(a, b); }\n`,
@@ -118,6 +126,21 @@ describe('scripts/build/build.mjs', () => {
         'build: late modules can only export functions\nsrc/late.ts exports Late\nsrc/late.ts exports limit\n',
     });
     expect(run('dist/cli.cjs').stdout).to.equal('started\nloaded\n42\n');
+  });
+
+  it('gives all parts the same copy of a module, and removes the files of earlier builds', () => {
+    const head = '/** Loads late: few need it. */\nimport { Fault } from "./fault.js";\n';
+    write('src/fault.ts', 'export class Fault {}\n');
+    write('src/late.ts', `${head}export const make = () => new Fault();\n`);
+    write('src/later.ts', `${head}export const isFault = (x: unknown) => x instanceof Fault;\n`);
+    write(
+      'src/cli/main.ts',
+      'import { make } from "../late.js";\nimport { isFault } from "../later.js";\nconsole.log(isFault(make()));\n',
+    );
+    write('dist/old.cjs', '');
+    expect(build()).to.include({ stderr: '', status: 0 });
+    expect(run('dist/cli.cjs').stdout).to.equal('true\n');
+    expect(readdirSync(join(root, 'dist'))).to.not.include('old.cjs');
   });
 
   it('names a schema that cannot be compiled, and fails', () => {

@@ -12,14 +12,8 @@ const developmentFields = ['scripts', 'devDependencies', 'workspaces'];
 export function buildNpmPackage({ release }) {
   return withScratch(release, async (scratch) => {
     const included = manifest.files.filter((path) => !path.startsWith('!'));
-    // Compiled code is not published, and a running program may be adding files to it.
-    const filter = (path) => path !== join(root, 'dist/compiled');
     for (const path of [...included, 'README.md', 'LICENSE'])
-      cpSync(join(root, path), join(scratch, path), {
-        recursive: true,
-        verbatimSymlinks: true,
-        filter,
-      });
+      cpSync(join(root, path), join(scratch, path), { recursive: true, verbatimSymlinks: true });
     const fields = Object.entries(manifest).filter(([name]) => !developmentFields.includes(name));
     writeFileSync(
       join(scratch, 'package.json'),

@@ -20,14 +20,6 @@ export class Misuse extends Error {
   override readonly name = 'Misuse';
 }
 
-/**
- * Checks the name instead of using `instanceof`, because each late-loaded module has its own copy
- * of the class in the build.
- */
-export function isMisuse(error: unknown): error is Misuse {
-  return error instanceof Error && error.name === 'Misuse';
-}
-
 /** An inventory in the position of another operand. */
 export class MisplacedInventory extends Misuse {
   constructor(readonly operand: string) {

@@ -5,7 +5,7 @@
 import yargs, { type Argv, type Options } from 'yargs';
 import type { CommandUsage, Flag } from './define-command.js';
 import { flagsOf } from './known-flags.js';
-import { isMisuse, Misuse } from './misuse.js';
+import { Misuse } from './misuse.js';
 import type { ParsedArguments } from './read-options.js';
 
 /** The flags and operands in `words`, which start with the command. Rejects with a `Misuse`. */
@@ -31,7 +31,7 @@ function describeProgram(commands: readonly CommandUsage[]): Argv {
     .help(false)
     .strict()
     .fail((message: string | null, error: Error | undefined) => {
-      if (isMisuse(error) || (error !== undefined && message === null)) throw error;
+      if (error instanceof Misuse || (error !== undefined && message === null)) throw error;
       throw new Misuse(message ?? '');
     });
   for (const command of commands)

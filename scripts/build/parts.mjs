@@ -1,0 +1,188 @@
+/**
+ * Bundles the program into the CommonJS files of `dist/`:
+ *   cli.cjs, complete.cjs, usage.cjs   self-contained, so that a cache hit or a completion loads little else
+ *   hot.cjs, program.cjs               the answer for Ansible, and the full command line
+ *   full-parse.cjs, server.cjs, …      one file for each late module
+ *   shared-*.cjs                       the modules that several files of the last two rows use, each exactly once
+ */
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
+import { common, fromRoot } from './build-files.mjs';
+import { usageAsData } from './usage-data.mjs';
+
+/** Placeholder for the name of the build, which is only known when all parts are built. */
+export const buildMark = '(the build)';
+
+const hot = 'src/cli/ansible/hot.ts';
+const program = 'src/cli/program.ts';
+const selfContained = {
+  cli: 'src/cli/main.ts',
+  complete: 'src/cli/completion/complete.ts',
+  usage: 'src/cli/usage.ts',
+};
+
+// Node reads and V8 scans ASCII faster. Names are kept for stack traces.
+const compact = { charset: 'ascii', minifySyntax: true, minifyWhitespace: true };
+
+// yargs looks up where it is installed. With this value it uses our package.json and finds no translations, so that
+// messages are the same on every machine.
+const banner = `"use strict";const bundleMeta = { get url() { return require('node:url').pathToFileURL(__dirname + '/node_modules/bundle.mjs').href; } };`;
+
+/** Returns the `files` as `{path, text}`, and esbuild's `metafiles`. */
+export async function buildParts({ build, transform }) {
+  const [late, usage] = await Promise.all([
+    findLateModules(build),
+    existsSync(fromRoot(selfContained.usage)) ? usageAsData(build, common()) : [],
+  ]);
+  const options = {
+    ...common(),
+    ...compact,
+    outdir: fromRoot('dist'),
+    outExtension: { '.js': '.cjs' },
+    plugins: [loadLate(late), usage].flat(),
+    external: late.map(({ name }) => `./${name}.cjs`),
+    define: {
+      'import.meta.url': 'bundleMeta.url',
+      inventoryScriptBuild: JSON.stringify(buildMark),
+      inventoryScriptIsSingle: 'false',
+    },
+  };
+  const [alone, sharing] = await Promise.all([
+    build({
+      ...options,
+      entryPoints: Object.entries(selfContained)
+        .filter(([, path]) => existsSync(fromRoot(path)))
+        .map(([name, path]) => ({ in: path, out: name })),
+      format: 'cjs',
+      banner: { js: banner },
+    }),
+    buildSharing(build, options, late),
+  ]);
+  // esbuild can only split ES modules, but late modules must load synchronously.
+  const asCommonJs = {
+    ...compact,
+    format: 'cjs',
+    target: options.target,
+    supported: { 'dynamic-import': false },
+    banner,
+  };
+  const converted = sharing.outputFiles.map(async ({ path, text }) => ({
+    path,
+    text: (await transform(text, asCommonJs)).code,
+  }));
+  const files = [...alone.outputFiles, ...(await Promise.all(converted))];
+  checkLate(late, files);
+  return { files, metafiles: [alone.metafile, sharing.metafile] };
+}
+
+/**
+ * esbuild makes one file of the modules that the same entry points import. Each entry point
+ * therefore imports the whole part that runs before it, which keeps that part in one file.
+ */
+function buildSharing(build, options, late) {
+  const entries = new Map([
+    ['hot', `export * from './${hot}';`],
+    ['program', `import './${hot}'; export * from './${program}';`],
+  ]);
+  for (const { name, path, isForCommands } of late) {
+    if (entries.has(name) || name in selfContained)
+      throw new Error(`${path} needs another name: another part is built to ${name}.cjs`);
+    const before = isForCommands ? `import './${program}';` : '';
+    entries.set(name, `import './${hot}'; ${before} export * from './${path}?itself';`);
+  }
+  const entryPlugin = {
+    name: 'entries',
+    setup({ onResolve, onLoad }) {
+      onResolve({ filter: /^part:/ }, ({ path }) => ({ path: path.slice(5), namespace: 'part' }));
+      onLoad({ filter: /^/, namespace: 'part' }, ({ path }) => ({
+        contents: entries.get(path),
+        resolveDir: fromRoot(),
+      }));
+    },
+  };
+  return build({
+    ...options,
+    entryPoints: [...entries.keys()].map((name) => ({ in: `part:${name}`, out: name })),
+    plugins: [entryPlugin, ...options.plugins],
+    format: 'esm',
+    splitting: true,
+    chunkNames: 'shared-[hash]',
+  });
+}
+
+/**
+ * Finds the modules whose opening comment contains `Loads late: `. `isForCommands` is true if only
+ * the full command line can load the module.
+ */
+async function findLateModules(build) {
+  const paths = readdirSync(fromRoot('src'), { recursive: true })
+    .filter((name) => name.endsWith('.ts') && !name.endsWith('.d.ts'))
+    .map((name) => `src/${name.replaceAll('\\', '/')}`)
+    .filter((path) =>
+      /^\/\*\*[^]*?\*\//.exec(readFileSync(fromRoot(path), 'utf8'))?.[0].includes('Loads late: '),
+    )
+    .sort();
+  const { metafile } = await build({
+    ...common(),
+    entryPoints: [hot, ...paths],
+    outdir: fromRoot('dist'),
+    format: 'esm',
+    splitting: true,
+    packages: 'external',
+  });
+  const forAnsible = new Set([hot]);
+  for (const path of forAnsible)
+    for (const imported of metafile.inputs[path]?.imports ?? []) forAnsible.add(imported.path);
+  return paths.map((path) => ({
+    path,
+    name: basename(path, '.ts'),
+    exports: Object.values(metafile.outputs).find(({ entryPoint }) => entryPoint === path).exports,
+    isForCommands: !forAnsible.has(path) && !path.startsWith('src/cli/completion/'),
+  }));
+}
+
+/** Replaces each export of a late module with a stub that loads the module when called. */
+function loadLate(late) {
+  return {
+    name: 'load-late',
+    setup({ onLoad }) {
+      for (const { path, name, exports } of late) {
+        const stubs = exports.map(
+          (id) => `export const ${id} = (...args) => load().${id}(...args);`,
+        );
+        const contents = `let part;\nconst load = () => (part ??= require('./${name}.cjs'));\n${stubs.join('\n')}`;
+        onLoad({ filter: new RegExp(`/${path.replaceAll('.', '\\.')}$`) }, ({ suffix }) =>
+          suffix === '?itself' ? undefined : { contents, resolveDir: fromRoot('src') },
+        );
+      }
+    },
+  };
+}
+
+/**
+ * In the build, every export of a late module becomes a function that loads it. An export that is not a function would therefore
+ * behave differently in the program and in the sources, so it is an error.
+ */
+function checkLate(late, files) {
+  const scratch = mkdtempSync(join(tmpdir(), 'inventory-script-late-'));
+  try {
+    for (const { path, text } of files) writeFileSync(join(scratch, basename(path)), text);
+    const script = `for (const { path, name } of JSON.parse(process.argv[1])) {
+      for (const [id, value] of Object.entries(require('./' + name + '.cjs'))) {
+        if (typeof value !== 'function' || /^class\\b/.test(value.toString())) require('node:fs').writeSync(3, '\\n' + path + ' exports ' + id);
+      }
+    }`;
+    const run = spawnSync(process.execPath, ['-e', script, JSON.stringify(late)], {
+      cwd: scratch,
+      encoding: 'utf8',
+      stdio: ['ignore', 'ignore', 'pipe', 'pipe'],
+    });
+    if (run.status !== 0) throw new Error(`a late module cannot be loaded\n${run.stderr}`);
+    if (run.output[3] !== '')
+      throw new Error(`late modules can only export functions${run.output[3]}`);
+  } finally {
+    rmSync(scratch, { recursive: true, force: true });
+  }
+}
