@@ -64,5 +64,5 @@ function load(name: string, flag: CacheFlag): unknown {
     const folder = codeFolder(nodeDisk, planCache(nodeSystem, flag));
     if (folder !== undefined) enableCompileCache(folder);
   }
-  return require(`${__dirname}/${name}`);
+  return module.require(`${__dirname}/${name}`);
 }
