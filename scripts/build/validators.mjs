@@ -2,8 +2,17 @@
 import { readFileSync } from 'node:fs';
 import { common, fromRoot, importOrExplain, writeIfChanged } from './build-files.mjs';
 
-/** Sections that most inventories do not have. They have a separate validator that loads late. */
-const lateSections = ['host_defaults', 'types', 'variables', 'upstreams', 'exports', 'state'];
+/** The sections of most inventories. All others have a separate validator that loads late. */
+const commonSections = [
+  'plugin',
+  'include',
+  'hosts',
+  'vars',
+  'tags',
+  'services',
+  'secret_sources',
+  'ansible',
+];
 
 /**
  * Compiles the schema to two self-contained modules with type declarations. Files are only written
@@ -19,7 +28,9 @@ export async function buildValidators(build) {
   );
   delete inventory.$schema; // only allowed at the root of a schema
   const files = ['inventory', ...Object.keys(definitions).filter((name) => name.endsWith('_file'))];
-  const late = lateSections.filter((name) => inventory.properties?.[name] !== undefined);
+  const late = Object.keys(inventory.properties ?? {}).filter(
+    (name) => !commonSections.includes(name),
+  );
   const sections = {
     type: 'object',
     properties: Object.fromEntries(late.map((name) => [name, inventory.properties[name]])),

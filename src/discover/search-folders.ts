@@ -6,6 +6,7 @@ import { basename, dirname, join } from 'node:path';
 import { readDeclarations } from '../load/read-declarations.js';
 import type { FileStore } from '../load/file-store.js';
 import { decodeLeniently } from '../source/decode.js';
+import { sections } from '../schema/sections.js';
 import { parseDocument } from '../syntax/read/parse.js';
 import type { System } from '../platform/system.js';
 import { inventoryNames } from '../text/inventory-names.js';
@@ -17,24 +18,6 @@ import { nearest } from '../text/suggest.js';
 export type IgnoredBelow = (folder: string) => Promise<readonly string[]>;
 
 const skippedFolders: ReadonlySet<string> = new Set(['node_modules', 'group_vars', 'host_vars']);
-
-/** The top-level keys of an inventory. */
-export const sections: ReadonlySet<string> = new Set([
-  'plugin',
-  'include',
-  'hosts',
-  'host_defaults',
-  'vars',
-  'tags',
-  'services',
-  'secret_sources',
-  'types',
-  'variables',
-  'upstreams',
-  'exports',
-  'state',
-  'ansible',
-]);
 
 /** True for YAML files, and for files without an extension, which may have a shebang. */
 export function mayBeInventory(path: string): boolean {

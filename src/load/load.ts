@@ -12,6 +12,7 @@ import type { Components, FileDefinitions, Inclusion, Service } from '../model/i
 import { checkLocal } from '../model/local-path.js';
 import { secretSpansOf } from '../model/secret-spans.js';
 import { fieldsOf, schemaOf, type FileKind } from '../schema/locate.js';
+import { sections } from '../schema/sections.js';
 import { isAnsibleGroup, validateShape } from '../schema/validate.js';
 import { writeText } from '../syntax/advice.js';
 import {
@@ -221,15 +222,6 @@ function loadFile(loading: Loading, kind: FileKind, { path, from, chain }: Pendi
   for (const include of definitions.includes) loadIncludes(loading, include, [...chain, real]);
 }
 
-/** The sections that can define names or hosts, with the node kind that each expects. */
-const definitionSections: ReadonlyMap<string, Node['kind']> = new Map([
-  ['hosts', 'list'],
-  ['host_defaults', 'map'],
-  ['include', 'list'],
-  ['tags', 'map'],
-  ['services', 'map'],
-]);
-
 /**
  * False if a reported error hides some definitions: a section name is misspelt, a section has the
  * wrong type, or the file is in Ansible's own inventory format.
@@ -238,8 +230,11 @@ function hasAllDefinitions(root: MapNode, kind: FileKind): boolean {
   const fields = fieldsOf(schemaOf(kind), root);
   return root.entries.every(({ key, value }) => {
     if (!fields.includes(key))
-      return !definitionSections.has(nearest(key, fields) ?? '') && !isAnsibleGroup(root, key);
-    const expected = definitionSections.get(key);
+      return (
+        sections.get(nearest(key, fields) ?? '')?.definesNamesIn === undefined &&
+        !isAnsibleGroup(root, key)
+      );
+    const expected = sections.get(key)?.definesNamesIn;
     return expected === undefined || value.kind === expected || value.kind === 'null';
   });
 }

@@ -7,6 +7,8 @@ import type { Outcome } from '../diagnostics/diagnostic.js';
 import { buildDefinitions } from '../model/build.js';
 import type { FileDefinitions } from '../model/inventory.js';
 import { secretSpansOf } from '../model/secret-spans.js';
+import type { FileKind } from '../schema/locate.js';
+import { sections } from '../schema/sections.js';
 import { validateShape } from '../schema/validate.js';
 import { withoutOddBlanks } from '../syntax/errors/odd-blanks.js';
 import { displayName } from '../source/display-name.js';
@@ -15,11 +17,10 @@ import type { PeerReader } from '../upstream/graph.js';
 import type { FileStore } from './file-store.js';
 import { includeTree } from './named-files.js';
 
-/** The sections that consumers see, for each kind of file. */
-const publicSections: Readonly<Record<'inventory' | 'included_file', ReadonlySet<string>>> = {
-  inventory: new Set(['upstreams', 'exports', 'state', 'types', 'include']),
-  included_file: new Set(['upstreams', 'exports', 'types', 'include']),
-};
+/** Whether consumers see a section. Only the entry file can have `state`. */
+function isPublic(key: string, kind: FileKind): boolean {
+  return sections.get(key)?.isPublic === true && (kind === 'inventory' || key !== 'state');
+}
 
 /**
  * Returns the definitions in the entry file at `path`, followed by those in its included files.
@@ -57,16 +58,16 @@ export function peerReader(store: FileStore): PeerReader {
 function readFile(
   store: FileStore,
   path: string,
-  kind: keyof typeof publicSections,
+  kind: FileKind,
 ): Outcome<FileDefinitions | undefined> {
   const { value: document, diagnostics } = store.open(path);
   if (document?.root === undefined) return { value: undefined, diagnostics };
   const { root } = document;
-  const sections =
+  const visible =
     root.kind === 'map'
-      ? { ...root, entries: root.entries.filter(({ key }) => publicSections[kind].has(key)) }
+      ? { ...root, entries: root.entries.filter(({ key }) => isPublic(key, kind)) }
       : root;
-  const faults = withoutOddBlanks(document, validateShape(sections, kind));
-  const definitions = sections.kind === 'map' ? buildDefinitions(path, sections) : undefined;
+  const faults = withoutOddBlanks(document, validateShape(visible, kind));
+  const definitions = visible.kind === 'map' ? buildDefinitions(path, visible) : undefined;
   return { value: definitions, diagnostics: [...diagnostics, ...faults] };
 }

@@ -5,6 +5,7 @@
  */
 import type { Diagnostic } from '../diagnostics/diagnostic.js';
 import type { Host, Tag } from '../model/inventory.js';
+import { sections } from '../schema/sections.js';
 import type { Document, Entry, MapNode } from '../syntax/node.js';
 import { memo } from '../collections/memo.js';
 
@@ -14,18 +15,10 @@ export type LacksLayer = (host: Host, tags: readonly Tag[]) => boolean;
 /** Tag fields that do not affect variables. */
 const harmlessTagFields: ReadonlySet<string> = new Set(['order', 'services', 'description']);
 
-/** Sections that contain no variable layer. Hosts and tags are checked individually. */
-const sectionsWithoutLayers: ReadonlySet<string> = new Set([
-  'plugin',
-  'services',
-  'secret_sources',
-  'types',
-  'variables',
-  'upstreams',
-  'exports',
-  'state',
-  'ansible',
-]);
+/** Whether a section is known to contain no variable layer. */
+function isWithoutLayers(key: string): boolean {
+  return sections.has(key) && sections.get(key)?.affectsLayers !== true;
+}
 
 /**
  * Builds the predicate from the errors reported in `documents`. `complete` is false if a document
@@ -52,7 +45,7 @@ export function layersLackedBy(
         shared -= countIn(errors, section);
         if (section.key === 'hosts') findBrokenHosts(section, errors, source.path, brokenHosts);
         else findBrokenTags(section, errors, brokenTags);
-      } else if (sectionsWithoutLayers.has(section.key)) shared -= countIn(errors, section);
+      } else if (isWithoutLayers(section.key)) shared -= countIn(errors, section);
     }
     if (shared > 0) return () => true;
   }

@@ -1,5 +1,5 @@
 /**
- * Checks the sections of a file that most inventories do not have (`lateSections` in
+ * Checks the sections of a file that most inventories do not have (all but `commonSections` in
  * `scripts/build/validators.mjs`).
  * Loads late: most inventories have none of these sections.
  */

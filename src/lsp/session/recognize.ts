@@ -5,22 +5,11 @@
  */
 import { basename } from 'node:path';
 import { schemaOf } from '../../schema/locate.js';
+import { sections as ownSections } from '../../schema/sections.js';
 import { readLine } from '../../syntax/scan/lines.js';
 import { scanSections } from '../../syntax/scan/sections.js';
 import { inventoryNames } from '../../text/inventory-names.js';
 import { nearest } from '../../text/suggest.js';
-
-/** For each section, a pattern that is typical of this format and rare in others. */
-const shapes: ReadonlyMap<string, RegExp> = new Map([
-  ['hosts', /^\s*\[\s*\]|(?:- +|\{ *)["']?(?:name|tags|transport)["']?:/],
-  ['host_defaults', /\b(?:tags|transport):/],
-  ['tags', /\b(?:order|includes|services|vars):|: \{\}/],
-  ['services', /\border: +-?\d|\b(?:binaries|processes):/],
-  ['upstreams', /\bsource:/],
-  ['exports', /\b(?:type|value):/],
-  ['secret_sources', /\bfile:/],
-  ['ansible', /\b(?:compose|groups|keyed_groups):/],
-]);
 
 export function isInventoryName(name: string): boolean {
   return (inventoryNames as readonly string[]).includes(name);
@@ -92,7 +81,9 @@ export function roleOf(path: string, text: string): string {
 }
 
 function hasOwnShape(sections: ReadonlyMap<string, string>): boolean {
-  return [...shapes].some(([name, shape]) => shape.test(sections.get(name) ?? ''));
+  return [...ownSections].some(([name, { typicalText }]) =>
+    typicalText?.test(sections.get(name) ?? ''),
+  );
 }
 
 /** Accepts misspelled section names too, so that the typo gets reported. */

@@ -2,12 +2,13 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { searchFolders, sections } from '../../../src/discover/search-folders.js';
+import { searchFolders } from '../../../src/discover/search-folders.js';
 import { shareFiles } from '../../../src/discover/share-files.js';
 import { schemaOf } from '../../../src/schema/locate.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { memorySystem } from '../../support/memory-system.js';
 import { testRepository, type Files, type TestRepository } from '../../support/repository.js';
+import { sections } from '../../../src/schema/sections.js';
 
 const hosts = 'hosts:\n  - name: web1\n';
 
@@ -89,7 +90,7 @@ describe('the search for inventories', () => {
     });
 
   it('knows every section of the format', () => {
-    expect(schemaOf('inventory').properties).to.have.all.keys([...sections]);
+    expect(schemaOf('inventory').properties).to.have.all.keys([...sections.keys()]);
   });
 
   it('skips links to folders and what Git ignores, unless it is named', async () => {
