@@ -3,7 +3,13 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { fromRoot } from './build-files.mjs';
 
 const files = ['package.json', 'package-lock.json', 'tsconfig.json', 'tsconfig.build.json'];
-const folders = ['src', 'scripts', 'packages/jinja/src', 'packages/report-page/src'];
+const folders = [
+  'src',
+  'scripts',
+  'packages/collection',
+  'packages/jinja/src',
+  'packages/report-page/src',
+];
 
 const inputs = folders
   .flatMap((folder) =>

@@ -1,6 +1,6 @@
 /**
- * Generates the schema validators, the catalogue of diagnostic codes, and the script and styles of the
- * HTML report. Then builds `dist/`:
+ * Generates the schema validators, the catalogue of diagnostic codes, the files of the Ansible
+ * collection, and the script and styles of the HTML report. Then builds `dist/`:
  *   dist/*.cjs                    the program, which `bin/inventory-script` loads (see `parts.mjs`)
  *   dist/built                    when the last successful build started, for `build-if-stale.mjs`
  *   dist/index.js, dist/index.d.ts  the library and its types; its dependencies are imported, not bundled
@@ -13,6 +13,7 @@ import { existsSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'no
 import { basename } from 'node:path';
 import { common, fromRoot, importOrExplain, writeIfChanged } from './build-files.mjs';
 import { buildCatalogue } from './catalogue.mjs';
+import { embedCollection } from './collection.mjs';
 import { licensesOf } from './licenses.mjs';
 import { buildMark, buildParts } from './parts.mjs';
 import { buildValidators } from './validators.mjs';
@@ -20,6 +21,7 @@ import { buildValidators } from './validators.mjs';
 try {
   const { build, transform } = await importOrExplain('esbuild');
   buildCatalogue();
+  embedCollection();
   const generated = [
     ...(await buildValidators(build)),
     ...(existsSync(fromRoot('packages/report-page')) ? [await buildPage(build)] : []),

@@ -49,8 +49,11 @@ import {
   type EntryLocation,
 } from './write-entry.js';
 
-/** The option on the command line: `--no-cache`, `--refresh-cache`, or neither. */
-export type CacheFlag = 'avoid' | 'refresh' | undefined;
+/**
+ * The option on the command line: `--no-cache`, `--refresh-cache`, `--renew`, or none. Unlike
+ * `refresh`, `renew` does not enable the cache.
+ */
+export type CacheFlag = 'avoid' | 'refresh' | 'renew' | undefined;
 
 /** How a run may use the cache. */
 export interface CachePlan {
@@ -78,7 +81,7 @@ const folderVariable = 'INVENTORY_SCRIPT_CACHE_DIR';
  */
 export function planCache(system: System, flag: CacheFlag): CachePlan | undefined {
   const isEnabled = parseSwitch(system.env[switchVariable]);
-  if (flag === 'avoid' || (flag === undefined && isEnabled === false)) return undefined;
+  if (flag === 'avoid' || (flag !== 'refresh' && isEnabled === false)) return undefined;
   const folder = cacheFolder(system);
   if (folder === undefined) return undefined;
   return {
@@ -155,7 +158,7 @@ export function recordList(
   if (
     observations === undefined ||
     setting === 'never' ||
-    (setting === 'none' && !plan.isEnabledByUser)
+    (setting === 'none' && !isEnabledByUser(plan, options))
   )
     return undefined;
   if (!ensureFolder(disk, plan.folder)) return undefined;
@@ -164,11 +167,21 @@ export function recordList(
     key,
     options,
     createdAt: system.now(),
-    timeout: setting === 'none' ? null : (setting.timeout ?? null),
+    timeout: shorterTimeout(setting === 'none' ? undefined : setting.timeout, options),
     enabledBy: setting === 'none' ? 'environment' : 'inventory',
     observations,
   };
   return recordEntry(disk, entryLocation(plan, key), chunks, header);
+}
+
+function isEnabledByUser(plan: CachePlan, { plugin }: ListOptions): boolean {
+  return plan.isEnabledByUser || plugin?.cacheTimeout !== undefined;
+}
+
+/** The timeout of the inventory or that of Ansible, whichever ends first. */
+function shorterTimeout(own: number | undefined, { plugin }: ListOptions): number | null {
+  const ofAnsible = plugin?.cacheTimeout ?? 0;
+  return ofAnsible === 0 ? (own ?? null) : Math.min(own ?? ofAnsible, ofAnsible);
 }
 
 /** Checks whether an entry is still up to date; `foreign` means that another version wrote it. */
@@ -236,11 +249,11 @@ function findEntry(
 }
 
 function mayBeUsed(
-  { enabledBy, timeout, createdAt }: Header,
+  { enabledBy, timeout, createdAt, options }: Header,
   plan: CachePlan,
   currentTime: number,
 ): boolean {
-  if (enabledBy === 'environment' && !plan.isEnabledByUser) return false;
+  if (enabledBy === 'environment' && !isEnabledByUser(plan, options)) return false;
   return isUnexpired(timeout, createdAt, currentTime);
 }
 
@@ -251,8 +264,8 @@ function isUnexpired(timeout: number | null, createdAt: number, currentTime: num
 }
 
 /** Serializes everything that the output depends on, except for the results of `System` calls. */
-function entryKey({ path, compact, tags, services }: ListOptions): string {
-  return JSON.stringify([build, process.version, path, compact, tags, services]);
+function entryKey({ path, compact, tags, services, plugin }: ListOptions): string {
+  return JSON.stringify([build, process.version, path, compact, tags, services, plugin]);
 }
 
 function entryLocation({ folder }: CachePlan, key: string): EntryLocation {

@@ -16,6 +16,13 @@ export interface ListOptions {
   readonly compact: boolean;
   readonly tags: readonly string[];
   readonly services: readonly string[];
+  /** Set if the output is for the inventory plugin. */
+  readonly plugin?: PluginOptions | undefined;
+}
+
+export interface PluginOptions {
+  /** Set if Ansible's settings enable the cache: the lifetime of an entry in seconds, or 0 for no limit. */
+  readonly cacheTimeout: number | undefined;
 }
 
 /** The request that an entry was recorded for, and the conditions under which it is valid. */

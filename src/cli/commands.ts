@@ -6,6 +6,7 @@ import { affectedCommand } from './commands/affected.js';
 import { answerCommand } from './commands/answer.js';
 import { applyCommand } from './commands/apply.js';
 import { cacheCommand } from './commands/cache.js';
+import { collectionCommand } from './commands/collection.js';
 import { completionCommand } from './commands/completion.js';
 import { diffCommand } from './commands/diff.js';
 import { doctorCommand } from './commands/doctor.js';
@@ -42,6 +43,7 @@ export const commands: readonly Command[] = [
   ...forTask('Review a change', [diffCommand, affectedCommand]),
   ...forTask('Share values with other inventories', [applyCommand, exportsCommand, stateCommand]),
   ...forTask('Set up editors and shells', [lspCommand, schemaCommand, completionCommand]),
+  collectionCommand,
   cacheCommand,
   helpCommand,
   versionCommand,

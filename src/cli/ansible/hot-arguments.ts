@@ -5,7 +5,9 @@
  * know the command names: `mayBeCommand` only checks whether the FILE argument looks like one.
  */
 import type { CacheFlag } from '../../cache/cache.js';
+import type { PluginOptions } from '../../cache/layout.js';
 import { memo } from '../../collections/memo.js';
+import { fail, ok, type Result } from '../../collections/result.js';
 
 interface Request {
   /**
@@ -23,6 +25,8 @@ export interface ListRequest extends Request {
   readonly tags: readonly string[];
   readonly services: readonly string[];
   readonly cache: CacheFlag;
+  /** Set if the inventory plugin asks. */
+  readonly plugin?: PluginOptions | undefined;
 }
 
 export interface HostRequest extends Request {
@@ -41,8 +45,15 @@ interface HotFlags {
   readonly values: Map<string, string[]>;
 }
 
-const switches = new Set(['--list', '--compact', '--no-cache', '--refresh-cache']);
-const flagsWithValue = new Set(['--host', '--inventory', '--tag', '--service']);
+const switches = new Set(['--list', '--compact', '--no-cache', '--refresh-cache', '--renew']);
+const flagsWithValue = new Set([
+  '--host',
+  '--inventory',
+  '--tag',
+  '--service',
+  '--plugin-format',
+  '--plugin-cache',
+]);
 
 export function parseHotArguments(args: readonly string[]): HotRequest | undefined {
   const flags = collectFlags(args);
@@ -55,12 +66,19 @@ export function parseHotArguments(args: readonly string[]): HotRequest | undefin
   const common = {
     file: files[0],
     compact: flags.switches.has('--compact'),
-    cache: cacheFlagOf(flags.switches),
+    cache: chooseCacheFlag((name) => flags.switches.has(`--${name}`)),
   };
+  const plugin = readPluginFlags(
+    flags.values.get('--plugin-format')?.join(),
+    flags.values.get('--plugin-cache')?.join(),
+  );
+  if (!plugin.ok) return undefined;
   if (flags.switches.has('--list'))
-    return hosts.length === 0 ? { kind: 'list', ...common, tags, services } : undefined;
+    return hosts.length === 0
+      ? { kind: 'list', ...common, tags, services, ...(plugin.value && { plugin: plugin.value }) }
+      : undefined;
   const [host] = hosts;
-  if (host === undefined || hosts.length > 1 || tags.length > 0 || services.length > 0)
+  if (host === undefined || hosts.length > 1 || tags.length + services.length > 0 || plugin.value)
     return undefined;
   return { kind: 'host', host, ...common };
 }
@@ -72,10 +90,28 @@ export function mayBeCommand({ file }: HotRequest): boolean {
   return file !== undefined && /^[a-z][a-z-]*$/.test(file);
 }
 
-/** `--no-cache` wins over `--refresh-cache`. */
-function cacheFlagOf(flags: ReadonlySet<string>): CacheFlag {
-  if (flags.has('--no-cache')) return 'avoid';
-  return flags.has('--refresh-cache') ? 'refresh' : undefined;
+/** `--no-cache` wins over `--refresh-cache`, which wins over `--renew`. */
+export function chooseCacheFlag(
+  isSet: (name: 'no-cache' | 'refresh-cache' | 'renew') => boolean,
+): CacheFlag {
+  if (isSet('no-cache')) return 'avoid';
+  if (isSet('refresh-cache')) return 'refresh';
+  return isSet('renew') ? 'renew' : undefined;
+}
+
+/** Reads the values of `--plugin-format` and `--plugin-cache`, which the inventory plugin passes. */
+export function readPluginFlags(
+  format: string | undefined,
+  timeout: string | undefined,
+): Result<PluginOptions | undefined> {
+  if (format === undefined)
+    return timeout === undefined ? ok(undefined) : fail('--plugin-cache requires --plugin-format');
+  // The plugin recognizes this message by the name of the flag.
+  if (format !== '1') return fail(`--plugin-format expects 1, got ${JSON.stringify(format)}`);
+  if (timeout === undefined) return ok({ cacheTimeout: undefined });
+  return /^\d+$/.test(timeout)
+    ? ok({ cacheTimeout: Number(timeout) })
+    : fail(`--plugin-cache expects a number of seconds, got ${JSON.stringify(timeout)}`);
 }
 
 function collectFlags(args: readonly string[]): HotFlags | undefined {

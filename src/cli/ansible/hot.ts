@@ -4,6 +4,7 @@
  * load a command-line library.
  */
 import { emitHost, emitListChunks } from '../../ansible/list.js';
+import { emitForPlugin } from '../../ansible/plugin-output.js';
 import { planCache, recordList, type CacheSetting } from '../../cache/cache.js';
 import { nodeDisk, type Disk } from '../../cache/disk.js';
 import { observe } from '../../cache/observe.js';
@@ -53,7 +54,7 @@ function list(
   path: string,
   disk: Disk,
 ): CommandResult | Promise<CommandResult> {
-  const { tags, services, cache } = request;
+  const { tags, services, cache, plugin } = request;
   const plan = planCache(system, cache);
   const observer = plan && observe(system);
   const answer = (resolution: Resolution): CommandResult => {
@@ -62,14 +63,14 @@ function list(
     if (!valid || diagnostics.length > 0)
       return failure(system, inReadingOrder(resolution.loaded, diagnostics));
     const { compact } = request;
-    const chunks = emitListChunks(resolved, compact);
+    const chunks = plugin ? emitForPlugin(resolved) : emitListChunks(resolved, compact);
     const run = {
-      setting: cacheSettingOf(resolution),
+      setting: cacheSettingOf(resolution, request),
       observations: observer?.observations(),
       chunks,
     };
     const recording =
-      plan && recordList(system, { disk, plan }, { path, compact, tags, services }, run);
+      plan && recordList(system, { disk, plan }, { path, compact, tags, services, plugin }, run);
     if (recording === undefined) return { exitCode: 0, stdout: textsOf(chunks), stderr: '' };
     return { exitCode: 0, stdout: recording.output, stderr: '', onDelivered: recording.finish };
   };
@@ -93,11 +94,12 @@ function unknownValueErrors(resolved: ResolvedInventory): readonly Diagnostic[] 
  * export, or if it depends on the network and no timeout is set. `never` overrides flags and the
  * environment.
  */
-function cacheSettingOf({ resolved, loaded }: Resolution): CacheSetting {
+function cacheSettingOf({ resolved, loaded }: Resolution, { plugin }: ListRequest): CacheSetting {
   const { upstreams } = loaded.workspace;
   const setting = resolved.inventory.ansible.cache ?? 'none';
   if (upstreams === undefined) return setting;
-  const isTimed = setting !== 'none' && setting.timeout !== undefined;
+  const isTimed =
+    (setting !== 'none' && setting.timeout !== undefined) || (plugin?.cacheTimeout ?? 0) > 0;
   return upstreams.holdsSecrets() || (upstreams.isRemote && !isTimed) ? 'never' : setting;
 }
 

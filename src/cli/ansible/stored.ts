@@ -36,6 +36,7 @@ export function answerFromCache(
           compact,
           tags: request.tags,
           services: request.services,
+          plugin: request.plugin,
         },
       ),
     );

@@ -128,6 +128,11 @@ export interface CommandUsage<F extends Flags = Flags, O extends Operands = Oper
   readonly isAboutInventory?: false;
   /** True for commands that finish quickly and do not show progress. */
   readonly isQuick?: true;
+  /**
+   * True if the name is read as FILE before `--list`, `--host` or a command. A command that is added
+   * after a release needs it, so that a folder with its name keeps working there.
+   */
+  readonly yieldsToFile?: true;
 }
 
 export interface Command<

@@ -29,7 +29,12 @@ export function commandFirst(
   const [file, command] = operands.map((index) => args[index] ?? '');
   const [fileIndex, commandIndex] = operands;
   if (file === undefined || fileIndex === undefined) return args;
-  if (commandNames.has(file)) return [file, ...args.filter((_, index) => index !== fileIndex)];
+  const others = args.filter((_, index) => index !== fileIndex);
+  if (commands.some(({ name, yieldsToFile }) => name === file && yieldsToFile)) {
+    if (command === undefined && args.some((argument) => /^--(?:list|host)(?:=|$)/.test(argument)))
+      return [...others, '--inventory', file];
+    if (command === undefined || !commandNames.has(command)) return [file, ...others];
+  } else if (commandNames.has(file)) return [file, ...others];
   if (command === undefined || commandIndex === undefined || !commandNames.has(command))
     return args;
   const rest = args.filter((_, index) => index !== fileIndex && index !== commandIndex);

@@ -3,7 +3,7 @@
  * does not parse.
  */
 import { answerAnsible } from '../ansible/hot.js';
-import type { HotRequest } from '../ansible/hot-arguments.js';
+import { chooseCacheFlag, readPluginFlags, type HotRequest } from '../ansible/hot-arguments.js';
 import { answerFromCache } from '../ansible/stored.js';
 import type { Context } from '../arguments/context.js';
 import { defineCommand } from '../arguments/define-command.js';
@@ -34,6 +34,20 @@ export const answerCommand = defineCommand({
       kind: 'switch',
       description: 'ignore the cached output and replace it',
     },
+    renew: {
+      kind: 'switch',
+      description: 'like --refresh-cache, but without turning the cache on',
+    },
+    'plugin-format': {
+      kind: 'text',
+      value: 'NUMBER',
+      description: 'for the inventory plugin: print its private format',
+    },
+    'plugin-cache': {
+      kind: 'text',
+      value: 'SECONDS',
+      description: 'for the inventory plugin: cache the output for this long (0: no limit)',
+    },
   },
   examples: ['inventory-script inventory.yaml --list --tag net'],
   prints: 'verbatim',
@@ -41,10 +55,14 @@ export const answerCommand = defineCommand({
   run(context, options) {
     const { file, commandNames } = context;
     const { compact, host: hosts, tag: tags, service: services } = options;
-    const cache = cacheFlagOf(options['no-cache'], options['refresh-cache']);
+    const cache = chooseCacheFlag((name) => options[name]);
+    const plugin = readPluginFlags(options['plugin-format'], options['plugin-cache']);
+    if (!plugin.ok) throw new Misuse(plugin.error);
+    if (plugin.value && !options.list) throw new Misuse('--plugin-format requires --list');
     if (options.list) {
       if (hosts.length > 0) throw new Misuse('--list and --host cannot be used together');
-      return answer(context, { kind: 'list', file, commandNames, compact, tags, services, cache });
+      const common = { file, commandNames, compact, cache };
+      return answer(context, { kind: 'list', ...common, tags, services, plugin: plugin.value });
     }
     const [host] = hosts;
     if (host === undefined)
@@ -72,12 +90,6 @@ function showLine(
     selected[name].map((value) => `--${name} ${shellWord(value)}`),
   );
   return commandFor(file)(['show', ...flags].join(' '));
-}
-
-/** `--no-cache` wins over `--refresh-cache`. */
-function cacheFlagOf(avoids: boolean, refreshes: boolean): HotRequest['cache'] {
-  if (avoids) return 'avoid';
-  return refreshes ? 'refresh' : undefined;
 }
 
 function answer(

@@ -146,13 +146,14 @@ function clearAll(disk: Disk, folder: string): readonly FileInFolder[] {
 function entryJson(system: System, { file, header }: CacheFile): object {
   if (header === undefined) return { file: file.path, size: file.size, state: 'damaged' };
   const { options, createdAt, timeout, enabledBy, hosts } = header;
-  const { path: inventory, compact, tags, services } = options;
+  const { path: inventory, compact, tags, services, plugin } = options;
   const state = entryStatus(system, header);
   return {
     inventory,
     compact,
     tags,
     services,
+    ...(plugin && { plugin: true }),
     file: file.path,
     size: file.size,
     hosts,
@@ -166,7 +167,7 @@ function entryJson(system: System, { file, header }: CacheFile): object {
 
 function entryText(system: System, { file, header }: CacheFile): string {
   if (header === undefined) return `${file.name}: ${sizeText(file.size)}, damaged`;
-  const { path, compact, tags, services } = header.options;
+  const { path, compact, tags, services, plugin } = header.options;
   const options = [
     ...tags.map((tag) => ` --tag ${tag}`),
     ...services.map((service) => ` --service ${service}`),
@@ -174,7 +175,7 @@ function entryText(system: System, { file, header }: CacheFile): string {
   ].join('');
   const until = header.timeout === null ? '' : `, for ${header.timeout} s`;
   const age = durationText(ageOf(system, header));
-  return `${path}${options}: ${counted(header.hosts, 'host')}, ${sizeText(file.size)}, ${age} old, enabled by the ${header.enabledBy}${until}, ${entryStatus(system, header)}`;
+  return `${path}${options}: ${plugin ? 'for the plugin' : counted(header.hosts, 'host')}, ${sizeText(file.size)}, ${age} old, enabled by the ${header.enabledBy}${until}, ${entryStatus(system, header)}`;
 }
 
 /** In whole seconds. */

@@ -1,0 +1,181 @@
+"""The inventory plugin: runs inventory-script once, and fills Ansible's inventory."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+name: inventory
+short_description: Read an inventory of inventory-script
+version_added: 0.1.0
+author: The inventory-script authors
+description:
+  - Gives Ansible the same groups, hosts and variables as running inventory-script as an inventory
+    script. Hosts share equal values, so plays on large inventories start much sooner.
+  - If the plugin is listed in C(enable_plugins), it reads an inventory that has the key
+    C(plugin) with the value C(inventory-script). The file does not have to be executable.
+  - Otherwise, the C(auto) plugin loads it from a small YAML file with the options below. That file
+    must be in the same folder as the inventory.
+requirements:
+  - the program inventory-script
+options:
+  plugin:
+    description: Marks the small file.
+    type: str
+    required: true
+    choices: [inventory_script.core.inventory]
+  inventory:
+    description:
+      - The name of the inventory, in the folder of the small file.
+      - The default is C(inventory.yaml), or C(inventory.yml) if only that exists.
+    type: str
+  executable:
+    description:
+      - The program, as a path or as a name on the E(PATH). A path in the small file is relative to
+        that file.
+      - The default is the program in the shebang of the inventory, or else C(inventory-script).
+    type: str
+    env:
+      - name: INVENTORY_SCRIPT_EXECUTABLE
+    ini:
+      - section: inventory_script
+        key: executable
+  tags:
+    description: Selects the hosts with any of these tags, instead of C(--tag) in the shebang.
+    type: list
+    elements: str
+  services:
+    description: Selects these services, instead of C(--service) in the shebang.
+    type: list
+    elements: str
+  cache:
+    description:
+      - Turns on the output cache of the program. Ansible's cache plugins are not used.
+      - A change to a file of the inventory takes effect at once. C(--flush-cache) and
+        M(ansible.builtin.meta) with C(refresh_inventory) renew the cache.
+    type: bool
+    default: false
+    env:
+      - name: ANSIBLE_INVENTORY_CACHE
+    ini:
+      - section: inventory
+        key: cache
+  cache_timeout:
+    description: The greatest age of a cached output, in seconds. C(0) sets no limit.
+    type: int
+    default: 3600
+    env:
+      - name: ANSIBLE_CACHE_PLUGIN_TIMEOUT
+      - name: ANSIBLE_INVENTORY_CACHE_TIMEOUT
+    ini:
+      - section: defaults
+        key: fact_caching_timeout
+      - section: inventory
+        key: cache_timeout
+"""
+
+EXAMPLES = r"""
+# For `-i inventory.yaml`, write this in ansible.cfg, as `inventory-script init --plugin` does:
+#
+# [inventory]
+# enable_plugins = inventory_script.core.inventory, host_list, script, auto, yaml, ini, toml
+# any_unparsed_is_failed = true
+
+# Without settings, as in AWX: save this as inventory_script.yml beside inventory.yaml.
+plugin: inventory_script.core.inventory
+---
+# Only the web servers of fleet.yaml, with the program of the project and a cache.
+plugin: inventory_script.core.inventory
+inventory: fleet.yaml
+executable: node_modules/.bin/inventory-script
+tags: [web]
+cache: true
+cache_timeout: 600
+"""
+
+import os
+from typing import Any
+
+from ansible.errors import AnsibleParserError
+from ansible.inventory.data import InventoryData
+from ansible.parsing.dataloader import DataLoader
+from ansible.plugins.inventory import BaseInventoryPlugin
+
+from ..plugin_utils.fill import fill_inventory
+from ..plugin_utils.inventory_file import read_plugin_key, read_shebang, replace_flag
+from ..plugin_utils.program import PROGRAM, UnusableProgram, run_program
+
+SMALL_FILE_KEYS = "plugin", "inventory", "executable", "tags", "services", "cache", "cache_timeout"
+
+
+class InventoryModule(BaseInventoryPlugin):
+    NAME = "inventory_script.core.inventory"
+
+    def verify_file(self, path: str) -> bool:
+        return super().verify_file(path) and read_plugin_key(path) in (PROGRAM, self.NAME)
+
+    def parse(
+        self, inventory: InventoryData, loader: DataLoader, path: str, cache: bool = True
+    ) -> None:
+        super().parse(inventory, loader, path, cache)
+        if read_plugin_key(path) == PROGRAM:
+            self.set_options(direct={"plugin": self.NAME})
+        else:
+            self.set_options(direct=read_small_file(loader, path))
+            path = find_inventory(path, self.get_option("inventory"))
+        try:
+            listing = run_program(*self._build_command(path, renew=not cache), loader)
+        except UnusableProgram as problem:
+            # Ansible drops the exception if one of its other plugins can read the file.
+            self.display.warning(f"{problem}; {problem.remedy}")
+            raise
+        fill_inventory(inventory, listing)
+
+    def _build_command(self, path: str, renew: bool) -> tuple[list[str], list[str]]:
+        """Returns the words that start the program, and its arguments."""
+        program, flags = read_shebang(path)
+        if executable := self.get_option("executable"):
+            program = [os.path.expanduser(executable)]
+        for option, flag in ("tags", "--tag"), ("services", "--service"):
+            if (names := self.get_option(option)) is not None:
+                flags = replace_flag(flags, flag, names)
+        if self.get_option("cache"):
+            flags.append(f"--plugin-cache={max(0, self.get_option('cache_timeout'))}")
+        if renew:
+            flags.append("--renew")
+        return program, [*flags, os.path.abspath(path)]
+
+
+def read_small_file(loader: DataLoader, path: str) -> dict[str, Any]:
+    with open(path, encoding="utf-8-sig") as file:
+        options = dict(loader.load(file.read(), file_name=path))
+    for key in options:
+        if key not in SMALL_FILE_KEYS:
+            raise AnsibleParserError(
+                f"{path} has the unknown key `{key}`; use {', '.join(SMALL_FILE_KEYS)}."
+                f" If this file is the inventory itself, write `plugin: {PROGRAM}`"
+            )
+    executable = options.get("executable")
+    if isinstance(executable, str) and os.sep in executable:
+        options["executable"] = os.path.join(os.path.dirname(path), os.path.expanduser(executable))
+    return options
+
+
+def find_inventory(small_file: str, name: str | None) -> str:
+    """Returns the path of the inventory that a small file stands for."""
+    folder = os.path.dirname(small_file)
+    paths = [
+        os.path.join(folder, each) for each in ([name] if name else ["inventory.yaml", "inventory.yml"])
+    ]
+    found = [
+        path for path in paths if os.path.isfile(path) and not os.path.samefile(path, small_file)
+    ]
+    if not found:
+        raise AnsibleParserError(
+            f"there is no inventory {paths[0]}; set `inventory` in {small_file} to the name of the"
+            " inventory in that folder"
+        )
+    if not os.path.samefile(os.path.dirname(found[0]) or ".", folder or "."):
+        raise AnsibleParserError(
+            f"{small_file} is not in the folder of {found[0]}, so Ansible would miss its"
+            " `group_vars` and `host_vars`; move the file there"
+        )
+    return found[0]

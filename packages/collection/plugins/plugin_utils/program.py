@@ -1,0 +1,77 @@
+"""Runs inventory-script, and explains why that failed."""
+
+from __future__ import annotations
+
+import json
+import re
+import subprocess
+import tempfile
+from typing import IO
+
+from ansible.errors import AnsibleParserError
+from ansible.parsing.dataloader import DataLoader
+from ansible.utils.display import Display
+
+from .listing import FORMAT, Listing, decode_listing
+
+PROGRAM = "inventory-script"
+
+# How the program refuses the flag, or this value of it.
+FORMAT_REFUSED = re.compile(r"inventory-script: (?:unknown flags? [^;(]*)?--plugin-format\b")
+EXIT_MISUSE = 2
+EXIT_NOT_FOUND = 127
+
+
+class UnusableProgram(AnsibleParserError):
+    """The program is missing, or does not fit this collection."""
+
+    def __init__(self, cause: str, remedy: str) -> None:
+        super().__init__(cause)
+        self.remedy = remedy
+
+
+def run_program(program: list[str], arguments: list[str], loader: DataLoader) -> Listing:
+    """Returns the whole inventory, or raises an `AnsibleParserError`."""
+    name = " ".join(program)
+    command = [*program, *arguments, "--list", f"--plugin-format={FORMAT}"]
+    with tempfile.TemporaryFile() as errors:
+        try:
+            process = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=errors)
+        except OSError as error:
+            raise explain_missing(name, error.strerror or str(error)) from None
+        with process:
+            listing = read_output(process.stdout, loader) if process.stdout else None
+        errors.seek(0)
+        messages = errors.read().decode(errors="replace").strip()
+    code = process.returncode
+    if code == EXIT_NOT_FOUND:
+        raise explain_missing(name, " ".join(messages.split()))
+    if code != 0 and not (code == EXIT_MISUSE and FORMAT_REFUSED.match(messages)):
+        ending = f"exit code {code}" if code > 0 else f"signal {-code}"
+        raise AnsibleParserError(messages or f"`{name}` ended with {ending} and no message")
+    if listing is None:
+        raise UnusableProgram(
+            f"the version of `{name}` does not fit the collection inventory_script.core",
+            f"update {PROGRAM}, then run `{name} collection install`",
+        )
+    if messages:
+        Display().warning(messages)
+    return listing
+
+
+def read_output(output: IO[bytes], loader: DataLoader) -> Listing | None:
+    """Reads to the end, so that the exit code is the program's own. None for another format."""
+    try:
+        if json.loads(output.readline()) == {"format": FORMAT}:
+            return decode_listing(output, loader)
+    except ValueError:
+        pass  # The output is empty, or the program ended in the middle of a line.
+    output.read()
+    return None
+
+
+def explain_missing(name: str, reason: str) -> UnusableProgram:
+    return UnusableProgram(
+        f"cannot run `{name}` ({reason})",
+        f"install {PROGRAM} on the PATH, or set INVENTORY_SCRIPT_EXECUTABLE to its path",
+    )

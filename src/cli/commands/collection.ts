@@ -1,0 +1,68 @@
+/** `collection install [DIR]`: puts the Ansible collection where Ansible finds it, offline. */
+import { resolve } from 'node:path';
+import { readAnsibleConfig, type AnsibleConfig } from '../../ansible-config/read-config.js';
+import type { System } from '../../platform/system.js';
+import { version } from '../../platform/version.js';
+import { installCollection } from '../../plugin-setup/install-collection.js';
+import {
+  collectionFolder,
+  collectionName,
+  findInstalled,
+  listCollectionsPaths,
+  withoutRootName,
+} from '../../plugin-setup/locations.js';
+import { displayName } from '../../source/display-name.js';
+import { escapeControls } from '../../text/terminal.js';
+import { defineCommand } from '../arguments/define-command.js';
+import type { TextResult } from '../terminal/output.js';
+
+export const collectionCommand = defineCommand({
+  name: 'collection',
+  summary: 'install the Ansible collection with the inventory plugin, without a network',
+  operands: {
+    ACTION: {
+      description: 'the action',
+      values: { install: 'install the collection inventory_script.core, or update it' },
+    },
+    DIR: {
+      description: 'a collections path; defaults to the first one that Ansible searches',
+      isOptional: true,
+      offers: 'folders',
+    },
+  },
+  flags: {},
+  examples: ['inventory-script collection install'],
+  prints: 'text',
+  isAboutInventory: false,
+  isQuick: true,
+  yieldsToFile: true,
+  run: ({ system }, { DIR: directory }) => runInstall(system, readAnsibleConfig(system), directory),
+});
+
+/** Installs the collection, and reports if Ansible with these settings would not use it. */
+export function runInstall(system: System, config: AnsibleConfig, directory?: string): TextResult {
+  const searched = listCollectionsPaths(system, config);
+  const path = withoutRootName(resolve(system.cwd, directory ?? searched[0] ?? '.'));
+  const show = (place: string): string => escapeControls(displayName(system.cwd, place));
+  const installed = installCollection(system, collectionFolder(path));
+  if (!installed.ok)
+    return {
+      exitCode: 1,
+      stdout: '',
+      stderr: `inventory-script: \`${show(collectionFolder(path))}\` cannot be written: ${installed.error}\n`,
+    };
+  const what = `${collectionName} ${version}`;
+  const lines = [
+    installed.value
+      ? `installed ${what} in ${show(path)}`
+      : `${what} is already installed in ${show(path)}`,
+  ];
+  const used = findInstalled(system, searched);
+  if (!searched.some((each) => system.realPath(each) === system.realPath(path)))
+    lines.push(
+      `unless that is the folder \`collections\` next to your playbooks, add it to \`collections_path\` in the section \`[defaults]\` of ansible.cfg`,
+    );
+  else if (used !== undefined && system.realPath(used) !== system.realPath(path))
+    lines.push(`Ansible uses the copy in ${show(used)}, which comes first in its collections path`);
+  return { exitCode: 0, stdout: lines.map((line) => `${line}\n`).join(''), stderr: '' };
+}
