@@ -9,12 +9,14 @@ import { findChromium } from './chromium.mjs';
 import { findEmacs } from './emacs.mjs';
 import { findNeovim, findRecentNeovim } from './neovim.mjs';
 import { findEmulator, findRpm } from './package-tools.mjs';
+import { findPythonCheckers } from './python-checkers.mjs';
 import { findS3Server } from './s3-server.mjs';
 import { findExtensionTools, findWorkbench } from './vscode-tools.mjs';
 
 const tools = {
   'ansible-core': () => findAnsibles(),
   'ansible-core 2.16 and 2.18': () => findCores(['2.16', '2.18']),
+  'ruff and mypy': () => findPythonCheckers(),
   'an S3 server': () => findS3Server(),
   rpm: () => findRpm('rpmbuild'),
   QEMU: () => findEmulator(),

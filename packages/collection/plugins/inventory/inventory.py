@@ -163,7 +163,8 @@ def find_inventory(small_file: str, name: str | None) -> str:
     """Returns the path of the inventory that a small file stands for."""
     folder = os.path.dirname(small_file)
     paths = [
-        os.path.join(folder, each) for each in ([name] if name else ["inventory.yaml", "inventory.yml"])
+        os.path.join(folder, each)
+        for each in ([name] if name else ["inventory.yaml", "inventory.yml"])
     ]
     found = [
         path for path in paths if os.path.isfile(path) and not os.path.samefile(path, small_file)

@@ -51,7 +51,9 @@ def decode_listing(lines: Iterator[bytes], loader: DataLoader) -> Listing:
         batch = json.loads(line)
         for part in batch["parts"]:
             parts.append(build(part))
-        entries += [(name, build(value)) for each in batch["entries"] for name, value in each.items()]
+        entries += [
+            (name, build(value)) for each in batch["entries"] for name, value in each.items()
+        ]
         for name, numbers in batch["hosts"].items():
             hosts[name] = list(map(entries.__getitem__, numbers))
     return Listing(groups, hosts)
