@@ -34,6 +34,7 @@ function inDefaults<Type extends SettingType>(type: Type, key: string): SettingD
 export const settings = {
   COLLECTIONS_PATHS: inDefaults('pathspec', 'collections_path'),
   DEFAULT_ASK_VAULT_PASS: inDefaults('boolean', 'ask_vault_pass'),
+  DEFAULT_HASH_BEHAVIOUR: inDefaults('string', 'hash_behaviour'),
   DEFAULT_HOST_LIST: inDefaults('pathlist', 'inventory'),
   DEFAULT_REMOTE_PORT: inDefaults('integer', 'remote_port'),
   DEFAULT_VAULT_ENCRYPT_IDENTITY: inDefaults('string', 'vault_encrypt_identity'),
@@ -49,5 +50,12 @@ export const settings = {
     type: 'list',
     env: ['ANSIBLE_INVENTORY_ENABLED'],
     ini: ['inventory.enable_plugins'],
+  },
+  PLAYBOOK_DIR: inDefaults('path', 'playbook_dir'),
+  VARIABLE_PRECEDENCE: inDefaults('list', 'precedence'),
+  YAML_FILENAME_EXTENSIONS: {
+    type: 'list',
+    env: ['ANSIBLE_YAML_FILENAME_EXT'],
+    ini: ['defaults.yaml_valid_extensions'],
   },
 } as const satisfies Record<string, SettingDefinition>;

@@ -200,6 +200,8 @@ export const codes = {
   'ansible/host-pattern': error,
   'ansible/name-clash': warning,
   'ansible/no-match': warning,
+  'ansible/unread-vars-file': warning,
+  'ansible/vars-file-type': warning,
 
   'report/no-value': error,
   'report/omitted': warning,

@@ -14,6 +14,7 @@ import type { Change, Diff, Side, SideKey } from './model.js';
 import { compareSecretSources, compareServices } from './services.js';
 import { displayText } from './display.js';
 import { compareTags } from './tags.js';
+import { compareUnreadFiles } from './unread-files.js';
 import { compareUpstreams } from './upstreams.js';
 import { compareVariables } from './variables.js';
 
@@ -32,6 +33,7 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
     ...compareSecretSources(old, current),
     ...compareExports(old, current, uses),
     ...compareUpstreams(old, current),
+    ...compareUnreadFiles(old, current),
     ...variables.changes,
   ];
   const hiddenSides: SideKey[] = [];

@@ -12,6 +12,7 @@ import type { Entry, MapNode, Node } from '../syntax/node.js';
 import { memo } from '../collections/memo.js';
 import type { Side, SideKey } from './model.js';
 import type { Difference } from './node-differences.js';
+import { listAllFiles } from '../resolve/host-files.js';
 
 /** A secret, or a word in a template, which may be the name of one. Must not be printed. */
 interface Candidate {
@@ -86,7 +87,7 @@ function secretTest(candidates: readonly Candidate[]): (candidate: Candidate) =>
   return ({ word }) => names.has(word);
 }
 
-function candidatesOf({ resolved: { inventory }, exports }: Side): readonly Candidate[] {
+function candidatesOf({ resolved: { inventory, hosts }, exports }: Side): readonly Candidate[] {
   const candidates: Candidate[] = [];
   const addSecret = (path: string): void => {
     candidates.push({ variable: '', path, identity: path });
@@ -94,6 +95,13 @@ function candidatesOf({ resolved: { inventory }, exports }: Side): readonly Cand
   for (const [layer, entries] of layersOf(inventory))
     for (const { key, value } of entries)
       collect(value, { variable: key, path: `${layer}\n${key}` }, candidates);
+  for (const { kind, owner, vars, isEncrypted, unread } of listAllFiles(hosts)) {
+    const layer = `${kind} ${owner}`;
+    // Any edit of a file that stays encrypted may have added or removed a secret.
+    if (isEncrypted && unread !== undefined) addSecret(`${layer}\n${vars.source.text}`);
+    for (const { key, value } of vars.entries)
+      collect(value, { variable: key, path: `${layer}\n${key}` }, candidates);
+  }
   for (const { name, expression } of inventory.ansible.compose)
     collectWords(expression.value, { variable: name, path: `compose\n${name}` }, candidates);
   for (const { name, value, sensitive } of exports) {

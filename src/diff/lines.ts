@@ -39,6 +39,7 @@ const titles: Readonly<Record<Subject, string>> = {
   secret_source: 'Secret sources',
   export: 'Exports',
   upstream: 'Upstreams',
+  file: 'Files that cannot be read',
   variable: 'Variables',
 };
 
@@ -317,7 +318,7 @@ function causeText(
     case 'left':
       return `${subject}, which they no longer have`;
     case 'silent':
-      return `${subject}, which no longer ${kind === 'inventory' || kind === 'host' ? 'set' : sets} it`;
+      return `${subject}, which no longer ${['inventory', 'host', 'group_vars', 'host_vars'].includes(kind) ? 'set' : sets} it`;
     case 'wins':
       return `${subject}, which now wins over ${over ?? ''}`;
   }

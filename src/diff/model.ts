@@ -35,6 +35,7 @@ export type Subject =
   | 'option'
   | 'export'
   | 'upstream'
+  | 'file'
   | 'variable';
 
 /**

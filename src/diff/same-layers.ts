@@ -27,6 +27,7 @@ export function sameLayers(
     before.every((tag, index) => tagPairs.get(tag) === after[index]);
   const cachedCompare = memoizePairs(compare);
   return ({ old: oldHost, new: newHost }) =>
+    (oldHost.files ?? newHost.files) === undefined &&
     (oldHost.isAlone ? compare : cachedCompare)(oldHost.tags, newHost.tags) &&
     sameVars(oldHost.host.definition.vars, newHost.host.definition.vars);
 }

@@ -21,6 +21,8 @@ import { startOf, type Source, type Span } from '../source/source.js';
 import type { Outcome } from '../diagnostics/diagnostic.js';
 import { markSecrets } from '../types/sensitive-fields.js';
 import type { OwnExport } from '../upstream/own-exports.js';
+import { readPlaySettings } from '../vars-files/play-settings.js';
+import { viewAsPlayDecrypted, type PlayOptions } from '../vars-files/play-view.js';
 
 /** The origin of a side. */
 export interface SideOrigin {
@@ -77,7 +79,7 @@ export async function loadSide(
   system: System,
   origin: SideOrigin,
   path: string | undefined,
-  parse: ParseText,
+  { parse, play }: { readonly parse: ParseText; readonly play: PlayOptions },
 ): Promise<LoadedSide> {
   const { kind, name, commit, target, tree } = origin;
   const sideName: SideName = {
@@ -94,20 +96,22 @@ export async function loadSide(
     (file) => isWithin(dirname(path), file) && /\.(?:ya?ml|json)$/.test(file),
     maxPrefetchedFiles,
   );
-  let loaded: Outcome<LoadedInventory>;
-  let applied: AppliedExports;
-  do {
-    loaded = await loadApplied(files, path, system, {
-      parse,
-      states: tree?.withUntracked ?? system,
-    });
-    applied = await withApplied(tree?.withUntracked ?? system, loaded.value);
-  } while ((await tree?.fetchMissing()) === true);
-  const { value: resolved, diagnostics } = resolveHosts(loaded.value, everything);
+  const states = tree?.withUntracked ?? system;
+  const { loaded, applied } = await readFully(tree, async () => {
+    const outcome = await loadApplied(files, path, system, { parse, states });
+    return { loaded: outcome, applied: await withApplied(states, outcome.value) };
+  });
+  const { value: listed, diagnostics } = resolveHosts(loaded.value, everything);
+  // An `ansible.cfg` that Git does not track applies to both sides.
+  const settings = await readFully(tree, () => readPlaySettings(states, [path], play.playbookDir));
+  const { value: resolved, diagnostics: unread } = await readFully(tree, () =>
+    viewAsPlayDecrypted(files, { settings, resolved: listed, parse }, play.openKeyring),
+  );
   const allDiagnostics = inReadingOrder(loaded.value, [
     ...loaded.diagnostics,
     ...diagnostics,
     ...applied.diagnostics,
+    ...unread,
   ]);
   const { documents, upstreams } = loaded.value.workspace;
   return {
@@ -126,6 +130,17 @@ export async function loadSide(
     valid: allDiagnostics.every(({ severity }) => severity !== 'error'),
     path,
   };
+}
+
+/** Repeats `read` until the revision has fetched every file that it asks for. */
+async function readFully<T>(
+  tree: RevisionTree | undefined,
+  read: () => T | Promise<T>,
+): Promise<T> {
+  let result: T;
+  do result = await read();
+  while ((await tree?.fetchMissing()) === true);
+  return result;
 }
 
 /** Returns a parser that caches its results, so that each version of a file is parsed only once. */

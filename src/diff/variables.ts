@@ -24,6 +24,7 @@ import { samePath } from './same-path.js';
 import { sameLayers } from './same-layers.js';
 import { sameTransport } from './same-transport.js';
 import { displayNode, displaySide } from './display.js';
+import { listFiles } from '../resolve/host-files.js';
 
 /** A difference of one variable, with its name on both sides. */
 interface VariableDifference extends Difference {
@@ -169,13 +170,14 @@ function hasSharedVars({ resolved }: Side): boolean {
   return new Set(vars).size < vars.length;
 }
 
-/** Whether a host-specific layer sets the variable. */
-function setsItself({ host, composed }: ResolvedHost, variable: string): boolean {
+/** Whether a host-specific layer or a file sets the variable. */
+function setsItself({ host, composed, files }: ResolvedHost, variable: string): boolean {
   const { vars, transport } = host.definition;
   return (
     (vars !== undefined && safeNamesOf(vars).has(variable)) ||
     (transport !== undefined && variable.startsWith('ansible_')) ||
-    composed.some(({ name }) => name === variable)
+    composed.some(({ name }) => name === variable) ||
+    (files !== undefined && [...files.names.values()].includes(variable))
   );
 }
 
@@ -346,8 +348,10 @@ function listComparer(
     return variableDifferences.length === 0 ? noDifferences : variableDifferences;
   };
   const shared = memoizePairs(compute);
-  const hasOwnList = ({ isAlone, host }: ResolvedHost): boolean =>
-    isAlone || host.definition.vars !== undefined;
+  const hasOwnList = ({ isAlone, host, files }: ResolvedHost): boolean =>
+    isAlone ||
+    host.definition.vars !== undefined ||
+    listFiles(files).some(({ kind }) => kind === 'host_vars');
   return (pair) =>
     (hasOwnList(pair.old) || hasOwnList(pair.new) ? compute : shared)(
       pair.old.variables(),

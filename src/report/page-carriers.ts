@@ -6,7 +6,8 @@ import type { ResolvedInventory } from '../resolve/resolve.js';
 import { pathText } from '../text/path-text.js';
 
 /** Empty if only some hosts are selected, because the groups depend on all hosts. */
-export function pageCarriers(resolved: ResolvedInventory): readonly PageCarrier[] {
+export function pageCarriers(shown: ResolvedInventory): readonly PageCarrier[] {
+  const resolved = shown.listed ?? shown;
   if (resolved.hosts.length < resolved.inventory.hosts.length) return [];
   const hostIndexes = new Map(resolved.hosts.map(({ host }, index) => [host.name, index]));
   return carrierNames(resolved).map(({ name, hosts, variables }): PageCarrier => {

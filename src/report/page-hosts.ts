@@ -5,7 +5,7 @@
  */
 import type { Inventory } from '../model/inventory.js';
 import type { ResolvedHost, ResolvedInventory } from '../resolve/resolve.js';
-import type { MapNode } from '../syntax/node.js';
+import { findEntry, type MapNode } from '../syntax/node.js';
 import { memo } from '../collections/memo.js';
 import { byCodePoint } from '../collections/order.js';
 import { explainLeaves } from '../query/explain/explain.js';
@@ -34,7 +34,7 @@ export function pageHosts(
   const keyOf = kindKeys();
   const pages = hosts.map((host): PageHost => {
     const layers = layersOf(host, inventory).filter(({ kind }) => kind !== 'tool');
-    const key = keyOf(host);
+    const key = keyOf(host, layers);
     let kind = kinds.get(key);
     if (kind === undefined) {
       const setters = settersIn(layers.filter(isShared));
@@ -47,7 +47,12 @@ export function pageHosts(
     }
     const ownSetters = settersIn(layers.filter((layer) => !isShared(layer)));
     const variables = [...ownSetters].flatMap(([name, ownLayers]) =>
-      explained(name, [...(kind.setters.get(name) ?? []), ...ownLayers]),
+      explained(
+        name,
+        host.files === undefined
+          ? [...(kind.setters.get(name) ?? []), ...ownLayers]
+          : layers.filter(({ vars }) => findEntry(vars, name) !== undefined),
+      ),
     );
     const locationIndex = ledger.location(host.host.definition.name);
     return variables.length === 0
@@ -57,20 +62,25 @@ export function pageHosts(
   return { kinds: pageKinds, hosts: pages };
 }
 
-/** Whether a layer is shared by all hosts with the same tags. */
+/** Whether a layer is shared by all hosts of a kind. */
 function isShared({ kind }: Layer): boolean {
-  return kind === 'inventory' || kind === 'tag';
+  return kind === 'inventory' || kind === 'tag' || kind === 'group_vars';
 }
 
 /**
- * Returns a function that gives equal keys to hosts that list the same tags. It relies on such
- * hosts sharing one `tags` array.
+ * Returns a function that gives equal keys to hosts that list the same tags and have the same
+ * `group_vars`. It relies on such hosts sharing one `tags` array.
  */
-function kindKeys(): (host: ResolvedHost) => string {
+function kindKeys(): (host: ResolvedHost, layers: readonly Layer[]) => string {
   const sets = new Map<unknown, number>();
-  return ({ tags, host }) => {
-    const set = memo(sets, tags, () => sets.size);
-    return `${set} ${[...host.definition.tags.names].sort(byCodePoint).join(' ')}`;
+  const number = (object: object): number => memo(sets, object, () => sets.size);
+  return ({ tags, host }, layers) => {
+    const key = `${number(tags)} ${[...host.definition.tags.names].sort(byCodePoint).join(' ')}`;
+    if (!layers.some(({ kind }) => kind === 'group_vars')) return key;
+    return `${key}\n${layers
+      .filter(isShared)
+      .map(({ vars }) => number(vars))
+      .join()}`;
   };
 }
 

@@ -43,8 +43,8 @@ export function scopeMaker(inventory: Inventory, names: readonly string[]): Scop
   const ranks = new Map(names.map((name, rank) => [name, rank]));
   const shared: (Raw | undefined)[] = [];
   const work = sharedWork();
-  const mayHoldSecrets = inventory.upstreams.length > 0;
   return (host, composed) => {
+    const mayHoldSecrets = inventory.upstreams.length > 0 || host.files !== undefined;
     let variables: readonly Variable[] | undefined;
     // Each value must map to a single object, because recursive templates are detected by identity.
     let ownValues: Map<string, Raw | undefined> | undefined;
@@ -59,7 +59,11 @@ export function scopeMaker(inventory: Inventory, names: readonly string[]): Scop
     };
     const lookup = (name: string): Raw | undefined => {
       const composedValue = composed.get(name);
-      if (composedValue !== undefined) return composedValue;
+      if (composedValue !== undefined) {
+        if (host.files?.names.has(name) === true)
+          noteSecret(host.composed.find((variable) => variable.name === name)?.value);
+        return composedValue;
+      }
       const rank = ranks.get(name);
       const variable =
         rank === undefined ? undefined : findVariable((variables ??= host.variables()), rank);

@@ -27,7 +27,12 @@ export function valuesByAnsibleName(
   ansible: Inventory['ansible'],
 ): ReadonlyMap<string, Node> {
   return new Map([
-    ...host.variables().map(({ name, value }) => [variableName(name, ansible), value] as const),
+    ...host
+      .variables()
+      .map(
+        ({ name, value }) =>
+          [host.files?.names.get(name) ?? variableName(name, ansible), value] as const,
+      ),
     ...ownPairs(host),
   ]);
 }

@@ -2,6 +2,7 @@
 import type { Host, Inventory, Tag } from '../model/inventory.js';
 import type { Node } from '../syntax/node.js';
 import type { ConstructedGroups, Membership } from './constructed-groups.js';
+import type { HostFiles } from './host-files.js';
 import type { Assignment } from './services.js';
 import type { Variable } from './variables.js';
 
@@ -29,6 +30,11 @@ export interface ResolvedHost {
   readonly composed: readonly ComposedVariable[];
   /** The groups that expressions put it into. */
   constructedGroups(): readonly Membership[];
+  /**
+   * Set by `vars-files/` if the host has `group_vars` or `host_vars`. Its values then include theirs,
+   * and `listed` is the host as `--list` prints it.
+   */
+  readonly files?: HostFiles & { readonly listed: ResolvedHost };
 }
 
 export interface ResolvedInventory {
@@ -43,4 +49,6 @@ export interface ResolvedInventory {
   readonly groups: ConstructedGroups;
   /** The marked values (`!append` …) that had a lower value to act on for at least one host. */
   readonly effective: ReadonlySet<Node>;
+  /** Set if the hosts include `group_vars` and `host_vars`: the inventory as `--list` prints it. */
+  readonly listed?: ResolvedInventory;
 }

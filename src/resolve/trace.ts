@@ -17,6 +17,8 @@ export interface Writer<Layer> {
   readonly entry: Entry;
   /** The writer of the map that contains it; absent for a whole variable. */
   readonly parent?: Writer<Layer>;
+  /** True if it and its peers replace the lower value, whatever their markers are. */
+  readonly isWhole?: boolean;
 }
 
 /** Writers of one path whose layers have the same order. */
@@ -166,7 +168,7 @@ function addPeers<Layer>(history: MergeHistory<Layer>, peers: readonly Writer<La
     }
   }
   const { steps, shape } = history;
-  const node = withoutEntries(united);
+  const node = withoutEntries(first.isWhole === true ? asReplacement(united) : united);
   steps.push({
     kind: 'write',
     writers,
@@ -178,6 +180,11 @@ function addPeers<Layer>(history: MergeHistory<Layer>, peers: readonly Writer<La
   });
   for (const writer of conflicts) steps.push({ kind: 'drop', writer, reason: 'conflict' });
   history.shape = shape?.kind === 'unknown' ? overlayAlone(shape, node) : node;
+}
+
+function asReplacement(node: Node): Node {
+  if (node.kind === 'map') return { ...node, marker: 'replace' };
+  return node.kind === 'list' ? { ...node, marker: undefined } : node;
 }
 
 function withoutEntries(node: Node): Node {

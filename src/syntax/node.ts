@@ -160,6 +160,8 @@ export interface Document {
   readonly usesMarkers: boolean;
   /** Every map with one merge key, inner ones first. */
   readonly merges?: readonly MergedMap[] | undefined;
+  /** For each key that a map repeats, by its first offset: the last entry, which Ansible would use. */
+  readonly repeats?: ReadonlyMap<number, Entry> | undefined;
 }
 
 /** A map is indexed once it exceeds both of these limits. */

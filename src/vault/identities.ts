@@ -19,6 +19,8 @@ export interface VaultOptions {
    * The vault ID to encrypt with, even if another has the same label (as in `ansible-vault rekey`).
    */
   readonly newVaultId?: string | undefined;
+  /** True if `ansible.cfg` may be a stranger's: it then names only plain files, not programs or prompts. */
+  readonly distrustsConfig?: boolean;
 }
 
 /** A label, and where its password comes from. */
@@ -79,8 +81,14 @@ export function findIdentities(system: System, options: VaultOptions): Identitie
     ...(options.askPassword === true ? [parse('prompt', '--ask-vault-pass')] : []),
     ...(ask?.value === true ? [parse('prompt', ask.origin)] : []),
   ];
+  const isAllowed = ({ origin, path }: Identity): boolean =>
+    options.distrustsConfig !== true ||
+    origin !== config.file?.path ||
+    (path !== undefined && system.kindOf(path) === 'file' && !system.machine().mayExecute(path));
   const distinct = new Map(
-    identities.map((identity) => [`${identity.label}@${identity.path ?? ''}`, identity]),
+    identities
+      .filter(isAllowed)
+      .map((identity) => [`${identity.label}@${identity.path ?? ''}`, identity]),
   );
   if (options.newVaultId !== undefined) {
     const successor: Identity = { ...parse(options.newVaultId, '--new-vault-id'), isNew: true };

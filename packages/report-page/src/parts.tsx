@@ -64,7 +64,10 @@ function describeLayer({ kind, name, order }: Pick<Part, 'kind' | 'name' | 'orde
     case 'transport':
       return 'its transport';
     case 'host_defaults':
-      return 'host_defaults';
+    case 'host_vars':
+      return kind;
+    case 'group_vars':
+      return `group_vars of ${name ?? ''}`;
     case 'compose':
     case 'groups':
     case 'keyed_groups':

@@ -77,6 +77,8 @@ export type LayerKind =
   | 'compose'
   | 'groups'
   | 'keyed_groups'
+  | 'group_vars'
+  | 'host_vars'
   | 'tool';
 
 /**

@@ -6,6 +6,7 @@ import { defineCommand } from '../arguments/define-command.js';
 import { runDiff } from '../diff/run-diff.js';
 import { flags, formatFlag, printsByJson } from '../flags.js';
 import { filesOperand, scopeFlags } from '../several/scope.js';
+import { playFlags, readPlayFlags } from '../inventory/play-flags.js';
 
 export const diffCommand = defineCommand({
   name: 'diff',
@@ -42,6 +43,7 @@ export const diffCommand = defineCommand({
       description: 'a folder of inventories: list those that use a changed or removed export',
       offers: 'folders',
     },
+    ...playFlags,
     format: formatFlag('text', 'json', 'markdown'),
     json: flags.json,
     markdown: {
@@ -56,13 +58,15 @@ export const diffCommand = defineCommand({
   ],
   prints: printsByJson,
   isAboutInventory: false,
-  run(context, { OLD, NEW, PATH, git, recursive, consumers, format }) {
+  run(context, options) {
+    const { OLD, NEW, PATH, git, recursive, consumers, format } = options;
     return runDiff(context.system, context, {
       operands: [OLD, NEW, ...PATH].filter((operand) => operand !== undefined),
       files: context.files,
       git,
       recursive,
       format,
+      play: readPlayFlags(context.system, options),
       consumers: consumers.length === 0 ? undefined : consumers,
     });
   },

@@ -23,7 +23,7 @@ import type { System } from '../../platform/system.js';
 import { nowhere } from '../../source/source.js';
 import { suggestion } from '../../text/suggest.js';
 import type { CommandRequest } from '../arguments/context.js';
-import { failure, notAppliedText } from '../terminal/report-failure.js';
+import { diagnosticsText, failure, notAppliedText } from '../terminal/report-failure.js';
 import { MisplacedInventory, Misuse } from '../arguments/misuse.js';
 import type { CommandResult } from '../terminal/output.js';
 import { defineCommand } from '../arguments/define-command.js';
@@ -32,6 +32,8 @@ import { runExplainAll, runExplainGroup } from '../explain/explain-all.js';
 import { runExplainAt } from '../explain/explain-at.js';
 import { looksLikeCode, runExplainCode } from '../explain/explain-code.js';
 import { withLoadedInventory } from '../inventory/with-inventory.js';
+import { playFlags, readPlayFlags } from '../inventory/play-flags.js';
+import { viewSelection, type PlayOptions } from '../../vars-files/play-view.js';
 
 export const explainCommand = defineCommand({
   name: 'explain',
@@ -68,6 +70,7 @@ export const explainCommand = defineCommand({
       description: 'show which hosts get the value at this position in a file',
       offers: 'files',
     },
+    ...playFlags,
     json: flags.json,
   },
   examples: [
@@ -77,7 +80,9 @@ export const explainCommand = defineCommand({
     'inventory-script explain check/unknown-tag',
   ],
   prints: printsByJson,
-  run(context, { HOST: host, PATH: path, at: position, all, group, json }) {
+  run(context, options) {
+    const { HOST: host, PATH: path, at: position, all, group, json } = options;
+    const play = readPlayFlags(context.system, options);
     if (group !== undefined) {
       if (all || (position ?? host) !== undefined)
         throw new Misuse('--group cannot be combined with HOST, PATH, --all or --at');
@@ -86,7 +91,7 @@ export const explainCommand = defineCommand({
     if (all) {
       if (host === undefined || (position ?? path) !== undefined)
         throw new Misuse('--all requires a PATH, without HOST or --at');
-      return runExplainAll(context, host, json);
+      return runExplainAll(context, host, json, play);
     }
     if (position === undefined && host === undefined)
       throw new Misuse(
@@ -98,7 +103,7 @@ export const explainCommand = defineCommand({
       if (path !== undefined) throw new Misuse('a code cannot be combined with PATH');
       return runExplainCode(host, json);
     }
-    const request = { ...context, json };
+    const request = { ...context, json, play };
     return position === undefined
       ? runExplain(context.system, { ...request, host, path })
       : runExplainAt(context.system, request, position);
@@ -120,11 +125,12 @@ interface ExplainRequest extends CommandRequest {
   readonly host: string | undefined;
   readonly path: string | undefined;
   readonly json: boolean;
+  readonly play: PlayOptions;
 }
 
 async function runExplain(system: System, request: ExplainRequest): Promise<CommandResult> {
   const { host = '', path } = request;
-  return await withLoadedInventory(system, request, (loaded) => {
+  return await withLoadedInventory(system, request, async (loaded) => {
     const isKnown = loaded.value.inventory.hosts.some((candidate) => candidate.name === host);
     if (
       !isKnown &&
@@ -132,10 +138,13 @@ async function runExplain(system: System, request: ExplainRequest): Promise<Comm
       system.kindOf(resolve(system.cwd, host)) !== undefined
     )
       throw new MisplacedInventory(host);
-    const { value: resolved, diagnostics } = resolveHosts(loaded.value, {
-      ...everything,
-      hosts: [host],
-    });
+    const selection = { ...everything, hosts: [host] };
+    const { value: listed, diagnostics } = resolveHosts(loaded.value, selection);
+    const { value: resolved, diagnostics: unread } = await viewSelection(
+      system,
+      { loaded: loaded.value, resolved: listed },
+      request.play,
+    );
     if (!isKnown) rejectVariable(host, resolved.names);
     const [resolvedHost] = resolved.hosts;
     const faults = inReadingOrder(loaded.value, [...loaded.diagnostics, ...diagnostics]).filter(
@@ -148,8 +157,10 @@ async function runExplain(system: System, request: ExplainRequest): Promise<Comm
     );
     const keys = path === undefined ? [] : keysOf(layers, path);
     const leaves = keys === undefined ? [] : explainLeaves(layers, keys);
-    if (kind === undefined && path !== undefined && leaves.length === 0)
-      return failure(system, [...faults, unknownPath(host, path, layers)], request.colour);
+    if (kind === undefined && path !== undefined && leaves.length === 0) {
+      const messages = [...faults, ...unread, unknownPath(host, path, layers)];
+      return { exitCode: 1, stdout: '', stderr: diagnosticsText(system, messages, request.colour) };
+    }
     const explainContext = {
       originsAt: loaded.value.workspace.upstreams?.originsAt,
       carrierOf: carrierFinder(loaded.value, host),
@@ -163,7 +174,15 @@ async function runExplain(system: System, request: ExplainRequest): Promise<Comm
         ? renderLeaves()
         : (request.json ? membershipJson : membershipText)(kind, resolvedHost, resolved.inventory);
     return faults.length === 0
-      ? { exitCode: 0, stdout, stderr: notAppliedText(system, loaded.diagnostics, request.colour) }
+      ? {
+          exitCode: 0,
+          stdout,
+          stderr: notAppliedText(
+            system,
+            [...loaded.diagnostics, ...(kind === undefined ? unread : [])],
+            request.colour,
+          ),
+        }
       : { ...failure(system, faults, request.colour), stdout };
   });
 }

@@ -1,13 +1,15 @@
 /** `get HOST PATH`: prints one value for scripts. The exit code is 1 if there is none to print. */
 import { diagnostic } from '../../diagnostics/diagnostic.js';
-import { lookUpValue, plainText } from '../../query/show/look-up-value.js';
+import { dropOutranked, lookUpValue, plainText } from '../../query/show/look-up-value.js';
 import { everything } from '../../resolve/select.js';
 import { nowhere } from '../../source/source.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { isMisplaced, MisplacedInventory } from '../arguments/misuse.js';
 import { flags, printsByFormat, formatFlag } from '../flags.js';
-import { failure } from '../terminal/report-failure.js';
+import { diagnosticsText, failure } from '../terminal/report-failure.js';
 import { withResolvedInventory } from '../inventory/with-inventory.js';
+import { playFlags, readPlayFlags } from '../inventory/play-flags.js';
+import { viewSelection } from '../../vars-files/play-view.js';
 
 export const getCommand = defineCommand({
   name: 'get',
@@ -20,27 +22,39 @@ export const getCommand = defineCommand({
   },
   flags: {
     reveal: { kind: 'switch', description: 'print the value even if it is sensitive' },
+    ...playFlags,
     format: formatFlag('text', 'json'),
     json: flags.json,
   },
   examples: ['inventory-script get web1 nginx.workers'],
   prints: printsByFormat({ text: 'verbatim', json: 'json' }),
-  async run(context, { HOST: name, PATH: path, reveal, json }) {
+  async run(context, options) {
+    const { HOST: name, PATH: path, reveal, json } = options;
     const { system, colour } = context;
     if (isMisplaced(system, context, name)) throw new MisplacedInventory(name);
+    const play = readPlayFlags(system, options);
     const selection = { ...everything, hosts: [name] };
-    return await withResolvedInventory(system, context, selection, (resolution) => {
-      const { resolved, diagnostics, valid } = resolution;
-      const [host] = resolved.hosts;
-      if (!valid || host === undefined) return failure(system, diagnostics, colour);
-      const value = lookUpValue(host, resolved.inventory, path, reveal);
-      if ('problem' in value)
-        return failure(
-          system,
-          [diagnostic('report/no-value', nowhere, value.problem, { help: value.help })],
-          colour,
-        );
-      return { exitCode: 0, stdout: plainText(value, json), stderr: '' };
+    return await withResolvedInventory(system, context, selection, async (resolution) => {
+      if (!resolution.valid) return failure(system, resolution.diagnostics, colour);
+      const played = await viewSelection(system, resolution, play);
+      const {
+        hosts: [host],
+        inventory,
+      } = played.value;
+      if (host === undefined) return failure(system, resolution.diagnostics, colour);
+      const value = lookUpValue(host, inventory, path, reveal);
+      const warnings = dropOutranked(played.diagnostics, host, inventory, path);
+      if (value.ok) {
+        const stderr = diagnosticsText(system, warnings, colour);
+        return { exitCode: 0, stdout: plainText(value.value, json), stderr };
+      }
+      const { message, help } = value.error;
+      const error = diagnostic('report/no-value', nowhere, message, { help });
+      return {
+        exitCode: 1,
+        stdout: '',
+        stderr: diagnosticsText(system, [...warnings, error], colour),
+      };
     });
   },
 });

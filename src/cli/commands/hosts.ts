@@ -32,6 +32,8 @@ import { defineCommand } from '../arguments/define-command.js';
 import { flags, formatFlag, printsByFormat, selected, selection } from '../flags.js';
 import { originOf } from '../files/derived-file.js';
 import { withLoadedInventory } from '../inventory/with-inventory.js';
+import { playFlags, readPlayFlags } from '../inventory/play-flags.js';
+import { viewSelection, type PlayOptions } from '../../vars-files/play-view.js';
 
 export const hostsCommand = defineCommand({
   name: 'hosts',
@@ -84,6 +86,7 @@ export const hostsCommand = defineCommand({
       formats: ['json'],
       description: 'include the merged variables of each host',
     },
+    ...playFlags,
     output: flags.output,
     force: flags.force,
   },
@@ -102,7 +105,12 @@ export const hostsCommand = defineCommand({
     runHosts(
       context.system,
       { ...context, ...selected(options), strict: options.strict, format: options.format },
-      { ...options, pattern: options.PATTERN, variables: options.vars },
+      {
+        ...options,
+        pattern: options.PATTERN,
+        variables: options.vars,
+        play: readPlayFlags(context.system, options),
+      },
     ),
 });
 
@@ -122,6 +130,7 @@ interface HostsOptions {
   readonly variables: boolean;
   readonly output: string | undefined;
   readonly force: boolean;
+  readonly play: PlayOptions;
 }
 
 async function runHosts(
@@ -133,7 +142,7 @@ async function runHosts(
   const { pattern } = options;
   if (isMisplaced(system, request, pattern)) throw new MisplacedInventory(pattern);
   return await withLoadedInventory(system, request, async ({ value: loaded, diagnostics }) => {
-    const matches = chooseHosts(system, loaded, request, options);
+    const matches = await chooseHosts(system, loaded, request, options);
     const allDiagnostics = inReadingOrder(loaded, [...diagnostics, ...matches.diagnostics]);
     if (hasErrors(allDiagnostics))
       return failure(
@@ -145,17 +154,20 @@ async function runHosts(
     const warnings = [...matches.warnings, ...omissionWarnings(omissions, loaded)];
     const noMatchMessage =
       matches.hosts.length === 0 && matches.isFiltered ? 'inventory-script: no hosts match\n' : '';
-    const usesValues = options.where !== undefined || request.format !== 'names';
     const stderr =
-      (usesValues ? notAppliedText(system, diagnostics, request.colour) : '') +
+      (usesValues(request, options) ? notAppliedText(system, diagnostics, request.colour) : '') +
       diagnosticsText(system, warnings, request.colour) +
       noMatchMessage;
     return await writeOutput(
       system,
-      { ...options, colour: request.colour, origin: originOf(loaded) },
+      { ...options, colour: request.colour, origin: originOf(loaded, matches.hosts) },
       { exitCode: noMatchMessage === '' ? 0 : 1, stdout: text, stderr },
     );
   });
+}
+
+function usesValues({ format }: HostsRequest, { where }: HostsOptions): boolean {
+  return where !== undefined || format !== 'names';
 }
 
 function checkOptions({ columns, port, where }: HostsOptions): void {
@@ -182,12 +194,12 @@ interface FilteredHosts {
 }
 
 /** With a pattern, all hosts must resolve; otherwise only the selected ones. */
-function chooseHosts(
+async function chooseHosts(
   system: System,
   loaded: LoadedInventory,
   request: HostsRequest,
   options: HostsOptions,
-): FilteredHosts {
+): Promise<FilteredHosts> {
   const { pattern, limit, where } = options;
   const selection = { hosts: request.hosts, tags: request.tags, services: request.services };
   const selected = resolveHosts(loaded, selection);
@@ -222,19 +234,16 @@ function chooseHosts(
   }
   let hosts = names.flatMap((name) => byName.get(name) ?? []);
   if (request.services.length > 0) hosts = hosts.filter((host) => host.services.length > 0);
-  if (where !== undefined && isValid && !hasErrors(diagnostics))
-    hosts = [
-      ...collect(
-        hostsWhere(
-          { ...resolved, hosts },
-          argumentSource('--where', where),
-          loaded.inventory.ansible.strict || request.strict,
-        ),
-      ),
-    ];
+  let shown: ResolvedInventory = { ...resolved, hosts };
+  if (isValid && usesValues(request, options))
+    shown = collect(await viewSelection(system, { loaded, resolved: shown }, options.play));
+  const strict = loaded.inventory.ansible.strict || request.strict;
+  const filters = where !== undefined && isValid && !hasErrors(diagnostics);
   return {
-    resolved,
-    hosts,
+    resolved: shown,
+    hosts: filters
+      ? collect(hostsWhere(shown, argumentSource('--where', where), strict))
+      : shown.hosts,
     read,
     isFiltered: hasPattern || !selectsAll || where !== undefined,
     diagnostics,

@@ -35,6 +35,9 @@ import { combineReports } from '../terminal/check-result.js';
 import { originOf, type FileOrigin } from '../files/derived-file.js';
 import { counted } from '../../text/counted.js';
 import { withInventoryPath } from '../inventory/with-inventory.js';
+import { playFlags, readPlayFlags } from '../inventory/play-flags.js';
+import { withFileWarnings } from '../../vars-files/check-types.js';
+import { viewSelection, type PlayOptions } from '../../vars-files/play-view.js';
 
 export const reportCommand = defineCommand({
   name: 'report',
@@ -54,6 +57,7 @@ export const reportCommand = defineCommand({
       offers: 'folders',
     },
     recursive: scopeFlags.recursive,
+    ...playFlags,
     force: { kind: 'switch', description: 'replace a file even if it is not a report' },
   },
   examples: [
@@ -63,10 +67,15 @@ export const reportCommand = defineCommand({
   prints: [{ flag: 'output', is: '-', kind: 'verbatim' }],
   run(context, options) {
     const { index, output, force, host, tag, service } = options;
+    const play = readPlayFlags(context.system, options);
     if (index === undefined) {
       if (scopeOf(context, options) !== undefined)
         throw new Misuse('a report of several inventories requires --index DIR');
-      return runReport(context.system, { ...context, ...selected(options) }, options);
+      return runReport(
+        context.system,
+        { ...context, ...selected(options) },
+        { output, force, play },
+      );
     }
     if (output !== undefined || [...host, ...tag, ...service].length > 0)
       throw new Misuse('--index cannot be combined with --output, --host, --tag or --service');
@@ -76,7 +85,7 @@ export const reportCommand = defineCommand({
       files.length === 0
         ? { operands: ['.'], isRecursive: true }
         : { operands: files, isRecursive: options.recursive };
-    return writeIndex(context, scope, index, force);
+    return writeIndex(context, scope, index, { force, play });
   },
 });
 
@@ -84,12 +93,13 @@ interface ReportOptions {
   /** `-` is standard output. */
   readonly output: string | undefined;
   readonly force: boolean;
+  readonly play: PlayOptions;
 }
 
 async function runReport(
   system: System,
   request: CommandRequest & Selection,
-  { output, force }: ReportOptions,
+  { output, force, play }: ReportOptions,
 ): Promise<CommandResult> {
   if (output === undefined)
     throw new Misuse('report requires -o FILE; use -o - for standard output');
@@ -97,8 +107,8 @@ async function runReport(
   return await withInventoryPath(system, request, async (path) => {
     const availability = output === '-' ? 'free' : checkOutputPath(system, output, force);
     if (typeof availability !== 'string') return failure(system, [availability], request.colour);
-    const resolution = await validateApplied(system, path, request);
-    const { diagnostics, loaded } = resolution;
+    const resolution = await withFiles(system, await validateApplied(system, path, request), play);
+    const { diagnostics, loaded, resolved } = resolution;
     const unknown = diagnostics.filter(
       (diagnostic) => diagnostic.code === 'resolve/unknown-selection',
     );
@@ -109,7 +119,7 @@ async function runReport(
     if (output === '-') return { exitCode, stdout: page, stderr };
     const failed = await writeText(system, output, page, {
       force: availability === 'replaceable',
-      origin: originOf(loaded),
+      origin: originOf(loaded, resolved.hosts),
     });
     if (failed !== undefined) return failure(system, [failed], request.colour);
     return {
@@ -125,7 +135,7 @@ async function writeIndex(
   { system, colour }: Context,
   scope: Scope,
   folder: string,
-  force: boolean,
+  { force, play }: Omit<ReportOptions, 'output'>,
 ): Promise<CommandResult> {
   const inventories = await chooseInventories(system, scope);
   const { paths, store, errors } = inventories;
@@ -136,12 +146,13 @@ async function writeIndex(
     ) ?? '';
   const members = [];
   for (const path of paths) {
-    const resolution = await validateApplied(store.system, path, everything, { store });
+    const validated = await validateApplied(store.system, path, everything, { store });
+    const resolution = await withFiles(system, validated, play);
     const reported = await reportedOf(system, resolution);
     members.push({
       reported,
       path: relativePath(root, path),
-      origin: originOf(resolution.loaded),
+      origin: originOf(resolution.loaded, resolution.resolved.hosts),
       line: `${reported.name}: ${summary(resolution)}`,
     });
   }
@@ -198,6 +209,17 @@ async function writePages(
     if (fault !== undefined) return [fault];
   }
   return [];
+}
+
+/** Adds the values of `group_vars` and `host_vars`, and the warnings about them. */
+async function withFiles(
+  system: System,
+  validated: Resolution,
+  play: PlayOptions,
+): Promise<Resolution> {
+  const { value: resolved, diagnostics: unread } = await viewSelection(system, validated, play);
+  const { diagnostics } = withFileWarnings(system, validated, play.playbookDir);
+  return { ...validated, resolved, diagnostics: [...diagnostics, ...unread] };
 }
 
 async function reportedOf(

@@ -23,6 +23,8 @@ import {
 } from '../terminal/check-result.js';
 import { runFix } from '../validate/run-fix.js';
 import { watchedOrOnce } from '../watch/watched-or-once.js';
+import { playbookFlag, readPlayFlags } from '../inventory/play-flags.js';
+import { withFileWarnings } from '../../vars-files/check-types.js';
 
 export const validateCommand = defineCommand({
   name: 'validate',
@@ -44,6 +46,7 @@ export const validateCommand = defineCommand({
       description: 'print what --fix would change as a diff without writing anything',
     },
     ...selection,
+    ...playbookFlag,
     strict: flags.strict,
     watch: flags.watch,
     format: formatFlag('text', 'json', 'sarif', 'github'),
@@ -65,7 +68,8 @@ export const validateCommand = defineCommand({
     if (options['dry-run'] && !options.fix) throw new Misuse('--dry-run requires --fix');
     if (options.fix && (options.watch || hasSelection))
       throw new Misuse('--fix cannot be used with --watch, --host, --tag or --service');
-    const request = { ...context, ...selected(options), ...options };
+    const { playbookDir } = readPlayFlags(context.system, options);
+    const request = { ...context, ...selected(options), ...options, playbookDir };
     const validate = async (system: System): Promise<CheckReport> =>
       scope === undefined
         ? validateOne(system, request)
@@ -82,6 +86,7 @@ interface ValidateRequest extends CommandRequest, Selection {
   /** True to treat warnings as errors. */
   readonly strict: boolean;
   readonly together: boolean;
+  readonly playbookDir: string | undefined;
 }
 
 function validateOne(system: System, request: ValidateRequest): CheckReport {
@@ -89,7 +94,7 @@ function validateOne(system: System, request: ValidateRequest): CheckReport {
   if (!located.ok) return { diagnostics: [located.error], lines: ['no inventory'] };
   return reportOf(
     displayName(system.cwd, located.value),
-    validatePath(system, located.value, request),
+    withFileWarnings(system, validatePath(system, located.value, request), request.playbookDir),
     request.strict,
   );
 }
@@ -97,12 +102,16 @@ function validateOne(system: System, request: ValidateRequest): CheckReport {
 async function validateSeveral(
   system: System,
   scope: Scope,
-  { strict, together }: ValidateRequest,
+  { strict, together, playbookDir }: ValidateRequest,
 ): Promise<CheckReport> {
   const inventories = await chooseInventories(system, scope);
   const { store, paths, allPaths } = inventories;
   const validate = (path: string): Resolution =>
-    validatePath(store.system, path, everything, { store });
+    withFileWarnings(
+      store.system,
+      validatePath(store.system, path, everything, { store }),
+      playbookDir,
+    );
   const nameOf = (path: string): string => displayName(store.system.cwd, path);
   if (!together)
     return combineReports(

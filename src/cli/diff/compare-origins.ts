@@ -9,6 +9,7 @@ import { escapeControls } from '../../text/terminal.js';
 import { diagnosticsText, notAppliedText } from '../terminal/report-failure.js';
 import { findUses } from '../../diff/consumers.js';
 import { findEntry, loadSide, type LoadedSide, type SideOrigin } from '../../diff/side.js';
+import type { PlayOptions } from '../../vars-files/play-view.js';
 
 export interface Origins {
   readonly old: SideOrigin;
@@ -19,6 +20,7 @@ export interface CompareSettings {
   readonly parse: ParseText;
   /** Folders of inventories that may use the exports; undefined if not requested. */
   readonly consumers: readonly string[] | undefined;
+  readonly play: PlayOptions;
 }
 
 export type SideOutcome = Pick<LoadedSide, 'name' | 'valid' | 'diagnostics'>;
@@ -27,7 +29,7 @@ export type SideOutcome = Pick<LoadedSide, 'name' | 'valid' | 'diagnostics'>;
 export async function compareOrigins(
   system: System,
   origins: Origins,
-  { parse, consumers }: CompareSettings,
+  { parse, consumers, play }: CompareSettings,
 ): Promise<
   | { readonly result: Compared | 'errors'; readonly sides: readonly SideOutcome[] }
   | GitFailure
@@ -38,8 +40,8 @@ export async function compareOrigins(
   if ('problem' in newEntry) return newEntry;
   const path = newEntry.path ?? oldEntry.path;
   if (path === undefined) return undefined;
-  const before = await loadSide(system, origins.old, oldEntry.path, parse);
-  const after = await loadSide(system, origins.new, newEntry.path, parse);
+  const before = await loadSide(system, origins.old, oldEntry.path, { parse, play });
+  const after = await loadSide(system, origins.new, newEntry.path, { parse, play });
   const sides = [before, after].map(({ name, valid, diagnostics }) => ({
     name,
     valid,
@@ -56,7 +58,7 @@ export async function compareOrigins(
 
 /**
  * Formats the errors of all sides, without duplicates. If there are none, warns about unapplied
- * upstreams.
+ * upstreams and unread files.
  */
 export function sideMessages(
   system: System,
@@ -80,7 +82,7 @@ export function sideMessages(
   return texts.join('');
 }
 
-/** Warns about unapplied upstreams, once each even if both sides are affected. */
+/** Gives each warning once, even if both sides are affected. */
 function warnings(
   system: System,
   sides: readonly SideOutcome[],

@@ -51,11 +51,13 @@ import { locateInventory } from '../inventory/locate.js';
 import type { CommandResult } from '../terminal/output.js';
 import { painter } from '../terminal/painter.js';
 import { diagnosticsText } from '../terminal/report-failure.js';
+import type { PlayOptions } from '../../vars-files/play-view.js';
 
 export interface DiffOptions extends PairOptions {
   readonly format: 'text' | 'json' | 'markdown';
   /** Folders of inventories that may use the exports of this one; undefined if not requested. */
   readonly consumers: readonly string[] | undefined;
+  readonly play: PlayOptions;
 }
 
 export async function runDiff(
@@ -64,7 +66,12 @@ export async function runDiff(
   options: DiffOptions,
 ): Promise<CommandResult> {
   const parse = cachingParser();
-  const settings = { parse, consumers: options.consumers, colour: request.colour };
+  const settings = {
+    parse,
+    consumers: options.consumers,
+    play: options.play,
+    colour: request.colour,
+  };
   const pairs = await pairInventories(system, options, parse);
   if (pairs !== undefined)
     return 'problem' in pairs
@@ -138,7 +145,8 @@ function missingPathErrors(
 }
 
 /** Builds the command line that prints the same comparison in text format. */
-function textCommandLine({ operands, files, git, recursive, consumers = [] }: DiffOptions): string {
+function textCommandLine(options: DiffOptions): string {
+  const { operands, files, git, recursive, consumers = [], play } = options;
   const [file, ...otherFiles] = files;
   const words = [
     'diff',
@@ -147,6 +155,7 @@ function textCommandLine({ operands, files, git, recursive, consumers = [] }: Di
     ...operands.map(fileWord),
     ...otherFiles.flatMap((otherFile) => ['-i', fileWord(otherFile)]),
     ...consumers.flatMap((folder) => ['--consumers', shellWord(folder)]),
+    ...(play.playbookDir === undefined ? [] : ['--playbook-dir', shellWord(play.playbookDir)]),
   ];
   return commandFor(file)(words.join(' '));
 }

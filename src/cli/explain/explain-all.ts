@@ -17,20 +17,22 @@ import { nearest, didYouMean, suggestion } from '../../text/suggest.js';
 import type { Context } from '../arguments/context.js';
 import { Misuse } from '../arguments/misuse.js';
 import type { CommandResult } from '../terminal/output.js';
-import { failure, notAppliedText } from '../terminal/report-failure.js';
+import { diagnosticsText, failure, notAppliedText } from '../terminal/report-failure.js';
 import { withResolvedInventory } from '../inventory/with-inventory.js';
 import { everything } from '../../resolve/select.js';
+import { viewSelection, type PlayOptions } from '../../vars-files/play-view.js';
 
 /** `explain PATH --all`. Throws a `Misuse` if `path` is not a path. */
 export function runExplainAll(
   context: Context,
   path: string,
   json: boolean,
+  play: PlayOptions,
 ): Promise<CommandResult> {
   const pathKeys = parsePath(path) ?? [];
   if (pathKeys.length === 0)
     throw new Misuse(`--all expects a variable such as nginx.workers, got ${JSON.stringify(path)}`);
-  return explainInventory(context, ({ resolved, loaded }) => {
+  return explainInventory(context, play, ({ resolved, loaded }) => {
     const keys =
       pathKeys[0] === 'vars' && !resolved.names.includes('vars') ? pathKeys.slice(1) : pathKeys;
     const sets = explainHosts(resolved, keys);
@@ -49,7 +51,7 @@ export function runExplainGroup(
   name: string,
   json: boolean,
 ): Promise<CommandResult> {
-  return explainInventory(context, ({ resolved }) => {
+  return explainInventory(context, undefined, ({ resolved }) => {
     const read = readBack(resolved);
     const group = [name, tagGroup(name, resolved.inventory.ansible), serviceGroup(name)].find(
       (candidate) => read.groups.has(candidate),
@@ -60,15 +62,23 @@ export function runExplainGroup(
   });
 }
 
+/** Without `play`, the files in `group_vars` and `host_vars` are not read. */
 async function explainInventory(
   context: Context,
+  play: PlayOptions | undefined,
   explain: (resolution: Resolution) => string | Diagnostic,
 ): Promise<CommandResult> {
   const { system, colour } = context;
-  return await withResolvedInventory(system, context, everything, (resolution) => {
-    const { valid, diagnostics } = resolution;
-    const stdout = explain(resolution);
-    if (typeof stdout !== 'string') return failure(system, valid ? [stdout] : diagnostics, colour);
+  return await withResolvedInventory(system, context, everything, async (resolution) => {
+    const played = play && (await viewSelection(system, resolution, play));
+    const { valid } = resolution;
+    const unread = played?.diagnostics ?? [];
+    const diagnostics = [...resolution.diagnostics, ...unread];
+    const stdout = explain({ ...resolution, resolved: played?.value ?? resolution.resolved });
+    if (typeof stdout !== 'string')
+      return valid
+        ? { exitCode: 1, stdout: '', stderr: diagnosticsText(system, [...unread, stdout], colour) }
+        : failure(system, diagnostics, colour);
     return valid
       ? { exitCode: 0, stdout, stderr: notAppliedText(system, diagnostics, colour) }
       : { ...failure(system, diagnostics, colour), stdout };

@@ -31,6 +31,7 @@ import { failure, notAppliedText } from '../terminal/report-failure.js';
 import { escapeControls } from '../../text/terminal.js';
 import { counted } from '../../text/counted.js';
 import { withLoadedInventory } from '../inventory/with-inventory.js';
+import { viewSelection, type PlayOptions } from '../../vars-files/play-view.js';
 
 interface FilePosition {
   readonly file: string;
@@ -40,7 +41,7 @@ interface FilePosition {
 
 export async function runExplainAt(
   system: System,
-  request: CommandRequest & { readonly json: boolean },
+  request: CommandRequest & { readonly json: boolean; readonly play: PlayOptions },
   argument: string,
 ): Promise<CommandResult> {
   const position = parsePosition(argument);
@@ -49,7 +50,12 @@ export async function runExplainAt(
     request.file === undefined && (inventoryNames as readonly string[]).includes(basename(path));
   const named = isInventory ? { ...request, file: position.file } : request;
   return await withLoadedInventory(system, named, async ({ value: loaded, diagnostics }) => {
-    const { value: resolved, diagnostics: conflicts } = resolveHosts(loaded, everything);
+    const { value: listed, diagnostics: conflicts } = resolveHosts(loaded, everything);
+    const { value: resolved, diagnostics: unread } = await viewSelection(
+      system,
+      { loaded, resolved: listed },
+      request.play,
+    );
     const faults = inReadingOrder(loaded, [...diagnostics, ...conflicts]).filter(
       (fault) => fault.severity === 'error',
     );
@@ -69,7 +75,11 @@ export async function runExplainAt(
     const uses = matches.flatMap((match) => usesOf(match, resolved));
     const stdout = request.json ? json(subject, uses) : text(subject, uses, resolved);
     return faults.length === 0
-      ? { exitCode: 0, stdout, stderr: notAppliedText(system, diagnostics, request.colour) }
+      ? {
+          exitCode: 0,
+          stdout,
+          stderr: notAppliedText(system, [...diagnostics, ...unread], request.colour),
+        }
       : { ...failure(system, faults, request.colour), stdout };
   });
 }

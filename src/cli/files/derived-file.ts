@@ -4,6 +4,8 @@
  */
 import type { LoadedInventory } from '../../pipeline.js';
 import type { System, WriteFailure } from '../../platform/system.js';
+import { listAllFiles } from '../../resolve/host-files.js';
+import type { ResolvedHost } from '../../resolve/resolve.js';
 
 /** The sources of a derived file. */
 export interface FileOrigin {
@@ -20,14 +22,23 @@ interface Permissions {
   readonly group: number | undefined;
 }
 
-/** Lists an inventory's files, plus the upstream files that declare any exports it uses. */
-export function originOf({ workspace }: Pick<LoadedInventory, 'workspace'>): FileOrigin {
+/**
+ * Lists an inventory's files, the upstream files that declare any exports it uses, and the
+ * `group_vars` and `host_vars` of `hosts`.
+ */
+export function originOf(
+  { workspace }: Pick<LoadedInventory, 'workspace'>,
+  hosts: readonly ResolvedHost[] = [],
+): FileOrigin {
   const { documents, upstreams } = workspace;
   const ownPaths = documents.map(({ source }) => source.path);
   const upstreamPaths = (upstreams?.uses ?? []).flatMap(({ result }) =>
     result.kind === 'failed' || result.exported === undefined ? [] : result.exported.source.path,
   );
-  return { files: [...new Set([...ownPaths, ...upstreamPaths])] };
+  const varsPaths = listAllFiles(hosts)
+    .filter(({ unread }) => unread === undefined)
+    .map(({ vars }) => vars.source.path);
+  return { files: [...new Set([...ownPaths, ...upstreamPaths, ...varsPaths])] };
 }
 
 const groupBits = 0o070;

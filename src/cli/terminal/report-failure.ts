@@ -31,7 +31,9 @@ export function diagnosticsText(
   });
 }
 
-/** The warnings about upstreams that have not been applied, for commands that print values. */
+const missingValueCodes = new Set(['upstream/no-state', 'ansible/unread-vars-file']);
+
+/** The warnings about unapplied upstreams and unread files, for commands that print values. */
 export function notAppliedText(
   system: System,
   diagnostics: readonly Diagnostic[],
@@ -39,7 +41,7 @@ export function notAppliedText(
 ): string {
   return diagnosticsText(
     system,
-    diagnostics.filter((diagnostic) => diagnostic.code === 'upstream/no-state'),
+    diagnostics.filter((diagnostic) => missingValueCodes.has(diagnostic.code)),
     colour,
   );
 }

@@ -44,3 +44,37 @@ ansible/no-match:
   fix: >-
     Correct the name. `inventory-script graph` shows all groups.
   correctedCommand: hosts web
+
+ansible/unread-vars-file:
+  cause: >-
+    A file in `group_vars` or `host_vars` is encrypted or invalid, so its variables are unknown. A play may get other
+    values than those shown.
+  example:
+    inventory.yaml: |
+      hosts:
+        - {name: web1, vars: {workers: 2}}
+    host_vars/web1.yml: |
+      - workers: 4
+  command: get web1 workers
+  fix: >-
+    Correct the file. For an encrypted file, pass `--vault-password-file` or `--vault-id`. A password file that
+    `ansible.cfg` names is used too, unless it is a program.
+  corrected:
+    host_vars/web1.yml: |
+      workers: 4
+
+ansible/vars-file-type:
+  cause: >-
+    A host gets a value from `group_vars` or `host_vars` that does not fit the declaration in `variables`.
+  example:
+    inventory.yaml: |
+      variables: {workers: integer}
+      hosts:
+        - {name: web1, vars: {workers: 2}}
+    host_vars/web1.yml: |
+      workers: many
+  fix: >-
+    Correct the value, or move it into the inventory, where a wrong type stops the play.
+  corrected:
+    host_vars/web1.yml: |
+      workers: 4

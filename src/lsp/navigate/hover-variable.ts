@@ -4,7 +4,12 @@
 import { builtInVariables } from '../../expr/built-in-variables.js';
 import type { ValueKeys } from '../../expr/scan-jinja.js';
 import { safeName } from '../../model/safe-name.js';
-import { exportOriginText, originText, valueText } from '../../query/explain/explain-text.js';
+import {
+  exportOriginText,
+  originText,
+  rivalsText,
+  valueText,
+} from '../../query/explain/explain-text.js';
 import { decidingIn, type Leaf } from '../../query/explain/explain.js';
 import { servicesIn, usesOf, valuesAt, useTargetsAt, type Use } from '../../query/explain/uses.js';
 import type { PathStep } from '../../syntax/path-at.js';
@@ -37,10 +42,8 @@ export function aboutVariable(
   const sourceName = assignedKeys(analysis, []).find((key) => safeName(key) === name) ?? name;
   const values = builtInVariables.has(name)
     ? undefined
-    : (valuesText(
-        analysis,
-        valuesAt([sourceName, ...exactKeys], analysis.bestResolution().resolved),
-      ) ?? 'not set by the inventory');
+    : (valuesText(analysis, valuesAt([sourceName, ...exactKeys], analysis.playedHosts())) ??
+      'not set by the inventory');
   return paragraphs(
     `**variable** \`${pathText(keys.map((key) => key ?? '*'))}\``,
     aboutDeclaration(analysis, keys, analyses),
@@ -77,7 +80,7 @@ export function aboutValue(
   { analysis, draft }: LocatedDocument,
   steps: readonly PathStep[],
 ): string | undefined {
-  const { loaded, resolved } = analysis.bestResolution();
+  const { loaded } = analysis.bestResolution();
   const subjects = useTargetsAt(
     loaded.inventory,
     steps,
@@ -86,7 +89,7 @@ export function aboutValue(
   const [subject] = subjects;
   if (subject?.kind !== 'variable') return undefined;
   return (
-    valuesText(analysis, usesOf(subject, resolved)) ??
+    valuesText(analysis, usesOf(subject, analysis.playedHosts())) ??
     `no host gets ${subject.keys.length === 0 ? 'a value from here' : `\`${pathText(subject.keys)}\` from here`}`
   );
 }
@@ -99,7 +102,8 @@ function valuesText(analysis: Analysis, uses: readonly Use[]): string | undefine
     const origins = leaf.winners.flatMap(
       ({ span }) => loaded.workspace.upstreams?.originsAt(span) ?? [],
     );
-    const line = `\`${pathText(keys)}\` ${outcomeText(leaf)}  \n${originText(decidingIn(leaf))}${origins.map((origin) => `  \n${originLine(origin)}`).join('')}`;
+    const rivals = leaf.rivals === undefined ? '' : `, ${rivalsText(leaf)}`;
+    const line = `\`${pathText(keys)}\` ${outcomeText(leaf)}  \n${originText(decidingIn(leaf))}${rivals}${origins.map((origin) => `  \n${originLine(origin)}`).join('')}`;
     memo(groups, line, () => []).push(host.host.name);
   }
   if (groups.size === 0) return undefined;

@@ -57,7 +57,8 @@ export function hostsLens(
   offsetIn: (source: Source) => number,
 ): LensContent {
   const contents = locatedFiles.map(({ analysis, draft }) => {
-    const { loaded, resolved } = analysis.bestResolution();
+    const { loaded } = analysis.bestResolution();
+    const resolved = analysis.playedHosts();
     const uses = useTargetsAt(loaded.inventory, pathAt(draft.root, offsetIn(draft.source))).flatMap(
       (subject) => usesOf(subject, resolved),
     );

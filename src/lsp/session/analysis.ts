@@ -3,7 +3,7 @@
  * tree for every file. A file that does not currently parse gets a sketch instead, so that its
  * names and locations remain available.
  */
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { createFileStore, type FileStore } from '../../load/file-store.js';
 import { noteLinkedPaths } from '../../load/linked-paths.js';
 import { loadWorkspace, type Workspace } from '../../load/load.js';
@@ -16,7 +16,7 @@ import type { Declarations } from '../../check/types.js';
 import { everything } from '../../resolve/select.js';
 import type { ParseText } from '../../syntax/read/parse.js';
 import { sketchParts } from '../../syntax/read/parse-parts.js';
-import type { System } from '../../platform/system.js';
+import { overlay, type System } from '../../platform/system.js';
 import { inventoryNames } from '../../text/inventory-names.js';
 import { memo } from '../../collections/memo.js';
 import { pathFrom } from '../../source/path-from.js';
@@ -25,6 +25,10 @@ import { markSecrets } from '../../types/sensitive-fields.js';
 import { unknownType } from '../../types/type.js';
 import type { OwnExport } from '../../upstream/own-exports.js';
 import { mentionsIn, type Mention } from '../navigate/mentions.js';
+import type { ResolvedInventory } from '../../resolve/resolve.js';
+import { pathAndParents } from '../../source/path-and-parents.js';
+import { readPlaySettings } from '../../vars-files/play-settings.js';
+import { viewAsPlay } from '../../vars-files/play-view.js';
 
 /** One file of an inventory. */
 export type Draft = Member;
@@ -53,6 +57,8 @@ export interface Analysis extends InventoryIndex {
    * for the broken files.
    */
   bestResolution(): Resolution;
+  /** The hosts of `bestResolution` with their `group_vars` and `host_vars`, which are read on demand. */
+  playedHosts(): ResolvedInventory;
   /** The declarations, or the last valid ones if a file does not parse. */
   readonly declarations: Declarations | undefined;
   readonly exports: readonly OwnExport[];
@@ -76,19 +82,43 @@ export function* analyse(input: AnalysisInput, before?: Analysis): Steps<Analysi
   const names = indexInventory(input, resolution.loaded.workspace);
   const { declarations, exports } = resolution.loaded;
   if (!names.drafts.some((draft) => draft.isBroken))
-    return { ...names, resolution, bestResolution: () => resolution, declarations, exports };
+    return withPlayedHosts(input, {
+      ...names,
+      resolution,
+      bestResolution: () => resolution,
+      declarations,
+      exports,
+    });
   let sketched: Resolution | undefined;
   const bestResolution = (): Resolution =>
     (sketched ??= resolvePath(system, path, everything, { store: withSketches(store) }));
   // A file that has never parsed has no previous analysis to fall back on.
   const past = before ?? bestResolution().loaded;
-  return {
+  return withPlayedHosts(input, {
     ...names,
     resolution,
     bestResolution,
     declarations: declarations ?? past.declarations,
     exports: exportsWithFallback(names, exports, past.exports),
+  });
+}
+
+/** An editor has no working directory, so plays are assumed to run beside the nearest `ansible.cfg`. */
+function withPlayedHosts(
+  { system, path }: AnalysisInput,
+  analysis: Omit<Analysis, 'playedHosts'>,
+): Analysis {
+  let played: ResolvedInventory | undefined;
+  const view = (): ResolvedInventory => {
+    const folder = dirname(path);
+    const cwd =
+      pathAndParents(folder).find(
+        (parent) => system.kindOf(join(parent, 'ansible.cfg')) === 'file',
+      ) ?? folder;
+    const settings = readPlaySettings(overlay(system, { cwd }), [path]);
+    return viewAsPlay(system, { settings, resolved: analysis.bestResolution().resolved }).value;
   };
+  return { ...analysis, playedHosts: () => (played ??= view()) };
 }
 
 /** Wraps `store` so that a file that does not parse yields a sketch and no diagnostics. */

@@ -1,11 +1,15 @@
 /** Explains one variable over all hosts. Hosts with the same value for the same reason are shown together. */
-import { jsonList, jsonObject, type JsonStyle } from '../../model/json.js';
 import type { ResolvedInventory } from '../../resolve/resolve.js';
 import { counted } from '../../text/counted.js';
 import { namesText } from '../../text/fold-ranges.js';
 import { memo } from '../../collections/memo.js';
 import { pathText } from '../../text/path-text.js';
-import { explainJson, explainText, type ExplainContext } from './explain-text.js';
+import {
+  explainData,
+  explainText,
+  explanationToJson,
+  type ExplainContext,
+} from './explain-text.js';
 import { explainLeaves, type Leaf } from './explain.js';
 import { layersOf } from './layers.js';
 
@@ -53,10 +57,8 @@ export function alikeHostsJson(
   keys: readonly string[],
   context: ExplainContext,
 ): string {
-  const style: JsonStyle = { unit: '  ', redact: true, markTemplates: false };
-  const items = sets.map(({ hosts, leaves }) =>
-    explainJson(hosts, leaves, true, context).trimEnd().replaceAll('\n', '\n    '),
-  );
-  const fields = { path: JSON.stringify(pathText(keys)), sets: jsonList(items, style, '  ') };
-  return `${jsonObject(Object.entries(fields), style, '')}\n`;
+  return explanationToJson({
+    path: pathText(keys),
+    sets: sets.map(({ hosts, leaves }) => explainData(hosts, leaves, true, context)),
+  });
 }

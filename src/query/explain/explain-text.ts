@@ -17,7 +17,7 @@ import {
   type Loser,
   type LossReason,
 } from './explain.js';
-import { describeLayer } from './layers.js';
+import { describeLayer, type Layer } from './layers.js';
 
 const reasons: Readonly<Record<LossReason, string>> = {
   replaced: 'replaced',
@@ -63,8 +63,18 @@ export function explainJson(
   host: string | readonly string[],
   leaves: readonly Leaf[],
   withLosers: boolean,
-  { originsAt = () => [], carrierOf = () => undefined }: ExplainContext = {},
+  context: ExplainContext = {},
 ): string {
+  return explanationToJson(explainData(host, leaves, withLosers, context));
+}
+
+/** The data of `explainJson`, for `explanationToJson`. */
+export function explainData(
+  host: string | readonly string[],
+  leaves: readonly Leaf[],
+  withLosers: boolean,
+  { originsAt = () => [], carrierOf = () => undefined }: ExplainContext,
+): object {
   const contributionData = (contribution: Contribution): object =>
     dataOf(contribution, originsAt(contribution.span));
   const listedLeaves = withLosers ? leaves : leaves.filter(isListedByDefault);
@@ -72,6 +82,7 @@ export function explainJson(
     path: rawJson(JSON.stringify(pathText(leaf.keys))),
     ...(leaf.outcome === 'value' ? { value: rawJson(valueText(leaf)) } : {}),
     winners: leaf.winners.map(contributionData),
+    ...(leaf.rivals && { possible_winners: leaf.rivals.map(rivalData) }),
     ...carrierData(carrierIn(leaf, carrierOf)),
     ...(leaf.remover === undefined ? {} : { remover: contributionData(leaf.remover) }),
     ...(withLosers || isConflict(leaf)
@@ -84,12 +95,23 @@ export function explainJson(
         }
       : {}),
   }));
-  return `${stringify({ [typeof host === 'string' ? 'host' : 'hosts']: host, leaves: data })}\n`;
+  return { [typeof host === 'string' ? 'host' : 'hosts']: host, leaves: data };
 }
 
 /** Returns the carrier group of a leaf; undefined if it has no value or no carrier. */
-function carrierIn({ keys, outcome }: Leaf, carrierOf: CarrierOf): string | undefined {
-  return outcome === 'value' ? carrierOf(keys[0] ?? '') : undefined;
+function carrierIn({ keys, outcome, winners }: Leaf, carrierOf: CarrierOf): string | undefined {
+  const isFromFile = winners.some(({ layer }) => layer.combines !== undefined);
+  return outcome === 'value' && !isFromFile ? carrierOf(keys[0] ?? '') : undefined;
+}
+
+function rivalData(layer: Layer): object {
+  return dataOf({ layer, span: layer.vars }, []);
+}
+
+/** The files that cannot be read and would override a value; empty if there are none. */
+export function rivalsText({ rivals = [] }: Leaf): string {
+  const names = rivals.map(({ vars }) => vars.source.name);
+  return names.length === 0 ? '' : `unless set in ${names.join(' or ')}`;
 }
 
 function carrierData(carrier: string | undefined): object {
@@ -107,6 +129,7 @@ function leafLine(leaf: Leaf): string {
   return [
     headText(leaf),
     origin,
+    ...(leaf.rivals === undefined ? [] : [rivalsText(leaf)]),
     ...conflicts.map(
       (conflict) => `CONFLICT with ${displayText(conflict.node)}  ${originText([conflict])}`,
     ),
@@ -125,6 +148,10 @@ function linesWithLosers(leaf: Leaf, originsAt: OriginsAt): string[] {
   if (leaf.remover !== undefined) rows.unshift(['wins', leaf.remover]);
   return [
     headText(leaf),
+    ...(leaf.rivals ?? []).map(
+      (rival) =>
+        `  may win    (cannot be read)  ${rival.vars.source.name}  ${describeLayer(rival)}`,
+    ),
     ...rows.flatMap(([label, writer]) => [
       `  ${label.padEnd(9)}  ${shorten(displayText(writer.node), 120)}  ${originText([writer])}`,
       ...originsAt(writer.span).map((origin) => `${' '.repeat(13)}${exportOriginText(origin)}`),
@@ -205,7 +232,10 @@ function valueData({ node }: Contribution): object {
   return node.kind === 'unset' ? {} : { value: rawJson(nodeText(node)) };
 }
 
-function dataOf({ span, layer }: Contribution, origins: readonly ExportOrigin[]): object {
+function dataOf(
+  { span, layer }: Pick<Contribution, 'span' | 'layer'>,
+  origins: readonly ExportOrigin[],
+): object {
   return {
     place: locationData(span),
     layer: { kind: layer.kind, name: layer.name, order: layer.order },
@@ -246,8 +276,8 @@ function rawJson(raw: string): RawJson {
   return { raw };
 }
 
-/** Like `JSON.stringify` with an indentation of 2, but inserts `RawJson` values verbatim. */
-function stringify(data: object): string {
+/** Prints data as JSON with an indentation of 2 and a final newline. Inserts `RawJson` values verbatim. */
+export function explanationToJson(data: object): string {
   const raws: string[] = [];
   const mark = '\uE000raw:';
   const text = JSON.stringify(
@@ -258,7 +288,7 @@ function stringify(data: object): string {
     },
     2,
   );
-  return text.replace(
+  return `${text}\n`.replace(
     new RegExp(`"${mark}(\\d+)"`, 'g'),
     (_match, index: string) => raws[Number(index)] ?? 'null',
   );

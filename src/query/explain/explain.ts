@@ -65,6 +65,8 @@ export interface Leaf {
    * parent path.
    */
   readonly remover: Contribution | undefined;
+  /** The files that cannot be read and would override the value, highest first. Absent if there are none. */
+  readonly rivals?: readonly Layer[];
 }
 
 /** Returns the contributions that determine a value: its winners or its remover, if any. */
@@ -78,8 +80,21 @@ export function decidingIn({ winners, remover }: Leaf): readonly Contribution[] 
  * sensitive map or an unknown value returns the whole value, whether or not the key exists.
  */
 export function explainLeaves(layers: readonly Layer[], keys: readonly string[]): Leaf[] {
-  if (keys.length === 0)
-    return variableNames(layers).flatMap((name) => explainLeaves(layers, [name]));
+  const leaves = findLeaves(layers, keys);
+  return layers.some(({ isUnread }) => isUnread)
+    ? leaves.map((leaf) => withRivals(leaf, layers))
+    : leaves;
+}
+
+function withRivals(leaf: Leaf, layers: readonly Layer[]): Leaf {
+  const top = decidingIn(leaf).at(-1)?.layer;
+  const above = layers.slice(top === undefined ? 0 : layers.indexOf(top));
+  const rivals = above.filter(({ isUnread }) => isUnread).reverse();
+  return rivals.length === 0 ? leaf : { ...leaf, rivals };
+}
+
+function findLeaves(layers: readonly Layer[], keys: readonly string[]): Leaf[] {
+  if (keys.length === 0) return variableNames(layers).flatMap((name) => findLeaves(layers, [name]));
   const ownTrace = traceAt(layers, keys);
   const leaves = ownTrace === undefined ? [] : leavesBelow(ownTrace, keys).filter(isSpelled);
   if (leaves.length > 0) return leaves;
@@ -123,7 +138,11 @@ function variablesOf(layers: readonly Layer[]): ReadonlyMap<string, WritersByOrd
         const orders = memo(variables, entry.key, () => []);
         const peers = orders.at(-1);
         const peer = peers?.[0]?.layer;
-        if (peer?.kind === layer.kind && peer.order === layer.order) peers?.push({ layer, entry });
+        const combines = layer.combines ?? peer?.combines;
+        if (combines !== undefined)
+          orders.push([{ layer, entry, isWhole: combines === 'replace' }]);
+        else if (peer?.kind === layer.kind && peer.order === layer.order)
+          peers?.push({ layer, entry });
         else orders.push([{ layer, entry }]);
       }
     }

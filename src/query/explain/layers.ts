@@ -12,33 +12,24 @@ import type { Entry, MapNode, Node } from '../../syntax/node.js';
 import { byCodePoint } from '../../collections/order.js';
 import { pathFrom } from '../../source/path-from.js';
 import { spanOf, type Span } from '../../source/source.js';
+import { receivedValues } from '../../resolve/received-values.js';
+import { interleaveFiles } from './file-layers.js';
+import type { Layer } from './layer.js';
 
-/** The source of a value. Of two layers with the same `order`, neither wins. */
-export interface Layer {
-  readonly kind:
-    | 'inventory'
-    | 'tag'
-    | 'host'
-    | 'host_defaults'
-    | 'transport'
-    | 'compose'
-    | 'groups'
-    | 'keyed_groups'
-    | 'tool';
-  /** The tag's name, for a tag. */
-  readonly name: string | undefined;
-  /** The tag's order, for a tag. */
-  readonly order: number | undefined;
-  readonly vars: MapNode;
-}
+export type { Layer } from './layer.js';
 
 /**
  * Returns a host's layers: the inventory's `vars`, the tags by order, the host's own `vars`, its
  * transport, the results of expressions, and the variables that the program adds. Groups created by
- * expressions appear under `group_names`, as a map from name to expression.
+ * expressions appear under `group_names`, as a map from name to expression. If the host has
+ * `group_vars` or `host_vars`, each file is a layer too.
  */
 export function layersOf(resolved: ResolvedHost, inventory: Inventory): readonly Layer[] {
-  const { host, tags, composed } = resolved;
+  const { host, tags, composed, files } = resolved;
+  if (files !== undefined) {
+    const { listed } = files;
+    return interleaveFiles(layersOf(listed, inventory), receivedValues(listed), files, inventory);
+  }
   const { definition } = host;
   const span = definition.name;
   const isSetOnHost = ({ value }: TransportVariable): boolean => isWrittenBy(definition, value);
@@ -114,7 +105,10 @@ export function describeLayer({
     case 'host':
       return "the host's vars";
     case 'host_defaults':
-      return 'host_defaults';
+    case 'host_vars':
+      return kind;
+    case 'group_vars':
+      return `group_vars of ${name ?? ''}`;
     case 'transport':
       return "the host's transport";
     case 'compose':

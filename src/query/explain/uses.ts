@@ -10,6 +10,7 @@ import type { PathStep } from '../../syntax/path-at.js';
 import type { Span } from '../../source/source.js';
 import { decidingIn, explainLeaves, type Contribution, type Leaf } from './explain.js';
 import { layersOf, type Layer } from './layers.js';
+import { maySet } from '../../resolve/host-files.js';
 
 /** A definition at a source location that affects hosts. */
 export type UseTarget =
@@ -240,7 +241,11 @@ function hasLayer(
  * Returns a key that is shared by hosts with the same values for a variable; undefined if the host
  * sets the variable itself.
  */
-function sharingKey({ host, tags, composed }: ResolvedHost, variable: string | undefined): unknown {
+function sharingKey(
+  { host, tags, composed, files }: ResolvedHost,
+  variable: string | undefined,
+): unknown {
+  if (maySet(files, variable)) return undefined;
   const { vars, transport } = host.definition;
   if (variable === undefined)
     return vars === undefined && transport === undefined && composed.length === 0

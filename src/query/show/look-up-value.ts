@@ -5,17 +5,19 @@
 import type { Inventory } from '../../model/inventory.js';
 import { nodeToJson } from '../../model/json.js';
 import { variableName } from '../../model/safe-name.js';
-import { receivedValues } from '../../resolve/received-values.js';
+import { valuesByAnsibleName } from '../../resolve/received-values.js';
 import type { ResolvedHost } from '../../resolve/resolve.js';
 import { holdsSensitive, isSensitive } from '../../secrecy/secrecy.js';
-import { unknownText, type Node, type UnknownNode } from '../../syntax/node.js';
+import { findEntry, unknownText, type Node, type UnknownNode } from '../../syntax/node.js';
 import { parsePath, pathText } from '../../text/path-text.js';
 import { nearest, didYouMean } from '../../text/suggest.js';
 import { layersOf } from '../explain/layers.js';
+import { fail, ok, type Result } from '../../collections/result.js';
+import type { Diagnostic } from '../../diagnostics/diagnostic.js';
 
 /** Why there is no value to print. */
 export interface NoValue {
-  readonly problem: string;
+  readonly message: string;
   readonly help: string | undefined;
 }
 
@@ -28,40 +30,57 @@ export function lookUpValue(
   inventory: Inventory,
   path: string,
   reveals: boolean,
-): Node | NoValue {
+): Result<Node, NoValue> {
   let children = variablesOf(host, inventory);
   const keys = keysOf(path) ?? [];
   if (keys[0] === 'vars' && keys.length > 1 && !children.has('vars')) keys.shift();
   let value: Node | undefined;
   for (const [depth, key] of keys.entries()) {
-    value = children.get(depth === 0 ? variableName(key, inventory.ansible) : key);
+    value =
+      children.get(key) ??
+      (depth === 0 ? children.get(variableName(key, inventory.ansible)) : undefined);
     if (value === undefined) {
       const similar = /^\d+$/.test(key) ? undefined : nearest(key, children.keys());
-      return {
-        problem: `host \`${host.host.name}\` has no variable \`${path}\``,
+      return fail({
+        message: `host \`${host.host.name}\` has no variable \`${path}\``,
         help: similar && didYouMean(pathText([...keys.slice(0, depth), similar])),
-      };
+      });
     }
     if (value.kind === 'unknown' || (!reveals && isSensitive(value))) break;
     children = childrenOf(value);
   }
   if (value === undefined)
-    return {
-      problem: `\`${path}\` is not a valid path`,
+    return fail({
+      message: `\`${path}\` is not a valid path`,
       help: 'join keys with dots, and put keys that contain dots in `["…"]`',
-    };
+    });
   const unknown = findUnknown(value);
   if (unknown !== undefined)
-    return {
-      problem: `\`${path}\` has no value yet ${unknownText(unknown)}`,
+    return fail({
+      message: `\`${path}\` has no value yet ${unknownText(unknown)}`,
       help: 'apply the upstream first',
-    };
+    });
   if (!reveals && holdsSensitive(value))
-    return {
-      problem: `\`${path}\` contains a sensitive value`,
+    return fail({
+      message: `\`${path}\` contains a sensitive value`,
       help: 'add `--reveal` to print it',
-    };
-  return value;
+    });
+  return ok(value);
+}
+
+/** Drops the warnings about unread files that could not override the variable of `path`. */
+export function dropOutranked(
+  warnings: readonly Diagnostic[],
+  host: ResolvedHost,
+  inventory: Inventory,
+  path: string,
+): readonly Diagnostic[] {
+  if (warnings.length === 0 || host.files?.mergesMaps === true) return warnings;
+  const layers = layersOf(host, inventory);
+  const name = keysOf(path)?.[0] ?? '';
+  const top = layers.findLastIndex(({ vars }) => findEntry(vars, name) !== undefined);
+  const outranked = new Set(layers.slice(0, top + 1).map(({ vars }) => vars.source.path));
+  return warnings.filter(({ span }) => !outranked.has(span.source.path));
 }
 
 /**
@@ -88,15 +107,10 @@ function keysOf(path: string): string[] | undefined {
 
 /** Returns a host's variables under the names that Ansible receives. */
 function variablesOf(host: ResolvedHost, inventory: Inventory): ReadonlyMap<string, Node> {
-  const added = layersOf(host, inventory)
+  const added = layersOf(host.files?.listed ?? host, inventory)
     .filter(({ kind }) => kind === 'tool')
     .flatMap(({ vars }) => [...childrenOf(vars)]);
-  return new Map(
-    [...receivedValues(host), ...added].map(([name, value]) => [
-      variableName(name, inventory.ansible),
-      value,
-    ]),
-  );
+  return new Map([...added, ...valuesByAnsibleName(host, inventory.ansible)]);
 }
 
 function childrenOf(node: Node): ReadonlyMap<string, Node> {

@@ -7,7 +7,7 @@ import type { Source, Span } from '../../source/source.js';
 import type { Code } from '../../diagnostics/codes.js';
 import { diagnostic, type Diagnostic, type Related } from '../../diagnostics/diagnostic.js';
 import type { Event } from './events.js';
-import type { MergedMap, Node } from '../node.js';
+import type { Entry, MergedMap, Node } from '../node.js';
 import { endOfLine } from '../scan/characters.js';
 import { hasOldLineBreak } from './quoted-text.js';
 import type { TagHandles } from './tags.js';
@@ -37,6 +37,7 @@ export interface Builder {
   readonly dates: Set<Node>;
   /** Maps with one merge key. */
   readonly merges: MergedMap[];
+  readonly repeats: Map<number, Entry>;
   readonly budget: number;
   handles: TagHandles;
   /** Index of the next event. */
@@ -86,6 +87,7 @@ export function newBuilder(
     oldLineBreaks: hasOldLineBreak(text),
     dates: new Set(),
     merges: [],
+    repeats: new Map(),
     budget: Math.max(100_000, 50 * events.length),
     handles: new Map(),
     eventIndex: 0,

@@ -119,11 +119,12 @@ function buildMap(builder: Builder, event: MappingEvent): Node {
     }
     if (key === undefined) continue;
     const first = table === undefined ? entryOf(entries, key) : table.get(key);
+    const entry: Entry = { source, start: keyStart, end: keyEnd, key, value };
     if (first !== undefined) {
       reportDuplicate(builder, first, keyStart, keyEnd);
+      builder.repeats.set(first.start, entry);
       continue;
     }
-    const entry: Entry = { source, start: keyStart, end: keyEnd, key, value };
     entries.push(entry);
     if (table !== undefined) table.set(key, entry);
     else if (entries.length === maxScannedKeys)

@@ -39,6 +39,7 @@ export function buildDocument(
       root: usable ? root : undefined,
       usesMarkers: builder.usesMarkers,
       merges: builder.merges,
+      ...(builder.repeats.size > 0 && { repeats: builder.repeats }),
     },
     diagnostics: builder.diagnostics,
   };

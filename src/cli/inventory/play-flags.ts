@@ -1,0 +1,54 @@
+/** The flags of commands that show what a play sees. */
+import { resolve } from 'node:path';
+import type { System } from '../../platform/system.js';
+import type { PlayOptions } from '../../vars-files/play-view.js';
+import { openKeyring, type Keyring } from '../../vault/keyring.js';
+import type { Flags } from '../arguments/define-command.js';
+import { Misuse } from '../arguments/misuse.js';
+import { vaultFlags } from '../flags.js';
+
+export const playbookFlag = {
+  'playbook-dir': {
+    kind: 'text',
+    value: 'DIR',
+    description:
+      'the folder of the playbooks, for its group_vars and host_vars; defaults to playbook_dir, or the folder of ansible.cfg',
+    offers: 'folders',
+  },
+} as const satisfies Flags;
+
+export const playFlags = {
+  ...playbookFlag,
+  'vault-id': {
+    ...vaultFlags['vault-id'],
+    description:
+      'a vault password for group_vars and host_vars: SOURCE is a file, a program, or `prompt`',
+  },
+  'vault-password-file': vaultFlags['vault-password-file'],
+  'ask-vault-pass': vaultFlags['ask-vault-pass'],
+} as const satisfies Flags;
+
+interface PlayFlagValues {
+  readonly 'playbook-dir': string | undefined;
+  readonly 'vault-id'?: readonly string[];
+  readonly 'vault-password-file'?: readonly string[];
+  readonly 'ask-vault-pass'?: boolean;
+}
+
+/** Throws a `Misuse` if `--playbook-dir` is not a folder. */
+export function readPlayFlags(system: System, options: PlayFlagValues): PlayOptions {
+  const playbookDir = options['playbook-dir'];
+  if (playbookDir !== undefined && system.kindOf(resolve(system.cwd, playbookDir)) !== 'folder')
+    throw new Misuse(`--playbook-dir expects a folder, got ${JSON.stringify(playbookDir)}`);
+  let keyring: Keyring | undefined;
+  return {
+    playbookDir,
+    openKeyring: () =>
+      (keyring ??= openKeyring(system, {
+        vaultIds: options['vault-id'] ?? [],
+        passwordFiles: options['vault-password-file'] ?? [],
+        askPassword: options['ask-vault-pass'] ?? false,
+        distrustsConfig: true,
+      })),
+  };
+}
