@@ -4,7 +4,7 @@
  * Loads late: only inventories with expressions need the Jinja engine.
  */
 import type { Help } from '../diagnostics/suggestion.js';
-import { asWord, nearestName } from '../syntax/advice.js';
+import { asWord, nearestKeyword } from '../syntax/advice.js';
 import { memo } from '../collections/memo.js';
 import type { Span, Spanned } from '../source/source.js';
 import {
@@ -88,7 +88,7 @@ function withBracesHelp(
 /** Returns the help for an error. For a misspelled filter or test, suggests the closest name. */
 export function helpOfError({ help, unknownPlugin }: ExpressionError): Help | undefined {
   if (help !== undefined || unknownPlugin === undefined) return help;
-  return nearestName(unknownPlugin.name, pluginsOf(unknownPlugin.kind), asWord);
+  return nearestKeyword(unknownPlugin.name, pluginsOf(unknownPlugin.kind), asWord);
 }
 
 /** Calls `parse` once for each position. */

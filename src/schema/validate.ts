@@ -5,7 +5,7 @@
 import type { ErrorObject } from 'ajv';
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import type { Help } from '../diagnostics/suggestion.js';
-import { suggestName, nearestName, unknownNameHelp, writeText } from '../syntax/advice.js';
+import { suggestName, nearestKeyword, unknownKeywordHelp, writeText } from '../syntax/advice.js';
 import { describeNode } from '../syntax/describe-node.js';
 import { findEntry, type Node } from '../syntax/node.js';
 import { importHelp } from '../text/own-command.js';
@@ -175,7 +175,7 @@ function unknownFieldHelp(located: ErrorLocation, field: string, kind: FileKind)
     fieldAliasHelp(located, field, located.pointer) ??
     spacedHelp(field, allowedFields);
   if (fieldHelp !== undefined) return fieldHelp;
-  const suggested = unknownNameHelp(field, allowedFields);
+  const suggested = unknownKeywordHelp(field, allowedFields);
   if (typeof suggested === 'object' || !allowedFields.includes('vars')) return suggested;
   return [
     ...(suggested === undefined ? [] : [suggested]),
@@ -295,7 +295,7 @@ function unknownVariant(
 function valueHelp(value: string, allowed: readonly string[]): Help | undefined {
   const equivalent = translateValue(value, allowed);
   return equivalent === undefined
-    ? unknownNameHelp(value, allowed)
+    ? unknownKeywordHelp(value, allowed)
     : suggestName(value, equivalent, { isCertain: true });
 }
 
@@ -338,7 +338,7 @@ function allowedHelp({ node, schema }: DataLocation): Help | undefined {
   );
   const equivalent = translateValue(node.value, allowed);
   return equivalent === undefined
-    ? nearestName(node.value, allowed)
+    ? nearestKeyword(node.value, allowed)
     : suggestName(node.value, equivalent, { isCertain: true });
 }
 

@@ -71,14 +71,13 @@ export function writeName(actual: string, intended: string, options: NameOptions
   };
 }
 
-/** "did you mean …?" with the nearest of `names`; undefined if none is near. */
+/** "did you mean …?" with the nearest of `names`, which users chose; undefined if none is near. */
 export function nearestName(
   actual: string,
   names: NameCollection,
   style?: NameStyle,
 ): Advice | undefined {
-  const likely = likelyNames(actual, names);
-  return likely && suggestName(actual, likely.name, { ...likely, style });
+  return nearestKeyword(actual, names, style, () => false);
 }
 
 /**
@@ -91,6 +90,26 @@ export function unknownNameHelp(
   style?: NameStyle,
 ): Help | undefined {
   return nearestName(actual, names, style) ?? knownNames(names);
+}
+
+/** Like `nearestName`, for words that the format defines. `isKeyword` picks them from mixed `names`. */
+export function nearestKeyword(
+  actual: string,
+  names: NameCollection,
+  style?: NameStyle,
+  isKeyword: (name: string) => boolean = () => true,
+): Advice | undefined {
+  const likely = likelyNames(actual, names, isKeyword);
+  return likely && suggestName(actual, likely.name, { ...likely, style });
+}
+
+/** Like `unknownNameHelp`, for words that the format defines. */
+export function unknownKeywordHelp(
+  actual: string,
+  names: NameCollection,
+  style?: NameStyle,
+): Help | undefined {
+  return nearestKeyword(actual, names, style) ?? knownNames(names);
 }
 
 interface WordingOptions extends AdviceOptions {

@@ -50,22 +50,35 @@ export interface LikelyNames {
   readonly name: string;
   /** Another name that is only one edit away too, if there is one. */
   readonly rivals: readonly string[];
-  /**
-   * True for an obvious typo: `name` is the only candidate within one edit, and it does not form a
-   * series with the unknown name, as `db1` does with `db2`.
-   */
+  /** True for an obvious typo, which may be corrected without asking. */
   readonly isCertain: boolean;
 }
 
-/** The nearest name, and how certain it is; undefined if none is near. `names` must not be an iterator. */
-export function likelyNames(unknownName: string, names: NameCollection): LikelyNames | undefined {
+/**
+ * The nearest name, and how certain it is; undefined if none is near. `names` must not be an
+ * iterator. One wrong letter is an obvious typo only in a keyword of the format. Among names that
+ * users choose, it may be another real name (`west` and `test`), so only letter case, `-` against `_`,
+ * and two swapped neighbours count.
+ */
+export function likelyNames(
+  unknownName: string,
+  names: NameCollection,
+  isKeyword: (name: string) => boolean = () => false,
+): LikelyNames | undefined {
   const name = nearest(unknownName, names);
   if (name === undefined) return undefined;
   const edits = editsBetween(foldCase(unknownName), foldCase(name));
-  const rival = edits > 1 ? undefined : nearestWithin(unknownName, names, edits, name);
+  const [typed, intended] = [foldSpelling(unknownName), foldSpelling(name)];
+  const isRespelt = typed === intended;
+  const isSlip = isRespelt || isSwap(typed, intended);
+  const rival = edits > 1 && !isSlip ? undefined : nearestWithin(unknownName, names, edits, name);
   if (rival !== undefined) return { name, rivals: [rival], isCertain: false };
-  const isCertain = edits === 0 || (edits === 1 && !isSameSeries(unknownName, name));
-  return { name, rivals: [], isCertain };
+  const isTypo = isSlip || (edits === 1 && isKeyword(name));
+  return { name, rivals: [], isCertain: isRespelt || (isTypo && !isSameSeries(unknownName, name)) };
+}
+
+function foldSpelling(name: string): string {
+  return foldCase(name).replaceAll('-', '_');
 }
 
 /**

@@ -4,7 +4,7 @@
  * reported.
  */
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
-import { anyOf, nearestName, writeName } from '../syntax/advice.js';
+import { anyOf, nearestKeyword, writeName } from '../syntax/advice.js';
 import { describeNode } from '../syntax/describe-node.js';
 import { findEntry, type Entry, type MapNode } from '../syntax/node.js';
 import { pushAll } from '../collections/arrays.js';
@@ -130,7 +130,7 @@ function typeOf(map: MapNode, entry: Entry, scope: TypeScope): Outcome<Type> {
   if (isRefinement(map) || lacksType(map, scope)) return parseDeclaredType(map, scope, extraKeys);
   if (!map.entries.some(isAboutType)) return parseType(map, scope);
   const stray = map.entries.find((entry) => !isAboutType(entry));
-  const near = stray === undefined ? undefined : nearestName(stray.key, ['type', 'enum']);
+  const near = stray === undefined ? undefined : nearestKeyword(stray.key, ['type', 'enum']);
   return {
     value: builtIn('any'),
     diagnostics: [

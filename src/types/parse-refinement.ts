@@ -3,7 +3,7 @@
  */
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
 import type { Help } from '../diagnostics/suggestion.js';
-import { unknownNameHelp } from '../syntax/advice.js';
+import { unknownKeywordHelp } from '../syntax/advice.js';
 import { describeNode } from '../syntax/describe-node.js';
 import { findEntry, type Entry, type MapNode, type Node } from '../syntax/node.js';
 import { checkValue } from './check-value.js';
@@ -118,7 +118,7 @@ function unknownHelp(key: string, extraKeys: readonly string[]): Help | undefine
   if (key === 'default')
     return 'set the value in the `vars` of the inventory, which every other layer overrides';
   return (
-    unknownNameHelp(key, [...extraKeys, 'type', 'description', ...constraintNames]) ??
+    unknownKeywordHelp(key, [...extraKeys, 'type', 'description', ...constraintNames]) ??
     'for an object type with a field named `type` or `enum`, write `{fields: {…}}`'
   );
 }

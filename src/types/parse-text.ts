@@ -3,9 +3,17 @@
  * Never fails: an invalid part is reported with its offsets and becomes the unknown type.
  */
 import type { Help } from '../diagnostics/suggestion.js';
-import { anyOf, asWord, suggestName, unknownNameHelp, writeText } from '../syntax/advice.js';
+import {
+  anyOf,
+  asWord,
+  suggestName,
+  unknownKeywordHelp,
+  writeText,
+  nearestKeyword,
+} from '../syntax/advice.js';
 import type { Code } from '../diagnostics/codes.js';
 import { memo } from '../collections/memo.js';
+import { knownNames } from '../text/suggest.js';
 import { builtIn, builtIns, isBuiltIn, unionOf, unknownType, type Type } from './type.js';
 
 /** The user types that an expression may refer to. */
@@ -116,7 +124,7 @@ function parseGeneric(parser: Parser, name: TypeToken, opening: TypeToken): Type
     help:
       near !== undefined && genericNames.includes(near)
         ? suggestName(name.text, near, { style: asWord, isCertain: true })
-        : unknownNameHelp(name.text, genericNames, asWord),
+        : unknownKeywordHelp(name.text, genericNames, asWord),
   });
 }
 
@@ -164,7 +172,9 @@ function named(parser: Parser, token: TypeToken): Type {
   const alias = aliases.get(token.text.toLowerCase());
   const help =
     alias === undefined
-      ? unknownNameHelp(token.text, knownTypes(scope), asWord)
+      ? (nearestKeyword(token.text, knownTypes(scope), asWord, (name) =>
+          Object.hasOwn(builtIns, name),
+        ) ?? knownNames(knownTypes(scope)))
       : suggestName(token.text, alias, { style: asWord, isCertain: true });
   return fault(parser, token, {
     code: 'types/unknown-type',

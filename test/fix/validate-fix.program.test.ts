@@ -19,6 +19,7 @@ function fix(text: string): ReturnType<typeof applySuggestions> {
 
 /** `«old→new»` marks each fix. */
 const fixable = [
+  'tags: {eu_west_web: {}}\nhosts: [{name: a, tags: [«EU-west-web→eu_west_web»]}]\n',
   `tags: {web: {}}\nhosts: [{name: a, tags: ['«wbe→web»']}, {name: b, tags: ["«Web→web»"]}] # wbe\n`,
   'tags: {"true": {}}\nhosts: [{name: a, tags: [«ture→"true"»]}]\n',
   '«tgas→tags»: {web: {«ordr→order»: «"1"→1»}}\r\nhosts: [{name: a, tags: «wbe→[web]»}]\r\n',
@@ -31,10 +32,21 @@ const fixable = [
   'hosts: []\nansible: {compose: {a: "inventory_hostname | «uper→upper»"}}\n',
   'hosts: []\nservices: {a: {order: 1, binaries: {a: {type: «apt→deb», package: nginx}}}}\n',
   usesUpstream +
-    'hosts: []\nvars: {a: "${«netwrk→network».«vcp_id→vpc_id»} ${network.db.«prot→port»}"}\n',
+    'hosts: []\nvars: {a: "${«netwrok→network».«vcp_id→vpc_id»} ${network.db.«prot→port»}"}\n',
 ];
 
 const unfixable = [
+  ['tags: {test: {}}\nhosts: [{name: a, tags: [west]}]\n', 'uncertain'],
+  ['tags: {web: {}}\nhosts: [{name: a, tags: [webs]}]\n', 'uncertain'],
+  ['tags: {db12: {}}\nhosts: [{name: a, tags: [db21]}]\n', 'uncertain'],
+  ['hosts: [{name: a}]\nvariables: {site: {enum: [test]}}\nvars: {site: west}\n', 'uncertain'],
+  ['hosts: []\ntypes: {cost: integer}\nvariables: {a: cast}\n', 'uncertain'],
+  ['hosts: []\nvars: {a: &test 1, b: *west}\n', 'uncertain'],
+  [
+    'hosts: [{name: gate}, {name: a, transport: {type: ssh, proxy_jump: {host: gale}}}]\n',
+    'uncertain',
+  ],
+  [`${usesUpstream}hosts: []\nvars: {a: "\${network.db.post}"}\n`, 'uncertain'],
   ['tags: {cart: {}, card: {}}\nhosts: [{name: a, tags: [car]}]\n', 'ambiguous'],
   ['hosts: []\nvars: {a: yes}\n', 'ambiguous'],
   ['tags: {db1: {}}\nhosts: [{name: a, tags: [db2]}]\n', 'uncertain'],
@@ -103,19 +115,19 @@ describe('validate --fix', () => {
     runCommandLine(systemIn(folder), ['validate', '--fix', ...args]);
 
   it('writes the fixes, reports the rest, and fails while errors remain', async () => {
-    write('\uFEFFtags: {web: {}, db1: {}}\nhosts: [{name: a, tags: [db2, webb]}]\n');
+    write('\uFEFFtags: {web: {}, db1: {}}\nhosts: [{name: a, tags: [db2, wbe]}]\n');
     const { stdout, stderr, exitCode } = await run();
     expect(read()).to.equal(
       '\uFEFFtags: {web: {}, db1: {}}\nhosts: [{name: a, tags: [db2, web]}]\n',
     );
     expect(stdout.split('\n')).to.deep.equal([
-      'inventory.yaml:2:31: replaced `webb` with `web`',
+      'inventory.yaml:2:31: replaced `wbe` with `web`',
       'inventory.yaml:2:26: not fixed: `db1` is only a guess',
       'applied 1 fix to 1 file',
       'inventory.yaml: 1 host, 2 tags, 0 services: NOT valid (1 error, 0 warnings)',
       '',
     ]);
-    expect(stderr).to.include('unknown tag `db2`').and.not.include('webb');
+    expect(stderr).to.include('unknown tag `db2`').and.not.include('wbe');
     expect(exitCode).to.equal(1);
   });
 
@@ -174,13 +186,13 @@ describe('validate --fix', () => {
   });
 
   it('does not break a neighbour that includes the same file', async () => {
-    write('hosts: [{name: a, tags: [apps]}]\n', 'shared.yaml');
+    write('hosts: [{name: a, tags: [App]}]\n', 'shared.yaml');
     write('include: [shared.yaml]\ntags: {app: {}}\n');
-    write('include: [shared.yaml]\ntags: {apps: {}}\n', 'other.yaml');
+    write('include: [shared.yaml]\ntags: {App: {}}\n', 'other.yaml');
     expect((await run()).stdout).to.include(
       'not fixed: with `app`, other.yaml would have a new error',
     );
-    expect(read('shared.yaml')).to.include('[apps]');
+    expect(read('shared.yaml')).to.include('[App]');
   });
 
   it('refuses to check only a part of the inventory', async () => {

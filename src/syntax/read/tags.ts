@@ -4,7 +4,7 @@
  */
 import { textAt, type Span } from '../../source/source.js';
 import { diagnostic, type Diagnostic } from '../../diagnostics/diagnostic.js';
-import { asWord, nearestName } from '../advice.js';
+import { asWord, nearestKeyword } from '../advice.js';
 import type { DocumentEvent } from './events.js';
 import { isMarker, markedKinds, markers, type Marker } from '../markers.js';
 
@@ -106,7 +106,7 @@ export function unknownTag(span: Span): Diagnostic {
   const raw = textAt(span);
   const near = otherCoreTags.has(raw)
     ? undefined
-    : nearestName(raw, [...accepted, ...acceptedCore], asWord);
+    : nearestKeyword(raw, [...accepted, ...acceptedCore], asWord);
   const list = [...accepted, ...acceptedCore].map((tag) => `\`${tag}\``).join(', ');
   return diagnostic('syntax/unknown-tag', span, `unknown YAML tag \`${raw}\``, {
     help: near ?? `use one of ${list}, or no tag`,
