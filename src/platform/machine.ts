@@ -40,6 +40,7 @@ import {
 } from './machine-files.js';
 import { secretInput, type SecretInput } from './machine-secrets.js';
 import { textFromBytes, rawPath } from './raw-path.js';
+import { holdSignals, type SignalHold } from './signals.js';
 
 export type { HttpFailure, HttpRequest, HttpResponse } from './http-request.js';
 export { writeFailureOf, type FileMetadata, type WriteFailure } from './machine-files.js';
@@ -100,6 +101,8 @@ export interface Machine {
   /** The hexadecimal SHA-256 digest of a string's UTF-8 encoding. */
   sha256(text: string): string;
   sleep(milliseconds: number): Promise<void>;
+  /** Delays the signals that end the process until the hold is released. */
+  holdSignals?(): SignalHold;
 }
 
 /** The machine that this process runs on. */
@@ -132,6 +135,7 @@ export function nodeMachine(): Machine {
     mounts,
     fetch: requestOverHttp,
     readInput,
+    holdSignals,
     secrets: secretInput,
     host,
     user: userName(),

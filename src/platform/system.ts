@@ -35,6 +35,7 @@ import {
   rawPath,
   workingDirectory,
 } from './raw-path.js';
+import { terminationSignals } from './signals.js';
 
 /** Why a file could not be read. */
 export type ReadFailure =
@@ -241,7 +242,6 @@ export const nodeSystem: System = {
 
 /** The temporary folders that still exist. They may contain secrets. */
 const temporaryFolders = new Set<string>();
-const terminationSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 function removeSignalHandlers(): void {
   if (temporaryFolders.size === 0)

@@ -1,9 +1,10 @@
 /**
  * Replaces several files, all or none: complete copies are written to disk before the first file is
  * replaced. Keeps a byte-order mark and everything that `platform/replace-file.ts` keeps. Fails if a file
- * has changed in the meantime.
+ * has changed in the meantime. A signal either prevents all replacements, or waits for them.
  */
-import { basename, dirname, join } from 'node:path';
+import { dirname } from 'node:path';
+import { fail, ok, type Result } from '../../collections/result.js';
 import { diagnostic, type Diagnostic } from '../../diagnostics/diagnostic.js';
 import type { FixedFile } from '../../fix/edited-files.js';
 import type { FileRead, System } from '../../platform/system.js';
@@ -13,6 +14,7 @@ import {
   prepareReplacement,
   replaceFile,
   type PreparedReplacement,
+  withSignalsHeld,
 } from '../../platform/replace-file.js';
 
 /** A changed file, and the copy that will replace it. */
@@ -31,15 +33,21 @@ export async function writeFixed(
   system: System,
   files: readonly FixedFile[],
 ): Promise<Diagnostic | undefined> {
+  return await withSignalsHeld(system, (hasSignal) => replaceAll(system, files, hasSignal));
+}
+
+async function replaceAll(
+  system: System,
+  files: readonly FixedFile[],
+  hasSignal: () => boolean,
+): Promise<Diagnostic | undefined> {
   const prepared: PreparedFile[] = [];
   for (const file of files) {
     const result = await prepare(system, file);
-    if (!('severity' in result)) {
-      prepared.push(result);
-      continue;
-    }
+    if (result.ok) prepared.push(result.value);
+    if (result.ok && !hasSignal()) continue;
     for (const { copy } of prepared) copy.discard();
-    return result;
+    return result.ok ? notWritten(file, 'the command was interrupted') : result.error;
   }
   for (const [index, { file, copy }] of prepared.entries()) {
     const failure = copy.commit();
@@ -54,28 +62,22 @@ export async function writeFixed(
   return undefined;
 }
 
-async function prepare(system: System, file: FixedFile): Promise<PreparedFile | Diagnostic> {
+async function prepare(system: System, file: FixedFile): Promise<Result<PreparedFile, Diagnostic>> {
   const { path, before, after } = file;
   const read = system.readFile(path);
-  if ('failure' in read) return notWritten(file, read.detail);
+  if ('failure' in read) return fail(notWritten(file, read.detail));
   const byteOrderMark = byteOrderMarkOf(read);
   const decoded = decodeText(read.bytes);
   if (!decoded.ok || decoded.value.text !== before)
-    return notWritten(file, 'it was changed in the meantime');
+    return fail(notWritten(file, 'it was changed in the meantime'));
   const target = system.realPath(path);
   const copy = await prepareReplacement(system, {
     path: target,
     text: byteOrderMark + after,
-    scratch: scratchFor(system, target),
   });
-  return 'failure' in copy ? notWritten(file, copy.detail) : { file, target, byteOrderMark, copy };
-}
-
-/**
- * Returns a temporary path next to the file, with a name that Ansible and `include` globs ignore.
- */
-function scratchFor(system: System, target: string): string {
-  return join(dirname(target), `.${basename(target)}.${system.machine().randomId()}.new`);
+  return copy.ok
+    ? ok({ file, target, byteOrderMark, copy: copy.value })
+    : fail(notWritten(file, copy.error.detail));
 }
 
 async function restore(
@@ -85,7 +87,6 @@ async function restore(
   await replaceFile(system, {
     path: target,
     text: byteOrderMark + file.before,
-    scratch: scratchFor(system, target),
   });
 }
 

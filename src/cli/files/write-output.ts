@@ -3,7 +3,7 @@
  * replaced only with `--force`. A new file has permissions that are no wider than those of the
  * inventory.
  */
-import { dirname, join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { diagnostic, type Diagnostic } from '../../diagnostics/diagnostic.js';
 import type { System, WriteFailure } from '../../platform/system.js';
 import { displayName } from '../../source/display-name.js';
@@ -55,7 +55,7 @@ export async function writeText(
     return notWritten(system, output, 'it is a folder', 'choose a file in it');
   const failure =
     force && system.kindOf(path) === 'file'
-      ? await replace(system, system.realPath(path), text)
+      ? await replaceFile(system, { path: system.realPath(path), text })
       : createDerived(system, { path, text, mode: 0o644 }, origin);
   return failure && notWritten(system, output, failure.detail, helpFor(system, path, failure));
 }
@@ -78,9 +78,4 @@ export function notWritten(
   return diagnostic('report/not-written', nowhere, `\`${name}\` cannot be written: ${detail}`, {
     help,
   });
-}
-
-function replace(system: System, path: string, text: string): Promise<WriteFailure | undefined> {
-  const scratch = join(dirname(path), `.${system.machine().randomId()}.new`);
-  return replaceFile(system, { path, text, scratch });
 }

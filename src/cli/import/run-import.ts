@@ -8,6 +8,7 @@ import { diagnostic, hasErrors, type Diagnostic } from '../../diagnostics/diagno
 import { renderJson } from '../../diagnostics/render-json.js';
 import { failedImport, importInventory, type ImportResult } from '../../import/import.js';
 import { splitFolders } from '../../import/write/split.js';
+import { withSignalsHeld } from '../../platform/replace-file.js';
 import type { System } from '../../platform/system.js';
 import { displayName } from '../../source/display-name.js';
 import { nowhere } from '../../source/source.js';
@@ -27,7 +28,10 @@ export async function runImport(system: System, options: ImportOptions): Promise
     ...options,
     check: options.check ? target : undefined,
   });
-  const faults = options.output === undefined ? [] : writeFiles(system, target, result);
+  const faults =
+    options.output === undefined
+      ? []
+      : await withSignalsHeld(system, () => writeFiles(system, target, result));
   if (faults.length > 0)
     result = { ...result, inventory: undefined, diagnostics: [...result.diagnostics, ...faults] };
   return print(system, options, {

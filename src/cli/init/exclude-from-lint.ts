@@ -2,7 +2,7 @@
  * Adds an inventory to ansible-lint's `exclude_paths`. ansible-lint does not support `!append`, and
  * has no other way to skip the file. Does nothing if ansible-lint is not configured.
  */
-import { basename, dirname, join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { byteOrderMark, decodeText, describeNotText } from '../../source/decode.js';
 import { relativePath } from '../../source/relative-path.js';
 import { replaceFile } from '../../platform/replace-file.js';
@@ -44,9 +44,8 @@ export async function excludeFromLint(
   if (change === 'present') return undefined;
   if (change === 'invalid') return { settings, added, failure: '`exclude_paths` is not a list' };
   const path = system.realPath(settings);
-  const scratch = join(dirname(path), `.${basename(path)}.${system.machine().randomId()}.new`);
   const text = (decoded.value.hasMark ? byteOrderMark : '') + change.text;
-  const failure = await replaceFile(system, { path, text, scratch });
+  const failure = await replaceFile(system, { path, text });
   return { settings, added, failure: failure?.detail };
 }
 
