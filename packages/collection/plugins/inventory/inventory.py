@@ -91,7 +91,10 @@ cache: true
 cache_timeout: 600
 """
 
+import gc
 import os
+from collections.abc import Iterator
+from contextlib import contextmanager
 from typing import Any
 
 from ansible.errors import AnsibleParserError
@@ -122,12 +125,13 @@ class InventoryModule(BaseInventoryPlugin):
             self.set_options(direct=read_small_file(loader, path))
             path = find_inventory(path, self.get_option("inventory"))
         try:
-            listing = run_program(*self._build_command(path, renew=not cache), loader)
+            with collector_paused():
+                listing = run_program(*self._build_command(path, renew=not cache), loader)
+                fill_inventory(inventory, listing)
         except UnusableProgram as problem:
             # Ansible drops the exception if one of its other plugins can read the file.
             self.display.warning(f"{problem}; {problem.remedy}")
             raise
-        fill_inventory(inventory, listing)
 
     def _build_command(self, path: str, renew: bool) -> tuple[list[str], list[str]]:
         """Returns the words that start the program, and its arguments."""
@@ -142,6 +146,18 @@ class InventoryModule(BaseInventoryPlugin):
         if renew:
             flags.append("--renew")
         return program, [*flags, os.path.abspath(path)]
+
+
+@contextmanager
+def collector_paused() -> Iterator[None]:
+    """Python would search the growing inventory for garbage again and again, and find none."""
+    was_enabled = gc.isenabled()
+    gc.disable()
+    try:
+        yield
+    finally:
+        if was_enabled:
+            gc.enable()
 
 
 def read_small_file(loader: DataLoader, path: str) -> dict[str, Any]:
