@@ -4,11 +4,16 @@
  * problems are returned as diagnostics. They are synchronous, except that `loadApplied` and
  * `resolveApplied` return a promise if upstream states must be read. See `docs/library.md`.
  */
+import { formatLocation } from './source/position.js';
+import type { Span } from './source/source.js';
+
 export { emitHost, emitList } from './ansible/list.js';
 export type { Declarations } from './check/types.js';
 export { describeCode, urlOfCode } from './diagnostics/catalogue.js';
 export type { CodeDescription, Example } from './diagnostics/code-description.js';
-export { codes, type Code, type Severity } from './diagnostics/codes.js';
+export type { Code, Severity } from './diagnostics/codes.js';
+export type { FormerCode } from './diagnostics/former-codes.js';
+export { libraryCodes as codes } from './diagnostics/library-codes.js';
 export {
   hasErrors,
   inFileOrder,
@@ -52,3 +57,6 @@ export type { Source, Span } from './source/source.js';
 export type { DeclaredVariable, DeclaredVariables } from './types/declared-variables.js';
 export { typeToSchema, type JsonSchema } from './types/schema.js';
 export { typeText, type Type } from './types/type.js';
+
+/** @deprecated Use `formatLocation`. */
+export const placeOf: (span: Span) => string = formatLocation;

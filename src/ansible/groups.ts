@@ -7,7 +7,7 @@
  */
 import { componentData, type Data } from '../model/component-data.js';
 import type { Inventory } from '../model/inventory.js';
-import { definitionVariable } from '../model/definition-variable.js';
+import { definitionVariables } from '../model/definition-variable.js';
 import { serviceGroup, tagGroup } from '../model/safe-name.js';
 import type { ResolvedInventory } from '../resolve/resolve.js';
 import { byCodePoint } from '../collections/order.js';
@@ -106,7 +106,8 @@ function serviceGroups(inventory: Inventory): Map<string, Group> {
   const groups = new Map<string, Group>();
   if (!ansible.serviceGroups) return groups;
   for (const service of services.values()) {
-    const vars = { [definitionVariable(service)]: componentData(service.components) };
+    const definition = componentData(service.components);
+    const vars = Object.fromEntries(definitionVariables(service).map((name) => [name, definition]));
     for (const state of ['present', 'absent'] as const) {
       groups.set(`${state} ${service.name}`, {
         name: serviceGroup(service.name, state),

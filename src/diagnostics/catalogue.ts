@@ -7,12 +7,13 @@ import packageJson from '../../package.json' with { type: 'json' };
 import { catalogue } from './catalogue.generated.js';
 import type { CodeDescription, Example } from './code-description.js';
 import type { Code } from './codes.js';
+import { findCode, formerCodes, type FormerCode } from './former-codes.js';
 
 /** A code without an entry is a type error here: add it to `catalogue/FOLDER.yaml`, and rebuild. */
 const descriptions: Readonly<Record<Code, CodeDescription>> = catalogue;
 
-export function describeCode(code: Code): CodeDescription {
-  return descriptions[code];
+export function describeCode(code: Code | FormerCode): CodeDescription {
+  return descriptions[findCode(code)];
 }
 
 /** Returns the first sentence of the code's cause. */
@@ -22,8 +23,8 @@ export function summarizeCode(code: Code): string {
 }
 
 /** The URL of the code's entry in the published reference. */
-export function urlOfCode(code: Code): string {
-  return `${packageJson.homepage}/blob/main/docs/codes.md#${anchorOfCode(code)}`;
+export function urlOfCode(code: Code | FormerCode): string {
+  return `${packageJson.homepage}/blob/main/docs/codes.md#${anchorOfCode(findCode(code))}`;
 }
 
 /** The anchor that GitHub gives a heading with the code as its text. */
@@ -34,8 +35,10 @@ export function anchorOfCode(code: string): string {
 /** The entry as Markdown, without a heading. */
 export function markdownOfCode(code: Code): string {
   const { cause, situation, example, fix, corrected } = descriptions[code];
+  const formerNames = Object.entries(formerCodes).filter(([, current]) => current === code);
   const parts = [
     cause,
+    ...formerNames.map(([name]) => `Its former name \`${name}\` is accepted too.`),
     ...(situation === undefined ? [] : [`**Example:** ${situation}`]),
     ...(example === undefined ? [] : markdownOfExample(example)),
     `**Fix:** ${fix}`,

@@ -9,6 +9,7 @@ import type { Help } from '../diagnostics/suggestion.js';
 import type { Workspace } from '../load/load.js';
 import { suggestName, unknownNameHelp } from '../syntax/advice.js';
 import { findEntry, type Entry, type Node } from '../syntax/node.js';
+import { findCode } from '../diagnostics/former-codes.js';
 
 export type LintLevel = Severity | 'off';
 
@@ -23,8 +24,9 @@ export function readSettings({ documents: [entry] }: Workspace): LintSettings {
   const diagnostics: Diagnostic[] = [];
   for (const setting of entriesIn(entry?.root)) {
     const level = levelFrom(setting.value);
-    if (!isCode(setting.key)) diagnostics.push(unknownCode(setting));
-    else if (level !== undefined) levels.set(setting.key, level);
+    const code = findCode(setting.key);
+    if (code === undefined || !isLintCode(code)) diagnostics.push(unknownCode(setting, code));
+    else if (level !== undefined) levels.set(code, level);
   }
   return { levelOf: (code) => levels.get(code), diagnostics };
 }
@@ -54,14 +56,10 @@ function levelFrom(node: Node): LintLevel | undefined {
     : undefined;
 }
 
-function isCode(name: string): name is Code {
-  return Object.hasOwn(codes, name) && isLintCode(name as Code);
-}
-
-function unknownCode(entry: Entry): Diagnostic {
+function unknownCode(entry: Entry, code: Code | undefined): Diagnostic {
   const { key } = entry;
-  if (Object.hasOwn(codes, key)) {
-    const isError = codes[key as Code].severity === 'error';
+  if (code !== undefined) {
+    const isError = codes[code].severity === 'error';
     return diagnostic(
       'lint/unknown-code',
       entry,

@@ -1,10 +1,11 @@
 /** Finds ignore comments that have no effect or contain an unknown code. */
-import { codes, type Code } from '../diagnostics/codes.js';
+import { codes } from '../diagnostics/codes.js';
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { mayBeSilenced, type IgnoreComment } from '../syntax/ignore-comments.js';
 import { spanOf, type Span } from '../source/source.js';
 import { plain, type Finding } from './finding.js';
 import { suggestedCode } from './settings.js';
+import { findCode } from '../diagnostics/former-codes.js';
 
 /** Checks ignore comments. `used` contains the spans of the codes that silenced a diagnostic. */
 export function checkIgnoreComments(
@@ -77,9 +78,10 @@ function unused(ignoredCode: Span & { readonly name: string }): Diagnostic {
 
 function unknown(ignoredCode: Span & { readonly name: string }): Diagnostic {
   const { name } = ignoredCode;
-  if (Object.hasOwn(codes, name)) {
+  const code = findCode(name);
+  if (code !== undefined) {
     const message =
-      codes[name as Code].severity === 'error'
+      codes[code].severity === 'error'
         ? `\`${name}\` is an error, and errors cannot be silenced`
         : `\`${name}\` is not reported by \`validate\` or \`lint\``;
     return diagnostic('lint/unknown-code', ignoredCode, message, {

@@ -21,6 +21,19 @@ export function definitionVariable(service: Service): string {
   return memo(names, service, ({ name, components }) => {
     const style = { unit: '', redact: false, markTemplates: true };
     const digest = shortHash(dataToJson(componentData(components), style, ''));
-    return `${safeName(definitionPrefix + name)}_${digest.toString(16).padStart(8, '0')}`;
+    return `${plainVariable(name)}_${digest.toString(16).padStart(8, '0')}`;
   });
+}
+
+/**
+ * Every name under which hosts get the definition. The name without a digest is convenient in plays
+ * and expressions, but if several inventories define the service, the last one wins on all hosts.
+ * It holds a copy: a template that points to the other name loses unsafe marks up to ansible-core 2.18.
+ */
+export function definitionVariables(service: Service): readonly string[] {
+  return [plainVariable(service.name), definitionVariable(service)];
+}
+
+function plainVariable(name: string): string {
+  return safeName(definitionPrefix + name);
 }

@@ -17,6 +17,7 @@ import type {
   Transport,
   TransportField,
 } from './inventory.js';
+import { nameList } from './read.js';
 
 /** The defaults that apply in a file, nearest first, and the `include` item that named the file. */
 interface DefaultsScope {
@@ -143,14 +144,11 @@ function addTags(hostTags: NameList, defaults: readonly HostDefaults[]): NameLis
   const newNames = new Set<string>();
   for (const { tags } of added)
     for (const name of tags.names) if (!names.has(name)) newNames.add(name);
-  return {
-    names: [...hostTags.names, ...newNames],
-    withSpans: () => {
-      const missing = new Set(newNames);
-      const defaultTags = added.flatMap(({ tags }) => tags.withSpans());
-      return [...hostTags.withSpans(), ...defaultTags.filter(({ name }) => missing.delete(name))];
-    },
-  };
+  return nameList([...hostTags.names, ...newNames], () => {
+    const missing = new Set(newNames);
+    const defaultTags = added.flatMap(({ tags }) => tags.withSpans());
+    return [...hostTags.withSpans(), ...defaultTags.filter(({ name }) => missing.delete(name))];
+  });
 }
 
 /**

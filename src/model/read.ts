@@ -56,9 +56,18 @@ class ListedNames implements NameList {
   withSpans(): readonly Name[] {
     return this.list.items.flatMap((item) => nameOf(item) ?? []);
   }
+
+  places(): readonly Name[] {
+    return this.withSpans();
+  }
 }
 
-export const noNames: NameList = { names: [], withSpans: () => [] };
+/** Names that are not written as one list. */
+export function nameList(names: readonly string[], withSpans: () => readonly Name[]): NameList {
+  return { names, withSpans, places: withSpans };
+}
+
+export const noNames: NameList = nameList([], () => []);
 
 export function itemsOf(map: MapNode, key: string): readonly Node[] {
   const value = findEntry(map, key)?.value;

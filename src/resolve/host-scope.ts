@@ -6,7 +6,7 @@ import { dirname } from 'node:path';
 import { rawOfData, rawOfNode } from '../expr/convert.js';
 import { sharedWork, type Raw, type Scope } from '../expr/expressions.js';
 import { componentData } from '../model/component-data.js';
-import { definitionPrefix, definitionVariable } from '../model/definition-variable.js';
+import { definitionPrefix, definitionVariables } from '../model/definition-variable.js';
 import type { Inventory } from '../model/inventory.js';
 import { serviceGroup, tagGroup } from '../model/safe-name.js';
 import { secretSourceData } from '../model/secret-source-data.js';
@@ -114,10 +114,13 @@ function toolValues(inventory: Inventory): Lookup {
   const definitions = once(
     () =>
       new Map(
-        [...services.values()].map((service) => [
-          definitionVariable(service),
-          { service, value: once(() => rawOfData(componentData(service.components))) },
-        ]),
+        [...services.values()].flatMap((service) => {
+          const definition = {
+            service,
+            value: once(() => rawOfData(componentData(service.components))),
+          };
+          return definitionVariables(service).map((name) => [name, definition] as const);
+        }),
       ),
   );
   const definitionOf: Lookup = (name, host) => {

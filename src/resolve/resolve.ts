@@ -188,6 +188,7 @@ function resolveHosts(
         variables: variablesOf(host),
         composed: noVariables,
         constructedGroups: noGroups,
+        madeGroups: noGroups,
       };
     }
   }
@@ -233,10 +234,12 @@ function withConstructed(
   if (composed.size + groups.size === 0) return hosts;
   return hosts.map((resolvedHost) => {
     const { name } = resolvedHost.host;
+    const constructedGroups: ResolvedHost['constructedGroups'] = () => membershipsOf(groups, name);
     return {
       ...resolvedHost,
       composed: composed.get(name) ?? [],
-      constructedGroups: () => membershipsOf(groups, name),
+      constructedGroups,
+      madeGroups: constructedGroups,
     };
   });
 }

@@ -35,6 +35,8 @@ export interface ResolvedHost {
    * and `listed` is the host as `--list` prints it.
    */
   readonly files?: HostFiles & { readonly listed: ResolvedHost };
+  /** @deprecated Use `constructedGroups`. */
+  madeGroups(): readonly Membership[];
 }
 
 export interface ResolvedInventory {

@@ -3,13 +3,14 @@
  * they suppress. A comment applies to its own line or, if it is alone on a line, to the next line
  * that is not a comment. Matching text inside a string does not count. Errors cannot be suppressed.
  */
-import { codes, type Code } from '../diagnostics/codes.js';
+import { codes } from '../diagnostics/codes.js';
 import type { Diagnostic } from '../diagnostics/diagnostic.js';
 import { lineRange, positionAt } from '../source/position.js';
 import type { Source, Span } from '../source/source.js';
 import type { Document } from './node.js';
 import { isCommentLine, linesFrom } from './scan/lines.js';
 import { tokenFinder } from './scan/sections.js';
+import { findCode } from '../diagnostics/former-codes.js';
 
 export interface IgnoreComment {
   /** From the `#` to the end of the directive, including its reason. */
@@ -61,12 +62,13 @@ function targetLine(source: Source, line: number): number {
 /**
  * Whether a comment can suppress a code: it must be a warning or hint from `validate` or `lint`.
  */
-export function mayBeSilenced(name: string): name is Code {
+export function mayBeSilenced(name: string): boolean {
+  const code = findCode(name);
   return (
-    Object.hasOwn(codes, name) &&
-    codes[name as Code].severity !== 'error' &&
-    !name.startsWith('import/') &&
-    name !== 'upstream/no-state'
+    code !== undefined &&
+    codes[code].severity !== 'error' &&
+    !code.startsWith('import/') &&
+    code !== 'upstream/no-state'
   );
 }
 
@@ -82,8 +84,10 @@ export function withoutSilenced<T>(
   for (const { span, named, line } of comments) {
     const key = `${line} ${span.source.path}`;
     const codesOnLine = byLine.get(key) ?? new Map<string, Span>();
-    for (const ignoredCode of named)
-      if (!codesOnLine.has(ignoredCode.name)) codesOnLine.set(ignoredCode.name, ignoredCode);
+    for (const ignoredCode of named) {
+      const code = findCode(ignoredCode.name);
+      if (code !== undefined && !codesOnLine.has(code)) codesOnLine.set(code, ignoredCode);
+    }
     byLine.set(key, codesOnLine);
   }
   return items.filter((item) => {

@@ -75,7 +75,10 @@ describe('the variable of a definition', () => {
     };
     const host = list._meta.hostvars.web1 ?? {};
     const [service] = host.inventory_services as { definition: string }[];
-    expect(Object.keys(list.service_web_app?.vars ?? {})).to.deep.equal([service?.definition]);
+    expect(Object.keys(list.service_web_app?.vars ?? {})).to.deep.equal([
+      'inventory_service_web_app',
+      service?.definition,
+    ]);
     expect(list.all).to.not.have.property('vars');
     expect(host.inventory_secret_sources).to.deep.equal({
       default: { file: '/a/secrets.yaml', type: 'yaml' },

@@ -7,6 +7,7 @@ import { suggestion } from '../../text/suggest.js';
 import { wrap } from '../../text/wrap.js';
 import { Misuse } from '../arguments/misuse.js';
 import { terminalWidth, type CommandResult } from '../terminal/output.js';
+import { findCode } from '../../diagnostics/former-codes.js';
 
 const maxWidth = 100;
 
@@ -17,13 +18,10 @@ export function looksLikeCode(word: string): boolean {
 
 /** Throws a `Misuse` with the most similar code if the code does not exist. */
 export function runExplainCode(word: string, isJson: boolean): CommandResult {
-  if (!isCode(word)) throw new Misuse(unknownCode(word));
-  const stdout = isJson ? codeJson(word) : codeText(word, terminalWidth('stdout') ?? maxWidth);
+  const code = findCode(word);
+  if (code === undefined) throw new Misuse(unknownCode(word));
+  const stdout = isJson ? codeJson(code) : codeText(code, terminalWidth('stdout') ?? maxWidth);
   return { exitCode: 0, stdout, stderr: '' };
-}
-
-function isCode(word: string): word is Code {
-  return Object.hasOwn(codes, word);
 }
 
 function unknownCode(word: string): string {
