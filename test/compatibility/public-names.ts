@@ -1,0 +1,96 @@
+/** Lists what programs can rely on in a built checkout, one name on each line. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type * as Library from '../../src/index.js';
+import { run } from '../../scripts/tools/ansible-core.mjs';
+
+/** `project` is a release's folder, with its inventories, states and `commands.txt`. */
+export async function listPublicNames(checkout: string, project: string): Promise<string[]> {
+  const names = [
+    ...(await listLibraryNames(checkout, project)),
+    ...(await listHelpNames(checkout, project)),
+    ...(await listOutputNames(checkout, project)),
+  ];
+  return [...new Set(names)].sort();
+}
+
+export function runCheckout(checkout: string, cwd: string, line: string): ReturnType<typeof run> {
+  const env = { PATH: process.env.PATH, HOME: cwd, INVENTORY_SCRIPT_CACHE: '0' };
+  return run(join(checkout, 'bin/inventory-script'), line.split(' '), { cwd, env });
+}
+
+async function listLibraryNames(checkout: string, project: string): Promise<string[]> {
+  const read = (path: string): string => readFileSync(join(checkout, path), 'utf8');
+  const manifest = JSON.parse(read('package.json')) as { main: string; types: string };
+  const library = (await import(
+    pathToFileURL(join(checkout, manifest.main)).href
+  )) as typeof Library;
+  const resolution = await library.resolveApplied(
+    library.nodeSystem,
+    join(project, 'fleet/inventory.yaml'),
+  );
+  const { loaded, resolved } = resolution;
+  const [host] = resolved.hosts;
+  const objects = {
+    Assignment: host?.services[0],
+    codes: library.codes,
+    'codes[CODE]': library.codes['load/not-found'],
+    Diagnostic: library.validatePath(library.nodeSystem, join(project, 'broken.yaml'))
+      .diagnostics[0],
+    Host: host?.host,
+    HostDefinition: host?.host.definition,
+    Inventory: loaded.inventory,
+    LoadedInventory: loaded,
+    nodeSystem: library.nodeSystem,
+    Resolution: resolution,
+    ResolvedHost: host,
+    ResolvedInventory: resolved,
+    Service: host?.services[0]?.service,
+    Tag: host?.tags[0],
+    Workspace: loaded.workspace,
+  };
+  const lists = read(manifest.types).matchAll(/(?<=^export (?:type )?\{)[^}]*/gm);
+  return [
+    ...Object.keys(library).map((name) => `export ${name}`),
+    ...[...lists]
+      .flatMap(([list]) => list.match(/\w+(?=\s*(?:,|$))/g) ?? [])
+      .map((name) => `declared ${name}`),
+    ...Object.entries(objects).flatMap(([owner, object]) =>
+      Object.keys(object ?? {}).map((key) => `field ${owner}.${key}`),
+    ),
+  ];
+}
+
+async function listHelpNames(checkout: string, project: string): Promise<string[]> {
+  const reference = readFileSync(join(checkout, 'docs/commands.md'), 'utf8');
+  const names = [];
+  for (const command of new Set(['', ...(reference.match(/(?<=^## `)[a-z]+/gm) ?? [])])) {
+    const { stdout } = await runCheckout(checkout, project, `${command} --help`.trim());
+    const flags =
+      stdout.match(/(?<=^ {2,6}(?:-\w, )?)(?:--?[a-zA-Z][a-z-]*|[A-Z]+_[A-Z_]+)/gm) ?? [];
+    names.push(...flags.map((flag) => `help ${command || 'program'} ${flag}`));
+  }
+  return names;
+}
+
+async function listOutputNames(checkout: string, project: string): Promise<string[]> {
+  const names = [];
+  for (const line of readFileSync(join(project, 'commands.txt'), 'utf8').trim().split('\n')) {
+    const { code, stdout } = await runCheckout(checkout, project, line);
+    const fields = stdout === '' ? [] : listFields(JSON.parse(stdout), '');
+    names.push(...[`exits with ${code}`, ...fields].map((name) => `\`${line}\` ${name}`));
+  }
+  return names;
+}
+
+/** The path and type of each field. A digest in a name is not stable, and is omitted. */
+function listFields(value: unknown, path: string): string[] {
+  if (Array.isArray(value))
+    return [`${path} list`, ...value.flatMap((item) => listFields(item, `${path}[]`))];
+  if (typeof value !== 'object' || value === null)
+    return [`${path} ${value === null ? 'null' : typeof value}`];
+  return Object.entries(value).flatMap(([key, item]) =>
+    listFields(item, `${path}.${key.replace(/_[0-9a-f]{8}$/, '_DIGEST')}`),
+  );
+}

@@ -1,0 +1,98 @@
+/**
+ * The two promises of `docs/stability.md`. Each folder of `test/fixtures/releases/` has the public
+ * names of a release, a program and a play that were written against it, and data that it stored.
+ * If a test here fails, fix the product: these folders never change.
+ */
+import { createHash } from 'node:crypto';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  symlinkSync,
+} from 'node:fs';
+import { join } from 'node:path';
+import { expect } from 'chai';
+import { run } from '../../scripts/tools/ansible-core.mjs';
+import { ansibleVersions, projectRoot, temporaryFolder } from '../support/ansible.js';
+import { listPublicNames, runCheckout } from './public-names.js';
+
+const releases = join(projectRoot, 'test/fixtures/releases');
+
+/** The digest of each release's folder. Only add lines. */
+const digests = {
+  e76b492: 'D1',
+  '09c6eed1': 'D2',
+};
+
+function digestFolder(folder: string): string {
+  const digest = createHash('sha256');
+  for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' }).sort()) {
+    const path = join(folder, name);
+    if (statSync(path).isFile()) digest.update(`${name}\0`).update(readFileSync(path));
+  }
+  return digest.digest('hex').slice(0, 32);
+}
+
+function copyRelease(name: string): string {
+  const project = temporaryFolder('release');
+  cpSync(join(releases, name), project, { recursive: true });
+  return project;
+}
+
+it('every frozen release has a digest', () => {
+  expect(readdirSync(releases)).to.include.members(Object.keys(digests));
+  const frozen = readdirSync(releases).filter((name) =>
+    existsSync(join(releases, name, 'names.txt')),
+  );
+  expect(frozen).to.have.members(Object.keys(digests));
+});
+
+for (const [name, digest] of Object.entries(digests)) {
+  describe(`release ${name}:`, () => {
+    it('its frozen files are unchanged', () => {
+      expect(digestFolder(join(releases, name))).to.equal(digest);
+    });
+
+    it('every export, field, code, flag, variable and exit code still exists', async () => {
+      const project = copyRelease(name);
+      const current = new Set(await listPublicNames(projectRoot, project));
+      const released = readFileSync(join(project, 'names.txt'), 'utf8').trim().split('\n');
+      expect(released.filter((line) => !current.has(line))).to.deep.equal([]);
+    });
+
+    it('its program runs', async () => {
+      const project = copyRelease(name);
+      mkdirSync(join(project, 'node_modules'));
+      symlinkSync(projectRoot, join(project, 'node_modules/inventory-script'));
+      const { code, stderr } = await run(process.execPath, ['program.mjs'], { cwd: project });
+      expect({ code, stderr }).to.deep.equal({ code: 0, stderr: '' });
+    });
+
+    it('its play runs on the values of its state', async () => {
+      const cwd = copyRelease(name);
+      const vault = existsSync(join(cwd, 'password')) ? ['--vault-password-file=password'] : [];
+      for (const ansible of await ansibleVersions()) {
+        const args = ['-i', 'fleet/inventory.yaml', 'play.yml', ...vault];
+        const { code, stdout, stderr } = await ansible.run('ansible-playbook', args, { cwd });
+        expect(code, stdout + stderr).to.equal(0);
+        expect(stdout.match(/^web\d +: ok=1 /gm)).to.have.length(2);
+      }
+    });
+
+    it('its state keeps every value through a write', async () => {
+      const project = copyRelease(name);
+      const read = (): string => readFileSync(join(project, 'core/.inventory.state.json'), 'utf8');
+      const parse = (): { lineage: string; serial: number; exports: object } =>
+        JSON.parse(read().replace(/\b\d{20,}\b(?![\w"-])/g, '"$&"')) as ReturnType<typeof parse>;
+      const before = parse();
+      const line = 'apply -i core --set later=now --allow-sensitive';
+      expect(await runCheckout(projectRoot, project, line)).to.include({ code: 0 });
+      const after = parse();
+      expect(after).to.include({ lineage: before.lineage, serial: before.serial + 1 });
+      expect(after.exports).to.deep.include(before.exports);
+    });
+  });
+}
