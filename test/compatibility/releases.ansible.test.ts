@@ -23,8 +23,8 @@ const releases = join(projectRoot, 'test/fixtures/releases');
 
 /** The digest of each release's folder. Only add lines. */
 const digests = {
-  e76b492: 'D1',
-  '09c6eed1': 'D2',
+  e76b492: 'c09226beed3670c810215ce741333fb7',
+  '09c6eed1': '9e36e8dfdf5dbc15c3cd939db57e8b61',
 };
 
 function digestFolder(folder: string): string {
