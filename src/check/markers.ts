@@ -2,6 +2,7 @@
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { roleAt, rootRoles, type FieldRole } from '../schema/field-roles.js';
 import { markerOf, type Document, type Node } from '../syntax/node.js';
+import { walkNodes } from '../syntax/walk.js';
 
 /** All misplaced markers of one file. */
 export function checkMarkerPlacement({ root, usesMarkers }: Document): Diagnostic[] {
@@ -35,14 +36,11 @@ function checkInVariables(node: Node, diagnostics: Diagnostic[]): void {
   if (node.kind === 'list') for (const item of node.items) checkInList(item, diagnostics);
 }
 
-function checkInList(node: Node, diagnostics: Diagnostic[]): void {
-  rejectMarker(
-    node,
-    'is not valid inside a list, because lists are not merged item by item',
-    diagnostics,
-  );
-  if (node.kind === 'list') for (const item of node.items) checkInList(item, diagnostics);
-  if (node.kind === 'map') for (const entry of node.entries) checkInList(entry.value, diagnostics);
+function checkInList(item: Node, diagnostics: Diagnostic[]): void {
+  const problem = 'is not valid inside a list, because lists are not merged item by item';
+  walkNodes(item, (node) => {
+    rejectMarker(node, problem, diagnostics);
+  });
 }
 
 function rejectMarker(node: Node, problem: string, diagnostics: Diagnostic[]): void {

@@ -14,6 +14,7 @@ import { isReservedKey } from '../text/reserved-keys.js';
 import type { Source, Span } from '../source/source.js';
 import { reservedByAnsible, shadowedByAnsible } from './ansible-names.js';
 import { addressVariableFault, isAddressVariable } from './transport.js';
+import { walkNodes } from '../syntax/walk.js';
 
 /** Checks variable names in the form in which Ansible receives them. */
 export function checkVariableNames(files: readonly FileDefinitions[]): Diagnostic[] {
@@ -125,16 +126,10 @@ function generatedNameError(entry: Entry): Diagnostic {
 }
 
 function checkNestedKeys(node: Node, visited: Set<Node>, diagnostics: Diagnostic[]): void {
-  if ((node.kind !== 'map' && node.kind !== 'list') || visited.has(node)) return;
-  visited.add(node);
-  if (node.kind === 'list')
-    for (const item of node.items) checkNestedKeys(item, visited, diagnostics);
-  if (node.kind === 'map') {
-    for (const entry of node.entries) {
-      if (isReservedKey(entry.key)) diagnostics.push(reservedKey(entry));
-      checkNestedKeys(entry.value, visited, diagnostics);
-    }
-  }
+  const check = (_: Node, entry: Entry | undefined): void => {
+    if (entry !== undefined && isReservedKey(entry.key)) diagnostics.push(reservedKey(entry));
+  };
+  walkNodes(node, check, visited);
 }
 
 function reservedKey(entry: Entry): Diagnostic {

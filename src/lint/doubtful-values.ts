@@ -12,6 +12,8 @@ import type { Entry, Node } from '../syntax/node.js';
 import { textAt } from '../source/source.js';
 import { plain, type Finding } from './finding.js';
 import { filesOf, type Linted } from './linted.js';
+import { walkNodes } from '../syntax/walk.js';
+import { pushAll } from '../collections/arrays.js';
 
 export function* findDoubtfulValues(linted: Linted): Generator<Finding | undefined> {
   const files = filesOf(linted);
@@ -47,18 +49,15 @@ function optionFault({ key, value }: Entry): Diagnostic | undefined {
 }
 
 /** Checks every entry in a value, recursively. Aliased values are checked only once. */
-function* checkEntries(node: Node, visited: Set<Node>): Generator<Diagnostic> {
-  if ((node.kind !== 'map' && node.kind !== 'list') || visited.has(node)) return;
-  visited.add(node);
-  if (node.kind === 'list') {
-    for (const item of node.items) yield* checkEntries(item, visited);
-    return;
-  }
-  for (const entry of node.entries) {
-    yield* versionFaults(entry);
-    if (isPlainSecret(entry)) yield plainSecret(entry);
-    yield* checkEntries(entry.value, visited);
-  }
+function checkEntries(layer: Node, visited: Set<Node>): Diagnostic[] {
+  const hints: Diagnostic[] = [];
+  const check = (_: Node, entry: Entry | undefined): void => {
+    if (entry === undefined) return;
+    pushAll(hints, versionFaults(entry));
+    if (isPlainSecret(entry)) hints.push(plainSecret(entry));
+  };
+  walkNodes(layer, check, visited);
+  return hints;
 }
 
 /**

@@ -3,14 +3,17 @@
  * everywhere. Collects the layers of each variable and passes them to `needed-values.ts`. Hosts
  * with equal layers are checked once. Values that are not known yet count as used.
  */
-import type { HostDefinition, Tag } from '../model/inventory.js';
+import type { Inventory, HostDefinition, Tag } from '../model/inventory.js';
 import { transportNames } from '../model/transport-names.js';
 import type { ResolvedHost, ResolvedInventory } from '../resolve/resolve.js';
-import { findEntry, type Entry, type MapNode, type Node } from '../syntax/node.js';
+import { findEntry, type Entry, type MapNode } from '../syntax/node.js';
 import { groupedBy } from '../collections/grouped-by.js';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { memo } from '../collections/memo.js';
 import { choose, valueMarker, type Marks } from './needed-values.js';
+import { collectFromNodes } from '../syntax/walk.js';
+import { conditionAt, expressionAt } from '../expr/expressions.js';
+import { readsOfExpression, readsOfTemplate } from '../expr/read-variables.js';
 
 /** Records how the values of an inventory are used. */
 export interface ValueUse extends Marks {
@@ -174,31 +177,15 @@ function setsVariable({ vars }: HostDefinition, name: string): boolean {
  * it and nothing else reads it.
  */
 function overrideTester(
-  { ansible, vars, tags, hosts }: ResolvedInventory['inventory'],
+  inventory: Inventory,
   resolved: readonly ResolvedHost[],
 ): (host: ResolvedHost, name: string) => boolean {
   const composed = new Set(resolved.flatMap((host) => host.composed.map(({ name }) => name)));
-  let expressionText: string | undefined;
+  let readNames: ReadonlySet<string> | undefined;
   const isRead = (name: string): boolean => {
-    expressionText ??= [
-      ...[...ansible.compose, ...ansible.groups].map((definition) => definition.expression.value),
-      ...ansible.keyedGroups.flatMap((keyedGroup) => [
-        keyedGroup.key.value,
-        keyedGroup.parentGroup?.value ?? '',
-        keyedGroup.defaultValue?.value ?? '',
-      ]),
-      ...templatesIn([
-        ...vars,
-        ...[...tags.values()].map((tag) => tag.vars),
-        ...hosts.map((host) => host.definition.vars),
-      ]),
-    ].join('\n');
-    return (
-      /\b(?:vars|hostvars)\b/.test(expressionText) ||
-      new RegExp(`(?<![\\w])${name.replace(/[^\w]/g, '\\$&')}(?![\\w])`).test(expressionText)
-    );
+    const names = (readNames ??= findReadVariables(inventory));
+    return names.has(name) || names.has('vars') || names.has('hostvars');
   };
-  const reads = new Map<string, boolean>();
   return ({ host, composed: composedVariables }, name) => {
     const { transport } = host.definition;
     if (
@@ -209,26 +196,33 @@ function overrideTester(
       return true;
     if (!composed.has(name) || !composedVariables.some((variable) => variable.name === name))
       return false;
-    const cached = memo(reads, name, () => isRead(name));
-    return !cached;
+    return !isRead(name);
   };
 }
 
-/** Collects the templates that would be evaluated if an expression read their variables. */
-function templatesIn(layers: readonly (MapNode | undefined)[]): string[] {
-  const templates: string[] = [];
-  const visited = new Set<Node>();
-  const visit = (node: Node): void => {
-    if (node.kind === 'string') {
-      if (holdsTemplate(node.value)) templates.push(node.value);
-    } else if ((node.kind === 'map' || node.kind === 'list') && !visited.has(node)) {
-      visited.add(node);
-      for (const child of node.kind === 'map' ? node.entries.map(({ value }) => value) : node.items)
-        visit(child);
-    }
-  };
-  for (const layer of layers) if (layer !== undefined) visit(layer);
-  return templates;
+/** The variables that expressions read, and those in the templates that they could evaluate. */
+function findReadVariables({ ansible, vars, tags, hosts }: Inventory): ReadonlySet<string> {
+  const owners = [...tags.values(), ...hosts.map((host) => host.definition)];
+  const layers = [...vars, ...owners.flatMap((owner) => owner.vars ?? [])];
+  const templates = [
+    ...collectFromNodes(layers, (node) => (node.kind === 'string' ? node.value : undefined)),
+    ...ansible.keyedGroups.flatMap(({ parentGroup, defaultValue }) => [
+      parentGroup?.value ?? '',
+      defaultValue?.value ?? '',
+    ]),
+  ];
+  const expressions = [
+    ...ansible.compose.map(({ expression }) => expressionAt(expression)),
+    ...ansible.groups.map(({ expression }) => conditionAt(expression)),
+    ...ansible.keyedGroups.map(({ key }) => expressionAt(key)),
+  ];
+  const reads = [
+    ...expressions.flatMap((parsed) =>
+      'value' in parsed ? readsOfExpression(parsed.value.node) : [],
+    ),
+    ...templates.filter(holdsTemplate).flatMap(readsOfTemplate),
+  ];
+  return new Set(reads.map(({ name }) => name));
 }
 
 /**

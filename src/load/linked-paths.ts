@@ -8,6 +8,7 @@ import type { MapNode, Node } from '../syntax/node.js';
 import type { System } from '../platform/system.js';
 import type { Source } from '../source/source.js';
 import { resolveFrom } from './paths.js';
+import { collectFromNodes } from '../syntax/walk.js';
 
 /** The fields that hold a path, in every kind of file. */
 const pathFields = new Set(['file', 'identity_file', 'source']);
@@ -39,19 +40,11 @@ function noteDefaultState(system: System, { path, link }: Source): void {
 /** The values of all fields that hold paths, and the items of `include`. */
 function* pathsIn(root: Node): Generator<string> {
   if (root.kind !== 'map') return;
-  const stack: Node[] = [root];
-  const visited = new Set<Node>();
-  for (let node = stack.pop(); node !== undefined; node = stack.pop()) {
-    if (visited.has(node)) continue;
-    visited.add(node);
-    if (node.kind === 'list' && node.words === undefined)
-      for (const item of node.items) stack.push(item);
-    if (node.kind !== 'map') continue;
-    for (const { key, value } of node.entries) {
-      if (value.kind === 'map' || value.kind === 'list') stack.push(value);
-      else if (value.kind === 'string' && pathFields.has(key)) yield value.value;
-    }
-  }
+  yield* collectFromNodes([root], (node, entry) =>
+    node.kind === 'string' && entry !== undefined && pathFields.has(entry.key)
+      ? node.value
+      : undefined,
+  );
   yield* includesIn(root);
 }
 

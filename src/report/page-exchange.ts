@@ -22,6 +22,7 @@ import type {
   PageUpstream,
   PageValue,
 } from '@inventory-script/report-page/shape';
+import { walkNodes } from '../syntax/walk.js';
 
 /** The state of the inventory itself, if it exports anything. */
 export interface AppliedState {
@@ -63,14 +64,11 @@ function pendingReferences(hosts: readonly ResolvedHost[]): Set<string> {
   const names = new Set<string>();
   const visited = new Set<Node>();
   const visit = (node: Node): void => {
-    if (visited.has(node)) return;
-    visited.add(node);
     if (node.kind === 'unknown' && !node.isFailed)
       for (const reference of node.references) names.add(reference.name);
-    if (node.kind === 'map') for (const { value } of node.entries) visit(value);
-    if (node.kind === 'list') for (const item of node.items) visit(item);
   };
-  for (const host of hosts) for (const { value } of host.variables()) visit(value);
+  for (const host of hosts)
+    for (const { value } of host.variables()) walkNodes(value, visit, visited);
   return names;
 }
 

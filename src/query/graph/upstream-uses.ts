@@ -3,6 +3,7 @@ import type { Inventory } from '../../model/inventory.js';
 import type { Document, Entry, Node } from '../../syntax/node.js';
 import { memo } from '../../collections/memo.js';
 import { mayHoldReferences, parseReferences } from '../../upstream/reference-text.js';
+import { walkNodes } from '../../syntax/walk.js';
 
 export interface UpstreamUses {
   readonly tags: ReadonlyMap<string, ReadonlySet<string>>;
@@ -57,14 +58,12 @@ function nameOf(host: Node): string {
   return name?.kind === 'string' ? name.value : '';
 }
 
-/** Adds the upstreams that strings below `node` refer to. */
-function gather(node: Node, upstreamNames: ReadonlySet<string>, uses: Set<string>): void {
-  if (node.kind === 'list') for (const item of node.items) gather(item, upstreamNames, uses);
-  else if (node.kind === 'map')
-    for (const { value } of node.entries) gather(value, upstreamNames, uses);
-  else if (node.kind === 'string' && mayHoldReferences(node.value)) {
+/** Adds the upstreams that strings below `root` refer to. */
+function gather(root: Node, upstreamNames: ReadonlySet<string>, uses: Set<string>): void {
+  walkNodes(root, (node) => {
+    if (node.kind !== 'string' || !mayHoldReferences(node.value)) return;
     for (const piece of parseReferences(node.value).pieces)
       if (piece.kind === 'reference' && upstreamNames.has(piece.upstream.name))
         uses.add(piece.upstream.name);
-  }
+  });
 }
