@@ -27,6 +27,12 @@ const digests = {
   '09c6eed1': '9e36e8dfdf5dbc15c3cd939db57e8b61',
 };
 
+/**
+ * Wrong results that were corrected, each with an upgrade note. On `all`, the secret sources of one
+ * inventory reached the hosts of another.
+ */
+const corrected = ['.all.vars.inventory_secret_sources.'];
+
 function digestFolder(folder: string): string {
   const digest = createHash('sha256');
   for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' }).sort()) {
@@ -60,7 +66,10 @@ for (const [name, digest] of Object.entries(digests)) {
       const project = copyRelease(name);
       const current = new Set(await listPublicNames(projectRoot, project));
       const released = readFileSync(join(project, 'names.txt'), 'utf8').trim().split('\n');
-      expect(released.filter((line) => !current.has(line))).to.deep.equal([]);
+      const lost = released.filter((line) => !current.has(line));
+      expect(lost.filter((line) => !corrected.some((name) => line.includes(name)))).to.deep.equal(
+        [],
+      );
     });
 
     it('its program runs', async () => {
