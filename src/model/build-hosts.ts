@@ -9,6 +9,7 @@ import { expandRange, hasRange } from './host-range.js';
 import type { Host, HostDefinition, Name, TextNode, Transport } from './inventory.js';
 import { counted } from '../text/counted.js';
 import { unicodePattern } from '../text/unicode-pattern.js';
+import { ok } from '../collections/result.js';
 
 const dnsName = /^[A-Za-z0-9][A-Za-z0-9_-]*(?:\.[A-Za-z0-9][A-Za-z0-9_-]*)*$/;
 
@@ -53,17 +54,17 @@ function isPlainHost({ name: { name }, transport }: HostDefinition): boolean {
 function hostsOf(definition: HostDefinition, diagnostics: Diagnostic[]): Host[] {
   const { name } = definition;
   const expansion = expandRange(name.name);
-  if ('fault' in expansion) {
+  if (!expansion.ok) {
     diagnostics.push(
       diagnostic(
         'check/host-range',
         name,
-        `\`${name.name}\` cannot be expanded: ${expansion.fault}`,
+        `\`${name.name}\` cannot be expanded: ${expansion.error}`,
       ),
     );
     return [{ name: name.name, definition, address: undefined }];
   }
-  const { names } = expansion;
+  const names = expansion.value;
   const addresses = addressesFor(definition, names.length, diagnostics);
   const fault = names.find((name) => !isHostName(name));
   if (fault !== undefined) diagnostics.push(badHostName(name, fault));
@@ -125,12 +126,11 @@ function addressesFor(
     (count === 1 && (address.kind === 'vault' || !isAddressRange(address.value)))
   )
     return undefined;
-  const expansion = address.kind === 'vault' ? { names: [''] } : expandRange(address.value);
-  if ('names' in expansion && expansion.names.length === count) return expansion.names;
-  const message =
-    'fault' in expansion
-      ? `\`${address.value}\` cannot be expanded: ${expansion.fault}`
-      : `the address expands to ${counted(expansion.names.length, 'host')}, but the name expands to ${count}`;
+  const expansion = address.kind === 'vault' ? ok(['']) : expandRange(address.value);
+  if (expansion.ok && expansion.value.length === count) return expansion.value;
+  const message = !expansion.ok
+    ? `\`${address.value}\` cannot be expanded: ${expansion.error}`
+    : `the address expands to ${counted(expansion.value.length, 'host')}, but the name expands to ${count}`;
   diagnostics.push(
     diagnostic('check/host-range', address, message, {
       related: [{ span: definition.name, message: `\`${definition.name.name}\`` }],

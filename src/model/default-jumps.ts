@@ -91,7 +91,7 @@ function indexHosts(
     entry: HostWithDefaults,
   ): void => {
     const expansion = expandRange(pattern);
-    for (const name of 'names' in expansion ? expansion.names : [])
+    for (const name of expansion.ok ? expansion.value : [])
       if (!target.has(name)) target.set(name, entry);
   };
   for (const file of files) {

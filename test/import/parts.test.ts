@@ -194,7 +194,7 @@ describe('folded ranges', () => {
           );
           const expanded = folded.flatMap((range) => {
             const expansion = expandRange(range.name);
-            return 'names' in expansion ? expansion.names : [expansion.fault];
+            return expansion.ok ? expansion.value : [expansion.error];
           });
           expect(expanded).to.deep.equal(names);
         },

@@ -14,7 +14,7 @@ export function loadNames(system: System, path: string): InventoryNames {
   const hosts = files.flatMap((file) =>
     file.hosts.flatMap(({ name }) => {
       const expansion = expandRange(name.name);
-      return 'names' in expansion ? expansion.names : [];
+      return expansion.ok ? expansion.value : [];
     }),
   );
   return {

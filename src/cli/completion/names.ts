@@ -60,7 +60,7 @@ function expandAll(patterns: readonly string[]): readonly string[] {
       continue;
     }
     const expansion = expandRange(pattern);
-    if ('names' in expansion) for (const name of expansion.names) names.push(name);
+    if (expansion.ok) for (const name of expansion.value) names.push(name);
   }
   return names;
 }

@@ -158,5 +158,5 @@ export function patternOf({ key = '' }: Item): string {
 /** The hosts that a host line defines. */
 export function hostsOf(item: Item): readonly string[] {
   const expansion = expandRange(patternOf(item));
-  return 'names' in expansion ? expansion.names : [];
+  return expansion.ok ? expansion.value : [];
 }

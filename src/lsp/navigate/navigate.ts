@@ -68,7 +68,7 @@ export function namesakesOf(
 /** The hosts of a range, or else the name itself. */
 export function hostsIn(pattern: string): readonly string[] {
   const expansion = hasRange(pattern) ? expandRange(pattern) : undefined;
-  return expansion !== undefined && 'names' in expansion ? expansion.names : [pattern];
+  return expansion?.ok === true ? expansion.value : [pattern];
 }
 
 /**

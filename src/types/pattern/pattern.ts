@@ -5,6 +5,7 @@
  */
 import { makeAutomaton, type Automaton } from './automaton.js';
 import { countStates, parsePattern, type PatternFault, type PatternNode } from './syntax.js';
+import { fail, type Failure, type Result } from '../../collections/result.js';
 
 /** A compiled pattern, with the part of `RegExp`'s interface that ajv needs. */
 export interface Pattern {
@@ -24,7 +25,7 @@ const maxCachedStates = 500_000;
 /** Returns the error in a pattern, or undefined if it is usable. */
 export function patternFault(text: string): PatternFault | undefined {
   const tree = readPattern(text);
-  return 'fault' in tree ? tree : undefined;
+  return tree.ok ? undefined : tree.error;
 }
 
 /** Compiles a pattern lazily, on its first test. An unusable pattern matches nothing. */
@@ -32,14 +33,14 @@ export function compilePattern(text: string): Pattern {
   return { test: (value) => automatonOf(text).matches(value), toString: () => `/${text}/u` };
 }
 
-function readPattern(text: string): PatternNode | PatternFault {
+function readPattern(text: string): Result<PatternNode, PatternFault> {
   if (text.length > maxLength)
     return refusal(`it is too large (${text.length} characters, at most ${maxLength})`);
   const fault = syntaxFault(text);
-  if (fault !== undefined) return fault;
+  if (fault !== undefined) return fail(fault);
   const tree = parsePattern(text);
-  if ('fault' in tree) return tree;
-  return countStates(tree) > maxStates
+  if (!tree.ok) return tree;
+  return countStates(tree.value) > maxStates
     ? refusal('it is too large once its repetitions are expanded')
     : tree;
 }
@@ -55,8 +56,8 @@ function syntaxFault(text: string): PatternFault | undefined {
   }
 }
 
-function refusal(fault: string): PatternFault {
-  return { fault, isRefusal: true };
+function refusal(fault: string): Failure<PatternFault> {
+  return fail({ fault, isRefusal: true });
 }
 
 const automata = new Map<string, Automaton>();
@@ -66,7 +67,7 @@ function automatonOf(text: string): Automaton {
   let automaton = automata.get(text);
   if (automaton !== undefined) return automaton;
   const tree = readPattern(text);
-  automaton = 'fault' in tree ? { size: 1, matches: () => false } : makeAutomaton(tree);
+  automaton = tree.ok ? makeAutomaton(tree.value) : { size: 1, matches: () => false };
   cachedStates += automaton.size;
   if (cachedStates > maxCachedStates) {
     automata.clear();

@@ -4,6 +4,7 @@
  * must already have accepted the source; its syntax is not checked again. Single-character
  * expressions are kept as source.
  */
+import { fail, ok, type Result } from '../../collections/result.js';
 
 /** A node in the syntax tree of a pattern. */
 export type PatternNode =
@@ -41,10 +42,10 @@ interface PatternReader {
 }
 
 /** Returns the syntax tree of `text`, or its first unsupported construct. */
-export function parsePattern(text: string): PatternNode | PatternFault {
+export function parsePattern(text: string): Result<PatternNode, PatternFault> {
   const reader: PatternReader = { text, index: 0, depth: 0, fault: undefined };
   const tree = parseChoice(reader);
-  return reader.fault === undefined ? tree : { fault: reader.fault, isRefusal: true };
+  return reader.fault === undefined ? ok(tree) : fail({ fault: reader.fault, isRefusal: true });
 }
 
 function parseChoice(reader: PatternReader): PatternNode {
