@@ -195,9 +195,7 @@ describe('in the sources,', () => {
       .filter((name) => !/^(?:test|packages|scripts)\//.test(name));
     const existing = [...files, 'schema/inventory.schema.json'];
     expect(
-      named.filter(
-        (name) => !existing.some((file) => file.startsWith(name) || file.endsWith(`/${name}`)),
-      ),
+      named.filter((name) => !existing.some((file) => `/${file}`.includes(`/${name}`))),
     ).to.deep.equal([]);
   });
 });
