@@ -36,7 +36,7 @@ import { dirname, isAbsolute, join, resolve } from 'node:path';
 import type { System } from '../platform/system.js';
 import { build } from './build.js';
 import { shortDigest } from './checksum.js';
-import type { Disk } from './disk.js';
+import { isUsableFolder, type Disk } from './disk.js';
 import type { Header, ListOptions } from './layout.js';
 import { revalidate, type Observation } from './observe.js';
 import { closeEntry, openEntry, readBody, readHost, type CacheEntry } from './read-entry.js';
@@ -205,14 +205,15 @@ export function codeFolder(disk: Disk, plan: CachePlan | undefined): string | un
   const isUsable =
     plan.isEnabledByUser || disk.ownsFolder(dirname(plan.folder))
       ? ensureFolder(disk, plan.folder)
-      : disk.folderStatus(plan.folder) === 'usable';
+      : isUsableFolder(disk, plan.folder);
   return isUsable ? join(plan.folder, codeFolderName) : undefined;
 }
 
 /** Creates the folder if it is missing, and returns whether it is usable. */
 function ensureFolder(disk: Disk, folder: string): boolean {
-  if (disk.folderStatus(folder) === 'missing') disk.makeFolder(folder);
-  return disk.folderStatus(folder) === 'usable';
+  const status = disk.folderStatus(folder);
+  if (status.ok && status.value === 'missing') disk.makeFolder(folder);
+  return isUsableFolder(disk, folder);
 }
 
 /** A valid, open entry. Call `renew` after using it, so that later runs have less to check. */
@@ -227,7 +228,7 @@ function findEntry(
   plan: CachePlan,
   options: ListOptions,
 ): CacheHit | undefined {
-  if (!plan.reads || disk.folderStatus(plan.folder) !== 'usable') return undefined;
+  if (!plan.reads || !isUsableFolder(disk, plan.folder)) return undefined;
   const key = entryKey(options);
   const location = entryLocation(plan, key);
   const entry = openEntry(disk, location.path, system.now());

@@ -20,6 +20,7 @@ import {
   type Stats,
 } from 'node:fs';
 import { join } from 'node:path';
+import { fail, ok, type Result } from '../collections/result.js';
 import { isRunning, makeFolders } from '../platform/machine.js';
 
 /** A file that is open for reading. */
@@ -39,12 +40,11 @@ export interface FileInFolder {
   readonly modifiedAt: number;
 }
 
+export type FolderStatus = Result<'usable' | 'missing'>;
+
 export interface Disk {
-  /**
-   * Checks that a folder exists and that only the user can access it; `unusable` gives the reason
-   * if not.
-   */
-  folderStatus(path: string): 'usable' | 'missing' | { readonly unusable: string };
+  /** Whether a folder exists. Fails with the reason if it does, but is not private to the user. */
+  folderStatus(path: string): FolderStatus;
   /** Creates a folder that only the user can access, and its parents. */
   makeFolder(path: string): void;
   /** Opens a file that only the user can access; never follows a link. */
@@ -79,7 +79,7 @@ export const nodeDisk: Disk = {
   folderStatus(path) {
     // The folder is usually missing, and an exception would cost a millisecond.
     const stats = attempt(() => statSync(path, { throwIfNoEntry: false }));
-    return stats === undefined ? 'missing' : statusFromStats(stats);
+    return stats === undefined ? ok('missing') : statusFromStats(stats);
   },
   makeFolder(path) {
     attempt(() => {
@@ -164,12 +164,18 @@ export const nodeDisk: Disk = {
   isRunning,
 };
 
-function statusFromStats(stats: Stats): ReturnType<Disk['folderStatus']> {
-  if (!stats.isDirectory()) return { unusable: 'it is not a folder' };
-  if (stats.uid !== process.geteuid?.()) return { unusable: 'it belongs to another user' };
+/** Whether a folder exists, and only the user can access it. */
+export function isUsableFolder(disk: Disk, path: string): boolean {
+  const status = disk.folderStatus(path);
+  return status.ok && status.value === 'usable';
+}
+
+function statusFromStats(stats: Stats): FolderStatus {
+  if (!stats.isDirectory()) return fail('it is not a folder');
+  if (stats.uid !== process.geteuid?.()) return fail('it belongs to another user');
   return isPrivate(stats)
-    ? 'usable'
-    : { unusable: 'other users can access it; run `chmod 700` on it, or remove it' };
+    ? ok('usable')
+    : fail('other users can access it; run `chmod 700` on it, or remove it');
 }
 
 function isPrivate(stats: Stats): boolean {

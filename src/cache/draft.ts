@@ -25,19 +25,19 @@ export function append(draft: CacheDraft, bytes: Uint8Array): void {
     discardDraft(draft);
 }
 
-/** Seals the draft and moves it to `target`; false if it was discarded. */
+/** Moves the draft to `target` and seals it; false if it was discarded. */
 export function commitDraft(draft: CacheDraft, target: string): boolean {
   const { disk, path, descriptor } = draft;
   if (descriptor === undefined) return false;
-  if (!seal(disk, descriptor)) {
+  if (!disk.rename(path, target)) {
     discardDraft(draft);
     return false;
   }
+  // The rename comes first: it changes the ctime, and takes long if it replaces a large file.
+  seal(disk, descriptor);
   disk.close(descriptor);
   draft.descriptor = undefined;
-  if (disk.rename(path, target)) return true;
-  disk.remove(path);
-  return false;
+  return true;
 }
 
 export function discardDraft(draft: CacheDraft): void {

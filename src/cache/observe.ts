@@ -3,24 +3,13 @@
  * so that a later run can repeat them. This includes missing files, folder listings and link
  * targets. `cache.ts` explains why equal answers mean equal output.
  */
-import type { Stamp, System, Unreadable } from '../platform/system.js';
-
-/**
- * What a call asks for: a file's `content`, a path's `kind`, the `names` in a folder, or a path's
- * `target` with all links resolved.
- */
-export type Question = 'content' | 'kind' | 'names' | 'target';
-
-/** A string, the names in a folder, or null if the path does not exist. */
-export type Answer = string | readonly string[] | null;
+import { ask, isSameAnswer, recordReads, type Read } from '../platform/record-reads.js';
+import type { FileRead, Stamp, System } from '../platform/system.js';
 
 /**
  * A question and its answer. Includes a content hash if the file changed just before it was read.
  */
-export interface Observation {
-  readonly question: Question;
-  readonly path: string;
-  readonly answer: Answer;
+export interface Observation extends Read {
   readonly sha256?: string;
 }
 
@@ -37,62 +26,55 @@ export interface Observer {
  */
 const stampResolutionMilliseconds = 2000;
 
-interface AnswerRecord {
-  readonly answer: Answer;
+interface RecordedRead {
+  readonly read: Read;
   /** The content of a file whose time stamp is not reliable yet. */
   readonly recentContent: Uint8Array | undefined;
 }
 
-/** Records an answer. `recentContent` is the content of a file whose time stamp is not reliable yet. */
-type Remember = (
-  question: Question,
-  path: string,
-  answer: Answer,
-  recentContent?: Uint8Array,
-) => void;
-
-/** A system that answers like `system` and records the answers. */
-export function observe(system: System): Observer {
-  const records = new Map<string, AnswerRecord>();
-  let isComplete = true;
-  const remember: Remember = (question, path, answer, recentContent) => {
-    const key = `${question} ${path}`;
+/** A system that answers like `system` and records its reads. Other calls are not recorded. */
+export function observeReads(system: System): Observer {
+  const records = new Map<string, RecordedRead>();
+  const startedAt = system.now();
+  let isConsistent = true;
+  const remember = (read: Read, file?: FileRead): void => {
+    const key = `${read.question} ${read.path}`;
     const record = records.get(key);
-    if (record === undefined) records.set(key, { answer, recentContent });
-    else if (!isSame(record.answer, answer)) isComplete = false;
-  };
-  const unrepeatable = (): System => {
-    isComplete = false;
-    return system;
+    if (record === undefined) {
+      const isUnreliable = file !== undefined && 'stamp' in file && isRecent(file.stamp, startedAt);
+      records.set(key, { read, recentContent: isUnreliable ? file.bytes : undefined });
+    } else if (!isSameAnswer(record.read.answer, read.answer)) isConsistent = false;
   };
   return {
-    system: observedSystem(system, remember, unrepeatable),
-    observations: () => (isComplete ? [...records].map(observationOf) : undefined),
+    system: recordReads(system, remember),
+    observations: () => (isConsistent ? Array.from(records.values(), observationOf) : undefined),
   };
 }
 
-/**
- * Wraps `system` to record its reads. Every other operation except `cwd` goes through
- * `unrepeatable`, which prevents the output from being cached.
- */
-function observedSystem(system: System, remember: Remember, unrepeatable: () => System): System {
+/** Like `observeReads`, but every other operation except `cwd` prevents the output from being cached. */
+export function observe(system: System): Observer {
+  const reads = observeReads(system);
+  let isRepeatable = true;
+  const unrepeatable = (): System => {
+    isRepeatable = false;
+    return system;
+  };
+  return {
+    system: guardSystem(reads.system, unrepeatable),
+    observations: () => (isRepeatable ? reads.observations() : undefined),
+  };
+}
+
+/** Lists every member, so that the compiler asks whether a new one can be repeated. */
+function guardSystem(system: System, unrepeatable: () => System): System {
   return {
     cwd: system.cwd,
+    readFile: (path) => system.readFile(path),
+    listFolder: (path) => system.listFolder(path),
+    kindOf: (path) => system.kindOf(path),
+    realPath: (path) => system.realPath(path),
     get env() {
       return unrepeatable().env;
-    },
-    readFile(path) {
-      const askedAt = system.now();
-      const read = system.readFile(path);
-      if ('failure' in read) remember('content', path, contentAnswer(read));
-      else
-        remember(
-          'content',
-          path,
-          contentAnswer(read.stamp),
-          isRecent(read.stamp, askedAt) ? read.bytes : undefined,
-        );
-      return read;
     },
     stampOf: (path) => unrepeatable().stampOf(path),
     makeTemporaryFolder: () => unrepeatable().makeTemporaryFolder(),
@@ -100,21 +82,6 @@ function observedSystem(system: System, remember: Remember, unrepeatable: () => 
       unrepeatable().removeFolder(path);
     },
     run: (program, args, options) => unrepeatable().run(program, args, options),
-    listFolder(path) {
-      const names = system.listFolder(path);
-      remember('names', path, names ?? null);
-      return names;
-    },
-    kindOf(path) {
-      const kind = system.kindOf(path);
-      remember('kind', path, kind ?? null);
-      return kind;
-    },
-    realPath(path) {
-      const target = system.realPath(path);
-      remember('target', path, target);
-      return target;
-    },
     createFile: (path, text, mode) => unrepeatable().createFile(path, text, mode),
     makeFolder: (path) => unrepeatable().makeFolder(path),
     now: () => unrepeatable().now(),
@@ -136,7 +103,7 @@ export function revalidate(
   for (const observation of observations) {
     const { question, path, answer, sha256 } = observation;
     if (sha256 === undefined) {
-      if (!isSame(ask(system, question, path), answer)) return undefined;
+      if (!isSameAnswer(ask(system, question, path), answer)) return undefined;
       currentObservations.push(observation);
       continue;
     }
@@ -156,40 +123,8 @@ function isRecent({ changedAt }: Stamp, readAt: number): boolean {
   return changedAt >= readAt - stampResolutionMilliseconds;
 }
 
-function ask(system: System, question: Question, path: string): Answer {
-  switch (question) {
-    case 'content':
-      return contentAnswer(system.stampOf(path));
-    case 'kind':
-      return system.kindOf(path) ?? null;
-    case 'names':
-      return system.listFolder(path) ?? null;
-    case 'target':
-      return system.realPath(path);
-  }
-}
-
-function contentAnswer(result: Stamp | Unreadable): string {
-  return 'failure' in result ? result.failure : result.id;
-}
-
-function observationOf([key, { answer, recentContent }]: [string, AnswerRecord]): Observation {
-  const space = key.indexOf(' ');
-  const observation = {
-    question: key.slice(0, space) as Question,
-    path: key.slice(space + 1),
-    answer,
-  };
-  return recentContent === undefined
-    ? observation
-    : { ...observation, sha256: digest(recentContent) };
-}
-
-function isSame(left: Answer, right: Answer): boolean {
-  if (left === right) return true;
-  if (typeof left !== 'object' || typeof right !== 'object' || left === null || right === null)
-    return false;
-  return left.length === right.length && left.every((name, index) => name === right[index]);
+function observationOf({ read, recentContent }: RecordedRead): Observation {
+  return recentContent === undefined ? read : { ...read, sha256: digest(recentContent) };
 }
 
 /** Loads `node:crypto` on demand: it is slow to load, and only recently changed files need it. */

@@ -16,7 +16,7 @@ import {
   type HostRecord,
   type Trailer,
 } from './layout.js';
-import { isSealed } from './seal.js';
+import { isSealed, seal } from './seal.js';
 
 export interface CacheEntry {
   readonly header: Header;
@@ -55,7 +55,12 @@ export function closeEntry(disk: Disk, { file }: CacheEntry): void {
 export function readBody(disk: Disk, entry: CacheEntry): Iterable<Uint8Array> | undefined {
   const { bodyLength } = entry.trailer;
   if (bodyLength <= maxCheckedBytes) return readSmallBody(disk, entry);
-  if (!entry.isSealed && !isBodyIntact(disk, entry)) return undefined;
+  if (!entry.isSealed) {
+    if (!isBodyIntact(disk, entry)) return undefined;
+    // Otherwise every hit after a restart or a copy would read the body twice.
+    const { descriptor, changedAt } = entry.file;
+    if (disk.changedAt(descriptor) === changedAt) seal(disk, descriptor);
+  }
   return closingAfter(disk, entry, piecesOf(disk, entry, bodyLength));
 }
 
@@ -106,7 +111,7 @@ function readEntry(disk: Disk, file: OpenFile, currentTime: number): CacheEntry 
     header: JSON.parse(header.toString()) as Header,
     file,
     trailer,
-    isSealed: isSealed(disk, file, trailer.createdAt, currentTime),
+    isSealed: isSealed(disk, file, currentTime),
   };
 }
 

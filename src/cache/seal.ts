@@ -8,26 +8,33 @@ import type { Disk, OpenFile } from './disk.js';
 /** Longer than the error of any file system clock. */
 const backdateMilliseconds = 10_000;
 
-/** How long it may take to rename the file: two ticks of a coarse clock. */
+/** How long it may take to set the time: two ticks of a coarse clock. */
 const toleranceMilliseconds = 8;
 
-/** Seals a file that is open for writing; false if this fails. */
-export function seal(disk: Disk, descriptor: number): boolean {
-  const changedAt = disk.changedAt(descriptor);
-  return changedAt !== undefined && disk.setTime(descriptor, changedAt - backdateMilliseconds);
+/** An attempt fails if the last change was too long ago, and is itself a change. */
+const maxAttempts = 5;
+
+/** Seals an open file that has its final name. If this fails, readers verify the whole file. */
+export function seal(disk: Disk, descriptor: number): void {
+  let changedAt = disk.changedAt(descriptor);
+  for (let attempt = 0; attempt < maxAttempts && changedAt !== undefined; attempt++) {
+    const modifiedAt = changedAt - backdateMilliseconds;
+    if (!disk.setTime(descriptor, modifiedAt)) return;
+    changedAt = disk.changedAt(descriptor);
+    if (changedAt !== undefined && fitsSeal({ changedAt, modifiedAt })) return;
+  }
 }
 
 /**
  * Whether a file is unchanged since it was sealed. Returns false if the machine has restarted since
- * `createdAt`, because a crash may have lost some of the file's data.
+ * then, because a crash may have lost some of the file's data.
  */
-export function isSealed(
-  disk: Disk,
-  file: OpenFile,
-  createdAt: number,
-  currentTime: number,
-): boolean {
-  const age = currentTime - createdAt;
-  const drift = file.changedAt - backdateMilliseconds - file.modifiedAt;
-  return drift > -1 && drift < toleranceMilliseconds && age >= 0 && age < disk.uptime();
+export function isSealed(disk: Disk, file: OpenFile, currentTime: number): boolean {
+  const age = currentTime - file.changedAt;
+  return fitsSeal(file) && age > -toleranceMilliseconds && age < disk.uptime();
+}
+
+function fitsSeal({ changedAt, modifiedAt }: Pick<OpenFile, 'changedAt' | 'modifiedAt'>): boolean {
+  const drift = changedAt - backdateMilliseconds - modifiedAt;
+  return drift > -1 && drift < toleranceMilliseconds;
 }

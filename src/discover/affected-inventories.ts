@@ -11,6 +11,7 @@ import type { FileDefinitions, Service } from '../model/inventory.js';
 import { serviceFiles } from '../model/service-files.js';
 import { stateDeclarationOf } from '../state/declaration.js';
 import { createFileStore, type FileStore } from '../load/file-store.js';
+import { recordReads } from '../platform/record-reads.js';
 import { overlay, type System } from '../platform/system.js';
 import { displayName } from '../source/display-name.js';
 import { groupedBy } from '../collections/grouped-by.js';
@@ -168,17 +169,9 @@ function loadAndRecord(
 } {
   const paths = new Set<string>();
   const missingFolders: string[] = [];
-  const system = overlay(store.system, {
-    kindOf(path) {
-      const kind = store.system.kindOf(path);
-      if (kind === undefined || hasInventoryName(path)) paths.add(path);
-      return kind;
-    },
-    listFolder(folder) {
-      const names = store.system.listFolder(folder);
-      if (names === undefined) missingFolders.push(folder);
-      return names;
-    },
+  const system = recordReads(store.system, ({ question, path, answer }) => {
+    if (question === 'kind' && (answer === null || hasInventoryName(path))) paths.add(path);
+    if (question === 'names' && answer === null) missingFolders.push(path);
   });
   const open: FileStore['open'] = (path) => {
     paths.add(path);

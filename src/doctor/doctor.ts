@@ -215,18 +215,18 @@ function inspectCache(system: System, disk: Disk): readonly CheckResult[] {
   const folder = cacheFolder(system);
   if (folder === undefined || planCache(system, undefined) === undefined) return [];
   const state = disk.folderStatus(folder);
-  if (typeof state === 'string')
+  if (state.ok)
     return [
       ok(
         'cache',
-        `the cache folder \`${folder}\` ${state === 'missing' ? 'will be created when the cache is used' : 'is private'}`,
+        `the cache folder \`${folder}\` ${state.value === 'missing' ? 'will be created when the cache is used' : 'is private'}`,
       ),
     ];
   return [
     {
       subject: 'cache',
       level: 'warning',
-      message: `the cache folder \`${folder}\` is not used: ${state.unusable}`,
+      message: `the cache folder \`${folder}\` is not used: ${state.error}`,
       remedy: 'fix this, or set INVENTORY_SCRIPT_CACHE_DIR to another folder',
     },
   ];

@@ -26,6 +26,46 @@ function flipped(bytes: Buffer, index: number, bits: number): Buffer {
   return copy;
 }
 
+describe('a hit reads a large entry once', () => {
+  const large = `vars: {text: "${'x'.repeat(1000)}"}\nhosts: [{name: "web[001:200]"}]\n`;
+  const pause = (): unknown => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 30);
+  const countPasses = (sandbox: Sandbox): number => {
+    let bytes = 0;
+    const readAt: Disk['readAt'] = (descriptor, target, position) => {
+      bytes += target.length;
+      return nodeDisk.readAt(descriptor, target, position);
+    };
+    const { from, text } = run(sandbox, list, { disk: { ...nodeDisk, readAt } });
+    expect(from).to.equal('cache');
+    return Math.round(bytes / text.length);
+  };
+
+  it('if the rename was slow, and the process was interrupted while it sealed the entry', () => {
+    const sandbox = createSandbox({ 'inventory.yaml': large });
+    let seals = 0;
+    const disk: Disk = {
+      ...nodeDisk,
+      rename(from, to) {
+        pause();
+        return nodeDisk.rename(from, to);
+      },
+      setTime(descriptor, time) {
+        if (seals++ === 0) pause();
+        return nodeDisk.setTime(descriptor, time);
+      },
+    };
+    run(sandbox, list, { disk });
+    expect(countPasses(sandbox)).to.equal(1);
+  });
+
+  it('after the first hit has verified an entry that lost its seal', () => {
+    const sandbox = createSandbox({ 'inventory.yaml': large });
+    run(sandbox);
+    utimesSync(entryOf(sandbox), 1, 1);
+    expect([countPasses(sandbox), countPasses(sandbox)]).to.deep.equal([2, 1]);
+  });
+});
+
 describe('an entry with damage that its time stamps do not show', () => {
   it('returns the correct output or none, whichever byte is damaged', () => {
     const sandbox = warm();

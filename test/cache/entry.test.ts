@@ -178,7 +178,7 @@ describe('an entry', () => {
     expect(run(reference).from).to.equal('cache');
   });
 
-  for (const refused of ['create', 'setTime', 'rename'] as const) {
+  for (const refused of ['create', 'rename'] as const) {
     it(`is not cached if the disk fails to ${refused}`, () => {
       const sandbox = createSandbox({ 'inventory.yaml': inventory });
       const disk: Disk = {

@@ -101,6 +101,13 @@ describe('the YAML readers', () => {
     });
   }
 
+  for (const text of ['# c\n  &root\nhosts: []\n', '# c\n  !!map\nhosts: []\n']) {
+    it(`include \`yaml\`, because js-yaml rejects ${JSON.stringify(text)} and Ansible reads it`, () => {
+      expect(isRefusal(readEvents(unfoldFlow(text).text))).to.equal(true);
+      expect(parse(text).diagnostics).to.deep.equal([]);
+    });
+  }
+
   it('agree on all measured constructs', () => {
     const readers = constructs.map(({ text }) => compare(text));
     expect(readers.filter((count) => count === 3).length).to.be.greaterThan(130);

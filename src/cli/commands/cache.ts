@@ -4,7 +4,13 @@
  */
 import { join } from 'node:path';
 import { cacheFolder, codeFolderName, entryStatus } from '../../cache/cache.js';
-import { nodeDisk, type Disk, type FileInFolder } from '../../cache/disk.js';
+import {
+  isUsableFolder,
+  nodeDisk,
+  type Disk,
+  type FileInFolder,
+  type FolderStatus,
+} from '../../cache/disk.js';
 import type { Header } from '../../cache/layout.js';
 import { closeEntry, openEntry } from '../../cache/read-entry.js';
 import { clearFolder, entriesIn, maxFolderBytes } from '../../cache/tidy.js';
@@ -73,7 +79,7 @@ function runCache(
 /** The cache folder, whether it can be used, and its entries. */
 interface Contents {
   readonly folder: string;
-  readonly state: ReturnType<Disk['folderStatus']>;
+  readonly state: FolderStatus;
   readonly files: readonly CacheFile[];
 }
 
@@ -83,7 +89,7 @@ function listCacheFiles(
   folder: string,
   inventory: string | undefined,
 ): readonly CacheFile[] {
-  if (disk.folderStatus(folder) !== 'usable') return [];
+  if (!isUsableFolder(disk, folder)) return [];
   const entries = entriesIn(disk, folder).map((file): CacheFile => {
     const entry = openEntry(disk, file.path, system.now());
     if (entry !== undefined) closeEntry(disk, entry);
@@ -107,13 +113,13 @@ function asJson(system: System, { folder, state, files }: Contents): string {
 
 function asText(system: System, { folder, state, files }: Contents): string {
   const lines = files.map((entry) => `  ${escapeControls(entryText(system, entry))}\n`).join('');
-  const note = state === 'usable' ? '' : ` (${stateText(state)})`;
+  const note = state.ok && state.value === 'usable' ? '' : ` (${stateText(state)})`;
   const count = counted(files.length, 'entry', 'entries');
   return `${escapeControls(`${folder}${note}`)}\n${lines}${count}, ${sizeText(totalSize(files))} of at most ${sizeText(maxFolderBytes)}\n`;
 }
 
-function stateText(state: Contents['state']): string {
-  return typeof state === 'string' ? state : `not used: ${state.unusable}`;
+function stateText(state: FolderStatus): string {
+  return state.ok ? state.value : `not used: ${state.error}`;
 }
 
 function totalSize(files: readonly CacheFile[]): number {
@@ -138,7 +144,7 @@ function clear(
 
 /** Removes every entry, and compiled code; returns the entries. */
 function clearAll(disk: Disk, folder: string): readonly FileInFolder[] {
-  if (disk.folderStatus(folder) !== 'usable') return [];
+  if (!isUsableFolder(disk, folder)) return [];
   disk.removeTree(join(folder, codeFolderName));
   return clearFolder(disk, folder);
 }

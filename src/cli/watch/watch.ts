@@ -4,8 +4,8 @@
  * run are recorded and repeated after every event, so that only a real difference causes a new run.
  * Ctrl-C stops it.
  */
-import { revalidate, observe, type Observation } from '../../cache/observe.js';
-import { overlay, type System } from '../../platform/system.js';
+import { revalidate, observeReads, type Observation } from '../../cache/observe.js';
+import type { System } from '../../platform/system.js';
 import { displayName } from '../../source/display-name.js';
 import { escapeControls } from '../../text/terminal.js';
 import { deliver, isTerminal, writeErr, type CommandResult } from '../terminal/output.js';
@@ -63,23 +63,13 @@ async function runOnce(
   command: WatchedCommand,
 ): Promise<{ readonly result: CommandResult; readonly observations: readonly Observation[] }> {
   for (;;) {
-    const observer = observe(system);
-    const result = await command(withObservedReads(system, observer.system));
+    const observer = observeReads(system);
+    const result = await command(observer.system);
     const observations = observer.observations();
     if (observations !== undefined) return { result, observations };
     // A file changed during the run, so wait briefly and run again.
     await new Promise((resolve) => setTimeout(resolve, quietMilliseconds));
   }
-}
-
-/** Routes only file reads through `observed`, so that other calls are not recorded. */
-function withObservedReads(system: System, observed: System): System {
-  return overlay(system, {
-    readFile: (path) => observed.readFile(path),
-    listFolder: (path) => observed.listFolder(path),
-    kindOf: (path) => observed.kindOf(path),
-    realPath: (path) => observed.realPath(path),
-  });
 }
 
 /**

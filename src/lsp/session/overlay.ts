@@ -1,6 +1,7 @@
 /**
  * A `System` that overlays the editor's open documents on the disk and records the paths accessed.
  */
+import { recordReads } from '../../platform/record-reads.js';
 import { overlay, type FileRead, type Stamp, type System } from '../../platform/system.js';
 import { decodeLeniently } from '../../source/decode.js';
 
@@ -31,18 +32,12 @@ export function overlaySystem(
     buffers.get(path) ??
     byReal.get(path) ??
     (byReal.size === 0 ? undefined : byReal.get(system.realPath(path)));
-  const recordAccess = (path: string): void => {
-    dependencies.add(path);
-    const real = system.realPath(path);
-    if (real !== path) dependencies.add(real);
-  };
   const stampOf = ({ path, version }: Buffer): Stamp => ({
     id: `buffer ${version} ${path}`,
     changedAt: 0,
   });
-  return overlay(system, {
+  const buffered = overlay(system, {
     readFile(path): FileRead {
-      recordAccess(path);
       const buffer = bufferAt(path);
       if (buffer === undefined) return system.readFile(path);
       const onDisk = buffer.isUnedited ? system.readFile(path) : undefined;
@@ -58,14 +53,9 @@ export function overlaySystem(
       const buffer = bufferAt(path);
       return buffer === undefined ? system.stampOf(path) : stampOf(buffer);
     },
-    listFolder(path) {
-      recordAccess(path);
-      return system.listFolder(path);
-    },
-    kindOf(path) {
-      recordAccess(path);
-      return bufferAt(path) === undefined ? system.kindOf(path) : 'file';
-    },
-    realPath: (path) => system.realPath(path),
+    kindOf: (path) => (bufferAt(path) === undefined ? system.kindOf(path) : 'file'),
+  });
+  return recordReads(buffered, ({ question, path }) => {
+    if (question !== 'target') dependencies.add(path).add(system.realPath(path));
   });
 }

@@ -1,6 +1,7 @@
 /**
  * The full parser, which handles any YAML. It tries js-yaml first. Ansible accepts some input that
- * js-yaml rejects, so it retries with flow collections unfolded, and then with `yaml`. If all
+ * js-yaml rejects, so it retries with flow collections unfolded, and then with `yaml`, which alone
+ * reads a few layouts, such as an anchor that is indented further than its map. If all
  * attempts fail, it reports one `syntax/invalid`.
  * Loads late: only YAML that the quick reader cannot handle needs it.
  */
