@@ -38,7 +38,7 @@ runs:
       shell: bash
       run: node "$GITHUB_ACTION_PATH/scripts/action/install.mjs" locate "$RUNNER_TEMP" >> "$GITHUB_OUTPUT"
     - id: cache
-      uses: actions/cache/restore@v4
+      uses: actions/cache/restore@v5
       with:
         path: ${{ steps.locate.outputs.folder }}
         key: ${{ steps.locate.outputs.key }}
@@ -47,7 +47,7 @@ runs:
       run: node "$GITHUB_ACTION_PATH/scripts/action/install.mjs" install "$RUNNER_TEMP"
     # Saved before the checks, so that a failed run fills the cache too.
     - if: steps.cache.outputs.cache-hit != 'true'
-      uses: actions/cache/save@v4
+      uses: actions/cache/save@v5
       with:
         path: ${{ steps.locate.outputs.folder }}
         key: ${{ steps.locate.outputs.key }}

@@ -1,5 +1,6 @@
-# A job for GitLab CI that checks the Ansible inventories that a merge request affects, and all of
-# them on the default branch. See docs/ci.md.
+# A job for GitLab CI that checks the Ansible inventories that a merge request affects, and all of them in other pipelines.
+# It has no `rules`: they would start a second pipeline with only this job, which hides the result of the first.
+# See docs/ci.md.
 spec:
   inputs:
     repository:
@@ -24,9 +25,6 @@ spec:
 inventory-script:
   stage: $[[ inputs.stage ]]
   image: node:22
-  rules:
-    - if: $CI_PIPELINE_SOURCE == "merge_request_event"
-    - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
   variables:
     GIT_DEPTH: "0"
     INPUT_REPOSITORY: $[[ inputs.repository ]]

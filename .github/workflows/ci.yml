@@ -23,7 +23,7 @@ jobs:
       matrix:
         node: ["20.19", "22.12", "24"]
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
         with:
           persist-credentials: false
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"

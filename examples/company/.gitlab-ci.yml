@@ -1,7 +1,12 @@
+# Replace example.invalid with the place where you keep inventory-script.
+workflow:
+  rules:
+    - if: $CI_MERGE_REQUEST_IID
+    - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
 include:
-  - remote: https://raw.githubusercontent.com/inventory-script/inventory-script/v0.1.0/templates/gitlab.yml
+  - remote: https://raw.example.invalid/inventory-script/v0.1.0/templates/gitlab.yml
     inputs:
-      repository: https://github.com/inventory-script/inventory-script
+      repository: https://example.invalid/inventory-script
       version: v0.1.0
       checks: validate lint
       strict: "true"

@@ -1,5 +1,6 @@
+# Replace example.invalid with the place where you keep inventory-script.
 repos:
-  - repo: https://github.com/inventory-script/inventory-script
+  - repo: https://example.invalid/inventory-script
     rev: v0.1.0
     hooks:
       - id: inventory-script

@@ -11,6 +11,6 @@ tags:
   - infrastructure
   - inventory
   - linux
-repository: https://github.com/inventory-script/inventory-script
-documentation: https://github.com/inventory-script/inventory-script/blob/main/docs/plugin.md
-issues: https://github.com/inventory-script/inventory-script/issues
+repository: https://example.invalid/inventory-script
+documentation: https://example.invalid/inventory-script/blob/main/docs/plugin.md
+issues: https://example.invalid/inventory-script/issues

@@ -4,7 +4,8 @@
  * exit code of the checks.
  */
 import { spawnSync } from 'node:child_process';
-import { appendFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { reviewOf, updateComment } from './review-comment.mjs';
 
@@ -31,16 +32,18 @@ const exitCodes = input('CHECKS')
   .split(/[\s,]+/)
   .filter(Boolean)
   .map(runCheck);
-// Always cover all inventories: code scanning treats alerts that are missing from the file as
-// fixed.
-if (input('SARIF') !== '')
-  writeFileSync(input('SARIF'), run(['validate', ...strict, '--format', 'sarif'], 'pipe').stdout);
+if (input('SARIF') !== '') exitCodes.push(writeSarif(input('SARIF')));
 if (input('REPORT') !== '') {
   // The checks report errors in inventories; this step only fails if no report was written.
   const { stdout, stderr } = run(['report', `--index=${input('REPORT')}`], 'pipe');
   if (stdout === '') exitCodes.push(fail(`the report was not written: ${stderr}`));
 }
 if (range !== undefined && input('COMMENT') === 'true') await comment();
+if (input('COMMENT') === 'true' && env.CI_OPEN_MERGE_REQUESTS && !env.CI_MERGE_REQUEST_IID)
+  log(
+    'warning',
+    'a branch pipeline writes no comment; enable merge request pipelines in `workflow:rules`',
+  );
 process.exitCode = Math.max(0, ...exitCodes);
 
 function run(args, output) {
@@ -61,6 +64,19 @@ function runCheck(check) {
     run([check, ...flags, ...(range === undefined ? [] : [`--affected=${range}`])], 'inherit')
       .status ?? 1
   );
+}
+
+/** Always covers all inventories: code scanning treats alerts that are missing from the file as fixed. */
+function writeSarif(path) {
+  const { stdout, stderr } = run(['validate', ...strict, '--format', 'sarif'], 'pipe');
+  if (stdout === '') return fail(`the SARIF file was not written: ${stderr}`);
+  try {
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, stdout);
+    return 0;
+  } catch (error) {
+    return fail(`the SARIF file was not written: ${error.message}`);
+  }
 }
 
 /** Returns the Git range `BASE...HEAD`, or undefined to check everything. */

@@ -56,9 +56,9 @@ function describeRule(code: Code): object {
   const { cause, fix } = describeCode(code);
   return {
     id: code,
-    shortDescription: { text: escapeLinks(summarizeCode(code)) },
-    fullDescription: { text: escapeLinks(cause) },
-    help: { text: escapeLinks(fix), markdown: markdownOfCode(code) },
+    shortDescription: { text: escapeText(summarizeCode(code)) },
+    fullDescription: { text: escapeText(cause) },
+    help: { text: escapeText(fix), markdown: escapeBraces(markdownOfCode(code)) },
     helpUri: urlOfCode(code),
     defaultConfiguration: { level: levelOf(codes[code].severity) },
   };
@@ -76,6 +76,7 @@ function describe(
 ): object {
   const notes = related.slice(0, maxLocations - 1);
   const omittedCount = related.length - notes.length;
+  const fixes = suggestions.filter((suggestion) => !isNowhere(suggestion.span));
   const lines = [
     message,
     ...(help === undefined ? [] : [`help: ${help}`]),
@@ -85,13 +86,13 @@ function describe(
     ruleId: code,
     ruleIndex,
     level: levelOf(severity),
-    message: { text: escapeLinks(lines.join('\n')) },
-    locations: isNowhere(span) ? [] : [{ physicalLocation: physicalLocationOf(span, nameOf) }],
+    message: { text: escapeText(lines.join('\n')) },
+    locations: [{ physicalLocation: physicalLocationOf(span, nameOf) }],
     ...(notes.length === 0
       ? {}
       : { relatedLocations: notes.map((note, index) => describeRelated(note, index, nameOf)) }),
-    ...(suggestions.length > 0 && {
-      fixes: suggestions.map((suggestion) => describeFix(suggestion, nameOf)),
+    ...(fixes.length > 0 && {
+      fixes: fixes.map((suggestion) => describeFix(suggestion, nameOf)),
     }),
   };
 }
@@ -100,7 +101,7 @@ function describeFix(suggestion: Suggestion, nameOf: (source: Source) => string)
   const { artifactLocation, region } = physicalLocationOf(suggestion.span, nameOf);
   const replacement = { deletedRegion: region, insertedContent: { text: suggestion.replacement } };
   return {
-    description: { text: escapeLinks(titleOf(suggestion)) },
+    description: { text: escapeText(titleOf(suggestion)) },
     artifactChanges: [{ artifactLocation, replacements: [replacement] }],
   };
 }
@@ -113,14 +114,17 @@ function describeRelated(
   return {
     id: index + 1,
     physicalLocation: physicalLocationOf(span, nameOf),
-    message: { text: escapeLinks(message) },
+    message: { text: escapeText(message) },
   };
 }
 
 function physicalLocationOf(
-  { source, start, end }: Span,
+  span: Span,
   nameOf: (source: Source) => string,
 ): { readonly artifactLocation: object; readonly region: object } {
+  // GitHub rejects the whole file if one result has no location.
+  if (isNowhere(span)) return { artifactLocation: { uri: '.' }, region: { startLine: 1 } };
+  const { source, start, end } = span;
   const from = positionAt(source, start);
   const to = positionAt(source, Math.max(start, end));
   return {
@@ -143,6 +147,11 @@ function uriOf(path: string): string {
 }
 
 /** Escapes `[text](target)`, which SARIF treats as a link even in plain text. */
-function escapeLinks(text: string): string {
-  return text.replace(/\[(?=[^[\]]*\]\()/g, '\\[');
+function escapeText(text: string): string {
+  return escapeBraces(text).replace(/\[(?=[^[\]]*\]\()/g, '\\[');
+}
+
+/** Single braces mark placeholders in all messages of SARIF. */
+function escapeBraces(text: string): string {
+  return text.replace(/[{}]/g, '$&$&');
 }

@@ -6,7 +6,7 @@ import type { Code } from '../../src/diagnostics/codes.js';
 import { diagnostic, type Diagnostic } from '../../src/diagnostics/diagnostic.js';
 import { renderSarif } from '../../src/diagnostics/render-sarif.js';
 import { groupedBy } from '../../src/collections/grouped-by.js';
-import type { Source } from '../../src/source/source.js';
+import { nowhere, type Source } from '../../src/source/source.js';
 import { runCommandLine } from '../support/command-line.js';
 import { memorySystem } from '../support/memory-system.js';
 import { isSarif, unknown, warned } from '../support/sarif.js';
@@ -168,6 +168,18 @@ describe('renderSarif', () => {
       ).to.equal(uri);
     });
   }
+
+  it('doubles braces, and gives a location to a diagnostic without a file', () => {
+    const input = diagnostic('check/unknown-tag', nowhere, 'remove `{{ x }}`', {
+      related: [{ span: nowhere, message: '{0}' }],
+    });
+    const physicalLocation = { artifactLocation: { uri: '.' }, region: { startLine: 1 } };
+    expect(sarif([input]).runs[0].results[0]).to.deep.include({
+      message: { text: 'remove `{{{{ x }}}}`' },
+      locations: [{ physicalLocation }],
+      relatedLocations: [{ id: 1, physicalLocation, message: { text: '{{0}}' } }],
+    });
+  });
 
   it('contains no links from user text and no raw control characters', () => {
     const input = diagnostic('check/unknown-tag', warned.span, 'unknown `[x](http://y)` \u202e');

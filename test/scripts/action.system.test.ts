@@ -156,14 +156,20 @@ describe('in the CI of examples/company,', function () {
     const { exitCode, log } = await runAction({
       base: 'missing',
       file: 'web\nnetwork/staging\n',
-      sarif: 'all.sarif',
+      sarif: 'new/all.sarif',
     });
     expect(exitCode).to.equal(1);
     expect(log.match(/^::error title=check\/unknown-tag,file=web\/common.yaml/gm)).to.have.length(
       1,
     );
     expect(log).to.include('fetch-depth: 0').and.include('3 inventories: 1 passed, 2 failed');
-    expect(isSarif(JSON.parse(textOf(repository.root, 'all.sarif')))).to.equal(true);
+    expect(isSarif(JSON.parse(textOf(repository.root, 'new/all.sarif')))).to.equal(true);
+  });
+
+  it('GitHub reports a SARIF file that cannot be written', async () => {
+    const { exitCode, log } = await runAction({ checks: '', sarif: 'web' });
+    expect(exitCode).to.equal(2);
+    expect(log).to.match(/^::error::the SARIF file was not written: EISDIR/);
   });
 
   it('GitHub only warns if the token cannot comment', async () => {
@@ -191,6 +197,7 @@ describe('in the CI of examples/company,', function () {
       { spec: { inputs: Inputs } },
       { 'inventory-script': { variables: Values; script: string[] } },
     ];
+    expect(job, 'these would start a second pipeline').to.not.have.any.keys('rules', 'only');
     const [{ include }] = documentsOf('examples/company/.gitlab-ci.yml') as [
       { include: [{ inputs: Values }] },
     ];

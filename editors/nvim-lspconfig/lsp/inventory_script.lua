@@ -1,12 +1,10 @@
 ---@brief
 ---
---- https://github.com/inventory-script/inventory-script
+--- https://example.invalid/inventory-script
 ---
 --- Language server for the typed Ansible inventories of inventory-script. It ignores other YAML files.
 ---
---- ```sh
---- npm install -g inventory-script
---- ```
+--- Install the program from its release files, as its `docs/install.md` describes.
 
 ---@type vim.lsp.Config
 return {

@@ -1,3 +1,4 @@
+# Replace <owner> with the place where you keep inventory-script.
 name: Inventories
 "on":
   pull_request:
@@ -8,14 +9,14 @@ jobs:
     runs-on: ubuntu-latest
     permissions: {contents: read, pull-requests: write}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
         with: {fetch-depth: 0}
-      - uses: inventory-script/inventory-script@v0.1.0
+      - uses: <owner>/inventory-script@v0.1.0
         with:
           checks: validate lint
           strict: true
           comment: true
           report: inventory-report
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         if: always()
         with: {name: inventory-report, path: inventory-report}

@@ -1,3 +1,4 @@
+# Replace example.invalid with the place where you keep inventory-script.
 # Publishes the database password of each environment. A job gets only the secrets of its own GitHub environment.
 name: Publish
 "on": workflow_dispatch
@@ -12,9 +13,9 @@ jobs:
     env:
       STAGE: ${{ matrix.stage }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
         with: {ref: main}
-      - run: npm install --global git+https://github.com/inventory-script/inventory-script#v0.1.0
+      - run: npm install --global --install-links --allow-git=root git+https://example.invalid/inventory-script#v0.1.0
       - name: Encrypt and apply
         env:
           DB_PASSWORD: ${{ secrets.DB_PASSWORD }}
