@@ -24,7 +24,7 @@ import type { CommandFor } from '../text/own-command.js';
 import { hasSecrets } from '../types/sensitive-fields.js';
 import { openOwnState, type OwnState } from './own-state.js';
 import { version } from '../platform/version.js';
-import { withoutChanges, type Applied } from './applied.js';
+import { withoutChanges, type Applied } from '../cli/apply/print-applied.js';
 import { secretNotes } from './secret-notes.js';
 import { stateDifferences } from './state-differences.js';
 

@@ -21,10 +21,10 @@ import { commandForPath, ownCommand } from '../inventory/own-command.js';
 import type { CommandResult } from '../terminal/output.js';
 import { painter } from '../terminal/painter.js';
 import { diagnosticsText } from '../terminal/report-failure.js';
-import { appliedJson, appliedText, summaryText } from '../../apply/applied.js';
+import { appliedJson, appliedText, summaryText } from './print-applied.js';
 import { applyAll, type AppliedStep } from '../../apply/apply-all.js';
 import { applyInventory } from '../../apply/apply-inventory.js';
-import { readSuppliedValues, type ValueFlags } from './supplied-values.js';
+import { readSuppliedValues, type ValueFlags } from '../../apply/read-values.js';
 
 /** The options of `apply` in addition to the inventory. */
 export interface ApplyOptions extends ValueFlags {

@@ -5,7 +5,7 @@
  */
 import type { Outcome } from '../../diagnostics/diagnostic.js';
 import type { System } from '../../platform/system.js';
-import { appliedJson, appliedText, type Applied } from '../../apply/applied.js';
+import { appliedJson, appliedText, type Applied } from '../apply/print-applied.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { Misuse } from '../arguments/misuse.js';
 import { ownCommand } from '../inventory/own-command.js';
@@ -13,12 +13,12 @@ import { findOwnState } from '../../apply/own-state.js';
 import type { CommandResult } from '../terminal/output.js';
 import { painter } from '../terminal/painter.js';
 import { diagnosticsText, failure } from '../terminal/report-failure.js';
-import { pullState, pushState } from './move-state.js';
-import { rollBack } from './rollback.js';
+import { pullState, pushState } from '../../apply/move-state.js';
+import { rollBack } from '../../apply/rollback.js';
 import { showState } from './show-state.js';
-import type { StateOptions, StateContext } from './state-context.js';
-import { unlockState } from './unlock-state.js';
-import { purgeHistory, showHistory } from './versions.js';
+import type { StateOptions, StateContext } from '../../apply/state-context.js';
+import { unlockState } from '../../apply/unlock-state.js';
+import { purgeHistory, showHistory } from '../../apply/versions.js';
 import { withInventoryPath } from '../inventory/with-inventory.js';
 
 export async function runState(

@@ -17,7 +17,7 @@ import { escapeControls } from '../../text/terminal.js';
 import { typeToData } from '../../types/data.js';
 import { typeText } from '../../types/type.js';
 import { notApplied } from '../../apply/own-state.js';
-import { faultOf, type StateContext } from './state-context.js';
+import { faultOf, type StateContext } from '../../apply/state-context.js';
 
 export async function showState(context: StateContext): Promise<string | Diagnostic> {
   const { system, path, declaration, command } = context;

@@ -3,23 +3,23 @@
  * serial. Values that are declared in the inventory stay as declared. Also restores a missing or
  * damaged state.
  */
-import { withoutSecrets } from '../../diagnostics/conceal.js';
-import { diagnostic } from '../../diagnostics/diagnostic.js';
-import { backendOf } from '../../state/backend.js';
-import { changeState, planChange, type ChangeRequest } from '../../state/change-state.js';
-import { encryptExports } from '../../state/encrypt-exports.js';
-import { protectionOf } from '../../state/protection.js';
-import { publish, type Published } from '../../state/publish.js';
-import { sourceDigest } from '../../state/source-digest.js';
-import type { State } from '../../state/state.js';
-import { maxOf } from '../../collections/arrays.js';
-import { hasSecrets } from '../../types/sensitive-fields.js';
-import { openKeyring } from '../../vault/keyring.js';
-import { describeChange, toolName } from '../../apply/apply-inventory.js';
-import { withoutChanges, type Applied } from '../../apply/applied.js';
-import { secretNotes } from '../../apply/secret-notes.js';
-import { Misuse } from '../arguments/misuse.js';
-import { openOwnState, type OwnState } from '../../apply/own-state.js';
+import { withoutSecrets } from '../diagnostics/conceal.js';
+import { diagnostic } from '../diagnostics/diagnostic.js';
+import { backendOf } from '../state/backend.js';
+import { changeState, planChange, type ChangeRequest } from '../state/change-state.js';
+import { encryptExports } from '../state/encrypt-exports.js';
+import { protectionOf } from '../state/protection.js';
+import { publish, type Published } from '../state/publish.js';
+import { sourceDigest } from '../state/source-digest.js';
+import type { State } from '../state/state.js';
+import { maxOf } from '../collections/arrays.js';
+import { hasSecrets } from '../types/sensitive-fields.js';
+import { openKeyring } from '../vault/keyring.js';
+import { describeChange, toolName } from './apply-inventory.js';
+import { withoutChanges, type Applied } from '../cli/apply/print-applied.js';
+import { secretNotes } from './secret-notes.js';
+import { Misuse } from '../cli/arguments/misuse.js';
+import { openOwnState, type OwnState } from './own-state.js';
 import { faultOf, type StateContext } from './state-context.js';
 import { readVersion } from './versions.js';
 

@@ -1,14 +1,14 @@
 /** Prints what `apply` changed in each inventory, or would change, for people and for programs. */
-import type { Diagnostic } from '../diagnostics/diagnostic.js';
-import { sectionsOf } from '../diff/lines.js';
-import type { Change } from '../diff/model.js';
-import { changeJson } from '../diff/render-json.js';
-import { lineText, type DiffPaint } from '../diff/render-text.js';
-import { jsonList, jsonObject, type JsonStyle } from '../model/json.js';
-import type { System } from '../platform/system.js';
-import { counted } from '../text/counted.js';
-import { displayName } from '../source/display-name.js';
-import { escapeControls } from '../text/terminal.js';
+import type { Diagnostic } from '../../diagnostics/diagnostic.js';
+import { sectionsOf } from '../../diff/lines.js';
+import type { Change } from '../../diff/model.js';
+import { changeJson } from '../../diff/render-json.js';
+import { lineText, type DiffPaint } from '../../diff/render-text.js';
+import { jsonList, jsonObject, type JsonStyle } from '../../model/json.js';
+import type { System } from '../../platform/system.js';
+import { counted } from '../../text/counted.js';
+import { displayName } from '../../source/display-name.js';
+import { escapeControls } from '../../text/terminal.js';
 
 /** `skipped`: an upstream failed. `read_only`: the state belongs to Terraform or OpenTofu. */
 export type Result = 'changed' | 'unchanged' | 'failed' | 'skipped' | 'read_only';

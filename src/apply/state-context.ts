@@ -1,10 +1,10 @@
 /** The context of the subcommands of `state`. */
-import { diagnostic, type Diagnostic } from '../../diagnostics/diagnostic.js';
-import type { StateDeclaration } from '../../state/declaration.js';
-import type { StateFault } from '../../state/slot.js';
-import type { System } from '../../platform/system.js';
-import type { CommandFor } from '../../text/own-command.js';
-import type { VaultOptions } from '../../vault/identities.js';
+import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
+import type { StateDeclaration } from '../state/declaration.js';
+import type { StateFault } from '../state/slot.js';
+import type { System } from '../platform/system.js';
+import type { CommandFor } from '../text/own-command.js';
+import type { VaultOptions } from '../vault/identities.js';
 
 /** The options in addition to the inventory. */
 export interface StateOptions {

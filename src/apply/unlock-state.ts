@@ -1,8 +1,8 @@
 /** `state unlock`: removes a stale lock. */
-import type { Diagnostic } from '../../diagnostics/diagnostic.js';
-import { backendOf, lockTime } from '../../state/backend.js';
-import { describeHolder, staleness } from '../../state/lock-record.js';
-import { escapeControls } from '../../text/terminal.js';
+import type { Diagnostic } from '../diagnostics/diagnostic.js';
+import { backendOf, lockTime } from '../state/backend.js';
+import { describeHolder, staleness } from '../state/lock-record.js';
+import { escapeControls } from '../text/terminal.js';
 import { faultOf, type StateContext } from './state-context.js';
 
 /** Removes a stale lock; with `force`, any lock. */

@@ -1,18 +1,18 @@
 /** Reads the values passed to `apply`: from the command line, the environment, a prompt, standard input and files. */
-import { fail, ok, type Result } from '../../collections/result.js';
-import { diagnostic, type Diagnostic, type Outcome } from '../../diagnostics/diagnostic.js';
-import { readInputFile, readStandardInput } from '../../load/read-input.js';
-import { decodeText, decodeVariable } from '../../source/decode.js';
+import { fail, ok, type Result } from '../collections/result.js';
+import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
+import { readInputFile, readStandardInput } from '../load/read-input.js';
+import { decodeText, decodeVariable } from '../source/decode.js';
 import {
   parseSet,
   parseSetFile,
   type SuppliedValue,
   type TextValue,
-} from '../../state/supplied-values.js';
-import type { System } from '../../platform/system.js';
-import { pushAll } from '../../collections/arrays.js';
-import { escapeControls } from '../../text/terminal.js';
-import { Misuse } from '../arguments/misuse.js';
+} from '../state/supplied-values.js';
+import type { System } from '../platform/system.js';
+import { pushAll } from '../collections/arrays.js';
+import { escapeControls } from '../text/terminal.js';
+import { Misuse } from '../cli/arguments/misuse.js';
 
 /** The unparsed flags of `apply` that supply values. */
 export interface ValueFlags {

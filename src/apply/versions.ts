@@ -2,18 +2,18 @@
  * The stored versions of a state: reads one, lists them (`state history`), or removes them (`state
  * purge`).
  */
-import { diagnostic, type Diagnostic, type Outcome } from '../../diagnostics/diagnostic.js';
-import { backendOf } from '../../state/backend.js';
-import { changesBetween, type ExportChange } from '../../state/changes.js';
-import { locationOfState } from '../../state/declaration.js';
-import { readEnvelope } from '../../state/envelope.js';
-import { readState } from '../../state/read-state.js';
-import type { Backend, History } from '../../state/slot.js';
-import type { State } from '../../state/state.js';
-import { underLock } from '../../state/under-lock.js';
-import { maxOf } from '../../collections/arrays.js';
-import { plural } from '../../text/counted.js';
-import { escapeControls } from '../../text/terminal.js';
+import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
+import { backendOf } from '../state/backend.js';
+import { changesBetween, type ExportChange } from '../state/changes.js';
+import { locationOfState } from '../state/declaration.js';
+import { readEnvelope } from '../state/envelope.js';
+import { readState } from '../state/read-state.js';
+import type { Backend, History } from '../state/slot.js';
+import type { State } from '../state/state.js';
+import { underLock } from '../state/under-lock.js';
+import { maxOf } from '../collections/arrays.js';
+import { plural } from '../text/counted.js';
+import { escapeControls } from '../text/terminal.js';
 import { faultOf, type StateContext } from './state-context.js';
 
 /** The version with this serial, or the reason why it cannot be read. */

@@ -3,22 +3,22 @@
  * another backend or restore a backup.
  */
 import { resolve } from 'node:path';
-import { diagnostic, type Diagnostic, type Outcome } from '../../diagnostics/diagnostic.js';
-import { readInputFile } from '../../load/read-input.js';
-import { changeState, planChange, type StatePlan } from '../../state/change-state.js';
-import { changesBetween } from '../../state/changes.js';
-import { locationOfState } from '../../state/declaration.js';
-import { envelopeText, readEnvelope } from '../../state/envelope.js';
-import { exposesSecrets } from '../../state/protection.js';
-import { readState } from '../../state/read-state.js';
-import type { State } from '../../state/state.js';
-import { displayName } from '../../source/display-name.js';
-import { escapeControls, escapeJson } from '../../text/terminal.js';
-import { describeChange, toolName } from '../../apply/apply-inventory.js';
-import { withoutChanges, type Applied } from '../../apply/applied.js';
-import { Misuse } from '../arguments/misuse.js';
-import { notApplied } from '../../apply/own-state.js';
-import { isTerminal } from '../terminal/output.js';
+import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
+import { readInputFile } from '../load/read-input.js';
+import { changeState, planChange, type StatePlan } from '../state/change-state.js';
+import { changesBetween } from '../state/changes.js';
+import { locationOfState } from '../state/declaration.js';
+import { envelopeText, readEnvelope } from '../state/envelope.js';
+import { exposesSecrets } from '../state/protection.js';
+import { readState } from '../state/read-state.js';
+import type { State } from '../state/state.js';
+import { displayName } from '../source/display-name.js';
+import { escapeControls, escapeJson } from '../text/terminal.js';
+import { describeChange, toolName } from './apply-inventory.js';
+import { withoutChanges, type Applied } from '../cli/apply/print-applied.js';
+import { Misuse } from '../cli/arguments/misuse.js';
+import { notApplied } from './own-state.js';
+import { isTerminal } from '../cli/terminal/output.js';
 import { faultOf, type StateContext } from './state-context.js';
 
 /** Prints the state, or writes it to a new file that only this user can read. */
