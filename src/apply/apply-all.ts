@@ -6,7 +6,7 @@
 import type { FileStore } from '../load/file-store.js';
 import { readDeclarations, peerReader } from '../load/read-declarations.js';
 import { openGraph, type Peer } from '../upstream/graph.js';
-import { withoutChanges, type Applied } from '../cli/apply/print-applied.js';
+import { withoutChanges, type Applied } from './applied.js';
 
 /** An inventory, with the paths of the upstreams that must be applied before it. */
 interface ApplyStep {

@@ -24,7 +24,7 @@ import type { CommandFor } from '../text/own-command.js';
 import { hasSecrets } from '../types/sensitive-fields.js';
 import { openOwnState, type OwnState } from './own-state.js';
 import { version } from '../platform/version.js';
-import { withoutChanges, type Applied } from '../cli/apply/print-applied.js';
+import { notLoaded, withoutChanges, type Applied } from './applied.js';
 import { secretNotes } from './secret-notes.js';
 import { stateDifferences } from './state-differences.js';
 
@@ -55,13 +55,9 @@ export async function applyInventory(
   request: ApplyRequest,
 ): Promise<Applied> {
   const { drafts, store, command } = request;
-  const state = await openOwnState(system, path, { drafts, store }, command);
-  if ('diagnostics' in state)
-    return withoutChanges(
-      path,
-      'failed',
-      state.diagnostics.filter((diagnostic) => diagnostic.severity === 'error'),
-    );
+  const opened = await openOwnState(system, path, { drafts, store }, command);
+  if (!opened.ok) return notLoaded(path, opened.error);
+  const state = opened.value;
   const { value, diagnostics } = await (drafts === undefined ? changeState : planChange)(
     system,
     changeRequest(system, state, request),

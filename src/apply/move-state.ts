@@ -2,7 +2,7 @@
  * `state pull` and `state push`: export and import a state as a single document, to move it to
  * another backend or restore a backup.
  */
-import { resolve } from 'node:path';
+import { fail, ok, type Result } from '../collections/result.js';
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
 import { readInputFile } from '../load/read-input.js';
 import { changeState, planChange, type StatePlan } from '../state/change-state.js';
@@ -13,52 +13,62 @@ import { exposesSecrets } from '../state/protection.js';
 import { readState } from '../state/read-state.js';
 import type { State } from '../state/state.js';
 import { displayName } from '../source/display-name.js';
-import { escapeControls, escapeJson } from '../text/terminal.js';
+import { escapeJson } from '../text/terminal.js';
 import { describeChange, toolName } from './apply-inventory.js';
-import { withoutChanges, type Applied } from '../cli/apply/print-applied.js';
-import { Misuse } from '../cli/arguments/misuse.js';
+import { withoutChanges, type Applied } from './applied.js';
 import { notApplied } from './own-state.js';
-import { isTerminal } from '../cli/terminal/output.js';
-import { faultOf, type StateContext } from './state-context.js';
+import { reportFault } from '../state/slot.js';
+import { type StateContext } from './state-context.js';
 
-/** Prints the state, or writes it to a new file that only this user can read. */
-export async function pullState(context: StateContext): Promise<string | Diagnostic> {
-  const { system, path, declaration, command, options } = context;
-  const { argument: file = '-' } = options;
-  const read = await readState(system, declaration);
-  if (read.kind === 'broken') return read.diagnostic;
-  if (read.kind === 'absent') return notApplied(system, path, declaration, command);
-  const text = escapeJson(envelopeText(read.state));
-  if (file === '-') {
-    if (!isTerminal('stdout') || !exposesSecrets(read.state.exports.values())) return text;
-    return faultOf(declaration, {
-      code: 'state/sensitive',
-      message:
-        'the state contains unencrypted sensitive values, which are not printed to a terminal',
-      help: `write to a file: \`${command('state pull state.json')}\``,
-    });
-  }
-  const target = resolve(system.cwd, file);
-  const name = displayName(system.cwd, target);
-  const failure = system.createFile(target, text, 0o600);
-  if (failure === undefined)
-    return `${escapeControls(`wrote serial ${read.state.serial} of ${read.location} to ${name}`)}\n`;
-  return faultOf(declaration, {
-    code: 'state/unwritable',
-    message: `\`${name}\` cannot be written: ${failure.detail}`,
-    help: failure.failure === 'exists' ? 'choose a new file' : undefined,
-  });
+export interface Pulled {
+  readonly text: string;
+  readonly serial: number;
+  readonly location: string;
 }
 
-/** Replaces the current state with one written by `pull`. */
-export async function pushState(context: StateContext): Promise<Applied> {
+/** Where a pulled state goes: to a new file that only this user can read, or to the caller. */
+export type PullTarget =
+  | { readonly kind: 'file'; readonly path: string }
+  | { readonly kind: 'terminal' | 'pipe' };
+
+export async function pullState(
+  context: StateContext,
+  target: PullTarget,
+): Promise<Result<Pulled, Diagnostic>> {
+  const { system, path, declaration, command } = context;
+  const read = await readState(system, declaration);
+  if (read.kind === 'broken') return fail(read.diagnostic);
+  if (read.kind === 'absent') return fail(notApplied(system, path, declaration, command));
+  if (target.kind === 'terminal' && exposesSecrets(read.state.exports.values()))
+    return fail(
+      reportFault(declaration, {
+        code: 'state/sensitive',
+        message:
+          'the state contains unencrypted sensitive values, which are not printed to a terminal',
+        help: `write to a file: \`${command('state pull state.json')}\``,
+      }),
+    );
+  const text = escapeJson(envelopeText(read.state));
+  const pulled = ok({ text, serial: read.state.serial, location: read.location });
+  if (target.kind !== 'file') return pulled;
+  const failure = system.createFile(target.path, text, 0o600);
+  if (failure === undefined) return pulled;
+  return fail(
+    reportFault(declaration, {
+      code: 'state/unwritable',
+      message: `\`${displayName(system.cwd, target.path)}\` cannot be written: ${failure.detail}`,
+      help: failure.failure === 'exists' ? 'choose a new file' : undefined,
+    }),
+  );
+}
+
+/** Replaces the current state with one written by `pull`. The `file` `-` is standard input. */
+export async function pushState(context: StateContext, file: string): Promise<Applied> {
   const { system, path, declaration, command, options } = context;
-  if (options.argument === undefined)
-    throw new Misuse('state push requires the FILE of a state, or - for standard input');
-  const source = readInputFile(system, options.argument, 'state/unreadable');
+  const source = readInputFile(system, file, 'state/unreadable');
   if (!source.ok) return withoutChanges(path, 'failed', [source.error]);
   const pushed = readEnvelope(source.value);
-  if ('fault' in pushed) return withoutChanges(path, 'failed', [pushed.fault]);
+  if (!pushed.ok) return withoutChanges(path, 'failed', [pushed.error]);
   const lost = new Set<string>();
   const { value, diagnostics } = await (options.isDryRun ? planChange : changeState)(system, {
     declaration,
@@ -70,8 +80,8 @@ export async function pushState(context: StateContext): Promise<Applied> {
     replacesDamaged: options.force,
     plan: (previous) => {
       lost.clear();
-      for (const name of lostBy(previous, pushed.state)) lost.add(name);
-      return planPush(context, previous, pushed.state);
+      for (const name of lostBy(previous, pushed.value)) lost.add(name);
+      return planPush(context, previous, pushed.value);
     },
   });
   if (value === undefined) return withoutChanges(path, 'failed', diagnostics);
@@ -108,7 +118,7 @@ function planPush(
   const diagnostics: Diagnostic[] = [];
   if (!(allowSensitive && isFile) && exposesSecrets(pushed.exports.values()) && !isSame)
     diagnostics.push(
-      faultOf(declaration, {
+      reportFault(declaration, {
         code: 'state/sensitive',
         message: `the state contains sensitive values, which would be stored unencrypted in \`${location}\``,
         help: `encrypt them with \`apply --rekey\` before you pull the state${isFile ? ', or pass `--allow-sensitive`' : ''}`,

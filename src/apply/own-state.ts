@@ -2,6 +2,7 @@
  * Loads what commands need to work on an inventory's own state: its exports, and the location of
  * the state.
  */
+import { fail, ok, type Result } from '../collections/result.js';
 import { checkState } from '../check/state.js';
 import { withoutSecrets, type Secrets } from '../diagnostics/conceal.js';
 import { diagnostic, hasErrors, type Diagnostic } from '../diagnostics/diagnostic.js';
@@ -49,7 +50,7 @@ export async function openOwnState(
   path: string,
   mode: 'applied' | 'declared' | AppliedOptions,
   command: CommandFor,
-): Promise<OwnState | { readonly diagnostics: readonly Diagnostic[] }> {
+): Promise<Result<OwnState, readonly Diagnostic[]>> {
   const { value: loaded, diagnostics } =
     mode === 'declared'
       ? loadInventory(system, path)
@@ -59,13 +60,13 @@ export async function openOwnState(
   const source = documents[0]?.source;
   const declaration = file && source && stateDeclarationOf(file, startOf(source));
   if (declaration === undefined || hasErrors(diagnostics))
-    return { diagnostics: inReadingOrder(loaded, diagnostics) };
-  return {
+    return fail(inReadingOrder(loaded, diagnostics));
+  return ok({
     declared: exportsOf(system, loaded, command),
     declaration: spanConcealer(secrets.spans)(declaration),
     secrets,
     notApplied: diagnostics.filter((diagnostic) => diagnostic.code === 'upstream/no-state'),
-  };
+  });
 }
 
 /**
@@ -75,7 +76,7 @@ export async function openOwnState(
 export function findOwnState(
   system: System,
   path: string,
-): StateDeclaration | { readonly diagnostics: readonly Diagnostic[] } {
+): Result<StateDeclaration, readonly Diagnostic[]> {
   const { value: files, diagnostics } = readDeclarations(createFileStore(system), path);
   const [file] = files;
   const faults = checkState(file);
@@ -87,8 +88,8 @@ export function findOwnState(
   const declaration = file && stateDeclarationOf(file, startOf(source));
   const spans = secretSpansOf(files);
   return declaration === undefined || faults.length > 0
-    ? { diagnostics: withoutSecrets([...diagnostics, ...faults], { spans, texts: new Set() }) }
-    : spanConcealer(spans)(declaration);
+    ? fail(withoutSecrets([...diagnostics, ...faults], { spans, texts: new Set() }))
+    : ok(spanConcealer(spans)(declaration));
 }
 
 /** The diagnostic for a missing state; `command` creates command lines for this inventory. */

@@ -3,40 +3,24 @@ import { fail, ok, type Result } from '../collections/result.js';
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
 import { readInputFile, readStandardInput } from '../load/read-input.js';
 import { decodeText, decodeVariable } from '../source/decode.js';
-import {
-  parseSet,
-  parseSetFile,
-  type SuppliedValue,
-  type TextValue,
-} from '../state/supplied-values.js';
+import { parseSetFile, type SuppliedValue, type TextValue } from '../state/supplied-values.js';
 import type { System } from '../platform/system.js';
 import { pushAll } from '../collections/arrays.js';
 import { escapeControls } from '../text/terminal.js';
-import { Misuse } from '../cli/arguments/misuse.js';
 
-/** The unparsed flags of `apply` that supply values. */
-export interface ValueFlags {
-  /** Each `NAME=VALUE`; the value `-` is read from a prompt or from standard input. */
-  readonly sets: readonly string[];
-  /** Each `NAME=VARIABLE`. */
-  readonly setEnvs: readonly string[];
+export interface ValueSources {
+  /** The value `-` is read from a prompt or from standard input. */
+  readonly literals: readonly TextValue[];
+  /** Each value is the name of an environment variable. */
+  readonly variables: readonly TextValue[];
   /** Files of values; `-` is standard input. */
   readonly setFiles: readonly string[];
 }
 
 export async function readSuppliedValues(
   system: System,
-  { sets, setEnvs, setFiles }: ValueFlags,
+  { literals, variables, setFiles }: ValueSources,
 ): Promise<Outcome<readonly SuppliedValue[]>> {
-  const literals = sets.map((argument) => parseAssignment(argument, '--set', 'NAME=VALUE'));
-  const variables = setEnvs.map((argument) =>
-    parseAssignment(argument, '--set-env', 'NAME=VARIABLE'),
-  );
-  const piped = system.machine().secrets.isInteractive()
-    ? []
-    : literals.map(({ value }) => value.text);
-  if ([...piped, ...setFiles].filter((text) => text === '-').length > 1)
-    throw new Misuse('`-` is given more than once, but standard input can only be read once');
   const results = variables.map((assignment) => fromEnvironment(system, assignment));
   for (const literal of literals)
     results.push(
@@ -44,8 +28,8 @@ export async function readSuppliedValues(
         ? await fromInput(system, literal)
         : fromText(literal, literal.value.text),
     );
-  const diagnostics = results.filter((result) => 'severity' in result);
-  const value = results.filter((result) => 'name' in result);
+  const diagnostics = results.flatMap((result) => (result.ok ? [] : [result.error]));
+  const value = results.flatMap((result) => (result.ok ? [result.value] : []));
   for (const file of setFiles) {
     const source = readInputFile(system, file, 'state/set-file');
     if (!source.ok) {
@@ -59,53 +43,50 @@ export async function readSuppliedValues(
   return { value, diagnostics };
 }
 
-/** The message does not repeat the argument, which may be a secret without its name. */
-function parseAssignment(argument: string, flag: string, form: string): TextValue {
-  const parsed = parseSet(argument, flag);
-  if (parsed === undefined) throw new Misuse(`${flag} expects ${form}`);
-  return parsed;
-}
-
 /**
  * Reads a value from the environment. An empty variable is an error, because CI systems pass
  * missing secrets that way. The variable's name is never printed: if the user wrote `$NAME`, the
  * shell has replaced it with the secret.
  */
-function fromEnvironment({ env }: System, assignment: TextValue): SuppliedValue | Diagnostic {
+function fromEnvironment(
+  { env }: System,
+  assignment: TextValue,
+): Result<SuppliedValue, Diagnostic> {
   const { name, value } = assignment;
   const text = Object.hasOwn(env, value.text) ? env[value.text] : undefined;
   if (text !== undefined && text !== '') return fromText(assignment, text);
   const message = `the environment variable for \`${name}\` is ${text === '' ? 'empty' : 'not set'}`;
-  return diagnostic('state/set-value', assignment, message, {
-    help: 'export the variable, and pass its name without `$`',
-  });
+  return fail(
+    diagnostic('state/set-value', assignment, message, {
+      help: 'export the variable, and pass its name without `$`',
+    }),
+  );
 }
 
 /** Takes the value of an argument or a variable, unless bytes were lost on the way. */
-function fromText(assignment: TextValue, text: string): SuppliedValue | Diagnostic {
+function fromText(assignment: TextValue, text: string): Result<SuppliedValue, Diagnostic> {
   const decoded = decodeVariable(text);
-  if (decoded.ok) return { ...assignment, value: { ...assignment.value, text: decoded.value } };
+  if (decoded.ok) return ok({ ...assignment, value: { ...assignment.value, text: decoded.value } });
   const message = `the value of \`${assignment.name}\` is ${decoded.error.reason}`;
-  return diagnostic('state/set-value', assignment, message, {
-    help: 'convert it to UTF-8, for example with `iconv`',
-  });
+  return fail(
+    diagnostic('state/set-value', assignment, message, {
+      help: 'convert it to UTF-8, for example with `iconv`',
+    }),
+  );
 }
 
 async function fromInput(
   system: System,
   assignment: TextValue,
-): Promise<SuppliedValue | Diagnostic> {
+): Promise<Result<SuppliedValue, Diagnostic>> {
   const { name } = assignment;
   const text = await readValue(system, `Value of ${escapeControls(name)}: `);
-  if (text.ok && text.value !== '') return { ...assignment, value: { text: text.value } };
+  if (text.ok && text.value !== '') return ok({ ...assignment, value: { text: text.value } });
   const reason = text.ok ? 'the input is empty' : text.error;
-  return diagnostic(
-    'state/set-value',
-    assignment,
-    `cannot read the value of \`${name}\`: ${reason}`,
-    {
+  return fail(
+    diagnostic('state/set-value', assignment, `cannot read the value of \`${name}\`: ${reason}`, {
       help: 'type it at the prompt, or pipe it into standard input',
-    },
+    }),
   );
 }
 

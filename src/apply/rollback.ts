@@ -5,7 +5,6 @@
  */
 import { withoutSecrets } from '../diagnostics/conceal.js';
 import { diagnostic } from '../diagnostics/diagnostic.js';
-import { backendOf } from '../state/backend.js';
 import { changeState, planChange, type ChangeRequest } from '../state/change-state.js';
 import { encryptExports } from '../state/encrypt-exports.js';
 import { protectionOf } from '../state/protection.js';
@@ -16,33 +15,26 @@ import { maxOf } from '../collections/arrays.js';
 import { hasSecrets } from '../types/sensitive-fields.js';
 import { openKeyring } from '../vault/keyring.js';
 import { describeChange, toolName } from './apply-inventory.js';
-import { withoutChanges, type Applied } from '../cli/apply/print-applied.js';
+import { notLoaded, withoutChanges, type Applied } from './applied.js';
 import { secretNotes } from './secret-notes.js';
-import { Misuse } from '../cli/arguments/misuse.js';
 import { openOwnState, type OwnState } from './own-state.js';
-import { faultOf, type StateContext } from './state-context.js';
+import { openBackend, type StateContext } from './state-context.js';
 import { readVersion } from './versions.js';
 
-export async function rollBack(context: StateContext): Promise<Applied> {
+export async function rollBack(context: StateContext, serial: number): Promise<Applied> {
   const { system, path, command, options } = context;
-  const serial = serialOf(options.argument);
-  const ownState = await openOwnState(system, path, 'applied', command);
-  if ('diagnostics' in ownState)
-    return withoutChanges(
-      path,
-      'failed',
-      ownState.diagnostics.filter((diagnostic) => diagnostic.severity === 'error'),
-    );
-  const opened = backendOf(system, ownState.declaration);
-  if ('fault' in opened)
-    return withoutChanges(path, 'failed', [faultOf(ownState.declaration, opened.fault)]);
-  const { history } = opened.backend;
+  const loaded = await openOwnState(system, path, 'applied', command);
+  if (!loaded.ok) return notLoaded(path, loaded.error);
+  const ownState = loaded.value;
+  const opened = openBackend(context);
+  if (!opened.ok) return withoutChanges(path, 'failed', [opened.error]);
+  const { history } = opened.value;
   const version = await readVersion(context, history, serial);
-  if ('fault' in version) return withoutChanges(path, 'failed', [version.fault]);
+  if (!version.ok) return withoutChanges(path, 'failed', [version.error]);
   const listed = await history.list();
   // Skip the serial of the missing state, because readers may have seen it.
-  const newest = 'serials' in listed ? maxOf(listed.serials, serial) + 1 : serial + 1;
-  const request = requestFor(context, ownState, version.state, newest);
+  const newest = maxOf(listed.ok ? listed.value : [], serial) + 1;
+  const request = requestFor(context, ownState, version.value, newest);
   const { value, diagnostics } = await (options.isDryRun ? planChange : changeState)(
     system,
     request,
@@ -60,19 +52,11 @@ export async function rollBack(context: StateContext): Promise<Applied> {
     ignoredOutputs: [],
     sensitive: ownState.declared.filter(hasSecrets).map(({ name }) => name),
     notes: [
-      ...notesOn(ownState, version.state),
+      ...notesOn(ownState, version.value),
       ...secretNotes(value.changes, ownState, { rekey: false, command }),
     ],
     diagnostics: withoutSecrets(diagnostics, ownState.secrets),
   };
-}
-
-function serialOf(argument: string | undefined): number {
-  if (argument === undefined)
-    throw new Misuse('state rollback requires the SERIAL of a version; `state history` lists them');
-  if (!/^[1-9]\d{0,14}$/.test(argument))
-    throw new Misuse(`state rollback expects a SERIAL, got ${JSON.stringify(argument)}`);
-  return Number(argument);
 }
 
 function requestFor(

@@ -1,17 +1,15 @@
 /** The context of the subcommands of `state`. */
-import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
+import { fail, type Result } from '../collections/result.js';
+import { type Diagnostic } from '../diagnostics/diagnostic.js';
 import type { StateDeclaration } from '../state/declaration.js';
-import type { StateFault } from '../state/slot.js';
+import { backendOf } from '../state/backend.js';
+import { reportFault, type Backend } from '../state/slot.js';
 import type { System } from '../platform/system.js';
 import type { CommandFor } from '../text/own-command.js';
 import type { VaultOptions } from '../vault/identities.js';
 
 /** The options in addition to the inventory. */
 export interface StateOptions {
-  readonly action: 'show' | 'history' | 'rollback' | 'pull' | 'push' | 'purge' | 'unlock';
-  /** A serial, or a path; `-` is standard input. */
-  readonly argument: string | undefined;
-  readonly json: boolean;
   readonly force: boolean;
   readonly isDryRun: boolean;
   /** For secrets that a rollback restores from an unencrypted version. */
@@ -31,10 +29,7 @@ export interface StateContext {
   readonly options: StateOptions;
 }
 
-/** Converts a state error to a diagnostic at the state's declaration. */
-export function faultOf(
-  declaration: StateDeclaration,
-  { code, message, help }: StateFault,
-): Diagnostic {
-  return diagnostic(code, declaration, message, { help });
+export function openBackend({ system, declaration }: StateContext): Result<Backend, Diagnostic> {
+  const opened = backendOf(system, declaration);
+  return opened.ok ? opened : fail(reportFault(declaration, opened.error));
 }

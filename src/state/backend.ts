@@ -1,4 +1,5 @@
 /** The backend of a state declaration, if the state can be written. */
+import { fail, ok, type Result } from '../collections/result.js';
 import type { System } from '../platform/system.js';
 import type { StateDeclaration } from './declaration.js';
 import { lockFileTime } from './file-lock.js';
@@ -10,20 +11,18 @@ import type { Backend, StateFault } from './slot.js';
 export function backendOf(
   system: System,
   declaration: StateDeclaration,
-): { readonly backend: Backend } | { readonly fault: StateFault } {
+): Result<Backend, StateFault> {
   switch (declaration.type) {
     case 'file':
-      return { backend: fileBackend(system, declaration.path) };
+      return ok(fileBackend(system, declaration.path));
     case 's3':
       return s3Backend(system, declaration);
     case 'terraform':
-      return {
-        fault: {
-          code: 'state/read-only',
-          message: `the state \`${declaration.path}\` belongs to Terraform or OpenTofu and is read-only`,
-          help: 'run `terraform apply` (or `tofu apply`) there; its outputs become the values of the exports',
-        },
-      };
+      return fail({
+        code: 'state/read-only',
+        message: `the state \`${declaration.path}\` belongs to Terraform or OpenTofu and is read-only`,
+        help: 'run `terraform apply` (or `tofu apply`) there; its outputs become the values of the exports',
+      });
   }
 }
 

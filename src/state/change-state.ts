@@ -65,8 +65,8 @@ export async function changeState<T>(
   request: ChangeRequest<T>,
 ): Promise<Outcome<StateChange<T> | undefined>> {
   const opened = backendOf(system, request.declaration);
-  if ('fault' in opened) return failed(request, opened.fault);
-  const { backend } = opened;
+  if (!opened.ok) return failed(request, opened.error);
+  const backend = opened.value;
   const first = await draft(system, backend, request);
   if (first.value?.content === undefined || hasErrors(first.diagnostics)) return first;
   return await underLock(system, request, backend, async (lock) => {
@@ -84,9 +84,7 @@ export async function planChange<T>(
   request: ChangeRequest<T>,
 ): Promise<Outcome<StateChange<T> | undefined>> {
   const opened = backendOf(system, request.declaration);
-  return 'fault' in opened
-    ? failed(request, opened.fault)
-    : await draft(system, opened.backend, request);
+  return opened.ok ? await draft(system, opened.value, request) : failed(request, opened.error);
 }
 
 async function draft<T>(
@@ -190,11 +188,11 @@ async function write(
   const text = envelopeText(content);
   const result =
     replaced === undefined ? await slot.create(text) : await slot.replace(replaced.version, text);
-  if (result === 'done') {
+  if (!result.ok) return result.error;
+  if (result.value === 'done') {
     await removeOldest(backend, content.serial, maxKept);
     return undefined;
   }
-  if (result !== 'overtaken') return result.fault;
   return {
     code: 'state/locked',
     message: `another process changed \`${backend.location}\` in the meantime; this run changed nothing`,
@@ -208,6 +206,6 @@ async function write(
  */
 async function removeOldest({ history }: Backend, serial: number, maxKept: number): Promise<void> {
   const listed = await history.list();
-  const surplus = 'fault' in listed ? [serial - maxKept - 1] : listed.serials.slice(maxKept);
+  const surplus = listed.ok ? listed.value.slice(maxKept) : [serial - maxKept - 1];
   for (const oldSerial of surplus) if (oldSerial > 0) await history.remove(oldSerial);
 }

@@ -130,26 +130,26 @@ async function encryptString(
 ): Promise<Node> {
   const { keyring, rekey } = task;
   const { previous } = part;
-  if (previous?.kind === 'vault' && 'label' in parseVaultText(previous.value)) {
+  if (previous?.kind === 'vault' && parseVaultText(previous.value).ok) {
     const old = await keyring.decrypt(previous.value);
-    if ('plaintext' in old && old.plaintext === node.value && (old.isCurrent || !rekey))
+    if (old.ok && old.value.plaintext === node.value && (old.value.isCurrent || !rekey))
       return vaultNode(node, previous.value);
     // Continuing with a wrong password would lock out every play that uses the secret.
-    if ('message' in old && !rekey) {
+    if (!old.ok && !rekey) {
       const help =
         task.origin === 'kept'
-          ? old.help
-          : `${old.help}; to replace the password too, add \`--rekey\``;
-      return fail(task, node, `cannot compare ${nameOf(part)} with its applied value`, {
-        ...old,
+          ? old.error.help
+          : `${old.error.help}; to replace the password too, add \`--rekey\``;
+      return refuse(task, node, `cannot compare ${nameOf(part)} with its applied value`, {
+        ...old.error,
         help,
       });
     }
   }
   const encrypted = await keyring.encrypt(node.value);
-  if ('text' in encrypted) return vaultNode(node, encrypted.text);
+  if (encrypted.ok) return vaultNode(node, encrypted.value);
   if (task.origin === 'kept' && !rekey && wasAllowed(node, part)) return node;
-  return fail(task, node, `cannot encrypt ${nameOf(part)}`, encrypted);
+  return refuse(task, node, `cannot encrypt ${nameOf(part)}`, encrypted.error);
 }
 
 /**
@@ -160,12 +160,12 @@ async function checkVaultText(task: Task, node: VaultNode, part: ExportPart): Pr
   const { origin, target } = task;
   if (origin === 'declared') return node;
   const parsed = parseVaultText(node.value);
-  if ('label' in parsed) return task.rekey ? await encryptAgain(task, node, part) : node;
+  if (parsed.ok) return task.rekey ? await encryptAgain(task, node, part) : node;
   task.diagnostics.push(
     diagnostic(
       origin === 'kept' && !task.rekey ? 'state/damaged-secret' : 'state/vault',
       target,
-      `the vault text of ${nameOf(part)} is damaged: ${parsed.damage}`,
+      `the vault text of ${nameOf(part)} is damaged: ${parsed.error}`,
       { help: `set the value again with \`--set ${target.name}=-\`` },
     ),
   );
@@ -175,21 +175,21 @@ async function checkVaultText(task: Task, node: VaultNode, part: ExportPart): Pr
 async function encryptAgain(task: Task, node: VaultNode, part: ExportPart): Promise<Node> {
   const action = `cannot rekey ${nameOf(part)}`;
   const old = await task.keyring.decrypt(node.value);
-  if ('message' in old)
-    return fail(task, node, action, {
-      ...old,
-      help: `${old.help}; if it is lost, add \`--set ${task.target.name}=-\``,
+  if (!old.ok)
+    return refuse(task, node, action, {
+      ...old.error,
+      help: `${old.error.help}; if it is lost, add \`--set ${task.target.name}=-\``,
     });
-  if (old.isCurrent) return node;
-  if (old.plaintext.includes('\ufffd'))
-    return fail(task, node, action, {
+  if (old.value.isCurrent) return node;
+  if (old.value.plaintext.includes('\ufffd'))
+    return refuse(task, node, action, {
       message: 'its content is not UTF-8 text',
       help: 'run `ansible-vault rekey` on its vault text, and set the export to the result',
     });
-  const encrypted = await task.keyring.encrypt(old.plaintext);
-  return 'text' in encrypted
-    ? { ...node, value: encrypted.text }
-    : fail(task, node, action, encrypted);
+  const encrypted = await task.keyring.encrypt(old.value.plaintext);
+  return encrypted.ok
+    ? { ...node, value: encrypted.value }
+    : refuse(task, node, action, encrypted.error);
 }
 
 function vaultNode(plaintext: Node, text: string): VaultNode {
@@ -200,7 +200,7 @@ function nameOf({ keys }: ExportPart): string {
   return `\`${pathText(keys)}\``;
 }
 
-function fail(task: Task, node: Node, action: string, { message, help }: VaultFault): Node {
+function refuse(task: Task, node: Node, action: string, { message, help }: VaultFault): Node {
   task.diagnostics.push(diagnostic('state/vault', task.target, `${action}: ${message}`, { help }));
   return node;
 }

@@ -5,6 +5,7 @@
  * {"format": 2, "lineage", "serial", "time", "user", "tool", "source",
  * "exports": {NAME: {"type", "value", "sensitive"?, "origin"}}}
  */
+import { fail, ok, type Result } from '../collections/result.js';
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { jsonObject, nodeToJson, type JsonStyle } from '../model/json.js';
 import { readConcealed } from '../secrecy/secret-sources.js';
@@ -81,37 +82,31 @@ function exportText(content: ExportContent | undefined): string {
  * Parses the state in `source`, or reports why it is invalid. Diagnostics never show its values,
  * since they may be secret.
  */
-export function readEnvelope(
-  source: Source,
-): { readonly state: State } | { readonly fault: Diagnostic } {
+export function readEnvelope(source: Source): Result<State, Diagnostic> {
   return readConcealed(source, readDocument, valuesOf);
 }
 
-function readDocument(source: Source): ReturnType<typeof readEnvelope> {
+function readDocument(source: Source): Result<State, Diagnostic> {
   const read = readJson(source);
   if ('fault' in read)
-    return {
-      fault: invalid(
+    return fail(
+      invalid(
         source,
         `\`${source.name}\` is not a valid state file: ${read.fault.message}`,
         read.fault.span,
       ),
-    };
+    );
   try {
     const { root } = read;
     const newer = newerFormat(root);
-    if (newer !== undefined) return { fault: newer };
-    return { state: buildState(source, root) };
+    if (newer !== undefined) return fail(newer);
+    return ok(buildState(source, root));
   } catch (error) {
     if (!(error instanceof MalformedDocumentError)) throw error;
-    if (isTerraform(read.root)) return { fault: foreignStateError(source) };
-    return {
-      fault: invalid(
-        source,
-        `\`${source.name}\` is not a valid state file: ${error.message}`,
-        error.span,
-      ),
-    };
+    if (isTerraform(read.root)) return fail(foreignStateError(source));
+    return fail(
+      invalid(source, `\`${source.name}\` is not a valid state file: ${error.message}`, error.span),
+    );
   }
 }
 

@@ -62,12 +62,12 @@ async function exposedVersion(
 ): Promise<readonly ExposedFile[]> {
   const { history } = fileBackend(system, path);
   const listed = await history.list();
-  for (const serial of 'serials' in listed ? listed.serials : []) {
+  for (const serial of listed.ok ? listed.value : []) {
     const versionRead = await history.read(serial);
     if (versionRead.kind !== 'present') continue;
     const file = join(history.location, `${serial}.json`);
     const read = readEnvelope({ path: file, name: file, text: versionRead.text });
-    if ('state' in read && exposesSecrets(read.state.exports.values()))
+    if (read.ok && exposesSecrets(read.value.exports.values()))
       return [
         {
           file,

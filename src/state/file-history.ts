@@ -4,6 +4,7 @@
  * inventory. Each version is written in full, then renamed into place.
  */
 import { basename, dirname, join } from 'node:path';
+import { ok } from '../collections/result.js';
 import type { System, WriteFailure } from '../platform/system.js';
 import { decodeLeniently } from '../source/decode.js';
 import type { StateFault, History, SlotRead } from './slot.js';
@@ -21,7 +22,7 @@ export function fileHistory(system: System, path: string): History {
   const fileOf = (serial: number): string => join(folder, `${serial}.json`);
   return {
     location: folder,
-    list: () => Promise.resolve({ serials: serialsIn(system, folder) }),
+    list: () => Promise.resolve(ok(serialsIn(system, folder))),
     read: (serial) => Promise.resolve(read(system, fileOf(serial))),
     keep: (serial, text) => Promise.resolve(keep(system, path, fileOf(serial), text)),
     remove: (serial) => Promise.resolve(remove(system, fileOf(serial))),

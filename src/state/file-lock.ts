@@ -7,6 +7,7 @@
  * way. Only the holder of the last claim may replace the lock, and only if the lock is unchanged.
  */
 import { basename, dirname, join } from 'node:path';
+import { fail, ok, type Result } from '../collections/result.js';
 import type { System, WriteFailure } from '../platform/system.js';
 import { decodeLeniently } from '../source/decode.js';
 import { newRecord, recordText, staleness } from './lock-record.js';
@@ -62,8 +63,8 @@ function create(
   let failure = system.machine().createDurably(path, text, 0o644);
   if (failure?.failure === 'missing')
     failure = system.makeFolder(dirname(path)) ?? system.machine().createDurably(path, text, 0o644);
-  if (failure === undefined) return 'done';
-  return failure.failure === 'exists' ? 'overtaken' : { fault: describe(failure) };
+  if (failure === undefined) return ok('done');
+  return failure.failure === 'exists' ? ok('overtaken') : fail(describe(failure));
 }
 
 /**
@@ -91,10 +92,11 @@ function exchange(system: System, path: string, old: string, text: string | unde
   const describe: Describe = (failed) =>
     text === undefined ? cannotRemove(path, failed) : cannotWrite(path, failed);
   const claims = claim(system, path, old, describe);
-  if (!Array.isArray(claims)) return claims;
+  if (!claims.ok) return claims;
+  if (claims.value === undefined) return ok('overtaken');
   const machine = system.machine();
   const current = read(system, path);
-  let result: SlotWrite = 'overtaken';
+  let result: SlotWrite = ok('overtaken');
   if (current.kind === 'present' && current.version === old) {
     const scratch = `${path}.${machine.randomId()}.new`;
     const failure =
@@ -102,46 +104,44 @@ function exchange(system: System, path: string, old: string, text: string | unde
         ? machine.remove(path)
         : (machine.createDurably(scratch, text, 0o644) ?? machine.rename(scratch, path));
     if (failure !== undefined) machine.remove(scratch);
-    result = failure === undefined ? 'done' : { fault: describe(failure) };
+    result = failure === undefined ? ok('done') : fail(describe(failure));
   }
-  for (const claimPath of claims) machine.remove(claimPath);
+  for (const claimPath of claims.value) machine.remove(claimPath);
   return result;
 }
 
 /**
- * Claims the lock that has this text. Returns the chain of claims, ending with our own, or the
- * reason for failure.
+ * Claims the lock that has this text. Returns the chain of claims, ending with our own, or
+ * undefined if another process was faster.
  */
 function claim(
   system: System,
   path: string,
   text: string,
   describe: Describe,
-): string[] | Exclude<SlotWrite, 'done'> {
+): Result<readonly string[] | undefined, StateFault> {
   const claims: string[] = [];
   const ownText = recordText(newRecord(system, 'take over the lock', claimMilliseconds));
   for (let claimed = text; claims.length < maxClaims;) {
     const name = `${path}.claim-${system.machine().sha256(claimed).slice(0, 16)}`;
     claims.push(name);
     const creation = create(system, name, ownText, describe);
-    if (creation === 'done') return claims;
-    if (creation !== 'overtaken') return creation;
+    if (!creation.ok) return creation;
+    if (creation.value === 'done') return ok(claims);
     const current = read(system, name);
-    if (current.kind === 'failed') return { fault: current.fault };
+    if (current.kind === 'failed') return fail(current.fault);
     if (
       current.kind === 'absent' ||
       staleness(system, current.text, lockFileTime(system, name)) === undefined
     )
-      return 'overtaken';
+      return ok(undefined);
     claimed = current.text;
   }
-  return {
-    fault: {
-      code: 'state/locked',
-      message: `the lock \`${path}\` was claimed ${maxClaims} times by processes that have since exited`,
-      help: `remove the files in \`${dirname(path)}\` whose names start with the name of the lock`,
-    },
-  };
+  return fail({
+    code: 'state/locked',
+    message: `the lock \`${path}\` was claimed ${maxClaims} times by processes that have since exited`,
+    help: `remove the files in \`${dirname(path)}\` whose names start with the name of the lock`,
+  });
 }
 
 function cannotRemove(path: string, { failure, detail }: WriteFailure): StateFault {

@@ -4,6 +4,7 @@
  * (`platform/replace-file.ts`). Only the holder of the lock writes. A symbolic link is followed, not replaced.
  */
 import { basename, dirname, join, resolve } from 'node:path';
+import { fail, ok } from '../collections/result.js';
 import { isReadOnly, replaceFile } from '../platform/replace-file.js';
 import type { System, WriteFailure } from '../platform/system.js';
 import { decodeState } from './decode-state.js';
@@ -44,8 +45,9 @@ function finalPath(system: System, path: string): string {
 function stateFile(system: System, path: string, isPrivate: boolean): Slot {
   const put = async (expected: string | undefined, text: string): Promise<SlotWrite> => {
     const current = readStateFile(system, path);
-    if (current.kind === 'failed') return { fault: current.fault };
-    if ((current.kind === 'present' ? current.version : undefined) !== expected) return 'overtaken';
+    if (current.kind === 'failed') return fail(current.fault);
+    if ((current.kind === 'present' ? current.version : undefined) !== expected)
+      return ok('overtaken');
     return await write(system, finalPath(system, path), text, isPrivate);
   };
   return {
@@ -86,9 +88,9 @@ async function write(
     machine.metadataOf(path) === undefined
       ? create(system, path, text, { scratch, mode: isPrivate ? 0o600 : 0o644 })
       : await replaceFile(system, { path, text, scratch, isPrivate });
-  if (failure !== undefined) return { fault: cannotWrite(system, path, failure) };
+  if (failure !== undefined) return fail(cannotWrite(system, path, failure));
   machine.syncFolder(folder);
-  return 'done';
+  return ok('done');
 }
 
 function create(

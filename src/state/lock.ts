@@ -3,6 +3,7 @@
  * its owner died or the lock expired, another process can claim it and take it over. The owner checks that it still
  * holds the lock before it writes. The backends implement this (`file-lock.ts`, `s3.ts`).
  */
+import { fail, ok, type Result } from '../collections/result.js';
 import type { System } from '../platform/system.js';
 import {
   describeHolder,
@@ -44,48 +45,43 @@ export async function takeLock(
   system: System,
   slot: Slot,
   request: LockRequest,
-): Promise<{ readonly lock: Lock } | (WriteFault & { readonly record: LockRecord })> {
+): Promise<Result<Lock, WriteFault & { readonly record: LockRecord }>> {
   const started = system.now();
   let pause = firstPause;
   for (;;) {
     const record = newRecord(system, request.operation, leaseMilliseconds);
     const lock: Lock = { slot, location: request.location, record, text: recordText(record) };
-    const outcome = await tryOnce(system, lock, request);
-    if (outcome === 'taken') return { lock };
-    if (typeof outcome === 'object' && 'fault' in outcome) return { ...outcome, record };
+    const holder = await tryOnce(system, lock, request);
+    if (!holder.ok) return fail({ ...holder.error, record });
+    if (holder.value === undefined) return ok(lock);
     if (system.now() - started >= request.patience)
-      return { fault: lockedFault(request, outcome), record };
+      return fail({ ...lockedFault(request, holder.value), record });
     await system.machine().sleep(pause * (0.5 + system.machine().random()));
     pause = Math.min(pause * 2, maxPause);
   }
 }
 
 /**
- * Tries to take the lock once. Returns the text of the current lock if another process holds it; the text is empty if
- * the lock changed in the meantime.
+ * Tries to take the lock once. The value is undefined if it was taken. Otherwise it is the text of the current lock,
+ * which is empty if the lock changed in the meantime.
  */
 async function tryOnce(
   system: System,
   { slot, text }: Lock,
   { changedAt }: LockRequest,
-): Promise<'taken' | { readonly holder: string } | WriteFault> {
+): Promise<Result<string | undefined, WriteFault>> {
   const creation = await slot.create(text);
-  if (creation === 'done') return 'taken';
-  if (creation !== 'overtaken') return creation;
+  if (!creation.ok) return creation;
+  if (creation.value === 'done') return ok(undefined);
   const current = await slot.read();
-  if (current.kind === 'failed') return { fault: current.fault };
-  if (current.kind === 'absent') return { holder: '' };
-  if (staleness(system, current.text, changedAt?.()) === undefined) return { holder: current.text };
+  if (current.kind === 'failed') return fail(current.fault);
+  if (current.kind === 'absent') return ok('');
+  if (staleness(system, current.text, changedAt?.()) === undefined) return ok(current.text);
   const replaced = await slot.replace(current.version, text);
-  if (replaced === 'done') return 'taken';
-  return replaced === 'overtaken' ? { holder: current.text } : replaced;
+  return replaced.ok ? ok(replaced.value === 'done' ? undefined : current.text) : replaced;
 }
 
-function lockedFault(
-  { location, unlock }: LockRequest,
-  outcome: 'taken' | { readonly holder: string },
-): StateFault {
-  const holder = outcome === 'taken' ? '' : outcome.holder;
+function lockedFault({ location, unlock }: LockRequest, holder: string): StateFault {
   return {
     code: 'state/locked',
     message: `the state \`${location}\` is locked: ${describeHolder(holder)}`,
@@ -110,9 +106,8 @@ export async function releaseLock(system: System, lock: Lock): Promise<StateFaul
   if (current.kind === 'failed') return current.fault;
   if (current.kind === 'absent' || current.text !== lock.text) return undefined;
   const removed = await slot.remove(current.version);
-  if (removed === 'done') return undefined;
-  if (removed !== 'overtaken') return removed.fault;
-  if (!(await isStillHeld(system, lock))) return undefined;
+  if (!removed.ok) return removed.error;
+  if (removed.value === 'done' || !(await isStillHeld(system, lock))) return undefined;
   return {
     code: 'state/unwritable',
     message: `the lock on \`${location}\` cannot be removed: another process is changing it`,

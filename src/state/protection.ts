@@ -15,10 +15,10 @@ export interface Protection {
 
 export function protectionOf(value: Node): Protection {
   const texts = vaultTextsIn(value).map(parseVaultText);
-  const labels = new Set(texts.flatMap((text) => ('label' in text ? [text.label] : [])));
+  const labels = new Set(texts.flatMap((text) => (text.ok ? [text.value.label] : [])));
   return {
     vaultIds: [...labels].sort(byCodePoint),
-    isDamaged: texts.some((text) => 'damage' in text),
+    isDamaged: texts.some((text) => !text.ok),
     isUnencrypted: holdsUnencrypted(value),
   };
 }

@@ -4,7 +4,6 @@
  * need it.
  * Loads late: only inventories with upstreams read states.
  */
-import { diagnostic } from '../diagnostics/diagnostic.js';
 import type { System } from '../platform/system.js';
 import { displayName } from '../source/display-name.js';
 import type { Source } from '../source/source.js';
@@ -12,7 +11,7 @@ import { locationOfState, type StateDeclaration, type TerraformState } from './d
 import { readEnvelope } from './envelope.js';
 import { readStateFile } from './file-state.js';
 import { s3Backend } from './s3.js';
-import type { SlotRead } from './slot.js';
+import { reportFault, type SlotRead } from './slot.js';
 import type { StateRead } from './state.js';
 import { readTerraformState } from './terraform.js';
 
@@ -32,9 +31,9 @@ export async function readState(system: System, declaration: StateDeclaration): 
     }
     case 's3': {
       const opened = s3Backend(system, declaration);
-      if ('fault' in opened)
-        return interpret(system, declaration, { kind: 'failed', fault: opened.fault });
-      return interpret(system, declaration, await opened.backend.state(false).read());
+      if (!opened.ok)
+        return interpret(system, declaration, { kind: 'failed', fault: opened.error });
+      return interpret(system, declaration, await opened.value.state(false).read());
     }
   }
 }
@@ -73,14 +72,8 @@ export function interpret(
   switch (current.kind) {
     case 'absent':
       return { kind: 'absent', location };
-    case 'failed': {
-      const { code, message, help } = current.fault;
-      return {
-        kind: 'broken',
-        location,
-        diagnostic: diagnostic(code, declaration, message, { help }),
-      };
-    }
+    case 'failed':
+      return { kind: 'broken', location, diagnostic: reportFault(declaration, current.fault) };
     case 'present': {
       const source: Source = {
         path: location,
@@ -91,9 +84,9 @@ export function interpret(
         declaration.type === 'terraform'
           ? readTerraformState(source, declaration.source.name)
           : readEnvelope(source);
-      return 'fault' in read
-        ? { kind: 'broken', location, diagnostic: read.fault }
-        : { kind: 'present', location, state: read.state };
+      return read.ok
+        ? { kind: 'present', location, state: read.value }
+        : { kind: 'broken', location, diagnostic: read.error };
     }
   }
 }

@@ -4,6 +4,7 @@
  * lock is taken, and rejected. A state is absent only if the service responds with `NoSuchKey`.
  * Loads late: only states in S3 need it.
  */
+import { fail, ok, type Result } from '../collections/result.js';
 import type { HttpFailure, HttpResponse } from '../platform/machine.js';
 import type { System } from '../platform/system.js';
 import { awsSettings, type AwsSettings } from './aws-settings.js';
@@ -22,12 +23,9 @@ interface S3Object {
 }
 
 /** The backend of an S3 state, or why its settings are invalid. Sends no request. */
-export function s3Backend(
-  system: System,
-  declaration: S3State,
-): { readonly backend: Backend } | { readonly fault: StateFault } {
+export function s3Backend(system: System, declaration: S3State): Result<Backend, StateFault> {
   const settings = awsSettings(system, declaration);
-  if ('code' in settings) return { fault: settings };
+  if ('code' in settings) return fail(settings);
   const name = locationOfState(declaration);
   const objectFor = (key: string): S3Object => ({
     system,
@@ -40,29 +38,25 @@ export function s3Backend(
   const version = (serial: number): Slot =>
     slot(objectFor(`${declaration.key}.history/${serial}.json`));
   const lock = slot(objectFor(`${declaration.key}.lock`));
-  return {
-    backend: {
-      location: name,
-      state: () => state,
-      lock: { ...lock, create: (text) => createVerifiedLock(lock, text, name) },
-      history: {
-        location: `${name} (below \`${declaration.key}.history/\`)`,
-        list: () => listVersions(objectFor('')),
-        read: (serial) => version(serial).read(),
-        keep: (serial, text) => keep(version(serial), text),
-        tidy: () => undefined,
-        remove: async (serial) => {
-          const versionRead = await version(serial).read();
-          if (versionRead.kind === 'failed') return versionRead.fault;
-          const removed =
-            versionRead.kind === 'present'
-              ? await version(serial).remove(versionRead.version)
-              : 'done';
-          return typeof removed === 'object' ? removed.fault : undefined;
-        },
+  return ok({
+    location: name,
+    state: () => state,
+    lock: { ...lock, create: (text) => createVerifiedLock(lock, text, name) },
+    history: {
+      location: `${name} (below \`${declaration.key}.history/\`)`,
+      list: () => listVersions(objectFor('')),
+      read: (serial) => version(serial).read(),
+      keep: (serial, text) => keep(version(serial), text),
+      tidy: () => undefined,
+      remove: async (serial) => {
+        const versionRead = await version(serial).read();
+        if (versionRead.kind === 'failed') return versionRead.fault;
+        if (versionRead.kind === 'absent') return undefined;
+        const removed = await version(serial).remove(versionRead.version);
+        return removed.ok ? undefined : removed.error;
       },
     },
-  };
+  });
 }
 
 function slot(s3Object: S3Object): Slot {
@@ -77,7 +71,7 @@ function slot(s3Object: S3Object): Slot {
 /** Writes a version, replacing one with the same serial. */
 async function keep(version: Slot, text: string): Promise<StateFault | undefined> {
   let result = await version.create(text);
-  if (result === 'overtaken') {
+  if (result.ok && result.value === 'overtaken') {
     const versionRead = await version.read();
     if (versionRead.kind === 'failed') return versionRead.fault;
     if (versionRead.kind === 'present' && versionRead.text === text) return undefined;
@@ -86,7 +80,7 @@ async function keep(version: Slot, text: string): Promise<StateFault | undefined
         ? await version.replace(versionRead.version, text)
         : await version.create(text);
   }
-  return typeof result === 'object' ? result.fault : undefined;
+  return result.ok ? undefined : result.error;
 }
 
 /**
@@ -103,41 +97,39 @@ async function listVersions(bucket: S3Object): Promise<Awaited<ReturnType<Histor
       url,
       headers: {},
     });
-    if ('failure' in response) return { fault: unreachableFault(bucket, response) };
-    if (response.status !== 200) return { fault: refusal(bucket, response, 'list') };
+    if ('failure' in response) return fail(unreachableFault(bucket, response));
+    if (response.status !== 200) return fail(refusal(bucket, response, 'list'));
     for (const [, serial] of response.body.matchAll(/\/(\d{1,15})\.json<\/Key>/g))
       serials.push(Number(serial));
     next = /<NextContinuationToken>([^<]+)</.exec(response.body)?.[1];
   }
-  return { serials: serials.sort((a, b) => b - a) };
+  return ok(serials.sort((a, b) => b - a));
 }
 
 /** Creates the lock, then tries to create it again, which must fail. This detects services that ignore conditions. */
 async function createVerifiedLock(lock: Slot, text: string, name: string): Promise<SlotWrite> {
   const creation = await lock.create(text);
-  if (creation !== 'done') return creation;
+  if (!creation.ok || creation.value !== 'done') return creation;
   // Use different content: after a lost response, equal content would make this attempt look
   // successful.
   const secondAttempt = await lock.create(`${text}\n`);
-  if (secondAttempt === 'overtaken') return 'done';
+  if (secondAttempt.ok && secondAttempt.value === 'overtaken') return ok('done');
   const cleanupFault = await removeNewLock(lock);
-  if (secondAttempt !== 'done') return { ...secondAttempt, cleanupFault };
-  return {
-    fault: {
-      code: 'state/settings',
-      message: `the S3 server for ${name} ignores \`If-None-Match\`, so concurrent runs could overwrite each other`,
-      help: 'use a service that supports conditional writes, or keep the state in a file',
-    },
+  if (!secondAttempt.ok) return fail({ ...secondAttempt.error, cleanupFault });
+  return fail({
+    code: 'state/settings',
+    message: `the S3 server for ${name} ignores \`If-None-Match\`, so concurrent runs could overwrite each other`,
+    help: 'use a service that supports conditional writes, or keep the state in a file',
     cleanupFault,
-  };
+  });
 }
 
 /** Removes the lock that was just created, or returns why it could not be removed. */
 async function removeNewLock(lock: Slot): Promise<StateFault | undefined> {
   const read = await lock.read();
   if (read.kind === 'failed') return read.fault;
-  const removed = read.kind === 'present' ? await lock.remove(read.version) : 'done';
-  return typeof removed === 'object' ? removed.fault : undefined;
+  const removed = read.kind === 'present' ? await lock.remove(read.version) : ok('done');
+  return removed.ok ? undefined : removed.error;
 }
 
 async function read(s3Object: S3Object): Promise<SlotRead> {
@@ -177,18 +169,18 @@ async function put(
   const { response } = answer;
   if ('failure' in response)
     return (await wasWritten(s3Object, answer, text))
-      ? 'done'
-      : { fault: unansweredWriteFault(s3Object, response) };
-  if (response.status === 200 || response.status === 204) return 'done';
+      ? ok('done')
+      : fail(unansweredWriteFault(s3Object, response));
+  if (response.status === 200 || response.status === 204) return ok('done');
   // With If-Match, the response for a missing object is 404.
   if (
     response.status === 412 ||
     response.status === 409 ||
     (response.status === 404 && errorCode(response) === 'NoSuchKey')
   ) {
-    return (await wasWritten(s3Object, answer, text)) ? 'done' : 'overtaken';
+    return (await wasWritten(s3Object, answer, text)) ? ok('done') : ok('overtaken');
   }
-  return { fault: refusal(s3Object, response, 'write') };
+  return fail(refusal(s3Object, response, 'write'));
 }
 
 /** After a timeout, the service may still complete the write. */
@@ -216,8 +208,8 @@ async function wasWritten(
  */
 async function remove(s3Object: S3Object, version: string): Promise<SlotWrite> {
   const current = await read(s3Object);
-  if (current.kind === 'failed') return { fault: current.fault };
-  if (current.kind === 'absent' || current.version !== version) return 'overtaken';
+  if (current.kind === 'failed') return fail(current.fault);
+  if (current.kind === 'absent' || current.version !== version) return ok('overtaken');
   let { response } = await sendS3Request(s3Object.system, s3Object.settings, {
     method: 'DELETE',
     url: s3Object.url,
@@ -229,12 +221,12 @@ async function remove(s3Object: S3Object, version: string): Promise<SlotWrite> {
       url: s3Object.url,
       headers: {},
     }));
-  if ('failure' in response) return { fault: unreachableFault(s3Object, response) };
-  if (response.status < 300) return 'done';
-  if (response.status === 412 || response.status === 409) return 'overtaken';
+  if ('failure' in response) return fail(unreachableFault(s3Object, response));
+  if (response.status < 300) return ok('done');
+  if (response.status === 412 || response.status === 409) return ok('overtaken');
   return response.status === 404 && errorCode(response) === 'NoSuchKey'
-    ? 'done'
-    : { fault: refusal(s3Object, response, 'remove') };
+    ? ok('done')
+    : fail(refusal(s3Object, response, 'remove'));
 }
 
 /** `https://bucket.s3.region.amazonaws.com/key`, or with the bucket in the path. */

@@ -4,13 +4,20 @@
  * Each backend implements this (`file-state.ts`, `file-lock.ts`, `s3.ts`). I/O errors are returned,
  * never thrown.
  */
+import type { Result } from '../collections/result.js';
 import type { Code } from '../diagnostics/codes.js';
+import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
+import type { Span } from '../source/source.js';
 
-/** Why a slot could not be read or written. The caller adds the span of the state's declaration. */
+/** Why a slot could not be read or written. It is reported at the state's declaration. */
 export interface StateFault {
   readonly code: Code;
   readonly message: string;
   readonly help?: string | undefined;
+}
+
+export function reportFault(declaration: Span, { code, message, help }: StateFault): Diagnostic {
+  return diagnostic(code, declaration, message, { help });
 }
 
 export type SlotRead =
@@ -19,13 +26,12 @@ export type SlotRead =
   | { readonly kind: 'failed'; readonly fault: StateFault };
 
 /** A failed write. `cleanupFault` is set if it created something that could not be removed. */
-export interface WriteFault {
-  readonly fault: StateFault;
+export interface WriteFault extends StateFault {
   readonly cleanupFault?: StateFault | undefined;
 }
 
 /** `overtaken`: another process has changed the text, and nothing was written. */
-export type SlotWrite = 'done' | 'overtaken' | WriteFault;
+export type SlotWrite = Result<'done' | 'overtaken', WriteFault>;
 
 export interface Slot {
   read(): Promise<SlotRead>;
@@ -42,7 +48,7 @@ export interface History {
   /** The location of the history, for messages. */
   readonly location: string;
   /** The available serials, highest first. */
-  list(): Promise<{ readonly serials: readonly number[] } | { readonly fault: StateFault }>;
+  list(): Promise<Result<readonly number[], StateFault>>;
   read(serial: number): Promise<SlotRead>;
   /** Atomically saves `text` as this version, with the permissions of the state. */
   keep(serial: number, text: string): Promise<StateFault | undefined>;

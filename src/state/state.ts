@@ -1,4 +1,5 @@
 /** The applied values of an inventory, and the possible results of reading them. */
+import type { Result } from '../collections/result.js';
 import type { Diagnostic } from '../diagnostics/diagnostic.js';
 import type { Node } from '../syntax/node.js';
 import type { Source, Span } from '../source/source.js';
@@ -47,8 +48,6 @@ export type StateRead =
 /**
  * Returns the values in a state, or undefined if it could not be read. Any of them may be secret.
  */
-export function valuesOf(
-  read: { readonly state: State } | { readonly fault: Diagnostic },
-): readonly Node[] | undefined {
-  return 'state' in read ? [...read.state.exports.values()].map(({ value }) => value) : undefined;
+export function valuesOf(read: Result<State, Diagnostic>): readonly Node[] | undefined {
+  return read.ok ? [...read.value.exports.values()].map(({ value }) => value) : undefined;
 }

@@ -3,6 +3,7 @@
  * inventory-script state, with values, types, sensitivity, lineage and serial. Never writes, and
  * ignores resources.
  */
+import { fail, ok, type Result } from '../collections/result.js';
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { readConcealed } from '../secrecy/secret-sources.js';
 import { readJson } from '../syntax/read/json.js';
@@ -29,37 +30,31 @@ const version = 4;
  * Parses the state in `source`, or reports why it is invalid. `inventory` names the state's
  * inventory in messages. Diagnostics never show values, since they may be secret.
  */
-export function readTerraformState(
-  source: Source,
-  inventory?: string,
-): { readonly state: State } | { readonly fault: Diagnostic } {
+export function readTerraformState(source: Source, inventory?: string): Result<State, Diagnostic> {
   return readConcealed(source, (concealed) => readDocument(concealed, inventory), valuesOf);
 }
 
-function readDocument(
-  source: Source,
-  inventory: string | undefined,
-): ReturnType<typeof readTerraformState> {
+function readDocument(source: Source, inventory: string | undefined): Result<State, Diagnostic> {
   const read = readJson(source);
   if ('fault' in read)
-    return {
-      fault: diagnostic(
+    return fail(
+      diagnostic(
         'state/invalid',
         read.fault.span,
         `\`${source.name}\` is not a valid Terraform or OpenTofu state: ${read.fault.message}`,
       ),
-    };
+    );
   try {
-    return { state: build(source, mapOf(read.root, 'the document'), inventory) };
+    return ok(build(source, mapOf(read.root, 'the document'), inventory));
   } catch (error) {
     if (!(error instanceof MalformedDocumentError)) throw error;
-    return {
-      fault: diagnostic(
+    return fail(
+      diagnostic(
         'state/invalid',
         error.span,
         `cannot read the Terraform or OpenTofu state \`${source.name}\`: ${error.message}`,
       ),
-    };
+    );
   }
 }
 

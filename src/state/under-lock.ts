@@ -6,7 +6,7 @@ import { lockTime } from './backend.js';
 import type { StateDeclaration } from './declaration.js';
 import { releaseLock, takeLock, type Lock } from './lock.js';
 import type { LockRecord } from './lock-record.js';
-import type { Backend, StateFault } from './slot.js';
+import { reportFault, type Backend, type StateFault } from './slot.js';
 
 export interface LockedWork {
   readonly declaration: StateDeclaration;
@@ -36,19 +36,19 @@ export async function underLock<T>(
     unlock: command('state unlock --force'),
     changedAt: lockTime(system, declaration),
   });
-  if ('fault' in attempt) {
-    const { cleanupFault, record } = attempt;
-    return warnIfStillLocked(failed(work, attempt.fault), work, record, cleanupFault);
+  if (!attempt.ok) {
+    const { cleanupFault, record } = attempt.error;
+    return warnIfStillLocked(failed(work, attempt.error), work, record, cleanupFault);
   }
   let outcome: Outcome<T | undefined>;
   try {
-    outcome = await act(attempt.lock);
+    outcome = await act(attempt.value);
   } catch (error) {
-    await releaseLock(system, attempt.lock);
+    await releaseLock(system, attempt.value);
     throw error;
   }
-  const cleanupFault = await releaseLock(system, attempt.lock);
-  return warnIfStillLocked(outcome, work, attempt.lock.record, cleanupFault);
+  const cleanupFault = await releaseLock(system, attempt.value);
+  return warnIfStillLocked(outcome, work, attempt.value.record, cleanupFault);
 }
 
 /** Warns about a leftover lock whatever the outcome, since the lock will block other runs. */
@@ -73,7 +73,7 @@ function warnIfStillLocked<T>(
 /** An outcome with only this fault, reported at the declaration of the state. */
 export function failed(
   { declaration }: Pick<LockedWork, 'declaration'>,
-  { code, message, help }: StateFault,
+  fault: StateFault,
 ): Outcome<undefined> {
-  return { value: undefined, diagnostics: [diagnostic(code, declaration, message, { help })] };
+  return { value: undefined, diagnostics: [reportFault(declaration, fault)] };
 }

@@ -4,6 +4,7 @@
  * `source`. Errors in indirect upstreams are reported by the inventories concerned.
  */
 import { basename, dirname, join } from 'node:path';
+import { fail, ok, type Failure, type Result } from '../collections/result.js';
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
 import type { Help } from '../diagnostics/suggestion.js';
 import type { FileDefinitions, Upstream } from '../model/inventory.js';
@@ -71,9 +72,8 @@ export function openGraph(
   walk.reachedByPath.set(real, { peer, upstreams, fault: undefined });
   for (const upstream of upstreamsOf(files)) {
     const result = follow(walk, upstream, [{ real, path: entry.path }], upstream);
-    const isFault = result !== undefined && 'severity' in result;
-    if (isFault) walk.diagnostics.push(result);
-    upstreams.set(upstream.name, isFault ? undefined : result);
+    if (!result.ok) walk.diagnostics.push(result.error);
+    upstreams.set(upstream.name, result.ok ? result.value : undefined);
   }
   return { value: peer, diagnostics: walk.diagnostics };
 }
@@ -95,29 +95,28 @@ function follow(
   upstream: Upstream,
   chain: readonly ChainLink[],
   first: Upstream,
-): Peer | Diagnostic | undefined {
+): Result<Peer | undefined, Diagnostic> {
   const { directory } = upstream;
-  if (directory === undefined) return undefined;
-  const path = locate(walk.reader, directory);
-  if (typeof path !== 'string') return path;
+  if (directory === undefined) return ok(undefined);
+  const located = locate(walk.reader, directory);
+  if (!located.ok) return located;
+  const path = located.value;
   const real = walk.reader.system.realPath(path);
   const index = chain.findIndex((link) => link.real === real);
   if (index >= 0) reportCycle(walk, chain.slice(index), upstream, first);
   const cached = walk.reachedByPath.get(real);
   if (cached !== undefined)
     return cached.fault === undefined
-      ? cached.peer
-      : blame(cached.fault, upstream, walk.reader.nameOf(path));
+      ? ok(cached.peer)
+      : fail(blame(cached.fault, upstream, walk.reader.nameOf(path)));
   const reached = reach(walk, path, real);
-  if (reached.fault !== undefined) return blame(reached.fault, upstream, walk.reader.nameOf(path));
+  if (reached.fault !== undefined)
+    return fail(blame(reached.fault, upstream, walk.reader.nameOf(path)));
   for (const nextUpstream of upstreamsOf(reached.peer.files)) {
     const result = follow(walk, nextUpstream, [...chain, { real, path }], first);
-    reached.upstreams.set(
-      nextUpstream.name,
-      result === undefined || 'severity' in result ? undefined : result,
-    );
+    reached.upstreams.set(nextUpstream.name, result.ok ? result.value : undefined);
   }
-  return reached.peer;
+  return ok(reached.peer);
 }
 
 /** Reads an inventory that is not in the graph yet. */
@@ -137,9 +136,9 @@ function reach(walk: GraphWalk, path: string, real: string): GraphNode {
 function locate(
   reader: PeerReader,
   { value: directory, span }: Spanned<string>,
-): string | Diagnostic {
-  const diagnose = (message: string, help: Help): Diagnostic =>
-    diagnostic('upstream/source', span, message, { help });
+): Result<string, Diagnostic> {
+  const diagnose = (message: string, help: Help): Failure<Diagnostic> =>
+    fail(diagnostic('upstream/source', span, message, { help }));
   if (/^[A-Za-z][A-Za-z0-9+.-]+:\/\//.test(directory))
     return diagnose(
       `expected a directory, got the URL \`${directory}\``,
@@ -170,7 +169,7 @@ function locate(
       'write the path of a directory that contains an inventory',
     );
   return second === undefined
-    ? first
+    ? ok(first)
     : diagnose(
         `directory \`${reader.nameOf(folder)}\` contains both \`${yamlName}\` and \`${ymlName}\``,
         'remove one of them',

@@ -5,6 +5,7 @@
  * names exist. `writePieces` is the inverse; `test/upstream/references.test.ts` checks that both
  * agree.
  */
+import { fail, ok, type Result } from '../collections/result.js';
 import { shorten } from '../text/shorten.js';
 
 /** One step into an export. The offsets are those of the step in the text. */
@@ -88,33 +89,32 @@ export function parseReferences(text: string): ParsedText {
       continue;
     }
     const reference = readReference(text, match.index);
-    if ('message' in reference) faults.push(reference);
-    else {
+    if (reference.ok) {
       flush();
-      pieces.push(reference);
-    }
-    offset = special.lastIndex = reference.end;
+      pieces.push(reference.value);
+    } else faults.push(reference.error);
+    offset = special.lastIndex = (reference.ok ? reference.value : reference.error).end;
   }
   literal += text.slice(offset);
   flush();
   return { pieces, faults };
 }
 
-function readReference(text: string, start: number): Reference | ReferenceFault {
+function readReference(text: string, start: number): Result<Reference, ReferenceFault> {
   const named = match(head, text, start);
-  if (named === undefined) return fault(text, start, text.indexOf('.', start) + 1);
+  if (named === undefined) return fail(fault(text, start, text.indexOf('.', start) + 1));
   const [fullMatch, upstream = '', exported = ''] = named;
   const upstreamAt = start + fullMatch.length - exported.length - 1 - upstream.length;
   let offset = start + fullMatch.length;
   const steps: ReferenceStep[] = [];
   for (let step = readStep(text, offset); step !== undefined; step = readStep(text, offset)) {
-    if ('message' in step) return step;
-    steps.push(step);
-    offset = step.end;
+    if (!step.ok) return step;
+    steps.push(step.value);
+    offset = step.value.end;
   }
   const end = match(close, text, offset);
-  if (end === undefined) return fault(text, start, offset);
-  return {
+  if (end === undefined) return fail(fault(text, start, offset));
+  return ok({
     kind: 'reference',
     upstream: { name: upstream, start: upstreamAt, end: upstreamAt + upstream.length },
     export: {
@@ -125,28 +125,33 @@ function readReference(text: string, start: number): Reference | ReferenceFault 
     steps,
     start,
     end: offset + end[0].length,
-  };
+  });
 }
 
-function readStep(text: string, start: number): ReferenceStep | ReferenceFault | undefined {
+function readStep(text: string, start: number): Result<ReferenceStep, ReferenceFault> | undefined {
   const named = match(field, text, start);
   if (named !== undefined)
-    return { kind: 'field', name: named[1] ?? '', start, end: start + named[0].length };
+    return ok({ kind: 'field', name: named[1] ?? '', start, end: start + named[0].length });
   const numbered = match(index, text, start);
   if (numbered !== undefined)
-    return { kind: 'index', index: Number(numbered[1]), start, end: start + numbered[0].length };
+    return ok({
+      kind: 'index',
+      index: Number(numbered[1]),
+      start,
+      end: start + numbered[0].length,
+    });
   const keyed = match(key, text, start);
   if (keyed === undefined) return undefined;
   const end = start + keyed[0].length;
   const name = unquote(keyed[1] ?? '');
   return name === undefined
-    ? {
+    ? fail({
         message: `invalid key ${keyed[1] ?? ''}`,
         help: 'write it as a JSON string: `["a key"]`',
         start,
         end,
-      }
-    : { kind: 'key', name, start, end };
+      })
+    : ok({ kind: 'key', name, start, end });
 }
 
 /**

@@ -2,6 +2,7 @@
  * Resolves a reference to its value, as far as it is known: from the export itself, or from the state of the upstream.
  * First checks everything that needs no state: upstream, export, fields, keys and items. Each mistake is reported once.
  */
+import { fail, ok, type Result } from '../collections/result.js';
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import type { Help } from '../diagnostics/suggestion.js';
 import { holdsUnencrypted, isSensitive } from '../secrecy/secrecy.js';
@@ -60,7 +61,7 @@ export function resolveReference(
     const help =
       unknownNameHelp(named.name, upstreams, asWord) ??
       'declare it under `upstreams`, or write `$${` for a literal `${`';
-    return fail(
+    return reject(
       consumer,
       diagnostic(
         'upstream/unknown-upstream',
@@ -83,7 +84,7 @@ export function resolveReference(
       exports.size === 0
         ? `unknown export \`${exported.name}\`: the upstream \`${named.name}\` has no exports`
         : `unknown export \`${exported.name}\` of the upstream \`${named.name}\``;
-    return fail(
+    return reject(
       consumer,
       diagnostic('upstream/unknown-export', spanOfPart(exported), message, { help }),
     );
@@ -111,7 +112,7 @@ function follow(
     const narrowed = narrow(type, step);
     if ('fault' in narrowed) {
       const message = `\`${before}\` has no \`${stepText(step)}\`: ${narrowed.fault}`;
-      return fail(
+      return reject(
         consumer,
         diagnostic('upstream/unknown-field', spanOfPart(step), message, {
           related: declaredAt(declaredExport),
@@ -123,13 +124,13 @@ function follow(
     if (value === undefined || value.kind === 'unknown') continue;
     isSecret ||= isSensitive(value);
     const part = partOf(value, step);
-    if ('fault' in part) {
-      const message = `\`${before}\` has no \`${stepText(step)}\`: ${isSecret ? part.redacted : part.fault}`;
-      return fail(
+    if (!part.ok) {
+      const message = `\`${before}\` has no \`${stepText(step)}\`: ${isSecret ? part.error.redacted : part.error.reason}`;
+      return reject(
         consumer,
         diagnostic('upstream/unknown-field', spanOfPart(step), message, {
           related: declaredAt(declaredExport),
-          help: isSecret ? undefined : part.help,
+          help: isSecret ? undefined : part.error.help,
         }),
       );
     }
@@ -188,7 +189,7 @@ function checkDeclaredValue(
   if (value === undefined || isOfType(value, type)) return undefined;
   const [fault] = checkValue(value, type, { name, redact: hasSecrets({ type, sensitive }) });
   if (fault === undefined) return undefined;
-  return fail(
+  return reject(
     consumer,
     diagnostic(
       'types/value',
@@ -233,7 +234,7 @@ function readApplied(
     case 'absent':
       return notYet('the upstream has not been applied yet');
     case 'broken':
-      return fail(consumer, read.diagnostic);
+      return reject(consumer, read.diagnostic);
     case 'present': {
       const applied = read.state.exports.get(declaredExport.name);
       if (applied === undefined) return notYet('the state of the upstream does not contain it yet');
@@ -254,7 +255,7 @@ function readApplied(
       const actual = isSecret ? 'a value of another type' : describeNode(applied.value);
       const { upstream, export: name } = reference;
       const message = `the export \`${declaredExport.name}\` of \`${upstream.name}\` is declared as \`${typeText(type)}\`, but its state contains ${actual} (${typeText(applied.type)})`;
-      return fail(
+      return reject(
         consumer,
         diagnostic(
           'upstream/state-mismatch',
@@ -288,36 +289,38 @@ function refuseTerraform(
   const span = spanOfPart({ start: upstream.start, end: exported.end });
   const message = `the Terraform output \`${exported.name}\` is sensitive, but would reach Ansible unencrypted`;
   const help = `give \`${upstream.name}\` a state of its own and pipe \`terraform output -json\` into \`apply --set-file -\`, or add \`allow_sensitive: true\` to its \`state\``;
-  return fail(consumer, diagnostic('upstream/sensitive', span, message, { help }));
+  return reject(consumer, diagnostic('upstream/sensitive', span, message, { help }));
 }
 
-type StepResult =
-  | { readonly value: Node }
-  | { readonly fault: string; readonly redacted: string; readonly help?: Help | undefined };
+interface MissingPart {
+  readonly reason: string;
+  readonly redacted: string;
+  readonly help?: Help | undefined;
+}
 
 /** Follows one step into a known value. */
-function partOf(value: Node, step: ReferenceStep): StepResult {
+function partOf(value: Node, step: ReferenceStep): Result<Node, MissingPart> {
   if (value.kind === 'list' && step.kind === 'index') {
     const item = value.items[step.index];
     const count = `the list has ${counted(value.items.length, 'item')}`;
-    return item === undefined ? { fault: count, redacted: count } : { value: item };
+    return item === undefined ? fail({ reason: count, redacted: count }) : ok(item);
   }
   if (value.kind === 'map' && step.kind !== 'index') {
     const entries = entriesOf(value);
     const entryValue = entries.get(step.name);
-    if (entryValue !== undefined) return { value: entryValue };
+    if (entryValue !== undefined) return ok(entryValue);
     const size = value.entries.length;
-    if (size === 0) return { fault: 'the map has no keys', redacted: 'the map has no keys' };
+    if (size === 0) return fail({ reason: 'the map has no keys', redacted: 'the map has no keys' });
     const count = `the map has ${counted(size, 'key')}`;
     const first = value.entries.slice(0, 12).map(({ key }) => `\`${key}\``);
-    return {
-      fault: `${count}: ${first.join(', ')}${size > 12 ? ' …' : ''}`,
+    return fail({
+      reason: `${count}: ${first.join(', ')}${size > 12 ? ' …' : ''}`,
       redacted: count,
       help: nearestName(step.name, entries, asStep),
-    };
+    });
   }
-  const fault = `the value is ${kindNames[value.kind] ?? 'a scalar'}`;
-  return { fault, redacted: fault };
+  const reason = `the value is ${kindNames[value.kind] ?? 'a scalar'}`;
+  return fail({ reason, redacted: reason });
 }
 
 const kindNames: Readonly<Partial<Record<Node['kind'], string>>> = {
@@ -340,7 +343,7 @@ function declaredAt(
   return [{ span: spanOf(declaredExport), message: `\`${declaredExport.name}\` is exported here` }];
 }
 
-function fail(consumer: Consumer, diagnostic: Diagnostic): ReferenceResult {
+function reject(consumer: Consumer, diagnostic: Diagnostic): ReferenceResult {
   consumer.report(diagnostic);
   return { kind: 'failed' };
 }

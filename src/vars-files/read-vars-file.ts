@@ -51,9 +51,14 @@ export async function decryptVarsFile(file: VarsFile, keyring: Keyring): Promise
   if (!file.isEncrypted || !keyring.isConfigured) return file;
   const { source } = file.vars;
   const decrypted = await keyring.decrypt(source.text);
-  if ('message' in decrypted)
-    return asUnread(file, source, `cannot be decrypted (${decrypted.message})`, decrypted.help);
-  const vars = parseVars({ ...source, text: decrypted.plaintext }, parseDocument);
+  if (!decrypted.ok)
+    return asUnread(
+      file,
+      source,
+      `cannot be decrypted (${decrypted.error.message})`,
+      decrypted.error.help,
+    );
+  const vars = parseVars({ ...source, text: decrypted.value.plaintext }, parseDocument);
   if (!vars.ok) return asUnread(file, source, vars.error);
   const entries = vars.value.entries.map((entry) => withValue(entry, asSensitive(entry.value)));
   return { ...file, vars: { ...vars.value, entries }, unread: undefined };

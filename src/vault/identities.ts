@@ -2,6 +2,7 @@
  * Finds the vault IDs that Ansible would use, and the one to encrypt with. Does not read passwords
  * or run programs.
  */
+import { fail, ok, type Result } from '../collections/result.js';
 import type { System } from '../platform/system.js';
 import { expandPath } from '../ansible-config/expand-path.js';
 import { readAnsibleConfig } from '../ansible-config/read-config.js';
@@ -105,26 +106,26 @@ export function findIdentities(system: System, options: VaultOptions): Identitie
 export function encryptingIdentity({
   candidates,
   encryptLabel,
-}: Identities): Identity | VaultFault {
+}: Identities): Result<Identity, VaultFault> {
   const labels = candidates.map(({ label }) => `\`${label}\``).join(', ');
   if (encryptLabel === undefined && candidates.length > 1)
-    return {
+    return fail({
       message: `several vault IDs are available: ${labels}`,
       help: 'choose one with `--encrypt-vault-id LABEL`, or set `vault_encrypt_identity` in ansible.cfg',
-    };
+    });
   const identity = candidates.find(({ label }) => label === (encryptLabel ?? label));
   if (identity === undefined)
-    return {
+    return fail({
       message:
         encryptLabel === undefined
           ? 'no vault password is available'
           : `no password is available for the vault ID \`${encryptLabel}\``,
       help: `pass \`--vault-id ${encryptLabel ?? 'LABEL'}@FILE\`${labels === '' ? '' : `, or encrypt with one of ${labels}`}`,
-    };
+    });
   return isValidLabel(identity.label)
-    ? identity
-    : {
+    ? ok(identity)
+    : fail({
         message: `\`${identity.label}\` cannot be the label of a vault ID`,
         help: 'use printable ASCII characters other than `;`',
-      };
+      });
 }

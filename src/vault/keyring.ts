@@ -3,6 +3,7 @@
  * to encrypt or decrypt neither prompts nor starts a password script. Passwords are never
  * exposed to code outside `src/vault/`.
  */
+import { fail, ok, type Result } from '../collections/result.js';
 import type { System } from '../platform/system.js';
 import { memo } from '../collections/memo.js';
 import { decrypt, encrypt, type VaultPassword } from './cipher.js';
@@ -24,9 +25,9 @@ export interface Keyring {
    * Encrypts a string. A password from a prompt must be confirmed, unless it has already decrypted
    * something.
    */
-  encrypt(plaintext: string): Promise<{ readonly text: string } | VaultFault>;
+  encrypt(plaintext: string): Promise<Result<string, VaultFault>>;
   /** Tries the passwords whose label matches the vault header first, then all others. */
-  decrypt(text: string): Promise<Decrypted | VaultFault>;
+  decrypt(text: string): Promise<Result<Decrypted, VaultFault>>;
 }
 
 export interface Decrypted {
@@ -38,7 +39,7 @@ export interface Decrypted {
 interface KeyringState {
   readonly system: System;
   readonly identities: Identities;
-  readonly passwords: Map<Identity, Promise<VaultPassword | VaultFault>>;
+  readonly passwords: Map<Identity, Promise<Result<VaultPassword, VaultFault>>>;
   /** The identities whose passwords are known to be typed correctly. */
   readonly verified: Set<Identity>;
 }
@@ -54,19 +55,22 @@ export function openKeyring(system: System, options: VaultOptions): Keyring {
     isConfigured: identities.candidates.length > 0 || identities.encryptLabel !== undefined,
     async encrypt(plaintext) {
       const password = await encryptingPassword(session);
-      return 'message' in password ? password : { text: encrypt(plaintext, password) };
+      return password.ok ? ok(encrypt(plaintext, password.value)) : password;
     },
     decrypt: (text) => decryptWith(session, identities.candidates, text),
   };
 }
 
-async function encryptingPassword(session: KeyringState): Promise<VaultPassword | VaultFault> {
-  const identity = encryptingIdentity(session.identities);
-  if ('message' in identity) return identity;
+async function encryptingPassword(
+  session: KeyringState,
+): Promise<Result<VaultPassword, VaultFault>> {
+  const chosen = encryptingIdentity(session.identities);
+  if (!chosen.ok) return chosen;
+  const identity = chosen.value;
   const password = await passwordOf(session, identity);
-  if ('message' in password || identity.path !== undefined || session.verified.has(identity))
+  if (!password.ok || identity.path !== undefined || session.verified.has(identity))
     return password;
-  const confirmed = confirm(session.system, password);
+  const confirmed = confirm(session.system, password.value);
   session.passwords.set(identity, confirmed);
   session.verified.add(identity);
   return await confirmed;
@@ -75,17 +79,17 @@ async function encryptingPassword(session: KeyringState): Promise<VaultPassword 
 async function confirm(
   system: System,
   password: VaultPassword,
-): Promise<VaultPassword | VaultFault> {
+): Promise<Result<VaultPassword, VaultFault>> {
   const repeated = await promptPassword(system, password.label, 'Confirm vault password');
-  return 'message' in repeated || Buffer.compare(repeated.bytes, password.bytes) === 0
+  return !repeated.ok || Buffer.compare(repeated.value.bytes, password.bytes) === 0
     ? repeated
-    : { message: 'the passwords do not match', help: 'run the same command again' };
+    : fail({ message: 'the passwords do not match', help: 'run the same command again' });
 }
 
 function passwordOf(
   session: KeyringState,
   identity: Identity,
-): Promise<VaultPassword | VaultFault> {
+): Promise<Result<VaultPassword, VaultFault>> {
   return memo(session.passwords, identity, () => loadPassword(session, identity));
 }
 
@@ -93,50 +97,52 @@ function passwordOf(
 async function loadPassword(
   session: KeyringState,
   identity: Identity,
-): Promise<VaultPassword | VaultFault> {
+): Promise<Result<VaultPassword, VaultFault>> {
   const password = await readPassword(session.system, identity);
-  const text = 'message' in password ? '' : Buffer.from(password.bytes).toString();
+  const text = password.ok ? Buffer.from(password.value.bytes).toString() : '';
   if (!looksEncrypted(text)) return password;
   const { candidates } = session.identities;
   const { label } = identity;
   const inner = await decryptWith(session, candidates.slice(0, candidates.indexOf(identity)), text);
-  return 'message' in inner
-    ? {
-        ...inner,
-        message: `the password of the vault ID \`${label}\` is itself encrypted: ${inner.message}`,
-      }
-    : { label, bytes: Buffer.from(inner.plaintext.replace(/^[\r\n]+|(?<![\r\n])[\r\n]+$/g, '')) };
+  if (inner.ok)
+    return ok({
+      label,
+      bytes: Buffer.from(inner.value.plaintext.replace(/^[\r\n]+|(?<![\r\n])[\r\n]+$/g, '')),
+    });
+  return fail({
+    ...inner.error,
+    message: `the password of the vault ID \`${label}\` is itself encrypted: ${inner.error.message}`,
+  });
 }
 
 async function decryptWith(
   session: KeyringState,
   identities: readonly Identity[],
   text: string,
-): Promise<Decrypted | VaultFault> {
-  const vaultText = parseVaultText(text);
-  if ('damage' in vaultText)
-    return {
-      message: `the vault text is damaged: ${vaultText.damage}`,
+): Promise<Result<Decrypted, VaultFault>> {
+  const parsed = parseVaultText(text);
+  if (!parsed.ok)
+    return fail({
+      message: `the vault text is damaged: ${parsed.error}`,
       help: 'encrypt the value again',
-    };
+    });
+  const vaultText = parsed.value;
   const matching = identities.filter(({ label }) => label === vaultText.label);
   let unreadable: VaultFault | undefined;
   for (const identity of new Set([...matching, ...identities])) {
     const password = await passwordOf(session, identity);
     const isMatching = matching.includes(identity);
-    if ('message' in password) {
-      if (isMatching || matching.length === 0) unreadable ??= password;
+    if (!password.ok) {
+      if (isMatching || matching.length === 0) unreadable ??= password.error;
       continue;
     }
-    const plaintext = decrypt(vaultText, password);
+    const plaintext = decrypt(vaultText, password.value);
     if (plaintext === undefined) continue;
     session.verified.add(identity);
-    return {
-      plaintext,
-      isCurrent: isMatching && identity === encryptingIdentity(session.identities),
-    };
+    const chosen = encryptingIdentity(session.identities);
+    return ok({ plaintext, isCurrent: isMatching && chosen.ok && identity === chosen.value });
   }
-  return unreadable ?? noPassword(vaultText, matching.length > 0);
+  return fail(unreadable ?? noPassword(vaultText, matching.length > 0));
 }
 
 function noPassword({ label }: VaultText, wasTried: boolean): VaultFault {

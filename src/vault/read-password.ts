@@ -3,6 +3,7 @@
  * Ansible.
  */
 import { parse } from 'node:path';
+import { fail, ok, type Result } from '../collections/result.js';
 import type { SecretRead } from '../platform/machine.js';
 import type { System } from '../platform/system.js';
 import { displayName } from '../source/display-name.js';
@@ -18,7 +19,7 @@ const whitespace = ' \t\v\f\r\n';
 export async function readPassword(
   system: System,
   identity: Identity,
-): Promise<VaultPassword | VaultFault> {
+): Promise<Result<VaultPassword, VaultFault>> {
   const { label, path, origin } = identity;
   if (path === undefined)
     return await promptPassword(
@@ -46,7 +47,7 @@ export async function promptPassword(
   system: System,
   label: string,
   question: string,
-): Promise<VaultPassword | VaultFault> {
+): Promise<Result<VaultPassword, VaultFault>> {
   const read = await system.machine().secrets.prompt(`${question} (${label}): `);
   return passwordFrom(read, label, whitespace, {
     message: `cannot read the password of the vault ID \`${label}\``,
@@ -83,12 +84,12 @@ function passwordFrom(
   label: string,
   padding: string,
   { message, help }: VaultFault,
-): VaultPassword | VaultFault {
-  if ('reason' in read) return { message: `${message}: ${read.reason}`, help };
+): Result<VaultPassword, VaultFault> {
+  if ('reason' in read) return fail({ message: `${message}: ${read.reason}`, help });
   const bytes = strip(read.bytes, padding);
   return bytes.length === 0
-    ? { message: `${message}: the password is empty`, help }
-    : { label, bytes };
+    ? fail({ message: `${message}: the password is empty`, help })
+    : ok({ label, bytes });
 }
 
 function strip(bytes: Uint8Array, padding: string): Uint8Array {

@@ -3,6 +3,7 @@
  * the payload: the hex-encoded salt, checksum and ciphertext, joined by line breaks and then
  * hex-encoded again.
  */
+import { fail, ok, type Result } from '../collections/result.js';
 
 /** The label to use if the header has none. */
 export const defaultLabel = 'default';
@@ -21,18 +22,18 @@ export function looksEncrypted(text: string): boolean {
   return text.startsWith(`${marker};`);
 }
 
-/** Parses vault text. `damage` is a clause such as "it is truncated", and never quotes the text. */
-export function parseVaultText(text: string): VaultText | { readonly damage: string } {
-  if (!looksEncrypted(text)) return { damage: 'it does not start with a vault header' };
+/** Parses vault text. The error is a clause such as "it is truncated", and never quotes the text. */
+export function parseVaultText(text: string): Result<VaultText> {
+  if (!looksEncrypted(text)) return fail('it does not start with a vault header');
   const [header = '', ...lines] = text.split(/\r\n?|\n/);
   const [, version, cipher, label = ''] = header.split(';').map((field) => field.trim());
-  if (version !== '1.1' && version !== '1.2') return { damage: 'its version is not 1.1 or 1.2' };
-  if (cipher !== 'AES256') return { damage: 'its cipher is not AES256' };
+  if (version !== '1.1' && version !== '1.2') return fail('its version is not 1.1 or 1.2');
+  if (cipher !== 'AES256') return fail('its cipher is not AES256');
   const payload = lines.join('');
   const damage = payloadDamage(payload);
   return damage === undefined
-    ? { label: label === '' ? defaultLabel : label, payload }
-    : { damage };
+    ? ok({ label: label === '' ? defaultLabel : label, payload })
+    : fail(damage);
 }
 
 const checksumDigits = 64;

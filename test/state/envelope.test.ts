@@ -105,8 +105,8 @@ function serialize({ lineage, serial, time, tool, sourceDigest, exports }: State
 
 function reread(text: string): State {
   const result = readEnvelope(sourceOf(text));
-  if ('fault' in result) throw new Error(result.fault.message);
-  return result.state;
+  if (!result.ok) throw new Error(result.error.message);
+  return result.value;
 }
 
 describe('a state document', () => {
@@ -134,7 +134,10 @@ describe('a state document', () => {
     fc.assert(
       fc.property(state, fc.nat(), (original, seed) => {
         const text = envelopeText(original).trimEnd();
-        expect(readEnvelope(sourceOf(text.slice(0, seed % text.length)))).to.have.property('fault');
+        expect(readEnvelope(sourceOf(text.slice(0, seed % text.length)))).to.have.property(
+          'ok',
+          false,
+        );
       }),
     );
   });
@@ -149,8 +152,8 @@ describe('a state document', () => {
     fc.assert(
       fc.property(fc.oneof(fc.json(), damaged, fc.string()), (text) => {
         for (const result of [readEnvelope(sourceOf(text)), readTerraformState(sourceOf(text))]) {
-          if ('fault' in result) expect(result.fault.span.start).to.be.within(0, text.length);
-          else expect(result.state.serial).to.be.at.least(0);
+          if (!result.ok) expect(result.error.span.start).to.be.within(0, text.length);
+          else expect(result.value.serial).to.be.at.least(0);
         }
       }),
     );
@@ -302,8 +305,7 @@ describe('JSON with positions', () => {
 
 describe('excerpts of files with secret values', () => {
   const sourceIn = (result: ReturnType<typeof readEnvelope | typeof parseSetFile>): Source => {
-    if ('state' in result) return result.state.source;
-    if ('fault' in result) return result.fault.span.source;
+    if ('ok' in result) return result.ok ? result.value.source : result.error.span.source;
     return (result.value[0] ?? result.diagnostics[0]?.span ?? expect.fail('nothing read')).source;
   };
   /** Returns the text that remains visible in an excerpt of each line. */

@@ -4,6 +4,7 @@
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { ok } from '../../src/collections/result.js';
 import { expect } from 'chai';
 import type { Backend } from '../../src/state/slot.js';
 import { nodeSystem, type System } from '../../src/platform/system.js';
@@ -152,7 +153,7 @@ describe('a state in S3, on a service that', () => {
         request.socket.destroy();
       } else error(response, 412, 'PreconditionFailed');
     });
-    expect(await backend.state(false).create('mine')).to.equal('done');
+    expect(await backend.state(false).create('mine')).to.deep.equal(ok('done'));
   });
 
   for (const refusal of [412, 409])
@@ -168,7 +169,7 @@ describe('a state in S3, on a service that', () => {
         // The write succeeds, but the response is too late.
         else stored.set(path, 'mine');
       }, 300);
-      expect(await backend.state(false).create('mine')).to.equal('done');
+      expect(await backend.state(false).create('mine')).to.deep.equal(ok('done'));
       expect(await backend.history.keep(3, 'mine')).to.equal(undefined);
       expect([...stored.keys()]).to.deep.equal([
         '/states/net/state.json',
@@ -182,7 +183,7 @@ describe('a state in S3, on a service that', () => {
       else if (count === 1) request.socket.destroy();
       else error(response, 412, 'PreconditionFailed');
     });
-    expect(await backend.state(false).create('mine')).to.equal('overtaken');
+    expect(await backend.state(false).create('mine')).to.deep.equal(ok('overtaken'));
   });
 
   it('ignores conditions: the lock is not taken, and nothing is left', async () => {
@@ -209,7 +210,7 @@ describe('a state in S3, on a service that', () => {
         else error(response, 501, 'NotImplemented');
       }
     });
-    expect(await backend.lock.remove('"1"')).to.equal('done');
+    expect(await backend.lock.remove('"1"')).to.deep.equal(ok('done'));
     expect(requestLog).to.deep.equal(['"1"', 'undefined']);
   });
 
@@ -222,7 +223,7 @@ describe('a state in S3, on a service that', () => {
         response.writeHead(200, { etag: '"1"' }).end();
       } else error(response, count === 2 ? 503 : 412, 'PreconditionFailed');
     });
-    expect(await backend.lock.create('lock')).to.equal('done');
+    expect(await backend.lock.create('lock')).to.deep.equal(ok('done'));
   });
 
   it('does not support conditions: the message explains that', async () => {

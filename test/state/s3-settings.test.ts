@@ -30,9 +30,9 @@ describe('a state in S3 requests', () => {
       },
     };
     const opened = s3Backend({ ...memory, machine: () => machine }, declaration);
-    if ('fault' in opened)
-      return `${opened.fault.code}: ${opened.fault.message}${opened.fault.help === undefined ? '' : ` (${opened.fault.help})`}`;
-    await opened.backend.state(false).read();
+    if (!opened.ok)
+      return `${opened.error.code}: ${opened.error.message}${opened.error.help === undefined ? '' : ` (${opened.error.help})`}`;
+    await opened.value.state(false).read();
     return seen;
   }
   const environment = { AWS_ACCESS_KEY_ID: 'ENV', AWS_SECRET_ACCESS_KEY: 's' };

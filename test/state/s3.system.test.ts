@@ -4,6 +4,7 @@
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { ok } from '../../src/collections/result.js';
 import { expect } from 'chai';
 import type { S3State } from '../../src/state/declaration.js';
 import { readState } from '../../src/state/read-state.js';
@@ -35,30 +36,30 @@ describe('a state in S3, on a real server', () => {
   it('is absent at first, created once, read back, and replaced only if it has not changed', async () => {
     const slot = backend(service.full, { key: 'a b/ü+(1)&=*.json' }).state(false);
     expect(await slot.read()).to.deep.equal({ kind: 'absent' });
-    expect(await slot.create('{"text": "größe 日本 🙂"}')).to.equal('done');
-    expect(await slot.create('other')).to.equal('overtaken');
+    expect(await slot.create('{"text": "größe 日本 🙂"}')).to.deep.equal(ok('done'));
+    expect(await slot.create('other')).to.deep.equal(ok('overtaken'));
     const first = await slot.read();
     expect(summarizeResult(first)).to.equal('present {"text": "größe 日本 🙂"}');
     const version = first.kind === 'present' ? first.version : '';
-    expect(await slot.replace(version, 'second')).to.equal('done');
-    expect(await slot.replace(version, 'third')).to.equal('overtaken');
+    expect(await slot.replace(version, 'second')).to.deep.equal(ok('done'));
+    expect(await slot.replace(version, 'third')).to.deep.equal(ok('overtaken'));
     expect(summarizeResult(await slot.read())).to.equal('present second');
   });
 
   it('keeps earlier versions, lists them, and removes them', async () => {
     const { history } = backend(service.full, { key: 'a b/ü+&=*.json' });
-    expect(await history.list()).to.deep.equal({ serials: [] });
+    expect(await history.list()).to.deep.equal(ok([]));
     for (const serial of [2, 10, 9])
       expect(await history.keep(serial, `text ${serial}`)).to.equal(undefined);
     expect(await history.keep(9, 'text 9')).to.equal(undefined);
     expect(await history.keep(9, 'another')).to.equal(undefined);
-    expect(await history.list()).to.deep.equal({ serials: [10, 9, 2] });
+    expect(await history.list()).to.deep.equal(ok([10, 9, 2]));
     expect(summarizeResult(await history.read(9))).to.equal('present another');
     expect(summarizeResult(await history.read(3))).to.equal('absent');
     for (const serial of [2, 3]) expect(await history.remove(serial)).to.equal(undefined);
-    expect(await history.list()).to.deep.equal({ serials: [10, 9] });
+    expect(await history.list()).to.deep.equal(ok([10, 9]));
     const blind = await backend(service.blind, { key: 'x.json' }).history.list();
-    expect('fault' in blind && blind.fault.message).to.match(
+    expect(!blind.ok && blind.error.message).to.match(
       /^the earlier versions of .* cannot be listed: access denied \(403 AccessDenied\)$/,
     );
   });
@@ -66,14 +67,16 @@ describe('a state in S3, on a real server', () => {
   it('is not replaced after it was removed', async () => {
     expect(
       await backend(service.full, { key: 'gone.json' }).state(false).replace('"abc"', 'x'),
-    ).to.equal('overtaken');
+    ).to.deep.equal(ok('overtaken'));
   });
 
   it('is created by exactly one of many processes', async () => {
     const slots = Array.from({ length: 8 }, () =>
       backend(service.full, { key: 'race.json' }).state(false),
     );
-    const results = await Promise.all(slots.map((slot, index) => slot.create(String(index))));
+    const results = (await Promise.all(slots.map((slot, index) => slot.create(String(index))))).map(
+      summarizeResult,
+    );
     expect(results.filter((result) => result === 'done')).to.have.length(1);
     expect(
       summarizeResult(await backend(service.full, { key: 'race.json' }).state(false).read()),
@@ -90,16 +93,16 @@ describe('a state in S3, on a real server', () => {
     };
     const first = await takeLock(dead, slot, request);
     const second = await takeLock(system, slot, request);
-    if (!('lock' in first) || !('lock' in second)) throw new Error('not locked');
-    expect(await isStillHeld(system, first.lock)).to.equal(false);
-    expect(await isStillHeld(system, second.lock)).to.equal(true);
+    if (!first.ok || !second.ok) throw new Error('not locked');
+    expect(await isStillHeld(system, first.value)).to.equal(false);
+    expect(await isStillHeld(system, second.value)).to.equal(true);
     const third = await takeLock(system, slot, request);
-    expect('fault' in third ? third.fault.message : '').to.match(
+    expect(third.ok ? '' : third.error.message).to.match(
       /is locked: held by `.+` \(process \d+\) for `apply` since /,
     );
-    await releaseLock(system, first.lock);
-    expect(await isStillHeld(system, second.lock)).to.equal(true);
-    await releaseLock(system, second.lock);
+    await releaseLock(system, first.value);
+    expect(await isStillHeld(system, second.value)).to.equal(true);
+    await releaseLock(system, second.value);
     expect(await slot.read()).to.deep.equal({ kind: 'absent' });
   });
 

@@ -24,14 +24,14 @@ export function declare(endpoint: string | undefined, overrides: Partial<S3State
 
 export function open(system: System, declaration: S3State): Backend {
   const opened = s3Backend(system, declaration);
-  if ('fault' in opened) throw new Error(opened.fault.message);
-  return opened.backend;
+  if (!opened.ok) throw new Error(opened.error.message);
+  return opened.value;
 }
 
 /** Summarizes a result in one line. */
 export function summarizeResult(result: SlotRead | SlotWrite): string {
-  if (typeof result === 'string') return result;
-  const fault = 'fault' in result ? result.fault : undefined;
-  if (fault !== undefined) return `${fault.code}: ${fault.message}`;
+  if ('ok' in result)
+    return result.ok ? result.value : `${result.error.code}: ${result.error.message}`;
+  if (result.kind === 'failed') return `${result.fault.code}: ${result.fault.message}`;
   return 'text' in result ? `present ${result.text}` : 'absent';
 }

@@ -9,9 +9,7 @@ export function vaultText(plaintext: string, password: string, label = 'default'
 /** Undefined if the text is damaged or the password is wrong. */
 export function plaintextOf(text: string, password: string): string | undefined {
   const parsed = parseVaultText(text);
-  return 'damage' in parsed
-    ? undefined
-    : decrypt(parsed, { label: '', bytes: Buffer.from(password) });
+  return parsed.ok ? decrypt(parsed.value, { label: '', bytes: Buffer.from(password) }) : undefined;
 }
 
 /**

@@ -40,12 +40,12 @@ describe('vault text', () => {
   it('has the label in its header, except for the default one', () => {
     expect(intact).to.match(/^\$ANSIBLE_VAULT;1\.2;AES256;prod\n(?:[\da-f]{80}\n)+[\da-f]+\n$/);
     expect(vaultText('x', password)).to.match(/^\$ANSIBLE_VAULT;1\.1;AES256\n/);
-    expect(parseVaultText(intact)).to.include({ label: 'prod' });
+    expect(parseVaultText(intact)).to.have.nested.property('value.label', 'prod');
   });
 
   it('is recognised as malformed without a password', () => {
     for (const [title, text] of Object.entries(malformed))
-      expect(parseVaultText(text), title).to.have.keys('damage');
+      expect(parseVaultText(text), title).to.have.property('ok', false);
   });
 
   it('is read, written and rejected as Ansible does', async () => {

@@ -152,7 +152,7 @@ describe('vault passwords', () => {
   for (const [title, setup, header, password] of sources)
     it(`come from ${title}`, async () => {
       const result = await open(setup).keyring.encrypt('secret');
-      const text = 'text' in result ? result.text : result.message;
+      const text = result.ok ? result.value : result.error.message;
       expect(text).to.contain(`;${header}\n`);
       expect(plaintextOf(text, password)).to.equal('secret');
     });
@@ -177,16 +177,16 @@ describe('vault passwords', () => {
       vaultIds: ['x@missing', 'dev@a', 'prod@b'],
       encryptVaultId: 'prod',
     });
-    expect(await keyring.decrypt(vaultText('s', 'A', 'prod'))).to.deep.equal({
-      plaintext: 's',
-      isCurrent: false,
+    expect(await keyring.decrypt(vaultText('s', 'A', 'prod'))).to.nested.include({
+      'value.plaintext': 's',
+      'value.isCurrent': false,
     });
-    expect(await keyring.decrypt(vaultText('s', 'B', 'prod'))).to.deep.equal({
-      plaintext: 's',
-      isCurrent: true,
+    expect(await keyring.decrypt(vaultText('s', 'B', 'prod'))).to.nested.include({
+      'value.plaintext': 's',
+      'value.isCurrent': true,
     });
     expect(await keyring.decrypt(vaultText('s', 'C', 'prod')))
-      .to.have.property('message')
+      .to.have.nested.property('error.message')
       .that.contains('`prod` is wrong');
   });
 

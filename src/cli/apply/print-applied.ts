@@ -1,5 +1,5 @@
 /** Prints what `apply` changed in each inventory, or would change, for people and for programs. */
-import type { Diagnostic } from '../../diagnostics/diagnostic.js';
+import type { Applied, ApplyResult } from '../../apply/applied.js';
 import { sectionsOf } from '../../diff/lines.js';
 import type { Change } from '../../diff/model.js';
 import { changeJson } from '../../diff/render-json.js';
@@ -9,48 +9,6 @@ import type { System } from '../../platform/system.js';
 import { counted } from '../../text/counted.js';
 import { displayName } from '../../source/display-name.js';
 import { escapeControls } from '../../text/terminal.js';
-
-/** `skipped`: an upstream failed. `read_only`: the state belongs to Terraform or OpenTofu. */
-export type Result = 'changed' | 'unchanged' | 'failed' | 'skipped' | 'read_only';
-
-/** The result for one inventory. */
-export interface Applied {
-  /** Absolute. */
-  readonly path: string;
-  readonly result: Result;
-  /** The location of its state for messages; undefined if it failed or was skipped. */
-  readonly location: string | undefined;
-  /** Undefined if there is no state. */
-  readonly serial: number | undefined;
-  readonly changes: readonly Change[];
-  /** Exports without a value so far. */
-  readonly unknown: readonly string[];
-  /** Terraform outputs that are not declared as exports. */
-  readonly ignoredOutputs: readonly string[];
-  /** Exports whose values do not belong on a command line. */
-  readonly sensitive?: readonly string[];
-  /** Further notes, one line each. */
-  readonly notes?: readonly string[];
-  readonly diagnostics: readonly Diagnostic[];
-}
-
-/** The result for an inventory without changes. */
-export function withoutChanges(
-  path: string,
-  result: Result,
-  diagnostics: readonly Diagnostic[] = [],
-): Applied {
-  return {
-    path,
-    result,
-    location: undefined,
-    serial: undefined,
-    changes: [],
-    unknown: [],
-    ignoredOutputs: [],
-    diagnostics,
-  };
-}
 
 /**
  * Formats the result for one inventory. Returns '' if it failed or was skipped, because the reason
@@ -87,7 +45,7 @@ export function appliedText(
 }
 
 /** The changes as `diff` prints them, indented. */
-export function changeLines(changes: readonly Change[], paint: DiffPaint): readonly string[] {
+function changeLines(changes: readonly Change[], paint: DiffPaint): readonly string[] {
   const hosts = { touched: 0, old: 0, new: 0 };
   return sectionsOf({ changes, hosts, hiddenSides: [] }).flatMap(({ blocks }) =>
     blocks.flat().map(({ sign, text }) => `  ${paint(sign, lineText(sign, text))}`),
@@ -113,7 +71,7 @@ function headText(
     : `${exportCount} ${isDryRun ? 'would change' : 'changed'}; ${state}`;
 }
 
-const resultWords: Readonly<Record<Result, string>> = {
+const resultWords: Readonly<Record<ApplyResult, string>> = {
   changed: 'changed',
   unchanged: 'unchanged',
   failed: 'failed',

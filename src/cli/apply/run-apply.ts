@@ -4,101 +4,74 @@
  * the old state is kept, and the exit code is 1.
  * Loads late: only `apply` needs it.
  */
-import { hasErrors, type Diagnostic } from '../../diagnostics/diagnostic.js';
-import type { ExportUse } from '../../diff/exports.js';
-import { createFileStore } from '../../load/file-store.js';
-import { parseUnset } from '../../state/supplied-values.js';
-import { parseDocument } from '../../syntax/read/parse.js';
+import type { AppliedStep } from '../../apply/apply-all.js';
+import { applyInventories, type ApplySettings } from '../../apply/apply-inventories.js';
+import { readSuppliedValues, type ValueSources } from '../../apply/read-values.js';
+import { hasErrors } from '../../diagnostics/diagnostic.js';
 import type { System } from '../../platform/system.js';
 import { displayName } from '../../source/display-name.js';
+import { parseSet, parseUnset, type TextValue } from '../../state/supplied-values.js';
 import { escapeControls } from '../../text/terminal.js';
-import type { VaultOptions } from '../../vault/identities.js';
-import { openKeyring } from '../../vault/keyring.js';
 import type { CommandRequest } from '../arguments/context.js';
-import { findUses } from '../../diff/consumers.js';
-import { locateInventory } from '../inventory/locate.js';
+import { Misuse } from '../arguments/misuse.js';
 import { commandForPath, ownCommand } from '../inventory/own-command.js';
+import { withInventoryPath } from '../inventory/with-inventory.js';
 import type { CommandResult } from '../terminal/output.js';
 import { painter } from '../terminal/painter.js';
-import { diagnosticsText } from '../terminal/report-failure.js';
+import { diagnosticsText, failure } from '../terminal/report-failure.js';
 import { appliedJson, appliedText, summaryText } from './print-applied.js';
-import { applyAll, type AppliedStep } from '../../apply/apply-all.js';
-import { applyInventory } from '../../apply/apply-inventory.js';
-import { readSuppliedValues, type ValueFlags } from '../../apply/read-values.js';
 
 /** The options of `apply` in addition to the inventory. */
-export interface ApplyOptions extends ValueFlags {
+export interface ApplyOptions extends ApplySettings {
+  /** Each `NAME=VALUE`. */
+  readonly sets: readonly string[];
+  /** Each `NAME=VARIABLE`. */
+  readonly setEnvs: readonly string[];
+  readonly setFiles: readonly string[];
   /** The names of exports whose values are withdrawn. */
   readonly unsets: readonly string[];
-  readonly isDryRun: boolean;
-  readonly all: boolean;
-  readonly vault: VaultOptions;
-  /** Applies only to the named inventory, even with `all`. */
-  readonly rekey: boolean;
-  readonly allowSensitive: boolean;
-  /** Seconds to wait for a lock held by another process. */
-  readonly lockTimeout: number;
-  /** Folders with inventories that may use the exports. */
-  readonly consumers: readonly string[];
   readonly format: 'text' | 'json';
 }
 
-export async function runApply(
+export function runApply(
   system: System,
-  commandRequest: CommandRequest,
+  request: CommandRequest,
   options: ApplyOptions,
 ): Promise<CommandResult> {
-  const located = locateInventory(system, commandRequest);
-  if (!located.ok) return failed(system, commandRequest, [located.error]);
-  const values = await readSuppliedValues(system, options);
-  if (hasErrors(values.diagnostics)) return failed(system, commandRequest, values.diagnostics);
-  const drafts = options.isDryRun ? new Map<string, string>() : undefined;
-  const usesOf = await consumersBelow(system, options.consumers);
-  if (typeof usesOf === 'string')
-    return { exitCode: 1, stdout: '', stderr: `inventory-script: ${escapeControls(usesOf)}\n` };
-  const store = createFileStore(system);
-  const keyring = openKeyring(system, options.vault);
-  const apply = async (path: string): Promise<AppliedStep> => {
-    const isNamed = path === located.value;
-    return await applyInventory(system, path, {
-      store,
-      supplied: isNamed ? values.value : [],
-      withdrawn: isNamed ? options.unsets.map(parseUnset) : [],
-      keyring,
-      rekey: isNamed && options.rekey,
-      allowSensitive: options.allowSensitive,
-      patience: options.lockTimeout * 1000,
-      drafts,
-      uses: await usesOf?.(path),
-      command: isNamed ? ownCommand(system, commandRequest, path) : commandForPath(system, path),
+  return withInventoryPath(system, request, async (named) => {
+    const values = await readSuppliedValues(system, parseValueFlags(system, options));
+    if (hasErrors(values.diagnostics)) return failure(system, values.diagnostics, request.colour);
+    const results = await applyInventories(system, named, {
+      ...options,
+      supplied: values.value,
+      withdrawn: options.unsets.map(parseUnset),
+      commandFor: (path) =>
+        path === named ? ownCommand(system, request, path) : commandForPath(system, path),
     });
-  };
-  const results = options.all
-    ? await applyAll(store, located.value, apply)
-    : [await apply(located.value)];
-  return resultOf(system, commandRequest, options, results);
+    return results.ok
+      ? resultOf(system, request, options, results.value)
+      : { exitCode: 1, stdout: '', stderr: `inventory-script: ${escapeControls(results.error)}\n` };
+  });
 }
 
-/**
- * Returns a function that finds references to the exports of an inventory. Returns undefined if
- * there are no folders, and an error message if one of them does not exist.
- */
-async function consumersBelow(
-  system: System,
-  folders: readonly string[],
-): Promise<((path: string) => Promise<readonly ExportUse[]>) | string | undefined> {
-  if (folders.length === 0) return undefined;
-  const find = async (path: string): Promise<readonly ExportUse[] | string> => {
-    const uses = await findUses(system, { folders, tree: undefined }, path, parseDocument);
-    return 'problem' in uses ? uses.problem : uses;
-  };
-  const first = await find('');
-  return typeof first === 'string'
-    ? first
-    : async (path) => {
-        const uses = await find(path);
-        return typeof uses === 'string' ? [] : uses;
-      };
+function parseValueFlags(system: System, { sets, setEnvs, setFiles }: ApplyOptions): ValueSources {
+  const literals = sets.map((argument) => parseAssignment(argument, '--set', 'NAME=VALUE'));
+  const variables = setEnvs.map((argument) =>
+    parseAssignment(argument, '--set-env', 'NAME=VARIABLE'),
+  );
+  const piped = system.machine().secrets.isInteractive()
+    ? []
+    : literals.map(({ value }) => value.text);
+  if ([...piped, ...setFiles].filter((text) => text === '-').length > 1)
+    throw new Misuse('`-` is given more than once, but standard input can only be read once');
+  return { literals, variables, setFiles };
+}
+
+/** The message does not repeat the argument, which may be a secret without its name. */
+function parseAssignment(argument: string, flag: string, form: string): TextValue {
+  const parsed = parseSet(argument, flag);
+  if (parsed === undefined) throw new Misuse(`${flag} expects ${form}`);
+  return parsed;
 }
 
 function resultOf(
@@ -126,17 +99,5 @@ function resultOf(
           : `inventory-script: skipped ${name(path)}, because it needs ${name(cause)}\n`,
       )
       .join(''),
-  };
-}
-
-function failed(
-  system: System,
-  commandRequest: CommandRequest,
-  diagnostics: readonly Diagnostic[],
-): CommandResult {
-  return {
-    exitCode: 1,
-    stdout: '',
-    stderr: diagnosticsText(system, diagnostics, commandRequest.colour),
   };
 }

@@ -5,6 +5,7 @@
  * printed if its name is given, as in Terraform.
  */
 import { resolve } from 'node:path';
+import { fail, ok, type Result } from '../../collections/result.js';
 import { diagnostic, type Diagnostic } from '../../diagnostics/diagnostic.js';
 import { jsonObject, nodeToJson, type JsonStyle } from '../../model/json.js';
 import { loadInventory } from '../../pipeline.js';
@@ -104,10 +105,11 @@ async function runExports(
     throw new MisplacedInventory(name);
   if (!located.ok) return failure(system, [located.error], request.colour);
   const command = ownCommand(system, request, located.value);
-  const listing = options.declared
+  const listed = options.declared
     ? await listDeclared(system, located.value, command)
     : await listApplied(system, located.value, command);
-  if ('diagnostics' in listing) return failure(system, listing.diagnostics, request.colour);
+  if (!listed.ok) return failure(system, listed.error, request.colour);
+  const listing = listed.value;
   if (name !== undefined) {
     const match = listing.exports.find((exported) => exported.name === name);
     const printed =
@@ -140,28 +142,28 @@ async function listDeclared(
   system: System,
   path: string,
   command: CommandFor,
-): Promise<Listing | { readonly diagnostics: readonly Diagnostic[] }> {
+): Promise<Result<Listing, readonly Diagnostic[]>> {
   const ownState = await openOwnState(system, path, 'declared', command);
-  if ('diagnostics' in ownState) return ownState;
-  return {
-    span: ownState.declaration,
+  if (!ownState.ok) return ownState;
+  return ok({
+    span: ownState.value.declaration,
     subject: `\`${displayName(system.cwd, path)}\``,
-    exports: [...ownState.declared].sort((a, b) => byCodePoint(a.name, b.name)),
-  };
+    exports: [...ownState.value.declared].sort((a, b) => byCodePoint(a.name, b.name)),
+  });
 }
 
 async function listApplied(
   system: System,
   path: string,
   command: CommandFor,
-): Promise<Listing | { readonly diagnostics: readonly Diagnostic[] }> {
-  const declaration = findOwnState(system, path);
-  if ('diagnostics' in declaration) return declaration;
+): Promise<Result<Listing, readonly Diagnostic[]>> {
+  const ownState = findOwnState(system, path);
+  if (!ownState.ok) return ownState;
+  const declaration = ownState.value;
   const read = await readState(system, declaration);
-  if (read.kind === 'broken') return { diagnostics: [read.diagnostic] };
-  if (read.kind === 'absent')
-    return { diagnostics: [notApplied(system, path, declaration, command)] };
-  return {
+  if (read.kind === 'broken') return fail([read.diagnostic]);
+  if (read.kind === 'absent') return fail([notApplied(system, path, declaration, command)]);
+  return ok({
     span: declaration,
     subject: `the state \`${locationOfState(declaration)}\``,
     exports: [
@@ -170,7 +172,7 @@ async function listApplied(
         loadInventory(system, path).value.exports,
       ).exports.values(),
     ],
-  };
+  });
 }
 
 function unknownName({ span, subject, exports }: Listing, name: string): Diagnostic {

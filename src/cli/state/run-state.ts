@@ -3,65 +3,150 @@
  * the inventory has errors.
  * Loads late: only `state` needs it.
  */
-import type { Outcome } from '../../diagnostics/diagnostic.js';
+import { resolve } from 'node:path';
+import type { Result } from '../../collections/result.js';
+import type { Applied } from '../../apply/applied.js';
+import { inspectState } from '../../apply/inspect-state.js';
+import { pullState, pushState } from '../../apply/move-state.js';
+import { findOwnState, notApplied } from '../../apply/own-state.js';
+import { rollBack } from '../../apply/rollback.js';
+import type { StateContext, StateOptions } from '../../apply/state-context.js';
+import { unlockState } from '../../apply/unlock-state.js';
+import { purgeHistory, readHistory } from '../../apply/versions.js';
+import type { Diagnostic } from '../../diagnostics/diagnostic.js';
 import type { System } from '../../platform/system.js';
-import { appliedJson, appliedText, type Applied } from '../apply/print-applied.js';
+import { displayName } from '../../source/display-name.js';
+import { escapeControls } from '../../text/terminal.js';
+import { appliedJson, appliedText } from '../apply/print-applied.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { Misuse } from '../arguments/misuse.js';
 import { ownCommand } from '../inventory/own-command.js';
-import { findOwnState } from '../../apply/own-state.js';
-import type { CommandResult } from '../terminal/output.js';
+import { withInventoryPath } from '../inventory/with-inventory.js';
+import { isTerminal, type CommandResult } from '../terminal/output.js';
 import { painter } from '../terminal/painter.js';
 import { diagnosticsText, failure } from '../terminal/report-failure.js';
-import { pullState, pushState } from '../../apply/move-state.js';
-import { rollBack } from '../../apply/rollback.js';
-import { showState } from './show-state.js';
-import type { StateOptions, StateContext } from '../../apply/state-context.js';
-import { unlockState } from '../../apply/unlock-state.js';
-import { purgeHistory, showHistory } from '../../apply/versions.js';
-import { withInventoryPath } from '../inventory/with-inventory.js';
+import { historyJson, historyText, purgedText } from './print-history.js';
+import { stateJson, stateText } from './show-state.js';
+
+export interface StateFlags extends StateOptions {
+  readonly action: 'show' | 'history' | 'rollback' | 'pull' | 'push' | 'purge' | 'unlock';
+  /** A serial, or a path; `-` is standard input or output. */
+  readonly argument: string | undefined;
+  readonly json: boolean;
+}
+
+interface StateCommand extends StateContext, Pick<CommandRequest, 'colour'> {
+  readonly options: StateFlags;
+}
 
 export async function runState(
   system: System,
-  commandRequest: CommandRequest,
-  options: StateOptions,
+  request: CommandRequest,
+  options: StateFlags,
 ): Promise<CommandResult> {
   const { action, argument } = options;
+  const { colour } = request;
   if (argument !== undefined && !['rollback', 'pull', 'push'].includes(action))
     // Uses the wording of yargs, so that it is explained like any other unexpected argument.
     throw new Misuse(`Unknown argument: ${argument}`);
-  return await withInventoryPath(system, commandRequest, async (path) => {
+  return await withInventoryPath(system, request, async (path) => {
     const declaration = findOwnState(system, path);
-    if ('diagnostics' in declaration)
-      return failure(system, declaration.diagnostics, commandRequest.colour);
-    const command = ownCommand(system, commandRequest, path);
-    const context: StateContext = { system, path, declaration, command, options };
-    switch (action) {
-      case 'rollback':
-        return appliedResult(context, commandRequest, await rollBack(context));
-      case 'push':
-        return appliedResult(context, commandRequest, await pushState(context));
-      case 'purge':
-        return outcomeResult(context, commandRequest, await purgeHistory(context));
-      case 'show':
-      case 'history':
-      case 'pull':
-      case 'unlock': {
-        const run = { show: showState, history: showHistory, pull: pullState, unlock: unlockState };
-        const result = await run[action](context);
-        return typeof result === 'string'
-          ? { exitCode: 0, stdout: result, stderr: '' }
-          : failure(system, [result], commandRequest.colour);
-      }
-    }
+    if (!declaration.ok) return failure(system, declaration.error, colour);
+    const command = ownCommand(system, request, path);
+    return await actions[action]({
+      system,
+      path,
+      declaration: declaration.value,
+      command,
+      options,
+      colour,
+    });
   });
 }
 
-function appliedResult(
-  { system, options }: StateContext,
-  { colour }: CommandRequest,
-  applied: Applied,
+const actions: Readonly<
+  Record<StateFlags['action'], (context: StateCommand) => Promise<CommandResult>>
+> = {
+  async show(context) {
+    const { system, path, declaration, command, options, colour } = context;
+    const view = await inspectState(context);
+    if (view.ok && !options.json && (view.value.state ?? view.value.lock) === undefined)
+      return failure(system, [notApplied(system, path, declaration, command)], colour);
+    return print(context, view, (value) => (options.json ? stateJson : stateText)(context, value));
+  },
+  async history(context) {
+    const format = context.options.json ? historyJson : historyText;
+    return print(context, await readHistory(context), ({ location, versions }) =>
+      format(location, versions),
+    );
+  },
+  async rollback(context) {
+    return appliedResult(context, await rollBack(context, parseSerial(context.options.argument)));
+  },
+  async pull(context) {
+    const { cwd } = context.system;
+    const { argument: file = '-' } = context.options;
+    if (file === '-') {
+      const kind = isTerminal('stdout') ? 'terminal' : 'pipe';
+      return print(context, await pullState(context, { kind }), ({ text }) => text);
+    }
+    const path = resolve(cwd, file);
+    return print(
+      context,
+      await pullState(context, { kind: 'file', path }),
+      ({ serial, location }) =>
+        line(`wrote serial ${serial} of ${location} to ${displayName(cwd, path)}`),
+    );
+  },
+  async push(context) {
+    const { argument } = context.options;
+    if (argument === undefined)
+      throw new Misuse('state push requires the FILE of a state, or - for standard input');
+    return appliedResult(context, await pushState(context, argument));
+  },
+  async purge(context) {
+    const { value, diagnostics } = await purgeHistory(context);
+    return {
+      exitCode: value === undefined ? 1 : 0,
+      stdout: value === undefined ? '' : purgedText(value, context.options.isDryRun),
+      stderr: diagnosticsText(context.system, diagnostics, context.colour),
+    };
+  },
+  async unlock(context) {
+    const verb = context.options.isDryRun ? 'would remove' : 'removed';
+    return print(context, await unlockState(context), ({ location, holder }) =>
+      line(
+        holder === undefined
+          ? `${location} is not locked`
+          : `${verb} the lock on ${location}, ${holder}`,
+      ),
+    );
+  },
+};
+
+function parseSerial(argument: string | undefined): number {
+  if (argument === undefined)
+    throw new Misuse('state rollback requires the SERIAL of a version; `state history` lists them');
+  if (!/^[1-9]\d{0,14}$/.test(argument))
+    throw new Misuse(`state rollback expects a SERIAL, got ${JSON.stringify(argument)}`);
+  return Number(argument);
+}
+
+function line(text: string): string {
+  return `${escapeControls(text)}\n`;
+}
+
+function print<T>(
+  { system, colour }: StateCommand,
+  result: Result<T, Diagnostic>,
+  format: (value: T) => string,
 ): CommandResult {
+  return result.ok
+    ? { exitCode: 0, stdout: format(result.value), stderr: '' }
+    : failure(system, [result.error], colour);
+}
+
+function appliedResult({ system, options, colour }: StateCommand, applied: Applied): CommandResult {
   const { json, isDryRun } = options;
   const isFailed = applied.result === 'failed';
   const text = (): string =>
@@ -71,17 +156,5 @@ function appliedResult(
     exitCode: isFailed ? 1 : 0,
     stdout: json ? appliedJson([applied], isDryRun) : text(),
     stderr: diagnosticsText(system, applied.diagnostics, colour),
-  };
-}
-
-function outcomeResult(
-  { system }: StateContext,
-  { colour }: CommandRequest,
-  { value, diagnostics }: Outcome<string | undefined>,
-): CommandResult {
-  return {
-    exitCode: value === undefined ? 1 : 0,
-    stdout: value ?? '',
-    stderr: diagnosticsText(system, diagnostics, colour),
   };
 }

@@ -1,68 +1,19 @@
 /** `state show`: prints the location, serial and lock of a state, and the applied exports. */
-import type { Diagnostic } from '../../diagnostics/diagnostic.js';
-import { loadInventory } from '../../pipeline.js';
 import { holdsRedacted } from '../../secrecy/secrecy.js';
-import { backendOf, lockTime } from '../../state/backend.js';
 import { displayValue } from '../../state/changes.js';
 import { locationOfState, type StateDeclaration } from '../../state/declaration.js';
-import { describeHolder, parseRecord, staleness } from '../../state/lock-record.js';
-import { describeProtection, protectionOf, withDeclaredSecrets } from '../../state/protection.js';
-import { readState } from '../../state/read-state.js';
-import type { SlotRead } from '../../state/slot.js';
-import { sourceDigest } from '../../state/source-digest.js';
+import { describeHolder, parseRecord } from '../../state/lock-record.js';
+import { describeProtection, protectionOf } from '../../state/protection.js';
 import type { AppliedExport, State } from '../../state/state.js';
-import type { System } from '../../platform/system.js';
-import type { CommandFor } from '../../text/own-command.js';
 import { escapeControls } from '../../text/terminal.js';
 import { typeToData } from '../../types/data.js';
 import { typeText } from '../../types/type.js';
-import { notApplied } from '../../apply/own-state.js';
-import { faultOf, type StateContext } from '../../apply/state-context.js';
+import type { StateView } from '../../apply/inspect-state.js';
+import type { StateContext } from '../../apply/state-context.js';
 
-export async function showState(context: StateContext): Promise<string | Diagnostic> {
-  const { system, path, declaration, command } = context;
-  const asJson = context.options.json;
-  const read = await readState(system, declaration);
-  if (read.kind === 'broken') return read.diagnostic;
-  const lock = await readLock(system, declaration);
-  if (lock.kind === 'failed') return faultOf(declaration, lock.fault);
-  if (read.kind === 'absent' && !asJson && lock.kind === 'absent')
-    return notApplied(system, path, declaration, command);
-  const { exports, sound } = loadInventory(system, path).value;
-  const state = read.kind === 'present' ? withDeclaredSecrets(read.state, exports) : undefined;
-  const source = sound ? freshness(state, sourceDigest(system, exports)) : undefined;
-  return asJson
-    ? showJson(system, declaration, { state, source, lock })
-    : showText(system, declaration, { state, source, lock, command });
-}
-
-/** Whether the exports are declared as they were when the state was written; undefined if unknown. */
-function freshness(state: State | undefined, digest: string): Freshness {
-  if (state?.sourceDigest === undefined) return undefined;
-  return state.sourceDigest === digest ? 'current' : 'changed';
-}
-
-async function readLock(system: System, declaration: StateDeclaration): Promise<SlotRead> {
-  if (declaration.type === 'terraform') return { kind: 'absent' };
-  const opened = backendOf(system, declaration);
-  return 'fault' in opened
-    ? { kind: 'failed', fault: opened.fault }
-    : await opened.backend.lock.read();
-}
-
-type Freshness = 'current' | 'changed' | undefined;
-
-interface StateView {
-  readonly state: State | undefined;
-  readonly source: Freshness;
-  readonly lock: SlotRead;
-  readonly command: CommandFor;
-}
-
-function showText(
-  system: System,
-  declaration: StateDeclaration,
-  { state, source, lock, command }: StateView,
+export function stateText(
+  { declaration, command }: StateContext,
+  { state, source, lock }: StateView,
 ): string {
   const rows: [string, string][] = [['state', locationOfState(declaration)]];
   if (state === undefined) rows.push(['serial', 'none: nothing has been applied yet']);
@@ -80,7 +31,7 @@ function showText(
           : `changed since it was applied: run \`${command('apply')}\``,
       ]);
   }
-  rows.push(['lock', lockText(system, declaration, lock)]);
+  rows.push(['lock', lockText(lock)]);
   const exports = [...(state?.exports.values() ?? [])].map((applied) =>
     exportLine(applied, declaration),
   );
@@ -107,9 +58,9 @@ function exportData({ type, sensitive, origin, value }: AppliedExport): object {
   return { type: typeToData(type), sensitive, origin, ...(holdsRedacted(value) && secrets) };
 }
 
-function lockText(system: System, declaration: StateDeclaration, lock: SlotRead): string {
-  if (lock.kind !== 'present') return 'none';
-  const stale = staleness(system, lock.text, lockTime(system, declaration)?.());
+function lockText(lock: StateView['lock']): string {
+  if (lock === undefined) return 'none';
+  const { stale } = lock;
   const holder = describeHolder(lock.text);
   return stale === undefined
     ? holder
@@ -122,16 +73,15 @@ const staleReasons = {
   garbled: 'the lock record is unreadable',
 } as const;
 
-function showJson(
-  system: System,
-  declaration: StateDeclaration,
-  { state, source, lock }: Omit<StateView, 'command'>,
+export function stateJson(
+  { declaration }: StateContext,
+  { state, source, lock }: StateView,
 ): string {
   const exports = [...(state?.exports.values() ?? [])].map((applied) => [
     applied.name,
     exportData(applied),
   ]);
-  const record = lock.kind === 'present' ? parseRecord(lock.text) : undefined;
+  const record = lock && parseRecord(lock.text);
   const document = {
     place: locationOfState(declaration),
     type: declaration.type,
@@ -147,13 +97,13 @@ function showJson(
           source: source ?? 'unknown',
         }),
     lock:
-      lock.kind === 'present'
+      lock !== undefined
         ? {
             owner: record?.owner ?? null,
             operation: record?.operation ?? null,
             created: record?.created ?? null,
             expires: record?.expires ?? null,
-            stale: staleness(system, lock.text, lockTime(system, declaration)?.()) !== undefined,
+            stale: lock.stale !== undefined,
           }
         : null,
     exports: Object.fromEntries(exports) as object,
