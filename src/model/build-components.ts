@@ -16,11 +16,8 @@ import { boolOf, childMap, entriesOf, nonEmptyTextAt, namesOf, textAt, textOf } 
 
 const kinds = ['binaries', 'configs', 'processes'];
 
-/** The fields of a service other than its components. */
-const serviceFields = ['order', 'file'];
-
 /**
- * Builds the components in `map`. They are incomplete if a key is unknown or a section is not a
+ * Builds the components in `map`. They are incomplete if a key is unknown or `file`, or a section is not a
  * map.
  */
 export function buildComponents(
@@ -36,7 +33,7 @@ export function buildComponents(
     complete:
       complete &&
       (map?.entries.every(({ key, value }) =>
-        kinds.includes(key) ? holdsMap(value) : serviceFields.includes(key),
+        kinds.includes(key) ? holdsMap(value) : key === 'order',
       ) ??
         false),
     kinds: map ? map.entries.filter((entry) => kinds.includes(entry.key)).map(keyOf) : [],

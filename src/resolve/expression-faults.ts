@@ -73,7 +73,7 @@ export function faultCollector(
     if (recorded === undefined)
       skipped.set(text.span, {
         subject,
-        span: spanWithin(text, error),
+        text,
         error,
         last: host,
         count: 1,
@@ -81,6 +81,7 @@ export function faultCollector(
     else if (recorded.last !== host) {
       recorded.last = host;
       recorded.count++;
+      if (isFurther(error, recorded.error)) recorded.error = error;
     }
   };
   return {
@@ -139,7 +140,7 @@ function notEvaluated(
     before: `${subject} cannot be evaluated on `,
     after: `: ${error.message}`,
     help:
-      error.help ??
+      helpForFailure(text.value, error) ??
       (isToolLimitation(error) ? undefined : `${remedy}, or remove \`strict\` to skip such hosts`),
   };
 }
@@ -164,22 +165,43 @@ function notACondition(
   };
 }
 
-/** An expression that was skipped on `count` hosts, with the first error and the `last` host. */
+/** An expression that was skipped on `count` hosts, with the error to blame and the `last` host. */
 interface Skip {
   readonly subject: string;
-  readonly span: Span;
-  readonly error: ExpressionError;
+  readonly text: Spanned<string>;
+  error: ExpressionError;
   last: string;
   count: number;
 }
 
-function describeSkip({ subject, span, error }: Skip): Diagnostic {
+/**
+ * Whether evaluation got further with `error` than with `other`. Some host then has the name that
+ * `other` misses, so `error` is the better one to blame.
+ */
+export function isFurther(error: ExpressionError, other: ExpressionError): boolean {
+  return other.kind === 'undefined' && error.start > other.start;
+}
+
+/** The help of an error. An undefined word in a comparison is probably text without its quotes. */
+export function helpForFailure(expression: string, error: ExpressionError): string | undefined {
+  const word = expression.slice(error.start, error.end);
+  const isCompared =
+    /[=!]= ?$/.test(expression.slice(0, error.start)) ||
+    /^ (?:not )?in /.test(expression.slice(error.end));
+  if (error.kind !== 'undefined' || !/^\w+$/.test(word) || !isCompared) return error.help;
+  const quote = `if \`${word}\` is text, put it in quotes: \`'${word}'\``;
+  return error.help === undefined ? quote : `${quote}; or ${error.help}`;
+}
+
+function describeSkip({ subject, text, error }: Skip): Diagnostic {
   return diagnostic(
     'resolve/expression-skipped',
-    span,
+    spanWithin(text, error),
     `${subject} fails on every host and has no effect: ${error.message}`,
     {
-      help: error.help ?? 'fix or remove it; with `strict: true` this is an error',
+      help:
+        helpForFailure(text.value, error) ??
+        'fix or remove it; with `strict: true` this is an error',
     },
   );
 }

@@ -16,7 +16,7 @@ import { rawOfData } from '../expr/convert.js';
 import { byCodePoint } from '../collections/order.js';
 import { spanWithin } from '../source/span-within.js';
 import type { Spanned } from '../source/source.js';
-import { faultCollector, withoutValues } from './expression-faults.js';
+import { faultCollector, helpForFailure, isFurther, withoutValues } from './expression-faults.js';
 import { hostDescriber } from './host-list.js';
 import { composedOf, groupNames, scopeMaker, type HostScope } from './host-scope.js';
 import type { ResolvedHost, ResolvedInventory } from './resolve.js';
@@ -55,7 +55,9 @@ export function hostsWhere(
     .filter((fault) => fault.severity === 'error');
   if (!strict)
     for (const skipped of skippedByCause(failures, hosts.length)) {
-      const [{ error }] = skipped;
+      const { error } = skipped.reduce((blamed, failure) =>
+        isFurther(failure.error, blamed.error) ? failure : blamed,
+      );
       const hostText =
         skipped.length === hosts.length
           ? 'every host'
@@ -65,7 +67,7 @@ export function hostsWhere(
           'resolve/condition-skipped',
           spanWithin(condition, error),
           `the condition fails on ${hostText}: ${error.message}`,
-          { help: error.help ?? 'with `--strict` this is an error' },
+          { help: helpForFailure(condition.value, error) ?? 'with `--strict` this is an error' },
         ),
       );
     }

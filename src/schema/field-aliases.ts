@@ -110,6 +110,32 @@ export function fieldAliasHelp(
   return textAt(span) === `${name}: ${valueText}` ? advice : advice.text;
 }
 
+/** Help for a field that a group of Ansible would have, but a tag does not. */
+export function groupFieldHelp(
+  { name: tag = '' }: DataLocation,
+  field: string,
+  pointer: string,
+): string | undefined {
+  if (!fitsPointer('/tags/*', pointer)) return undefined;
+  if (field === 'hosts')
+    return `a tag does not list its hosts: write \`tags: [${tag}]\` on each of them, below the top-level \`hosts\``;
+  if (field === 'children')
+    return `a tag does not list its children: write \`includes: [${tag}]\` in each of them`;
+  return field === 'transport'
+    ? 'a tag has no transport: set it on the hosts or in `host_defaults`, or set variables such as `ansible_user` in the `vars` of the tag'
+    : undefined;
+}
+
+const connectionPlugin =
+  /^(?:winrm|psrp|paramiko(?:_ssh)?|docker|podman|buildah|kubectl|lx[cd]|incus|chroot|jail|libssh|network_cli|netconf|httpapi|aws_ssm|\w+\.\w+\.\w+)$/;
+
+/** Help for the name of a connection plugin as the `type` of a transport. */
+export function connectionTypeHelp({ name }: DataLocation, type: string): string | undefined {
+  return name === 'transport' && connectionPlugin.test(type)
+    ? `write \`type: plugin, connection: ${type}\`, and put its settings below \`options\`, as in \`options: {ansible_user: admin}\``
+    : undefined;
+}
+
 /** Finds an unknown key that is probably a misspelling or alias of the field `missing`. */
 export function misnamedField(
   location: DataLocation,

@@ -2,6 +2,7 @@
  * Validates one file against `inventory.schema.json` with ajv's compiled validator, and reports
  * each error at the offending key or value. Names are resolved later, in `check/`.
  */
+import { connectionTypeHelp, groupFieldHelp } from './field-aliases.js';
 import type { ErrorObject } from 'ajv';
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import type { Help } from '../diagnostics/suggestion.js';
@@ -172,6 +173,7 @@ function unknownFieldHelp(located: ErrorLocation, field: string, kind: FileKind)
   const allowedFields = fieldsOf(located.schema, located.node);
   const fieldHelp =
     movedFieldHelp(located, field, kind) ??
+    groupFieldHelp(located, field, located.pointer) ??
     fieldAliasHelp(located, field, located.pointer) ??
     spacedHelp(field, allowedFields);
   if (fieldHelp !== undefined) return fieldHelp;
@@ -235,7 +237,10 @@ const pluginOptions: readonly (readonly [names: RegExp, help: string])[] = [
     'write `cache: true` or `cache: {timeout: SECONDS}` below `ansible:`',
   ],
   [/^(?:default_value|trailing_separator)$/, 'put it into an item of `ansible.keyed_groups`'],
-  [/^use_(?:extra_vars|vars_plugins)$/, 'remove it: inventory-script does not support this option'],
+  [
+    /^use_(?:extra_vars|vars_plugins)$/,
+    'remove it; to use such variables in expressions, put those in a `constructed` file and pass it with a second `-i`',
+  ],
 ];
 
 /** Whether a top-level key looks like a group in Ansible's YAML inventory format. */
@@ -286,7 +291,9 @@ function unknownVariant(
     typeEntry.value,
     `unknown type \`${typeEntry.value.value}\``,
     {
-      help: valueHelp(typeEntry.value.value, variantNames(located.schema)),
+      help:
+        connectionTypeHelp(located, typeEntry.value.value) ??
+        valueHelp(typeEntry.value.value, variantNames(located.schema)),
     },
   );
 }

@@ -170,7 +170,7 @@ describe('jinja: errors point into the expression', () => {
     ],
     [
       'l | ‹random›',
-      '`random` is not available: it returns random values, but an inventory must always give the same result',
+      "`random` is not available: without a seed it is random, and with one it needs Python's generator; write it as a template in `vars`, which Ansible evaluates in the play",
     ],
     ['foo‹(›1', '`(` is not closed'],
     ['a ‹)›', 'unexpected `)`'],

@@ -68,7 +68,10 @@ function missing(
     (namedBy === undefined ? similarCommand(argument, commandNames) : undefined) ??
     (neighbour === undefined ? undefined : `\`${join(dirname(argument), neighbour)}\``);
   return diagnostic('load/not-found', nowhere, `\`${argument}\`${origin} does not exist`, {
-    help: candidate === undefined ? undefined : `did you mean ${candidate}?`,
+    help:
+      argument === 'inventory' && namedBy === undefined
+        ? `it is read as a path, not as a command: omit it, as in \`inventory-script validate\`${candidate === undefined ? '' : `, or did you mean ${candidate}?`}`
+        : candidate && `did you mean ${candidate}?`,
   });
 }
 

@@ -139,9 +139,10 @@ function leafLine(leaf: Leaf): string {
 function linesWithLosers(leaf: Leaf, originsAt: OriginsAt): string[] {
   const addition = ({ node }: Contribution): string =>
     node.kind === 'list' ? 'appended' : 'merged';
+  const first = leaf.winners.length > 1 ? 'base' : 'wins';
   const rows: (readonly [string, Contribution])[] = [
     ...leaf.winners.map(
-      (winner, index) => [index === 0 ? 'wins' : addition(winner), winner] as const,
+      (winner, index) => [index === 0 ? first : addition(winner), winner] as const,
     ),
     ...[...leaf.losers].reverse().map((loser: Loser) => [reasons[loser.reason], loser] as const),
   ];

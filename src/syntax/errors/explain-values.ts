@@ -175,6 +175,8 @@ const rewordings: readonly (readonly [RegExp, string, string])[] = [
  */
 export function explainComma({ text, refusal }: ErrorContext): Explanation | undefined {
   if (!refusal.reason.startsWith('missed comma')) return undefined;
+  const bracketed = explainBracketInWord(text, refusal.offset);
+  if (bracketed !== undefined) return bracketed;
   const key =
     text.charAt(refusal.offset) === ':'
       ? (/[^\s,[\]{}]+\s*$/.exec(
@@ -186,6 +188,23 @@ export function explainComma({ text, refusal }: ErrorContext): Explanation | und
     end: refusal.offset + 1,
     message: 'missing comma between two entries in brackets',
     help: 'put `,` between the entries, or quote the value',
+  };
+}
+
+/** Explains a word such as `db[1:3]`, whose bracket opens a list inside other brackets. */
+function explainBracketInWord(text: string, offset: number): Explanation | undefined {
+  const before = /[^\s,[\]{}"']+$/.exec(text.slice(Math.max(0, offset - maxScanLength), offset));
+  const after = /^(?:\[[^\s,[\]{}]*\][^\s,[\]{}]*)+/.exec(
+    text.slice(offset, offset + maxScanLength),
+  );
+  if (before === null || after === null || before[0].endsWith(':')) return undefined;
+  const start = offset - before[0].length;
+  const word = before[0] + after[0];
+  return {
+    start,
+    end: start + word.length,
+    message: 'inside `{…}` or `[…]`, a value that contains `[` needs quotes',
+    help: quoteValue(word),
   };
 }
 

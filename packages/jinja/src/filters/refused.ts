@@ -2,8 +2,8 @@
 import type { Definition, Definitions } from '../bind.js';
 import { fail } from '../error.js';
 
-const randomness =
-  'is not available: it returns random values, but an inventory must always give the same result';
+const inPlay = 'write it as a template in `vars`, which Ansible evaluates in the play';
+const seeded = `is not available: without a seed it is random, and with one it needs Python's generator; ${inPlay}`;
 const files =
   'is not available: it reads files on the controller, but an inventory can only use its own data';
 const environment =
@@ -29,9 +29,9 @@ function refuse(reasons: Readonly<Record<string, string>>): Definitions {
 }
 
 export const refusedFilters = refuse({
-  random: randomness,
-  shuffle: randomness,
-  password_hash: randomness,
+  random: seeded,
+  shuffle: seeded,
+  password_hash: `is not available: without a salt it is random, and with one it is not supported; ${inPlay}`,
   fileglob: files,
   realpath: files,
   expanduser: environment,
