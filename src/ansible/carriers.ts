@@ -30,6 +30,9 @@ export interface SharedValues {
 /** The prefix of every carrier's name. */
 export const carrierPrefix = 'inventory_values_';
 
+/** Host patterns match group names too, so a digest has only letters that patterns hardly contain. */
+const digestLetters = 'JQXZ';
+
 /** A carrier must list at least 1/N of all hosts; smaller sets are not worth a group. */
 const hostsPerSmallest = 1000;
 /** Up to this length, repeating a single entry on each host is about as cheap as a group. */
@@ -128,9 +131,9 @@ function carrierName(entries: readonly string[], taken: ReadonlySet<string>): st
   const text = entries.map(onOneLine).join();
   let digest = '';
   for (let start = 0; ; start++) {
-    digest += shortHash(text, hashInteger(start + 1))
-      .toString(16)
-      .padStart(8, '0');
+    const hash = shortHash(text, hashInteger(start + 1));
+    for (let shift = 30; shift >= 0; shift -= 2)
+      digest += digestLetters.charAt((hash >>> shift) & 3);
     const name = carrierPrefix + digest;
     if (start > 0 && !taken.has(name)) return name;
   }

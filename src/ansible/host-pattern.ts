@@ -11,6 +11,7 @@ import { counted } from '../text/counted.js';
 import { memo } from '../collections/memo.js';
 import type { Spanned } from '../source/source.js';
 import { nearest, didYouMean } from '../text/suggest.js';
+import { carrierPrefix } from './carriers.js';
 import { compileGlob } from './glob.js';
 import type { ReadInventory } from './read-back.js';
 
@@ -145,7 +146,27 @@ function enumerate(
     for (const host of inventory.hosts) if (matches(host)) matchedHosts.push(host);
   if (matchedHosts.length === 0 && groups.length === 0)
     diagnostics.push(noMatch(inventory, pattern));
+  if (groups.some(isCarrier) && !value.includes(carrierPrefix)) {
+    const intended = new Set(
+      groups.flatMap((group) => (isCarrier(group) ? [] : inventory.membersOf(group))),
+    );
+    const added = new Set(matchedHosts.filter((host) => !intended.has(host) && !matches(host)));
+    if (added.size > 0) diagnostics.push(carrierMatch(pattern, added.size));
+  }
   return matchedHosts;
+}
+
+function isCarrier(group: string): boolean {
+  return group.startsWith(carrierPrefix);
+}
+
+function carrierMatch({ value, span }: HostPattern, count: number): Diagnostic {
+  return diagnostic(
+    'ansible/carrier-match',
+    span,
+    `\`${value}\` also matches groups named \`${carrierPrefix}…\`, which adds ${counted(count, 'host')}`,
+    { help: 'Ansible selects them too; use a pattern that does not fit these names' },
+  );
 }
 
 function matcherOf(

@@ -26,9 +26,20 @@ export interface ReadInventory {
   membersOf(group: string): readonly string[];
 }
 
-/** Builds Ansible's view of an inventory. */
-export function readBack(resolved: ResolvedInventory): ReadInventory {
-  const outputGroups = buildGroups(resolved);
+/** Builds Ansible's view of an inventory, without the groups that carry values unless they are given. */
+export function readBack(
+  resolved: ResolvedInventory,
+  carriers: readonly Pick<ReadGroup, 'name' | 'hosts'>[] = [],
+): ReadInventory {
+  const outputGroups = [
+    ...buildGroups(resolved),
+    ...carriers.map(({ name, hosts }) => ({
+      name,
+      hosts: [...hosts],
+      children: [],
+      vars: undefined,
+    })),
+  ].sort((a, b) => byCodePoint(a.name, b.name));
   const allGroup = groupOfAll(resolved, outputGroups);
   const sources = [...outputGroups, allGroup].sort((a, b) => byCodePoint(a.name, b.name));
   const byName = new Map(sources.map((group) => [group.name, group]));

@@ -214,9 +214,9 @@ describe('names of carrier groups', () => {
 
   it('are derived from the values, and longer if another group has the same name', () => {
     const name = nameOf(new Set());
-    expect(name).to.match(/^inventory_values_[0-9a-f]{16}$/);
+    expect(name).to.match(/^inventory_values_[JQXZ]{32}$/);
     expect(nameOf(new Set(['other']))).to.equal(name);
-    expect(nameOf(new Set([name]))).to.match(new RegExp(`^${name}[0-9a-f]{8}$`));
+    expect(nameOf(new Set([name]))).to.match(new RegExp(`^${name}[JQXZ]{16}$`));
   });
 });
 

@@ -137,7 +137,7 @@ describe('explain', () => {
     const { stdout } = await runCommandLine(shared, ['explain', 'x']);
     const lines = stdout.split('\n');
     expect(lines.find((line) => line.startsWith('ntp-server.a'))).to.match(
-      /^ntp-server\.a = 1 {2}inventory\.yaml:1:\d+ {2}tag web \(order 0\) {2}on the group inventory_values_[0-9a-f]{16}$/,
+      /^ntp-server\.a = 1 {2}inventory\.yaml:1:\d+ {2}tag web \(order 0\) {2}on the group inventory_values_[JQXZ]{32}$/,
     );
     expect(lines.find((line) => line.startsWith('own'))).to.not.include('on the group');
     const json = await runCommandLine(shared, ['explain', 'x', 'ntp-server.b', '--json']);
@@ -150,7 +150,7 @@ describe('explain', () => {
     const { exitCode, stdout } = await runCommandLine(system, ['explain', 'lanst', 'vars']);
     expect(exitCode).to.equal(0);
     expect(stdout)
-      .to.match(/^ports = \[22, 80\]\n {2}wins {7}\[22\] /m)
+      .to.match(/^ports = \[22, 80\]\n {2}base {7}\[22\] /m)
       .and.match(/^ntp\.a = 1$/m);
   });
 
