@@ -52,7 +52,8 @@ function libraryPath(folder) {
     .join(':');
 }
 
-async function unpackOnce(name, listPackages) {
+/** Unpacks Debian packages into `.cache/NAME/` unless they are there, and returns that folder. */
+export async function unpackOnce(name, listPackages) {
   const folder = join(cacheRoot, name);
   if (!existsSync(folder))
     await buildFolder(

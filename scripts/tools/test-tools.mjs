@@ -8,6 +8,7 @@ import { architectures, nodeFor } from '../release/artefacts/binary.mjs';
 import { findChromium } from './chromium.mjs';
 import { findEmacs } from './emacs.mjs';
 import { findNeovim, findRecentNeovim } from './neovim.mjs';
+import { findOpenSsh } from './openssh.mjs';
 import { findEmulator, findRpm } from './package-tools.mjs';
 import { findPythonCheckers } from './python-checkers.mjs';
 import { findS3Server } from './s3-server.mjs';
@@ -18,6 +19,7 @@ const tools = {
   'ansible-core 2.16 and 2.18': () => findCores(['2.16', '2.18']),
   'ruff and mypy': () => findPythonCheckers(),
   'an S3 server': () => findS3Server(),
+  OpenSSH: () => findOpenSsh(),
   rpm: () => findRpm('rpmbuild'),
   QEMU: () => findEmulator(),
   'Node.js for the binaries': () => Promise.all(architectures.map((arch) => nodeFor(arch))),

@@ -1,6 +1,7 @@
 /** Checks that `proxy_jump: {host: NAME}` names an ssh host of the inventory and forms no cycle. */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { jumpHostOf, jumpsThroughHost, ownJump } from '../model/default-jumps.js';
+import { identifyPlugin, usesSsh } from '../model/connection.js';
 import { isWrittenBy } from '../model/host-owner.js';
 import type { Host, Inventory, Name } from '../model/inventory.js';
 import { unknownNameHelp } from '../syntax/advice.js';
@@ -62,7 +63,7 @@ function checkConnection(jump: Name, { name, definition }: Host): Diagnostic[] {
     transport?.type === 'plugin' && transport.connection?.kind === 'string'
       ? transport.connection.value
       : transport?.type;
-  if (transport === undefined || connection === undefined || /(?:^|[._])ssh$/.test(connection))
+  if (transport === undefined || connection === undefined || usesSsh(identifyPlugin(connection)))
     return [];
   return [
     diagnostic(

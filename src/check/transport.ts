@@ -12,7 +12,8 @@ import type {
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { textOf } from '../model/read.js';
 import { safeName } from '../model/safe-name.js';
-import { transportNames } from '../model/transport-names.js';
+import { connectionPlugins } from '../model/connection.js';
+import { disableDefaultHelp, transportNames } from '../model/transport-names.js';
 import { suggestName } from '../syntax/advice.js';
 import type { Entry, MapNode } from '../syntax/node.js';
 import { isIPv6 } from '../text/address.js';
@@ -109,7 +110,7 @@ function optionFault(address: string, original = address): AddressFault | undefi
   return /\s/.test(address) ? { message: `\`${original}\` contains spaces` } : undefined;
 }
 
-const addressVariables: ReadonlySet<string> = new Set(['ansible_host', 'ansible_ssh_host']);
+const addressVariables: ReadonlySet<string> = new Set(connectionPlugins.ssh.address);
 
 /** True for a variable whose value Ansible hands to ssh as the host. */
 export function isAddressVariable(name: string): boolean {
@@ -215,7 +216,7 @@ function checkClash(definition: HostDefinition): Diagnostic[] {
             },
           ],
           help: isDefault
-            ? "set that field to `null` in the host's `transport` to disable the default, or remove the variable"
+            ? `remove the variable; or, to use its value, ${disableDefaultHelp(transport, safeName(entry.key))}`
             : 'keep one of them',
         },
       ),

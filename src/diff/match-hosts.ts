@@ -3,11 +3,9 @@
  * they have the same address and no other host on either side has it.
  */
 import type { ResolvedHost, ResolvedInventory } from '../resolve/resolve.js';
+import { connectionIn, publicText } from '../resolve/connection-settings.js';
 import { receivedValues } from '../resolve/received-values.js';
-import { isSensitive } from '../secrecy/secrecy.js';
-import type { Node } from '../syntax/node.js';
 import { groupedBy } from '../collections/grouped-by.js';
-import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 
 /** A host on both sides. The names differ if it was renamed. */
 export interface HostPair {
@@ -65,21 +63,11 @@ function findRenamed(
 
 /** The address and port that Ansible uses for a host, if they are defined. */
 function addressOf(resolvedHost: ResolvedHost): string | undefined {
-  const values = receivedValues(resolvedHost);
-  const address = plainText(values.get('ansible_host'));
-  return address === undefined
+  const connection = connectionIn(receivedValues(resolvedHost));
+  const address = publicText(connection.get('address'));
+  return address === undefined || address === ''
     ? undefined
-    : `${address} ${plainText(values.get('ansible_port')) ?? ''}`;
-}
-
-function plainText(node: Node | undefined): string | undefined {
-  if (node?.kind === 'int') return String(node.value);
-  return node?.kind === 'string' &&
-    !isSensitive(node) &&
-    node.value !== '' &&
-    !holdsTemplate(node.value)
-    ? node.value
-    : undefined;
+    : `${address} ${publicText(connection.get('port')) ?? ''}`;
 }
 
 /** Returns the smallest set of moved hosts that explains the new order. */

@@ -1,5 +1,5 @@
 /** Finds hosts whose transports are the same on both sides, without computing their variables. */
-import type { Transport } from '../model/inventory.js';
+import type { Host, Transport } from '../model/inventory.js';
 import { identical } from '../resolve/unify.js';
 import type { Node } from '../syntax/node.js';
 import type { HostPair } from './match-hosts.js';
@@ -14,7 +14,18 @@ export function sameTransport({ old, new: current }: HostPair): boolean {
     before.source.path === after.source.path &&
     old.host.address === current.host.address &&
     sameNode(old.host.jump, current.host.jump) &&
+    sameImplied(old.host, current.host) &&
     sameFields(before, after)
+  );
+}
+
+function sameImplied({ implied: before = [] }: Host, { implied: after = [] }: Host): boolean {
+  return (
+    before.length === after.length &&
+    before.every(
+      ({ name, value }, index) =>
+        name === after[index]?.name && sameNode(value, after[index].value),
+    )
   );
 }
 

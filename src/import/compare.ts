@@ -5,6 +5,8 @@
  * - the children of `all`, which follow from the other groups;
  * - the order of hosts in a group.
  */
+import { carrierPrefix } from '../ansible/carriers.js';
+import { textOf } from '../model/read.js';
 import { nodeToJson } from '../model/json.js';
 import { identical } from '../resolve/unify.js';
 import type { Node } from '../syntax/node.js';
@@ -41,7 +43,7 @@ export function findDifferences(
   actual: AnsibleDocument,
 ): ImportDifference[] {
   const isCompared = (name: string): boolean =>
-    expected.groups.has(name) || !name.startsWith('inventory_values_');
+    expected.groups.has(name) || !name.startsWith(carrierPrefix);
   const isCommon = (name: string): boolean => expected.groups.has(name) && actual.groups.has(name);
   const hosts = new Set([...actual.groups.values()].flatMap((group) => group.hosts));
   const [before, after] = [directGroups(expected), directGroups(actual)];
@@ -108,9 +110,14 @@ function variableDifferences(
     else if (!identical(expected, actual)) add(name, valueDifference(name, expected, actual));
   }
   for (const name of after.keys())
-    if (!before.has(name) && !ownVariable.test(name))
+    if (!before.has(name) && !ownVariable.test(name) && !isOwnSocket(name, after.get(name)))
       add(name, `\`${name}\` is only set in the inventory`, 'inventory');
   return differences;
+}
+
+/** Whether this is the socket that a host gets if another has its address behind other jump hosts. */
+function isOwnSocket(name: string, value: Node | undefined): boolean {
+  return name === 'ansible_control_path' && /^%\(directory\)s\/\w+-?%%/.test(textOf(value) ?? '');
 }
 
 /**

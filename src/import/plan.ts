@@ -43,8 +43,8 @@ export interface PlannedTag {
 export interface PlannedHost {
   readonly name: string;
   readonly tags: readonly string[];
-  /** The host's effective `ansible_connection`, whether set on the host or on a group. */
-  readonly connection: Node | undefined;
+  /** The host's effective variables, whether set on the host or on a group. */
+  readonly effective: ReadonlyMap<string, Node> | undefined;
   readonly vars: readonly PlannedVariable[];
 }
 
@@ -126,7 +126,7 @@ function planLayers(
     hosts: order.hosts.map((name) => ({
       name,
       tags: direct.get(name) ?? [],
-      connection: inventory.final.get(name)?.get('ansible_connection'),
+      effective: inventory.final.get(name),
       vars: hostVariablesOf(name, tree.membershipOf.get(name)),
     })),
     moved,

@@ -4,6 +4,8 @@
  * result is exact: see `needed-values.ts`.
  */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
+import { groupedBy } from '../collections/grouped-by.js';
+import type { Span } from '../source/source.js';
 import type { MapNode, Entry } from '../syntax/node.js';
 import { pathText } from '../text/path-text.js';
 import { plain, removable, type Finding } from './finding.js';
@@ -40,8 +42,9 @@ export function* findIdleValues(linted: Linted): Generator<Finding | undefined> 
     }
   }
   const removableEntries = yield* findRemovable(resolved, idleValues);
+  const isInTag = tagTester(linted);
   for (const idle of idleValues) {
-    const warning = diagnosticOf(idle, trace);
+    const warning = diagnosticOf(idle, trace, isInTag);
     yield removableEntries.has(idle.entry)
       ? removable(warning, `Remove \`${pathText(idle.keys)}\``)
       : plain({
@@ -49,6 +52,17 @@ export function* findIdleValues(linted: Linted): Generator<Finding | undefined> 
           help: 'you can remove it by hand; that changes the order of keys, which matters only if plays loop over them',
         });
   }
+}
+
+/** Tells values of tags from those of hosts, transports and expressions, which no `order` beats. */
+function tagTester(linted: Linted): (span: Span) => boolean {
+  const tags = [...inventoryOf(linted).tags.values()];
+  const bySource = groupedBy(
+    tags.flatMap(({ vars }) => vars ?? []),
+    ({ source }) => source,
+  );
+  return ({ source, start }) =>
+    bySource.get(source)?.some((vars) => vars.start <= start && start < vars.end) === true;
 }
 
 interface IdleEntry {
@@ -111,6 +125,7 @@ function* findRemovable(
 function diagnosticOf(
   { entry, keys, effect, owner, isHostValue }: IdleValue,
   trace: ValueUse,
+  isInTag: (span: Span) => boolean,
 ): Diagnostic {
   const name = pathText(keys);
   if (effect === 'repeats') {
@@ -133,7 +148,10 @@ function diagnosticOf(
         winner === undefined
           ? []
           : [{ span: winner.span, message: `overridden here, e.g. on host \`${winner.host}\`` }],
-      help: 'remove it, or increase the `order` of the tag that should win',
+      help:
+        winner === undefined || isInTag(winner.span)
+          ? 'remove it, or increase the `order` of the tag that should win'
+          : 'remove it, or remove what overrides it',
     },
   );
 }

@@ -4,9 +4,11 @@ import { findDoubtfulValues } from './doubtful-values.js';
 import { findEmptyGroups } from './empty-groups.js';
 import { findEmptySections } from './empty-sections.js';
 import type { Finding } from './finding.js';
+import { findForeignTemplates } from './foreign-templates.js';
 import { findIdleValues } from './idle-values.js';
 import type { Linted } from './linted.js';
 import { findMixedScripts } from './mixed-scripts.js';
+import { findNamedJumpHosts } from './named-jump-hosts.js';
 import { findSameAddresses } from './same-address.js';
 import { findUnusedSecretSources } from './secret-sources.js';
 import { findSharedValues } from './shared-values.js';
@@ -36,4 +38,6 @@ export const lintRules: readonly LintRule[] = [
   findUnknownNames,
   findDoubtfulValues,
   findMixedScripts,
+  findNamedJumpHosts,
+  findForeignTemplates,
 ];

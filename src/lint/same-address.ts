@@ -4,12 +4,12 @@
  * addresses set by a tag or the inventory, which are meant for several hosts.
  */
 import { diagnostic } from '../diagnostics/diagnostic.js';
+import { usesSsh } from '../model/connection.js';
+import { connectionIn, publicText } from '../resolve/connection-settings.js';
 import { ownValues, receivedValues } from '../resolve/received-values.js';
 import type { ResolvedHost } from '../resolve/resolve.js';
-import { isSensitive } from '../secrecy/secrecy.js';
-import { findEntry, type Node } from '../syntax/node.js';
 import { groupedBy } from '../collections/grouped-by.js';
-import { holdsTemplate } from '@inventory-script/jinja/template-markers';
+import { textOf } from '../model/read.js';
 import { plain, type Finding } from './finding.js';
 import type { Linted } from './linted.js';
 
@@ -47,21 +47,18 @@ function findingOf(address: string, hosts: readonly ResolvedHost[]): Finding {
 
 /** The address set for this host itself, or else its name; undefined if it cannot be compared. */
 function ownAddress(resolvedHost: ResolvedHost): string | undefined {
-  const { host, tags } = resolvedHost;
-  const { transport, vars } = host.definition;
-  if (transport?.type === 'local') return undefined;
-  const address =
-    ownValues(resolvedHost).get('ansible_host') ?? (vars && findEntry(vars, 'ansible_host')?.value);
-  if (address !== undefined) return comparable(textOf(address));
-  return tags.some(
-    (tag) => tag.vars !== undefined && findEntry(tag.vars, 'ansible_host') !== undefined,
-  )
-    ? undefined
-    : comparable(host.name);
+  const { name, definition } = resolvedHost.host;
+  const address = connectionIn(receivedValues(resolvedHost)).get('address');
+  if (address === undefined) return comparable(name);
+  const isOwn =
+    [...ownValues(resolvedHost).values()].some(
+      ({ start, source }) => start === address.start && source === address.source,
+    ) || definition.vars?.entries.some(({ value }) => value === address) === true;
+  return isOwn ? comparable(publicText(address)) : undefined;
 }
 
 function comparable(address: string | undefined): string | undefined {
-  if (address === undefined || holdsTemplate(address)) return undefined;
+  if (address === undefined) return undefined;
   const plainAddress = canonicalAddress(address.toLowerCase().replace(/\.$/, ''));
   return /^(?:localhost|127\.|::1$|0\.0\.0\.0$)/.test(plainAddress) || plainAddress === ''
     ? undefined
@@ -79,26 +76,15 @@ function canonicalAddress(address: string): string {
  * for other connection types, whose addresses are not comparable.
  */
 function connectionKey(host: ResolvedHost): string | undefined {
-  const values = receivedValues(host);
-  const connection = values.get('ansible_connection');
-  const kind = connection === undefined ? 'ssh' : textOf(connection)?.replace(/^.*\./, '');
-  const port = values.get('ansible_port');
-  const number = port === undefined ? '22' : textOf(port);
-  if (
-    kind === undefined ||
-    !/^(?:ssh|smart|paramiko|paramiko_ssh|winrm|psrp)$/.test(kind) ||
-    number === undefined ||
-    number.includes('{')
-  )
+  const connection = connectionIn(receivedValues(host));
+  const { plugin, chosenBy } = connection;
+  if (plugin === 'local' || plugin === 'other') return undefined;
+  const port = connection.get('port');
+  const number = port === undefined ? '22' : publicText(port);
+  if (number === undefined || (chosenBy !== undefined && publicText(chosenBy) === undefined))
     return undefined;
-  const sshArguments = ['ansible_ssh_common_args', 'ansible_ssh_extra_args']
-    .map((name) => values.get(name))
-    .map((value) => (value === undefined ? '' : (textOf(value) ?? '?')));
-  return [/^(?:winrm|psrp)$/.test(kind) ? kind : 'ssh', number, ...sshArguments].join(' ');
-}
-
-function textOf(node: Node): string | undefined {
-  if (node.kind === 'unset' || isSensitive(node)) return undefined;
-  if (node.kind === 'string' || node.kind === 'unsafe') return node.value;
-  return node.kind === 'int' ? String(node.value) : undefined;
+  const sshArguments = (['sshArgs', 'commonArgs', 'extraArgs'] as const).map((setting) =>
+    textOf(connection.get(setting)),
+  );
+  return [usesSsh(plugin) ? 'ssh' : plugin, number, ...sshArguments].join(' ');
 }

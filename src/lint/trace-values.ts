@@ -4,6 +4,7 @@
  * with equal layers are checked once. Values that are not known yet count as used.
  */
 import type { Inventory, HostDefinition, Tag } from '../model/inventory.js';
+import { isWrittenBy } from '../model/host-owner.js';
 import { transportNames } from '../model/transport-names.js';
 import type { ResolvedHost, ResolvedInventory } from '../resolve/resolve.js';
 import { findEntry, type Entry, type MapNode } from '../syntax/node.js';
@@ -186,14 +187,9 @@ function overrideTester(
     const names = (readNames ??= findReadVariables(inventory));
     return names.has(name) || names.has('vars') || names.has('hostvars');
   };
-  return ({ host, composed: composedVariables }, name) => {
-    const { transport } = host.definition;
-    if (
-      transport !== undefined &&
-      name.startsWith('ansible_') &&
-      transportNames(transport).has(name)
-    )
-      return true;
+  return (resolvedHost, name) => {
+    const { composed: composedVariables } = resolvedHost;
+    if (name.startsWith('ansible_') && isMeantToLose(resolvedHost, name)) return true;
     if (!composed.has(name) || !composedVariables.some((variable) => variable.name === name))
       return false;
     return !isRead(name);
@@ -223,6 +219,19 @@ function findReadVariables({ ansible, vars, tags, hosts }: Inventory): ReadonlyS
     ...templates.filter(holdsTemplate).flatMap(readsOfTemplate),
   ];
   return new Set(reads.map(({ name }) => name));
+}
+
+/**
+ * Whether a host's transport overrides a variable on purpose. What a tag loses to a default, and
+ * arguments that a jump replaces, are mistakes that `validate` reports: removing them is no fix.
+ */
+function isMeantToLose({ host: { definition }, tags }: ResolvedHost, name: string): boolean {
+  const span = definition.transport && transportNames(definition.transport).get(name);
+  if (span === undefined || name === 'ansible_ssh_common_args') return false;
+  return (
+    isWrittenBy(definition, span) ||
+    !tags.some(({ vars }) => vars !== undefined && findEntry(vars, name) !== undefined)
+  );
 }
 
 /**

@@ -55,6 +55,8 @@ export interface Host {
   readonly address: string | undefined;
   /** The ssh arguments for `proxy_jump: {host: NAME}`, set during resolution. */
   readonly jump?: Node | undefined;
+  /** Further variables that the transport needs, such as aliases; set during resolution. */
+  readonly implied?: readonly { readonly name: string; readonly value: Node }[] | undefined;
 }
 
 /** A string field of a transport: a string or an opaque vault value. */

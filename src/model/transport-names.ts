@@ -25,3 +25,12 @@ export function transportNames(transport: Transport): ReadonlyMap<string, Span> 
   }
   return names;
 }
+
+/** Says how a host does without the default that sets `variable` in its `transport`. */
+export function disableDefaultHelp(transport: Transport | undefined, variable: string): string {
+  if (variable === 'ansible_connection') return 'write `transport: null` on the host';
+  const [field] = [...sshVariables].find(([, name]) => name === variable) ?? [];
+  if (transport?.type === 'ssh')
+    return `set \`${field ?? variable}: null\` in the host's transport, as in \`transport: {type: ssh, ${field ?? variable}: null}\``;
+  return `give the host a transport with the same \`type\` and \`connection\`, and \`options: {${variable}: null}\``;
+}

@@ -1,75 +1,159 @@
 /**
- * Translates `proxy_jump: {host: NAME}` into ssh arguments: `-J` with the user, address and port
- * that Ansible uses for that host, preceded by the host's own jumps. If a jump host has a key file,
- * which `-J` ignores, a `ProxyCommand` is used instead. Templates, encrypted values and composed
- * values are read from the jump host's `hostvars` during the play.
- * Loads late: only inventories with jump hosts need it.
+ * Translates `proxy_jump: {host: NAME}` into ssh arguments that reach the jump host as Ansible
+ * reaches it, preceded by the host's own jumps. Templates, encrypted values and composed values are
+ * read from the jump host's `hostvars` during the play.
  */
+import { mayBecomeTemplate } from '@inventory-script/jinja/template-markers';
+import { memo } from '../collections/memo.js';
+import { usesSsh, type Setting } from '../model/connection.js';
 import { jumpHostOf, ownJump } from '../model/default-jumps.js';
-import type { Host, Inventory } from '../model/inventory.js';
-import { textOf } from '../model/read.js';
+import type { Host, TransportField } from '../model/inventory.js';
 import { isSensitive } from '../secrecy/secrecy.js';
 import type { Node } from '../syntax/node.js';
-import { isIPv6 } from '../text/address.js';
-import { mayBecomeTemplate } from '@inventory-script/jinja/template-markers';
-import { sshArguments, type Hop, type SshValue } from './ssh-arguments.js';
-import { transportVariables } from './transport.js';
+import { fixedText, type ReadConnection, type WrittenConnection } from './connection-settings.js';
+import type { HostWarning, Warn } from './host-warnings.js';
+import { maxNestedHops, sshArguments, type Hop, type SshValue } from './ssh-arguments.js';
+import { identical } from './unify.js';
 
-/** Looks up a merged variable of a host, ignoring its transport. */
-export type VariableOf = (host: Host, name: string) => Node | undefined;
-
-/** The hops to a host in connection order, and the unknown or sensitive values that they use. */
-interface JumpRoute {
-  readonly hops: readonly Hop[];
-  readonly special: readonly Node[];
+/**
+ * The hops through `name` in connection order. `readSettings` looks up the settings of a host.
+ * Stops at a cycle or an unknown host, which are reported elsewhere.
+ */
+export function findHops(
+  name: string,
+  byName: ReadonlyMap<string, Host>,
+  readSettings: (host: Host) => (setting: Setting) => SshValue | undefined,
+): Hop[] {
+  const hops: Hop[] = [];
+  const visited = new Set<Host>();
+  for (let host = byName.get(name); host !== undefined && !visited.has(host);) {
+    visited.add(host);
+    const read = readSettings(host);
+    const jump = ownJump(host.definition);
+    const hasJump = jump !== undefined && jump.value.kind !== 'null';
+    hops.push({
+      address: read('address') ?? { text: host.name, template: '', isOptional: false },
+      user: read('user'),
+      port: read('port'),
+      keyFile: read('keyFile'),
+      hostKeyChecking: read('hostKeyChecking'),
+      timeout: read('timeout'),
+      executable: read('executable'),
+      sshArgs: read('sshArgs'),
+      commonArgs: hasJump ? undefined : read('commonArgs'),
+      extraArgs: read('extraArgs'),
+    });
+    const next = jump && jumpHostOf(jump);
+    const args = hasJump && next === undefined ? read('commonArgs') : undefined;
+    const skip = '-J '.length;
+    if (args !== undefined)
+      hops.push({
+        jumps: { ...args, text: args.text?.slice(skip), template: `${args.template}[${skip}:]` },
+      });
+    host = next && byName.get(next.name);
+  }
+  return hops.reverse();
 }
 
-const emptyRoute: JumpRoute = { hops: [], special: [] };
-
-/** Returns the hosts of `inventory`, with ssh arguments added to those that use a jump host. */
-export function addJumpArguments(inventory: Inventory, variableOf: VariableOf): readonly Host[] {
-  const byName = new Map(inventory.hosts.map((host) => [host.name, host]));
-  const composed = new Set(inventory.ansible.compose.map(({ name }) => name));
-  const routes = new Map<string, JumpRoute>();
-  /** Stops at a cycle, which is reported elsewhere. */
-  const routeThrough = (name: string, visited: ReadonlySet<string>): JumpRoute => {
-    const cached = routes.get(name);
-    const host = byName.get(name);
-    if (cached !== undefined || host === undefined || visited.has(name))
-      return cached ?? emptyRoute;
-    const before = routeTo(host, new Set([...visited, name]));
-    const { hop, special } = hopOf(host, variableOf, composed);
-    const route = { hops: [...before.hops, hop], special: [...before.special, ...special] };
-    routes.set(name, route);
-    return route;
-  };
-  const routeTo = (host: Host, visited: ReadonlySet<string>): JumpRoute => {
+/** Adds ssh arguments to the hosts that use a jump host. `composed` names computed variables. */
+export function addJumpArguments(
+  hosts: readonly Host[],
+  read: ReadConnection,
+  composed: ReadonlySet<string>,
+  warn: Warn,
+): readonly Host[] {
+  let byName: ReadonlyMap<string, Host> | undefined;
+  const routes = new Map<string, Route>();
+  const nodes = new Map<TransportField, Node | undefined>();
+  const gates = new Map<Host, WrittenConnection>();
+  return hosts.map((host) => {
     const jump = ownJump(host.definition);
-    const jumpHost = jump && jumpHostOf(jump);
-    if (jumpHost !== undefined) return routeThrough(jumpHost.name, visited);
-    if (jump === undefined || jump.value.kind === 'null') return emptyRoute;
-    const template = `${hostvarsExpression(host, 'ansible_ssh_common_args')}[${'-J '.length}:]`;
-    const jumps = { text: literalText(jump.value), template, isOptional: false };
-    return { hops: [{ jumps }], special: isUnknownOrSensitive(jump.value) ? [jump.value] : [] };
-  };
-  return inventory.hosts.map((host) => {
-    const jump = ownJump(host.definition);
-    if (jump === undefined || jumpHostOf(jump) === undefined) return host;
-    const route = routeTo(host, new Set([host.name]));
-    return { ...host, jump: argumentNode(route, sshArguments(route.hops), jump.value) };
+    const name = jump && jumpHostOf(jump)?.name;
+    if (jump === undefined || name === undefined) return host;
+    const named = (byName ??= new Map(hosts.map((candidate) => [candidate.name, candidate])));
+    const route = memo(routes, name, () => findRoute(name, named, read, composed));
+    const gate = named.get(name);
+    const warning =
+      route.args === undefined
+        ? tooManyHops(jump)
+        : gate && checkGate(jump, gate, memo(gates, gate, read), () => read(host));
+    if (warning !== undefined) warn(host, warning);
+    return { ...host, jump: memo(nodes, jump, () => argumentNode(route, jump.value)) };
   });
 }
 
-/**
- * Wraps the arguments in a node with the span of the jump. It is unknown if any part is unknown.
- */
-function argumentNode({ special }: JumpRoute, value: string, { source, start, end }: Node): Node {
+/** The arguments for a route, and the unknown or sensitive values that they use. */
+interface Route {
+  readonly args: ReturnType<typeof sshArguments>;
+  readonly special: readonly Node[];
+}
+
+function findRoute(
+  name: string,
+  byName: ReadonlyMap<string, Host>,
+  read: ReadConnection,
+  composed: ReadonlySet<string>,
+): Route {
+  const special: Node[] = [];
+  const hops = findHops(name, byName, (host) => {
+    const connection = read(host);
+    return (setting) => {
+      const value = connection.get(setting)?.value;
+      if (value !== undefined && (value.kind === 'unknown' || isSensitive(value)))
+        special.push(value);
+      return readForPlay(host, connection, setting, composed);
+    };
+  });
+  return { args: sshArguments(hops), special };
+}
+
+/** A setting of a jump host. Composed variables that could win over it are tried during the play. */
+function readForPlay(
+  { name: host }: Host,
+  connection: WrittenConnection,
+  setting: Setting,
+  composed: ReadonlySet<string>,
+): SshValue | undefined {
+  const lookUp = (variable: string): string => `hostvars['${host}']['${variable}']`;
+  const written = connection.get(setting);
+  const names = connection.variables[setting] ?? [];
+  const rivals =
+    written?.layer === 'transport'
+      ? []
+      : names.slice(Math.max(0, names.indexOf(written?.name ?? ''))).filter((n) => composed.has(n));
+  if (rivals.length === 0) {
+    const text = written && literalText(written.value, setting);
+    return written === undefined || text === ''
+      ? undefined
+      : { text, template: lookUp(written.name), isOptional: false };
+  }
+  const byDefault = setting === 'address' ? [`'${host}'`] : [];
+  const fallback = written ? [lookUp(written.name)] : byDefault;
+  return {
+    text: undefined,
+    template: [...new Set([...fallback, ...rivals.map(lookUp)])].reduce(
+      (weaker, stronger) => `(${stronger} | default(${weaker}))`,
+    ),
+    isOptional: fallback.length === 0,
+  };
+}
+
+/** A single word that could become part of a template is left to the play. */
+function literalText(value: Node, setting: Setting): string | undefined {
+  const text = fixedText(value);
+  return text !== undefined && !setting.endsWith('Args') && mayBecomeTemplate(text)
+    ? undefined
+    : text;
+}
+
+/** Wraps the arguments in a node with the span of the jump. It is unknown if any part is unknown. */
+function argumentNode({ args, special }: Route, { source, start, end }: Node): Node | undefined {
   const unknown = special.find(({ kind }) => kind === 'unknown');
   if (unknown !== undefined) return { ...unknown, source, start, end };
-  const isLiteral = !value.includes('{{ ');
+  if (args === undefined) return undefined;
   return {
-    kind: isLiteral && mayBecomeTemplate(value) ? 'unsafe' : 'string',
-    value,
+    kind: !args.isTemplate && mayBecomeTemplate(args.text) ? 'unsafe' : 'string',
+    value: args.text,
     source,
     start,
     end,
@@ -77,51 +161,43 @@ function argumentNode({ special }: JumpRoute, value: string, { source, start, en
   };
 }
 
-/** How Ansible reaches a host. */
-function hopOf(
-  host: Host,
-  variableOf: VariableOf,
-  composed: ReadonlySet<string>,
-): { readonly hop: Extract<Hop, { address: SshValue }>; readonly special: readonly Node[] } {
-  const transportValues = new Map(transportVariables(host).map(({ name, value }) => [name, value]));
-  const special: Node[] = [];
-  const partOf = (name: string): SshValue | undefined => {
-    const value = transportValues.get(name) ?? variableOf(host, name);
-    if (value !== undefined && isUnknownOrSensitive(value)) special.push(value);
-    const template = hostvarsExpression(host, name);
-    if (composed.has(name) && !transportValues.has(name))
-      return { text: undefined, template, isOptional: true };
-    if (value === undefined || value.kind === 'null') return undefined;
-    return { text: literalText(value), template, isOptional: false };
+function tooManyHops({ value }: TransportField): HostWarning {
+  return {
+    code: 'check/jump-host',
+    span: value,
+    message: (hosts) =>
+      `the route to ${hosts} has more than ${maxNestedHops} jump hosts, and some have keys or options`,
+    related: [],
+    help: 'describe the route in an ssh configuration file, and write its last jump host as a string',
   };
-  const name = { text: host.name, template: `'${host.name}'`, isOptional: false };
-  const address = partOf('ansible_host') ?? name;
-  const hop = {
-    address: address.isOptional
-      ? {
-          ...address,
-          template: `(${address.template} | default(${name.template}))`,
-          isOptional: false,
-        }
-      : address,
-    isIPv6: address.text !== undefined && isIPv6(address.text),
-    user: partOf('ansible_user'),
-    port: partOf('ansible_port'),
-    keyFile: partOf('ansible_ssh_private_key_file'),
+}
+
+/** Finds what Ansible uses to reach a jump host, but ssh cannot use for a jump. */
+function checkGate(
+  jump: TransportField,
+  { name }: Host,
+  gate: WrittenConnection,
+  readTarget: () => WrittenConnection,
+): HostWarning | undefined {
+  const warning = { code: 'resolve/jump-setting', span: jump.value } as const;
+  const { chosenBy } = gate;
+  // A transport of another type is an error of its own.
+  if (!usesSsh(gate.plugin) && chosenBy !== undefined && chosenBy.layer !== 'transport')
+    return {
+      ...warning,
+      message: (hosts) => `Ansible does not reach \`${name}\`, the jump host of ${hosts}, by ssh`,
+      related: [{ span: chosenBy.span, message: 'its connection is set here' }],
+      help: 'if it has an ssh server too, write its address as a string: `proxy_jump: admin@192.0.2.1`',
+    };
+  const secret = gate.get('keyFile') ? undefined : (gate.get('key') ?? gate.get('password'));
+  if (secret === undefined) return undefined;
+  const target = readTarget();
+  const own = target.get('key') ?? target.get('password');
+  if (own !== undefined && identical(own.value, secret.value)) return undefined;
+  return {
+    ...warning,
+    message: (hosts) => `\`${secret.name}\` of \`${name}\` is not used for the jump to ${hosts}`,
+    related: [{ span: secret.span, message: 'it is set here' }],
+    help: `ssh can only log in to a jump host with a key file or an agent: give \`${name}\` an \`identity_file\``,
   };
-  return { hop, special };
-}
-
-function isUnknownOrSensitive(value: Node): boolean {
-  return value.kind === 'unknown' || isSensitive(value);
-}
-
-function hostvarsExpression(host: Host, variable: string): string {
-  return `hostvars['${host.name}']['${variable}']`;
-}
-
-/** Returns a scalar as a string, unless it is a template or could become part of one. */
-function literalText(value: Node): string | undefined {
-  const text = value.kind === 'int' ? String(value.value) : textOf(value);
-  return text === undefined || mayBecomeTemplate(text) ? undefined : text;
 }

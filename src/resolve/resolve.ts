@@ -3,7 +3,8 @@
  * and reads no files. All errors on the selected hosts are reported in one run, once per cause.
  * Hosts with the same tags share everything derived from those tags.
  */
-import { jumpsThroughHost } from '../model/default-jumps.js';
+import { isConnectionVariable } from '../model/connection.js';
+import { ownJump } from '../model/default-jumps.js';
 import { diagnostic, hasErrors, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
 import type { Host, HostDefinition, Inventory } from '../model/inventory.js';
 import type { Node } from '../syntax/node.js';
@@ -17,7 +18,7 @@ import { construct, type Construction, type ConstructOptions } from './construct
 import { checkDeclaredVariables } from './declared-variables.js';
 import { hostDescriber } from './host-list.js';
 import { membershipsOf, type Membership } from './constructed-groups.js';
-import { addJumpArguments } from './jump-hosts.js';
+import { connectHosts, overrideComposedAliases } from './connect-hosts.js';
 import type { Path } from './overlay.js';
 import { variablePath } from './path-text.js';
 import type { ComposedVariable, ResolvedHost, ResolvedInventory } from './resolved-host.js';
@@ -62,8 +63,12 @@ export function resolveInventory(
     twin: (survivor, dropped) => void memo(twins, survivor, () => new Set<Node>()).add(dropped),
     badAppend: badAppendReporter(diagnostics),
   });
-  const inventory = original.hosts.some(({ definition }) => jumpsThroughHost(definition))
-    ? withJumps(original, merger)
+  const collect = <T>(outcome: Outcome<T>): T => {
+    pushAll(diagnostics, outcome.diagnostics);
+    return outcome.value;
+  };
+  const inventory = needsConnecting(original, merger.names)
+    ? collect(connectHosts(original, selection))
     : original;
   const members = selectHosts(inventory, selection);
   const hosts = resolveHosts(members, selection, merger);
@@ -84,7 +89,10 @@ export function resolveInventory(
     isStatic: options.isStatic,
   });
   for (const diagnostic of construction.diagnostics) diagnostics.push(diagnostic);
-  const complete = withConstructed(hosts, construction);
+  const constructed = withConstructed(hosts, construction);
+  const complete = inventory.ansible.compose.some(({ name }) => isConnectionVariable(name))
+    ? collect(overrideComposedAliases(inventory, constructed, selection))
+    : constructed;
   if (options.declared.length > 0)
     for (const diagnostic of checkDeclaredVariables(complete, { ...options, describeHosts }))
       diagnostics.push(diagnostic);
@@ -100,21 +108,19 @@ export function resolveInventory(
   };
 }
 
-/** Adds ssh arguments to hosts that use jump hosts. This merges the variables of the jump hosts. */
-function withJumps(inventory: Inventory, merger: VariableMerger): Inventory {
-  const setOf = tagSetsOf(inventory);
-  const merged = new Map<Host, readonly Variable[]>();
-  const variablesOf = (host: Host): readonly Variable[] => {
-    return memo(merged, host, () => {
-      const tagVariables = merger.ofTags(setOf(host.definition).tags);
-      return merger.settled(merger.withOwn(tagVariables, host.definition.vars));
-    });
-  };
-  const hosts = addJumpArguments(
-    inventory,
-    (host, name) => variablesOf(host).find(({ rank }) => merger.names[rank] === name)?.value,
+/** Whether any host may have a jump host, or a transport that meets one of the variables `names`. */
+function needsConnecting({ hosts }: Inventory, names: readonly string[]): boolean {
+  const written = names.filter((name) => name.startsWith('ansible_'));
+  const settings = written.filter(isConnectionVariable);
+  return (
+    settings.some((name) => name.endsWith('_args')) ||
+    hosts.some(
+      ({ definition }) =>
+        definition.transport !== undefined &&
+        ((definition.transport.type === 'plugin' ? written : settings).length > 0 ||
+          ownJump(definition) !== undefined),
+    )
   );
-  return { ...inventory, hosts };
 }
 
 const emptyConstruction: Construction = { composed: new Map(), groups: new Map(), diagnostics: [] };

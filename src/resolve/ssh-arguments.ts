@@ -4,7 +4,10 @@
  * are also passed to a shell, so only plain words are left unquoted. Values computed during the
  * play are quoted there.
  */
+import { isFalseText } from '../model/connection.js';
+import { isIPv6 } from '../text/address.js';
 import { shellWord } from '../text/shell-word.js';
+import { parseSshOptions, sshQuoted } from '../text/ssh-options.js';
 
 /** A connection setting: its literal value if known, and the expression that reads it in a play. */
 export interface SshValue {
@@ -14,26 +17,44 @@ export interface SshValue {
   readonly isOptional: boolean;
 }
 
+/** The settings with which Ansible reaches a jump host. */
+interface JumpHost {
+  readonly address: SshValue;
+  readonly user: SshValue | undefined;
+  readonly port: SshValue | undefined;
+  readonly keyFile: SshValue | undefined;
+  readonly hostKeyChecking: SshValue | undefined;
+  readonly timeout: SshValue | undefined;
+  readonly executable: SshValue | undefined;
+  readonly sshArgs: SshValue | undefined;
+  readonly commonArgs: SshValue | undefined;
+  readonly extraArgs: SshValue | undefined;
+}
+
 /** A jump host, or the user's literal `-J` value, which can only be the first hop. */
-export type Hop =
-  | { readonly jumps: SshValue }
-  | {
-      readonly address: SshValue;
-      readonly isIPv6: boolean;
-      readonly user: SshValue | undefined;
-      readonly port: SshValue | undefined;
-      readonly keyFile: SshValue | undefined;
-    };
+export type Hop = JumpHost | { readonly jumps: SshValue };
+
+/** Each nested `ProxyCommand` triples the quotes of those inside it. */
+export const maxNestedHops = 10;
 
 /** Part of a command: a literal string, or an expression that the play evaluates. */
 type ArgumentPiece = { readonly text: string } | { readonly template: string };
 
-/** Returns `-J …`, or a `ProxyCommand` if a hop has a key file or needs quoting. */
-export function sshArguments(hops: readonly Hop[]): string {
+/**
+ * Returns `-J …`, or a `ProxyCommand` if a hop has a key file or options, or needs quoting. Returns
+ * undefined if that would take more than `maxNestedHops` commands.
+ */
+export function sshArguments(
+  hops: readonly Hop[],
+): { readonly text: string; readonly isTemplate: boolean } | undefined {
   const jumps = plainJumps(hops);
-  if (jumps !== undefined) return `-J ${jumps}`;
+  if (jumps !== undefined) return { text: `-J ${jumps}`, isTemplate: false };
+  if (hops.length > maxNestedHops && plainJumps(hops.slice(0, -maxNestedHops)) === undefined)
+    return undefined;
   const command = quoted(proxyCommand(hops));
-  return `-o ProxyCommand=${'text' in command ? command.text : `{{ ${command.template} }}`}`;
+  return 'text' in command
+    ? { text: `-o ProxyCommand=${command.text}`, isTemplate: false }
+    : { text: `-o ProxyCommand={{ ${command.template} }}`, isTemplate: true };
 }
 
 /**
@@ -43,13 +64,13 @@ export function sshArguments(hops: readonly Hop[]): string {
 function plainJumps(hops: readonly Hop[]): string | undefined {
   const texts = hops.map((hop) => {
     if ('jumps' in hop) return plainText(hop.jumps, /^[\w[][\w.:@+,/[\]-]*$/);
-    const { address, isIPv6, user, port, keyFile } = hop;
+    const { address, user, port, keyFile, executable } = hop;
+    if (keyFile !== undefined || executable !== undefined || hasOptions(hop)) return undefined;
     const [host, account, number] = [address, user, port].map((part) =>
       part === undefined ? '' : plainText(part, /^[\w.:][\w.:@+-]*$/),
     );
-    if (host === undefined || account === undefined || number === undefined || keyFile)
-      return undefined;
-    return `${account && `${account}@`}${isIPv6 ? `[${host}]` : host}${number && `:${number}`}`;
+    if (host === undefined || account === undefined || number === undefined) return undefined;
+    return `${account && `${account}@`}${isIPv6(host) ? `[${host}]` : host}${number && `:${number}`}`;
   });
   return texts.includes(undefined) ? undefined : texts.join(',');
 }
@@ -64,13 +85,88 @@ function plainText({ text }: SshValue, plain: RegExp): string | undefined {
 function proxyCommand(hops: readonly Hop[]): ArgumentPiece {
   const hop = hops.at(-1);
   if (hop === undefined || 'jumps' in hop) return { text: '' };
-  const before = hops.slice(0, -1);
-  return joined([
-    { text: 'ssh' },
-    escapePercent(joined([word(hop.keyFile, ' -i '), word(hop.port, ' -p '), jumpOptions(before)])),
-    { text: ' -W "[%h]:%p" -- ' },
-    escapePercent(joined([word(hop.user, '', '@'), word(hop.address)])),
+  // ssh takes the first value of an option, so the order is Ansible's, with the user before others.
+  const isUserFirst = hasOptions(hop);
+  const options = joined([
+    optionWords(hop.sshArgs),
+    hostKeyOption(hop.hostKeyChecking),
+    keyOption(hop.keyFile),
+    word(hop.port, ' -p '),
+    word(isUserFirst ? hop.user : undefined, ' -l '),
+    word(hop.timeout, ' -o ConnectTimeout='),
+    jumpOptions(hops.slice(0, -1)),
+    optionWords(hop.commonArgs),
+    optionWords(hop.extraArgs),
   ]);
+  return joined([
+    escapePercent(program(hop.executable)),
+    escapePercent(options),
+    { text: ' -W "[%h]:%p" -- ' },
+    escapePercent(joined([word(isUserFirst ? undefined : hop.user, '', '@'), word(hop.address)])),
+  ]);
+}
+
+function hasOptions({
+  sshArgs,
+  commonArgs,
+  extraArgs,
+  hostKeyChecking,
+  timeout,
+}: JumpHost): boolean {
+  const pieces = [sshArgs, commonArgs, extraArgs].map(optionWords);
+  return (
+    timeout !== undefined ||
+    [...pieces, hostKeyOption(hostKeyChecking)].some((piece) => 'template' in piece || piece.text)
+  );
+}
+
+function program(executable: SshValue | undefined): ArgumentPiece {
+  if (executable === undefined) return { text: 'ssh' };
+  return executable.isOptional
+    ? quoted({ template: `${executable.template} | default('ssh')` })
+    : word(executable);
+}
+
+/** `-i` looks for the file before ssh has expanded tokens such as `%h`. */
+function keyOption(keyFile: SshValue | undefined): ArgumentPiece {
+  return keyFile?.text !== undefined && /%[%CdhikLlnpru]/.test(keyFile.text)
+    ? { text: ` -o ${shellWord(`IdentityFile=${sshQuoted(keyFile.text)}`)}` }
+    : word(keyFile, ' -i ');
+}
+
+function hostKeyOption(checking: SshValue | undefined): ArgumentPiece {
+  const option = ' -o StrictHostKeyChecking=no';
+  if (checking === undefined) return { text: '' };
+  if (checking.text !== undefined) return { text: isFalseText(checking.text) ? option : '' };
+  const isOff = `${checking.template} | default('') | string | lower in ['false', 'no', 'off', 'n', 'f', '0']`;
+  return { template: `('${option}' if ${isOff} else '')` };
+}
+
+/**
+ * Quotes each word of a list of arguments, which Ansible splits without a shell. Omits compression
+ * and shared connections, which are for the session and not for its tunnel.
+ */
+function optionWords(args: SshValue | undefined): ArgumentPiece {
+  if (args === undefined) return { text: '' };
+  if (args.text === undefined) return { template: `' ' ~ ${splitInPlay(args.template)}` };
+  const words = (parseSshOptions(args.text) ?? [{ words: [args.text] }])
+    .filter(
+      ({ keyword = '' }) => !/^(?:Compression|Control(?:Master|Path|Persist))$/i.test(keyword),
+    )
+    .flatMap((option) => option.words);
+  return { text: words.map((text) => ` ${shellWord(text)}`).join('') };
+}
+
+/** An expression that splits a value into words and quotes them. Character 1 stands for `\"`. */
+function splitInPlay(template: string): string {
+  const literal = (text: string): string => expression({ text });
+  return [
+    `(${template} | default('', true) | string`,
+    `replace(${literal('\\"')}, '%c' % 1)`,
+    `regex_findall(${literal(String.raw`(?:\\.|'[^']*'|"[^"]*"|\S)+`)})`,
+    `map('regex_replace', ${literal(String.raw`\\(.)|'([^']*)'|"([^"]*)"`)}, ${literal('\\1\\2\\3')})`,
+    `map('replace', '%c' % 1, '"') | map('quote') | join(' '))`,
+  ].join(' | ');
 }
 
 /** The options that route a nested `ssh` command through the preceding hops, if there are any. */

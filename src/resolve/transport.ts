@@ -21,11 +21,14 @@ export interface TransportVariable {
  * Returns a host's transport variables, sorted by name; empty if it has no transport
  * (`docs/format.md`, "Hosts").
  */
-export function transportVariables({
-  definition,
-  address,
-  jump,
-}: Host): readonly TransportVariable[] {
+export function transportVariables(host: Host): readonly TransportVariable[] {
+  const variables = writtenVariables(host);
+  if (host.implied === undefined) return variables;
+  const byName = new Map([...host.implied, ...variables].map((entry) => [entry.name, entry]));
+  return sorted([...byName.values()]);
+}
+
+function writtenVariables({ definition, address, jump }: Host): readonly TransportVariable[] {
   const { transport } = definition;
   if (transport === undefined) return [];
   const connection = (name: string, span: Span): TransportVariable => ({

@@ -1,4 +1,4 @@
-/** Splits a command line like a shell. Handles quotes and backslashes, but no expansions. */
+/** Splits a command line as Ansible does (Python's `shlex`): quotes and backslashes, but no expansions. */
 
 /** Returns the words, or undefined if a quote is not closed. */
 export function shellWords(text: string): readonly string[] | undefined {
@@ -11,7 +11,7 @@ export function shellWords(text: string): readonly string[] | undefined {
     if (match === null) return undefined;
     const [, blank, single, double, escaped, plain] = match;
     if (blank === undefined)
-      word = `${word ?? ''}${single ?? double?.replace(/\\(["\\$`])/g, '$1') ?? escaped ?? plain ?? ''}`;
+      word = `${word ?? ''}${single ?? double?.replace(/\\(["\\])/g, '$1') ?? escaped ?? plain ?? ''}`;
     else if (word !== undefined) {
       words.push(word);
       word = undefined;

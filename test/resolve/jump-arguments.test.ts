@@ -1,6 +1,7 @@
 /** The ssh arguments for a jump host are never a template by accident. */
 import { expect } from 'chai';
-import { addJumpArguments } from '../../src/resolve/jump-hosts.js';
+import { connectHosts } from '../../src/resolve/connect-hosts.js';
+import { everything } from '../../src/resolve/select.js';
 import { resolutionOf } from '../support/diff-sides.js';
 
 describe('literal arguments for a jump host', () => {
@@ -14,7 +15,22 @@ describe('literal arguments for a jump host', () => {
         `hosts: [{name: h, transport: {type: ssh, proxy_jump: {host: "${name}"}}}, {name: j}]`,
       ).resolved;
       const hosts = inventory.hosts.map((host) => (host.name === 'j' ? { ...host, name } : host));
-      const [host] = addJumpArguments({ ...inventory, hosts }, () => undefined);
+      const [host] = connectHosts({ ...inventory, hosts }, everything).value.hosts;
       expect(host?.jump).to.include({ kind }).and.have.property('value').that.includes(name);
     });
+});
+
+describe('a route with a key for each hop', () => {
+  it('is refused if its quotes would grow beyond what a command line holds', () => {
+    const hosts = Array.from({ length: 40 }, (_, index) => ({
+      name: `h${index}`,
+      transport: {
+        type: 'ssh',
+        identity_file: '/key',
+        proxy_jump: index === 0 ? 'first' : { host: `h${index - 1}` },
+      },
+    }));
+    const { diagnostics } = resolutionOf(JSON.stringify({ hosts }));
+    expect([...new Set(diagnostics.map(({ code }) => code))]).to.deep.equal(['check/jump-host']);
+  });
 });

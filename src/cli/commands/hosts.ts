@@ -3,6 +3,7 @@
  * their variables. The exit code is 1 if no hosts match.
  */
 import { resolve } from 'node:path';
+import { carrierNames } from '../../ansible/host-carriers.js';
 import { matchHosts } from '../../ansible/host-pattern.js';
 import { readBack, type ReadInventory } from '../../ansible/read-back.js';
 import { splitPattern } from '../../ansible/split-pattern.js';
@@ -186,6 +187,7 @@ interface FilteredHosts {
   readonly hosts: readonly ResolvedHost[];
   /** Returns the inventory as Ansible would read it. */
   readonly read: () => ReadInventory;
+  readonly resolveAll: () => ResolvedInventory;
   /** True if there is a filter, so that the result may be empty. */
   readonly isFiltered: boolean;
   readonly diagnostics: readonly Diagnostic[];
@@ -224,12 +226,13 @@ async function chooseHosts(
   let names: readonly string[] = [...byName.keys()];
   if (hasPattern && isValid) {
     const limits = limit === undefined ? [] : limitPatterns(system, limit, diagnostics);
+    const matched = readBack(resolved, carrierNames(resolved));
     const first =
       pattern === undefined
         ? resolved.hosts.map(({ host }) => host.name)
-        : collect(matchHosts(read(), splitPattern(argumentSource('PATTERN', pattern))));
+        : collect(matchHosts(matched, splitPattern(argumentSource('PATTERN', pattern))));
     const limitedNames =
-      limits.length === 0 ? undefined : new Set(collect(matchHosts(read(), limits)));
+      limits.length === 0 ? undefined : new Set(collect(matchHosts(matched, limits)));
     names = first.filter((name) => byName.has(name) && limitedNames?.has(name) !== false);
   }
   let hosts = names.flatMap((name) => byName.get(name) ?? []);
@@ -245,6 +248,8 @@ async function chooseHosts(
       ? collect(hostsWhere(shown, argumentSource('--where', where), strict))
       : shown.hosts,
     read,
+    resolveAll: () =>
+      selectsAll || hasPattern ? resolved : resolveHosts(loaded, everything).value,
     isFiltered: hasPattern || !selectsAll || where !== undefined,
     diagnostics,
     warnings,
@@ -284,7 +289,7 @@ function limitPatterns(
 }
 
 function render(
-  { resolved, read, hosts }: FilteredHosts,
+  { resolved, read, resolveAll, hosts }: FilteredHosts,
   { format }: HostsRequest,
   { columns, port, variables, output }: HostsOptions,
 ): HostList {
@@ -302,6 +307,7 @@ function render(
     format,
     resolved,
     read,
+    resolveAll,
     hosts,
     columns,
     port: port === undefined ? undefined : Number(port),

@@ -32,6 +32,21 @@ ansible/name-clash:
       hosts:
         - {name: legacy-db1, vars: {db_port: 3306}}
 
+ansible/carrier-match:
+  cause: >-
+    With `variables: groups`, a host pattern also matches the groups named `inventory_values_…`. Ansible then selects
+    their hosts too.
+  example: |
+    ansible: {variables: groups}
+    tags: {web: {}}
+    hosts:
+      - {name: "web[1:2]", tags: [web]}
+      - {name: invoices}
+  command: hosts inv*
+  fix: >-
+    Use a pattern that does not fit these names.
+  correctedCommand: hosts invo*
+
 ansible/no-match:
   cause: >-
     A part of a host pattern matches no host and no group. Ansible only warns about it, and the play skips the hosts that

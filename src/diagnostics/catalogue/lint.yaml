@@ -223,6 +223,36 @@ lint/same-address:
       - {name: web1, transport: {type: ssh, host: 192.0.2.7}}
       - {name: web2, transport: {type: ssh, host: 192.0.2.8}}
 
+lint/jump-host-name:
+  cause: >-
+    A `proxy_jump` string is the name of a host of the inventory. ssh gets only the name, and none of that host's settings.
+  example: |
+    hosts:
+      - {name: gw, transport: {type: ssh, host: 192.0.2.1}}
+      - {name: web1, transport: {type: ssh, proxy_jump: gw}}
+  fix: >-
+    Write `{host: NAME}`.
+  corrected: |
+    hosts:
+      - {name: gw, transport: {type: ssh, host: 192.0.2.1}}
+      - {name: web1, transport: {type: ssh, proxy_jump: {host: gw}}}
+
+lint/foreign-template:
+  cause: >-
+    A template of a service looks like one for another engine, such as Go's. Ansible renders templates as Jinja.
+  example: |
+    services:
+      app: {order: 1, configs: {main: {path: /etc/app.conf, template: {file: app.gotmpl}}}}
+    tags: {web: {services: {app: {}}}}
+    hosts: [{name: web1, tags: [web]}]
+  fix: >-
+    Rewrite the template in Jinja.
+  corrected: |
+    services:
+      app: {order: 1, configs: {main: {path: /etc/app.conf, template: {file: app.j2}}}}
+    tags: {web: {services: {app: {}}}}
+    hosts: [{name: web1, tags: [web]}]
+
 lint/empty-section:
   cause: >-
     A section or field is empty and has no effect.

@@ -246,6 +246,71 @@ resolve/compose-and-transport:
     hosts:
       - {name: web1, transport: {type: ssh, host: 192.0.2.7}}
 
+resolve/transport-alias:
+  cause: >-
+    A transport and a variable set the same thing under two names, such as `user` and `ansible_ssh_user`. Ansible would
+    prefer the variable, so it gets the transport's value. An option in `ansible_ssh_args` is not changed, and wins.
+  example: |
+    vars: {ansible_ssh_user: root}
+    hosts:
+      - {name: web1, transport: {type: ssh, user: deploy}}
+  fix: >-
+    Use the name that the transport sets, or remove one of the two.
+  corrected: |
+    vars: {ansible_user: root}
+    hosts:
+      - {name: web1, transport: {type: ssh, user: deploy}}
+
+resolve/transport-wins:
+  cause: >-
+    The transport of `host_defaults` overrides a connection variable of a tag, whatever the tag's `order`. Or
+    `proxy_jump` replaces other arguments in `ansible_ssh_common_args`.
+  example: |
+    host_defaults: {transport: {type: ssh}}
+    tags:
+      windows: {vars: {ansible_connection: winrm}}
+    hosts:
+      - {name: dc1, tags: [windows]}
+  fix: >-
+    Disable the default on these hosts with `transport: null`, or one field of it, as in `user: null`. Move arguments
+    that are needed beside a jump to `ansible_ssh_args`.
+  corrected: |
+    host_defaults: {transport: {type: ssh}}
+    tags:
+      windows: {vars: {ansible_connection: winrm}}
+    hosts:
+      - {name: dc1, tags: [windows], transport: null}
+
+resolve/jump-setting:
+  cause: >-
+    Ansible reaches a jump host in a way that ssh cannot use for a jump: with a password, a key that is not in a file,
+    or another connection plugin.
+  example: |
+    hosts:
+      - {name: gw, vars: {ansible_password: "{{ gw_password }}"}}
+      - {name: web1, transport: {type: ssh, proxy_jump: {host: gw}}}
+  fix: >-
+    Give the jump host an ssh transport with an `identity_file`, or write its address as a string.
+  corrected: |
+    hosts:
+      - {name: gw, transport: {type: ssh, identity_file: ~/.ssh/gw}}
+      - {name: web1, transport: {type: ssh, proxy_jump: {host: gw}}}
+
+resolve/shared-socket:
+  cause: >-
+    Two hosts have the same address behind different jump hosts, and would share an ssh connection. Tasks for one can
+    then run on the other.
+  example: |
+    hosts:
+      - {name: a, vars: {ansible_host: 10.0.0.1, ansible_ssh_common_args: -J gw-a}}
+      - {name: b, vars: {ansible_host: 10.0.0.1, ansible_ssh_common_args: -J gw-b}}
+  fix: >-
+    Set an `ansible_control_path` that contains the name of the host, or use `proxy_jump`, which does so for you.
+  corrected: |
+    hosts:
+      - {name: a, transport: {type: ssh, host: 10.0.0.1, proxy_jump: gw-a}}
+      - {name: b, transport: {type: ssh, host: 10.0.0.1, proxy_jump: gw-b}}
+
 resolve/keyed-group:
   cause: >-
     The key of a keyed group gives a value that cannot name a group: a number, true or false, an empty string or a

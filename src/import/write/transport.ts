@@ -4,6 +4,7 @@
  * therefore gets a transport only if it already has that variable.
  */
 import { isAbsolute, normalize } from 'node:path';
+import { connectionIn } from '../../resolve/connection-settings.js';
 import type { Node } from '../../syntax/node.js';
 import { isIPv6 } from '../../text/address.js';
 import type { Item } from '../outline/item.js';
@@ -34,10 +35,17 @@ const sshFields = new Map<string, readonly [field: string, accepts: (value: Node
 ]);
 
 /** Divides the variables of a host between its transport and its `vars`. */
-export function splitConnection({ vars, connection }: PlannedHost): Connection {
+export function splitConnection({ vars, effective }: PlannedHost): Connection {
+  const { chosenBy: connection, variables } = connectionIn(effective);
   if (connection?.kind !== 'string' || !/^\w[\w.]*$/.test(connection.value))
     return { transport: [], vars };
-  const settings = settingsOf(connection.value, vars);
+  // A transport would override the alias that Ansible prefers.
+  const hasAlias = (name: string): boolean =>
+    Object.values(variables).some(
+      (names) =>
+        names.includes(name) && names.some((other) => other !== name && effective?.has(other)),
+    );
+  const settings = settingsOf(connection.value, vars).filter(({ name }) => !hasAlias(name));
   const isSetOnHost = vars.some(({ name }) => name === 'ansible_connection');
   if (!isSetOnHost && (connection.value !== 'ssh' || settings.length === 0))
     return { transport: [], vars };

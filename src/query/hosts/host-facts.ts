@@ -3,23 +3,12 @@
  * regardless of where they are set. Secret and unknown values are withheld, with a reason.
  */
 import type { ReadInventory } from '../../ansible/read-back.js';
-import { valueReader, type HostValue } from '../../resolve/host-values.js';
+import type { PluginName, Setting } from '../../model/connection.js';
+import type { HostValue } from '../../resolve/host-values.js';
+import { evaluatedConnections } from './evaluate-connection.js';
 import type { ResolvedHost, ResolvedInventory } from '../../resolve/resolve.js';
 import { memo } from '../../collections/memo.js';
 import { byCodePoint } from '../../collections/order.js';
-
-/** The Ansible variables for each part of a connection. The first one that is set counts. */
-const sources = {
-  connection: ['ansible_connection'],
-  address: ['ansible_ssh_host', 'ansible_host'],
-  port: ['ansible_ssh_port', 'ansible_port'],
-  user: ['ansible_ssh_user', 'ansible_user'],
-  identityFile: ['ansible_ssh_private_key_file', 'ansible_private_key_file'],
-  commonArgs: ['ansible_ssh_common_args'],
-  extraArgs: ['ansible_ssh_extra_args'],
-} as const satisfies Readonly<Record<string, readonly string[]>>;
-
-export type ConnectionPart = keyof typeof sources;
 
 export interface HostFacts {
   readonly resolved: ResolvedHost;
@@ -29,7 +18,9 @@ export interface HostFacts {
   readonly services: readonly { readonly name: string; readonly state: string }[];
   /** Returns its groups except `all`, sorted by code point. */
   groups(): readonly string[];
-  connection(part: ConnectionPart): HostValue;
+  plugin(): PluginName;
+  /** A setting of the connection, or `connection` for the value of `ansible_connection`. */
+  connection(part: Setting | 'connection'): HostValue;
 }
 
 /** Returns a function that gives the facts of a host. `read` is called only if groups are needed. */
@@ -37,7 +28,7 @@ export function factsReader(
   resolved: ResolvedInventory,
   read: () => ReadInventory,
 ): (host: ResolvedHost) => HostFacts {
-  const valueOf = valueReader(resolved);
+  const connect = evaluatedConnections(resolved);
   let groups: ReadonlyMap<string, readonly string[]> | undefined;
   return (host) => ({
     resolved: host,
@@ -48,13 +39,11 @@ export function factsReader(
       state: tagService.state,
     })),
     groups: () => (groups ??= groupsByHost(read())).get(host.host.name) ?? [],
-    connection: (part) => {
-      for (const name of sources[part]) {
-        const value = valueOf(host, name);
-        if (value.kind !== 'absent') return value;
-      }
-      return { kind: 'absent' };
-    },
+    plugin: () => connect(host).plugin,
+    connection: (part) =>
+      (part === 'connection' ? connect(host).chosenBy : connect(host).get(part)) ?? {
+        kind: 'absent',
+      },
   });
 }
 

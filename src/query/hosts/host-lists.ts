@@ -20,6 +20,8 @@ export interface HostListRequest {
   readonly resolved: ResolvedInventory;
   /** The inventory as Ansible reads it. */
   readonly read: () => ReadInventory;
+  /** Resolves all hosts, for jump hosts that are not selected. */
+  readonly resolveAll: () => ResolvedInventory;
   /** The selected hosts, in order. */
   readonly hosts: readonly ResolvedHost[];
   readonly columns: readonly string[];
@@ -33,6 +35,7 @@ export function listHosts({
   format,
   resolved,
   read,
+  resolveAll,
   hosts,
   columns,
   port,
@@ -49,7 +52,7 @@ export function listHosts({
     case 'csv':
       return completeList(hostsCsv(facts, columns));
     case 'ssh-config':
-      return sshConfig(facts);
+      return sshConfig(facts, resolveAll);
     case 'hosts-file':
       return hostsFile(facts);
     case 'prometheus':

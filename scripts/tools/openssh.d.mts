@@ -1,0 +1,1 @@
+export function findOpenSsh(): Promise<string>;

@@ -1,0 +1,25 @@
+/** How Ansible connects to a host, with templates evaluated. */
+import { findConnection, type Connection } from '../../model/connection.js';
+import { valueReader, type HostValue } from '../../resolve/host-values.js';
+import { valuesByAnsibleName } from '../../resolve/received-values.js';
+import type { ResolvedHost, ResolvedInventory } from '../../resolve/resolve.js';
+import { textOf } from '../../model/read.js';
+
+/** Returns a function that gives a host's connection. An empty string hides a weaker alias. */
+export function evaluatedConnections(
+  resolved: ResolvedInventory,
+): (host: ResolvedHost) => Connection<HostValue> {
+  const read = valueReader(resolved);
+  const names = new Set(resolved.names);
+  const isEmpty = (host: ResolvedHost, name: string): boolean =>
+    names.has(name) &&
+    textOf(valuesByAnsibleName(host, resolved.inventory.ansible).get(name)) === '';
+  return (host) =>
+    findConnection(
+      (name) => {
+        const value = read(host, name);
+        return value.kind !== 'absent' || isEmpty(host, name) ? value : undefined;
+      },
+      (value) => (value.kind === 'text' ? value.text : undefined),
+    );
+}

@@ -1,0 +1,143 @@
+/**
+ * Keeps apart machines that have the same address behind different jump hosts. Ansible names the
+ * socket of a shared ssh connection after address, port and user, so the second machine would get
+ * the connection to the first. A host with `proxy_jump` gets a socket of its own; for others, and
+ * where the inventory chooses the socket, there is a warning.
+ */
+import { groupedBy } from '../collections/grouped-by.js';
+import { oncePerObject } from '../collections/memo.js';
+import { shortHash } from '../collections/short-hash.js';
+import { ownJump } from '../model/default-jumps.js';
+import type { Host } from '../model/inventory.js';
+import { textOf } from '../model/read.js';
+import { isSensitive } from '../secrecy/secrecy.js';
+import type { Node } from '../syntax/node.js';
+import { findOption, isRoute } from '../text/ssh-options.js';
+import {
+  publicText,
+  writtenOptions,
+  type ReadConnection,
+  type WrittenConnection,
+} from './connection-settings.js';
+import type { Warn } from './host-warnings.js';
+
+/** What decides which machine a host is, and which socket it gets. */
+interface Endpoint {
+  readonly host: Host;
+  /** Undefined if only a play can tell it. */
+  readonly address: string | undefined;
+  readonly port: string;
+  /** Empty for a direct connection. */
+  readonly route: string;
+  readonly isRouteSecret: boolean;
+  /** The path that the inventory chooses, if any. */
+  readonly socket: string | undefined;
+}
+
+/** Returns `ansible_control_path` for the hosts that need it. `composed` names computed variables. */
+export function separateSockets(
+  hosts: readonly Host[],
+  read: ReadConnection,
+  composed: ReadonlySet<string>,
+  warn: Warn,
+): ReadonlyMap<Host, Node> {
+  const endpoints = hosts.flatMap((host) => findEndpoint(host, read(host), composed) ?? []);
+  const paths = new Map<Host, Node>();
+  const taken = new Set<number>();
+  /** Gives the host a socket if it can have one. */
+  const separate = (endpoint: Endpoint): boolean => {
+    const jump = ownJump(endpoint.host.definition);
+    if (jump === undefined || endpoint.route === '' || endpoint.socket !== undefined) return false;
+    const { source, start, end } = jump.value;
+    const value = socketPath(endpoint, taken);
+    paths.set(endpoint.host, { kind: 'string', value, source, start, end });
+    return true;
+  };
+  if (haveSeveralRoutes(endpoints.filter(({ route }) => route !== '')))
+    for (const endpoint of endpoints) if (endpoint.address === undefined) separate(endpoint);
+  const byAddress = groupedBy(endpoints, ({ address, port }) => address && `${address} ${port}`);
+  for (const twins of byAddress.values()) {
+    if (!haveSeveralRoutes(twins)) continue;
+    const rest = twins.filter((endpoint) => !separate(endpoint));
+    for (const sharing of groupedBy(rest, ({ socket = '' }) => socket).values())
+      if (haveSeveralRoutes(sharing)) reportSharing(sharing, warn);
+  }
+  return paths;
+}
+
+/** A route with a template may differ from host to host. */
+function haveSeveralRoutes(endpoints: readonly Endpoint[]): boolean {
+  const [first] = endpoints;
+  return endpoints.some(
+    ({ route, host }) =>
+      route !== first?.route ||
+      (host !== first.host && host.jump === undefined && route.includes('{{')),
+  );
+}
+
+/** Undefined for a host whose socket no other host can get. */
+function findEndpoint(
+  host: Host,
+  connection: WrittenConnection,
+  composed: ReadonlySet<string>,
+): Endpoint | undefined {
+  if (connection.plugin !== 'ssh') return undefined;
+  const args = (['sshArgs', 'commonArgs', 'extraArgs'] as const).flatMap(
+    (setting) => connection.get(setting)?.value ?? [],
+  );
+  const option = (keyword: string): string | undefined =>
+    args.map((value) => findOption(writtenOptions(value), keyword)).find(Boolean);
+  const socket = option('ControlPath') ?? textOf(connection.get('controlPath')?.value);
+  if (option('ControlMaster') === 'no' || /^none$|%j|\{\{/.test(socket ?? '')) return undefined;
+  const written = connection.get('address');
+  if (textOf(written?.value)?.includes('inventory_hostname') === true) return undefined;
+  const isComposed =
+    written?.layer !== 'transport' &&
+    connection.variables.address?.some((name) => composed.has(name)) === true;
+  const address = written === undefined ? host.name : publicText(written.value);
+  return {
+    host,
+    address: isComposed ? undefined : address?.toLowerCase(),
+    port: publicText(connection.get('port')?.value) ?? '22',
+    route: args.map(findRoute).find(Boolean) ?? '',
+    isRouteSecret: args.some(isSensitive),
+    socket,
+  };
+}
+
+/** All of the arguments if they have a template, whose spaces would cut the option short. */
+const findRoute = oncePerObject((args: Node): string => {
+  const text = args.kind === 'vault' ? '' : (textOf(args) ?? '');
+  const route = writtenOptions(args).find(isRoute)?.value;
+  if (route === undefined || route === 'none') return '';
+  return text.includes('{{') ? text : route;
+});
+
+/** Longer addresses are hashed by ssh (`%C`), since the path of a socket has about 100 bytes. */
+const maxPlainAddress = 24;
+
+/** ssh fills in address, port and user, because a play can still change them. */
+function socketPath({ host, address, route, isRouteSecret }: Endpoint, taken: Set<number>): string {
+  let hash = shortHash(`${host.name} ${isRouteSecret ? '' : route}`);
+  while (taken.has(hash)) hash = (hash + 1) >>> 0;
+  taken.add(hash);
+  const tokens = (address?.length ?? Infinity) > maxPlainAddress ? '%%C' : '-%%h-%%p-%%r';
+  return `%(directory)s/${hash.toString(36)}${tokens}`;
+}
+
+function reportSharing(sharing: readonly Endpoint[], warn: Warn): void {
+  const [first, second] = sharing;
+  const other = sharing.find(({ route }) => route !== first?.route) ?? second;
+  if (first === undefined || other === undefined) return;
+  for (const { host } of sharing)
+    warn(host, {
+      code: 'resolve/shared-socket',
+      span: other.host.definition.name,
+      message: (hosts) =>
+        `${hosts} have the same address behind different jump hosts, but share an ssh control socket, so tasks can run on the wrong machine`,
+      related: [
+        { span: first.host.definition.name, message: `\`${first.host.name}\` is defined here` },
+      ],
+      help: `set \`ansible_control_path: "%(directory)s/{{ inventory_hostname }}-%%r"\` for them${first.socket === undefined ? '' : ', and remove any `ControlPath` from their ssh arguments'}`,
+    });
+}

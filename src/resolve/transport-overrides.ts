@@ -1,0 +1,143 @@
+/**
+ * Where a transport meets variables that set the same thing. The transport wins: an alias that
+ * Ansible would prefer gets the transport's value. An alias is never added, because it would also
+ * win over `-e ansible_user=…`. Warns wherever a value is lost that somebody probably wanted.
+ */
+import { holdsTemplate } from '@inventory-script/jinja/template-markers';
+import type { Setting } from '../model/connection.js';
+import { isWrittenBy } from '../model/host-owner.js';
+import type { Host } from '../model/inventory.js';
+import { disableDefaultHelp } from '../model/transport-names.js';
+import type { Span } from '../source/source.js';
+import { findOption, isRoute } from '../text/ssh-options.js';
+import {
+  describeOwner,
+  writtenOptions,
+  type WrittenConnection,
+  type WrittenVariable,
+} from './connection-settings.js';
+import type { HostWarning, Warn } from './host-warnings.js';
+import { transportVariables, type TransportVariable } from './transport.js';
+import { identical } from './unify.js';
+
+/** A variable that Ansible prefers to one of the transport. */
+export interface Alias {
+  readonly name: string;
+  readonly of: WrittenVariable;
+}
+
+/** The aliases that would win over a host's transport if they were set. */
+export function strongerAliases(connection: WrittenConnection): Alias[] {
+  return Object.values(connection.variables).flatMap((names) => {
+    const index = names.findLastIndex((name) => connection.inTransport(name) !== undefined);
+    const of = connection.inTransport(names[index] ?? '');
+    if (of === undefined) return [];
+    // A template may compute the value from the alias, which must then not refer to itself.
+    const { value } = of;
+    const template = value.kind === 'string' && holdsTemplate(value.value) ? value.value : '';
+    return names.slice(index + 1).flatMap((name) => (template.includes(name) ? [] : { name, of }));
+  });
+}
+
+/** Returns the aliases that the layers set, with the values of the transport. */
+export function overrideAliases(
+  host: Host,
+  connection: WrittenConnection,
+  warn: Warn,
+): TransportVariable[] {
+  return strongerAliases(connection).flatMap((alias) => {
+    const written = connection.inLayers(alias.name);
+    if (written === undefined) return [];
+    if (!identical(written.value, alias.of.value))
+      warn(host, aliasWarning(host, alias, written.span, describeOwner(written)));
+    return { name: alias.name, value: alias.of.value };
+  });
+}
+
+/** The warning for an alias that `owner` sets at `span`. */
+export function aliasWarning(
+  { definition }: Host,
+  { name, of }: Alias,
+  span: Span,
+  owner: string,
+): HostWarning {
+  const isDefault = !isWrittenBy(definition, of.span);
+  return {
+    code: 'resolve/transport-alias',
+    span,
+    message: (hosts) =>
+      `\`${name}\` of ${owner} is another name for \`${of.name}\`, and gets the value of the transport on ${hosts}`,
+    related: [place(of.span, isDefault)],
+    help: isDefault
+      ? `remove it; or, to use its value, ${disableDefaultHelp(definition.transport, of.name)}`
+      : `remove one of them; in a tag or in the inventory's \`vars\`, you can rename it to \`${of.name}\` instead`,
+  };
+}
+
+function place(span: Span, isDefault: boolean): HostWarning['related'][number] {
+  return { span, message: `${isDefault ? '`host_defaults`' : 'the transport'} sets it here` };
+}
+
+/** Warns about values of tags that a default transport overrides, and arguments that a jump drops. */
+export function reportLostValues(host: Host, connection: WrittenConnection, warn: Warn): void {
+  const { definition } = host;
+  for (const { name, value } of transportVariables(host)) {
+    const lost = findRival(name, connection);
+    if (lost === undefined || lost.layer === 'host' || identical(lost.value, value)) continue;
+    const isDefault = !isWrittenBy(definition, value);
+    const dropsArguments =
+      name === 'ansible_ssh_common_args' &&
+      definition.transport?.type === 'ssh' &&
+      !writtenOptions(lost.value).some(isRoute) &&
+      writtenOptions(lost.value).length > 0;
+    if (!dropsArguments && !(isDefault && lost.layer !== 'inventory')) continue;
+    const disable = disableDefaultHelp(definition.transport, name);
+    warn(host, {
+      code: 'resolve/transport-wins',
+      span: lost.span,
+      message: (hosts) =>
+        `\`${lost.name}\` of ${describeOwner(lost)} has no effect on ${hosts}: ${dropsArguments ? '`proxy_jump` replaces it' : 'the default transport overrides it'}`,
+      related: [place(value, isDefault)],
+      help: dropsArguments
+        ? "to keep both, move the arguments to `ansible_ssh_args`, after Ansible's default `-C -o ControlMaster=auto -o ControlPersist=60s`"
+        : `to use the tag's value, ${disable}`,
+    });
+    // The fix for the plugin removes the whole transport, and with it the other losses.
+    if (name === 'ansible_connection') return;
+  }
+}
+
+/** The variable of the layers that the transport's `name` overrides: itself, or a weaker alias. */
+function findRival(name: string, connection: WrittenConnection): WrittenVariable | undefined {
+  let rival = connection.inLayers(name);
+  for (const names of Object.values(connection.variables))
+    for (let index = names.indexOf(name) - 1; index >= 0; index--)
+      rival ??= connection.inLayers(names[index] ?? '');
+  return rival;
+}
+
+const keywords: readonly (readonly [Setting, readonly string[]])[] = [
+  ['address', ['HostName']],
+  ['port', ['Port']],
+  ['user', ['User']],
+  ['commonArgs', ['ProxyJump', 'ProxyCommand']],
+];
+
+/** Warns about options in `ansible_ssh_args`, which ssh gets first and therefore prefers. */
+export function reportEarlierOptions(host: Host, connection: WrittenConnection, warn: Warn): void {
+  const args = connection.plugin === 'ssh' ? connection.get('sshArgs') : undefined;
+  if (args === undefined) return;
+  for (const [setting, names] of keywords) {
+    const beaten = connection.get(setting);
+    const keyword = names.find((name) => findOption(writtenOptions(args.value), name));
+    if (beaten?.layer !== 'transport' || keyword === undefined) continue;
+    warn(host, {
+      code: 'resolve/transport-alias',
+      span: args.span,
+      message: (hosts) =>
+        `\`${keyword}\` in \`${args.name}\` of ${describeOwner(args)} wins over the transport on ${hosts}`,
+      related: [place(beaten.span, !isWrittenBy(host.definition, beaten.span))],
+      help: 'remove one of them: ssh takes the first value of an option, and gets these arguments first',
+    });
+  }
+}
