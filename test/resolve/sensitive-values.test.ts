@@ -139,7 +139,7 @@ for (const [origin, upstream] of [
       expect(withoutOrigins.replaceAll(/web\/\S+/g, '@')).to.equal(
         [
           'creds = "<redacted>"',
-          `  wins       "<redacted>"  @  the inventory's vars`,
+          `  base       "<redacted>"  @  the inventory's vars`,
           '  merged     {"shown": 1}  @  tag a (order 10)',
           '  merged     {"token": "<redacted>"}  @  tag b (order 10)',
           'creds.shown = 1',
