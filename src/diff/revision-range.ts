@@ -1,5 +1,6 @@
 /** Resolves revisions such as `main...HEAD` to commits, and to the files that differ between them. */
 import { resolve } from 'node:path';
+import { fail, ok, type Result } from '../collections/result.js';
 import { changedFiles } from '../git/changed-files.js';
 import {
   findRepository,
@@ -31,33 +32,33 @@ export async function resolveRange(
   system: System,
   paths: readonly string[],
   revisions: readonly string[],
-): Promise<RevisionRange | GitFailure> {
+): Promise<Result<RevisionRange, GitFailure>> {
   const lookup = await findRepository(system, resolve(system.cwd, paths[0] ?? '.'));
-  if ('problem' in lookup)
-    return { ...lookup, help: pathHelp(system, revisions[0]) ?? lookup.help };
-  const { repository } = lookup;
+  if (!lookup.ok)
+    return fail({ ...lookup.error, help: pathHelp(system, revisions[0]) ?? lookup.error.help });
+  const { repository } = lookup.value;
   const outside = paths.find(
     (path) => !isWithin(repository.root, system.realPath(resolve(system.cwd, path))),
   );
   if (outside !== undefined)
-    return { problem: `\`${outside}\` is outside the repository \`${repository.root}\`` };
+    return fail({ problem: `\`${outside}\` is outside the repository \`${repository.root}\`` });
   const comparison = comparisonOf(system, revisions, true);
   const operands = [comparison.old, comparison.new];
   if (revisions.length > 2)
-    return { problem: `expected at most two revisions, got ${revisions.join(', ')}` };
+    return fail({ problem: `expected at most two revisions, got ${revisions.join(', ')}` });
   if (operands.some((operand) => operand.kind === 'revision' && operand.path !== undefined))
-    return { problem: 'REVISION:PATH only works for a single inventory' };
+    return fail({ problem: 'REVISION:PATH only works for a single inventory' });
   const commits = await commitsOf(repository, operands, comparison.fromMergeBase);
-  if ('problem' in commits) {
-    const { unknown, help = 'to choose a file or folder, use -i PATH' } = commits;
+  if (!commits.ok) {
+    const { unknown, help = 'to choose a file or folder, use -i PATH' } = commits.error;
     return unknown === undefined
       ? commits
-      : { ...commits, help: pathHelp(system, unknown) ?? help };
+      : fail({ ...commits.error, help: pathHelp(system, unknown) ?? help });
   }
-  const [old, newCommit] = commits;
+  const [old, newCommit] = commits.value;
   if (old === undefined) throw new Error('the old side of a range is not a revision');
   const changed = await changedFiles(system, repository, old.id, newCommit?.id);
-  return 'problem' in changed ? changed : { repository, old, new: newCommit, changed };
+  return changed.ok ? ok({ repository, old, new: newCommit, changed: changed.value }) : changed;
 }
 
 /** The problem and its help on one line. */
@@ -70,18 +71,18 @@ export async function commitsOf(
   repository: Repository,
   operands: readonly DiffOperand[],
   fromMergeBase: boolean,
-): Promise<readonly (Commit | undefined)[] | GitFailure> {
+): Promise<Result<readonly (Commit | undefined)[], GitFailure>> {
   const commits: (Commit | undefined)[] = [];
   for (const operand of operands) {
     const commit =
       operand.kind === 'revision' ? await resolveRevision(repository, operand.revision) : undefined;
-    if (commit !== undefined && 'problem' in commit) return commit;
-    commits.push(commit);
+    if (commit?.ok === false) return commit;
+    commits.push(commit?.value);
   }
   const [oldCommit, newCommit] = commits;
-  if (!fromMergeBase || oldCommit === undefined || newCommit === undefined) return commits;
+  if (!fromMergeBase || oldCommit === undefined || newCommit === undefined) return ok(commits);
   const base = await mergeBase(repository, oldCommit, newCommit);
-  return 'problem' in base ? base : [base, newCommit];
+  return base.ok ? ok([base.value, newCommit]) : base;
 }
 
 /** Suggests `-i` if an argument that should be a revision is an existing path. */

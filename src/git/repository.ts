@@ -3,9 +3,11 @@
  * `System`. Failures are returned as a message with help. Revisions are not trusted: they can never become options.
  */
 import { dirname, join, sep } from 'node:path';
+import { fail, ok, type Result } from '../collections/result.js';
 import { relativePath } from '../source/relative-path.js';
-import type { ProgramRun, System } from '../platform/system.js';
+import type { System } from '../platform/system.js';
 import { nearest, didYouMean } from '../text/suggest.js';
+import { runGit, type FailedRun, type GitOptions, type GitRun } from './run-git.js';
 
 /** The reason why a Git operation failed, as a message for users. */
 export interface GitFailure {
@@ -19,10 +21,7 @@ export interface Repository {
   /** The top folder of its work tree, with links resolved. */
   readonly root: string;
   /** Runs git in that folder. */
-  readonly run: (
-    args: readonly string[],
-    options?: { readonly input?: string; readonly asBytes?: boolean },
-  ) => Promise<ProgramRun>;
+  readonly run: (args: readonly string[], options?: GitOptions) => Promise<GitRun>;
 }
 
 export interface Commit {
@@ -31,26 +30,11 @@ export interface Commit {
   readonly id: string;
 }
 
-/**
- * Variables that would point Git at a different repository than the folder's. Git sets them in
- * hooks.
- */
-const repositoryVariables = [
-  'GIT_DIR',
-  'GIT_WORK_TREE',
-  'GIT_INDEX_FILE',
-  'GIT_PREFIX',
-  'GIT_COMMON_DIR',
-  'GIT_NAMESPACE',
-  'GIT_OBJECT_DIRECTORY',
-  'GIT_ALTERNATE_OBJECT_DIRECTORIES',
-];
-
-/**
- * Makes Git print file names unescaped, and prevents it from running the repository's `fsmonitor`
- * command when it reads the index.
- */
-const settings = ['-c', 'core.quotePath=false', '-c', 'core.fsmonitor=false'];
+/** A repository, and a path relative to its root. */
+export interface PathInRepository {
+  readonly repository: Repository;
+  readonly path: string;
+}
 
 /**
  * Finds the repository that contains a path, which need not exist. Returns the repository, and the
@@ -60,59 +44,57 @@ const settings = ['-c', 'core.quotePath=false', '-c', 'core.fsmonitor=false'];
 export async function findRepository(
   system: System,
   path: string,
-): Promise<{ readonly repository: Repository; readonly path: string } | GitFailure> {
+): Promise<Result<PathInRepository, GitFailure>> {
   const result = await findEnclosing(system, path);
-  if (!('problem' in result)) return result;
+  if (result.ok) return result;
   const real = system.realPath(path);
   const realResult = real === path ? result : await findEnclosing(system, real);
-  return 'problem' in realResult ? result : realResult;
+  return realResult.ok ? realResult : result;
 }
 
 async function findEnclosing(
   system: System,
   path: string,
-): Promise<{ readonly repository: Repository; readonly path: string } | GitFailure> {
+): Promise<Result<PathInRepository, GitFailure>> {
   let folder = path;
   while (system.kindOf(folder) !== 'folder' && folder !== dirname(folder)) folder = dirname(folder);
-  const repository = await openRepository(system, folder);
-  if ('problem' in repository) return repository;
-  return {
+  const opened = await openRepository(system, folder);
+  if (!opened.ok) return opened;
+  const repository = opened.value;
+  return ok({
     repository,
     path: relativePath(repository.root, join(system.realPath(folder), relativePath(folder, path))),
-  };
+  });
 }
 
 /** The repository whose work tree contains `folder`. */
 export async function openRepository(
   system: System,
   folder: string,
-): Promise<Repository | GitFailure> {
+): Promise<Result<Repository, GitFailure>> {
   const result = await runGit(system, folder, ['rev-parse', '--show-toplevel']);
-  if ('failure' in result)
-    return {
-      problem: `cannot run git: ${result.detail}`,
-      help: 'install git, or compare two files or folders: `diff OLD NEW`',
-    };
-  if (result.exitCode !== 0) return explainNoRepository(folder, result.stderr);
-  const root = result.stdout.replace(/\n$/, '').replaceAll('/', sep);
-  return { root, run: (args, options) => runGit(system, root, args, options) };
+  if (!result.ok) return fail(explainNoRepository(folder, result.error));
+  const root = result.value.stdout.replace(/\n$/, '').replaceAll('/', sep);
+  return ok({ root, run: (args, options) => runGit(system, root, args, options) });
 }
 
 /** The commit that `revision` refers to. */
 export async function resolveRevision(
   repository: Repository,
   revision: string,
-): Promise<Commit | GitFailure> {
+): Promise<Result<Commit, GitFailure>> {
   // The search text in `:/text` runs to the end of the argument, so `^{commit}` cannot follow it.
   const name = revision.startsWith(':') ? await objectOf(repository, revision) : revision;
   const id = isOption(name) ? '' : await objectOf(repository, `${name}^{commit}`);
-  return id === '' ? explainUnknownRevision(repository, revision) : { revision, id };
+  return id === ''
+    ? fail(await explainUnknownRevision(repository, revision))
+    : ok({ revision, id });
 }
 
 /** The ID of the named object, or '' if it does not exist. */
 async function objectOf(repository: Repository, name: string): Promise<string> {
   const result = await repository.run(['rev-parse', '--verify', '--quiet', name]);
-  const id = 'failure' in result || result.exitCode !== 0 ? '' : result.stdout.trim();
+  const id = result.ok ? result.value.stdout.trim() : '';
   return /^[0-9a-f]{40,64}$/.test(id) ? id : '';
 }
 
@@ -121,37 +103,16 @@ export async function mergeBase(
   repository: Repository,
   left: Commit,
   right: Commit,
-): Promise<Commit | GitFailure> {
+): Promise<Result<Commit, GitFailure>> {
   const result = await repository.run(['merge-base', left.id, right.id]);
-  if ('failure' in result || result.exitCode !== 0)
-    return {
+  if (!result.ok)
+    return fail({
       problem: `\`${left.revision}\` and \`${right.revision}\` have no common ancestor`,
       help: 'fetch more of the history, or pass the two revisions as separate arguments',
-    };
-  return {
+    });
+  return ok({
     revision: `${left.revision}...${right.revision}`,
-    id: result.stdout.split('\n', 1)[0] ?? '',
-  };
-}
-
-/** Runs git in a folder, without prompts, locks, or the variables that hooks set. */
-export function runGit(
-  system: System,
-  folder: string,
-  args: readonly string[],
-  options: { readonly input?: string; readonly asBytes?: boolean } = {},
-): Promise<ProgramRun> {
-  const env: Record<string, string | undefined> = {
-    ...system.env,
-    LC_ALL: 'C',
-    GIT_TERMINAL_PROMPT: '0',
-    GIT_OPTIONAL_LOCKS: '0',
-  };
-  for (const name of repositoryVariables) env[name] = undefined;
-  return system.run('git', [...settings, ...args], {
-    cwd: folder,
-    env,
-    ...options,
+    id: result.value.stdout.split('\n', 1)[0] ?? '',
   });
 }
 
@@ -160,7 +121,12 @@ function isOption(revision: string): boolean {
 }
 
 /** Uses git's own message unless ours is more helpful. */
-function explainNoRepository(folder: string, message: string): GitFailure {
+function explainNoRepository(folder: string, { exitCode, detail: message }: FailedRun): GitFailure {
+  if (exitCode === undefined)
+    return {
+      problem: `cannot run git: ${message}`,
+      help: 'install git, or compare two files or folders: `diff OLD NEW`',
+    };
   if (message.includes('not a git repository'))
     return {
       problem: `\`${folder}\` is not in a git repository`,
@@ -190,7 +156,7 @@ async function explainUnknownRevision(
     };
   const lines = async (args: readonly string[]): Promise<string[]> => {
     const result = await repository.run(args);
-    return 'failure' in result ? [] : result.stdout.split('\n').filter((line) => line !== '');
+    return result.ok ? result.value.stdout.split('\n').filter((line) => line !== '') : [];
   };
   if (
     /^(?:HEAD|@)(?![\w/])/.test(revision) &&

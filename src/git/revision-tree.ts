@@ -5,6 +5,7 @@
  * `fetchMissing` then loads all such files at once.
  */
 import { join } from 'node:path';
+import { fail, ok, type Result } from '../collections/result.js';
 import type { System } from '../platform/system.js';
 import { memo } from '../collections/memo.js';
 import { decodeLeniently } from '../source/decode.js';
@@ -34,7 +35,7 @@ export async function openRevision(
   base: System,
   repository: Repository,
   commit: Commit,
-): Promise<RevisionTree | GitFailure> {
+): Promise<Result<RevisionTree, GitFailure>> {
   const tree: Tree = {
     base,
     root: repository.root,
@@ -46,9 +47,9 @@ export async function openRevision(
     failedModules: new Map(),
   };
   const failure = await list(tree, repository, commit.id, '');
-  if (failure !== undefined) return failure;
+  if (failure !== undefined) return fail(failure);
   await fetchLinks(tree);
-  return {
+  return ok({
     system: systemOf(tree, false),
     withUntracked: systemOf(tree, true),
     fetchMissing: () => fetchMissing(tree),
@@ -59,7 +60,7 @@ export async function openRevision(
       if (files.length <= maxFiles) for (const [, entry] of files) requestContent(tree, entry);
       await fetchContents(tree);
     },
-  };
+  });
 }
 
 /** Adds the files of a commit under `prefix`, which is empty or ends with a slash. */
@@ -70,9 +71,9 @@ async function list(
   prefix: string,
 ): Promise<GitFailure | undefined> {
   const listed = await repository.run(['ls-tree', '-r', '-z', '--full-tree', id]);
-  if ('failure' in listed || listed.exitCode !== 0)
+  if (!listed.ok)
     return { problem: `git cannot list the files of commit ${id} in \`${repository.root}\`` };
-  for (const line of listed.stdout.split('\0')) {
+  for (const line of listed.value.stdout.split('\0')) {
     const tab = line.indexOf('\t');
     if (tab < 0) continue;
     const [mode = '', , object = ''] = line.slice(0, tab).split(' ');
@@ -129,7 +130,8 @@ async function fetchContents(tree: Tree): Promise<void> {
       input: ids.map((id) => `${id}\n`).join(''),
       asBytes: true,
     });
-    if (!('failure' in read) && read.output !== undefined) readBatch(read.output, tree.contents);
+    const { output } = read.ok ? read.value : read.error;
+    if (output !== undefined) readBatch(output, tree.contents);
     for (const id of ids) if (!tree.contents.has(id)) tree.contents.set(id, 'missing');
   }
 }
@@ -157,9 +159,9 @@ async function openModule(tree: Tree, path: string): Promise<void> {
   const folder = join(tree.root, path);
   if (entry === undefined) return;
   const module = await openRepository(tree.base, folder);
-  const isCheckedOut = !('problem' in module) && module.root === tree.base.realPath(folder);
+  const isCheckedOut = module.ok && module.value.root === tree.base.realPath(folder);
   const failure = isCheckedOut
-    ? await list(tree, module, entry.id, `${path}/`)
+    ? await list(tree, module.value, entry.id, `${path}/`)
     : { problem: 'it is not checked out' };
   if (failure !== undefined) {
     tree.failedModules.set(

@@ -3,7 +3,7 @@
  */
 import { dirname, join } from 'node:path';
 import { relativePath } from '../source/relative-path.js';
-import type { ProgramRun, System } from '../platform/system.js';
+import type { System } from '../platform/system.js';
 import { openRepository, type Repository } from './repository.js';
 
 export type Tracking =
@@ -21,13 +21,13 @@ export type Tracking =
 export async function trackingOf(system: System, file: string): Promise<Tracking | undefined> {
   const real = system.realPath(file);
   const repository = await openRepository(system, dirname(real));
-  if ('problem' in repository)
+  if (!repository.ok)
     return isBelowGit(system, real)
-      ? { state: 'unknown', reason: repository.problem, help: repository.help }
+      ? { state: 'unknown', reason: repository.error.problem, help: repository.error.help }
       : undefined;
-  const { root } = repository;
+  const { root } = repository.value;
   const path = relativePath(root, real);
-  const state = await stateOf(repository, path);
+  const state = await stateOf(repository.value, path);
   return state === undefined
     ? { state: 'unknown', reason: `git failed in \`${root}\``, help: undefined }
     : { root, path, state };
@@ -38,16 +38,12 @@ async function stateOf(
   path: string,
 ): Promise<'tracked' | 'untracked' | 'ignored' | undefined> {
   const listed = await run(['--literal-pathspecs', 'ls-files', '-z', '--', path]);
-  if ('failure' in listed || listed.exitCode !== 0) return undefined;
-  if (listed.stdout !== '') return 'tracked';
+  if (!listed.ok) return undefined;
+  if (listed.value.stdout !== '') return 'tracked';
   // The path is not a pattern, but `:(…)` at its start would be special.
-  const ignored = exitCodeOf(await run(['check-ignore', '--quiet', '--', `./${path}`]));
-  if (ignored === undefined || ignored > 1) return undefined;
-  return ignored === 0 ? 'ignored' : 'untracked';
-}
-
-function exitCodeOf(run: ProgramRun): number | undefined {
-  return 'failure' in run ? undefined : run.exitCode;
+  const ignored = await run(['check-ignore', '--quiet', '--', `./${path}`]);
+  if (ignored.ok) return 'ignored';
+  return ignored.error.exitCode === 1 ? 'untracked' : undefined;
 }
 
 /** The `.git` of a work tree is a folder, or a file with the path of one. */

@@ -160,7 +160,10 @@ function read(tree: Tree, location: Location): FileRead {
       const bytes = tree.contents.get(location.entry.id);
       if (bytes === undefined) requestContent(tree, location.entry);
       if (bytes === undefined || bytes === 'missing')
-        return failed('io-error', `the git object ${location.entry.id} is missing`);
+        return failed(
+          'io-error',
+          `the git object ${location.entry.id} is missing; in a partial clone, fetch it with \`git cat-file -e ${location.entry.id}\``,
+        );
       return bytes.length > maxFileBytes
         ? failed('too-large', `it has ${bytes.length} bytes; the limit is ${maxFileBytes}`)
         : { bytes, stamp: { id: `git ${location.entry.id}`, changedAt: 0 } };

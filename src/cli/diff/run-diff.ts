@@ -42,6 +42,7 @@ import {
   pairInventories,
   type InventoryPair,
   type PairOptions,
+  pathOrigin,
 } from '../../diff/pair-inventories.js';
 import { commitsOf, failureText } from '../../diff/revision-range.js';
 import { cachingParser, type SideOrigin } from '../../diff/side.js';
@@ -169,21 +170,15 @@ async function originsOf(
   const paths = [old, newOperand].flatMap((side) => (side.kind === 'path' ? [side.argument] : []));
   if (paths.length > 0 && request.file !== undefined)
     return { problem: `expected one inventory, got ${request.file} and ${paths.join(' and ')}` };
-  const fromPath = (argument: string): SideOrigin => ({
-    kind: 'path',
-    name: argument,
-    commit: undefined,
-    target: resolve(system.cwd, argument),
-    tree: undefined,
-  });
   if (old.kind === 'path' && newOperand.kind === 'path')
-    return { old: fromPath(old.argument), new: fromPath(newOperand.argument) };
+    return { old: pathOrigin(system, old.argument), new: pathOrigin(system, newOperand.argument) };
   const target = targetOf(system, request, paths[0], [old, newOperand]);
-  const lookup =
+  const opened =
     target === undefined
       ? await openRepository(system, system.cwd)
       : await findRepository(system, target);
-  if ('problem' in lookup) return missingFile(system, [old, newOperand]) ?? lookup;
+  if (!opened.ok) return missingFile(system, [old, newOperand]) ?? opened.error;
+  const lookup = opened.value;
   const repository = 'repository' in lookup ? lookup.repository : lookup;
   const inRepository =
     'repository' in lookup
@@ -192,7 +187,7 @@ async function originsOf(
         operandPath(system, repository, newOperand) ??
         repository.root);
   const commits = await commitsOf(repository, [old, newOperand], fromMergeBase);
-  if ('problem' in commits) return withPathHelp(system, commits);
+  if (!commits.ok) return withPathHelp(system, commits.error);
   const originOf = async (
     operand: DiffOperand,
     commit: Commit | undefined,
@@ -209,10 +204,19 @@ async function originsOf(
     if (!isWithin(repository.root, path))
       return { problem: `\`${path}\` is outside the repository \`${repository.root}\`` };
     const tree = await openRevision(system, repository, commit);
-    if ('problem' in tree) return tree;
-    return { kind: 'revision', name: commit.revision, commit: commit.id, target: path, tree };
+    if (!tree.ok) return tree.error;
+    return {
+      kind: 'revision',
+      name: commit.revision,
+      commit: commit.id,
+      target: path,
+      tree: tree.value,
+    };
   };
-  const [before, after] = [await originOf(old, commits[0]), await originOf(newOperand, commits[1])];
+  const [before, after] = [
+    await originOf(old, commits.value[0]),
+    await originOf(newOperand, commits.value[1]),
+  ];
   if ('problem' in before) return before;
   return 'problem' in after ? after : { old: before, new: after };
 }
