@@ -3,8 +3,9 @@
  * for references. The folders are read from the new side of the diff. Errors in these inventories
  * are not reported.
  */
-import { dirname, join, resolve } from 'node:path';
-import { decodeLeniently } from '../source/decode.js';
+import { dirname, resolve } from 'node:path';
+import { searchFolders } from '../discover/search-folders.js';
+import { createFileStore } from '../load/file-store.js';
 import { isWithin } from '../source/relative-path.js';
 import type { ExportUse } from './exports.js';
 import type { GitFailure } from '../git/repository.js';
@@ -12,7 +13,6 @@ import type { RevisionTree } from '../git/revision-tree.js';
 import { loadWorkspace } from '../load/load.js';
 import type { ParseText } from '../syntax/read/parse.js';
 import type { System } from '../platform/system.js';
-import { byCodePoint } from '../collections/order.js';
 import { formatLocation } from '../source/position.js';
 import { pathFrom } from '../source/path-from.js';
 
@@ -39,41 +39,15 @@ export async function findUses(
   );
   let uses: readonly ExportUse[];
   do {
-    const inventories = [
-      ...new Set(roots.flatMap((root) => [...inventoriesBelow(files, root, [])])),
-    ].sort(byCodePoint);
+    const inventories = searchFolders(createFileStore(files, parse), roots, {
+      followsLinks: true,
+    }).paths;
     uses = inventories
       .filter((inventory) => inventory !== path)
       .flatMap((inventory) => usesIn(files, inventory, path, parse));
   } while ((await tree?.fetchMissing()) === true);
-  // Remove duplicates: an included file that declares upstreams is also found as an inventory.
+  // Remove duplicates: several inventories can include the same file.
   return [...new Map(uses.map((use) => [formatLocation(use.span), use])).values()];
-}
-
-/**
- * Yields every file with an `upstreams` or `include` section. Skips hidden folders and
- * `node_modules`.
- */
-function* inventoriesBelow(
-  files: System,
-  folder: string,
-  ancestors: readonly string[],
-): Generator<string> {
-  const real = files.realPath(folder);
-  if (ancestors.includes(real)) return;
-  for (const name of files.listFolder(folder) ?? []) {
-    const path = join(folder, name);
-    if (/\.ya?ml$/.test(name) && mayHaveUpstreams(files, path)) yield path;
-    else if (!name.startsWith('.') && name !== 'node_modules' && files.kindOf(path) === 'folder')
-      yield* inventoriesBelow(files, path, [...ancestors, real]);
-  }
-}
-
-function mayHaveUpstreams(files: System, path: string): boolean {
-  const read = files.readFile(path);
-  return (
-    'bytes' in read && /^(["']?)(?:upstreams|include)\1\s*:/m.test(decodeLeniently(read.bytes))
-  );
 }
 
 function usesIn(files: System, consumer: string, path: string, parse: ParseText): ExportUse[] {

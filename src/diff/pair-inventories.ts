@@ -3,7 +3,7 @@
  * inventories. An inventory may exist on one side only.
  */
 import { basename, dirname, join, relative, resolve } from 'node:path';
-import { ignoredFiles } from '../git/changed-files.js';
+import { ok, type Result } from '../collections/result.js';
 import {
   findRepository,
   resolveRevision,
@@ -20,7 +20,7 @@ import { displayName } from '../source/display-name.js';
 import { byCodePoint } from '../collections/order.js';
 import { affectedInventories, type AffectingFile } from '../discover/affected-inventories.js';
 import type { Scope } from '../discover/scope.js';
-import { searchFolders } from '../discover/search-folders.js';
+import { searchFolders, searchUnignored } from '../discover/search-folders.js';
 import { shareFiles } from '../discover/share-files.js';
 import { resolveRange } from './revision-range.js';
 import { findEntry, type SideOrigin } from './side.js';
@@ -76,12 +76,23 @@ export async function pairInventories(
   );
 }
 
+/** The side of a comparison that is a file or folder on disk. */
+export function pathOrigin(system: System, name: string): SideOrigin {
+  return {
+    kind: 'path',
+    name,
+    commit: undefined,
+    target: resolve(system.cwd, name),
+    tree: undefined,
+  };
+}
+
 async function isPath(system: System, word: string, prefersRevisions: boolean): Promise<boolean> {
   const path = resolve(system.cwd, word);
   if (word === '' || system.kindOf(path) === undefined) return /^\.{0,2}\//.test(word);
   if (!prefersRevisions) return true;
   const lookup = await findRepository(system, path);
-  return 'problem' in lookup || 'problem' in (await resolveRevision(lookup.repository, word));
+  return !lookup.ok || !(await resolveRevision(lookup.value.repository, word)).ok;
 }
 
 async function pairFolders(
@@ -94,22 +105,14 @@ async function pairFolders(
   for (const argument of [oldFolder, newFolder]) {
     const root = resolve(system.cwd, argument);
     if (system.kindOf(root) !== 'folder') return { problem: `\`${argument}\` is not a folder` };
-    for (const path of await searchFolders(store, [root], (folder) => ignoredFiles(system, folder)))
-      names.add(relative(root, path));
+    for (const path of await searchUnignored(store, root)) names.add(relative(root, path));
   }
   if (names.size === 0)
     return { problem: `no inventory found below \`${oldFolder}\` or \`${newFolder}\`` };
-  const originOf = (name: string): SideOrigin => ({
-    kind: 'path',
-    name,
-    commit: undefined,
-    target: resolve(system.cwd, name),
-    tree: undefined,
-  });
   return [...names].sort(byCodePoint).map((file) => ({
     file,
-    old: originOf(join(oldFolder, file)),
-    new: originOf(join(newFolder, file)),
+    old: pathOrigin(system, join(oldFolder, file)),
+    new: pathOrigin(system, join(newFolder, file)),
     causes: [],
   }));
 }
@@ -130,18 +133,19 @@ async function pairRevisions(
   { operands, isRecursive, revisions = [] }: Scope,
 ): Promise<readonly InventoryPair[] | GitFailure> {
   const { system } = reader;
-  const range = await resolveRange(system, operands, revisions);
-  if ('problem' in range) return range;
+  const resolved = await resolveRange(system, operands, revisions);
+  if (!resolved.ok) return resolved.error;
+  const range = resolved.value;
   const before = await openSnapshot(system, range.repository, range.old);
-  if ('problem' in before) return before;
+  if (!before.ok) return before.error;
   const after = await openSnapshot(system, range.repository, range.new);
-  if ('problem' in after) return after;
+  if (!after.ok) return after.error;
   const inventories = new Set<string>();
   for (const operand of operands) {
     const target = throughFolderLinks(system, resolve(system.cwd, operand));
     const paths = [
-      ...(await inventoriesAt(reader, { ...before, target }, isRecursive)),
-      ...(await inventoriesAt(reader, { ...after, target }, isRecursive)),
+      ...(await inventoriesAt(reader, { ...before.value, target }, isRecursive)),
+      ...(await inventoriesAt(reader, { ...after.value, target }, isRecursive)),
     ];
     if (paths.length === 0)
       return {
@@ -151,13 +155,13 @@ async function pairRevisions(
     for (const path of paths) inventories.add(path);
   }
   const targets = [...inventories].sort(byCodePoint);
-  const causes = await readingFrom(reader, after, (sideStore) =>
+  const causes = await readingFrom(reader, after.value, (sideStore) =>
     affectedInventories(sideStore, targets, range.changed),
   );
   return targets.map((target) => ({
     file: displayName(system.cwd, target),
-    old: { ...before, target },
-    new: { ...after, target },
+    old: { ...before.value, target },
+    new: { ...after.value, target },
     causes: causes.get(target),
   }));
 }
@@ -176,12 +180,12 @@ async function openSnapshot(
   system: System,
   repository: Repository,
   commit: Commit | undefined,
-): Promise<Snapshot | GitFailure> {
-  if (commit === undefined) return { kind: 'working tree', name: '', commit, tree: undefined };
+): Promise<Result<Snapshot, GitFailure>> {
+  if (commit === undefined) return ok({ kind: 'working tree', name: '', commit, tree: undefined });
   const tree = await openRevision(system, repository, commit);
-  return 'problem' in tree
-    ? tree
-    : { kind: 'revision', name: commit.revision, commit: commit.id, tree };
+  return tree.ok
+    ? ok({ kind: 'revision', name: commit.revision, commit: commit.id, tree: tree.value })
+    : tree;
 }
 
 async function inventoriesAt(
@@ -191,10 +195,10 @@ async function inventoriesAt(
 ): Promise<readonly string[]> {
   const { target, tree } = origin;
   if (isRecursive && (tree ?? reader).system.kindOf(target) === 'folder') {
-    const ignoredBelow =
-      tree === undefined ? (folder: string) => ignoredFiles(reader.system, folder) : undefined;
-    return await readingFrom(reader, origin, (sideStore) =>
-      searchFolders(sideStore, [target], ignoredBelow),
+    return await readingFrom(reader, origin, async (sideStore) =>
+      tree === undefined
+        ? await searchUnignored(sideStore, target)
+        : searchFolders(sideStore, [target]).paths,
     );
   }
   const entry = findEntry(reader.system, origin);

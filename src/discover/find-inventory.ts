@@ -5,6 +5,7 @@
  * reports.
  */
 import { dirname, join, resolve } from 'node:path';
+import { readBytes } from '../platform/read-bytes.js';
 import type { System } from '../platform/system.js';
 import { inventoryNames } from '../text/inventory-names.js';
 
@@ -66,8 +67,8 @@ function findNamed(
   if (kind === 'folder')
     return lookIn(system, path) ?? { cause: 'empty-folder', folder: path, namedBy };
   if (kind !== undefined) return { path };
-  const read = system.readFile(path);
-  return 'failure' in read && read.failure === 'missing'
+  const read = readBytes(system, path);
+  return !read.ok && read.error.failure === 'missing'
     ? { cause: 'missing', missingPath: path, argument, namedBy }
     : { path };
 }

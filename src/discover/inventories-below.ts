@@ -1,35 +1,19 @@
-/** Finds subfolders that contain an inventory, to suggest them if a folder has none of its own. */
-import { join } from 'node:path';
+/**
+ * Finds the inventories below a folder that has none of its own, to suggest them.
+ * Loads late: only the message about a missing inventory needs it.
+ */
+import { basename, dirname } from 'node:path';
+import { createFileStore } from '../load/file-store.js';
 import type { System } from '../platform/system.js';
-import { pushAll } from '../collections/arrays.js';
-import { inventoryNames } from '../text/inventory-names.js';
+import { isInventoryName } from './recognize.js';
+import { searchFolders } from './search-folders.js';
 
-const maxDepth = 3;
-const maxFolders = 200;
+/** A hint is not worth a long search. */
+const maxEntries = 2000;
 
-/** Returns the folders sorted by depth, then by name. Skips hidden folders and `node_modules`. */
+/** Returns what to pass to `-i` for each: its folder if that is enough. Nearer ones come first. */
 export function foldersWithInventory(system: System, folder: string): readonly string[] {
-  const matches: string[] = [];
-  let remaining = maxFolders;
-  let level: readonly string[] = [folder];
-  for (let depth = 0; depth < maxDepth && remaining > 0; depth++) {
-    level = level.flatMap((parent) => subfolders(system, parent)).slice(0, remaining);
-    remaining -= level.length;
-    pushAll(
-      matches,
-      level.filter((path) => hasInventory(system, path)),
-    );
-  }
-  return matches;
-}
-
-function subfolders(system: System, folder: string): string[] {
-  return (system.listFolder(folder) ?? [])
-    .filter((name) => !name.startsWith('.') && name !== 'node_modules')
-    .map((name) => join(folder, name))
-    .filter((path) => system.kindOf(path) === 'folder');
-}
-
-function hasInventory(system: System, folder: string): boolean {
-  return inventoryNames.some((name) => system.kindOf(join(folder, name)) === 'file');
+  const { paths } = searchFolders(createFileStore(system), [folder], { maxEntries });
+  const names = paths.map((path) => (isInventoryName(basename(path)) ? dirname(path) : path));
+  return [...new Set(names)].sort((a, b) => a.split('/').length - b.split('/').length);
 }

@@ -17,6 +17,7 @@ import { byCodePoint } from '../collections/order.js';
 import type { Span } from '../source/source.js';
 import { findingsWithAdopted } from './lint.js';
 import type { Finding, Fix } from './finding.js';
+import type { Neighbours } from './linted.js';
 import { lintOptionsFor, type RelatedInventories } from './neighbours.js';
 import { editsFor } from './removal-edits.js';
 
@@ -29,6 +30,7 @@ export interface Fixed {
   readonly resolution: Resolution;
   /** The remaining findings. */
   readonly left: readonly Finding[];
+  readonly neighbours: Neighbours;
 }
 
 type FixableFinding = Finding & { readonly fix: Fix };
@@ -91,6 +93,7 @@ export function fixInventory(
         done: done.sort(byLocation),
         resolution,
         left,
+        neighbours: options.neighbours,
       };
     for (const candidate of accepted)
       done.push({ span: originalSpanOf(candidate), title: candidate.fix.title });

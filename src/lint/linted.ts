@@ -13,6 +13,8 @@ export interface Neighbours {
   readonly resolutions: readonly Resolution[];
   /** True if all consumers were specified, so that anything they do not use can be reported. */
   readonly isComplete: boolean;
+  /** True if the search stopped at its limit. All included files then count as shared. */
+  readonly isCutShort?: boolean;
   /** Inventories that cannot be read or have errors. They might use anything. */
   readonly broken: readonly string[];
   /** The real paths of this inventory's files that a broken neighbour may also read. */

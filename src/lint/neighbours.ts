@@ -3,8 +3,11 @@
  * given with `--consumers`. If this inventory includes other files, also searches its own folder
  * and subfolders. Reads through the `System`.
  */
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
+import { searchFolders } from '../discover/search-folders.js';
+import { createFileStore } from '../load/file-store.js';
 import { resolvePath, type Resolution } from '../pipeline.js';
+import { readBytes } from '../platform/read-bytes.js';
 import { everything } from '../resolve/select.js';
 import { decodeLeniently } from '../source/decode.js';
 import type { ParseText } from '../syntax/read/parse.js';
@@ -14,9 +17,11 @@ import { isWithin } from '../source/relative-path.js';
 import { runSteps } from '../collections/steps.js';
 import type { Neighbours, LintedOptions } from './linted.js';
 
-/** The maximum folder depth and number of files for each search. */
-const nearbyLimits = { depth: 3, files: 300 };
-const consumerLimits = { depth: 8, files: 5000 };
+/** How many files and folders are searched. Beyond that, included files count as shared. */
+const maxSearchedEntries = 100_000;
+
+/** What commands report if `isCutShort` is set. */
+export const cutShortNote = `skipped included files, because the search for other inventories stopped at its limit of ${maxSearchedEntries} files and folders`;
 
 /** Options for finding neighbours. `parse` lets the caller reuse the trees of unchanged files. */
 export interface NeighbourOptions {
@@ -47,17 +52,20 @@ function* findNeighbours(
   const entry = system.realPath(loaded.inventory.path);
   const inventoryFolder = dirname(entry);
   const included = new Set([...ownPaths].filter((path) => path !== entry));
-  const paths = new Set<string>();
-  if (loaded.workspace.files.some(({ path }) => system.realPath(path) !== entry))
-    collect(system, inventoryFolder, nearbyLimits, paths);
-  for (const folder of consumers) collect(system, folder, consumerLimits, paths);
+  const hasParts = loaded.workspace.documents.length > 1;
+  const search = searchFolders(
+    createFileStore(system, parse),
+    [...(hasParts ? [inventoryFolder] : []), ...consumers],
+    { followsLinks: true, maxEntries: maxSearchedEntries },
+  );
+  const paths = new Set(search.paths);
   const localFiles = new Set([...included].filter((path) => isWithin(inventoryFolder, path)));
   for (const path of peersReading(localFiles, peers)) paths.add(path);
   const resolutions: Resolution[] = [];
   const broken: string[] = [];
-  const shared = new Set<string>();
+  const shared = new Set(search.isComplete ? [] : included);
   for (const path of paths) {
-    if (ownPaths.has(system.realPath(path)) || !looksLikeInventory(system, path)) continue;
+    if (ownPaths.has(system.realPath(path)) || !mayNameFiles(system, path)) continue;
     const resolution =
       peers?.system === system
         ? peers.resolve(path)
@@ -66,7 +74,10 @@ function* findNeighbours(
     const common = resolution.loaded.workspace.documents
       .map(({ source }) => system.realPath(source.path))
       .filter((realPath) => included.has(realPath));
-    if (common.length === 0 && !hasUpstreamAt(system, resolution, inventoryFolder)) continue;
+    // The files that an unreadable inventory names are unknown.
+    const isUnreadable = resolution.loaded.workspace.files.length === 0;
+    if (common.length === 0 && !isUnreadable && !hasUpstreamAt(system, resolution, inventoryFolder))
+      continue;
     if (resolution.valid) resolutions.push(resolution);
     else {
       broken.push(path);
@@ -74,7 +85,13 @@ function* findNeighbours(
         shared.add(sharedPath);
     }
   }
-  return { resolutions, isComplete: consumers.length > 0, broken, shared };
+  return {
+    resolutions,
+    isComplete: consumers.length > 0 && search.isComplete,
+    isCutShort: !search.isComplete,
+    broken,
+    shared,
+  };
 }
 
 /** Returns the peers that read one of `files`, which must be real paths. */
@@ -109,8 +126,8 @@ export function* lintOptionSteps(
   options: NeighbourOptions,
 ): Generator<undefined, LintedOptions> {
   const read = (path: string): string | undefined => {
-    const file = system.readFile(path);
-    return 'failure' in file ? undefined : decodeLeniently(file.bytes);
+    const file = readBytes(system, path);
+    return file.ok ? decodeLeniently(file.value) : undefined;
   };
   return {
     neighbours: yield* findNeighbours(system, resolution, options),
@@ -127,38 +144,8 @@ function hasUpstreamAt(system: System, { loaded }: Resolution, folder: string): 
   );
 }
 
-/** Collects the YAML files below a folder, skipping hidden folders and `node_modules`. */
-function collect(
-  system: System,
-  folder: string,
-  limits: typeof nearbyLimits,
-  paths: Set<string>,
-): void {
-  let remaining = limits.files;
-  const visit = (path: string, depth: number): void => {
-    for (const name of system.listFolder(path) ?? []) {
-      if (remaining <= 0) return;
-      if (name.startsWith('.') || name === 'node_modules') continue;
-      const childPath = join(path, name);
-      if (/\.ya?ml$/.test(name)) {
-        remaining--;
-        if (system.kindOf(childPath) === 'file') paths.add(childPath);
-      } else if (depth > 0 && !/\.[a-z0-9]+$/i.test(name) && system.kindOf(childPath) === 'folder')
-        visit(childPath, depth - 1);
-    }
-  };
-  visit(folder, limits.depth);
-}
-
-const blockPattern =
-  /^["']?(?:plugin["']?[ \t]*:[ \t]*["']?inventory-script|include["']?[ \t]*:|upstreams["']?[ \t]*:)/m;
-const flowPattern =
-  /[{,]\s*["']?(?:plugin["']?\s*:\s*["']?inventory-script|include["']?\s*:|upstreams["']?\s*:)/;
-
-/** True if a file looks like an inventory of this format, or includes or uses others. */
-function looksLikeInventory(system: System, path: string): boolean {
-  const read = system.readFile(path);
-  if ('failure' in read) return false;
-  const text = decodeLeniently(read.bytes);
-  return (/^\s*\{/.test(text) ? flowPattern : blockPattern).test(text);
+/** False for an inventory that is known to read no other file, and so need not be resolved. */
+function mayNameFiles(system: System, path: string): boolean {
+  const read = readBytes(system, path);
+  return !read.ok || /\b(?:include|upstreams|file)\b/.test(decodeLeniently(read.value));
 }

@@ -11,6 +11,7 @@ import {
   type InitializeParams,
   type InitializeResult,
 } from 'vscode-languageserver/node';
+import { hasOwnSection } from '../discover/recognize.js';
 import { nodeSystem, overlay, type System } from '../platform/system.js';
 import { connect, type Channel } from './protocol/channel.js';
 import { Client } from './protocol/client.js';
@@ -19,7 +20,6 @@ import { followWorkspace } from './protocol/follow-workspace.js';
 import { guardHandlers } from './protocol/guard-handlers.js';
 import { observeDisk } from './session/observe-disk.js';
 import { createPaths, type Paths } from './protocol/paths.js';
-import { hasOwnSection } from './session/recognize.js';
 import { RequestQueue } from './protocol/request-queue.js';
 import { Scheduler, type ScheduledWork } from './session/scheduler.js';
 import { serveFeatures, capabilities } from './protocol/serve-features.js';

@@ -223,7 +223,7 @@ describe('locateInventory', () => {
         file: 'net',
       },
       expectedMessage: 'folder `net` does not contain `inventory.yaml` or `inventory.yml`',
-      help: "specify one of these inventories: `-i 'net/a b'`, `-i net/staging`, `-i net/eu/west`",
+      help: "specify one of these inventories: `-i 'net/a b'`, `-i net/staging`, `-i net/eu/west`, `-i net/services/app.yaml`",
     },
     {
       title: 'nothing, and names the inventories below the working directory',

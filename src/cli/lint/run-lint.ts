@@ -7,7 +7,8 @@
 import type { Diagnostic } from '../../diagnostics/diagnostic.js';
 import { editedFiles, type EditedFiles } from '../../fix/edited-files.js';
 import { fixInventory, type FixRun } from '../../lint/fix.js';
-import { lintOptionsFor, type RelatedInventories } from '../../lint/neighbours.js';
+import type { Neighbours } from '../../lint/linted.js';
+import { lintOptionsFor, type RelatedInventories, cutShortNote } from '../../lint/neighbours.js';
 import { findingsWithAdopted } from '../../lint/lint.js';
 import { createFileStore, type FileStore } from '../../load/file-store.js';
 import { validatePath, type Resolution } from '../../pipeline.js';
@@ -133,10 +134,9 @@ function check(
   const options = lintOptionsFor(system, resolution, consumers, peers);
   const findings = findingsWithAdopted(resolution, options);
   const removable = findings.filter(({ fix }) => fix !== undefined).length;
-  const broken = options.neighbours.broken.map((path) => displayName(system.cwd, path)).join(', ');
   const hint =
     (removable === 0 ? '' : `; --fix may remove ${removable}`) +
-    (broken === '' ? '' : `; skipped anything that ${broken} may use, because it has errors`);
+    describeSkipped(system, options.neighbours);
   const { valid, loaded } = resolution;
   const file = displayName(system.cwd, loaded.workspace.path);
   const diagnostics = findings.map(({ diagnostic }) =>
@@ -144,6 +144,15 @@ function check(
   );
   const line = `${file}: ${summary(valid, diagnostics)}${valid ? hint : ''}`;
   return { file, diagnostics, lines: [line], fields: { fixed: undefined } };
+}
+
+/** Says why parts of the inventory were not judged; empty if all were. */
+function describeSkipped(system: System, { broken, isCutShort = false }: Neighbours): string {
+  const names = broken.map((path) => displayName(system.cwd, path)).join(', ');
+  return (
+    (names === '' ? '' : `; skipped anything that ${names} may use, because it has errors`) +
+    (isCutShort ? `; ${cutShortNote}` : '')
+  );
 }
 
 /** Computes the fixed files, and the report to print once they are written. */
@@ -158,6 +167,7 @@ function planFixes(
     done,
     resolution: { valid },
     left,
+    neighbours,
   } = fixInventory(system, path, consumers, run);
   const file = displayName(system.cwd, path);
   const diagnostics = left.map(({ diagnostic }) => (strict ? asStrict(diagnostic) : diagnostic));
@@ -165,7 +175,7 @@ function planFixes(
   const head = done.length === 0 ? 'nothing to remove; ' : `${verb} ${done.length}; remaining: `;
   const lines = [
     ...done.map(({ span, title }) => `${formatLocation(span)}: ${title.replace(/^Remove/, verb)}`),
-    `${file}: ${valid ? head : ''}${summary(valid, diagnostics)}`,
+    `${file}: ${valid ? head : ''}${summary(valid, diagnostics)}${valid ? describeSkipped(system, neighbours) : ''}`,
   ];
   return { report: { file, diagnostics, lines, fields: { fixed: done.length } }, edited };
 }

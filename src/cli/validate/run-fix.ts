@@ -5,7 +5,7 @@
  */
 import { applySuggestions, type FixOutcome, type SkippedFix } from '../../fix/apply-suggestions.js';
 import { changeOf, hasSecret, unifiedDiff } from '../../fix/changed-lines.js';
-import { lintOptionsFor } from '../../lint/neighbours.js';
+import { lintOptionsFor, cutShortNote } from '../../lint/neighbours.js';
 import { resolvePath } from '../../pipeline.js';
 import type { System } from '../../platform/system.js';
 import { counted } from '../../text/counted.js';
@@ -41,8 +41,13 @@ export async function runFix(
   validate: (system: System) => Promise<CheckReport>,
 ): Promise<CommandResult> {
   const { isDryRun, format } = request;
-  const { paths, neighbours } = await inventoriesOf(system, request);
-  const outcome = applySuggestions(system, paths, neighbours);
+  const { paths, neighbours, isCutShort } = await inventoriesOf(system, request);
+  const outcome = applySuggestions(
+    system,
+    paths,
+    neighbours,
+    isCutShort ? system.realPath(paths[0] ?? '') : undefined,
+  );
   const failure = isDryRun ? undefined : await writeFixed(system, outcome.files);
   if (failure !== undefined)
     return checkResult(system, request, {
@@ -61,6 +66,7 @@ export async function runFix(
           (fix) => `${formatLocation(fix.diagnostic.span)}: not fixed: ${reasonOf(fix)}`,
         ),
       ),
+      ...(isCutShort ? [cutShortNote] : []),
       summary(outcome, isDryRun),
       ...report.lines,
     ],
@@ -98,22 +104,32 @@ function withDiff(
 async function inventoriesOf(
   system: System,
   request: FixRequest,
-): Promise<Record<'paths' | 'neighbours', readonly string[]>> {
-  if (request.scope !== undefined) {
-    const { paths, allPaths } = await chooseInventories(system, request.scope);
-    return { paths, neighbours: allPaths };
-  }
-  const located = locateInventory(system, request);
-  if (!located.ok) return { paths: [], neighbours: [] };
-  const { resolutions, broken } = lintOptionsFor(
-    system,
-    resolvePath(system, located.value),
-    [],
-  ).neighbours;
+): Promise<Record<'paths' | 'neighbours', readonly string[]> & { readonly isCutShort: boolean }> {
+  const { paths, allPaths } = await chosenPaths(system, request);
+  if (request.scope?.isRecursive === true)
+    return { paths, neighbours: allPaths, isCutShort: false };
+  const searches = paths.map(
+    (path) => lintOptionsFor(system, resolvePath(system, path), []).neighbours,
+  );
+  const nearby = searches.flatMap(({ resolutions, broken }) => [
+    ...resolutions.map(({ loaded }) => loaded.workspace.path),
+    ...broken,
+  ]);
   return {
-    paths: [located.value],
-    neighbours: [...resolutions.map(({ loaded }) => loaded.workspace.path), ...broken],
+    paths,
+    neighbours: [...new Set([...allPaths, ...nearby])],
+    isCutShort: searches.some(({ isCutShort }) => isCutShort === true),
   };
+}
+
+async function chosenPaths(
+  system: System,
+  request: FixRequest,
+): Promise<Record<'paths' | 'allPaths', readonly string[]>> {
+  if (request.scope !== undefined) return await chooseInventories(system, request.scope);
+  const located = locateInventory(system, request);
+  const paths = located.ok ? [located.value] : [];
+  return { paths, allPaths: paths };
 }
 
 function appliedLines(outcome: FixOutcome, isDryRun: boolean): string[] {

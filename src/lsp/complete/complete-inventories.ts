@@ -2,14 +2,15 @@
  * Completes whole relative paths: nearby inventories for `source`, and includable files for
  * `include`.
  */
-import { basename, dirname, join, relative, resolve, sep } from 'node:path';
+import { basename, dirname, relative, resolve, sep } from 'node:path';
+import { isInventoryName, readForSearch, recognize } from '../../discover/recognize.js';
+import { walkFolders } from '../../discover/walk-folders.js';
 import { workTreeOf } from '../../git/work-tree.js';
 import { isPlainText, quoted } from '../../syntax/format/scalar-style.js';
 import type { System } from '../../platform/system.js';
 import { candidate, type Candidate, type CompletionContext } from './candidate.js';
 import { isWithin } from '../../source/relative-path.js';
-import { isSearched, isYaml, readText } from '../session/find-inventories.js';
-import { isIncludable, isInventoryName, isMarkedEntry } from '../session/recognize.js';
+import { isIncludable } from '../session/recognize.js';
 import type { CompletionTarget } from './completion-target.js';
 
 const maxEntries = 5000;
@@ -35,8 +36,8 @@ export function completeInventories(
   const isEligible = (path: string): boolean => {
     if (isSource !== isInventoryName(basename(path)) || taken.has(system.realPath(path)))
       return false;
-    const text = readText(system, path) ?? '';
-    return isSource ? isMarkedEntry(path, text) : isIncludable(text);
+    const text = readForSearch(system, path);
+    return isSource ? recognize(path, text) === 'marked' : isIncludable(text);
   };
   const typedFolder = resolve(folder, target.before.replace(/[^/]*$/, ''));
   const candidates: Candidate[] = [];
@@ -67,20 +68,11 @@ function topOf(system: System, folder: string): string {
   return folder !== root && isWithin(root, folder) ? root : dirname(folder);
 }
 
-/** Yields the YAML files under `start`, then those under each parent folder up to `top`. */
-function* yamlFilesAround(system: System, start: string, top: string): Generator<string> {
-  const folders = new Set([start]);
-  const visited = new Set<string>();
-  let entryCount = 0;
-  for (const folder of folders) {
-    if (visited.has(system.realPath(folder))) continue;
-    visited.add(system.realPath(folder));
-    for (const name of (system.listFolder(folder) ?? []).filter(isSearched)) {
-      if (++entryCount > maxEntries) return;
-      const path = join(folder, name);
-      if (isYaml(name)) yield path;
-      else if (system.kindOf(path) === 'folder') folders.add(path);
-    }
-    if (folder !== top && isWithin(top, folder)) folders.add(dirname(folder));
-  }
+/** The YAML files under `start`, then those under each parent folder up to `top`. */
+function yamlFilesAround(system: System, start: string, top: string): readonly string[] {
+  const roots = [start];
+  for (let folder = start; folder !== top && isWithin(top, folder); roots.push(folder))
+    folder = dirname(folder);
+  const { files } = walkFolders(system, roots, { followsLinks: true, maxEntries });
+  return files.filter((path) => /\.ya?ml$/.test(path));
 }

@@ -3,6 +3,7 @@
  * or declared variable is used.
  */
 import { basename, dirname } from 'node:path';
+import { isInventoryName } from '../../discover/recognize.js';
 import { usesOf, useTargetsAt } from '../../query/explain/uses.js';
 import { findEntry, type Entry, type Node } from '../../syntax/node.js';
 import { pathAt } from '../../syntax/path-at.js';
@@ -12,7 +13,6 @@ import type { Source, Span } from '../../source/source.js';
 import type { InventoryIndex } from '../session/analysis.js';
 import { mentionAt, mentionsOf } from './navigate.js';
 import { isDirectEntry } from './outline.js';
-import { isInventoryName } from '../session/recognize.js';
 import type { LocatedDocument } from '../session/session.js';
 
 export interface Lens {

@@ -3,16 +3,10 @@
  * not on the order in which they were opened.
  */
 import { basename, dirname } from 'node:path';
+import { isInventoryName, isList, listsHosts, recognize } from '../../discover/recognize.js';
 import { workTreeOf } from '../../git/work-tree.js';
 import type { InventoryIndex } from './analysis.js';
 import { foldersAround, inventoriesAbove } from './find-inventories.js';
-import {
-  hasOwnSection,
-  isInventoryName,
-  isMarkedEntry,
-  looksLikePart,
-  mayBeEntry,
-} from './recognize.js';
 import {
   draftIn,
   belongsToInventory,
@@ -39,7 +33,7 @@ export function isInventory(sessionState: SessionState, { path, drafts }: Invent
   const text = drafts[0]?.source.text ?? '';
   return (
     isExplicitEntry(sessionState, path, text) ||
-    (mayBeEntry(text) && drafts.some(({ source }) => hasOwnSection(source.text)))
+    (recognize(path, text) === 'possible' && drafts.some(({ source }) => listsHosts(source.text)))
   );
 }
 
@@ -49,7 +43,8 @@ export function withoutParts(inventories: readonly InventoryIndex[]): readonly I
     inventories.flatMap(({ drafts }) => drafts.slice(1).map(({ source }) => source.path)),
   );
   return inventories.filter(
-    ({ path, drafts }) => !parts.has(path) || isMarkedEntry(path, drafts[0]?.source.text ?? ''),
+    ({ path, drafts }) =>
+      !parts.has(path) || recognize(path, drafts[0]?.source.text ?? '') === 'marked',
   );
 }
 
@@ -69,7 +64,7 @@ export function assignInventories(sessionState: SessionState, path: string): voi
   const candidates = [
     ...(inventory === undefined ? [] : [inventory]),
     ...inventoriesAbove(system, path, folders),
-    ...(looksLikePart(text) ? sessionState.find(foldersAround(path, folders)) : []),
+    ...(isList(text) ? [] : sessionState.find(foldersAround(path, folders))),
   ];
   const owners = [...new Set(candidates)].flatMap((candidate) => {
     const key = system.realPath(candidate);
@@ -90,7 +85,7 @@ export function assignInventories(sessionState: SessionState, path: string): voi
   );
   for (const owner of topLevelOwners.length > 0 ? topLevelOwners : owners.slice(0, 1))
     openRoot(sessionState, owner.path);
-  if (!mayBeEntry(text) || belongsToInventory(sessionState, path)) return;
+  if (recognize(path, text) === undefined || belongsToInventory(sessionState, path)) return;
   const names = readClosed(sessionState, path);
   if (names !== undefined && isInventory(sessionState, names)) openRoot(sessionState, path);
 }
@@ -139,5 +134,5 @@ function isNeeded(sessionState: SessionState, key: string): boolean {
 
 /** Whether the name or the text of a file marks it as an inventory, even if others include it. */
 function isExplicitEntry({ inventory }: SessionState, path: string, text: string): boolean {
-  return path === inventory || isMarkedEntry(path, text);
+  return path === inventory || recognize(path, text) === 'marked';
 }

@@ -83,8 +83,8 @@ describe('the search for inventories', () => {
     ],
   ];
   for (const [title, files, inventories] of rows)
-    it(title, async () => {
-      expect(await searchFolders(shareFiles(memorySystem(files)), ['/'])).to.deep.equal(
+    it(title, () => {
+      expect(searchFolders(shareFiles(memorySystem(files)), ['/']).paths).to.deep.equal(
         inventories,
       );
     });
