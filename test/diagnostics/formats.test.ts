@@ -27,7 +27,7 @@ describe('renderGithub', () => {
 });
 
 describe('validate --format', () => {
-  it('prints no location for errors in the command line', async () => {
+  it('names no file for errors in the command line', async () => {
     const system = memorySystem({ '/net/inventory.yaml': 'hosts: []\ntags: {web: {}}\n' });
     const run = async (format: string): Promise<string> =>
       (
@@ -40,7 +40,7 @@ describe('validate --format', () => {
         ])
       ).stdout;
     expect(await run('json')).to.not.match(/"(?:file|line)"/);
-    expect(await run('sarif')).to.include('"locations": []');
+    expect(await run('sarif')).to.include('"uri": "."');
     expect(await run('github')).to.match(/^::error title=resolve\/unknown-selection::unknown tag/);
   });
 
