@@ -10,7 +10,7 @@ import { checkWorkspace } from './check/rules.js';
 import { findSimilarVariables } from './check/similar-variables.js';
 import type { Declarations } from './check/types.js';
 import { loadWorkspace, startLoading, type LoadOptions, type Workspace } from './load/load.js';
-import type { Inventory } from './model/inventory.js';
+import type { FileDefinitions, Inventory } from './model/inventory.js';
 import { layersLackedBy, type LacksLayer } from './resolve/broken-layers.js';
 import { findIdleMarkers } from './resolve/idle-markers.js';
 import { resolveInventory, type ResolvedInventory } from './resolve/resolve.js';
@@ -30,6 +30,8 @@ import type { StateSources } from './upstream/state-sources.js';
 import { oncePerObject } from './collections/memo.js';
 import type { Span } from './source/source.js';
 import { runSteps, type Steps } from './collections/steps.js';
+import { addSourceHosts } from './host-sources/add-source-hosts.js';
+import type { HostSources, SnapshotOptions } from './model/host-source.js';
 
 /** An inventory that was loaded and checked. */
 export interface LoadedInventory {
@@ -37,6 +39,8 @@ export interface LoadedInventory {
   readonly inventory: Inventory;
   /** Its types and declared variables, if any. */
   readonly declarations: Declarations | undefined;
+  /** Its host sources, if any. */
+  readonly hostSources?: HostSources | undefined;
   /** The exports with their types, and their values if known. */
   readonly exports: readonly OwnExport[];
   /** False if loading or checking found an error. */
@@ -54,7 +58,7 @@ export function loadInventory(
   path: string,
   options: LoadOptions = {},
 ): Outcome<LoadedInventory> {
-  return check(loadWorkspace(system, path, options));
+  return check(system, loadWorkspace(system, path, options), options.snapshots);
 }
 
 /**
@@ -70,13 +74,15 @@ export function loadApplied(
 ): Outcome<LoadedInventory> | Promise<Outcome<LoadedInventory>> {
   const { upstreams, resume } = startLoading(system, path, options);
   return upstreams === undefined
-    ? check(resume())
-    : upstreams.readStates(outside, { files, drafts }).then((states) => check(resume(states)));
+    ? check(system, resume(), options.snapshots)
+    : upstreams
+        .readStates(outside, { files, drafts })
+        .then((states) => check(system, resume(states), options.snapshots));
 }
 
 /** Overrides how files are parsed and stored, and where states are read from. */
 export interface AppliedOptions
-  extends Pick<LoadOptions, 'parse' | 'store'>, Pick<StateSources, 'drafts'> {
+  extends Pick<LoadOptions, 'parse' | 'store' | 'snapshots'>, Pick<StateSources, 'drafts'> {
   readonly states?: System | undefined;
 }
 
@@ -105,9 +111,19 @@ export interface UpstreamState {
   readonly remedy: string;
 }
 
-function check({ value: workspace, diagnostics }: Outcome<Workspace>): Outcome<LoadedInventory> {
-  const { upstreams } = workspace;
-  const checked = checkWorkspace({ ...workspace, upstreamTypes: upstreams?.types });
+function check(
+  system: System,
+  { value: workspace, diagnostics }: Outcome<Workspace>,
+  snapshots: SnapshotOptions | undefined,
+): Outcome<LoadedInventory> {
+  const { upstreams, path } = workspace;
+  const checked = checkWorkspace({
+    ...workspace,
+    upstreamTypes: upstreams?.types,
+    addSourceHosts: workspace.files.some(usesHostSources)
+      ? (types) => addSourceHosts(workspace, { system, inventory: path, ...snapshots }, types)
+      : undefined,
+  });
   const { inventory, declarations } = checked.value;
   const exports =
     inventory.exports.length === 0
@@ -135,6 +151,12 @@ function check({ value: workspace, diagnostics }: Outcome<Workspace>): Outcome<L
   };
 }
 
+function usesHostSources({ hostSources, amendments, hosts }: FileDefinitions): boolean {
+  return (
+    hostSources.length + amendments.length > 0 || hosts.some(({ entry }) => entry !== undefined)
+  );
+}
+
 const noExports: Outcome<readonly OwnExport[]> = { value: [], diagnostics: [] };
 
 /**
@@ -142,13 +164,16 @@ const noExports: Outcome<readonly OwnExport[]> = { value: [], diagnostics: [] };
  * them with those from loading, and use the value only if neither contains an error.
  */
 export function resolveHosts(
-  { workspace, inventory, declarations, sound, lacksLayer }: LoadedInventory,
+  { workspace, inventory, declarations, hostSources, sound, lacksLayer }: LoadedInventory,
   selection: Selection,
 ): Outcome<ResolvedInventory> {
   return resolveInventory(inventory, {
     selection,
     usesMarkers: workspace.documents.some((document) => document.usesMarkers),
-    complete: workspace.complete && workspace.files.some((file) => file.hostsKey !== undefined),
+    complete:
+      workspace.complete &&
+      hostSources?.isComplete !== false &&
+      workspace.files.some((file) => file.hostsKey !== undefined),
     sound,
     lacksLayer,
     declared: declarations?.variables.variables ?? [],
@@ -239,7 +264,7 @@ function isSame({ code, span, message }: Diagnostic, previous: Diagnostic | unde
 
 /**
  * Like `resolvePath`, but adds the warnings that only `validate` computes, and applies ignore
- * comments.
+ * comments. A host source without a current snapshot is only a warning here.
  */
 export function validatePath(
   system: System,
@@ -259,7 +284,7 @@ export function* validateSteps(
 ): Steps<Resolution> {
   const workspace = loadWorkspace(system, path, options);
   yield;
-  const loaded = check(workspace);
+  const loaded = check(system, workspace, { areOptional: true, ...options.snapshots });
   yield;
   const resolution = resolve(loaded, selection);
   yield;

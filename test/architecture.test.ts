@@ -38,6 +38,7 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   'vscode-languageserver-textdocument': ['lsp/server.ts'],
   '@hpcc-js/wasm-graphviz': ['cli/graph/graphviz.ts'],
   chokidar: ['cli/watch/watch-files.ts'],
+  papaparse: ['host-sources/read-csv.ts'],
   picomatch: ['load/paths.ts'],
   'fastest-levenshtein': ['text/suggest.ts'],
   'node:fs': [
@@ -50,7 +51,12 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
     'cli/terminal/progress.ts',
     'cache',
   ],
-  'node:crypto': ['cache', 'platform/system.ts', 'platform/machine.ts'],
+  'node:crypto': [
+    'host-sources/source-digest.ts',
+    'cache',
+    'platform/system.ts',
+    'platform/machine.ts',
+  ],
   'node:tty': ['cli/terminal/output.ts', 'platform/machine-secrets.ts'],
   'node:readline': ['platform/machine-secrets.ts'],
   'node:worker_threads': ['cli/terminal/progress.ts'],

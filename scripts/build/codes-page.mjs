@@ -5,6 +5,7 @@ const sections = {
   schema: 'the shape of one file',
   types: 'types and declared variables',
   upstream: 'values of other inventories',
+  source: 'host sources, their records and their snapshots',
   state: 'applied values and where they are stored',
   check: 'definitions and references, including unused ones',
   resolve: 'the resolved values of the selected hosts',

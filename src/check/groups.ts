@@ -51,6 +51,15 @@ export function checkGroupNames(inventory: Inventory): Diagnostic[] {
   return [...groupDiagnostics, ...conditionDiagnostics, ...hostDiagnostics];
 }
 
+/** The groups that exist whatever the hosts are, with their definitions. */
+export function listGroupNames(inventory: Inventory): ReadonlyMap<string, Name | undefined> {
+  return new Map<string, Name | undefined>([
+    ...[...builtInGroups].map((name) => [name, undefined] as const),
+    ...groupsOf(inventory).map(({ group, from }) => [group, from] as const),
+    ...inventory.ansible.groups.map((from) => [constructedGroup(from.name), from] as const),
+  ]);
+}
+
 /** Finds the few hosts that have the same name as a group. */
 function hostsNamedLikeGroups(
   { hosts, ansible }: Inventory,

@@ -21,6 +21,7 @@ import { importCommand } from './commands/import.js';
 import { initCommand } from './commands/init.js';
 import { lintCommand } from './commands/lint.js';
 import { lspCommand } from './commands/lsp.js';
+import { refreshCommand } from './commands/refresh.js';
 import { reportCommand } from './commands/report.js';
 import { schemaCommand } from './commands/schema.js';
 import { showCommand } from './commands/show.js';
@@ -31,6 +32,7 @@ import { versionCommand } from './commands/version.js';
 export const commands: readonly Command[] = [
   answerCommand,
   ...forTask('Create an inventory', [initCommand, importCommand]),
+  ...forTask('Take hosts from a cloud, a state or a table', [refreshCommand]),
   ...forTask('Check it', [validateCommand, lintCommand, formatCommand, doctorCommand]),
   ...forTask('Look up hosts and values', [
     hostsCommand,

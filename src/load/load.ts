@@ -10,6 +10,7 @@ import { buildComponents } from '../model/build-components.js';
 import { buildDefinitions } from '../model/build.js';
 import type { Components, FileDefinitions, Inclusion, Service } from '../model/inventory.js';
 import { checkLocal } from '../model/local-path.js';
+import { itemsOf } from '../model/read.js';
 import { secretSpansOf } from '../model/secret-spans.js';
 import { fieldsOf, schemaOf, type FileKind } from '../schema/locate.js';
 import { sections } from '../schema/sections.js';
@@ -39,6 +40,8 @@ import { noteLinkedPaths } from './linked-paths.js';
 import { includeTree, membersOf, type Member, type Sketch } from './named-files.js';
 import { isGlob } from './paths.js';
 import { readDeclarations, peerReader } from './read-declarations.js';
+import type { SnapshotOptions } from '../model/host-source.js';
+import { withPlaceholders } from './record-placeholders.js';
 
 /** All files of one inventory. */
 export interface Workspace {
@@ -82,6 +85,8 @@ export interface LoadOptions {
   readonly store?: FileStore | undefined;
   /** The parser. Callers that load repeatedly can pass one that caches unchanged files. */
   readonly parse?: ParseText | undefined;
+  /** How the snapshots of host sources are treated. */
+  readonly snapshots?: SnapshotOptions | undefined;
 }
 
 interface Loading {
@@ -255,10 +260,7 @@ function readMap(
   if (kind !== 'service_file' || !loading.kinds.has(path)) loading.kinds.set(path, kind);
   const { root } = document;
   if (root === undefined || (kind === 'inventory' && isForeign(loading, root))) return undefined;
-  const substituted =
-    loading.upstreams === undefined || root.kind !== 'map'
-      ? root
-      : loading.upstreams.substitute(root, kind);
+  const substituted = root.kind === 'map' ? substitute(loading, root, kind) : root;
   if (substituted !== root) noteLinkedPaths(loading.system, substituted);
   const faults = memo(loading.store.derived.faults[kind], substituted, () =>
     withoutOddBlanks(document, validateShape(substituted, kind)),
@@ -266,6 +268,15 @@ function readMap(
   if (faults.some((fault) => fault.code === 'syntax/invalid-space')) loading.complete = false;
   pushAll(loading.diagnostics, faults);
   return substituted.kind === 'map' ? substituted : undefined;
+}
+
+/** Replaces references to upstreams with their values, and references to records with placeholders. */
+function substitute({ upstreams }: Loading, root: MapNode, kind: FileKind): MapNode {
+  const hasEach =
+    root.source.text.includes('each') &&
+    itemsOf(root, 'hosts').some((item) => item.kind === 'map' && findEntry(item, 'each'));
+  const marked = hasEach ? withPlaceholders(root, upstreams !== undefined) : root;
+  return upstreams?.substitute(marked, kind) ?? marked;
 }
 
 /**

@@ -30,6 +30,7 @@ import {
   namesOf,
   noNames,
   settingOf,
+  textAt,
   textOf,
 } from './read.js';
 
@@ -38,7 +39,8 @@ export function buildDefinitions(path: string, root: MapNode): FileDefinitions {
   return {
     path,
     hostsKey: findEntry(root, 'hosts'),
-    hosts: buildHosts(itemsOf(root, 'hosts')),
+    ...buildHosts(itemsOf(root, 'hosts')),
+    hostSources: entriesOf(root, 'host_sources'),
     hostDefaults: buildHostDefaults(findEntry(root, 'host_defaults')?.value),
     includes: itemsOf(root, 'include').flatMap((item) => pathOf(item) ?? []),
     vars: childMap(root, 'vars'),
@@ -55,13 +57,14 @@ export function buildDefinitions(path: string, root: MapNode): FileDefinitions {
   };
 }
 
-function buildHosts(items: readonly Node[]): HostDefinition[] {
+function buildHosts(items: readonly Node[]): Pick<FileDefinitions, 'hosts' | 'amendments'> {
   const hosts: HostDefinition[] = [];
+  const amendments: HostDefinition[] = [];
   for (const item of items) {
     const host = buildHost(item);
-    if (host !== undefined) hosts.push(host);
+    if (host !== undefined) (host.entry?.amends === undefined ? hosts : amendments).push(host);
   }
-  return hosts;
+  return { hosts, amendments };
 }
 
 function buildHost(node: Node): HostDefinition | undefined {
@@ -71,6 +74,7 @@ function buildHost(node: Node): HostDefinition | undefined {
   let transport: Transport | undefined;
   let vars: MapNode | undefined;
   let optOut: OptOut | undefined;
+  let usesSource = false;
   for (const entry of node.entries) {
     const { key, value } = entry;
     if (key === 'name') name = nameOf(value) ?? fallbackName(value);
@@ -81,8 +85,16 @@ function buildHost(node: Node): HostDefinition | undefined {
       if (value.kind === 'null') optOut = { tags: optOut?.tags ?? false, transport: entry };
     } else if (key === 'default_tags' && boolOf(value) === false)
       optOut = { tags: true, transport: optOut?.transport };
+    else usesSource ||= key === 'each' || key === 'amends';
   }
-  return { name, tags, transport, vars, optOut, written: undefined };
+  const host = { name, tags, transport, vars, optOut, written: undefined };
+  return usesSource ? withSourceEntry(host, node) : host;
+}
+
+function withSourceEntry(host: HostDefinition, node: MapNode): HostDefinition {
+  const entry = { node, each: textAt(node, 'each'), amends: textAt(node, 'amends') };
+  const hasEach = findEntry(node, 'each') !== undefined;
+  return { ...host, name: hasEach ? { ...host.name, name: '' } : host.name, entry };
 }
 
 function buildHostDefaults(node: Node | undefined): HostDefaults | undefined {

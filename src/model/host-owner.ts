@@ -6,12 +6,18 @@ import type { HostDefinition } from './inventory.js';
  * Returns a phrase such as "host `gena`". If the name is missing (which is reported elsewhere),
  * returns "a host without a name".
  */
-export function describeHost({ name: { name } }: HostDefinition): string {
+export function describeHost({ name: { name }, entry }: HostDefinition): string {
+  if (name === '' && entry?.each !== undefined) return `the entry for \`${entry.each.value}\``;
   return name === '' ? 'a host without a name' : `host \`${name}\``;
 }
 
 /** Whether a span is in the host's own transport rather than in `host_defaults`. */
-export function isWrittenBy(definition: HostDefinition, { source, start }: Span): boolean {
-  const { transport } = definition.written ?? definition;
-  return source === transport?.source && start >= transport.start && start <= transport.end;
+export function isWrittenBy(definition: HostDefinition, span: Span): boolean {
+  if (definition.amended?.by.some((amendment) => isWrittenBy(amendment, span))) return true;
+  const { transport } = definition.written ?? definition.amended?.original ?? definition;
+  return (
+    span.source === transport?.source &&
+    span.start >= transport.start &&
+    span.start <= transport.end
+  );
 }

@@ -5,6 +5,7 @@
  */
 import type { Entry, MapNode, Node, ScalarNode, UnknownNode } from '../syntax/node.js';
 import type { Span, Spanned } from '../source/source.js';
+import type { HostRecord, SourceEntry } from './host-source.js';
 
 /** A name with the span of its definition or reference. */
 export interface Name extends Span {
@@ -31,6 +32,14 @@ export interface HostDefinition {
   readonly optOut: OptOut | undefined;
   /** The definition before defaults were applied; undefined if they changed nothing. */
   readonly written: HostDefinition | undefined;
+  /** Set for an entry with `each` or `amends`, and for what is made from it. With `each`, the entry itself has no name. */
+  readonly entry?: SourceEntry | undefined;
+  /** The record that it was made from. */
+  readonly record?: HostRecord | undefined;
+  /** Set if amendments were merged into it: the definition before, and the amendments. */
+  readonly amended?:
+    | { readonly original: HostDefinition; readonly by: readonly HostDefinition[] }
+    | undefined;
 }
 
 /** The defaults that a host disables. */
@@ -264,6 +273,10 @@ export interface FileDefinitions {
   /** The span of the `hosts` key; undefined if the file has none. */
   readonly hostsKey: Span | undefined;
   readonly hosts: readonly HostDefinition[];
+  /** The entries of `hosts` with `amends`, which define no host. */
+  readonly amendments: readonly HostDefinition[];
+  /** The unparsed entries of `host_sources`, which `host-sources/` reads. */
+  readonly hostSources: readonly Entry[];
   readonly hostDefaults: HostDefaults | undefined;
   readonly includes: readonly Spanned<string>[];
   readonly vars: MapNode | undefined;

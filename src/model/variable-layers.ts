@@ -6,7 +6,7 @@ import type { FileDefinitions } from './inventory.js';
 export function variableLayers(files: readonly FileDefinitions[]): MapNode[] {
   const layers: MapNode[] = [];
   for (const file of files)
-    for (const owners of [[file], file.tags, file.hosts])
+    for (const owners of [[file], file.tags, file.hosts, file.amendments])
       for (const { vars } of owners) if (vars !== undefined) layers.push(vars);
   return layers;
 }

@@ -36,6 +36,7 @@ import {
   workingDirectory,
 } from './raw-path.js';
 import { terminationSignals } from './signals.js';
+import { limitProcess, type ExceededLimit, type RunLimits } from './limit-process.js';
 
 /** Why a file could not be read. */
 export type ReadFailure =
@@ -78,6 +79,8 @@ export interface RunOptions {
   readonly asBytes?: boolean | undefined;
   /** Called with the program's pipes before `run` returns. Replaces `input` and `stdout`. */
   readonly dialogue?: (stdin: InputPipe, stdout: OutputPipe) => void;
+  /** Ends the program and its children at these limits. It then has no terminal. */
+  readonly limits?: RunLimits | undefined;
 }
 
 /**
@@ -104,6 +107,8 @@ export type ProgramRun =
       readonly stdout: string;
       readonly stderr: string;
       readonly output?: Uint8Array;
+      /** Set if the program was ended at one of its `limits`. */
+      readonly exceeded?: ExceededLimit;
     }
   | { readonly failure: 'missing' | 'forbidden' | 'io-error'; readonly detail: string };
 
@@ -258,7 +263,7 @@ function cleanUpAndExit(signal: NodeJS.Signals): void {
 function run(
   program: string,
   args: readonly string[],
-  { cwd, env, input, dialogue, asBytes = false }: RunOptions = {},
+  { cwd, env, input, dialogue, limits, asBytes = false }: RunOptions = {},
 ): Promise<ProgramRun> {
   return new Promise((resolve) => {
     const { spawn } = process.getBuiltinModule('node:child_process');
@@ -270,6 +275,7 @@ function run(
       cwd: cwd === undefined ? undefined : spawnCwd(cwd),
       env: { ...(env ?? process.env) },
       stdio: [(input ?? dialogue) === undefined ? 'ignore' : 'pipe', 'pipe', 'pipe'],
+      detached: limits !== undefined,
     });
     // Ignore write errors: if the program stops reading, its exit code shows the problem.
     child.stdin?.on('error', () => undefined);
@@ -281,6 +287,7 @@ function run(
       child.stdout?.on('data', (chunk: Buffer) => stdoutChunks.push(chunk));
     }
     child.stderr?.on('data', (chunk: Buffer) => stderrChunks.push(chunk));
+    const findExceeded = limits && limitProcess(child, limits);
     child.on('error', (error) => {
       const { failure, detail } = writeFailureOf(error);
       resolve(
@@ -290,12 +297,14 @@ function run(
       );
     });
     child.on('close', (code) => {
-      const output = Buffer.concat(stdoutChunks);
+      const exceeded = findExceeded?.();
+      const output = Buffer.concat(exceeded === undefined ? stdoutChunks : []);
       resolve({
         exitCode: code ?? 128,
         stdout: asBytes ? '' : textOf(output),
         stderr: Buffer.concat(stderrChunks).toString(),
         ...(asBytes ? { output } : {}),
+        ...(exceeded && { exceeded }),
       });
     });
   });

@@ -40,6 +40,10 @@ export const rootRoles: FieldRoles = new Map<string, FieldRole>([
   ['tags', new Map([['*', new Map<string, FieldRole>([['vars', 'variables']])]])],
   ['hosts', hostList],
   ['host_defaults', new Map<string, FieldRole>([['transport', transport]])],
+  [
+    'host_sources',
+    new Map([['*', new Map([['fields', new Map<string, FieldRole>([['*', 'free']])]])]]),
+  ],
   ['types', new Map<string, FieldRole>([['*', 'free']])],
   ['variables', 'free'],
   [

@@ -22,12 +22,16 @@ export const sections: ReadonlyMap<string, Section> = new Map<string, Section>([
     {
       definesNamesIn: 'list',
       affectsLayers: true,
-      typicalText: /^\s*\[\s*\]|(?:- +|\{ *)["']?(?:name|tags|transport)["']?:/,
+      typicalText: /^\s*\[\s*\]|(?:- +|\{ *)["']?(?:name|each|tags|transport)["']?:/,
     },
   ],
   [
     'host_defaults',
     { definesNamesIn: 'map', affectsLayers: true, typicalText: /\b(?:tags|transport):/ },
+  ],
+  [
+    'host_sources',
+    { definesNamesIn: 'map', typicalText: /\btype: +(?:csv|json|terraform|ansible)\b/ },
   ],
   ['vars', { affectsLayers: true }],
   [

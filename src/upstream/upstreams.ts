@@ -48,6 +48,8 @@ export interface PendingUpstreams {
 export interface Upstreams {
   /** The tree of one of its files, with all references replaced. */
   substitute(root: MapNode, kind: FileKind): MapNode;
+  /** For the strings that `substitute` cannot finish, because they also refer to a record. */
+  readonly substitution: Substitution;
   /** The types of upstreams, for type expressions of this inventory. */
   readonly types: TypeScope;
   /** The type of a value that came from a reference; undefined for the inventory's own values. */
@@ -153,6 +155,7 @@ function withStates(
       const changed = walkMap(walk, root, fields, { root, kind, pointer: '' });
       return changed.kind === 'map' ? changed : root;
     },
+    substitution: walk,
     types: scopeOfUpstreams(peer, declared.typesOf, consumer.used),
     referenceTypeOf: (node) => referenceTypes.get(node),
     isStatic: states === undefined,

@@ -6,7 +6,9 @@
  * It first prints its settings, and then answers each line of JSON with one line of JSON;
  * `session.ts` declares the types. After an error, it sends an answer without `result` and exits.
  */
-export const driver = String.raw`
+
+/** The start of every driver. It leaves the pipes in `requests` and `answers`, and Ansible unloaded. */
+export const driverStart = String.raw`
 import gc, hashlib, hmac, json, os, sys, tempfile
 from contextlib import contextmanager
 from functools import partial
@@ -27,7 +29,9 @@ for descriptor in (0, 1):
 
 # Nearly all objects live until the end, so frequent collections only cost time.
 gc.set_threshold(1000000)
+`;
 
+export const driver = String.raw`${driverStart}
 from ansible.cli.inventory import InventoryCLI
 from ansible import constants, context
 from ansible.errors import AnsibleError

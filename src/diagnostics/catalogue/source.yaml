@@ -1,0 +1,524 @@
+# Host sources. See scripts/build/catalogue.mjs for the entry format.
+
+source/declaration:
+  cause: >-
+    A host source lacks an option that its type needs, has options that exclude each other, or has no usable
+    `fields`.
+  example:
+    inventory.yaml: |
+      host_sources:
+        racks:
+          type: csv
+          fields: {name: hostname, ip: ip}
+      hosts:
+        - {each: racks, name: "${racks.name}"}
+    hosts.csv: |
+      name,ip
+      web1,192.0.2.1
+  fix: >-
+    Correct the declaration as the message says; `inventory-script refresh --suggest` prints fields that fit the
+    records.
+  corrected:
+    inventory.yaml: |
+      host_sources:
+        racks:
+          type: csv
+          file: hosts.csv
+          fields: {name: hostname, ip: ip}
+      hosts:
+        - {each: racks, name: "${racks.name}"}
+
+source/unknown:
+  cause: >-
+    `each`, `amends` or the command line names a host source that is not declared.
+  example:
+    inventory.yaml: |
+      host_sources:
+        racks:
+          type: csv
+          file: hosts.csv
+          fields: {name: hostname, ip: ip}
+      hosts:
+        - {each: rack, name: "${racks.name}"}
+    hosts.csv: |
+      name,ip
+      web1,192.0.2.1
+  fix: >-
+    Correct the name, or declare the source below `host_sources`.
+  corrected:
+    inventory.yaml: |
+      host_sources:
+        racks:
+          type: csv
+          file: hosts.csv
+          fields: {name: hostname, ip: ip}
+      hosts:
+        - {each: racks, name: "${racks.name}"}
+
+source/unused:
+  cause: >-
+    No entry of `hosts` has `each` with this source, so it gives no hosts.
+  example:
+    inventory.yaml: |
+      host_sources:
+        racks:
+          type: csv
+          file: hosts.csv
+          fields: {name: hostname, ip: ip}
+      hosts: []
+    hosts.csv: |
+      name,ip
+      web1,192.0.2.1
+  fix: >-
+    Add such an entry, or remove the source.
+  corrected:
+    inventory.yaml: |
+      host_sources:
+        racks:
+          type: csv
+          file: hosts.csv
+          fields: {name: hostname, ip: ip}
+      hosts:
+        - {each: racks, name: "${racks.name}"}
+
+source/entry:
+  cause: >-
+    An entry with `each` or `amends` has a field that cannot work there, such as a name without a reference.
+  example:
+    inventory.yaml: |
+      host_sources:
+        racks:
+          type: csv
+          file: hosts.csv
+          fields: {name: hostname, ip: ip}
+      hosts:
+        - {each: racks, name: web}
+    hosts.csv: |
+      name,ip
+      web1,192.0.2.1
+  fix: >-
+    Take the name from a field of the record, and write the names of variables yourself.
+  corrected:
+    inventory.yaml: |
+      host_sources:
+        racks:
+          type: csv
+          file: hosts.csv
+          fields: {name: hostname, ip: ip}
+      hosts:
+        - {each: racks, name: "${racks.name}"}
+
+source/reference:
+  cause: >-
+    A reference in an `each` entry names no field of its source, or the field's type does not fit where it is used.
+  example:
+    inventory.yaml: |
+      host_sources:
+        racks:
+          type: csv
+          file: hosts.csv
+          fields: {name: hostname, ip: ip}
+      hosts:
+        - {each: racks, name: "${racks.nmae}"}
+    hosts.csv: |
+      name,ip
+      web1,192.0.2.1
+  fix: >-
+    Refer to a field that the source declares below `fields`.
+  corrected:
+    inventory.yaml: |
+      host_sources:
+        racks:
+          type: csv
+          file: hosts.csv
+          fields: {name: hostname, ip: ip}
+      hosts:
+        - {each: racks, name: "${racks.name}"}
+
+source/misplaced-reference:
+  cause: >-
+    A reference to a host source is outside an `each` entry, where it is plain text.
+  example:
+    inventory.yaml: |
+      host_sources:
+        racks:
+          type: csv
+          file: hosts.csv
+          fields: {name: hostname, ip: ip}
+      hosts:
+        - {each: racks, name: "${racks.name}"}
+      vars: {address: "${racks.ip}"}
+    hosts.csv: |
+      name,ip
+      web1,192.0.2.1
+  fix: >-
+    Set the variable in the `each` entry.
+  corrected:
+    inventory.yaml: |
+      host_sources:
+        racks:
+          type: csv
+          file: hosts.csv
+          fields: {name: hostname, ip: ip}
+      hosts:
+        - {each: racks, name: "${racks.name}", vars: {address: "${racks.ip}"}}
+
+source/free-tag:
+  cause: >-
+    A tag is taken from a field that is not an enum. Anyone who can edit the data could then select any tag, with
+    its services and secrets.
+  example:
+    inventory.yaml: |
+      host_sources:
+        racks:
+          type: csv
+          file: hosts.csv
+          fields: {name: hostname, role: string}
+      tags: {web: {}}
+      hosts:
+        - {each: racks, name: "${racks.name}", tags: ["${racks.role}"]}
+    hosts.csv: |
+      name,role
+      web1,web
+  fix: >-
+    Give the field an enum of the tags that data may select.
+  corrected:
+    inventory.yaml: |
+      host_sources:
+        racks:
+          type: csv
+          file: hosts.csv
+          fields: {name: hostname, role: {enum: [web]}}
+      tags: {web: {}}
+      hosts:
+        - {each: racks, name: "${racks.name}", tags: ["${racks.role}"]}
+
+source/unreadable:
+  cause: >-
+    The file or the output of a source is not a table, a list of records or a state.
+  example:
+    inventory.yaml: |
+      host_sources:
+        racks:
+          type: csv
+          file: hosts.csv
+          fields: {name: hostname, ip: ip}
+      hosts:
+        - {each: racks, name: "${racks.name}"}
+    hosts.csv: |
+      name,ip
+      "web1,192.0.2.1
+  fix: >-
+    Correct it at the place that the message names, or export it again.
+  corrected:
+    hosts.csv: |
+      name,ip
+      web1,192.0.2.1
+
+source/missing-key:
+  cause: >-
+    A field or `where` reads a column that does not exist, or a required field reads a key that no record has.
+  example:
+    inventory.yaml: |
+      host_sources:
+        racks:
+          type: csv
+          file: hosts.csv
+          fields: {name: hostname, ip: ip}
+      hosts:
+        - {each: racks, name: "${racks.name}"}
+    hosts.csv: |
+      name,address
+      web1,192.0.2.1
+  fix: >-
+    Name the column or key with `from`.
+  corrected:
+    inventory.yaml: |
+      host_sources:
+        racks:
+          type: csv
+          file: hosts.csv
+          fields: {name: hostname, ip: {type: ip, from: address}}
+      hosts:
+        - {each: racks, name: "${racks.name}"}
+
+source/similar-key:
+  cause: >-
+    No record has a key that an optional field or `where` reads, but the records have a similar one.
+  example:
+    inventory.yaml: |
+      host_sources:
+        cmdb: {type: json, file: hosts.json, fields: {name: hostname, adress: ip | null}}
+      hosts:
+        - {each: cmdb, name: "${cmdb.name}"}
+    hosts.json: |
+      [{"name": "web1", "address": "192.0.2.1"}]
+  fix: >-
+    Correct the name of the key.
+
+source/invalid-record:
+  cause: >-
+    A record does not fit the type of a field, or cannot be used as a host's name or connection.
+  example:
+    inventory.yaml: |
+      host_sources:
+        racks:
+          type: csv
+          file: hosts.csv
+          fields: {name: hostname, ip: ip}
+      hosts:
+        - {each: racks, name: "${racks.name}"}
+    hosts.csv: |
+      name,ip
+      web1,192.0.2.300
+  fix: >-
+    Correct the record, omit it with `where`, or set `invalid: skip`.
+  corrected:
+    hosts.csv: |
+      name,ip
+      web1,192.0.2.1
+
+source/duplicate-name:
+  cause: >-
+    A record has the host name of another record, of a written host, of a group, or of the controller. Ansible would
+    merge them without a message.
+  example:
+    inventory.yaml: |
+      host_sources:
+        racks:
+          type: csv
+          file: hosts.csv
+          fields: {name: hostname, ip: ip}
+      hosts:
+        - {each: racks, name: "${racks.name}"}
+    hosts.csv: |
+      name,ip
+      web1,192.0.2.1
+      web1,192.0.2.2
+  fix: >-
+    Rename the record, or take the name from a unique field; to add to a host of a source, use `amends`.
+  corrected:
+    hosts.csv: |
+      name,ip
+      web1,192.0.2.1
+      web2,192.0.2.2
+
+source/skipped-record:
+  cause: >-
+    A record does not fit or has a name that is taken, and its source has `invalid: skip`. It gives no host.
+  example:
+    inventory.yaml: |
+      host_sources:
+        racks:
+          type: csv
+          invalid: skip
+          file: hosts.csv
+          fields: {name: hostname, ip: ip}
+      hosts:
+        - {each: racks, name: "${racks.name}"}
+    hosts.csv: |
+      name,ip
+      web1,192.0.2.1
+      web2,none
+  fix: >-
+    Correct the record, or omit it with `where`.
+  corrected:
+    hosts.csv: |
+      name,ip
+      web1,192.0.2.1
+
+source/too-few:
+  cause: >-
+    A source has fewer usable records than `expect.min`, which is 1 by default. An empty answer is more often a
+    fault than an empty fleet.
+  example:
+    inventory.yaml: |
+      host_sources:
+        racks:
+          type: csv
+          file: hosts.csv
+          fields: {name: hostname, ip: ip}
+      hosts:
+        - {each: racks, name: "${racks.name}"}
+    hosts.csv: |
+      name,ip
+  fix: >-
+    Check the source and its `where`, or lower `expect.min`.
+  corrected:
+    hosts.csv: |
+      name,ip
+      web1,192.0.2.1
+
+source/host-gone:
+  cause: >-
+    An amendment names a host that its source does not have. An amendment never creates a host.
+  example:
+    inventory.yaml: |
+      host_sources:
+        racks:
+          type: csv
+          file: hosts.csv
+          fields: {name: hostname, ip: ip}
+      hosts:
+        - {each: racks, name: "${racks.name}"}
+        - {name: web2, amends: racks, vars: {backup: true}}
+    hosts.csv: |
+      name,ip
+      web1,192.0.2.1
+  fix: >-
+    Correct the name, or remove the amendment.
+  corrected:
+    hosts.csv: |
+      name,ip
+      web1,192.0.2.1
+      web2,192.0.2.2
+
+source/amendment-conflict:
+  cause: >-
+    Two amendments set different values at the same path of one host. Like tags of one order, neither wins.
+  example:
+    inventory.yaml: |
+      host_sources:
+        racks:
+          type: csv
+          file: hosts.csv
+          fields: {name: hostname, ip: ip}
+      hosts:
+        - {each: racks, name: "${racks.name}"}
+        - {name: web1, amends: racks, vars: {backup: true}}
+        - {name: web1, amends: racks, vars: {backup: false}}
+    hosts.csv: |
+      name,ip
+      web1,192.0.2.1
+  fix: >-
+    Set the value in only one of them.
+  corrected:
+    inventory.yaml: |
+      host_sources:
+        racks:
+          type: csv
+          file: hosts.csv
+          fields: {name: hostname, ip: ip}
+      hosts:
+        - {each: racks, name: "${racks.name}"}
+        - {name: web1, amends: racks, vars: {backup: true}}
+
+source/no-snapshot:
+  cause: >-
+    A source has no snapshot, or its declaration has changed since the snapshot was written. This is never taken as
+    an empty source.
+  example:
+    inventory.yaml: |
+      host_sources:
+        cmdb: {type: json, command: [./list-hosts], fields: {name: hostname}}
+      hosts:
+        - {each: cmdb, name: "${cmdb.name}"}
+  command: hosts
+  fix: >-
+    Run `inventory-script refresh`, and commit the snapshot.
+
+source/not-checked:
+  cause: >-
+    A source has no current snapshot, so only its declaration and its entries were checked.
+  example:
+    inventory.yaml: |
+      host_sources:
+        cmdb: {type: json, command: [./list-hosts], fields: {name: hostname}}
+      hosts:
+        - {each: cmdb, name: "${cmdb.name}"}
+  fix: >-
+    Run `inventory-script refresh`, and commit the snapshot.
+
+source/damaged-snapshot:
+  cause: >-
+    A snapshot is not valid, for example because it was cut off or has a merge conflict.
+  example:
+    inventory.yaml: |
+      host_sources:
+        cmdb: {type: json, command: [./list-hosts], fields: {name: hostname}}
+      hosts:
+        - {each: cmdb, name: "${cmdb.name}"}
+    .inventory.hosts/cmdb.json: |
+      {"format": 1, "records": [
+  fix: >-
+    Restore it from version control, or run `inventory-script refresh`.
+
+source/snapshot-format:
+  cause: >-
+    A snapshot was written by a later version, in a format that this one cannot read.
+  example:
+    inventory.yaml: |
+      host_sources:
+        cmdb: {type: json, command: [./list-hosts], fields: {name: hostname}}
+      hosts:
+        - {each: cmdb, name: "${cmdb.name}"}
+    .inventory.hosts/cmdb.json: |
+      {"format": 2}
+  fix: >-
+    Upgrade inventory-script.
+
+source/fetch-failed:
+  cause: >-
+    The command or plugin of a source failed, warned, took too long or printed too much. The old snapshot stays.
+  situation: >-
+    The credentials for a cloud have expired.
+  fix: >-
+    Fix the cause that the message quotes, and refresh again.
+
+source/plugin-warning:
+  cause: >-
+    Ansible warned while it read a source, and `allow_warnings` allows that.
+  situation: >-
+    A plugin warns that one of its options is deprecated.
+  fix: >-
+    Make sure that the warning does not mean that hosts are missing.
+
+source/sensitive:
+  cause: >-
+    A field or `where` reads a value that Terraform marks as sensitive. A snapshot is not encrypted.
+  situation: >-
+    A field reads the attribute `password` of a resource.
+  fix: >-
+    Remove the field, and pass the secret as a `!vault` value or a sensitive export.
+
+source/tainted:
+  cause: >-
+    Terraform has marked an instance as tainted, and will replace it. It is still a record.
+  situation: >-
+    A provisioner of the instance failed.
+  fix: >-
+    Apply the configuration again, then refresh.
+
+source/loss:
+  cause: >-
+    A refresh would lose at least three hosts, and a larger share than `expect.max_loss`, in total or of one tag.
+    The old snapshot stays.
+  situation: >-
+    A token may no longer read one of two regions.
+  fix: >-
+    If the hosts have really gone, run `inventory-script refresh --accept-loss`.
+
+source/other-state:
+  cause: >-
+    The Terraform state has another lineage or a lower serial than the one in the snapshot. The old snapshot stays.
+  situation: >-
+    Another workspace is selected.
+  fix: >-
+    Check the workspace and the backend; if the state is the right one, run `inventory-script refresh
+    --accept-loss`.
+
+source/not-compared:
+  cause: >-
+    `refresh` replaces a damaged snapshot, so it cannot notice lost hosts.
+  situation: >-
+    A snapshot has a merge conflict.
+  fix: >-
+    Review the change of the snapshot before you commit it.
+
+source/not-written:
+  cause: >-
+    A snapshot could not be written. The old one stays.
+  situation: >-
+    The folder of the inventory is read-only.
+  fix: >-
+    Fix the cause that the message names, and refresh again.

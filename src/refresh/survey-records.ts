@@ -1,0 +1,78 @@
+/** Lists the values that the records of an answer have, by path, for `refresh --suggest`. */
+import { memo } from '../collections/memo.js';
+import type { RawRecord } from '../host-sources/answer.js';
+import { foldColumn } from '../host-sources/check-paths.js';
+import { createConverter, findForbidden, withoutMarks } from '../host-sources/field-values.js';
+import { writeKeyPath, type KeyPath } from '../host-sources/key-path.js';
+import { isSensitive } from '../secrecy/secrecy.js';
+import type { Node } from '../syntax/node.js';
+import { builtIn, type BuiltInName } from '../types/type.js';
+
+/** The values at one path: scalars, and lists of strings. */
+export interface SurveyedKey {
+  readonly path: KeyPath;
+  /** The expression that reads it. */
+  readonly from: string;
+  /** Its last name, in lower case with `_` between the words. */
+  readonly word: string;
+  /** One for each record that has a value. */
+  readonly values: Node[];
+}
+
+export interface Survey {
+  readonly keys: readonly SurveyedKey[];
+  readonly count: number;
+  /** True if the values are the cells of a table. */
+  readonly isText: boolean;
+}
+
+const maxDepth = 4;
+const maxKeys = 2000;
+const maxListItems = 2;
+
+/** Such values are never suggested, and so never printed. */
+const secretName =
+  /pass|pwd|secret|token|credential|private_?key|api_?key|access_?key|user_?data|custom_?data|^key$/;
+
+export function surveyRecords(records: readonly RawRecord[], isText: boolean): Survey {
+  const keys = new Map<string, SurveyedKey>();
+  const sensitive = new Set<string>();
+  const visit = (node: Node | undefined, path: KeyPath): void => {
+    const word = foldColumn(String(path.findLast((step) => typeof step === 'string')));
+    if (
+      node === undefined ||
+      node.kind === 'null' ||
+      path.length > maxDepth ||
+      secretName.test(word)
+    )
+      return;
+    if (node.kind === 'map')
+      for (const { key, value } of node.entries) visit(value, [...path, key]);
+    if (node.kind === 'list')
+      node.items.slice(0, maxListItems).forEach((item, index) => {
+        visit(item, [...path, index]);
+      });
+    const from = writeKeyPath(path);
+    if (isSensitive(node) || findForbidden(node) !== undefined) sensitive.add(from);
+    const value = node.kind === 'map' ? undefined : withoutMarks(node);
+    const isPlain =
+      value?.kind === 'list'
+        ? value.items.every(({ kind }) => kind === 'string')
+        : value !== undefined;
+    if (value === undefined || !isPlain || (value.kind === 'string' && value.value === '')) return;
+    if (keys.size < maxKeys || keys.has(from))
+      memo(keys, from, (): SurveyedKey => ({ path, from, word, values: [] })).values.push(value);
+  };
+  for (const record of records) for (const key of record.keys()) visit(record.get(key), [key]);
+  return {
+    keys: [...keys.values()].filter(({ from }) => !sensitive.has(from)),
+    count: records.length,
+    isText,
+  };
+}
+
+/** How many values of a key fit a built-in type. */
+export function countFitting({ values }: SurveyedKey, type: BuiltInName, isText: boolean): number {
+  const convert = createConverter(builtIn(type), isText);
+  return values.filter((value) => convert(value) !== undefined).length;
+}
