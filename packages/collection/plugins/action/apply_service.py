@@ -1,0 +1,24 @@
+"""Installs or removes one service."""
+
+from __future__ import annotations
+
+from typing import Any, ClassVar
+
+from ..plugin_utils.services.action import ServicesAction
+from ..plugin_utils.services.components import Service
+from ..plugin_utils.services.modules import Result
+from ..plugin_utils.services.run import Run
+from ..plugin_utils.services.steps import install_service, remove_service
+
+
+class ActionModule(ServicesAction):
+    OPTIONS: ClassVar[dict[str, Any]] = {"service": {"type": "str", "required": True}}
+
+    def perform(self, run: Run, services: list[Service]) -> Result:
+        index = [service.name for service in services].index(str(self._task.args["service"]))
+        service, *later = services[index:]
+        if service.is_present:
+            install_service(run, service, later)
+        else:
+            remove_service(run, service)
+        return {}

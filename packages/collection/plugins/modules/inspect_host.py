@@ -1,0 +1,191 @@
+"""Runs on the host, so it keeps to the syntax of Python 2.7, like the modules of core 2.14."""
+
+DOCUMENTATION = """
+module: inspect_host
+short_description: Read the state of packages, files, accounts and units
+description: Private to the role C(inventory_script.core.services). Changes nothing.
+author: The inventory-script authors
+options:
+  files: {description: Paths of files., type: list, elements: path, default: []}
+  users: {description: Names of users., type: list, elements: str, default: []}
+  groups: {description: Names of groups., type: list, elements: str, default: []}
+  deb: {description: Names of deb packages., type: list, elements: str, default: []}
+  rpm: {description: Names of rpm packages., type: list, elements: str, default: []}
+  units: {description: Names of systemd units., type: list, elements: str, default: []}
+  records: {description: Paths of JSON files., type: list, elements: path, default: []}
+  needs_systemd: {description: Fail unless systemd runs., type: bool, default: false}
+"""
+
+import grp
+import json
+import os
+import pwd
+import shlex
+import stat
+
+from ansible.module_utils.basic import AnsibleModule
+
+from ..module_utils.reload_settings import read_reload_settings
+
+UNIT_PROPERTIES = (
+    "LoadState,ActiveState,SubState,CanReload,NeedDaemonReload,FragmentPath,DropInPaths"
+)
+
+
+def inspect_file(module, path):
+    # type: (AnsibleModule, str) -> dict[str, object]
+    folder = os.path.dirname(path)
+    if not os.path.lexists(path):
+        ancestor = folder
+        while not os.path.lexists(ancestor):
+            ancestor = os.path.dirname(ancestor)
+        kind = "missing" if os.path.isdir(ancestor) else "blocked"
+        return {"kind": kind, "has_folder": ancestor == folder}
+    status = os.lstat(path)
+    if not stat.S_ISREG(status.st_mode):
+        return {"kind": "folder" if os.path.isdir(path) else "other", "has_folder": True}
+    has_context = module.selinux_enabled() and not module.is_special_selinux_path(path)[0]
+    return {
+        "kind": "file",
+        "has_folder": True,
+        "checksum": module.sha1(path),
+        "mode": stat.S_IMODE(status.st_mode),
+        "uid": status.st_uid,
+        "gid": status.st_gid,
+        "context": module.selinux_context(path) if has_context else [],
+    }
+
+
+def find_id(name, is_group):
+    # type: (str, bool) -> int | None
+    if name.isdigit():
+        return int(name)
+    try:
+        return grp.getgrnam(name).gr_gid if is_group else pwd.getpwnam(name).pw_uid
+    except KeyError:
+        return None
+
+
+def query_package(module, command):
+    # type: (AnsibleModule, list[str]) -> list[list[str]]
+    """Returns the state and version of each instance of a package."""
+    if module.get_bin_path(command[0]) is None:
+        return []
+    code, output, _ = module.run_command(command, expand_user_and_vars=False)
+    return [line.split(" ", 1) for line in output.splitlines()] if code == 0 else []
+
+
+def inspect_deb(module, name):
+    # type: (AnsibleModule, str) -> list[str]
+    """A package that dpkg did not finish matches no version, but still counts as present."""
+    command = ["dpkg-query", "--show", "--showformat=${db:Status-Status} ${Version}\\n", name]
+    return [
+        version if state == "installed" else ""
+        for state, version in query_package(module, command)
+        if state not in ("not-installed", "config-files")
+    ]
+
+
+def inspect_rpm(module, name):
+    # type: (AnsibleModule, str) -> list[str]
+    line = "%{NAME} %|EPOCH?{%{EPOCH}}:{0}|:%{VERSION}-%{RELEASE}.%{ARCH}\\n"
+    instances = query_package(module, ["rpm", "--query", "--queryformat", line, name])
+    return sorted(version for _, version in instances)
+
+
+def find_managers(module):
+    # type: (AnsibleModule) -> list[str]
+    """Returns the modules for the host's package managers, with its own manager first."""
+    managers = []
+    dnf = module.get_bin_path("dnf") or module.get_bin_path("dnf5")
+    if dnf:
+        managers.append("dnf5" if os.path.realpath(dnf).endswith("dnf5") else "dnf")
+    elif module.get_bin_path("yum"):
+        managers.append("yum")
+    if module.get_bin_path("apt-get"):
+        managers.insert(0 if os.path.exists("/etc/debian_version") else len(managers), "apt")
+    return managers
+
+
+def inspect_unit(module, unit):
+    # type: (AnsibleModule, str) -> dict[str, object]
+    systemctl = module.get_bin_path("systemctl", required=True)
+    show = [systemctl, "show", unit, "--property=" + UNIT_PROPERTIES]
+    _, output, _ = module.run_command(show, check_rc=True)
+    properties = dict(line.split("=", 1) for line in output.splitlines() if "=" in line)
+    _, enablement, _ = module.run_command([systemctl, "is-enabled", unit])
+    paths = shlex.split(properties.get("DropInPaths", ""))
+    paths.append(properties.get("FragmentPath", ""))
+    return {
+        "load_state": properties.get("LoadState", "not-found"),
+        "active_state": properties.get("ActiveState", "inactive"),
+        "sub_state": properties.get("SubState", ""),
+        "can_reload": properties.get("CanReload") == "yes",
+        "is_stale": properties.get("NeedDaemonReload") == "yes",
+        "enablement": enablement.strip(),
+        "reload_settings": {
+            path: read_reload_settings(read_text(path)) for path in paths if os.path.isfile(path)
+        },
+    }
+
+
+def read_text(path):
+    # type: (str) -> str
+    with open(path, "rb") as file:
+        return file.read().decode("utf-8", "replace")
+
+
+def read_record(path):
+    # type: (str) -> object
+    """Returns an empty map if there is no record, and None if it is damaged."""
+    if not os.path.exists(path):
+        return {}
+    try:
+        record = json.loads(read_text(path))
+    except ValueError:
+        return None
+    return record if isinstance(record, dict) else None
+
+
+def inspect_host(module):
+    # type: (AnsibleModule) -> dict[str, object]
+    asked = module.params
+    return {
+        "files": [inspect_file(module, path) for path in asked["files"]],
+        "users": [find_id(name, is_group=False) for name in asked["users"]],
+        "groups": [find_id(name, is_group=True) for name in asked["groups"]],
+        "deb": [inspect_deb(module, name) for name in asked["deb"]],
+        "rpm": [inspect_rpm(module, name) for name in asked["rpm"]],
+        "units": [inspect_unit(module, unit) for unit in asked["units"]],
+        "records": [read_record(path) for path in asked["records"]],
+        "managers": find_managers(module),
+    }
+
+
+def main():
+    # type: () -> None
+    names = {"type": "list", "elements": "str", "default": []}
+    paths = dict(names, elements="path")
+    options = {
+        "files": paths,
+        "users": names,
+        "groups": names,
+        "deb": names,
+        "rpm": names,
+        "units": names,
+        "records": paths,
+        "needs_systemd": {"type": "bool", "default": False},
+    }
+    module = AnsibleModule(argument_spec=options, supports_check_mode=True)
+    if module.params["needs_systemd"] and not os.path.isdir("/run/systemd/system"):
+        module.fail_json(
+            msg="the host does not run systemd; set `services_service_manager: none` to skip units"
+        )
+    try:
+        module.exit_json(changed=False, host=inspect_host(module))
+    except OSError as error:
+        module.fail_json(msg="cannot inspect the host: " + str(error))
+
+
+if __name__ == "__main__":
+    main()

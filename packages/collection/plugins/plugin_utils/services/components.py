@@ -1,0 +1,80 @@
+"""The services of a host and their components, as the role works with them."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Union
+
+# In the order in which systemd prefers them.
+UNIT_FOLDERS = tuple(
+    f"{prefix}/systemd/system/" for prefix in ("/etc", "/run", "/usr/local/lib", "/lib", "/usr/lib")
+)
+
+
+@dataclass(frozen=True)
+class Package:
+    component: str
+    type: str
+    name: str
+    version: str | None
+    manager: str
+
+    @property
+    def spec(self) -> str:
+        """The package and its version, as its package manager writes them."""
+        separator = "=" if self.type == "deb" else "-"
+        return f"{self.name}{separator}{self.version}" if self.version else self.name
+
+    @property
+    def key(self) -> str:
+        return f"{self.type}:{self.name}"
+
+
+@dataclass(frozen=True)
+class File:
+    """A config, a unit file or a drop-in. Of an absent service, only the path is known."""
+
+    component: str
+    path: str
+    sensitive: bool = False
+    template_file: str | None = None
+    template_text: str | None = None
+    is_literal: bool = False
+    """Whether the text must not be rendered, because another inventory supplied its markers."""
+    owner: str | None = None
+    group: str | None = None
+    mode: str | None = None
+    selinux: str | None = None
+
+    @property
+    def is_for_systemd(self) -> bool:
+        return self.path.startswith(UNIT_FOLDERS)
+
+    @property
+    def key(self) -> str:
+        return self.path
+
+
+Trigger = Union[Package, File]
+
+
+@dataclass(frozen=True)
+class Process:
+    component: str
+    unit: str
+    is_running: bool
+    enabled: bool | None
+    timeout: str
+    restart_on: list[Trigger]
+    """Includes the unit file and the drop-ins."""
+    reload_on: list[Trigger]
+
+
+@dataclass(frozen=True)
+class Service:
+    name: str
+    is_present: bool
+    packages: list[Package]
+    files: list[File]
+    processes: list[Process]
+    """Each comes after those in its `after`."""

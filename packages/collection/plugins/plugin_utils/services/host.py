@@ -1,0 +1,123 @@
+"""What the host has now, compared with what its services ask for."""
+
+from __future__ import annotations
+
+import hashlib
+from dataclasses import dataclass, field
+from typing import Any
+
+from .components import File, Package, Service, Trigger
+from .modules import Modules
+from .settings import Settings
+
+RECORD_FOLDER = "/var/lib/inventory-script/pending"
+
+Record = dict[str, Any]
+
+
+@dataclass(frozen=True)
+class FileState:
+    kind: str
+    """`file`, `folder`, `other`, `missing`, or `blocked` if a file is in place of a folder above."""
+    has_folder: bool
+    checksum: str | None = None
+    mode: int | None = None
+    uid: int | None = None
+    gid: int | None = None
+    context: list[str] = field(default_factory=list)
+
+    @property
+    def exists(self) -> bool:
+        return self.kind not in ("missing", "blocked")
+
+
+@dataclass(frozen=True)
+class UnitState:
+    load_state: str
+    active_state: str
+    sub_state: str
+    can_reload: bool
+    is_stale: bool
+    """Whether its files changed after systemd read them."""
+    enablement: str
+    reload_settings: dict[str, dict[str, bool]]
+    """By the paths of its unit file and drop-ins."""
+
+
+@dataclass(frozen=True)
+class HostState:
+    files: dict[str, FileState]
+    users: dict[str, int | None]
+    groups: dict[str, int | None]
+    versions: dict[str, list[str]]
+    units: dict[str, UnitState]
+    records: dict[str, Record | None]
+    """None stands for a damaged record."""
+    managers: list[str]
+
+    def has_package(self, package: Package) -> bool:
+        versions = self.versions[package.key]
+        return package.version in versions if package.version else any(versions)
+
+    def has_content(self, file: File, content: str) -> bool:
+        checksum = hashlib.sha1(content.encode("utf-8", "surrogateescape"), usedforsecurity=False)
+        return self.files[file.path].checksum == checksum.hexdigest()
+
+    def has_attributes(self, file: File) -> bool:
+        state = self.files[file.path]
+        context = file.selinux.split(":", 3) if file.selinux else []
+        return (
+            (file.mode is None or int(file.mode, 8) == state.mode)
+            and (file.owner is None or self.users[file.owner] == state.uid)
+            and (file.group is None or self.groups[file.group] == state.gid)
+            and all(wanted == actual for wanted, actual in zip(context, state.context))
+        )
+
+    def fingerprint(self, trigger: Trigger) -> str:
+        """Text that differs whenever the package or file does."""
+        if isinstance(trigger, Package):
+            return " ".join(self.versions[trigger.key])
+        state = self.files[trigger.path]
+        parts = (state.kind, state.checksum, state.mode, state.uid, state.gid, *state.context)
+        return " ".join(map(str, parts))
+
+
+def name_systemd_record(service: Service) -> str:
+    """The record of the files that systemd itself must read again. Others are named by unit."""
+    return f"{service.name}.daemon-reload"
+
+
+def inspect_host(modules: Modules, settings: Settings, services: list[Service]) -> HostState:
+    """Reads everything that concerns the services, with one module."""
+    files = [file for service in services for file in service.files]
+    packages = [package for service in services for package in service.packages]
+    if settings.package_manager == "none":
+        packages = []
+    managed = services if settings.manages_units else []
+    units = [process.unit for service in managed for process in service.processes]
+    names = {
+        "files": [file.path for file in files],
+        "users": sorted({file.owner for file in files if file.owner}),
+        "groups": sorted({file.group for file in files if file.group}),
+        "deb": [package.name for package in packages if package.type == "deb"],
+        "rpm": [package.name for package in packages if package.type == "rpm"],
+        "units": units,
+        "records": [*units, *map(name_systemd_record, managed)],
+    }
+    arguments: dict[str, object] = {
+        **names,
+        "files": [settings.root + path for path in names["files"]],
+        "records": [f"{settings.root}{RECORD_FOLDER}/{name}" for name in names["records"]],
+        "needs_systemd": bool(units) and settings.service_manager == "auto",
+    }
+    answer = modules.run("inventory_script.core.inspect_host", arguments)["host"]
+    found = {kind: dict(zip(names[kind], answer[kind])) for kind in names}
+    return HostState(
+        files={path: FileState(**state) for path, state in found["files"].items()},
+        users=found["users"],
+        groups=found["groups"],
+        versions={package.key: found[package.type][package.name] for package in packages},
+        units={unit: UnitState(**state) for unit, state in found["units"].items()},
+        records=found["records"],
+        managers=answer["managers"],
+    )

@@ -1,0 +1,75 @@
+"""Installs and removes packages with the modules `apt`, `dnf`, `dnf5` and `yum`."""
+
+from __future__ import annotations
+
+from .components import Package, Service
+from .failure import ServiceError
+from .modules import describe_failure
+from .run import Run
+
+
+def list_managers(run: Run) -> list[str]:
+    chosen = run.settings.package_manager
+    return {"auto": run.host.managers, "none": []}.get(chosen, [chosen])
+
+
+def select_packages(run: Run, service: Service) -> tuple[str | None, list[Package]]:
+    """Returns the module and the packages for this host.
+
+    The deb and rpm packages of a service are alternatives: the host's own kind is preferred.
+    """
+    for manager in list_managers(run):
+        packages = [each for each in service.packages if (each.type == "deb") == (manager == "apt")]
+        if packages:
+            return manager, packages
+    return None, []
+
+
+def find_missing(run: Run, service: Service) -> list[Package]:
+    return [each for each in select_packages(run, service)[1] if not run.host.has_package(each)]
+
+
+def report_skipped_packages(run: Run, service: Service) -> None:
+    manager, selected = select_packages(run, service)
+    managers = list_managers(run)
+    reason = f"this host uses {manager or managers[0]}" if managers else "packages are not managed"
+    run.report += [
+        f"skipped: {package.type} package {package.spec} ({reason})"
+        for package in service.packages
+        if package not in selected
+    ]
+
+
+def install_packages(run: Run, service: Service) -> None:
+    """Uses one transaction, because exact versions can depend on each other."""
+    manager, packages = select_packages(run, service)
+    missing = find_missing(run, service)
+    arguments = {
+        "name": [each.spec for each in packages if each.version or each in missing],
+        "state": "present",
+        "allow_downgrade": any(package.version for package in packages),
+        "update_cache": not run.modules.is_check,
+    }
+    result = run.modules.attempt(f"ansible.legacy.{manager}", arguments)
+    note = ""
+    if result.get("failed") and run.modules.is_check:
+        # The real run updates the package lists, and may first add a repository.
+        note = f" (not available yet: {' '.join(describe_failure(result).split())})"
+    elif result.get("failed"):
+        specs = ", ".join(package.spec for package in missing)
+        raise ServiceError(f"cannot install {specs}: {describe_failure(result)}")
+    elif not result.get("changed"):
+        return
+    for package in missing:
+        run.changed_keys.add(package.key)
+        run.report_change(f"install {package.spec}{note}")
+
+
+def remove_packages(run: Run, service: Service) -> None:
+    manager, packages = select_packages(run, service)
+    names = [package.name for package in packages if run.host.versions[package.key]]
+    if not names:
+        return
+    run.modules.run(f"ansible.legacy.{manager}", {"name": names, "state": "absent"})
+    for name in names:
+        run.report_change(f"uninstall {name}")

@@ -1,0 +1,40 @@
+"""What the steps of one task share: the host, its latest state, and the report."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from .components import File, Service
+from .host import HostState, inspect_host
+from .modules import Modules, Result
+from .settings import Settings
+from .templates import render
+
+
+class Run:
+    def __init__(self, modules: Modules, settings: Settings) -> None:
+        self.modules = modules
+        self.settings = settings
+        self.report: list[str] = []
+        self.diffs: list[Any] = []
+        self.changed = False
+        self.changed_keys: set[str] = set()
+        """The packages and files that this task changed, or would change in check mode."""
+        self.contents: dict[str, str] = {}
+        self.host = HostState({}, {}, {}, {}, {}, {}, [])
+
+    def inspect(self, services: list[Service]) -> None:
+        self.host = inspect_host(self.modules, self.settings, services)
+
+    def render(self, file: File) -> str:
+        if file.path not in self.contents:
+            self.contents[file.path] = render(self.modules, file)
+        return self.contents[file.path]
+
+    def report_change(self, line: str) -> None:
+        self.changed = True
+        self.report.append(line)
+
+    def summarise(self) -> Result:
+        diff = {"diff": self.diffs} if self.diffs and self.modules.wants_diff else {}
+        return {**self.modules.passed_on, "changed": self.changed, "report": self.report, **diff}
