@@ -34,6 +34,7 @@ async function main() {
     const env = isolatedEnv(ansible, work, {
       PATH: path,
       ANSIBLE_CONFIG: join(example, 'ansible.cfg'),
+      ANSIBLE_COLLECTIONS_PATH: join(example, 'collections'),
     });
     print(`ansible-core ${ansible.label}; the inventory is examples/apply/inventory.yaml`);
     for (const [description, program, args] of steps(target)) {
@@ -82,10 +83,10 @@ function steps(target) {
       [
         '-i',
         'inventory.yaml',
-        'site.yml',
+        'inventory_script.core.deploy',
         '--diff',
         '-e',
-        `apply_prefix=${target}/{{ inventory_hostname }}`,
+        `services_root=${target}/{{ inventory_hostname }}`,
       ],
     ],
   ];

@@ -167,7 +167,8 @@ function inventories(folder = examples): string[] {
     .flatMap((entry) => {
       const path = join(folder, entry.name);
       if (entry.isDirectory()) return inventories(path);
-      return readFileSync(path, 'utf8').startsWith('#!/usr/bin/env inventory-script\n')
+      return entry.isFile() &&
+        readFileSync(path, 'utf8').startsWith('#!/usr/bin/env inventory-script\n')
         ? [relative(examples, path)]
         : [];
     });

@@ -13,8 +13,8 @@ type Values = Readonly<Record<string, unknown>>;
 
 const examples = join(projectRoot, 'examples');
 
-/** Allowed destinations: `made`, or a temporary folder that the play creates and removes. */
-const scratch = /^\{\{ (?:made|apply_root|apply_folder\.path) \}\}(?:\/|$|\{\{)/;
+/** The allowed destination. */
+const scratch = /^\{\{ (?:made|apply_prefix) \}\}(?:\/|$)/;
 
 /**
  * The arguments that name a destination, for each module. Empty if the module does not write to a
@@ -26,28 +26,15 @@ const writesTo: Readonly<Record<string, readonly string[]>> = {
   copy: ['dest'],
   debug: [],
   file: ['path'],
+  import_role: ['services_root'],
   include_tasks: [],
   include_vars: [],
   slurp: [],
-  tempfile: [],
   template: ['dest'],
-};
-
-/**
- * Modules that change the host itself. Their loops are empty unless a variable names the host's
- * real tools.
- */
-const guarded: Readonly<Record<string, RegExp>> = {
-  apt: /apply_packages.* selectattr\('module', 'equalto', 'apt'\)/,
-  dnf: /apply_packages.* selectattr\('module', 'equalto', 'dnf'\)/,
-  systemd: /apply_service_manager == 'systemd'/,
-  yum: /apply_packages.* selectattr\('module', 'equalto', 'yum'\)/,
 };
 
 /** Safe commands: they only write to paths in their arguments, or to the state of the example. */
 const commands: Readonly<Record<string, (words: readonly string[], options: Values) => boolean>> = {
-  rmdir: (words) => words.slice(1).every((word) => word.startsWith('--') || scratch.test(word)),
-  systemctl: ([, command]) => command === 'show',
   'inventory-script': ([, command], { chdir }) =>
     command === 'apply' && chdir === '{{ inventory_dir }}',
 };
@@ -79,17 +66,12 @@ function faultOf(task: Values): string | undefined {
   const name = String(task.name);
   const key = Object.keys(task).find((each) => each.includes('.')) ?? '';
   const module = key.replace('ansible.builtin.', '');
-  const options = task[key] as Values;
+  const options = (module === 'import_role' ? task.vars : task[key]) as Values;
   if (module === 'command') {
     const words = options.argv as readonly string[];
     const isHarmless = commands[words[0] ?? '']?.(words, options) ?? false;
     return isHarmless ? undefined : `${name}: runs ${words.join(' ')}`;
   }
-  const guard = guarded[module];
-  if (guard !== undefined)
-    return guard.test(JSON.stringify([task.loop, task.when]))
-      ? undefined
-      : `${name}: ${module} is not guarded`;
   const targets = writesTo[module];
   if (targets === undefined) return `${name}: what does the module ${module} write to?`;
   const astray = targets.find((target) => !scratch.test(String(options[target])));
@@ -118,7 +100,7 @@ describe('the example playbooks', () => {
 
   it('and their roles contain tasks to check', () => {
     const tasks = playFiles().flatMap((path) => tasksIn(load(readFileSync(path, 'utf8'))));
-    expect(tasks).to.have.length.greaterThan(25);
+    expect(tasks).to.have.length.greaterThan(10);
   });
 
   it('are all run', () => {
@@ -199,7 +181,7 @@ for (const ansible of (await ansibleVersions()).slice(0, 1)) {
         ['--check', '--limit', 'lanst', '-e', 'ansible_become=false', ...flags],
       );
       const paths = pathsIn(output);
-      expect(paths).to.include('/etc/vmango');
+      expect(paths).to.include('/etc/vmango/token');
       expect(paths.filter((path) => path.startsWith(root))).to.deep.equal([]);
     });
 
@@ -232,8 +214,7 @@ async function play(
 }
 
 /**
- * Extracts the written paths from module arguments and results, except for the play's temporary
- * folder.
+ * Extracts the written paths from module arguments and results, and from the steps of services.
  */
 function pathsIn(output: string): readonly string[] {
   const paths = [...output.matchAll(/=> (\{\n[\s\S]*?\n\})/g)].flatMap(([, text = '']) => {
@@ -242,9 +223,8 @@ function pathsIn(output: string): readonly string[] {
     };
     const { dest, path } = result;
     const moduleArgs = result.invocation?.module_args;
-    return [dest, path, moduleArgs?.dest, moduleArgs?.path];
+    const step = /^(?:write|remove) (\S+)/.exec(String(result.msg))?.[1];
+    return [dest, path, moduleArgs?.dest, moduleArgs?.path, step];
   });
-  return paths.filter(
-    (path): path is string => typeof path === 'string' && !/\/apply-[^/]+(?:\/|$)/.test(path),
-  );
+  return paths.filter((path) => typeof path === 'string');
 }

@@ -4,5 +4,5 @@
 apply_prefix: "{{ playbook_dir }}/made/{{ inventory_hostname }}"
 
 # The package manager and service manager of the host; `none` skips packages or units.
-apply_package_manager: "{{ ansible_facts['pkg_mgr'] if apply_root == '' else 'none' }}"
-apply_service_manager: "{{ ansible_facts['service_mgr'] if apply_root == '' else 'none' }}"
+apply_package_manager: "{{ ansible_facts['pkg_mgr'] if apply_prefix is match('/+$') else 'none' }}"
+apply_service_manager: "{{ ansible_facts['service_mgr'] if apply_prefix is match('/+$') else 'none' }}"

@@ -1,3 +1,4 @@
+# A wrapper of the role `inventory_script.core.services` that writes to a folder by default.
 - name: Check where files are placed
   ansible.builtin.assert:
     that: apply_prefix is match('/')
@@ -5,30 +6,10 @@
     quiet: true
 
 - name: Apply services
-  block:
-    - name: Create a folder for inline templates on the controller
-      ansible.builtin.tempfile:
-        state: directory
-        prefix: apply-
-      register: apply_folder
-      delegate_to: localhost
-      become: false
-      check_mode: false
-      changed_when: false
-
-    - name: Apply the services in their order
-      ansible.builtin.include_tasks: "{{ service.state }}.yml"
-      loop: "{{ inventory_services }}"
-      loop_control:
-        loop_var: service
-        label: "{{ service.name }}, {{ service.state }}"
-
-  always:
-    - name: Remove the folder for inline templates
-      ansible.builtin.file:
-        path: "{{ apply_folder.path }}"
-        state: absent
-      delegate_to: localhost
-      become: false
-      check_mode: false
-      changed_when: false
+  ansible.builtin.import_role:
+    name: inventory_script.core.services
+  vars:
+    services_root: "{{ apply_prefix }}"
+    services_package_manager: "{{ apply_package_manager if apply_package_manager in ['apt', 'dnf', 'dnf5', 'yum'] else 'none' }}"
+    services_service_manager: "{{ 'systemd' if apply_service_manager == 'systemd' else 'none' }}"
+    services_restart_if_no_reload: true
