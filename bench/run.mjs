@@ -24,6 +24,7 @@ import { measureLimits, measureStartUp } from './limits.mjs';
 import { maxRepeatedSeconds, table } from './measure.mjs';
 import { drawPlays } from './picture.mjs';
 import { measureReclass } from './reclass.mjs';
+import { measureServices } from './services.mjs';
 import { measurePlays } from './until-play.mjs';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
@@ -63,6 +64,7 @@ const parts = {
   'start-up': () => measureStartUp(bench),
   commands: commandsTable,
   limits: () => measureLimits(bench, rounds),
+  services: () => measureServices(bench, rounds),
   scaling: growth,
   report: () => reportTable(5000),
   diff: diffTable,

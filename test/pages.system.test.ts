@@ -35,6 +35,11 @@ interface Difference {
   readonly output: string;
 }
 
+/** A page ends where it needs one of these. `test/services/guide.release.test.ts` provides the host. */
+const unavailable = new Set(
+  process.env.ALL_GUIDES === '1' ? ['a host'] : ['a host', 'ansible tools'],
+);
+
 let s3: S3Service | undefined;
 
 async function provide(need: string, { env }: Reader): Promise<void> {
@@ -81,11 +86,8 @@ describe('the commands in the documentation', function () {
   after(() => s3?.stop());
 
   for (const { path, text, steps } of pages) {
-    const toolsIndex = steps.findIndex(
-      (step) => step.kind === 'needs' && step.value === 'ansible tools',
-    );
-    const selected =
-      toolsIndex < 0 || process.env.ALL_GUIDES === '1' ? steps : steps.slice(0, toolsIndex);
+    const end = steps.findIndex((step) => step.kind === 'needs' && unavailable.has(step.value));
+    const selected = end < 0 ? steps : steps.slice(0, end);
     if (!selected.some(({ kind }) => kind === 'command')) continue;
     it(`work as shown in ${path}`, async () => {
       const differences = await follow(path, selected);
