@@ -87,7 +87,7 @@ function checkText(
   parse: (text: Spanned<string>) => ParseResult<unknown>,
 ): Diagnostic[] {
   const parsed = parse(text);
-  if (!('error' in parsed)) return [];
+  if (parsed.ok) return [];
   const { error } = parsed;
   const problem = error.kind === 'unsupported' ? 'cannot be used' : 'is invalid';
   return [

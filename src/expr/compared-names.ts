@@ -45,7 +45,7 @@ export function comparedNames(
   return codeRanges(text.value, form).flatMap((range) => {
     const code = text.value.slice(range.start, range.end);
     const parsed = expressionAt({ value: code, span: spanOf(text.span) });
-    if ('error' in parsed) return [];
+    if (!parsed.ok) return [];
     return [...comparisons(parsed.value.node)].flatMap(([literal, subject]) => {
       const name = code.slice(literal.start + 1, literal.end - 1);
       if (subject === undefined || literal.type !== 'constant' || literal.value !== name) return [];

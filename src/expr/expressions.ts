@@ -42,9 +42,10 @@ export {
   type TemplateText,
   type Unknown,
 } from '@inventory-script/jinja';
+import { fail, ok, type Result } from '../collections/result.js';
 
 /** The parsed result, or the error. */
-export type ParseResult<T> = { readonly value: T } | { readonly error: ExpressionError };
+export type ParseResult<T> = Result<T, ExpressionError>;
 
 /**
  * Parses an expression of `compose` or a `key`. Both `'\1'` (as in ansible-core up to 2.18 and all
@@ -58,31 +59,31 @@ export const expressionAt = remember((text): ParseResult<Expression> => {
 /** Parses the condition `text`. All versions of ansible-core read Python's escapes in it, so `'\1'` is U+0001 here. */
 export const conditionAt = remember((text): ParseResult<Expression> => {
   const parsed = parseCondition(text);
-  return 'error' in parsed ? parsed : availableExpression(parsed.expression);
+  return 'error' in parsed ? fail(parsed.error) : availableExpression(parsed.expression);
 });
 
 /** Parses the template `text`; text without braces is also a template. */
 export const templateAt = remember((text): ParseResult<TemplateText> => {
   const parsed = parseTemplate(text);
-  if ('error' in parsed) return parsed;
+  if ('error' in parsed) return fail(parsed.error);
   const error = findUnavailableIn(parsed.template.statements);
-  return error === undefined ? { value: parsed.template } : { error };
+  return error === undefined ? ok(parsed.template) : fail(error);
 });
 
 function availableExpression(expression: Expression): ParseResult<Expression> {
   const error = findUnavailable(expression.node);
-  return error === undefined ? { value: expression } : { error };
+  return error === undefined ? ok(expression) : fail(error);
 }
 
 function withBracesHelp(
   text: string,
   { error }: { readonly error: ExpressionError },
 ): ParseResult<Expression> {
-  return {
-    error: /^\s*\{\{/.test(text)
+  return fail(
+    /^\s*\{\{/.test(text)
       ? { ...error, help: 'remove the `{{ }}`: this is already an expression' }
       : error,
-  };
+  );
 }
 
 /** Returns the help for an error. For a misspelled filter or test, suggests the closest name. */

@@ -213,9 +213,7 @@ function findReadVariables({ ansible, vars, tags, hosts }: Inventory): ReadonlyS
     ...ansible.keyedGroups.map(({ key }) => expressionAt(key)),
   ];
   const reads = [
-    ...expressions.flatMap((parsed) =>
-      'value' in parsed ? readsOfExpression(parsed.value.node) : [],
-    ),
+    ...expressions.flatMap((parsed) => (parsed.ok ? readsOfExpression(parsed.value.node) : [])),
     ...templates.filter(holdsTemplate).flatMap(readsOfTemplate),
   ];
   return new Set(reads.map(({ name }) => name));

@@ -113,7 +113,7 @@ function parseAll(
 ): (NamedExpression & { readonly parsed: Expression })[] {
   return named.flatMap((namedExpression) => {
     const result = parse(namedExpression.expression);
-    return 'error' in result ? [] : [{ ...namedExpression, parsed: result.value }];
+    return result.ok ? [{ ...namedExpression, parsed: result.value }] : [];
   });
 }
 

@@ -46,7 +46,7 @@ export function valueReader({
   const rendered = (host: ResolvedHost, name: string, template: string): HostValue => {
     scopeOf ??= scopeMaker(inventory, names);
     const parsed = expressionAt({ value: name, span: startOf({ path: '', name: '', text: name }) });
-    if ('error' in parsed) return withheld(parsed.error.message, template);
+    if (!parsed.ok) return withheld(parsed.error.message, template);
     const scope = scopeOf(host, composedOf(host));
     const result = evaluate(parsed.value, scope);
     if (scope.holdsSecret) return secret('it is secret');

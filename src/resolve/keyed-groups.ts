@@ -38,7 +38,7 @@ export function keyedGroupMaker(keyed: KeyedGroup, context: GroupContext): AddHo
   const { leadingSeparator } = context.inventory.ansible;
   const parsed = expressionAt(keyed.key);
   const { key, parentGroup } = keyed;
-  if ('error' in parsed || (parentGroup !== undefined && 'error' in templateAt(parentGroup)))
+  if (!parsed.ok || (parentGroup !== undefined && !templateAt(parentGroup).ok))
     return () => undefined;
   const lead = keyed.prefix + (keyed.prefix === '' && !leadingSeparator ? '' : keyed.separator);
   const origin: GroupOrigin = { section: 'keyed_groups', text: key.value, span: key.span };
@@ -184,7 +184,7 @@ function parentOf(
     tags.has(name) ? tagGroup(name, ansible) : constructedGroup(name);
   if (!holdsTemplate(parent.value)) return named(parent.value);
   const template = templateAt(parent);
-  if ('error' in template) return undefined;
+  if (!template.ok) return undefined;
   const result = render(template.value, scope);
   if (result.kind === 'omit') return '';
   if (result.kind !== 'value') {

@@ -27,7 +27,7 @@ export function sensitiveReadFinder(
   const { compose, groups, keyedGroups } = ansible;
   const parse = (text: Spanned<string>, parser: typeof expressionAt): ReadingExpression => {
     const parsed = parser(text);
-    return { text, reads: 'error' in parsed ? [] : readsOfExpression(parsed.value.node) };
+    return { text, reads: parsed.ok ? readsOfExpression(parsed.value.node) : [] };
   };
   const readers = [
     ...compose.map(({ expression }) => parse(expression, expressionAt)),

@@ -28,8 +28,7 @@ export function hostsWhere(
   strict: boolean,
 ): Outcome<readonly ResolvedHost[]> {
   const parsed = conditionAt(condition);
-  if ('error' in parsed)
-    return { value: [], diagnostics: [invalidCondition(condition, parsed.error)] };
+  if (!parsed.ok) return { value: [], diagnostics: [invalidCondition(condition, parsed.error)] };
   const faults = faultCollector(strict, false, false);
   const describeHosts = hostDescriber(inventory.hosts);
   const scopeOf = scopeMaker(inventory, names);

@@ -192,7 +192,7 @@ function excludedBy(
     let { type } = ancestor;
     for (const key of keys.slice(length)) {
       const narrowed = narrow(type, { kind: 'key', name: key });
-      if ('fault' in narrowed) {
+      if (!narrowed.ok) {
         return [
           diagnostic(
             'types/declaration',
@@ -200,12 +200,12 @@ function excludedBy(
             `\`${name}\` cannot be set: \`${ancestor.name}\` is of type \`${typeText(ancestor.type)}\``,
             {
               related: [{ span: ancestor.span, message: `\`${ancestor.name}\` is declared here` }],
-              help: narrowed.help,
+              help: narrowed.error.help,
             },
           ),
         ];
       }
-      ({ type } = narrowed);
+      type = narrowed.value;
     }
     return [];
   }

@@ -6,9 +6,10 @@
 import type { Node } from '../syntax/node.js';
 import { fits } from './fits.js';
 import { builtIn, typeText, type Type } from './type.js';
+import { fail, ok, type Result } from '../collections/result.js';
 
 /** The type, or a phrase that explains why it cannot be inferred. */
-export type Inferred = { readonly type: Type } | { readonly failure: string };
+type Inferred = Result<Type>;
 
 /**
  * Infers the type of `node`. `typeOfReference` supplies the types of values that came from
@@ -16,26 +17,26 @@ export type Inferred = { readonly type: Type } | { readonly failure: string };
  */
 export function inferType(node: Node, typeOfReference: (node: Node) => Type | undefined): Inferred {
   const referenceType = typeOfReference(node);
-  if (referenceType !== undefined) return { type: referenceType };
+  if (referenceType !== undefined) return ok(referenceType);
   switch (node.kind) {
     case 'string':
     case 'unsafe':
     case 'vault':
-      return { type: builtIn('string') };
+      return ok(builtIn('string'));
     case 'int':
-      return { type: builtIn('integer') };
+      return ok(builtIn('integer'));
     case 'float':
-      return { type: builtIn('number') };
+      return ok(builtIn('number'));
     case 'bool':
-      return { type: builtIn('boolean') };
+      return ok(builtIn('boolean'));
     case 'unknown':
-      return { type: node.type as Type };
+      return ok(node.type as Type);
     case 'null':
     case 'unset':
-      return { type: builtIn('null') };
+      return ok(builtIn('null'));
     case 'list': {
       const inferred = inferCommon(node.items, 'list', 'items', typeOfReference);
-      return 'failure' in inferred ? inferred : { type: { kind: 'list', item: inferred.type } };
+      return inferred.ok ? ok({ kind: 'list', item: inferred.value }) : inferred;
     }
     case 'map': {
       const inferred = inferCommon(
@@ -44,7 +45,7 @@ export function inferType(node: Node, typeOfReference: (node: Node) => Type | un
         'values',
         typeOfReference,
       );
-      return 'failure' in inferred ? inferred : { type: { kind: 'map', value: inferred.type } };
+      return inferred.ok ? ok({ kind: 'map', value: inferred.value }) : inferred;
     }
   }
 }
@@ -59,15 +60,15 @@ function inferCommon(
   let common: Type | undefined;
   for (const node of nodes) {
     const inferred = inferType(node, typeOfReference);
-    if ('failure' in inferred) return inferred;
-    const { type } = inferred;
+    if (!inferred.ok) return inferred;
+    const type = inferred.value;
     if (common === undefined || fits(common, type)) common = type;
     else if (!fits(type, common))
-      return {
-        failure: `the ${parts} of the ${collection} have different types: \`${typeText(common)}\` and \`${typeText(type)}\``,
-      };
+      return fail(
+        `the ${parts} of the ${collection} have different types: \`${typeText(common)}\` and \`${typeText(type)}\``,
+      );
   }
   return common === undefined
-    ? { failure: `an empty ${collection} does not determine the type of its ${parts}` }
-    : { type: common };
+    ? fail(`an empty ${collection} does not determine the type of its ${parts}`)
+    : ok(common);
 }

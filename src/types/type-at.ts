@@ -25,7 +25,7 @@ export function typeBelow(type: Type, [key, ...rest]: readonly Key[]): Type | un
       member,
       typeof key === 'string' ? { kind: 'key', name: key } : { kind: 'index', index: 0 },
     );
-    return 'fault' in narrowed ? [] : [narrowed.type];
+    return narrowed.ok ? [narrowed.value] : [];
   });
   return partTypes.length === 0 ? undefined : typeBelow(unionOf(partTypes), rest);
 }

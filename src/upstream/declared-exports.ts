@@ -107,7 +107,7 @@ function declare(
 function inferredType(substituted: Substituted | undefined): Type {
   if (substituted === undefined) return unknownType;
   const inferred = inferType(substituted.value, substituted.typeOf);
-  return 'type' in inferred ? inferred.type : unknownType;
+  return inferred.ok ? inferred.value : unknownType;
 }
 
 /** Whether a value contains references. Only inventories with upstreams have any. */

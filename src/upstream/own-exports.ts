@@ -128,12 +128,12 @@ function typeOf(
     (node) =>
       referenceTypeOf(node)?.type ?? (node.kind === 'unknown' ? typeOfUnknown(node) : undefined),
   );
-  if ('type' in inferred) return inferred.type;
+  if (inferred.ok) return inferred.value;
   diagnostics.push(
     diagnostic(
       'upstream/export',
       key,
-      `the type of the export \`${name}\` cannot be inferred: ${inferred.failure}`,
+      `the type of the export \`${name}\` cannot be inferred: ${inferred.error}`,
       { help: 'add `type`' },
     ),
   );

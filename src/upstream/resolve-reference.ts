@@ -110,17 +110,17 @@ function follow(
   for (const [index, step] of reference.steps.entries()) {
     const before = referenceName({ ...reference, steps: reference.steps.slice(0, index) });
     const narrowed = narrow(type, step);
-    if ('fault' in narrowed) {
-      const message = `\`${before}\` has no \`${stepText(step)}\`: ${narrowed.fault}`;
+    if (!narrowed.ok) {
+      const message = `\`${before}\` has no \`${stepText(step)}\`: ${narrowed.error.message}`;
       return reject(
         consumer,
         diagnostic('upstream/unknown-field', spanOfPart(step), message, {
           related: declaredAt(declaredExport),
-          help: narrowed.help,
+          help: narrowed.error.help,
         }),
       );
     }
-    type = narrowed.type;
+    type = narrowed.value;
     if (value === undefined || value.kind === 'unknown') continue;
     isSecret ||= isSensitive(value);
     const part = partOf(value, step);
@@ -210,7 +210,7 @@ function checkDeclaredValue(
 /** Whether the value obviously matches the type, so that no validator has to be loaded. */
 function isOfType(value: Node, type: Type): boolean {
   const inferred = inferType(value, () => undefined);
-  return 'type' in inferred && fits(inferred.type, type);
+  return inferred.ok && fits(inferred.value, type);
 }
 
 function readApplied(

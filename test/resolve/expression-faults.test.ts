@@ -23,7 +23,7 @@ const variables = new Map<string, Raw>([
 /** Returns the error of an expression, redacted as if it had read a sensitive value. */
 function shownError(text: string): ExpressionError | undefined {
   const parsed = expressionAt({ value: text, span: startOf({ path: '', name: '', text }) });
-  if ('error' in parsed) return undefined;
+  if (!parsed.ok) return undefined;
   const result = evaluate(parsed.value, { lookup: (name) => variables.get(name) });
   return 'error' in result ? withoutValues(result.error) : undefined;
 }

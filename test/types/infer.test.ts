@@ -37,9 +37,7 @@ describe('inference', () => {
   for (const [yaml, expected] of cases) {
     it(`${yaml} is ${expected}`, () => {
       const inferred = inferType(valueOfA(`a: ${yaml}`), () => undefined);
-      expect('type' in inferred ? typeText(inferred.type) : `! ${inferred.failure}`).to.equal(
-        expected,
-      );
+      expect(inferred.ok ? typeText(inferred.value) : `! ${inferred.error}`).to.equal(expected);
     });
   }
   it('asks for the types of references wherever they are', () => {
@@ -47,7 +45,7 @@ describe('inference', () => {
     const inferred = inferType(value, (node) =>
       node.kind === 'string' ? typeOf('VpcId') : undefined,
     );
-    expect('type' in inferred && typeText(inferred.type)).to.equal('map<VpcId>');
+    expect(inferred.ok && typeText(inferred.value)).to.equal('map<VpcId>');
   });
 });
 
@@ -97,9 +95,9 @@ describe('parts of types', () => {
       let fault = '';
       for (const step of steps) {
         const narrowed = narrow(type, step);
-        if ('type' in narrowed) ({ type } = narrowed);
+        if (narrowed.ok) type = narrowed.value;
         else
-          fault = `! ${narrowed.fault}${narrowed.help === undefined ? '' : ` (${helpText(narrowed.help) ?? ''})`}`;
+          fault = `! ${narrowed.error.message}${narrowed.error.help === undefined ? '' : ` (${helpText(narrowed.error.help) ?? ''})`}`;
       }
       expect(fault === '' ? typeText(type) : fault).to.equal(expected);
     });

@@ -27,9 +27,9 @@ export function partBelow(whole: ValuePart, steps: readonly TypeStep[]): ValuePa
   let part = whole;
   for (const step of steps) {
     const narrowed = narrow(part.type, step);
-    if ('fault' in narrowed) return undefined;
+    if (!narrowed.ok) return undefined;
     part = {
-      type: narrowed.type,
+      type: narrowed.value,
       value: part.value && valueAt(part.value, step),
       isSensitive: part.isSensitive,
     };
