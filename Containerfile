@@ -8,7 +8,8 @@ ARG RUN_AS=1000
 
 USER root
 ADD inventory-script-*-linux-${ARCH}.tar.gz /opt/
-RUN ln -s /opt/inventory-script/inventory-script /usr/local/bin/inventory-script && inventory-script --version
+RUN ln -s /opt/inventory-script/inventory-script /usr/local/bin/inventory-script \
+  && inventory-script collection install /usr/share/ansible/collections
 
 # Without this setting, a job with an invalid inventory succeeds on no hosts.
 ENV ANSIBLE_INVENTORY_ANY_UNPARSED_IS_FAILED=true

@@ -6,6 +6,7 @@ import { mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { architectures, buildBinary, nodeFor, wrapper } from './artefacts/binary.mjs';
+import { buildCollection } from './artefacts/collection.mjs';
 import { manifest, root, run, sha256, Unavailable } from './artefacts/common.mjs';
 import { findComponents, licencesText, sbomText } from './artefacts/components.mjs';
 import { buildArchive, buildDeb, buildRpm } from './artefacts/linux-packages.mjs';
@@ -14,14 +15,14 @@ import { bundleSingle } from './single-file.mjs';
 
 const usage = `usage: npm run package -- [FORMAT …] [--arch x64|arm64] [--out DIR] [--cache DIR] [--uncompressed]
 
-  FORMAT          binary (default), archive, deb, rpm, sbom, npm, vsix, or all
+  FORMAT          binary (default), archive, deb, rpm, sbom, npm, vsix, collection, or all
   --arch          build for one architecture instead of both
   --out           output folder (default: build); all formats except binary go to DIR/release
   --cache         download folder for Node.js (default: .cache/package)
   --uncompressed  skip compression for archive, deb and rpm (much faster)`;
 
 const binaryFormats = { archive: buildArchive, deb: buildDeb, rpm: buildRpm, sbom: buildSbom };
-const portableFormats = { npm: buildNpmPackage, vsix: buildExtension };
+const portableFormats = { npm: buildNpmPackage, vsix: buildExtension, collection: buildCollection };
 const allFormats = ['binary', ...Object.keys(binaryFormats), ...Object.keys(portableFormats)];
 
 try {
@@ -105,7 +106,7 @@ async function buildExtension({ release }) {
 
 function artefactsIn(release) {
   return readdirSync(release)
-    .filter((file) => file.startsWith(manifest.name))
+    .filter((file) => /^inventory[-_]script-/.test(file))
     .sort();
 }
 

@@ -88,6 +88,7 @@ function withVersion(path, text) {
       /^## Unreleased$/m,
       `$&\n\n## ${version} - ${new Date().toISOString().slice(0, 10)}`,
     );
+  if (path.endsWith('/galaxy.yml')) return text.replace(/^version: .*/m, `version: ${version}`);
   if (!path.endsWith('.json')) return text.replace(pinnedVersion, (_, prefix) => prefix + version);
   const manifest = JSON.parse(text);
   if (manifest.version === undefined) return text;

@@ -15,6 +15,7 @@ function versionedFiles(version: string): Record<string, string> {
   return {
     'package.json': json({ name: 'inventory-script', version }),
     'packages/vscode/package.json': json({ version }),
+    'packages/collection/galaxy.yml': `name: core\nversion: ${version}\n`,
     'package-lock.json': json({
       version,
       packages: {
@@ -39,7 +40,7 @@ describe('a release', () => {
     return spawnSync('sh', ['-ec', script], {
       cwd: folder,
       encoding: 'utf8',
-      env: { PATH, HOME: folder, SCRIPTS: join(projectRoot, 'scripts') },
+      env: { PATH, HOME: folder, SCRIPTS: join(projectRoot, 'scripts/release') },
     });
   }
 

@@ -77,7 +77,7 @@ describe('the standalone binary', function () {
   before(() => {
     mkdirSync(release);
     writeFileSync(join(release, 'inventory-script-0.0.1.tgz'), 'an earlier release');
-    build(process.arch, ['archive', 'deb', 'rpm', 'sbom']);
+    build(process.arch, ['archive', 'deb', 'rpm', 'sbom', 'collection']);
   });
 
   after(() => {
@@ -144,6 +144,17 @@ describe('the standalone binary', function () {
     expect(run(['--version'], folder).stdout).to.match(
       /^inventory-script \d+\.\d+\.\d+ \(Node 24\.\d+\.\d+, linux-/,
     );
+  });
+
+  it('contains the collection, as does the archive for ansible-galaxy', () => {
+    const folder = temporaryFolder('collections');
+    expect(run(['collection', 'install', '.'], folder).status).to.equal(0);
+    const name = 'plugins/inventory/inventory.py';
+    const source = readFileSync(join(projectRoot, 'packages/collection', name), 'utf8');
+    const installed = join(folder, 'ansible_collections/inventory_script/core', name);
+    expect(readFileSync(installed, 'utf8')).to.equal(source);
+    const archive = filesIn(release).find((file) => file.startsWith('inventory_script-core')) ?? '';
+    expect(output('tar', ['-xzOf', archive, name])).to.equal(source);
   });
 
   it('ignores NODE_OPTIONS, valid or not', () => {
@@ -288,7 +299,7 @@ describe('the standalone binary', function () {
   it('has checksums for the files of this version only', () => {
     const lines = readFileSync(join(release, 'SHA256SUMS'), 'utf8').split(/^/m);
     const files = filesIn(release).filter((file) => file !== 'SHA256SUMS');
-    expect(files).to.have.length(4);
+    expect(files).to.have.length(5);
     expect(lines.map((line) => line.slice(66, -1))).to.deep.equal(files);
     expect(lines).to.include(output('sha256sum', [basename(artefact('.cdx.json'))]));
   });
