@@ -7,6 +7,7 @@ import {
 } from '../ansible-config/read-config.js';
 import { settings } from '../ansible-config/settings.js';
 import type { System } from '../platform/system.js';
+import { pluginName } from '../plugin-setup/names.js';
 import type { CommandFor } from '../text/own-command.js';
 import { ok, type CheckResult } from './finding.js';
 import { findProgram } from './source-file.js';
@@ -62,7 +63,15 @@ function inspectPlugins(config: AnsibleConfig): CheckResult {
   if (setting === undefined) return ok('enable-plugins', '`enable_plugins` has its default value');
   const names = setting.value.map((plugin) => plugin.replace(/^ansible\.(?:builtin|legacy)\./, ''));
   const settingLabel = `\`enable_plugins\` (set in \`${setting.origin}\`)`;
-  if (!names.includes('script'))
+  const usesPlugin = names.includes(pluginName);
+  if (usesPlugin && names.slice(0, names.indexOf(pluginName)).includes('script'))
+    return {
+      subject: 'enable-plugins',
+      level: 'warning',
+      message: `${settingLabel} has \`script\` before \`${pluginName}\`, so the plugin does not get an executable inventory`,
+      remedy: `move \`${pluginName}\` to the start of the list`,
+    };
+  if (!usesPlugin && !names.includes('script'))
     return {
       subject: 'enable-plugins',
       level: 'error',
@@ -77,13 +86,17 @@ function inspectPlugins(config: AnsibleConfig): CheckResult {
       : 'inventories of other plugins, such as `constructed` (need `auto`)',
   ].flat();
   if (brokenFeatures.length === 0)
-    return ok('enable-plugins', `${settingLabel} contains \`script\``);
+    return ok(
+      'enable-plugins',
+      `${settingLabel} contains \`${usesPlugin ? pluginName : 'script'}\``,
+    );
   return {
     subject: 'enable-plugins',
     level: 'warning',
     message: `${settingLabel} breaks ${brokenFeatures.join(' and ')}`,
-    remedy:
-      'remove the setting; `plugin: inventory-script` already keeps other inventory plugins from reading the file',
+    remedy: usesPlugin
+      ? 'add what is missing to the list'
+      : 'remove the setting; `plugin: inventory-script` already keeps other inventory plugins from reading the file',
   };
 }
 

@@ -14,6 +14,7 @@ export const subjects = [
   'shebang',
   'guard',
   'symlink',
+  'plugin',
   'group-vars',
   'host-vars',
   'ansible-settings',

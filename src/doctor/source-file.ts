@@ -6,6 +6,8 @@ import { basename, delimiter, dirname, extname, isAbsolute, join, resolve } from
 
 import { displayName } from '../source/display-name.js';
 import type { System } from '../platform/system.js';
+import { findEntry } from '../syntax/node.js';
+import { parseDocument } from '../syntax/read/parse.js';
 import { commandFor } from '../text/own-command.js';
 import { fileWord, shellWord } from '../text/shell-word.js';
 import { ok, type CheckResult } from './finding.js';
@@ -222,6 +224,14 @@ function programPaths(system: System, programName: string): readonly string[] {
 /** The file extensions that Ansible's own YAML inventory plugin accepts. */
 const readAsYaml = new Set(['', '.yaml', '.yml', '.json']);
 
+/** Whether the text has `plugin: inventory-script` at its top level, in block or flow style. */
+export function hasPluginKey(text: string): boolean {
+  const { root } = parseDocument({ path: '', name: '', text }).value;
+  if (root?.kind !== 'map') return /^plugin:\s+["']?inventory-script["']?\s*(?:#.*)?$/m.test(text);
+  const value = findEntry(root, 'plugin')?.value;
+  return value?.kind === 'string' && value.value === 'inventory-script';
+}
+
 function inspectGuard({ name, text }: SourceFile, hasShebang: boolean): CheckResult {
   if (!/^[^#\s]/m.test(text.replace(/^\uFEFF/, '').replace(/^---$/m, ''))) {
     return {
@@ -231,7 +241,7 @@ function inspectGuard({ name, text }: SourceFile, hasShebang: boolean): CheckRes
       remedy: `restore the file and run \`${commandFor(name)('validate')}\` before the play`,
     };
   }
-  if (/^plugin:\s+["']?inventory-script["']?\s*(?:#.*)?$/m.test(text))
+  if (hasPluginKey(text))
     return ok(
       'guard',
       '`plugin: inventory-script` keeps other inventory plugins from reading the file',

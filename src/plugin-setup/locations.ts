@@ -1,12 +1,10 @@
-/** The names of the Ansible collection, and the places where Ansible looks for it. */
+/** The places where Ansible looks for the collection. */
 import { basename, dirname, join } from 'node:path';
 import { expandPath } from '../ansible-config/expand-path.js';
 import type { AnsibleConfig } from '../ansible-config/read-config.js';
 import { settings } from '../ansible-config/settings.js';
 import type { System } from '../platform/system.js';
-
-export const collectionName = 'inventory_script.core';
-export const pluginName = `${collectionName}.inventory`;
+import { collectionName } from './names.js';
 
 const rootName = 'ansible_collections';
 

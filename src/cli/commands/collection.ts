@@ -6,11 +6,11 @@ import { version } from '../../platform/version.js';
 import { installCollection } from '../../plugin-setup/install-collection.js';
 import {
   collectionFolder,
-  collectionName,
   findInstalled,
   listCollectionsPaths,
   withoutRootName,
 } from '../../plugin-setup/locations.js';
+import { collectionName } from '../../plugin-setup/names.js';
 import { displayName } from '../../source/display-name.js';
 import { escapeControls } from '../../text/terminal.js';
 import { defineCommand } from '../arguments/define-command.js';

@@ -1,6 +1,6 @@
 /**
  * `init [DIR]`: creates an inventory, an `ansible.cfg` that makes plays stop if the inventory
- * fails, and a `.gitignore`. It never asks questions or overwrites files: existing files are kept
+ * fails, and a `.gitignore`. It never asks questions or replaces files: existing files are kept
  * and reported. If a `.gitignore` already exists next to a new inventory, the lines that it lacks
  * are printed, which does not count as a failure. If ansible-lint is configured, the inventory is
  * added to its `exclude_paths`. The exit code is 0 only if the inventory was created and all
@@ -9,13 +9,16 @@
 import { join, resolve } from 'node:path';
 import { readSettingsFile } from '../../ansible-config/read-config.js';
 import { settings } from '../../ansible-config/settings.js';
+import { hasPluginKey } from '../../doctor/source-file.js';
+import { decodeLeniently } from '../../source/decode.js';
 import { displayName } from '../../source/display-name.js';
 import type { System } from '../../platform/system.js';
 import { shellWord } from '../../text/shell-word.js';
 import { escapeControls } from '../../text/terminal.js';
-import type { CommandResult, TextResult } from '../terminal/output.js';
+import type { TextResult } from '../terminal/output.js';
 import { starterConfig, starterIgnore, starterInventory, stateIgnore } from '../init/starter.js';
 import { linkProgram } from '../init/link-program.js';
+import { setUpPlugin } from '../init/set-up-plugin.js';
 import { excludeFromLint } from '../init/exclude-from-lint.js';
 import { defineCommand } from '../arguments/define-command.js';
 
@@ -36,13 +39,37 @@ export const initCommand = defineCommand({
       description:
         'also put a link to the program next to the inventory, for ansible-playbook -i inventory-script; if an inventory exists, create only the link',
     },
+    plugin: {
+      kind: 'switch',
+      description:
+        'also install the Ansible collection, and enable its inventory plugin in ansible.cfg; if an inventory exists, do only that',
+    },
   },
-  examples: ['inventory-script init fleet', 'inventory-script init --link'],
+  examples: [
+    'inventory-script init fleet',
+    'inventory-script init --plugin',
+    'inventory-script init --link',
+  ],
   prints: 'text',
   isAboutInventory: false,
   isQuick: true,
-  run: ({ system, scriptPath }, { DIR: directory, link }) =>
-    link ? runInitWithLink(system, scriptPath, directory) : runInit(system, directory),
+  async run({ system, scriptPath }, { DIR: directory = '.', link, plugin }) {
+    const init = (): Promise<TextResult> =>
+      link ? runInitWithLink(system, scriptPath, directory) : runInit(system, directory);
+    const folder = resolve(system.cwd, directory);
+    if (!plugin || system.makeFolder(folder) !== undefined) return await init();
+    const setUp = await setUpPlugin(system, folder);
+    const existing = findExisting(system, folder);
+    const rest =
+      existing === undefined || link
+        ? await init()
+        : adviseOnExisting(system, join(folder, existing));
+    return {
+      exitCode: setUp.exitCode === 0 ? rest.exitCode : setUp.exitCode,
+      stdout: setUp.stdout + rest.stdout,
+      stderr: setUp.stderr + rest.stderr,
+    };
+  },
 });
 
 /**
@@ -60,7 +87,7 @@ export async function runInitWithLink(
   system: System,
   scriptPath: string,
   directory = '.',
-): Promise<CommandResult> {
+): Promise<TextResult> {
   const folder = resolve(system.cwd, directory);
   if (findExisting(system, folder) !== undefined) return linkProgram(system, folder, scriptPath);
   const start = await runInit(system, directory);
@@ -71,6 +98,15 @@ export async function runInitWithLink(
     stdout: start.stdout + link.stdout.replace('\n\nnext:\n', '\n'),
     stderr: start.stderr + link.stderr,
   };
+}
+
+/** The plugin skips an inventory without the key `plugin`. */
+function adviseOnExisting(system: System, path: string): TextResult {
+  const read = system.readFile(path);
+  if ('bytes' in read && hasPluginKey(decodeLeniently(read.bytes)))
+    return { exitCode: 0, stdout: '', stderr: '' };
+  const name = escapeControls(displayName(system.cwd, path));
+  return failed(`the plugin skips \`${name}\`; add \`plugin: inventory-script\` as its first key`);
 }
 
 function findExisting(system: System, folder: string): string | undefined {

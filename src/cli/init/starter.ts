@@ -58,11 +58,7 @@ hosts:
   # - name: web[01:12].example.org
   #   tags: [office]
 
-# With thousands of hosts, plays start much faster if shared values are stored in groups. Files in \`group_vars\` then
-# override these values.
-#
-# ansible:
-#   variables: groups
+# With thousands of hosts, plays start much sooner through the inventory plugin: run \`inventory-script init --plugin\`.
 
 # A service describes what hosts should run: packages, configuration files and systemd units. Ansible gets a group
 # \`service_web\` with its hosts, and the definition as a variable. Assign it with a tag: \`services: {web: {}}\`.

@@ -1,0 +1,66 @@
+/**
+ * `init --plugin`: enables the inventory plugin in the `ansible.cfg` of a folder, and installs the
+ * collection where Ansible looks for it from there. Existing settings are kept.
+ */
+import { join } from 'node:path';
+import { addOption, prependItem } from '../../ansible-config/add-option.js';
+import { readAnsibleConfig, readSettingsFile } from '../../ansible-config/read-config.js';
+import { settings } from '../../ansible-config/settings.js';
+import { fail, ok, type Result } from '../../collections/result.js';
+import { replaceFile } from '../../platform/replace-file.js';
+import { overlay, type System } from '../../platform/system.js';
+import { pluginName } from '../../plugin-setup/names.js';
+import { enablesPlugin } from '../../discover/plugin-use.js';
+import { decodeText, describeNotText } from '../../source/decode.js';
+import { displayName } from '../../source/display-name.js';
+import { escapeControls } from '../../text/terminal.js';
+import { runInstall } from '../commands/collection.js';
+import type { TextResult } from '../terminal/output.js';
+import { starterConfig } from './starter.js';
+
+const enablingLine = `enable_plugins = ${pluginName}, host_list, script, auto, yaml, ini, toml`;
+
+/** `folder` must be absolute. */
+export async function setUpPlugin(system: System, folder: string): Promise<TextResult> {
+  const path = join(folder, 'ansible.cfg');
+  const name = escapeControls(displayName(system.cwd, path));
+  const written =
+    system.kindOf(path) === undefined
+      ? createConfig(system, path, name)
+      : await extendConfig(system, path, name);
+  const installed = runInstall(system, readAnsibleConfig(overlay(system, { cwd: folder })));
+  if (written.ok) return { ...installed, stdout: written.value + installed.stdout };
+  const note = `\`${name}\` cannot be written: ${written.error}; its section \`[inventory]\` needs the line \`${enablingLine}\``;
+  return { ...installed, exitCode: 1, stderr: `inventory-script: ${note}\n${installed.stderr}` };
+}
+
+function createConfig(system: System, path: string, name: string): Result<string> {
+  const text = `${starterConfig}# Read the inventory through its plugin. The other names are Ansible's default.\n${enablingLine}\n`;
+  const failure = system.createFile(path, text, 0o644);
+  return failure === undefined ? ok(`wrote ${name}\n`) : fail(failure.detail);
+}
+
+/** Adds the settings that the file lacks, and reports them. */
+async function extendConfig(system: System, path: string, name: string): Promise<Result<string>> {
+  const read = system.readFile(path);
+  if ('failure' in read) return fail(read.detail);
+  const decoded = decodeText(read.bytes);
+  if (!decoded.ok) return fail(`it is ${describeNotText(decoded.error)}`);
+  const config = readSettingsFile(system, path);
+  if (config.file?.rejection !== undefined) return fail(config.file.rejection);
+  let { text } = decoded.value;
+  let report = '';
+  if (config.get(settings.INVENTORY_ANY_UNPARSED_IS_FAILED) === undefined) {
+    text = addOption(text, 'inventory', 'any_unparsed_is_failed = true');
+    report += `set any_unparsed_is_failed in ${name}\n`;
+  }
+  if (!enablesPlugin(config)) {
+    text =
+      prependItem(text, 'inventory', 'enable_plugins', pluginName) ??
+      addOption(text, 'inventory', enablingLine);
+    report += `enabled ${pluginName} in ${name}\n`;
+  }
+  if (report === '') return ok(`${name} already enables the plugin\n`);
+  const failure = await replaceFile(system, { path: system.realPath(path), text });
+  return failure === undefined ? ok(report) : fail(failure.detail);
+}
