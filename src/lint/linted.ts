@@ -29,6 +29,7 @@ export interface Linted {
   readonly realPath: (path: string) => string;
   /** The text of a file; undefined if it cannot be read. */
   readonly read: (path: string) => string | undefined;
+  readonly usesPlugin: LintedOptions['usesPlugin'];
   /** The location keys of the tags and services that any known inventory uses. */
   readonly used: ReadonlySet<string>;
   /** True for definitions in a file that unknown inventories may read. */
@@ -39,11 +40,13 @@ export interface LintedOptions {
   readonly neighbours: Neighbours;
   readonly realPath: (path: string) => string;
   readonly read: (path: string) => string | undefined;
+  /** Whether Ansible is set up to read the inventory through the inventory plugin. */
+  readonly usesPlugin: () => boolean;
 }
 
 export function lintedOf(
   resolution: Resolution,
-  { neighbours, realPath, read }: LintedOptions,
+  { neighbours, realPath, read, usesPlugin }: LintedOptions,
 ): Linted {
   const pathOf = pathFinder(realPath);
   const locationKey = (span: Span): string => `${pathOf(span)}:${span.start}`;
@@ -56,6 +59,7 @@ export function lintedOf(
     locationKey,
     realPath,
     read,
+    usesPlugin,
     used,
     mayBeUsedElsewhere: elsewhereFinder(resolution, { neighbours, realPath }),
   };

@@ -11,6 +11,7 @@ import { readBytes } from '../platform/read-bytes.js';
 import { everything } from '../resolve/select.js';
 import { decodeLeniently } from '../source/decode.js';
 import type { ParseText } from '../syntax/read/parse.js';
+import { mayUsePlugin } from '../discover/plugin-use.js';
 import type { System } from '../platform/system.js';
 import { pathFrom } from '../source/path-from.js';
 import { isWithin } from '../source/relative-path.js';
@@ -133,6 +134,7 @@ export function* lintOptionSteps(
     neighbours: yield* findNeighbours(system, resolution, options),
     realPath: (path) => system.realPath(path),
     read,
+    usesPlugin: () => mayUsePlugin(system, resolution.loaded.inventory.path),
   };
 }
 

@@ -1,11 +1,11 @@
 /**
  * Finds large inventories whose hosts share most of their values. Their plays would start much
- * faster with `variables: groups`. Generates the output with and without that setting to compare
- * the sizes.
+ * sooner through the inventory plugin. Generates the output for the script and for the plugin to
+ * compare the sizes.
  */
-import { emitList } from '../ansible/list.js';
+import { emitListChunks, type ListChunk } from '../ansible/list.js';
+import { emitForPlugin } from '../ansible/plugin-output.js';
 import { diagnostic } from '../diagnostics/diagnostic.js';
-import type { ResolvedInventory } from '../resolve/resolve.js';
 import { findEntry } from '../syntax/node.js';
 import { startOf, type Span } from '../source/source.js';
 import { plain, type Finding } from './finding.js';
@@ -13,46 +13,43 @@ import { inventoryOf, type Linted } from './linted.js';
 
 /** Ansible reads smaller outputs quickly enough. */
 const minOutputBytes = 5_000_000;
-/** The number of output chunks to generate between two pauses. */
-const chunksPerStep = 1000;
+/** How much output to generate between two pauses. */
+const bytesPerStep = 250_000;
 
 export function* findSharedValues(linted: Linted): Generator<Finding | undefined> {
   const { resolved } = linted.resolution;
   if (inventoryOf(linted).ansible.variables === 'groups') return;
   const span = settingSpan(linted);
-  const currentSize = yield* sizeOf(resolved, 'hosts');
-  if (span === undefined || currentSize < minOutputBytes) return;
-  const groupedSize = yield* sizeOf(resolved, 'groups');
-  if (groupedSize * 2 >= currentSize) return;
+  const currentSize = yield* measure(emitListChunks(resolved, false));
+  if (span === undefined || currentSize < minOutputBytes || linted.usesPlugin()) return;
+  const sharedSize = yield* measure(emitForPlugin(resolved));
+  if (sharedSize * 2 >= currentSize) return;
   yield plain(
     diagnostic(
       'lint/shared-values',
       span,
-      `the output for Ansible is ${megabytes(currentSize)}, mostly values that hosts share; it could be ${megabytes(groupedSize)}`,
+      `the output for Ansible is ${megabytes(currentSize)}, mostly values that hosts share; it could be ${megabytes(sharedSize)}`,
       {
-        help: 'set `ansible: {variables: groups}` so that plays start faster; files in `group_vars` then override these values (`doctor` lists them)',
+        help: 'run `inventory-script init --plugin` where your plays run, so that Ansible reads each value once through the inventory plugin',
       },
     ),
   );
 }
 
-/** Counts the bytes that `--list` prints. */
-function* sizeOf(
-  resolved: ResolvedInventory,
-  variables: 'hosts' | 'groups',
-): Generator<undefined, number> {
-  const { inventory } = resolved;
-  const ansible = { ...inventory.ansible, variables };
+/** Counts the bytes of an output. */
+function* measure(chunks: Iterable<ListChunk>): Generator<undefined, number> {
   let size = 0;
-  let chunks = 0;
-  for (const text of emitList({ ...resolved, inventory: { ...inventory, ansible } }, false)) {
+  let nextPause = bytesPerStep;
+  for (const { text } of chunks) {
     size += Buffer.byteLength(text);
-    if (++chunks % chunksPerStep === 0) yield undefined;
+    if (size < nextPause) continue;
+    nextPause = size + bytesPerStep;
+    yield undefined;
   }
   return size;
 }
 
-/** The section that contains the setting, or would contain it. */
+/** The section with the settings for Ansible, or else that of the hosts. */
 function settingSpan({ resolution }: Linted): Span | undefined {
   const { inventory, workspace } = resolution.loaded;
   const document = workspace.documents.find(({ source }) => source.path === inventory.path);
@@ -61,5 +58,5 @@ function settingSpan({ resolution }: Linted): Span | undefined {
 }
 
 function megabytes(bytes: number): string {
-  return `${(bytes / 1e6).toFixed(1)} MB`;
+  return `${Math.max(0.1, bytes / 1e6).toFixed(1)} MB`;
 }

@@ -286,6 +286,7 @@ lint/shared-values:
   cause: >-
     `--list` prints at least 5 MB, most of it values that hosts share. Ansible is slow to read them.
   example: |
+    plugin: inventory-script
     vars:
       line: &line "a line of the banner that every host shows"
       part: &part [*line, *line, *line, *line, *line, *line, *line, *line, *line, *line]
@@ -294,17 +295,12 @@ lint/shared-values:
     hosts:
       - {name: "web[0001:1000]", tags: [web]}
   fix: >-
-    Set `variables: groups`, so that plays start sooner. Files in `group_vars` then override shared values;
-    `inventory-script doctor` lists them.
-  corrected: |
-    ansible: {variables: groups}
-    vars:
-      line: &line "a line of the banner that every host shows"
-      part: &part [*line, *line, *line, *line, *line, *line, *line, *line, *line, *line]
-      banner: [*part, *part, *part, *part, *part, *part, *part, *part, *part, *part]
-    tags: {web: {}}
-    hosts:
-      - {name: "web[0001:1000]", tags: [web]}
+    Run `inventory-script init --plugin`, which installs and enables the inventory plugin. Plays then start sooner,
+    with the same variables.
+  corrected:
+    ansible.cfg: |
+      [inventory]
+      enable_plugins = inventory_script.core.inventory, host_list, script, auto, yaml, ini, toml
 
 lint/literal-reference:
   cause: >-
