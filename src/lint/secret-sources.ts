@@ -1,6 +1,6 @@
 /**
  * Finds secret sources that no service template and no variable uses. A template can request a
- * secret without naming a source, so `default` counts as used if there is any template. If a
+ * secret without naming a source, so `default` counts as used if there is any template or lookup. If a
  * template cannot be read, all sources count as used. Plays are not checked.
  */
 import { diagnostic } from '../diagnostics/diagnostic.js';
@@ -26,10 +26,11 @@ export function findUnusedSecretSources(linted: Linted): Finding[] {
   const variables = variableLayers(filesOf(linted)).flatMap((layer) => textsIn(layer));
   const searchedText = [...texts, ...variables].join('\n');
   if (searchedText.includes('inventory_secret_sources')) return [];
+  const usesDefault = templates.length > 0 || searchedText.includes('inventory_script.core.secret');
   return sources
     .filter(
       ({ name }) =>
-        !(name === 'default' && templates.length > 0) &&
+        !(name === 'default' && usesDefault) &&
         !new RegExp(`(?<![\\w-])${name}(?![\\w-])`).test(searchedText),
     )
     .map((secretSource) =>

@@ -82,7 +82,11 @@ function buildTemplate(entry: Entry | undefined): Template | undefined {
   const broken = map?.entries.some((entry) => textOf(entry.value) === undefined) ?? false;
   if (broken) return undefined;
   const { source, start, end } = entry;
-  return { source, start, end, file: textAt(map, 'file'), inline: textAt(map, 'inline') };
+  const template = { source, start, end, file: textAt(map, 'file'), inline: textAt(map, 'inline') };
+  const text = map && findEntry(map, 'inline')?.value;
+  return text?.kind === 'unsafe' && text.hasForeignMarkers
+    ? { ...template, isLiteral: true }
+    : template;
 }
 
 function buildProcess(entry: Entry): Process {

@@ -95,6 +95,7 @@ function templateData(template: Template | undefined, special: SpecialFields | u
   return {
     file: template?.file && pathFrom(template.file.span.source, template.file.value),
     inline: inline === undefined ? template?.inline?.value : { special: inline },
+    literal: template?.isLiteral,
   };
 }
 

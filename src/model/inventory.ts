@@ -155,6 +155,8 @@ export interface Config extends Name {
 export interface Template extends Span {
   readonly file: Spanned<string> | undefined;
   readonly inline: Spanned<string> | undefined;
+  /** Set if `inline` only looks like a template because of the text of an upstream. */
+  readonly isLiteral?: true;
 }
 
 export interface Process extends Name {

@@ -72,6 +72,8 @@ export interface VaultNode extends NodeBase {
 export interface UnsafeNode extends NodeBase {
   readonly kind: 'unsafe';
   readonly value: string;
+  /** Set on a field whose template markers come from a reference, not from the file itself. */
+  readonly hasForeignMarkers?: true;
 }
 
 /** `!unset`: removes what lower layers set (`docs/format.md`, "How variables merge"). */

@@ -96,7 +96,8 @@ function substituteField(
   let last: { readonly reference: Reference; readonly result: ReferenceResult } | undefined;
   const resolve: Substitution['resolve'] = (reference, span) =>
     (last = { reference, result: resolvePublic(walk, reference, span, pointer) }).result;
-  const value = substituteText({ ...walk, resolve, secretName: undefined }, node);
+  const text = substituteText({ ...walk, resolve, secretName: undefined }, node);
+  const value: Node = text.kind === 'unsafe' ? { ...text, hasForeignMarkers: true } : text;
   if (last === undefined || (value.kind === 'unknown' && value.isFailed)) return value;
   const { schema, name = '' } = locate(root, kind, pointer);
   const receiver = receiverOf(schema, name);
