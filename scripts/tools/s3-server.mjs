@@ -11,13 +11,17 @@ import { installWithPip, run } from './pip-install.mjs';
 import { findPythons } from './pythons.mjs';
 
 /** The parts of moto that the server needs. Writes support `If-Match` since 5.1. */
-const requirements = ['moto[s3]>=5.1.5,<6', 'flask', 'flask-cors'];
+const s3Requirements = ['moto[s3]>=5.1.5,<6', 'flask', 'flask-cors'];
 const minMinor = 9;
 const marker = 'complete.json';
 
 /** Starts a server. Returns its URL and a function that stops it. Rejects if no server is available. */
 export async function startS3Server() {
-  const install = await findS3Server();
+  return startMoto(await findS3Server());
+}
+
+/** Starts the server of an installation from `findMoto`. */
+export async function startMoto(install) {
   const { command, env } = commandOf(install);
   const child = spawn(command, ['-m', 'moto.server', '-H', '127.0.0.1', '-p', '0'], {
     env: { ...process.env, ...env, PYTHONUNBUFFERED: '1' },
@@ -45,15 +49,20 @@ export async function startS3Server() {
 }
 
 /** The server, which is installed if necessary. Rejects if none is available. */
-export async function findS3Server() {
+export function findS3Server() {
+  return findMoto('moto', s3Requirements);
+}
+
+/** Installs moto and other Python packages into `.cache/NAME/`, unless they are there. */
+export async function findMoto(name, requirements) {
   const reasons = [];
   for (const python of (await findPythons(minMinor)).slice(0, 3)) {
-    const folder = join(cacheRoot, 'moto', `python3.${python.minor}`);
+    const folder = join(cacheRoot, name, `python3.${python.minor}`);
     try {
       const cached = await readInstall(folder);
       if (cached !== undefined) return cached;
       process.stderr.write(
-        `s3: installing moto for Python ${python.version} into .cache/moto/python3.${python.minor} …\n`,
+        `${name}: installing moto for Python ${python.version} into .cache/${name}/python3.${python.minor} …\n`,
       );
       const build = async (staging) => {
         const installation = await installWithPip(staging, python, requirements);
@@ -67,9 +76,7 @@ export async function findS3Server() {
       reasons.push(error.message);
     }
   }
-  throw new Error(
-    `no S3 server is available for the tests: ${reasons.join('; ') || 'no Python 3'}`,
-  );
+  throw new Error(`moto is not available for the tests: ${reasons.join('; ') || 'no Python 3'}`);
 }
 
 async function readInstall(folder) {

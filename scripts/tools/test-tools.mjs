@@ -12,6 +12,7 @@ import { findOpenSsh } from './openssh.mjs';
 import { findEmulator, findRpm } from './package-tools.mjs';
 import { findPythonCheckers } from './python-checkers.mjs';
 import { findS3Server } from './s3-server.mjs';
+import { findEc2Tools, findTofu } from './source-tools.mjs';
 import { findExtensionTools, findWorkbench } from './vscode-tools.mjs';
 
 const tools = {
@@ -19,6 +20,8 @@ const tools = {
   'ansible-core 2.16 and 2.18': () => findCores(['2.16', '2.18']),
   'ruff and mypy': () => findPythonCheckers(),
   'an S3 server': () => findS3Server(),
+  'aws_ec2 and moto': () => findEc2Tools(),
+  OpenTofu: () => findTofu(),
   OpenSSH: () => findOpenSsh(),
   rpm: () => findRpm('rpmbuild'),
   QEMU: () => findEmulator(),
