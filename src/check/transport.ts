@@ -32,15 +32,16 @@ export function checkTransports(
   defaults: readonly HostDefaults[],
 ): Diagnostic[] {
   const diagnostics: Diagnostic[] = [];
-  const check = (transport: Transport | undefined): void => {
-    if (transport?.type === 'ssh') checkFields(transport.fields, defaults, diagnostics);
+  const check = (transport: Transport | undefined, allowsNull = true): void => {
+    if (transport?.type === 'ssh') checkFields(transport.fields, allowsNull, diagnostics);
     if (transport?.type === 'plugin') pushAll(diagnostics, checkOptions(transport.options));
   };
   for (const definition of definitions) {
     const { transport, optOut } = definition.written ?? definition;
-    if (optOut?.transport !== undefined && defaults.length === 0)
+    const allowsNull = defaults.length > 0 || definition.entry?.amends !== undefined;
+    if (optOut?.transport !== undefined && !allowsNull)
       diagnostics.push(missingValue('transport', optOut.transport));
-    if (transport !== undefined) check(transport);
+    if (transport !== undefined) check(transport, allowsNull);
     if (definition.vars !== undefined && definition.transport !== undefined)
       pushAll(diagnostics, checkClash(definition));
   }
@@ -57,13 +58,13 @@ function missingValue(name: string, span: Span): Diagnostic {
 
 function checkFields(
   fields: readonly TransportField[],
-  defaults: readonly HostDefaults[],
+  allowsNull: boolean,
   diagnostics: Diagnostic[],
 ): void {
   for (const field of fields) {
     const { key, value } = field;
     if (value.kind === 'null') {
-      if (defaults.length === 0 && key !== 'host') diagnostics.push(missingValue(key, field));
+      if (!allowsNull && key !== 'host') diagnostics.push(missingValue(key, field));
       continue;
     }
     if (key === 'user') pushAll(diagnostics, checkUser(value));
@@ -194,7 +195,8 @@ function checkOptions(options: MapNode | undefined): Diagnostic[] {
   });
 }
 
-function checkClash(definition: HostDefinition): Diagnostic[] {
+/** Finds variables that both the `vars` and the transport of a host set. */
+export function checkClash(definition: HostDefinition): Diagnostic[] {
   const { transport, vars } = definition;
   if (transport === undefined || !vars?.entries.some((entry) => entry.key.startsWith('ansible')))
     return [];

@@ -6,6 +6,7 @@ import { codes, type Code } from './codes.js';
 
 const adopted: ReadonlySet<Code> = new Set<Code>([
   'upstream/unused',
+  'source/not-checked',
   'resolve/marker-no-effect',
   'resolve/expression-skipped',
   'check/similar-variable',

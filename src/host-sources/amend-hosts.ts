@@ -2,7 +2,7 @@
  * Applies the entries with `amends` to the hosts of a source, after `host_defaults`. Amendments add
  * tags, and override transport fields and variables. Among themselves they are like tags of one order.
  */
-import { checkTransports } from '../check/transport.js';
+import { checkClash } from '../check/transport.js';
 import { pushAll } from '../collections/arrays.js';
 import { groupedBy } from '../collections/grouped-by.js';
 import { memo } from '../collections/memo.js';
@@ -11,13 +11,13 @@ import { expandRange } from '../model/host-range.js';
 import type { Host, HostDefinition, Name, NameList, Transport } from '../model/inventory.js';
 import { clashesAt } from '../resolve/conflicts.js';
 import { overlay, type Path } from '../resolve/overlay.js';
-import { variablePath } from '../resolve/path-text.js';
 import { unify } from '../resolve/unify.js';
 import { spanOf } from '../source/source.js';
 import type { Entry, MapNode, Node } from '../syntax/node.js';
 import { counted } from '../text/counted.js';
 import { didYouMean, nearest } from '../text/suggest.js';
 import { nameList } from '../model/read.js';
+import { pathText } from '../text/path-text.js';
 
 /** `isRead` is false for a source whose records are not all known, so that no host can be missed. */
 export function amendHosts(
@@ -95,12 +95,7 @@ function amend(
     vars: layers.length === 0 ? definition.vars : mergeVars(definition.vars, layers, diagnostics),
     amended: { original: definition, by: amendments },
   };
-  // The fields themselves were checked where they are written; only their clashes with variables are new.
-  const clashes = checkTransports(
-    [{ ...amended, written: { ...definition, transport: undefined, optOut: undefined } }],
-    [],
-  );
-  pushAll(diagnostics, clashes);
+  pushAll(diagnostics, checkClash(amended));
   return amended;
 }
 
@@ -155,7 +150,7 @@ function mergeVars(
               diagnostic(
                 'resolve/append-to-non-list',
                 list,
-                `\`!append\` at \`${pathBelowRoot(path)}\` needs a list to append to`,
+                `\`!append\` at \`${pathText(listKeys(path))}\` needs a list to append to`,
                 {
                   related: [{ span: lower, message: 'the inherited value is set here' }],
                 },
@@ -165,14 +160,10 @@ function mergeVars(
   return merged.kind === 'map' ? merged : own;
 }
 
-const root: Path = { key: '', parent: undefined };
+const root: Path = { key: 'vars', parent: undefined };
 
-function pathBelowRoot(path: Path): string {
-  const cut = ({ key, parent }: Path): Path => ({
-    key,
-    parent: parent === undefined || parent === root ? undefined : cut(parent),
-  });
-  return variablePath(cut(path));
+function listKeys(path: Path | undefined): string[] {
+  return path === undefined ? [] : [...listKeys(path.parent), path.key];
 }
 
 function findConflicts(host: string, amendments: readonly HostDefinition[]): Diagnostic[] {
@@ -184,12 +175,12 @@ function findConflicts(host: string, amendments: readonly HostDefinition[]): Dia
   });
   return [
     ...clashesAt(root, variables),
-    ...clashesAt({ key: 'transport', parent: root }, transports),
+    ...clashesAt({ key: 'transport', parent: undefined }, transports),
   ].map(({ path, first, second }) =>
     diagnostic(
       'source/amendment-conflict',
       second.value,
-      `two amendments both set \`${pathBelowRoot(path)}\` on host \`${host}\``,
+      `two amendments both set \`${pathText(listKeys(path))}\` on host \`${host}\``,
       {
         related: [{ span: first.value, message: 'the other one sets it here' }],
         help: 'set it in only one of them',

@@ -1,6 +1,6 @@
 /**
  * Finds groups in `ansible.groups` whose condition is not true for any host. Skips inventories with
- * upstreams, because the result may depend on their states.
+ * upstreams or host sources, because the result may depend on their states and records.
  */
 import { diagnostic } from '../diagnostics/diagnostic.js';
 import { constructedGroup } from '../model/safe-name.js';
@@ -12,7 +12,7 @@ import { unknownNamesIn } from './unknown-names.js';
 
 export function findEmptyGroups(linted: Linted): Finding[] {
   const { ansible, upstreams } = inventoryOf(linted);
-  if (!hasHosts(linted) || upstreams.length > 0) return [];
+  if (!hasHosts(linted) || upstreams.length > 0 || linted.resolution.loaded.hostSources) return [];
   const { groups } = linted.resolution.resolved;
   const hasError = containsStartOf(
     linted.resolution.diagnostics

@@ -35,6 +35,7 @@ const inventory: Readonly<Record<string, SectionShape>> = {
   include: empty,
   vars: empty,
   hosts: map({ '*': map({ tags: empty, vars: empty, transport: map({ options: empty }) }) }),
+  host_sources: empty,
   host_defaults: section({ tags: empty, transport: map({ options: empty }) }),
   tags: section({ '*': map({ includes: empty, services: empty, vars: empty }) }),
   services: section({ '*': map(components) }),

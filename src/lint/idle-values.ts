@@ -13,6 +13,7 @@ import { inventoryOf, type Linted } from './linted.js';
 import { leavesOf } from './needed-values.js';
 import { removerFrom } from './remove-values.js';
 import { sequencesNamed, traceValues, type ValueUse } from './trace-values.js';
+import { isReachedByData } from './data-reach.js';
 
 type ValueEffect = 'used' | 'loses' | 'repeats';
 
@@ -33,7 +34,7 @@ export function* findIdleValues(linted: Linted): Generator<Finding | undefined> 
   };
   const idleValues: IdleValue[] = [];
   for (const { vars, owner, isHostValue = false } of layersOf(linted)) {
-    if (!trace.reached.has(vars)) continue;
+    if (!trace.reached.has(vars) || isReachedByData(linted, vars)) continue;
     for (const entry of vars.entries) {
       if (isWrittenInside(entry, vars))
         for (const idleEntry of idleIn(entry, [], effectOf))
@@ -170,7 +171,12 @@ function* layersOf(linted: Linted): Generator<NamedLayer> {
       yield { vars: tag.vars, owner: `tag \`${tag.name}\` (order ${tag.order})` };
   const visited = new Set<MapNode>();
   for (const { definition } of hosts) {
-    if (definition.vars === undefined || visited.has(definition.vars)) continue;
+    if (
+      definition.vars === undefined ||
+      definition.record !== undefined ||
+      visited.has(definition.vars)
+    )
+      continue;
     visited.add(definition.vars);
     yield { vars: definition.vars, owner: `host \`${definition.name.name}\``, isHostValue: true };
   }

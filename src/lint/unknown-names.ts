@@ -16,6 +16,7 @@ import type { Spanned } from '../source/source.js';
 import { declaredTypeAt, listedStrings } from '../types/type-at.js';
 import { plain, type Finding } from './finding.js';
 import { hasHosts, inventoryOf, type Linted } from './linted.js';
+import { variableLayers } from '../model/variable-layers.js';
 
 export function findUnknownNames(linted: Linted): Finding[] {
   const { ansible } = inventoryOf(linted);
@@ -104,6 +105,7 @@ function collectNames({ resolution: { loaded } }: Linted): NamesByKind {
   const layers = new Set([
     ...vars,
     ...[...tags.values()].map((tag) => tag.vars),
+    ...variableLayers(loaded.workspace.files),
     ...hosts.map((host) => host.definition.vars),
   ]);
   const variables = [

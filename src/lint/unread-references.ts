@@ -26,13 +26,18 @@ export function findUnreadReferences(linted: Linted): Finding[] {
   const { workspace } = linted.resolution.loaded;
   if (workspace.upstreams !== undefined) return [];
   const defining = new Set(filesOf(linted).map(({ path }) => path));
+  const sourceNames = new Set(
+    filesOf(linted).flatMap((file) => file.hostSources.map(({ key }) => key)),
+  );
   const readElsewhere = pathsWithUpstreams(linted);
   return workspace.documents.flatMap(({ source, root }) => {
     if (root?.kind !== 'map' || !source.text.includes('${')) return [];
     if (readElsewhere.has(linted.realPath(source.path))) return [];
     const unread = new Map<string, UnreadReference>();
     visit(root, defining.has(source.path) ? scannedInInventory : scannedInService, unread);
-    return [...unread.values()].map(report);
+    return [...unread.values()]
+      .filter(({ reference }) => !sourceNames.has(reference.upstream.name))
+      .map(report);
   });
 }
 

@@ -32,9 +32,8 @@ function setterOf({ loaded }: Resolution): (variable: DeclaredVariable) => boole
   const { workspace, inventory } = loaded;
   const layers = variableLayers(workspace.files);
   const composedNames = new Set(inventory.ansible.compose.map(({ name }) => name));
-  for (const {
-    definition: { transport },
-  } of inventory.hosts)
+  const written = workspace.files.flatMap((file) => [...file.hosts, ...file.amendments]);
+  for (const { transport } of [...written, ...inventory.hosts.map((host) => host.definition)])
     if (transport !== undefined)
       for (const name of transportNames(transport).keys()) composedNames.add(name);
   return ({ keys }) => composedNames.has(keys[0]) || layers.some((layer) => sets(layer, keys));

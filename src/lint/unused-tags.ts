@@ -8,6 +8,7 @@ import type { Span } from '../source/source.js';
 import { removable, type Finding } from './finding.js';
 import { hasHosts, inventoryOf, type Linted } from './linted.js';
 import { holdsAnchor } from './removal-edits.js';
+import { isReachedByData } from './data-reach.js';
 
 export function findUnusedTags(linted: Linted): Finding[] {
   if (!hasHosts(linted)) return [];
@@ -81,10 +82,9 @@ function append<T>(lists: Map<string, T[]>, key: string, item: T): void {
 }
 
 /** A definition also counts as used if an alias refers to a value inside it. */
-function isUnused(
-  { used, locationKey, mayBeUsedElsewhere, resolution }: Linted,
-  definition: Span,
-): boolean {
+function isUnused(linted: Linted, definition: Span): boolean {
+  const { used, locationKey, mayBeUsedElsewhere, resolution } = linted;
+  if (isReachedByData(linted, definition)) return false;
   if (used.has(locationKey(definition)) || mayBeUsedElsewhere(definition)) return false;
   const root = resolution.loaded.workspace.documents.find(
     ({ source }) => source.path === definition.source.path,

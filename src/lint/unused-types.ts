@@ -1,5 +1,5 @@
 /**
- * Finds types that no export or declared variable uses, directly or through other types. Other
+ * Finds types that no export, declared variable or host source uses, directly or through other types. Other
  * inventories can refer to the types too, so nothing is reported if this inventory has exports and
  * may have unknown consumers.
  */
@@ -13,6 +13,7 @@ import type { TypeScope } from '../types/parse-text.js';
 import { removable, type Finding } from './finding.js';
 import { filesOf, inventoryOf, type Linted } from './linted.js';
 import { consumersOf } from './consumers.js';
+import { declareSources } from '../host-sources/declare-sources.js';
 
 export function findUnusedTypes(linted: Linted): Finding[] {
   const types = filesOf(linted).flatMap((file) => file.types);
@@ -69,6 +70,7 @@ function usedTypes({ loaded }: Resolution, externalNames: ReadonlySet<string>): 
   for (const name of externalNames) scope.find(name);
   for (const { type } of files.flatMap((file: FileDefinitions) => file.exports))
     if (type !== undefined) parseType(type, scope);
+  declareSources(files, scope);
   parseVariables(
     files.flatMap((file) => file.variables),
     scope,

@@ -1,5 +1,6 @@
 /** Helpers for messages about an entry of `hosts`. */
 import type { Span } from '../source/source.js';
+import type { HostRecord } from './host-source.js';
 import type { HostDefinition } from './inventory.js';
 
 /**
@@ -20,4 +21,15 @@ export function isWrittenBy(definition: HostDefinition, span: Span): boolean {
     span.start >= transport.start &&
     span.start <= transport.end
   );
+}
+
+/** The record that fills in a place of an `each` entry for this host, if there is one. */
+export function findRecordAt(
+  definition: HostDefinition,
+  { source, start }: Span,
+): HostRecord | undefined {
+  return [definition, ...(definition.amended?.by ?? [])].find(
+    ({ entry }) =>
+      entry?.node.source === source && start >= entry.node.start && start < entry.node.end,
+  )?.record;
 }

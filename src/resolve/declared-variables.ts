@@ -5,7 +5,9 @@
  * Loads late: only inventories with declared variables need it.
  */
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
-import type { Host } from '../model/inventory.js';
+import { describeRecord } from '../model/host-source.js';
+import { findRecordAt } from '../model/host-owner.js';
+import type { Host, HostDefinition } from '../model/inventory.js';
 import { transportNames } from '../model/transport-names.js';
 import { findEntry, type Node } from '../syntax/node.js';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
@@ -43,12 +45,13 @@ export function checkDeclaredVariables(
   const shared = new WeakMap<readonly Variable[], Findings>();
   const faults = new Map<string, { readonly violation: TypeViolation; readonly names: string[] }>();
   const missing = new Map<DeclaredVariable, Host[]>();
-  const add = (violation: TypeViolation, { name }: Host, isPartial: boolean): void => {
+  const add = (violation: TypeViolation, { name, definition }: Host, isPartial: boolean): void => {
     if (isPartial && violation.isAboutWhole) return;
     const { span, message } = violation.diagnostic;
     const key = `${span.start} ${span.source.path} ${message}`;
     const recorded = faults.get(key);
-    if (recorded === undefined) faults.set(key, { violation, names: [name] });
+    if (recorded === undefined)
+      faults.set(key, { violation: withRecord(violation, definition), names: [name] });
     else recorded.names.push(name);
   };
   for (const resolved of hosts) {
@@ -155,6 +158,15 @@ function reportMissing(
     `missing required variable \`${name}\` on ${hostText}`,
     { related, help: "set it in the inventory's `vars`, in a tag, or on the host" },
   );
+}
+
+/** Adds the record to a violation in an `each` entry, which is the same place for all its hosts. */
+function withRecord(violation: TypeViolation, definition: HostDefinition): TypeViolation {
+  const { diagnostic: fault } = violation;
+  const record = findRecordAt(definition, fault.span);
+  if (record === undefined) return violation;
+  const related = [...fault.related, { span: record, message: `for ${describeRecord(record)}` }];
+  return { ...violation, diagnostic: { ...fault, related } };
 }
 
 /** Names the hosts only if the violation concerns a whole merged value, which can differ between hosts. */

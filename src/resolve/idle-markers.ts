@@ -5,11 +5,12 @@ import { variableLayers } from '../model/variable-layers.js';
 import { markerOf, type Node } from '../syntax/node.js';
 import type { ResolvedInventory } from './resolve.js';
 
-/** One warning for each `!replace`, `!append` or `!unset` without effect. */
+/** One warning for each `!replace`, `!append` or `!unset` without effect. With host sources there is none: the next record may have the lower value. */
 export function findIdleMarkers(
   files: readonly FileDefinitions[],
   { effective }: ResolvedInventory,
 ): Diagnostic[] {
+  if (files.some((file) => file.hostSources.length > 0)) return [];
   const diagnostics: Diagnostic[] = [];
   const visit = (node: Node): void => {
     const marker = markerOf(node);

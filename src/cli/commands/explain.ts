@@ -34,6 +34,7 @@ import { looksLikeCode, runExplainCode } from '../explain/explain-code.js';
 import { withLoadedInventory } from '../inventory/with-inventory.js';
 import { playFlags, readPlayFlags } from '../inventory/play-flags.js';
 import { viewSelection, type PlayOptions } from '../../vars-files/play-view.js';
+import { recordOriginFinder } from '../../query/explain/record-origins.js';
 
 export const explainCommand = defineCommand({
   name: 'explain',
@@ -163,6 +164,7 @@ async function runExplain(system: System, request: ExplainRequest): Promise<Comm
     }
     const explainContext = {
       originsAt: loaded.value.workspace.upstreams?.originsAt,
+      recordsAt: recordOriginFinder(resolvedHost.host.definition),
       carrierOf: carrierFinder(loaded.value, host),
     };
     const renderLeaves = (): string =>

@@ -7,16 +7,19 @@ import { expandRange } from '../../model/host-range.js';
 import { loadWorkspace } from '../../load/load.js';
 import type { System } from '../../platform/system.js';
 import type { InventoryNames } from './scan-names.js';
+import { loadInventory } from '../../pipeline.js';
 
 /** The names that could be read; none if the file is not YAML. */
 export function loadNames(system: System, path: string): InventoryNames {
   const { files } = loadWorkspace(system, path).value;
-  const hosts = files.flatMap((file) =>
-    file.hosts.flatMap(({ name }) => {
-      const expansion = expandRange(name.name);
-      return expansion.ok ? expansion.value : [];
-    }),
-  );
+  const hosts = files.some((file) => file.hostSources.length > 0)
+    ? loadInventory(system, path).value.inventory.hosts.map(({ name }) => name)
+    : files.flatMap((file) =>
+        file.hosts.flatMap(({ name }) => {
+          const expansion = expandRange(name.name);
+          return expansion.ok ? expansion.value : [];
+        }),
+      );
   return {
     hosts: hosts.filter((name) => name !== ''),
     tags: files.flatMap((file) => file.tags.map((tag) => tag.name)),

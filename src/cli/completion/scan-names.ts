@@ -32,7 +32,11 @@ export function scanNames(text: string): ScannedNames | undefined {
   const source: Source = { path: '', name: '', text };
   const sections = scanSections(text);
   const [first] = sections;
-  if (first === undefined || text.includes('\n?') || sections.some(({ key }) => key === '<<'))
+  if (
+    first === undefined ||
+    text.includes('\n?') ||
+    sections.some(({ key }) => key === '<<' || key === 'host_sources')
+  )
     return undefined;
   if (isEnclosed(text, first) || text.startsWith('?')) return undefined;
   const namesOf = (key: string, read = membersOf): string[] | undefined => {

@@ -18,6 +18,12 @@ import {
   type LossReason,
 } from './explain.js';
 import { describeLayer, type Layer } from './layers.js';
+import {
+  recordOriginData,
+  recordOriginText,
+  recordText,
+  type RecordOriginsAt,
+} from './record-origins.js';
 
 const reasons: Readonly<Record<LossReason, string>> = {
   replaced: 'replaced',
@@ -39,16 +45,19 @@ export type CarrierOf = (variable: string) => string | undefined;
 export interface ExplainContext {
   readonly originsAt?: OriginsAt | undefined;
   readonly carrierOf?: CarrierOf | undefined;
+  readonly recordsAt?: RecordOriginsAt | undefined;
 }
 
 /** Prints explanations as text. `withLosers` adds overridden values and upstream origins. */
 export function explainText(
   leaves: readonly Leaf[],
   withLosers: boolean,
-  { originsAt = () => [], carrierOf = () => undefined }: ExplainContext = {},
+  { originsAt = () => [], carrierOf = () => undefined, recordsAt = () => [] }: ExplainContext = {},
 ): string {
   const lines = (withLosers ? leaves : leaves.filter(isListedByDefault)).flatMap((leaf) => {
-    const [first = '', ...rest] = withLosers ? linesWithLosers(leaf, originsAt) : [leafLine(leaf)];
+    const [first = '', ...rest] = withLosers
+      ? linesWithLosers(leaf, originsAt, recordsAt)
+      : [leafLine(leaf, recordsAt)];
     const carrier = carrierIn(leaf, carrierOf);
     return [carrier === undefined ? first : `${first}  on the group ${carrier}`, ...rest];
   });
@@ -73,10 +82,12 @@ export function explainData(
   host: string | readonly string[],
   leaves: readonly Leaf[],
   withLosers: boolean,
-  { originsAt = () => [], carrierOf = () => undefined }: ExplainContext,
+  { originsAt = () => [], carrierOf = () => undefined, recordsAt = () => [] }: ExplainContext,
 ): object {
-  const contributionData = (contribution: Contribution): object =>
-    dataOf(contribution, originsAt(contribution.span));
+  const contributionData = (contribution: Contribution): object => ({
+    ...dataOf(contribution, originsAt(contribution.span)),
+    ...recordOriginData(recordsAt(contribution.span)),
+  });
   const listedLeaves = withLosers ? leaves : leaves.filter(isListedByDefault);
   const data = listedLeaves.map((leaf) => ({
     path: rawJson(JSON.stringify(pathText(leaf.keys))),
@@ -123,12 +134,16 @@ function isListedByDefault(leaf: Leaf): boolean {
   return leaf.outcome === 'value' || isConflict(leaf);
 }
 
-function leafLine(leaf: Leaf): string {
+function leafLine(leaf: Leaf, recordsAt: RecordOriginsAt): string {
+  const records = new Set(
+    leaf.winners.flatMap(({ span }) => recordsAt(span)).map(({ record }) => record),
+  );
   const conflicts = leaf.losers.filter((loser) => loser.reason === 'conflict');
   const origin = originText(leaf.remover === undefined ? leaf.winners : [leaf.remover]);
   return [
     headText(leaf),
     origin,
+    ...[...records].map(recordText),
     ...(leaf.rivals === undefined ? [] : [rivalsText(leaf)]),
     ...conflicts.map(
       (conflict) => `CONFLICT with ${displayText(conflict.node)}  ${originText([conflict])}`,
@@ -136,7 +151,7 @@ function leafLine(leaf: Leaf): string {
   ].join('  ');
 }
 
-function linesWithLosers(leaf: Leaf, originsAt: OriginsAt): string[] {
+function linesWithLosers(leaf: Leaf, originsAt: OriginsAt, recordsAt: RecordOriginsAt): string[] {
   const addition = ({ node }: Contribution): string =>
     node.kind === 'list' ? 'appended' : 'merged';
   const first = leaf.winners.length > 1 ? 'base' : 'wins';
@@ -156,6 +171,7 @@ function linesWithLosers(leaf: Leaf, originsAt: OriginsAt): string[] {
     ...rows.flatMap(([label, writer]) => [
       `  ${label.padEnd(9)}  ${shorten(displayText(writer.node), 120)}  ${originText([writer])}`,
       ...originsAt(writer.span).map((origin) => `${' '.repeat(13)}${exportOriginText(origin)}`),
+      ...recordsAt(writer.span).map((origin) => `${' '.repeat(13)}${recordOriginText(origin)}`),
     ]),
   ];
 }

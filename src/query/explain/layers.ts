@@ -42,7 +42,11 @@ export function layersOf(resolved: ResolvedHost, inventory: Inventory): readonly
         ? undefined
         : { kind: 'tag' as const, name: tag.name, order: tag.order, vars: tag.vars },
     ),
-    layer('host', definition.vars),
+    layer('host', (definition.amended?.original ?? definition).vars),
+    ...(definition.amended?.by ?? []).map(
+      ({ vars, entry }) =>
+        vars && { kind: 'host' as const, name: entry?.amends?.value, order: 1, vars },
+    ),
     transportLayer(
       'host_defaults',
       span,
@@ -103,7 +107,7 @@ export function describeLayer({
     case 'tag':
       return `tag ${name ?? ''} (order ${order ?? 0})`;
     case 'host':
-      return "the host's vars";
+      return name === undefined ? "the host's vars" : `an amendment of ${name}`;
     case 'host_defaults':
     case 'host_vars':
       return kind;

@@ -10,6 +10,12 @@ import { memo } from '../../collections/memo.js';
 import { formatLocation, positionAt } from '../../source/position.js';
 import type { Span } from '../../source/source.js';
 import { escapeControls } from '../../text/terminal.js';
+import {
+  recordOriginData,
+  recordOriginFinder,
+  recordOriginText,
+  type RecordOrigin,
+} from './record-origins.js';
 
 export type MembershipKind = 'tags' | 'services';
 
@@ -28,6 +34,8 @@ interface ExplainedMembership {
   readonly through: readonly string[];
   /** Whether it, or the first tag of `through`, comes from `host_defaults`. */
   readonly isDefault: boolean;
+  /** The field of a record that selected it, or the first tag of `through`. */
+  readonly records: readonly RecordOrigin[];
 }
 
 export function membershipText(
@@ -38,10 +46,11 @@ export function membershipText(
   const memberships = membershipsOf(kind, resolved, inventory);
   if (memberships.length === 0) return `no ${kind}\n`;
   return memberships
-    .map(({ name, order, state, span, through, isDefault }) => {
+    .map(({ name, order, state, span, through, isDefault, records }) => {
       const source = describeAssigner(through, isDefault);
       const line = `${name} (order ${order}${state === undefined ? '' : `, ${state}`})  ${formatLocation(span)}  ${source}`;
-      return `${escapeControls(line)}\n`;
+      const lines = [line, ...records.map((origin) => `  ${recordOriginText(origin)}`)];
+      return lines.map((text) => `${escapeControls(text)}\n`).join('');
     })
     .join('');
 }
@@ -60,13 +69,14 @@ export function membershipJson(
   inventory: Inventory,
 ): string {
   const data = membershipsOf(kind, resolved, inventory).map(
-    ({ name, order, state, span, through, isDefault }) => ({
+    ({ name, order, state, span, through, isDefault, records }) => ({
       name,
       order,
       ...(state === undefined ? {} : { state }),
       place: { file: span.source.path, ...positionAt(span.source, span.start) },
       through,
       ...(isDefault ? { default: true } : {}),
+      ...recordOriginData(records),
     }),
   );
   return `${JSON.stringify({ host: resolved.host.name, [kind]: data }, null, 2)}\n`;
@@ -78,10 +88,20 @@ export function membershipsOf(
   { host, tags, services }: ResolvedHost,
   inventory: Inventory,
 ): readonly ExplainedMembership[] {
-  const { tags: listed, name: hostName, written } = host.definition;
+  const { tags: listed, name: hostName, written, record, amended } = host.definition;
+  const recordsAt = recordOriginFinder(host.definition);
+  const findRecords = (tag: string | undefined): readonly RecordOrigin[] =>
+    record === undefined
+      ? []
+      : listed
+          .withSpans()
+          .filter(({ name }) => name === tag)
+          .flatMap(recordsAt);
   const chainTo = includeChains(listed.names, inventory.tags);
   const isDefault = (tag: string | undefined): boolean =>
-    tag !== undefined && written !== undefined && !written.tags.names.includes(tag);
+    tag !== undefined &&
+    written !== undefined &&
+    ![written, ...(amended?.by ?? [])].some((own) => own.tags.names.includes(tag));
   if (kind === 'services') {
     return services.map(({ service, tagService, tag }) => {
       const through = chainTo(tag);
@@ -92,6 +112,7 @@ export function membershipsOf(
         span: tagService,
         through,
         isDefault: isDefault(through[0]),
+        records: findRecords(through[0]),
       };
     });
   }
@@ -111,6 +132,7 @@ export function membershipsOf(
       span: findName(names, tag.name) ?? hostName,
       through,
       isDefault: isDefault(through[0] ?? tag.name),
+      records: findRecords(through[0] ?? tag.name),
     };
   });
 }

@@ -3,11 +3,11 @@
  * is overridden. Uses the same layers as `explain`, and computes the result once for all hosts that
  * share a variable's layers.
  */
-import type { Components, HostDefinition, Inventory } from '../../model/inventory.js';
+import type { Components, Host, HostDefinition, Inventory } from '../../model/inventory.js';
 import type { ResolvedHost, ResolvedInventory } from '../../resolve/resolve.js';
 import { findEntry, type MapNode, type Node } from '../../syntax/node.js';
 import type { PathStep } from '../../syntax/path-at.js';
-import type { Span } from '../../source/source.js';
+import { textAt, type Span } from '../../source/source.js';
 import { decidingIn, explainLeaves, type Contribution, type Leaf } from './explain.js';
 import { layersOf, type Layer } from './layers.js';
 import { maySet } from '../../resolve/host-files.js';
@@ -123,17 +123,22 @@ function definitionsInDefaults(
   ];
 }
 
+/** The definition of a host, and its amendments. */
+function listDefinitions({ definition }: Host): readonly HostDefinition[] {
+  return [definition, ...(definition.amended?.by ?? [])];
+}
+
 function definitionsInHost(
   inventory: Inventory,
   item: Node,
   [field, ...rest]: readonly PathStep[],
   span: Span,
 ): UseTarget[] {
-  const definition = inventory.hosts.find((host) =>
-    isInside(host.definition.name, item),
-  )?.definition;
+  const definition = inventory.hosts
+    .flatMap(listDefinitions)
+    .find(({ name }) => isInside(name, item));
   if (definition === undefined) return [];
-  const { name } = definition.name;
+  const name = definition.entry === undefined ? definition.name.name : textAt(definition.name);
   if (field?.key === 'vars') return [variable('host', name, [field, ...rest], span)];
   // The type is not a value itself, but determines `ansible_connection`.
   if (field?.key === 'transport' && rest[0]?.key === 'type')
@@ -183,7 +188,9 @@ export function usesOf(target: UseTarget, resolved: ResolvedInventory): Use[] {
       );
     case 'host':
       return plain(
-        hosts.filter(({ host }) => host.definition === target.definition),
+        hosts.filter(({ host }) =>
+          listDefinitions(host).some(({ name }) => isInside(name, target.definition.name)),
+        ),
         [],
       );
     case 'service':
@@ -234,6 +241,10 @@ function hasLayer(
   if (layer === 'inventory') return true;
   if (layer === 'host_defaults') return host.definition.written !== undefined;
   if (layer === 'tag') return tags.some((tag) => tag.name === name);
+  if (host.definition.entry !== undefined)
+    return listDefinitions(host).some(
+      ({ entry }) => entry !== undefined && isInside(node, entry.node),
+    );
   return host.definition.name.source === node.source && host.definition.name.name === name;
 }
 
