@@ -48,7 +48,9 @@ export function recognize(path: string, text: string): Likelihood | undefined {
   // Tolerate a misspelt plugin name: a typo must fail the check, not hide the inventory from it.
   if (plugin === pluginName || nearest(plugin ?? '', [pluginName]) !== undefined) return 'marked';
   if (plugin !== undefined)
-    return hasUsualName && pluginName.startsWith(plugin) ? 'marked' : undefined;
+    return hasUsualName && (pluginName.startsWith(plugin) || listsHosts(text))
+      ? 'marked'
+      : undefined;
   if (hasUsualName) return fitsUsualName(text, sections) ? 'marked' : undefined;
   return hasEntrySections(sections) && !/\/(?:defaults|vars)\/main\.ya?ml$/.test(path)
     ? 'possible'

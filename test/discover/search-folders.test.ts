@@ -28,7 +28,7 @@ const inventories = {
 const otherFiles = {
   '/net/inventory.yaml': 'exports: {id: {value: 1}}\nhosts: []\n',
   '/w/.old/inventory.yaml': consumer,
-  '/w/aws/inventory.yaml': `plugin: amazon.aws.aws_ec2\n${consumer}`,
+  '/w/aws/inventory.yaml': 'plugin: amazon.aws.aws_ec2\nregions: [eu-west-1]\n',
   '/w/env/lib/inventory.yaml': consumer,
   '/w/env/pyvenv.cfg': '',
   '/w/group_vars/all.yaml': consumer,

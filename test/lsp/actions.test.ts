@@ -151,8 +151,8 @@ describe('the code action', () => {
   it('source.fixAll applies only the safe fixes in the open file', async () => {
     const files = {
       'inventory.yaml':
-        'include: [more.yaml]\r\ntags: {database: {ordre: 1}}\r\nhosts: [{name: a, tags: [databse, unheard]}]\r\n',
-      'more.yaml': 'hosts: [{name: b, tags: [databse]}]\n',
+        'include: [more.yaml]\r\ntags: {database: {ordre: 1}}\r\nhosts: [{name: a, tags: [databsae, unheard]}]\r\n',
+      'more.yaml': 'hosts: [{name: b, tags: [databsae]}]\n',
     };
     expect(
       await apply(files, 'Fix all auto-fixable problems', { only: ['source.fixAll'] }),
@@ -160,7 +160,7 @@ describe('the code action', () => {
       ...files,
       'inventory.yaml': files['inventory.yaml']
         .replace('ordre', 'order')
-        .replace('databse', 'database'),
+        .replace('databsae', 'database'),
     });
   });
 });

@@ -170,9 +170,9 @@ describe('symbol lookup', () => {
       const { session, located, offset } = editing(name, from, to);
       const mention = mentionAt(located(), offset);
       if (mention === undefined) throw new Error('no name there');
-      const result = rename(mention, newName, session.analyses());
+      const result = rename(mention, newName, session.analyses(), session.withOpenTexts());
       expect(
-        'refusal' in result ? result.refusal : places(result.map((each) => each.span)),
+        result.ok ? places(result.value.edits.map((each) => each.span)) : result.error,
       ).to.deep.equal(expected);
     });
   }
@@ -188,11 +188,12 @@ hosts: [{name: a, tags: [web-eu], vars: {a: 1}}]
 `;
     const { session, located, offset } = edit({ 'inventory.yaml': text });
     const mention = mentionAt(located(), offset);
-    const result = mention && rename(mention, 'web-us', session.analyses());
+    const result =
+      mention && rename(mention, 'web-us', session.analyses(), session.withOpenTexts());
     const changes =
-      result === undefined || 'refusal' in result
+      result?.ok !== true
         ? []
-        : result.map(
+        : result.value.edits.map(
             (each) => `${each.span.source.text.slice(each.span.start, each.span.end)} ${each.text}`,
           );
     expect(changes).to.deep.equal([

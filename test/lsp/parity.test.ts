@@ -5,11 +5,12 @@ import { expect } from 'chai';
 import type { Diagnostic } from '../../src/diagnostics/diagnostic.js';
 import { createSession } from '../../src/lsp/session/session.js';
 import { validatePath } from '../../src/pipeline.js';
+import { decodeLeniently } from '../../src/source/decode.js';
 import { fixtureFolder, systemIn, formatDiagnostics } from '../support/golden.js';
 
 /** Reads a file as an editor does, without a byte-order mark. */
 function opened(path: string): string {
-  return new TextDecoder().decode(readFileSync(path));
+  return decodeLeniently(readFileSync(path));
 }
 
 function summarize(diagnostics: readonly Diagnostic[]): string[] {

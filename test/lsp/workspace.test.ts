@@ -125,9 +125,10 @@ describe('the workspace', () => {
       'upstreams: {core: {source: ../core}}\n\nvars: {c: "${core.region}"}\nhosts: []\n';
     const [located] = session.locate('/fleet/core/inventory.yaml');
     const mention = located && mentionAt(located, located.draft.source.text.indexOf('region'));
-    const edits = mention && rename(mention, 'area', session.searchWorkspace());
+    const edits =
+      mention && rename(mention, 'area', session.searchWorkspace(), session.withOpenTexts());
     expect(
-      edits && 'refusal' in edits ? edits.refusal : places(edits?.map((edit) => edit.span) ?? []),
+      edits?.ok === true ? places(edits.value.edits.map((edit) => edit.span)) : edits?.error,
     ).to.deep.equal([
       'core/inventory.yaml:3:3 "region"',
       'network/inventory.yaml:3:27 "region"',

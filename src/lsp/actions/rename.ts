@@ -2,10 +2,12 @@
  * Computes the edits for a rename across all known inventories, or explains why the rename would
  * break them.
  */
+import { fail, ok, type Result } from '../../collections/result.js';
 import { isJinjaKeyword } from '../../expr/scan-jinja.js';
 import { isHostName } from '../../model/build-hosts.js';
 import { hasRange } from '../../model/host-range.js';
 import { safeName } from '../../model/safe-name.js';
+import type { System } from '../../platform/system.js';
 import { parseDocument } from '../../syntax/read/parse.js';
 import { isPlainText } from '../../syntax/format/scalar-style.js';
 import { formatLocation } from '../../source/position.js';
@@ -16,6 +18,7 @@ import { isKeyMention, type KeyMention, type Mention } from '../navigate/mention
 import { mentionAt, mentionsOf, namesakesOf, scopesOf } from '../navigate/navigate.js';
 import { hasSibling, mentionsOfKey } from '../navigate/same-key.js';
 import type { LocatedDocument } from '../session/session.js';
+import { findRemainingUses, findSideEffect } from './verify-rename.js';
 
 /** The name at an offset, if it can be renamed. */
 export function renameableAt(located: LocatedDocument, offset: number): Mention | undefined {
@@ -23,27 +26,50 @@ export function renameableAt(located: LocatedDocument, offset: number): Mention 
   return mention !== undefined && isExact(mention) ? mention : undefined;
 }
 
-/** Returns one edit for each mention of the name, or the reason for refusing. */
+export interface Renaming {
+  readonly edits: readonly Edit[];
+  /** The places that may still mean the old name, and have to be checked by hand. */
+  readonly remainingUses: readonly string[];
+}
+
+/** Returns one edit for each mention of the name, or the reason for refusing. `system` reads the open texts. */
 export function rename(
   mention: Mention,
   name: string,
   inventories: readonly InventoryIndex[],
-): readonly Edit[] | { readonly refusal: string } {
+  system: System,
+): Result<Renaming> {
   const occurrences = mentionsOf(mention, inventories);
   const refusal = isKeyMention(mention)
     ? keyRefusal(mention, name, inventories)
     : (spellingRefusal(mention, name, inventories) ??
       nameRefusal(mention, name, occurrences, inventories));
-  if (refusal !== undefined) return { refusal };
+  if (refusal !== undefined) return fail(refusal);
   const inexact = occurrences.find((occurrence) => !isExact(occurrence));
   if (inexact !== undefined)
-    return {
-      refusal: `\`${mention.name}\` cannot be renamed: it is written with escapes in ${inexact.span.source.name}`,
-    };
-  return occurrences.map(({ span, compared }) => ({
+    return fail(
+      `\`${mention.name}\` cannot be renamed: it is written with escapes in ${inexact.span.source.name}`,
+    );
+  const edits = occurrences.map(({ span, compared }) => ({
     span,
     text: compared === 'group' ? safeName(name) : name,
   }));
+  const attribute = edits.find(
+    ({ span, text }) =>
+      !/^[A-Za-z_]\w*$/.test(text) &&
+      /\b(?:groups|hostvars)\.$/.test(
+        span.source.text.slice(Math.max(0, span.start - 10), span.start),
+      ),
+  );
+  if (attribute !== undefined)
+    return fail(
+      `\`${attribute.text}\` cannot follow the dot at ${formatLocation(attribute.span)}; use square brackets there first`,
+    );
+  const plan = { mention, name, edits, inventories };
+  const sideEffect = findSideEffect(system, plan);
+  return sideEffect === undefined
+    ? ok({ edits, remainingUses: findRemainingUses(system, plan) })
+    : fail(`\`${mention.name}\` cannot be renamed to \`${name}\`: ${sideEffect}`);
 }
 
 function spellingRefusal(

@@ -19,6 +19,7 @@ import { isBuiltIn } from '../../types/type.js';
 import { spanInScalar } from '../../upstream/span-in-scalar.js';
 import { parseReferences } from '../../upstream/reference-text.js';
 import { embeddedCode, type JinjaText } from '../language/embedded-code.js';
+import { lookedUpNames } from '../language/looked-up-names.js';
 import { entriesOf, itemsOf, nodeAt } from '../language/tree.js';
 
 export type NameKind =
@@ -133,10 +134,12 @@ function visitParentGroups(collector: Collector, ansible: Node): void {
   }
 }
 
-function visitComparisons(collector: Collector, { node, form }: JinjaText): void {
-  if (!/inventory_|group|hostvars/.test(node.value) || !/["']/.test(node.value)) return;
+function visitComparisons(collector: Collector, text: JinjaText): void {
+  const { node, form } = text;
+  if (!/inventory_|group|hostvars/.test(node.value)) return;
   const scope = collector.inventory;
-  for (const { kind, name, span } of comparedNames({ value: node.value, span: node }, form)) {
+  const names = [...comparedNames({ value: node.value, span: node }, form), ...lookedUpNames(text)];
+  for (const { kind, name, span } of new Map(names.map((use) => [use.span.start, use])).values()) {
     if (kind === 'group')
       addMention(collector, { kind: 'tag', name, scope, compared: 'group' }, span);
     else if (kind !== 'value') addMention(collector, { kind, name, scope, compared: 'name' }, span);

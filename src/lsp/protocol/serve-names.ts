@@ -2,15 +2,19 @@
 import {
   DocumentHighlightKind,
   LSPErrorCodes,
+  MessageType,
   ReferencesRequest,
   RenameRequest,
   ResponseError,
+  ShowMessageNotification,
   WorkspaceSymbolRequest,
   type Connection,
   type ServerCapabilities,
   type TextDocumentPositionParams,
   type WorkDoneProgressParams,
 } from 'vscode-languageserver/node';
+import { fail } from '../../collections/result.js';
+import { shorten } from '../../text/shorten.js';
 import type { InventoryIndex } from '../session/analysis.js';
 import type { RequestContext } from './request-context.js';
 import { toLocation, toWorkspaceEdit, toWorkspaceSymbol } from './convert.js';
@@ -60,15 +64,20 @@ export function serveNames(connection: Connection, requestContext: RequestContex
   });
   connection.onRequest(RenameRequest.type, async (params) => {
     const mention = answerAt(requestContext, params, renameableAt);
-    const edits =
+    const renaming =
       mention === undefined
-        ? { refusal: 'there is nothing to rename here' }
+        ? fail('there is nothing to rename here')
         : await search(requestContext, params, (inventories) =>
-            rename(mention, params.newName, inventories),
+            rename(mention, params.newName, inventories, requestContext.session().withOpenTexts()),
           );
-    return 'refusal' in edits
-      ? new ResponseError(LSPErrorCodes.RequestFailed, edits.refusal)
-      : toWorkspaceEdit(edits, paths);
+    if (!renaming.ok) return new ResponseError(LSPErrorCodes.RequestFailed, renaming.error);
+    const { edits, remainingUses } = renaming.value;
+    if (remainingUses.length > 0)
+      await connection.sendNotification(ShowMessageNotification.type, {
+        type: MessageType.Warning,
+        message: `The old name may still be used in ${shorten(remainingUses.join(', '), 400)}.`,
+      });
+    return toWorkspaceEdit(edits, paths);
   });
   serveWorkspace(connection, requestContext);
 }
