@@ -2,6 +2,7 @@
  * Follows `include` and each service's `file` without validating anything. Skips missing files,
  * which `load.ts` reports.
  */
+import { pushAll } from '../collections/arrays.js';
 import { buildDefinitions } from '../model/build.js';
 import type { FileDefinitions } from '../model/inventory.js';
 import type { FileKind } from '../schema/locate.js';
@@ -27,14 +28,14 @@ export type Sketch = (source: Source) => MapNode;
 /** The paths of an entry file and of all files that it includes: depth first, in source order, each file once. */
 export function includeTree(store: FileStore, entryPath: string): string[] {
   const pathsByTarget = new Map<string, string>();
-  const visit = (path: string): void => {
+  const stack = [entryPath];
+  for (let path = stack.pop(); path !== undefined; path = stack.pop()) {
     const target = store.realPath(path);
-    if (pathsByTarget.has(target)) return;
+    if (pathsByTarget.has(target)) continue;
     pathsByTarget.set(target, path);
     const root = store.open(path).value?.root;
-    if (root?.kind === 'map') includedBy(store, root).forEach(visit);
-  };
-  visit(entryPath);
+    if (root?.kind === 'map') pushAll(stack, includedBy(store, root).toReversed());
+  }
   return [...pathsByTarget.values()];
 }
 

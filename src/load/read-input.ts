@@ -3,11 +3,13 @@ import { resolve } from 'node:path';
 import { fail, ok, type Result } from '../collections/result.js';
 import type { Code } from '../diagnostics/codes.js';
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
+import { readBytes } from '../platform/read-bytes.js';
 import type { System } from '../platform/system.js';
 import { whollySecret } from '../secrecy/secret-sources.js';
 import { decodeText, describeNotText } from '../source/decode.js';
 import { displayName } from '../source/display-name.js';
 import { startOf, type Source } from '../source/source.js';
+import { maxStateBytes } from '../state/decode-state.js';
 
 /** Reads UTF-8 or UTF-16. A failure has the given `code`, and never shows the content. */
 export function readInputFile(
@@ -21,7 +23,22 @@ export function readInputFile(
   const subject = isPiped ? name : `\`${name}\``;
   const start = startOf({ path, name, text: '' });
   const read = isPiped ? readStandardInput(system) : readBytes(system, path);
-  if (!read.ok) return fail(diagnostic(code, start, `cannot read ${subject}: ${read.error}`));
+  if (!read.ok)
+    return fail(
+      diagnostic(
+        code,
+        start,
+        `cannot read ${subject}: ${typeof read.error === 'string' ? read.error : read.error.detail}`,
+      ),
+    );
+  if (read.value.length > maxStateBytes)
+    return fail(
+      diagnostic(
+        code,
+        start,
+        `${subject} has ${read.value.length} bytes, but the limit is ${maxStateBytes}`,
+      ),
+    );
   const decoded = decodeText(read.value, { utf16: true });
   if (decoded.ok) return ok({ path, name, text: decoded.value.text });
   const { invalid } = decoded.error;
@@ -41,9 +58,4 @@ export function readStandardInput(system: System): Result<Uint8Array> {
   const input = system.machine().readInput('bytes');
   if (typeof input === 'string') return ok(Buffer.from(input));
   return 'detail' in input ? fail(input.detail) : ok(input);
-}
-
-function readBytes(system: System, path: string): Result<Uint8Array> {
-  const read = system.readFile(path);
-  return 'bytes' in read ? ok(read.bytes) : fail(read.detail);
 }

@@ -1,5 +1,6 @@
 /** Reads a file into a `Source`, or returns one diagnostic that explains why it cannot be read. */
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
+import { readBytes } from '../platform/read-bytes.js';
 import type { System } from '../platform/system.js';
 import {
   decodeText,
@@ -22,15 +23,15 @@ export function readSource(
   const source = (text: string): Source =>
     link === undefined ? { path, name, text } : { path, name, text, link };
   const fileStart = startOf(source(''));
-  const read = system.readFile(path);
-  if ('failure' in read) {
-    const code = read.failure === 'missing' ? 'load/not-found' : 'load/unreadable';
+  const read = readBytes(system, path);
+  if (!read.ok) {
+    const code = read.error.failure === 'missing' ? 'load/not-found' : 'load/unreadable';
     return {
       value: undefined,
-      diagnostics: [diagnostic(code, fileStart, `cannot read \`${name}\`: ${read.detail}`)],
+      diagnostics: [diagnostic(code, fileStart, `cannot read \`${name}\`: ${read.error.detail}`)],
     };
   }
-  const decoded = decodeText(read.bytes, encodings);
+  const decoded = decodeText(read.value, encodings);
   return decoded.ok
     ? checkShebang(source(decoded.value.text), decoded.value.hasMark)
     : { value: undefined, diagnostics: [describeFault(source, decoded.error)] };

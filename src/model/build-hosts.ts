@@ -5,7 +5,7 @@
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
 import { writeName } from '../syntax/advice.js';
 import { isIPv6 } from '../text/address.js';
-import { expandRange, hasRange } from './host-range.js';
+import { expandRange, hasRange, countRange } from './host-range.js';
 import type { Host, HostDefinition, Name, TextNode, Transport } from './inventory.js';
 import { counted } from '../text/counted.js';
 import { unicodePattern } from '../text/unicode-pattern.js';
@@ -20,7 +20,8 @@ const nameOfAnyScript = unicodePattern(
 
 /** Expands definitions to hosts. Skips hosts without a name, and reports and skips duplicates. */
 export function expandHosts(definitions: readonly HostDefinition[]): Outcome<Host[]> {
-  const diagnostics: Diagnostic[] = [];
+  const excess = findExcessRange(definitions);
+  const diagnostics: Diagnostic[] = excess === undefined ? [] : [excess];
   const first = new Map<string, Name>();
   const hosts: Host[] = [];
   const add = (host: Host, name: Name): boolean => {
@@ -34,10 +35,32 @@ export function expandHosts(definitions: readonly HostDefinition[]): Outcome<Hos
   for (const definition of definitions) {
     const { name } = definition;
     if (name.name === '') continue;
-    if (isPlainHost(definition)) add({ name: name.name, definition, address: undefined }, name);
+    if (excess !== undefined || isPlainHost(definition))
+      add({ name: name.name, definition, address: undefined }, name);
     else for (const host of hostsOf(definition, diagnostics)) if (!add(host, name)) break;
   }
   return { value: hosts, diagnostics };
+}
+
+/** The maximum number of hosts that all ranges of an inventory may expand to. */
+const maxHostsOfRanges = 5_000_000;
+
+/** Reports the range that exceeds the limit for all ranges, before any of them is expanded. */
+function findExcessRange(definitions: readonly HostDefinition[]): Diagnostic | undefined {
+  let count = 0;
+  for (const { name } of definitions) {
+    if (hasRange(name.name)) count += countRange(name.name);
+    if (count > maxHostsOfRanges)
+      return diagnostic(
+        'check/host-range',
+        name,
+        `with \`${name.name}\`, the ranges expand to more than ${maxHostsOfRanges} hosts`,
+        {
+          help: 'use smaller ranges, or several inventories',
+        },
+      );
+  }
+  return undefined;
 }
 
 /** The common case: a single host with a valid name and no range in its address. */

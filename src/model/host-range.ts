@@ -33,6 +33,19 @@ export function expandRange(pattern: string): Result<readonly string[]> {
   return ok(names);
 }
 
+/** How many names a pattern stands for, without building them. A faulty pattern counts as one. */
+export function countRange(pattern: string): number {
+  let count = 1;
+  for (const [, begin = '', end = '', step = '1'] of pattern.matchAll(
+    /\[(\w*):(\w+)(?::(\d+))?\]/g,
+  )) {
+    const place = (bound: string): number =>
+      /^\d*$/.test(bound) ? Number(bound) : letters.indexOf(bound);
+    count *= Math.floor((place(end) - place(begin)) / Number(step)) + 1;
+  }
+  return count >= 1 && count <= maxHostsOfRange ? count : 1;
+}
+
 /** Returns the values of `begin:end[:step]`. */
 function rangeValues(range: string): Result<string[]> {
   const [begin = '', end = '', step = '1', ...extra] = range.split(':');

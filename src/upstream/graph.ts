@@ -45,6 +45,8 @@ interface GraphNode {
   readonly fault: Diagnostic | undefined;
 }
 
+const maxChainLength = 100;
+
 /** An inventory on the path to another one. */
 interface ChainLink {
   readonly real: string;
@@ -56,6 +58,7 @@ interface GraphWalk {
   /** By real path. */
   readonly reachedByPath: Map<string, GraphNode>;
   readonly cycles: Set<string>;
+  isTooLong?: true;
   readonly diagnostics: Diagnostic[];
 }
 
@@ -98,6 +101,13 @@ function follow(
 ): Result<Peer | undefined, Diagnostic> {
   const { directory } = upstream;
   if (directory === undefined) return ok(undefined);
+  if (chain.length > maxChainLength) {
+    const message = `the chain of upstreams has more than ${maxChainLength} inventories`;
+    if (walk.isTooLong !== true)
+      walk.diagnostics.push(diagnostic('load/unreadable', first, message));
+    walk.isTooLong = true;
+    return ok(undefined);
+  }
   const located = locate(walk.reader, directory);
   if (!located.ok) return located;
   const path = located.value;

@@ -12,6 +12,9 @@ import { spanOf } from '../../source/source.js';
 /** The maximum nesting depth of maps and lists. */
 export const maxDepth = 100;
 
+/** How many characters the aliases of a file may repeat. Twice as many would not fit in a string. */
+const maxRepeatedText = 256 * 1024 * 1024;
+
 interface Anchored {
   readonly anchorStart: number;
   readonly anchorEnd: number;
@@ -47,7 +50,7 @@ export function openAnchor(builder: Builder, event: Anchored): Anchor {
       },
     );
   }
-  const anchor: Anchor = { ...span, node: undefined, nodes: 1, height: 0 };
+  const anchor: Anchor = { ...span, node: undefined, nodes: 1, height: 0, repeatedText: 0 };
   builder.anchors.set(name, anchor);
   return anchor;
 }
@@ -71,7 +74,9 @@ export function buildAlias(builder: Builder, event: AliasEvent): Node {
   builder.nodes += anchor.nodes;
   builder.expanded += anchor.nodes;
   builder.height = anchor.height;
-  if (builder.expanded <= builder.budget) return anchor.node;
+  builder.repeatedText += anchor.node.end - anchor.node.start + anchor.repeatedText;
+  const hasTooMany = builder.expanded > builder.budget;
+  if (!hasTooMany && builder.repeatedText <= maxRepeatedText) return anchor.node;
   if (!builder.overBudget) {
     builder.overBudget = true;
     report(
@@ -79,7 +84,7 @@ export function buildAlias(builder: Builder, event: AliasEvent): Node {
       'syntax/too-many-aliases',
       { start, end },
       {
-        message: `with \`*${name}\`, aliases expand to more than ${builder.budget} values`,
+        message: `with \`*${name}\`, aliases expand to more than ${hasTooMany ? `${builder.budget} values` : `${maxRepeatedText} characters`}`,
         help: 'use fewer nested aliases',
       },
     );

@@ -18,6 +18,8 @@ export interface Anchor extends Span {
   /** The number of nodes that an alias expands to. `height` is their nesting depth. */
   nodes: number;
   height: number;
+  /** The characters that the aliases inside the value repeat. */
+  repeatedText: number;
 }
 
 export interface Builder {
@@ -62,6 +64,8 @@ export interface Builder {
   /** The node count so far, including alias expansions. `expanded` counts only the expansions. */
   nodes: number;
   expanded: number;
+  /** The characters that all aliases so far repeat. */
+  repeatedText: number;
   overBudget: boolean;
   /** The nesting depth of the most recently built node. */
   height: number;
@@ -102,6 +106,7 @@ export function newBuilder(
     keyIsFolded: false,
     nodes: 0,
     expanded: 0,
+    repeatedText: 0,
     overBudget: false,
     height: 0,
     usesMarkers: false,

@@ -56,6 +56,7 @@ function buildCollection(builder: Builder, event: MappingEvent | SequenceEvent):
   const wasInFlow = builder.inFlow;
   builder.inFlow = event.style === COLLECTION_STYLE.FLOW;
   const anchor = event.anchorStart < 0 ? undefined : openAnchor(builder, event);
+  const textBefore = builder.repeatedText;
   const untagged =
     event.type === EVENT_ID.MAPPING ? buildMap(builder, event) : buildList(builder, event);
   const node = event.tagStart < 0 ? untagged : tagged(builder, event, untagged);
@@ -66,6 +67,7 @@ function buildCollection(builder: Builder, event: MappingEvent | SequenceEvent):
     anchor.node = node;
     anchor.nodes = builder.nodes - before;
     anchor.height = builder.height;
+    anchor.repeatedText = builder.repeatedText - textBefore;
   }
   return node;
 }
