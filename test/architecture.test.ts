@@ -180,6 +180,15 @@ describe('in the sources,', () => {
     );
   });
 
+  it('one module decodes input, and one starts Git', () => {
+    const usersOf = (pattern: RegExp): string[] => files.filter((file) => pattern.test(code(file)));
+    expect(usersOf(/new TextDecoder/)).to.have.members([
+      'source/decode.ts',
+      'cli/terminal/output.ts',
+    ]);
+    expect(usersOf(/\.run\(\s*'git'/)).to.deep.equal(['git/run-git.ts']);
+  });
+
   it('no module prints directly', () => {
     expect(files.filter((file) => /\bconsole\./.test(code(file)))).to.deep.equal([]);
   });

@@ -3,9 +3,10 @@
  * they are printed.
  */
 import { textRedactor } from '../secrecy/redact-text.js';
+import { redacted } from '../secrecy/secrecy.js';
 import { spanConcealer } from '../secrecy/secret-sources.js';
 import { overlapTest } from '../source/ranges.js';
-import type { Span } from '../source/source.js';
+import { type Span, textAt } from '../source/source.js';
 import type { Diagnostic } from './diagnostic.js';
 
 export interface Secrets {
@@ -13,18 +14,22 @@ export interface Secrets {
   readonly spans: readonly Span[];
   /** The values that no message may quote. */
   readonly texts: ReadonlySet<string>;
+  /** The spans that hold the content of sensitive files. Messages about them quote no part of it. */
+  readonly templates?: readonly Span[];
 }
 
 /** Returns the redacted diagnostics in the same order, or the same list if there are no secrets. */
 export function withoutSecrets(
   diagnostics: readonly Diagnostic[],
-  { spans, texts }: Secrets,
+  { spans, texts, templates = [] }: Secrets,
 ): readonly Diagnostic[] {
   if (diagnostics.length === 0 || spans.length + texts.size === 0) return diagnostics;
   const isSecret = overlapTest(spans);
   const redact = textRedactor(texts);
+  const isTemplate = overlapTest(templates);
   return diagnostics
     .map((diagnostic) => withoutReadings(diagnostic, isSecret))
+    .map((diagnostic) => (isTemplate(diagnostic.span) ? withoutQuotes(diagnostic) : diagnostic))
     .map((diagnostic) => ({
       ...diagnostic,
       message: redact(diagnostic.message),
@@ -41,6 +46,25 @@ export function withoutSecrets(
       }),
       secrets: [...(diagnostic.secrets ?? []), spans],
     }));
+}
+
+/** Redacts each quotation that repeats a word from the text that the diagnostic points at. */
+function withoutQuotes(diagnostic: Diagnostic): Diagnostic {
+  const wordsIn = (text: string): readonly string[] =>
+    text.replace(/\\[nrt]/g, ' ').match(/[\p{L}\p{N}]+/gu) ?? [];
+  const words = new Set(wordsIn(textAt(diagnostic.span)));
+  const redact = (text: string): string =>
+    text.replace(/`[^`]*`/g, (quote) =>
+      quote.includes('…') || wordsIn(quote).some((word) => words.has(word))
+        ? `\`${redacted}\``
+        : quote,
+    );
+  const { message, help } = diagnostic;
+  return {
+    ...diagnostic,
+    message: redact(message),
+    ...(help === undefined ? {} : { help: redact(help) }),
+  };
 }
 
 /**

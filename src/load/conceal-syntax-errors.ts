@@ -1,5 +1,5 @@
 /**
- * Keeps sensitive exports out of syntax errors. The parser does not know what is secret. A rejected file has no
+ * Keeps sensitive exports and files out of syntax errors. The parser does not know what is secret. A rejected file has no
  * definitions, so the exports are taken from a sketch (an approximate tree).
  * Loads late: only files with syntax errors and sensitive values need it.
  */
@@ -7,6 +7,7 @@ import { withoutSecrets } from '../diagnostics/conceal.js';
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { buildExports } from '../model/build-shared.js';
 import { secretSpansOf } from '../model/secret-spans.js';
+import { findSensitiveFiles, isSecretField } from '../model/sensitive-templates.js';
 import { findEntry, type MapNode, type Node } from '../syntax/node.js';
 import { endOfLine, skipBlanks } from '../syntax/scan/characters.js';
 import { sketchOf } from '../syntax/read/sketch.js';
@@ -20,7 +21,9 @@ export function concealSyntaxErrors(
   source: Source,
   errors: readonly Diagnostic[],
 ): readonly Diagnostic[] {
-  const spans = sketchedSecrets(source);
+  const root = sketchOf(source);
+  const templates = findSensitiveFiles(root).flatMap(valueSpans).filter(isSecretField);
+  const spans = [...sketchedSecrets(root), ...templates.map(({ span }) => span)];
   const concealed = errors.map((error) =>
     spans.some(({ start, end }) => start <= error.span.start && error.span.start < end)
       ? diagnostic(error.code, error.span, 'a sensitive value is not valid YAML', {
@@ -34,8 +37,7 @@ export function concealSyntaxErrors(
 /**
  * Finds the sensitive values. Skips `!vault` values, which the parser and excerpts already hide.
  */
-function sketchedSecrets(source: Source): readonly Span[] {
-  const root = sketchOf(source);
+function sketchedSecrets(root: MapNode): readonly Span[] {
   const types = findEntry(root, 'types')?.value;
   const section = findEntry(root, 'exports')?.value;
   if (section?.kind !== 'map') return [];
@@ -53,11 +55,11 @@ function sketchedSecrets(source: Source): readonly Span[] {
  * Extends each value's span up to the next field, because a sketch skips tags and anything it
  * cannot parse.
  */
-function valueSpans({ source, entries }: MapNode): { value: Node; span: Span }[] {
-  return entries.map(({ end: keyEnd, value }, index) => {
+function valueSpans({ source, entries }: MapNode): { key: string; value: Node; span: Span }[] {
+  return entries.map(({ key, end: keyEnd, value }, index) => {
     const start = skipBlanks(source.text, keyEnd + 1);
     const end = entries[index + 1]?.start ?? endOfLine(source.text, value.end);
     const { length } = textAt({ source, start, end }).trimEnd();
-    return { value, span: { source, start, end: start + length } };
+    return { key, value, span: { source, start, end: start + length } };
   });
 }

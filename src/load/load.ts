@@ -12,6 +12,7 @@ import type { Components, FileDefinitions, Inclusion, Service } from '../model/i
 import { checkLocal } from '../model/local-path.js';
 import { itemsOf } from '../model/read.js';
 import { secretSpansOf } from '../model/secret-spans.js';
+import { withTemplates } from '../model/sensitive-templates.js';
 import { fieldsOf, schemaOf, type FileKind } from '../schema/locate.js';
 import { sections } from '../schema/sections.js';
 import { isAnsibleGroup, validateShape } from '../schema/validate.js';
@@ -29,13 +30,13 @@ import type { System } from '../platform/system.js';
 import { pushAll } from '../collections/arrays.js';
 import { displayName } from '../source/display-name.js';
 import { memo } from '../collections/memo.js';
-import { nameChain } from '../text/name-chain.js';
 import { linkHelp, pathFrom } from '../source/path-from.js';
 import { startOf, spanOf, type Source, type Span, type Spanned } from '../source/source.js';
 import { nearest } from '../text/suggest.js';
 import type { UpstreamStates } from '../upstream/resolve-reference.js';
 import { openUpstreams, type Upstreams, type PendingUpstreams } from '../upstream/upstreams.js';
 import { createFileStore, type FileStore } from './file-store.js';
+import { describeCycle, describeLongChain, maxIncludeDepth } from './include-chain.js';
 import { noteLinkedPaths } from './linked-paths.js';
 import { includeTree, membersOf, type Member, type Sketch } from './named-files.js';
 import { isGlob } from './paths.js';
@@ -170,7 +171,10 @@ function loadFiles(
   checkHostsPresent(loading);
   const { files, inclusions, documents, complete, diagnostics, kinds } = loading;
   const members: Workspace['members'] = (sketch) => membersOf(store, kinds, sketch);
-  const secrets = upstreams?.secrets() ?? { spans: secretSpansOf(files), texts: new Set<string>() };
+  const secrets = withTemplates(
+    upstreams?.secrets() ?? { spans: secretSpansOf(files), texts: new Set<string>() },
+    documents,
+  );
   return {
     value: { path, files, inclusions, documents, complete, upstreams, members, secrets },
     diagnostics,
@@ -191,13 +195,7 @@ interface PendingFile {
 function loadFile(loading: Loading, kind: FileKind, { path, from, chain }: PendingFile): void {
   const real = loading.store.realPath(path);
   if (chain.includes(real)) {
-    const cycle = [...chain.slice(chain.indexOf(real)), real].map((member) =>
-      displayName(loading.system.cwd, member),
-    );
-    if (from)
-      loading.diagnostics.push(
-        diagnostic('load/include-cycle', from, `files include each other: ${nameChain(cycle)}`),
-      );
+    if (from) loading.diagnostics.push(describeCycle(loading.system.cwd, [...chain, real], from));
     return;
   }
   const first = loading.seen.get(real);
@@ -208,6 +206,11 @@ function loadFile(loading: Loading, kind: FileKind, { path, from, chain }: Pendi
       span: from,
     });
   if (first !== undefined) return;
+  if (from !== undefined && chain.length >= maxIncludeDepth) {
+    loading.diagnostics.push(describeLongChain(from));
+    loading.complete = false;
+    return;
+  }
   loading.seen.set(real, path);
   const root = readMap(loading, { path, from }, kind);
   if (root === undefined) {

@@ -5,23 +5,11 @@
  */
 import { forExcerpts, withoutSecrets } from '../diagnostics/conceal.js';
 import type { Diagnostic } from '../diagnostics/diagnostic.js';
+import { isMarkedSensitive, isSecretField } from '../model/sensitive-templates.js';
 import { textsIn } from '../secrecy/redact-text.js';
 import { describeNode } from '../syntax/describe-node.js';
-import type { Document, Entry, Node } from '../syntax/node.js';
+import type { Document, Node } from '../syntax/node.js';
 import type { Span } from '../source/source.js';
-
-/** The fields of a sensitive file or export that are not secret. */
-const publicFields: ReadonlySet<string> = new Set([
-  'type',
-  'path',
-  'owner',
-  'group',
-  'mode',
-  'selinux',
-  'sensitive',
-  'description',
-  'file',
-]);
 
 export function redactForPage(
   diagnostics: readonly Diagnostic[],
@@ -59,7 +47,7 @@ function secretNodesIn(root: Node): Node[] {
     if (node.kind === 'map') {
       const isSensitive = isMarkedSensitive(node.entries);
       for (const entry of node.entries)
-        visit(entry.value, isSecret || (isSensitive && !publicFields.has(entry.key)));
+        visit(entry.value, isSecret || (isSensitive && isSecretField(entry)));
     } else if (node.kind === 'list') for (const item of node.items) visit(item, isSecret);
     else if (isSecret && !visited.has(node)) secretNodes.push(node);
     visited.add(node);
@@ -72,12 +60,6 @@ function secretNodesIn(root: Node): Node[] {
     else if (key !== 'vars') visit(value, false);
   }
   return secretNodes;
-}
-
-function isMarkedSensitive(entries: readonly Entry[]): boolean {
-  return entries.some(
-    ({ key, value }) => key === 'sensitive' && !(value.kind === 'bool' && !value.value),
-  );
 }
 
 function valuesIn(node: Node): readonly Node[] {

@@ -172,7 +172,7 @@ export async function runInit(system: System, directory = '.'): Promise<TextResu
 /** Whether a file is an inventory-script inventory rather than a native Ansible one. */
 function isInventoryScriptFile(system: System, path: string): boolean {
   const read = system.readFile(path);
-  return 'bytes' in read && new TextDecoder().decode(read.bytes).includes('inventory-script');
+  return 'bytes' in read && decodeLeniently(read.bytes).includes('inventory-script');
 }
 
 function write(system: System, path: string, text: string, mode: number): StarterResult {
@@ -202,7 +202,7 @@ function ignoreAdvice(system: System, folder: string): string {
   const path = join(folder, ignoreName);
   const read = system.readFile(path);
   if ('failure' in read) return '';
-  const lines = new Set(new TextDecoder().decode(read.bytes).split(/\r?\n/));
+  const lines = new Set(decodeLeniently(read.bytes).split(/\r?\n/));
   const missing = stateIgnore.filter((line) => !lines.has(line));
   if (missing.length === 0) return '';
   const name = escapeControls(displayName(system.cwd, path));

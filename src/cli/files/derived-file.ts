@@ -23,7 +23,7 @@ interface Permissions {
 }
 
 /**
- * Lists an inventory's files, the upstream files that declare any exports it uses, and the
+ * Lists an inventory's files, the upstream files and states with any exports that it uses, and the
  * `group_vars` and `host_vars` of `hosts`.
  */
 export function originOf(
@@ -35,10 +35,14 @@ export function originOf(
   const upstreamPaths = (upstreams?.uses ?? []).flatMap(({ result }) =>
     result.kind === 'failed' || result.exported === undefined ? [] : result.exported.source.path,
   );
+  const usedUpstreams = new Set(upstreams?.uses.map(({ upstream }) => upstream));
+  const statePaths = [...(upstreams?.states ?? [])].flatMap(([name, read]) =>
+    read.kind === 'present' && usedUpstreams.has(name) ? [read.state.source.path] : [],
+  );
   const varsPaths = listAllFiles(hosts)
     .filter(({ unread }) => unread === undefined)
     .map(({ vars }) => vars.source.path);
-  return { files: [...new Set([...ownPaths, ...upstreamPaths, ...varsPaths])] };
+  return { files: [...new Set([...ownPaths, ...upstreamPaths, ...statePaths, ...varsPaths])] };
 }
 
 const groupBits = 0o070;
@@ -59,6 +63,13 @@ export function createDerived(
   const writeFailure = restrictToGroup(system, path, group) ?? machine.overwrite(path, text);
   if (writeFailure !== undefined) machine.remove(path);
   return writeFailure;
+}
+
+/** The permission bits that an existing file may keep if its content is replaced by derived text. */
+export function allowedModeFor(system: System, path: string, origin: FileOrigin): number {
+  const { mode, group } = permissionsFrom(system, 0o7777, origin);
+  const hasOtherGroup = group !== undefined && system.machine().metadataOf(path)?.group !== group;
+  return hasOtherGroup ? mode & ~groupBits : mode;
 }
 
 /** Assigns the file to `group`. If that fails, removes the file's group permissions. */

@@ -1,6 +1,6 @@
 /**
  * Writes the result of a command to standard output or to the `--output` file. Existing files are
- * replaced only with `--force`. A new file has permissions that are no wider than those of the
+ * replaced only with `--force`. The file has permissions that are no wider than those of the
  * inventory.
  */
 import { resolve } from 'node:path';
@@ -12,7 +12,7 @@ import type { CommandResult } from '../terminal/output.js';
 import { diagnosticsText } from '../terminal/report-failure.js';
 import { isReadOnly, replaceFile } from '../../platform/replace-file.js';
 import { shellWord } from '../../text/shell-word.js';
-import { createDerived, type FileOrigin } from './derived-file.js';
+import { createDerived, type FileOrigin, allowedModeFor } from './derived-file.js';
 
 export interface OutputRequest {
   readonly output: string | undefined;
@@ -55,7 +55,11 @@ export async function writeText(
     return notWritten(system, output, 'it is a folder', 'choose a file in it');
   const failure =
     force && system.kindOf(path) === 'file'
-      ? await replaceFile(system, { path: system.realPath(path), text })
+      ? await replaceFile(system, {
+          path: system.realPath(path),
+          text,
+          allowedMode: allowedModeFor(system, path, origin),
+        })
       : createDerived(system, { path, text, mode: 0o644 }, origin);
   return failure && notWritten(system, output, failure.detail, helpFor(system, path, failure));
 }

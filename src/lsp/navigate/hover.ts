@@ -5,9 +5,13 @@
  * - a name's definition;
  * - a field's purpose.
  */
+import { findSensitiveTemplates } from '../../model/sensitive-templates.js';
 import { usesOf, type Use } from '../../query/explain/uses.js';
+import { redactRanges } from '../../secrecy/redact-text.js';
 import type { Node } from '../../syntax/node.js';
 import { pathAt, type PathStep } from '../../syntax/path-at.js';
+import { parseDocument } from '../../syntax/read/parse.js';
+import { sketchOf } from '../../syntax/read/sketch.js';
 import { commandFor } from '../../text/own-command.js';
 import { shorten } from '../../text/shorten.js';
 import type { Span } from '../../source/source.js';
@@ -250,8 +254,15 @@ function dedentedSource(node: Node | undefined): string {
   if (node === undefined) return '';
   const { source, start, end } = node;
   const indent = start - (source.text.lastIndexOf('\n', start - 1) + 1);
-  const lines = source.text
-    .slice(start, end)
+  const root = source.text.includes('sensitive')
+    ? (parseDocument(source).value.root ?? sketchOf(source))
+    : undefined;
+  const secrets = findSensitiveTemplates(root).flatMap((secret) =>
+    secret.start >= start && secret.start < end
+      ? [{ start: secret.start - start, end: secret.end - start }]
+      : [],
+  );
+  const lines = redactRanges(source.text.slice(start, end), secrets)
     .split('\n')
     .map((line, index) => (index === 0 ? line : line.replace(new RegExp(`^ {0,${indent}}`), '')));
   return shorten(lines.join('\n').replaceAll('```', '`` `'), 600);

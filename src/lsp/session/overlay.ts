@@ -43,7 +43,7 @@ export function overlaySystem(
       const onDisk = buffer.isUnedited ? system.readFile(path) : undefined;
       if (
         onDisk !== undefined &&
-        !('failure' in onDisk) &&
+        'bytes' in onDisk &&
         decodeLeniently(onDisk.bytes) === buffer.text
       )
         return onDisk;

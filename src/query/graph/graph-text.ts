@@ -8,6 +8,7 @@ import { pythonText, pythonTextOfData } from '../../ansible/python-text.js';
 import type { Inventory } from '../../model/inventory.js';
 import { serviceGroup, tagGroup } from '../../model/safe-name.js';
 import { secretSourceData } from '../../model/secret-source-data.js';
+import { redactTemplates } from '../../model/sensitive-templates.js';
 import { servicesData } from '../../resolve/service-data.js';
 import type { ResolvedHost, ResolvedInventory } from '../../resolve/resolve.js';
 import { transportVariables } from '../../resolve/transport.js';
@@ -168,7 +169,9 @@ function variableLines(inventory: ReadInventory, resolved: ResolvedInventory): V
   const variablesByGroup = new Map(
     [...inventory.groups.values()].map(({ name, vars }) => [
       name,
-      Object.entries(vars ?? {}).map(([key, value]) => [key, pythonTextOfData(value)] as const),
+      Object.entries(vars ?? {}).map(
+        ([key, value]) => [key, pythonTextOfData(redactTemplates(value))] as const,
+      ),
     ]),
   );
   const inherited = new Map<string, Map<string, string>>();

@@ -1,0 +1,77 @@
+/** The content of a `sensitive` file is shown to no one, and values of a private state stay private. */
+import { expect } from 'chai';
+import { hoverAt } from '../../src/lsp/navigate/hover.js';
+import { runCommandLine } from '../support/command-line.js';
+import { edit } from '../support/editing.js';
+import { memorySystem } from '../support/memory-system.js';
+
+const head = 'hosts: [{name: h, tags: [t]}]\ntags: {t: {services: {app: {}}}}\n';
+const inventory = (fields: string, more = ''): string =>
+  `${head}${more}services:\n  app:\n    order: 1\n    configs:\n      main: {path: /a, sensitive: true, ${fields}}\n`;
+
+const inventories = {
+  valid: inventory('template: {inline: MARKER}'),
+  'an error beside it': inventory('mode: 0600, template: {inline: MARKER}'),
+  'a wrong shape': inventory('template: MARKER'),
+  'a misspelt field': inventory('template: {inlin: MARKER}'),
+  'a list': inventory('template: {inline: [MARKER]}'),
+  'an alias': inventory('template: {inline: *t}', 'x-texts: {a: &t MARKER, b: 1e3}\n'),
+  'a reference': inventory('template: {inline: "a${MARKER.x}"}', 'upstreams: {up: {source: up}}\n'),
+  'a syntax error': inventory('template: {inline: "MARKER\\q"}'),
+};
+
+const commands = [
+  'validate',
+  'validate --format sarif',
+  'validate --fix --dry-run',
+  'lint',
+  'format --check',
+  'graph --vars',
+  'report -o -',
+];
+
+describe('the template of a sensitive file is redacted', () => {
+  for (const [name, text] of Object.entries(inventories))
+    it(`by every command: ${name}`, async () => {
+      const system = memorySystem(
+        { '/w/inventory.yaml': text, '/w/up/inventory.yaml': 'hosts: []\n' },
+        { cwd: '/w' },
+      );
+      for (const command of commands) {
+        const { stdout, stderr } = await runCommandLine(system, command.split(' '));
+        expect(
+          (stdout + stderr)
+            .split('\n')
+            .filter((line) => line.includes('MARKER'))
+            .map((line) => line.slice(0, 200)),
+          command,
+        ).to.deep.equal([]);
+      }
+    });
+
+  it('in hover', () => {
+    const text = `${inventories.valid}    processes: {p: {type: systemd, unit: p.service, restart_on: [config.ma|>in]}}\n`;
+    const { session, located, offset } = edit({ 'inventory.yaml': text });
+    expect(hoverAt(located(), offset, session.analyses())?.text).to.include('inline: <redacted>');
+  });
+});
+
+describe('a report with values of a private state', () => {
+  it('is private, also if it replaces a public file', async () => {
+    const system = memorySystem(
+      {
+        '/w/inventory.yaml':
+          'upstreams: {up: {source: up}}\nhosts: [{name: h}]\nvars: {a: "${up.a}"}\n',
+        '/w/up/inventory.yaml': 'hosts: []\nexports: {a: {type: string}}\n',
+        '/w/old.html': '',
+      },
+      { cwd: '/w' },
+    );
+    await runCommandLine(system, ['apply', '-i', 'up', '--set', 'a=1']);
+    system.machine().setMode('/w/up/.inventory.state.json', 0o600);
+    for (const name of ['new.html', 'old.html']) {
+      await runCommandLine(system, ['report', '-o', name, '--force']);
+      expect(system.machine().modeOf(`/w/${name}`), name).to.equal(0o600);
+    }
+  });
+});
