@@ -1,13 +1,23 @@
 /**
- * The same hosts for other tools: a static YAML inventory, a script that prints ready-made JSON, a
- * tree for reclass.
+ * The same hosts for other tools: a static inventory in YAML or JSON, a script that prints only their
+ * addresses, a tree for reclass.
  */
 import { chmodSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { load } from 'js-yaml';
 import { describeShape } from './generate.mjs';
 
-/** A static YAML inventory of Ansible: one group for each tag, with its variables and hosts. */
 export function writeStaticYaml(path, shape, count) {
+  writeFileSync(path, staticYaml(shape, count));
+}
+
+/** The fastest static form, because Ansible reads it without PyYAML. */
+export function writeStaticJson(path, shape, count) {
+  writeFileSync(path, JSON.stringify(load(staticYaml(shape, count))));
+}
+
+/** A static inventory of Ansible: one group for each tag, with its variables and hosts. */
+function staticYaml(shape, count) {
   const { tags, hosts } = describeShape(shape, count);
   const lines = ['all:', '  hosts:'];
   for (const host of hosts) {
@@ -30,12 +40,19 @@ export function writeStaticYaml(path, shape, count) {
     lines.push('      hosts:');
     for (const host of hosts) if (host.tags.includes(tag.name)) lines.push(`        ${host.name}:`);
   }
-  writeFileSync(path, `${lines.join('\n')}\n`);
+  return `${lines.join('\n')}\n`;
 }
 
-/** A script that only prints the output of `--list`: the minimum time that Ansible needs for an inventory script. */
-export function writeReadyScript(path, json) {
-  writeFileSync(`${path}.json`, json);
+/** A script that prints ready-made hosts with only an address: what Ansible needs for the hosts alone. */
+export function writeBareHosts(path, count) {
+  const { hosts } = describeShape('fleet', count);
+  const hostvars = Object.fromEntries(
+    hosts.map(({ name, address }) => [name, { ansible_host: address }]),
+  );
+  writeFileSync(
+    `${path}.json`,
+    JSON.stringify({ all: { hosts: Object.keys(hostvars) }, _meta: { hostvars } }),
+  );
   writeFileSync(path, `#!/bin/sh\nexec cat '${path}.json'\n`);
   chmodSync(path, 0o755);
 }

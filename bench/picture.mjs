@@ -5,23 +5,16 @@
 
 /** The columns of the table that the chart shows, with their labels and colours. */
 const bars = [
-  { column: 0, label: 'static YAML inventory', colour: '#9aa4b2' },
-  { column: 1, label: 'a script with host variables', colour: '#d98c4a' },
-  { column: 4, label: 'inventory-script, variables: groups', colour: '#2f8f6b' },
+  { column: 'yaml', label: 'static YAML inventory', colour: '#9aa4b2' },
+  { column: 'json', label: 'the same, written as JSON', colour: '#d98c4a' },
+  { column: 'plugin', label: 'inventory-script with its plugin', colour: '#2f8f6b' },
 ];
 const [width, left, barHeight, gap] = [760, 90, 18, 22];
 
-/**
- * The chart as SVG, for the largest number of hosts on the newest ansible-core. `rows` come from
- * `until-play.mjs`.
- */
+/** The chart as SVG. `rows` come from `until-play.mjs`, and are of one size and one ansible-core. */
 export function drawPlays(rows) {
-  const count = Math.max(...rows.map((row) => row.count));
-  const version = rows.at(-1)?.version ?? '';
-  const drawn = rows.filter((row) => row.count === count && row.version === version);
-  const longest = Math.max(
-    ...drawn.flatMap(({ costs }) => bars.map(({ column }) => costs[column].seconds)),
-  );
+  const [{ count, version }] = rows;
+  const longest = Math.max(...rows.flatMap((row) => bars.map(({ column }) => row[column].seconds)));
   const scale = (width - left - 90) / longest;
   const top = 44 + bars.length * 20;
   const groupHeight = bars.length * barHeight + gap;
@@ -30,7 +23,7 @@ export function drawPlays(rows) {
     ({ label, colour }, index) =>
       `<rect x="${left}" y="${38 + index * 20}" width="12" height="12" rx="2" fill="${colour}"/><text x="${left + 20}" y="${48 + index * 20}">${escape(label)}</text>`,
   );
-  const groups = drawn.map(({ shape, costs }, group) => {
+  const groups = rows.map(({ shape, ...costs }, group) => {
     const y = top + 10 + group * groupHeight;
     const lines = bars.map(({ column, colour }, index) => {
       const { seconds } = costs[column];
@@ -41,7 +34,7 @@ export function drawPlays(rows) {
     const middle = y + (bars.length * barHeight) / 2 + 3;
     return `<text x="${left - 10}" y="${middle}" text-anchor="end" class="shape">${escape(shape)}</text>${lines.join('')}`;
   });
-  const height = top + 10 + drawn.length * groupHeight;
+  const height = top + 10 + rows.length * groupHeight;
   return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img" aria-label="${escape(title)}">
 <title>${escape(title)}</title>
 <style>text{font:13px system-ui,sans-serif;fill:#1f2630}.title,.shape{font-weight:600}@media (prefers-color-scheme:dark){text{fill:#e6e9ee}}</style>

@@ -25,7 +25,7 @@ import { maxRepeatedSeconds, table } from './measure.mjs';
 import { drawPlays } from './picture.mjs';
 import { measureReclass } from './reclass.mjs';
 import { measureServices } from './services.mjs';
-import { measurePlays } from './until-play.mjs';
+import { measurePlugin, measureScript } from './until-play.mjs';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const tool = join(root, 'bin', 'inventory-script');
@@ -60,6 +60,8 @@ writeFileSync(join(work, 'ansible.cfg'), '');
 const bench = { work, tool, env, warm, inventoryFile, ansibleEnv };
 const parts = {
   plays: playsTable,
+  script: () =>
+    measureScript(bench, { shapes: shapes.filter((shape) => shape !== 'vars'), rounds }),
   reclass: () => measureReclass(bench, { sizes: sizes ?? [1000, 5000], rounds }),
   'start-up': () => measureStartUp(bench),
   commands: commandsTable,
@@ -97,14 +99,12 @@ function writeSection(section) {
   writeFileSync(page, sections.join('\n'));
 }
 
-/** The shape `vars` is omitted, because its hosts share almost nothing. */
+/** The run fails if the plugin misses one of its limits. */
 async function playsTable() {
-  const { section, rows } = await measurePlays(bench, {
-    shapes: shapes.filter((shape) => shape !== 'vars'),
-    sizes: sizes ?? [1000, 10000],
-    rounds,
-  });
-  if (options.write) writeFileSync(join(root, 'docs', 'performance.svg'), drawPlays(rows));
+  const { section, rows, holds } = await measurePlugin(bench, { shapes, rounds });
+  if (!holds) process.exitCode = 1;
+  if (options.write && rows.length > 0)
+    writeFileSync(join(root, 'docs', 'performance.svg'), drawPlays(rows));
   return section;
 }
 

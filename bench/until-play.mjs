@@ -1,139 +1,181 @@
 /**
  * The time that users wait for: a complete run of `ansible-playbook` with one task on one host, on
- * the oldest and newest supported ansible-core. Each inventory is measured as a static YAML
- * inventory, as a script that only prints ready-made JSON (the output of inventory-script with
- * `variables: hosts`), and with inventory-script in both modes, with and without its cache.
+ * the oldest and the newest supported ansible-core. `bench` holds the paths and environments of
+ * `run.mjs`.
  */
-import { spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { commandOf, findAnsibles } from '../scripts/tools/ansible-core.mjs';
-import { cost, measureInTurn, table } from './measure.mjs';
-import { writeReadyScript, writeStaticYaml } from './peers.mjs';
+import { cost, measure, measureInTurn, table } from './measure.mjs';
+import { writeBareHosts, writeStaticJson, writeStaticYaml } from './peers.mjs';
 
-const columns = [
-  'static YAML inventory',
-  'ready-made JSON',
-  '`hosts` mode',
-  '`hosts` mode, cached',
-  '`groups` mode',
-  '`groups` mode, cached',
-  'lower bound',
-];
+const count = 10_000;
+const pluginName = 'inventory_script.core.inventory';
+
+/** The largest share of each cost that the plugin may need. */
+const limits = {
+  oldest: { yaml: 0.4 },
+  newest: { yaml: 0.15, json: 0.5, memory: 0.45 },
+  script: 1.1,
+  tenTimesTheHosts: 10,
+  megabytes: 1000,
+};
 
 /**
- * Returns the section with its table, and the rows as data: `{version, shape, count, costs}`. `bench` holds the paths and
- * environments of `run.mjs`.
+ * The plugin against static inventories and the script. Returns the section, the rows of the newest
+ * core for the chart, and whether all limits hold. Each slow rival is measured once.
  */
-export async function measurePlays(bench, { shapes, sizes, rounds }) {
-  const { cores, missing } = await findAnsibles();
-  const playbook = join(bench.work, 'play.json');
-  const task = { debug: { msg: 'the play started' } };
-  writeFileSync(
-    playbook,
-    JSON.stringify([{ hosts: 'host7.example.org', gather_facts: false, tasks: [task] }]),
+export async function measurePlugin(bench, { shapes, rounds }) {
+  const { cores, missing, play } = await preparePlays(bench);
+  const misses = [];
+  const judge = (value, limit, digits = 2) => {
+    const text = value.toFixed(digits);
+    if (limit === undefined || value <= limit) return text;
+    misses.push(value);
+    return `**${text}** (limit: ${limit})`;
+  };
+  const tools = { bench, cores, play, rounds, judge };
+  const rows = compareWithStatic(
+    tools,
+    shapes.filter((shape) => shape !== 'vars'),
   );
-  const rows = [];
-  for (const shape of shapes) {
-    for (const count of sizes) {
-      const sources = writeSources(bench, shape, count);
-      for (const ansible of cores) {
-        const { command, args, env } = commandOf(ansible, 'ansible-playbook');
-        const commands = sources.map(({ path, isWarm }) => ({
-          command: [command, ...args, '-i', path, playbook],
-          env: bench.ansibleEnv({ ...(isWarm ? bench.warm : bench.env), ...env }),
-          expected: 'the play started',
-        }));
-        const costs = measureInTurn(commands, rounds);
-        rows.push({ version: ansible.version, shape, count, costs });
-        process.stderr.write(
-          `${ansible.version} ${shape} ${count}: ${costs.map(cost).join(' | ')}\n`,
-        );
-      }
-    }
-  }
-  return { section: sectionOf(rows, missing), rows };
-}
-
-/** Writes the same hosts as several sources, in the order of `columns`, and fills the cache for those that use it. */
-function writeSources({ work, tool, env, warm, inventoryFile }, shape, count) {
-  const pathOf = (name) => join(work, `${shape}-${name}-${count}`);
-  const list = (file, environment) =>
-    spawnSync(tool, [file, '--list'], { env: environment, maxBuffer: 2 ** 30 }).stdout;
-  const ours = ['hosts', 'groups'].map((mode) => {
-    const file = inventoryFile(shape, count, mode);
-    const path = pathOf(`play-${mode}`);
-    writeFileSync(path, `#!/bin/sh\nexec '${tool}' '${file}' "$@"\n`, { mode: 0o755 });
-    list(file, warm);
-    return { path, file };
-  });
-  writeStaticYaml(`${pathOf('static')}.yaml`, shape, count);
-  const output = list(ours[0].file, env);
-  writeReadyScript(pathOf('ready'), output);
-  writeReadyScript(pathOf('bound'), withoutRepeats(output));
-  return [
-    { path: `${pathOf('static')}.yaml`, isWarm: false },
-    { path: pathOf('ready'), isWarm: false },
-    ...ours.flatMap(({ path }) => [false, true].map((isWarm) => ({ path, isWarm }))),
-    { path: pathOf('bound'), isWarm: false },
+  const lines = [
+    describeFloor(tools),
+    ...(shapes.includes('vars') ? [compareWithScript(tools)] : []),
+    ...(shapes.includes('fleet') ? [describeGrowth(tools, rows)] : []),
+    ...missing.map((line) => `Not measured: ansible-core ${line}.`),
   ];
-}
-
-/** Keeps each value in the output of `--list` only on the first host that has it. */
-function withoutRepeats(output) {
-  const inventory = JSON.parse(output);
-  const entries = new Set();
-  for (const variables of Object.values(inventory._meta.hostvars)) {
-    for (const [name, value] of Object.entries(variables)) {
-      const entry = JSON.stringify([name, value]);
-      if (entries.has(entry)) delete variables[name];
-      entries.add(entry);
-    }
-  }
-  return JSON.stringify(inventory);
-}
-
-function sectionOf(rows, missing) {
-  const tableOf = (headings, cellsOf) =>
-    table(
-      ['ansible-core', 'shape', 'hosts', ...headings],
-      rows.map(({ version, shape, count, costs }) => [
-        version,
-        `\`${shape}\``,
-        count.toLocaleString('en'),
-        ...cellsOf(costs),
-      ]),
-    );
-  const ratios = tableOf(
-    [
-      '`groups` / static',
-      '`groups` / ready-made',
-      'lower bound / ready-made',
-      'memory, `groups` / `hosts`',
-    ],
-    ([yaml, ready, hosts, , groups, , bound]) =>
-      [
-        groups.seconds / yaml.seconds,
-        groups.seconds / ready.seconds,
-        bound.seconds / ready.seconds,
-        groups.megabytes / hosts.megabytes,
-      ].map((ratio) => ratio.toFixed(2)),
-  );
-  return `## Time until a play starts
+  const headings = ['static YAML', 'static JSON', 'plugin', 'time / YAML', 'time / JSON'];
+  const section = `## Time until a play starts
 
 ![Time until a play starts](performance.svg)
 
-Each cell shows how long \`ansible-playbook\` takes to run one task on one host, and the memory of the largest process.
-The [shapes](#method) are described at the end of this page.
+How long \`ansible-playbook\` takes to run one task on one of ${count.toLocaleString('en')} hosts without a cache, and the memory of the
+largest process, for each [shape](#method). The static inventories, measured once, have neither services nor merged maps.
 
-- *Ready-made JSON* is a script that only prints a file with the variables of every host.
-- The two modes of inventory-script are the values of the setting [\`ansible.variables\`](ansible.md).
-- *Lower bound* is the same file with each value kept on only one host. That is not a usable inventory: it shows what Ansible
-  needs even if sharing values costs nothing.
-- The static inventory has neither services nor merged maps.
+${table(
+  ['ansible-core', 'shape', ...headings, 'memory / YAML'],
+  rows.map(({ cells }) => cells),
+)}
+${lines.map((line) => `- ${line}\n`).join('')}`;
+  return { section, rows: rows.filter(({ isNewest }) => isNewest), holds: misses.length === 0 };
+}
 
-${tableOf(columns, (costs) => costs.map(cost))}
-The same figures as ratios:
+function compareWithStatic({ bench, cores, play, rounds, judge }, shapes) {
+  for (const shape of shapes) {
+    writeStaticYaml(join(bench.work, `static-${shape}.yaml`), shape, count);
+    writeStaticJson(join(bench.work, `static-${shape}.json`), shape, count);
+  }
+  return cores.flatMap((ansible) =>
+    shapes.map((shape) => {
+      const isNewest = ansible === cores.at(-1);
+      const limit = isNewest ? limits.newest : limits.oldest;
+      const [yaml, json] = ['yaml', 'json'].map((form) => {
+        const { command, env, expected } = play(
+          ansible,
+          join(bench.work, `static-${shape}.${form}`),
+        );
+        return measure(command, env, expected);
+      });
+      const file = bench.inventoryFile(shape, count);
+      const [plugin] = measureInTurn([play(ansible, file, 'plugin')], rounds);
+      const cells = [
+        ansible.version,
+        `\`${shape}\``,
+        ...[yaml, json, plugin].map(cost),
+        judge(plugin.seconds / yaml.seconds, limit.yaml),
+        judge(plugin.seconds / json.seconds, limit.json),
+        judge(plugin.megabytes / yaml.megabytes, limit.memory),
+      ];
+      process.stderr.write(`${cells.join(' | ')}\n`);
+      return { version: ansible.version, isNewest, shape, count, yaml, json, plugin, cells };
+    }),
+  );
+}
 
-${ratios}${missing.map((line) => `\nNot measured: ansible-core ${line}.\n`).join('')}`;
+function describeFloor({ bench, cores, play, rounds }) {
+  const path = join(bench.work, 'floor');
+  writeBareHosts(path, count);
+  const costs = measureInTurn(
+    cores.map((ansible) => play(ansible, path)),
+    rounds,
+  );
+  const figures = cores.map(({ version }, index) => `${cost(costs[index])} on ${version}`);
+  return `The floor, a script that prints ready-made hosts with only an address, takes ${figures.join(' and ')}.`;
+}
+
+/** The cases in which the plugin has nothing to share. Short runs vary most, so they get more rounds. */
+function compareWithScript({ bench, cores, play, rounds, judge }) {
+  const [large, small] = [
+    [bench.inventoryFile('vars', count), 1],
+    [bench.inventoryFile('fleet', 2), 2 * rounds + 1],
+  ].map(([file, repeats]) =>
+    cores
+      .map((ansible) => {
+        const plays = ['script', 'plugin'].map((route) => play(ansible, file, route));
+        const [script, plugin] = measureInTurn(plays, repeats);
+        return `${judge(plugin.seconds / script.seconds, limits.script)} on ${ansible.version}`;
+      })
+      .join(' and '),
+  );
+  return `The plugin's time over that of the script is ${large} for \`vars\`, and ${small} for two hosts.`;
+}
+
+function describeGrowth({ bench, cores, play, judge }, rows) {
+  const { version, plugin } = rows.findLast(({ shape }) => shape === 'fleet');
+  const file = bench.inventoryFile('fleet', 10 * count);
+  const [{ seconds, megabytes }] = measureInTurn([play(cores.at(-1), file, 'plugin')], 1);
+  return `\`fleet\` with ten times the hosts takes ${judge(seconds / plugin.seconds, limits.tenTimesTheHosts, 1)} times as long, and ${judge(megabytes, limits.megabytes, 0)} MB, on ${version}.`;
+}
+
+/** The script with each value of `ansible.variables`. Returns the section. */
+export async function measureScript(bench, { shapes, rounds }) {
+  const { cores, play } = await preparePlays(bench);
+  const modes = ['hosts', 'groups'];
+  const rows = shapes.map((shape) => {
+    const plays = cores.flatMap((ansible) =>
+      modes.map((mode) => play(ansible, bench.inventoryFile(shape, count, mode), 'script')),
+    );
+    return [`\`${shape}\``, ...measureInTurn(plays, rounds).map(cost)];
+  });
+  const headings = cores.flatMap(({ version }) => modes.map((mode) => `${version}, \`${mode}\``));
+  return `## Without the plugin
+
+The same play through the script, with each value of [\`ansible.variables\`](ansible.md).
+
+${table(['shape', ...headings], rows)}`;
+}
+
+/**
+ * Returns the cores, and a function that describes a play. Its route is `plugin` or `script` for an
+ * inventory of ours, and undefined for any other source.
+ */
+async function preparePlays({ work, tool, env: toolEnv, ansibleEnv }) {
+  const playbook = join(work, 'play.json');
+  const expected = 'the play started';
+  const tasks = [{ debug: { msg: expected } }];
+  writeFileSync(
+    playbook,
+    JSON.stringify([{ hosts: 'host1.example.org', gather_facts: false, tasks }]),
+  );
+  const collections = join(work, 'collections');
+  execFileSync(tool, ['collection', 'install', collections], { env: toolEnv });
+  const withPlugin = {
+    ANSIBLE_COLLECTIONS_PATH: collections,
+    ANSIBLE_INVENTORY_ENABLED: `${pluginName},host_list,script,auto,yaml,ini,toml`,
+    INVENTORY_SCRIPT_EXECUTABLE: tool,
+  };
+  const play = (ansible, file, route) => {
+    const { command, args, env } = commandOf(ansible, 'ansible-playbook');
+    const source = route === 'script' ? `${file}.sh` : file;
+    if (route === 'script')
+      writeFileSync(source, `#!/bin/sh\nexec '${tool}' '${file}' "$@"\n`, { mode: 0o755 });
+    return {
+      command: [command, ...args, '-i', source, playbook],
+      env: ansibleEnv({ ...toolEnv, ...env, ...(route === 'plugin' ? withPlugin : {}) }),
+      expected,
+    };
+  };
+  return { ...(await findAnsibles()), play };
 }
