@@ -2,6 +2,7 @@
  * How Ansible connects to a host: which plugin it takes, and which variable gives each setting.
  * Nothing else knows that a setting has several names. A test compares the table with `ansible-doc`.
  */
+import { oncePerObject } from '../collections/memo.js';
 
 /** A setting of a connection plugin. */
 export type Setting =
@@ -107,6 +108,31 @@ export function isConnectionVariable(name: string): boolean {
   return connectionVariables.has(name);
 }
 
+/** The other names of a variable's setting, each list from the weakest to the strongest. */
+export interface Aliases {
+  readonly weaker: readonly string[];
+  readonly stronger: readonly string[];
+}
+
+const aliasIndex = oncePerObject(
+  (plugin: PluginVariables): ReadonlyMap<string, Aliases> =>
+    new Map(
+      Object.values(plugin).flatMap((names) =>
+        names.map((name, index) => [
+          name,
+          { weaker: names.slice(0, index), stronger: names.slice(index + 1) },
+        ]),
+      ),
+    ),
+);
+
+const noAliases: Aliases = { weaker: [], stronger: [] };
+
+/** Finds the variables that mean the same to a plugin as `name`. */
+export function findAliases(plugin: PluginVariables, name: string): Aliases {
+  return aliasIndex(plugin).get(name) ?? noAliases;
+}
+
 /** The connection to one host. */
 export interface Connection<Value> {
   readonly plugin: PluginName;
@@ -114,7 +140,7 @@ export interface Connection<Value> {
   readonly chosenBy: Value | undefined;
   readonly variables: PluginVariables;
   /** The value that the plugin takes. */
-  get(setting: Setting): Value | undefined;
+  readonly get: (setting: Setting) => Value | undefined;
 }
 
 /**
@@ -133,11 +159,11 @@ export function findConnection<Value>(
     plugin,
     chosenBy,
     variables,
-    get: (setting) =>
-      variables[setting]?.reduceRight<Value | undefined>(
-        (value, variable) => value ?? read(variable),
-        undefined,
-      ),
+    get(setting) {
+      let value: Value | undefined;
+      for (const variable of variables[setting] ?? []) value = read(variable) ?? value;
+      return value;
+    },
   };
 }
 

@@ -6,7 +6,7 @@
 import type { Diagnostic, Outcome } from '../diagnostics/diagnostic.js';
 import type { Host, Inventory } from '../model/inventory.js';
 import { connectionReader, type ReadConnection } from './connection-settings.js';
-import { separateSockets } from './control-sockets.js';
+import { findEndpoint, separateSockets, type Endpoint } from './control-sockets.js';
 import { hostDescriber } from './host-list.js';
 import { warningCollector, type Warn } from './host-warnings.js';
 import { addJumpArguments } from './jump-hosts.js';
@@ -33,9 +33,14 @@ export function connectHosts(inventory: Inventory, selection: Selection): Outcom
     return imply(host, overrideAliases(host, connection, warn));
   });
   const withJumps = addJumpArguments(withAliases, read, composed, warn);
-  for (const host of withJumps)
-    if (host.definition.transport !== undefined) reportEarlierOptions(host, read(host), warn);
-  const sockets = separateSockets(withJumps, read, composed, warn);
+  const endpoints: Endpoint[] = [];
+  for (const host of withJumps) {
+    const connection = read(host);
+    reportEarlierOptions(host, connection, warn);
+    const endpoint = findEndpoint(host, connection, composed);
+    if (endpoint !== undefined) endpoints.push(endpoint);
+  }
+  const sockets = separateSockets(endpoints, warn);
   const hosts = withJumps.map((host) => {
     const value = sockets.get(host);
     return value === undefined || composed.has('ansible_control_path')

@@ -3,15 +3,15 @@
  * templates not evaluated. Reads only the `ansible_*` entries of the layers, so it needs no merge.
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
-import { memo, oncePerObject } from '../collections/memo.js';
+import { oncePerObject } from '../collections/memo.js';
 import { findConnection, type Connection } from '../model/connection.js';
 import type { Host, Inventory, Tag } from '../model/inventory.js';
 import { variableName } from '../model/safe-name.js';
 import { isSensitive } from '../secrecy/secrecy.js';
 import type { Span } from '../source/source.js';
-import type { MapNode, Node } from '../syntax/node.js';
+import type { Entry, MapNode, Node } from '../syntax/node.js';
 import { parseSshOptions, type SshOption } from '../text/ssh-options.js';
-import { transportVariables } from './transport.js';
+import { transportVariables, type TransportVariable } from './transport.js';
 
 /** A variable in the layer that wins. */
 export interface WrittenVariable {
@@ -22,6 +22,7 @@ export interface WrittenVariable {
 }
 
 export interface WrittenConnection extends Connection<WrittenVariable> {
+  readonly transport: readonly TransportVariable[];
   /** Looks up a variable that the host's transport sets. */
   inTransport(name: string): WrittenVariable | undefined;
   /** Looks up a variable in the `vars` of the inventory, the tags and the host. */
@@ -38,36 +39,46 @@ export function connectionReader(
   inventory: Inventory,
   tagsOf: (host: Host) => readonly Tag[],
 ): ReadConnection {
+  // Most names are in no layer at all, which makes most look-ups one step.
   const layers = new Map<MapNode, Variables>();
-  const find = (
-    name: string,
-    vars: MapNode | undefined,
-    layer: WrittenVariable['layer'],
-  ): WrittenVariable | undefined =>
-    vars && memo(layers, vars, () => indexLayer(vars, layer, inventory)).get(name);
+  const names = new Set<string>();
+  const add = (vars: MapNode | undefined, layer: WrittenVariable['layer']): void => {
+    if (vars === undefined || layers.has(vars) || !vars.entries.some(isForAnsible)) return;
+    const variables = indexLayer(vars, layer, inventory);
+    layers.set(vars, variables);
+    for (const name of variables.keys()) names.add(name);
+  };
+  for (const vars of inventory.vars) add(vars, 'inventory');
+  for (const tag of inventory.tags.values()) add(tag.vars, tag);
+  for (const { definition } of inventory.hosts) add(definition.vars, 'host');
+  const findInLayers = (host: Host, name: string): WrittenVariable | undefined => {
+    const lookUp = (vars: MapNode | undefined): WrittenVariable | undefined =>
+      vars && layers.get(vars)?.get(name);
+    let winner = lookUp(host.definition.vars);
+    winner ??= lookUp(tagsOf(host).findLast(({ vars }) => lookUp(vars))?.vars);
+    for (const vars of inventory.vars) winner ??= lookUp(vars);
+    return winner?.value.kind === 'unset' || winner?.value.kind === 'null' ? undefined : winner;
+  };
   return (host) => {
-    const tags = tagsOf(host);
     const transport = transportVariables(host);
     const inTransport = (name: string): WrittenVariable | undefined => {
-      const value = transport.find((variable) => variable.name === name)?.value;
-      return value && { name, value, span: value, layer: 'transport' };
+      for (const { name: key, value } of transport)
+        if (key === name) return { name, value, span: value, layer: 'transport' };
+      return undefined;
     };
-    const inLayers = (name: string): WrittenVariable | undefined => {
-      let winner = find(name, host.definition.vars, 'host');
-      for (let index = tags.length - 1, tag; !winner && (tag = tags[index]); index--)
-        winner = find(name, tag.vars, tag);
-      for (const vars of inventory.vars) winner ??= find(name, vars, 'inventory');
-      return winner?.value.kind === 'unset' || winner?.value.kind === 'null' ? undefined : winner;
-    };
-    const connection = findConnection(
+    const inLayers = (name: string): WrittenVariable | undefined =>
+      names.has(name) ? findInLayers(host, name) : undefined;
+    const { plugin, chosenBy, variables, get } = findConnection(
       (name) => inTransport(name) ?? inLayers(name),
       ({ value }) => fixedText(value),
     );
-    return { ...connection, inTransport, inLayers };
+    return { plugin, chosenBy, variables, get, transport, inTransport, inLayers };
   };
 }
 
-const noVariables: Variables = new Map();
+function isForAnsible({ key }: Entry): boolean {
+  return key.startsWith('ansible');
+}
 
 function indexLayer(
   { entries }: MapNode,
@@ -75,11 +86,9 @@ function indexLayer(
   { ansible }: Inventory,
 ): Variables {
   const variables = entries
-    .filter(({ key }) => key.startsWith('ansible'))
+    .filter(isForAnsible)
     .map((span) => ({ name: variableName(span.key, ansible), value: span.value, span, layer }));
-  return variables.length === 0
-    ? noVariables
-    : new Map(variables.map((variable) => [variable.name, variable]));
+  return new Map(variables.map((variable) => [variable.name, variable]));
 }
 
 /** The connection of a host with these final variables, whose templates are not evaluated. */

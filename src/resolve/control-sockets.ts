@@ -13,16 +13,11 @@ import { textOf } from '../model/read.js';
 import { isSensitive } from '../secrecy/secrecy.js';
 import type { Node } from '../syntax/node.js';
 import { findOption, isRoute } from '../text/ssh-options.js';
-import {
-  publicText,
-  writtenOptions,
-  type ReadConnection,
-  type WrittenConnection,
-} from './connection-settings.js';
+import { publicText, writtenOptions, type WrittenConnection } from './connection-settings.js';
 import type { Warn } from './host-warnings.js';
 
 /** What decides which machine a host is, and which socket it gets. */
-interface Endpoint {
+export interface Endpoint {
   readonly host: Host;
   /** Undefined if only a play can tell it. */
   readonly address: string | undefined;
@@ -34,14 +29,11 @@ interface Endpoint {
   readonly socket: string | undefined;
 }
 
-/** Returns `ansible_control_path` for the hosts that need it. `composed` names computed variables. */
+/** Returns `ansible_control_path` for the hosts that need it. */
 export function separateSockets(
-  hosts: readonly Host[],
-  read: ReadConnection,
-  composed: ReadonlySet<string>,
+  endpoints: readonly Endpoint[],
   warn: Warn,
 ): ReadonlyMap<Host, Node> {
-  const endpoints = hosts.flatMap((host) => findEndpoint(host, read(host), composed) ?? []);
   const paths = new Map<Host, Node>();
   const taken = new Set<number>();
   /** Gives the host a socket if it can have one. */
@@ -75,22 +67,23 @@ function haveSeveralRoutes(endpoints: readonly Endpoint[]): boolean {
   );
 }
 
-/** Undefined for a host whose socket no other host can get. */
-function findEndpoint(
+/** Undefined for a host whose socket no other host can get. `composed` names computed variables. */
+export function findEndpoint(
   host: Host,
   connection: WrittenConnection,
   composed: ReadonlySet<string>,
 ): Endpoint | undefined {
   if (connection.plugin !== 'ssh') return undefined;
-  const args = (['sshArgs', 'commonArgs', 'extraArgs'] as const).flatMap(
-    (setting) => connection.get(setting)?.value ?? [],
-  );
-  const option = (keyword: string): string | undefined =>
-    args.map((value) => findOption(writtenOptions(value), keyword)).find(Boolean);
-  const socket = option('ControlPath') ?? textOf(connection.get('controlPath')?.value);
-  if (option('ControlMaster') === 'no' || /^none$|%j|\{\{/.test(socket ?? '')) return undefined;
+  const args = argumentSettings
+    .map((setting) => connection.get(setting)?.value)
+    .filter((value) => value !== undefined);
+  const options = args.map(readSharing);
+  const socket =
+    options.find(({ path }) => path)?.path ?? textOf(connection.get('controlPath')?.value);
+  if (options.find(({ master }) => master)?.master === 'no') return undefined;
+  if (isOwnSocket(socket)) return undefined;
   const written = connection.get('address');
-  if (textOf(written?.value)?.includes('inventory_hostname') === true) return undefined;
+  if (isMadeFromName(written?.value)) return undefined;
   const isComposed =
     written?.layer !== 'transport' &&
     connection.variables.address?.some((name) => composed.has(name)) === true;
@@ -99,18 +92,35 @@ function findEndpoint(
     host,
     address: isComposed ? undefined : address?.toLowerCase(),
     port: publicText(connection.get('port')?.value) ?? '22',
-    route: args.map(findRoute).find(Boolean) ?? '',
+    route: options.find(({ route }) => route)?.route ?? '',
     isRouteSecret: args.some(isSensitive),
     socket,
   };
 }
 
-/** All of the arguments if they have a template, whose spaces would cut the option short. */
-const findRoute = oncePerObject((args: Node): string => {
-  const text = args.kind === 'vault' ? '' : (textOf(args) ?? '');
-  const route = writtenOptions(args).find(isRoute)?.value;
-  if (route === undefined || route === 'none') return '';
-  return text.includes('{{') ? text : route;
+/** Whether a path turns sharing off, or differs by jump host or by a template. */
+function isOwnSocket(path = ''): boolean {
+  return /^none$|%j|\{\{/.test(path);
+}
+
+function isMadeFromName(address: Node | undefined): boolean {
+  return textOf(address)?.includes('inventory_hostname') === true;
+}
+
+const argumentSettings = ['sshArgs', 'commonArgs', 'extraArgs'] as const;
+
+/** The options in a list of arguments that concern routes and shared connections. */
+const readSharing = oncePerObject((args: Node) => {
+  const text = textOf(args) ?? '';
+  const options = writtenOptions(args);
+  const route = options.find(isRoute)?.value ?? 'none';
+  // The spaces in a template would cut the option short.
+  const whole = text.includes('{{') ? text : route;
+  return {
+    route: route === 'none' ? undefined : whole,
+    path: findOption(options, 'ControlPath'),
+    master: findOption(options, 'ControlMaster'),
+  };
 });
 
 /** Longer addresses are hashed by ssh (`%C`), since the path of a socket has about 100 bytes. */

@@ -4,7 +4,7 @@
  * win over `-e ansible_user=…`. Warns wherever a value is lost that somebody probably wanted.
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
-import type { Setting } from '../model/connection.js';
+import { findAliases, type Setting } from '../model/connection.js';
 import { isWrittenBy } from '../model/host-owner.js';
 import type { Host } from '../model/inventory.js';
 import { disableDefaultHelp } from '../model/transport-names.js';
@@ -17,7 +17,7 @@ import {
   type WrittenVariable,
 } from './connection-settings.js';
 import type { HostWarning, Warn } from './host-warnings.js';
-import { transportVariables, type TransportVariable } from './transport.js';
+import type { TransportVariable } from './transport.js';
 import { identical } from './unify.js';
 
 /** A variable that Ansible prefers to one of the transport. */
@@ -28,15 +28,16 @@ export interface Alias {
 
 /** The aliases that would win over a host's transport if they were set. */
 export function strongerAliases(connection: WrittenConnection): Alias[] {
-  return Object.values(connection.variables).flatMap((names) => {
-    const index = names.findLastIndex((name) => connection.inTransport(name) !== undefined);
-    const of = connection.inTransport(names[index] ?? '');
-    if (of === undefined) return [];
+  const aliases: Alias[] = [];
+  for (const { name: variable, value } of connection.transport) {
+    const { stronger } = findAliases(connection.variables, variable);
+    const of = stronger.length === 0 ? undefined : connection.inTransport(variable);
+    if (of === undefined || stronger.some((name) => connection.inTransport(name))) continue;
     // A template may compute the value from the alias, which must then not refer to itself.
-    const { value } = of;
     const template = value.kind === 'string' && holdsTemplate(value.value) ? value.value : '';
-    return names.slice(index + 1).flatMap((name) => (template.includes(name) ? [] : { name, of }));
-  });
+    for (const name of stronger) if (!template.includes(name)) aliases.push({ name, of });
+  }
+  return aliases;
 }
 
 /** Returns the aliases that the layers set, with the values of the transport. */
@@ -45,13 +46,15 @@ export function overrideAliases(
   connection: WrittenConnection,
   warn: Warn,
 ): TransportVariable[] {
-  return strongerAliases(connection).flatMap((alias) => {
+  const overridden: TransportVariable[] = [];
+  for (const alias of strongerAliases(connection)) {
     const written = connection.inLayers(alias.name);
-    if (written === undefined) return [];
+    if (written === undefined) continue;
     if (!identical(written.value, alias.of.value))
       warn(host, aliasWarning(host, alias, written.span, describeOwner(written)));
-    return { name: alias.name, value: alias.of.value };
-  });
+    overridden.push({ name: alias.name, value: alias.of.value });
+  }
+  return overridden;
 }
 
 /** The warning for an alias that `owner` sets at `span`. */
@@ -81,7 +84,7 @@ function place(span: Span, isDefault: boolean): HostWarning['related'][number] {
 /** Warns about values of tags that a default transport overrides, and arguments that a jump drops. */
 export function reportLostValues(host: Host, connection: WrittenConnection, warn: Warn): void {
   const { definition } = host;
-  for (const { name, value } of transportVariables(host)) {
+  for (const { name, value } of connection.transport) {
     const lost = findRival(name, connection);
     if (lost === undefined || lost.layer === 'host' || identical(lost.value, value)) continue;
     const isDefault = !isWrittenBy(definition, value);
@@ -109,11 +112,10 @@ export function reportLostValues(host: Host, connection: WrittenConnection, warn
 
 /** The variable of the layers that the transport's `name` overrides: itself, or a weaker alias. */
 function findRival(name: string, connection: WrittenConnection): WrittenVariable | undefined {
-  let rival = connection.inLayers(name);
-  for (const names of Object.values(connection.variables))
-    for (let index = names.indexOf(name) - 1; index >= 0; index--)
-      rival ??= connection.inLayers(names[index] ?? '');
-  return rival;
+  let rival: WrittenVariable | undefined;
+  for (const alias of findAliases(connection.variables, name).weaker)
+    rival = connection.inLayers(alias) ?? rival;
+  return connection.inLayers(name) ?? rival;
 }
 
 const keywords: readonly (readonly [Setting, readonly string[]])[] = [

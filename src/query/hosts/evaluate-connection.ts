@@ -14,7 +14,9 @@ export function evaluatedConnections(
   const isEmpty = (host: ResolvedHost, name: string): boolean =>
     names.has(name) &&
     textOf(valuesByAnsibleName(host, resolved.inventory.ansible).get(name)) === '';
-  return (host) =>
+  // Callers usually read several settings of the same host in a row.
+  let last: { readonly host: ResolvedHost; readonly connection: Connection<HostValue> } | undefined;
+  const connect = (host: ResolvedHost): Connection<HostValue> =>
     findConnection(
       (name) => {
         const value = read(host, name);
@@ -22,4 +24,8 @@ export function evaluatedConnections(
       },
       (value) => (value.kind === 'text' ? value.text : undefined),
     );
+  return (host) => {
+    if (last?.host !== host) last = { host, connection: connect(host) };
+    return last.connection;
+  };
 }
