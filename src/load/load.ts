@@ -26,6 +26,7 @@ import {
 } from '../syntax/node.js';
 import { withoutOddBlanks } from '../syntax/errors/odd-blanks.js';
 import type { ParseText } from '../syntax/read/parse.js';
+import { pluginName } from '../plugin-setup/names.js';
 import type { System } from '../platform/system.js';
 import { pushAll } from '../collections/arrays.js';
 import { displayName } from '../source/display-name.js';
@@ -406,10 +407,13 @@ function isForeign(loading: Loading, root: Node): boolean {
   if (plugin === undefined) return false;
   loading.diagnostics.push(
     diagnostic('schema/plugin', plugin, `this file belongs to the plugin \`${plugin.value}\``, {
-      help: writeText('inventory-script', {
-        lead: 'plugin: ',
-        suffix: ' if the file is meant for inventory-script',
-      }),
+      help:
+        plugin.value === pluginName
+          ? 'it only tells Ansible where the inventory is; pass the inventory itself, which has `plugin: inventory-script`'
+          : writeText('inventory-script', {
+              lead: 'plugin: ',
+              suffix: ' if the file is meant for inventory-script',
+            }),
     }),
   );
   return true;
