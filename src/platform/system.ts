@@ -77,6 +77,8 @@ export interface RunOptions {
   readonly input?: string | undefined;
   /** True to return standard output as bytes in `output`, leaving `stdout` empty. */
   readonly asBytes?: boolean | undefined;
+  /** Open files that the program inherits: its descriptor, from 3, mapped to that of this process. */
+  readonly descriptors?: ReadonlyMap<number, number>;
   /** Called with the program's pipes before `run` returns. Replaces `input` and `stdout`. */
   readonly dialogue?: (stdin: InputPipe, stdout: OutputPipe) => void;
   /** Ends the program and its children at these limits. It then has no terminal. */
@@ -263,7 +265,7 @@ function cleanUpAndExit(signal: NodeJS.Signals): void {
 function run(
   program: string,
   args: readonly string[],
-  { cwd, env, input, dialogue, limits, asBytes = false }: RunOptions = {},
+  { cwd, env, input, dialogue, limits, asBytes = false, descriptors }: RunOptions = {},
 ): Promise<ProgramRun> {
   return new Promise((resolve) => {
     const { spawn } = process.getBuiltinModule('node:child_process');
@@ -274,7 +276,12 @@ function run(
     const child = spawn(program, args, {
       cwd: cwd === undefined ? undefined : spawnCwd(cwd),
       env: { ...(env ?? process.env) },
-      stdio: [(input ?? dialogue) === undefined ? 'ignore' : 'pipe', 'pipe', 'pipe'],
+      stdio: [
+        (input ?? dialogue) === undefined ? 'ignore' : 'pipe',
+        'pipe',
+        'pipe',
+        ...inherit(descriptors),
+      ],
       detached: limits !== undefined,
     });
     // Ignore write errors: if the program stops reading, its exit code shows the problem.
@@ -308,6 +315,12 @@ function run(
       });
     });
   });
+}
+
+/** The entries of `stdio` after standard error. */
+function inherit(descriptors: RunOptions['descriptors'] = new Map()): (number | 'ignore')[] {
+  const length = [...descriptors.keys()].reduce((highest, next) => Math.max(highest, next), 2) - 2;
+  return Array.from({ length }, (_, index) => descriptors.get(index + 3) ?? 'ignore');
 }
 
 /** Decodes the output of a program, preserving invalid bytes because it may contain file names. */

@@ -3,6 +3,7 @@
  * the result is written to a new file and the report to standard output. Otherwise, the result
  * itself goes to standard output.
  */
+import { passPipes } from '../../vault/pass-pipes.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
 import { flags, formatFlag, printsByFormat } from '../flags.js';
@@ -107,7 +108,8 @@ export const importCommand = defineCommand({
     };
     const misuse = misuseOf(request);
     if (misuse !== undefined) throw new Misuse(misuse);
-    return runImport(system, request);
+    const piped = passPipes(system, request.vault);
+    return runImport(piped.system, { ...request, vault: piped.flags });
   },
 });
 
