@@ -55,7 +55,8 @@ export async function runProgram(
     };
   try {
     const words = joinDashes(ordered, takesValue);
-    if (words.includes('-'))
+    const takesDash = Object.values(selectedCommand.operands).some((each) => each.takesDash);
+    if (words.includes('-') && !takesDash)
       throw new Misuse(
         'cannot read an inventory from standard input; specify a file (included paths are relative to it)',
       );

@@ -60,6 +60,8 @@ export interface Operand {
   readonly isOptional?: true;
   /** True for a last operand that takes any number of words. */
   readonly isRepeated?: true;
+  /** True if `-` stands for standard input or output. */
+  readonly takesDash?: boolean;
   /** The allowed words, each with its description. */
   readonly values?: Readonly<Record<string, string>>;
   readonly offers?: Offer;

@@ -8,12 +8,25 @@ import { flagsOf } from './known-flags.js';
 import { Misuse } from './misuse.js';
 import type { ParsedArguments } from './read-options.js';
 
+/** Stands for the word `-`, which yargs drops if it is an operand. No argument can contain NUL. */
+const dash = '\0dash';
+
 /** The flags and operands in `words`, which start with the command. Rejects with a `Misuse`. */
 export async function yargsParse(
   commands: readonly CommandUsage[],
   words: readonly string[],
 ): Promise<ParsedArguments> {
-  return await describeProgram(commands).parseAsync(words);
+  const parsed = await describeProgram(commands).parseAsync(
+    words.map((word) => (word === '-' ? dash : word)),
+  );
+  const restore = (value: unknown): unknown => {
+    if (Array.isArray(value)) return value.map(restore);
+    return value === dash ? '-' : value;
+  };
+  return {
+    ...parsed,
+    ...Object.fromEntries(Object.entries(parsed).map(([name, value]) => [name, restore(value)])),
+  };
 }
 
 function describeProgram(commands: readonly CommandUsage[]): Argv {
@@ -32,7 +45,9 @@ function describeProgram(commands: readonly CommandUsage[]): Argv {
     .strict()
     .fail((message: string | null, error: Error | undefined) => {
       if (error instanceof Misuse || (error !== undefined && message === null)) throw error;
-      throw new Misuse(message ?? '');
+      throw new Misuse(
+        message?.replaceAll(dash, '-').replaceAll(JSON.stringify(dash), '"-"') ?? '',
+      );
     });
   for (const command of commands)
     program.command(lineOf(command), command.summary, (parser) => describeCommand(parser, command));

@@ -28,6 +28,7 @@ export const stateCommand = defineCommand({
       description:
         'the serial for rollback; the file for pull and push (- is standard input or output)',
       isOptional: true,
+      takesDash: true,
       offers: 'files',
     },
   },
