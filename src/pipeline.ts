@@ -6,6 +6,7 @@
  */
 import { withoutSecrets } from './diagnostics/conceal.js';
 import { hasErrors, inFileOrder, type Diagnostic, type Outcome } from './diagnostics/diagnostic.js';
+import { checkVaultValues } from './check/vault-values.js';
 import { checkWorkspace } from './check/rules.js';
 import { findSimilarVariables } from './check/similar-variables.js';
 import type { Declarations } from './check/types.js';
@@ -319,6 +320,7 @@ function* withWarnings(resolution: Resolution, selection: Selection): Steps<Reso
     ...readings,
     ...blanks.map(warnOfOddBlank),
     ...documents.flatMap(findMergeOverlaps),
+    ...documents.flatMap(checkVaultValues),
     ...findSimilarVariables(files, resolution.loaded.declarations?.variables),
     ...(selectsAllHosts && resolution.valid ? findIdleMarkers(files, resolution.resolved) : []),
   ];

@@ -534,6 +534,15 @@ check/transport-and-vars:
       - name: web1
         transport: {type: ssh, user: admin}
 
+check/damaged-vault:
+  cause: >-
+    A value with the tag `!vault` is not complete vault text, so every play that uses it fails. The tag marks text that
+    is already encrypted; it does not encrypt.
+  situation: >-
+    `password: !vault hunter2`, or vault text whose last line was not copied.
+  fix: >-
+    Replace the value with the whole output of `ansible-vault encrypt_string`.
+
 check/misplaced-marker:
   cause: >-
     A `!replace`, `!append` or `!unset` is used where nothing is merged: outside variables, or inside a list.

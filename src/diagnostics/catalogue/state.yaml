@@ -193,6 +193,16 @@ state/damaged-secret:
   fix: >-
     Set the value again with `inventory-script apply --set token=-`, or restore an earlier version with `state rollback`.
 
+state/mixed-passwords:
+  cause: >-
+    Two secrets of the state have the same vault ID, but may have different passwords. A play with one password for that
+    ID cannot read both.
+  situation: >-
+    `state rollback` restores a secret, and no password is available to compare it with the current one.
+  fix: >-
+    Pass the vault passwords with `--vault-id`, so that they are compared. To give all secrets one password, run
+    `inventory-script apply --vault-id LABEL@OLD --new-vault-id LABEL@NEW`.
+
 state/unknown-export:
   cause: >-
     The command line names an export that the inventory does not declare.
