@@ -25,7 +25,8 @@ export interface ApplySettings {
 }
 
 /** The values are for the named inventory. */
-export interface ApplyRun extends ApplySettings, Pick<ApplyRequest, 'supplied' | 'withdrawn'> {
+export interface ApplyRun
+  extends ApplySettings, Pick<ApplyRequest, 'supplied' | 'outputs' | 'withdrawn'> {
   readonly commandFor: (path: string) => CommandFor;
 }
 
@@ -46,6 +47,7 @@ export async function applyInventories(
     return await applyInventory(system, path, {
       store,
       supplied: isNamed ? run.supplied : [],
+      outputs: isNamed ? run.outputs : undefined,
       withdrawn: isNamed ? run.withdrawn : [],
       keyring,
       rekey: isNamed && run.rekey,

@@ -3,7 +3,7 @@
  * all exports are published or none.
  */
 import { withoutSecrets } from '../diagnostics/conceal.js';
-import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
+import { diagnostic, hasErrors, type Diagnostic } from '../diagnostics/diagnostic.js';
 import type { ExportUse } from '../diff/exports.js';
 import type { FileStore } from '../load/file-store.js';
 import {
@@ -16,22 +16,24 @@ import type { StateDeclaration } from '../state/declaration.js';
 import { encryptExports, type Encryption } from '../state/encrypt-exports.js';
 import { envelopeText } from '../state/envelope.js';
 import { exposuresOf } from '../state/exposed-state.js';
-import type { SuppliedValue, WithdrawnValue } from '../state/supplied-values.js';
+import type { WithdrawnValue } from '../state/supplied-values.js';
+import { checkNewSecrets } from '../state/match-passwords.js';
 import { publish, type Published } from '../state/publish.js';
-import { sourceDigest } from '../state/source-digest.js';
+import { namesNull } from '../state/state.js';
 import type { System } from '../platform/system.js';
 import type { CommandFor } from '../text/own-command.js';
 import { hasSecrets } from '../types/sensitive-fields.js';
 import { openOwnState, type OwnState } from './own-state.js';
 import { version } from '../platform/version.js';
 import { notLoaded, withoutChanges, type Applied } from './applied.js';
+import type { SuppliedValues } from './read-values.js';
 import { secretNotes } from './secret-notes.js';
 import { stateDifferences } from './state-differences.js';
 
-export interface ApplyRequest extends Pick<Encryption, 'keyring' | 'allowSensitive' | 'rekey'> {
+export interface ApplyRequest
+  extends SuppliedValues, Pick<Encryption, 'keyring' | 'allowSensitive' | 'rekey'> {
   /** The inventory files of this run. */
   readonly store: FileStore;
-  readonly supplied: readonly SuppliedValue[];
   readonly withdrawn: readonly WithdrawnValue[];
   /** How long to wait for a lock held by another process, in milliseconds. */
   readonly patience: number;
@@ -60,7 +62,7 @@ export async function applyInventory(
   const state = opened.value;
   const { value, diagnostics } = await (drafts === undefined ? changeState : planChange)(
     system,
-    changeRequest(system, state, request),
+    changeRequest(state, request),
   );
   if (value === undefined)
     return withoutChanges(
@@ -77,9 +79,30 @@ export async function applyInventory(
     unknown: value.plan.unknown,
     ignoredOutputs: value.plan.leftOut,
     sensitive: state.declared.filter(hasSecrets).map(({ name }) => name),
-    notes: secretNotes(value.changes, state, request),
+    notes: [
+      ...noteMissingOutputs(value.plan, request),
+      ...secretNotes(value.changes, state, request),
+    ],
     diagnostics: withoutSecrets([...diagnostics, ...exposed], state.secrets),
   };
+}
+
+/** Terraform omits an output that is null or removed. Its old value stays, since it may have another source. */
+function noteMissingOutputs(
+  { exports }: Published,
+  { supplied, outputs }: SuppliedValues,
+): readonly string[] {
+  if (outputs === undefined) return [];
+  const names = new Set([...outputs, ...supplied.map(({ name }) => name)]);
+  return [...exports]
+    .filter(
+      ([name, { origin, value }]) =>
+        origin === 'given' && value.kind !== 'null' && !names.has(name),
+    )
+    .map(
+      ([name, { type }]) =>
+        `kept, but not among the outputs: ${name} (if the output is null or removed, use --unset ${name}${namesNull(type) ? ` or --set ${name}=null` : ''})`,
+    );
 }
 
 /** The changes of a state, for `appliedText`. */
@@ -97,7 +120,6 @@ export function describeChange(
 }
 
 function changeRequest(
-  system: System,
   { declared, declaration }: OwnState,
   { supplied, withdrawn, keyring, rekey, allowSensitive, patience, command }: ApplyRequest,
 ): ChangeRequest<Published> {
@@ -106,21 +128,18 @@ function changeRequest(
     operation: 'apply',
     patience,
     tool: toolName,
-    sourceDigest: sourceDigest(system, declared),
+    declared,
     command,
-    plan: (previous) =>
-      encryptExports(
+    async plan(previous) {
+      const check = { keyring, declared, declaration, stored: previous?.exports };
+      const encrypted = await encryptExports(
         publish({ declared, suppliedValues: supplied, withdrawn, previous, command }),
-        {
-          keyring,
-          declared,
-          declaration,
-          stored: previous?.exports,
-          supplied: new Set(supplied.map(({ name }) => name)),
-          allowSensitive,
-          rekey,
-        },
-      ),
+        { ...check, supplied: new Set(supplied.map(({ name }) => name)), allowSensitive, rekey },
+      );
+      if (hasErrors(encrypted.diagnostics)) return encrypted;
+      const mixed = await checkNewSecrets(encrypted.value.exports, check);
+      return { ...encrypted, diagnostics: [...encrypted.diagnostics, ...mixed] };
+    },
   };
 }
 

@@ -7,7 +7,7 @@ import { staleness } from '../state/lock-record.js';
 import { withDeclaredSecrets } from '../state/protection.js';
 import { readState } from '../state/read-state.js';
 import { reportFault } from '../state/slot.js';
-import { sourceDigest } from '../state/source-digest.js';
+import { hasSourceChanged } from '../state/source-digest.js';
 import type { State } from '../state/state.js';
 import { openBackend, type StateContext } from './state-context.js';
 
@@ -33,10 +33,9 @@ export async function inspectState(context: StateContext): Promise<Result<StateV
   if (read.kind === 'absent') return ok({ state: undefined, source: undefined, lock: lock.value });
   const { exports, sound } = loadInventory(system, path).value;
   const state = withDeclaredSecrets(read.state, exports);
-  if (!sound || state.sourceDigest === undefined)
-    return ok({ state, source: undefined, lock: lock.value });
-  const source = state.sourceDigest === sourceDigest(system, exports) ? 'current' : 'changed';
-  return ok({ state, source, lock: lock.value });
+  const isChanged = sound ? hasSourceChanged(system, state, exports) : undefined;
+  if (isChanged === undefined) return ok({ state, source: undefined, lock: lock.value });
+  return ok({ state, source: isChanged ? 'changed' : 'current', lock: lock.value });
 }
 
 async function readLock(context: StateContext): Promise<Result<HeldLock | undefined, Diagnostic>> {

@@ -3,12 +3,15 @@
  * another backend or restore a backup.
  */
 import { fail, ok, type Result } from '../collections/result.js';
-import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
+import { diagnostic, hasErrors, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
 import { readInputFile } from '../load/read-input.js';
 import { changeState, planChange, type StatePlan } from '../state/change-state.js';
 import { changesBetween } from '../state/changes.js';
 import { locationOfState } from '../state/declaration.js';
 import { envelopeText, readEnvelope } from '../state/envelope.js';
+import { rekeyRestored } from '../state/match-passwords.js';
+import { loadInventory } from '../pipeline.js';
+import { openKeyring } from '../vault/keyring.js';
 import { exposesSecrets } from '../state/protection.js';
 import { readState } from '../state/read-state.js';
 import type { State } from '../state/state.js';
@@ -18,7 +21,7 @@ import { describeChange, toolName } from './apply-inventory.js';
 import { withoutChanges, type Applied } from './applied.js';
 import { notApplied } from './own-state.js';
 import { reportFault } from '../state/slot.js';
-import { type StateContext } from './state-context.js';
+import type { StateContext } from './state-context.js';
 
 export interface Pulled {
   readonly text: string;
@@ -70,18 +73,34 @@ export async function pushState(context: StateContext, file: string): Promise<Ap
   const pushed = readEnvelope(source.value);
   if (!pushed.ok) return withoutChanges(path, 'failed', [pushed.error]);
   const lost = new Set<string>();
+  const keyring = openKeyring(system, options.vault);
   const { value, diagnostics } = await (options.isDryRun ? planChange : changeState)(system, {
     declaration,
     operation: 'state push',
     patience: options.lockTimeout * 1000,
     tool: toolName,
-    sourceDigest: '',
+    declared: [],
     command,
     replacesDamaged: options.force,
-    plan: (previous) => {
+    async plan(previous) {
       lost.clear();
       for (const name of lostBy(previous, pushed.value)) lost.add(name);
-      return planPush(context, previous, pushed.value);
+      const plan = planPush(context, previous, pushed.value);
+      const isBackup =
+        previous?.lineage === pushed.value.lineage && previous.serial > pushed.value.serial;
+      if (!isBackup || hasErrors(plan.diagnostics)) return plan;
+      const declared = loadInventory(system, path).value.exports.map((each) => ({
+        ...each,
+        waits: undefined,
+      }));
+      const rekeyed = await rekeyRestored(plan.value.exports, {
+        keyring,
+        declared,
+        declaration,
+        stored: previous.exports,
+      });
+      const content = plan.value.content && { ...plan.value.content, exports: rekeyed.value };
+      return { value: { exports: rekeyed.value, content }, diagnostics: rekeyed.diagnostics };
     },
   });
   if (value === undefined) return withoutChanges(path, 'failed', diagnostics);

@@ -17,10 +17,16 @@ export interface ValueSources {
   readonly setFiles: readonly string[];
 }
 
+export interface SuppliedValues {
+  readonly supplied: readonly SuppliedValue[];
+  /** The names of all outputs of Terraform or OpenTofu; undefined if no file lists them. */
+  readonly outputs: ReadonlySet<string> | undefined;
+}
+
 export async function readSuppliedValues(
   system: System,
   { literals, variables, setFiles }: ValueSources,
-): Promise<Outcome<readonly SuppliedValue[]>> {
+): Promise<Outcome<SuppliedValues>> {
   const results = variables.map((assignment) => fromEnvironment(system, assignment));
   for (const literal of literals)
     results.push(
@@ -30,6 +36,7 @@ export async function readSuppliedValues(
     );
   const diagnostics = results.flatMap((result) => (result.ok ? [] : [result.error]));
   const value = results.flatMap((result) => (result.ok ? [result.value] : []));
+  let outputs: ReadonlySet<string> | undefined;
   for (const file of setFiles) {
     const source = readInputFile(system, file, 'state/set-file');
     if (!source.ok) {
@@ -37,10 +44,11 @@ export async function readSuppliedValues(
       continue;
     }
     const parsed = parseSetFile(source.value);
+    if (parsed.outputs !== undefined) outputs = new Set([...(outputs ?? []), ...parsed.outputs]);
     pushAll(value, parsed.value);
     pushAll(diagnostics, parsed.diagnostics);
   }
-  return { value, diagnostics };
+  return { value: { supplied: value, outputs }, diagnostics };
 }
 
 /**

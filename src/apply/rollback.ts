@@ -4,12 +4,12 @@
  * damaged state.
  */
 import { withoutSecrets } from '../diagnostics/conceal.js';
-import { diagnostic } from '../diagnostics/diagnostic.js';
+import { diagnostic, hasErrors } from '../diagnostics/diagnostic.js';
 import { changeState, planChange, type ChangeRequest } from '../state/change-state.js';
 import { encryptExports } from '../state/encrypt-exports.js';
+import { rekeyRestored } from '../state/match-passwords.js';
 import { protectionOf } from '../state/protection.js';
 import { publish, type Published } from '../state/publish.js';
-import { sourceDigest } from '../state/source-digest.js';
 import type { State } from '../state/state.js';
 import { maxOf } from '../collections/arrays.js';
 import { hasSecrets } from '../types/sensitive-fields.js';
@@ -71,11 +71,11 @@ function requestFor(
     operation: 'state rollback',
     patience: options.lockTimeout * 1000,
     tool: toolName,
-    sourceDigest: sourceDigest(system, declared),
+    declared,
     command,
     base: { ...version, serial: newest },
     replacesDamaged: true,
-    plan: (previous) => {
+    async plan(previous) {
       const isForeign = previous !== undefined && previous.lineage !== version.lineage;
       const published = publish({
         declared,
@@ -84,16 +84,22 @@ function requestFor(
         previous: version,
         command,
       });
-      if (!isForeign)
-        return encryptExports(published, {
-          keyring,
-          declared,
-          declaration,
+      if (!isForeign) {
+        const check = { keyring, declared, declaration, stored: previous?.exports };
+        const encrypted = await encryptExports(published, {
+          ...check,
           stored: storedExports(version, previous),
           supplied: new Set(),
           allowSensitive: options.allowSensitive,
           rekey: false,
         });
+        if (hasErrors(encrypted.diagnostics)) return encrypted;
+        const rekeyed = await rekeyRestored(encrypted.value.exports, check);
+        return {
+          value: { ...encrypted.value, exports: rekeyed.value },
+          diagnostics: [...encrypted.diagnostics, ...rekeyed.diagnostics],
+        };
+      }
       const message = `serial ${version.serial} has a different lineage from the current state`;
       return {
         ...published,

@@ -12,7 +12,7 @@ import type { VaultOptions } from '../vault/identities.js';
 export interface StateOptions {
   readonly force: boolean;
   readonly isDryRun: boolean;
-  /** For secrets that a rollback restores from an unencrypted version. */
+  /** For restored secrets that are unencrypted, or have an earlier password. */
   readonly vault: VaultOptions;
   readonly allowSensitive: boolean;
   /** Seconds to wait for a lock held by another process. */

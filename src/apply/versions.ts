@@ -4,6 +4,7 @@
  */
 import { fail, ok, type Result } from '../collections/result.js';
 import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
+import { newestFirst } from '../state/change-state.js';
 import { changesBetween, type ExportChange } from '../state/changes.js';
 import { locationOfState } from '../state/declaration.js';
 import { readEnvelope } from '../state/envelope.js';
@@ -69,7 +70,7 @@ export async function readHistory(
   if (!listed.ok) return fail(reportFault(declaration, listed.error));
   const states: { serial: number; state: State | undefined }[] =
     current === undefined ? [] : [{ serial: current.serial, state: current }];
-  for (const serial of listed.value) {
+  for (const serial of newestFirst(listed.value, current?.serial ?? Infinity)) {
     if (serial === current?.serial) continue;
     const version = await readVersion(context, history, serial);
     states.push({ serial, state: version.ok ? version.value : undefined });
@@ -84,10 +85,12 @@ export async function readHistory(
 }
 
 function changesSince(
-  before: State | undefined,
+  earlier: State | undefined,
   after: State | undefined,
 ): StateVersion['changes'] {
-  if (after === undefined || (before === undefined && after.serial !== 1)) return undefined;
+  if (after === undefined) return undefined;
+  const before = earlier !== undefined && earlier.serial < after.serial ? earlier : undefined;
+  if (before === undefined && after.serial !== 1) return undefined;
   return changesBetween(before?.exports ?? new Map(), after.exports).map((change) => ({
     name: change.name,
     action: actionOf(change),

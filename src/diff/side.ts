@@ -11,6 +11,7 @@ import type { RevisionTree } from '../git/revision-tree.js';
 import { inReadingOrder, loadApplied, resolveHosts, type LoadedInventory } from '../pipeline.js';
 import { everything } from '../resolve/select.js';
 import { stateDeclarationOf } from '../state/declaration.js';
+import { findApplied } from '../state/state.js';
 import { readState } from '../state/read-state.js';
 import type { Document } from '../syntax/node.js';
 import { parseDocument, type ParseText } from '../syntax/read/parse.js';
@@ -183,10 +184,10 @@ async function withApplied(
   const read = await readState(states, declaration);
   if (read.kind !== 'present')
     return { exports, diagnostics: read.kind === 'broken' ? [read.diagnostic] : [] };
-  const applied = read.state.exports;
   return {
     exports: exports.map((ownExport) => {
-      const appliedExport = ownExport.value === undefined ? applied.get(ownExport.name) : undefined;
+      const appliedExport =
+        ownExport.value === undefined ? findApplied(read.state, ownExport) : undefined;
       return appliedExport === undefined
         ? ownExport
         : {

@@ -12,8 +12,10 @@ import { envelopeText, type ExportContent, type StateContent } from './envelope.
 import { isStillHeld, type Lock } from './lock.js';
 import { timeText } from './lock-record.js';
 import { exposesSecrets } from './protection.js';
+import type { PublishableExport } from './publish.js';
 import { interpret } from './read-state.js';
 import type { Backend, StateFault } from './slot.js';
+import { hasSourceChanged, sourceDigest } from './source-digest.js';
 import type { State } from './state.js';
 import { failed, underLock, type LockedWork } from './under-lock.js';
 
@@ -26,7 +28,8 @@ export interface StatePlan {
 
 export interface ChangeRequest<T> extends LockedWork {
   readonly tool: string;
-  readonly sourceDigest: string;
+  /** The exports that the inventory declares. */
+  readonly declared: readonly PublishableExport[];
   /** The version to continue from if the state is missing, or is damaged and may be replaced. */
   readonly base?: State | undefined;
   /** True to replace a damaged state. */
@@ -109,9 +112,10 @@ async function draft<T>(
   const isChanged =
     isDamaged ||
     changes.length > 0 ||
-    (present !== undefined && changesMetadata(request, plan, present));
+    (present !== undefined && changesMetadata(system, request, plan, present));
   const content = isChanged
-    ? (plan.content ?? nextContent(system, request, previous, plan.exports))
+    ? (plan.content ??
+      nextContent(system, request, await findPredecessor(backend, previous), plan.exports))
     : undefined;
   return {
     value: {
@@ -131,29 +135,43 @@ async function draft<T>(
 
 /** Whether the plan changes the metadata of a state, even if the exports are equal. */
 function changesMetadata(
-  { sourceDigest }: ChangeRequest<unknown>,
+  system: System,
+  { declared }: ChangeRequest<unknown>,
   { content }: StatePlan,
   present: State,
 ): boolean {
   return content === undefined
-    ? present.sourceDigest !== sourceDigest
+    ? hasSourceChanged(system, present, declared) !== false
     : content.lineage !== present.lineage || content.serial !== present.serial;
+}
+
+type Predecessor = Pick<State, 'serial'> & Partial<Pick<State, 'lineage'>>;
+
+/** A new state continues the serials of a removed one, so that it replaces none of its versions. */
+async function findPredecessor(
+  { history }: Backend,
+  previous: State | undefined,
+): Promise<Predecessor> {
+  if (previous !== undefined) return previous;
+  const listed = await history.list();
+  const newest = listed.ok ? listed.value[0] : undefined;
+  return { serial: newest === undefined ? 0 : newest + 1 };
 }
 
 function nextContent(
   system: System,
-  { tool, sourceDigest }: Pick<ChangeRequest<unknown>, 'tool' | 'sourceDigest'>,
-  previous: State | undefined,
+  { tool, declared }: Pick<ChangeRequest<unknown>, 'tool' | 'declared'>,
+  previous: Predecessor,
   exports: ReadonlyMap<string, ExportContent>,
 ): StateContent {
   const machine = system.machine();
   return {
-    lineage: previous?.lineage ?? machine.randomId(),
-    serial: (previous?.serial ?? 0) + 1,
+    lineage: previous.lineage ?? machine.randomId(),
+    serial: previous.serial + 1,
     time: timeText(system.now()),
     user: `${machine.user}@${machine.host}`,
     tool,
-    sourceDigest,
+    sourceDigest: sourceDigest(system, declared),
     exports,
   };
 }
@@ -206,6 +224,16 @@ async function write(
  */
 async function removeOldest({ history }: Backend, serial: number, maxKept: number): Promise<void> {
   const listed = await history.list();
-  const surplus = listed.ok ? listed.value.slice(maxKept) : [serial - maxKept - 1];
+  const surplus = listed.ok
+    ? newestFirst(listed.value, serial).slice(maxKept)
+    : [serial - maxKept - 1];
   for (const oldSerial of surplus) if (oldSerial > 0) await history.remove(oldSerial);
+}
+
+/** Orders serials by age. Those that the current state has not reached are from a state before it. */
+export function newestFirst(descending: readonly number[], current: number): readonly number[] {
+  return [
+    ...descending.filter((serial) => serial < current),
+    ...descending.filter((serial) => serial >= current),
+  ];
 }

@@ -1,6 +1,6 @@
 /**
  * Turns the sensitive strings of a new state into vault text. A secret that has not changed keeps its text, so that the
- * state changes only if a value does. This is the only place where the values of a state are ever decrypted.
+ * state changes only if a value does. Only this module and `match-passwords.ts` decrypt the values of a state.
  */
 import { diagnostic, hasErrors, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
 import { isSensitive } from '../secrecy/secrecy.js';

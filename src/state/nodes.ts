@@ -34,7 +34,7 @@ export function withVaultText(node: Node): Node {
   });
 }
 
-function mapScalars(node: Node, change: (scalar: Node) => Node): Node {
+export function mapScalars(node: Node, change: (scalar: Node) => Node): Node {
   if (node.kind === 'list')
     return { ...node, items: node.items.map((item) => mapScalars(item, change)), words: undefined };
   if (node.kind !== 'map') return change(node);

@@ -4,7 +4,7 @@ import type { Node } from '../syntax/node.js';
 import { byCodePoint } from '../collections/order.js';
 import { markSecrets, type Sensitivity } from '../types/sensitive-fields.js';
 import { parseVaultText } from '../vault/vault-text.js';
-import type { State } from './state.js';
+import { findApplied, type State } from './state.js';
 
 export interface Protection {
   /** The labels of its intact vault values, in code point order. */
@@ -41,18 +41,19 @@ export function exposesSecrets(exports: Iterable<{ readonly value: Node }>): boo
 /** Marks values that are now declared sensitive, which they may not have been when applied. */
 export function withDeclaredSecrets(
   state: State,
-  declarations: Iterable<Sensitivity & { readonly name: string }>,
+  declarations: Iterable<Sensitivity & { readonly name: string; readonly value: Node | undefined }>,
 ): State {
   const exports = new Map(state.exports);
   for (const declared of declarations) {
-    const applied = exports.get(declared.name);
+    const applied =
+      declared.value === undefined ? findApplied(state, declared) : exports.get(declared.name);
     if (applied !== undefined)
       exports.set(declared.name, { ...applied, value: markSecrets(applied.value, declared) });
   }
   return { ...state, exports };
 }
 
-function vaultTextsIn(node: Node): readonly string[] {
+export function vaultTextsIn(node: Node): readonly string[] {
   if (node.kind === 'vault') return [node.value];
   if (node.kind === 'list') return node.items.flatMap(vaultTextsIn);
   return node.kind === 'map' ? node.entries.flatMap(({ value }) => vaultTextsIn(value)) : [];

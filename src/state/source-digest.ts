@@ -5,13 +5,40 @@ import type { Node } from '../syntax/node.js';
 import { byCodePoint } from '../collections/order.js';
 import { textAt } from '../source/source.js';
 import { typeKey } from '../types/data.js';
-import { hasSecrets } from '../types/sensitive-fields.js';
+import { hasSecrets, type Sensitivity } from '../types/sensitive-fields.js';
 import type { PublishableExport } from './publish.js';
+import type { State } from './state.js';
+
+type Declared = readonly Omit<PublishableExport, 'waits'>[];
 
 /** `sha256:` and hexadecimal digits. Ignores comments, order, layout and the values of references. */
-export function sourceDigest(
+export function sourceDigest(system: System, declared: Declared): string {
+  // Hashing a secret would let anyone who reads the state check guesses against the digest.
+  return digest(
+    system,
+    declared,
+    (exported, value) => !hasSecrets(exported) || isOwnVaultText(value),
+  );
+}
+
+/** Whether a state was applied from other declarations; undefined if it does not record them. */
+export function hasSourceChanged(
   system: System,
-  declared: readonly Omit<PublishableExport, 'waits'>[],
+  state: State,
+  declared: Declared,
+): boolean | undefined {
+  if (state.sourceDigest === undefined) return undefined;
+  // The digest of format 1 also covers secrets.
+  return (
+    state.sourceDigest !== sourceDigest(system, declared) &&
+    state.sourceDigest !== digest(system, declared, () => true)
+  );
+}
+
+function digest(
+  system: System,
+  declared: Declared,
+  isCovered: (exported: Sensitivity, value: Node) => boolean,
 ): string {
   const lines = [...declared]
     .sort((a, b) => byCodePoint(a.name, b.name))
@@ -20,10 +47,7 @@ export function sourceDigest(
         name,
         typeKey(type),
         sensitive,
-        // Hashing a secret would let anyone who reads the state check guesses against the digest.
-        value === undefined || (hasSecrets({ type, sensitive }) && !isOwnVaultText(value))
-          ? null
-          : declaredText(value),
+        value !== undefined && isCovered({ type, sensitive }, value) ? declaredText(value) : null,
       ]),
     );
   return `sha256:${system.machine().sha256(lines.join('\n'))}`;

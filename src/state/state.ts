@@ -2,8 +2,8 @@
 import type { Result } from '../collections/result.js';
 import type { Diagnostic } from '../diagnostics/diagnostic.js';
 import type { Node } from '../syntax/node.js';
-import type { Source, Span } from '../source/source.js';
-import type { Type } from '../types/type.js';
+import { startOf, type Source, type Span } from '../source/source.js';
+import { builtIn, plainType, type Type } from '../types/type.js';
 
 /** An applied export. The span is that of its name in the state. */
 export interface AppliedExport extends Span {
@@ -31,6 +31,8 @@ export interface State {
   readonly tool: string;
   /** Digest of the declarations that it was created from; undefined if unknown. */
   readonly sourceDigest: string | undefined;
+  /** True if a value that is null is not stored, as in the states of Terraform. */
+  readonly omitsNull?: boolean;
   /** By name, in code point order. */
   readonly exports: ReadonlyMap<string, AppliedExport>;
 }
@@ -50,4 +52,30 @@ export type StateRead =
  */
 export function valuesOf(read: Result<State, Diagnostic>): readonly Node[] | undefined {
   return read.ok ? [...read.value.exports.values()].map(({ value }) => value) : undefined;
+}
+
+/** The applied value of an export that the inventory declares without one. */
+export function findApplied(
+  state: State,
+  { name, type }: { readonly name: string; readonly type: Type },
+): AppliedExport | undefined {
+  const applied = state.exports.get(name);
+  if (applied !== undefined || state.omitsNull !== true || !namesNull(type)) return applied;
+  const span = startOf(state.source);
+  return {
+    name,
+    value: { kind: 'null', ...span },
+    type: builtIn('null'),
+    sensitive: false,
+    origin: 'given',
+    ...span,
+  };
+}
+
+/** Whether a type allows null explicitly, which `any` does not. */
+export function namesNull(type: Type): boolean {
+  const plain = plainType(type);
+  if (plain.kind === 'union') return plain.members.some(namesNull);
+  if (plain.kind === 'enum') return plain.values.some(({ kind }) => kind === 'null');
+  return plain.kind === 'built-in' && plain.name === 'null';
 }

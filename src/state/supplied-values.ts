@@ -58,11 +58,16 @@ export function parseUnset(name: string): WithdrawnValue {
   return { name, source, start: 0, end: name.length };
 }
 
+export interface ValueFile extends Outcome<SuppliedValue[]> {
+  /** The names in the file, if it lists the outputs of Terraform or OpenTofu, or nothing at all. */
+  readonly outputs?: readonly string[] | undefined;
+}
+
 /**
  * The values in a JSON file: `{name: value}`, or the output of `terraform output -json`. Diagnostics never show the
  * values, since they may be secret.
  */
-export function parseSetFile(source: Source): Outcome<SuppliedValue[]> {
+export function parseSetFile(source: Source): ValueFile {
   return readConcealed(source, readValues, ({ value: values, diagnostics }) =>
     diagnostics.length > 0
       ? undefined
@@ -70,7 +75,7 @@ export function parseSetFile(source: Source): Outcome<SuppliedValue[]> {
   );
 }
 
-function readValues(source: Source): Outcome<SuppliedValue[]> {
+function readValues(source: Source): ValueFile {
   const read = readJson(source);
   const broken = (message: string, span: Span = startOf(source)): Outcome<SuppliedValue[]> => ({
     value: [],
@@ -83,12 +88,12 @@ function readValues(source: Source): Outcome<SuppliedValue[]> {
   if ('fault' in read) return broken(read.fault.message, read.fault.span);
   if (read.root.kind !== 'map') return broken('expected a JSON object', read.root);
   const { entries } = read.root;
-  const isTerraform = entries.length > 0 && entries.every(({ value }) => isOutput(value));
+  const isTerraform = listsOutputs(entries.map(({ value }) => value));
   try {
     const value = entries.flatMap(({ key: name, value: node, start, end }): SuppliedValue[] => {
       const base = { name, source, start, end };
       if (!isTerraform || node.kind !== 'map')
-        return [{ ...base, value: { node }, sensitive: false, optional: false }];
+        return [{ ...base, value: { node }, sensitive: isSensitiveOutput(node), optional: false }];
       const output = findEntry(node, 'value')?.value;
       return output === undefined
         ? []
@@ -101,24 +106,37 @@ function readValues(source: Source): Outcome<SuppliedValue[]> {
             },
           ];
     });
-    return { value, diagnostics: [] };
+    return {
+      value,
+      diagnostics: [],
+      outputs: isTerraform ? entries.map(({ key }) => key) : undefined,
+    };
   } catch (error) {
     if (!(error instanceof MalformedDocumentError)) throw error;
     return broken(error.message, error.span);
   }
 }
 
-/** Whether a value is exactly `{"sensitive": …, "type": …, "value": …}`; `exports --json` omits `value` for secrets. */
-function isOutput(node: Node): node is MapNode {
+/** Terraform's state omits `sensitive` if it is false, so one output that has it is enough. */
+function listsOutputs(nodes: readonly Node[]): boolean {
   return (
-    node.kind === 'map' &&
-    /^sensitive,type(?:,value)?$/.test(
-      node.entries
-        .map((entry) => entry.key)
-        .sort()
-        .join(),
-    )
+    nodes.every(isOutput) &&
+    (nodes.length === 0 || nodes.some((node) => findEntry(node, 'sensitive') !== undefined))
   );
+}
+
+/** Other keys, such as `deprecated`, are ignored. `exports --json` omits `value` for secrets. */
+function isOutput(node: Node): node is MapNode {
+  if (node.kind !== 'map' || findEntry(node, 'type') === undefined) return false;
+  if (findEntry(node, 'value') !== undefined) return true;
+  return node.entries.length === 2 && findEntry(node, 'sensitive') !== undefined;
+}
+
+/** An output among plain values is not unwrapped, but is still a secret. */
+function isSensitiveOutput(node: Node): boolean {
+  const flag =
+    isOutput(node) && findEntry(node, 'value') ? findEntry(node, 'sensitive')?.value : undefined;
+  return flag?.kind === 'bool' && flag.value;
 }
 
 /**

@@ -89,7 +89,7 @@ function commonType(expression: Node, values: readonly Node[]): Type | undefined
 }
 
 /** Infers a type from the value alone. */
-function typeOfValue(value: Node): Type {
+export function typeOfValue(value: Node): Type {
   switch (value.kind) {
     case 'int':
       return builtIn('integer');

@@ -22,7 +22,7 @@ import {
   optionalTextField,
 } from './fields.js';
 import { valuesOf, type AppliedExport, type State } from './state.js';
-import { typeOfTerraform } from './terraform-types.js';
+import { typeOfTerraform, typeOfValue } from './terraform-types.js';
 
 const version = 4;
 
@@ -95,22 +95,21 @@ function build(source: Source, map: MapNode, inventory: string | undefined): Sta
     user: undefined,
     tool: `terraform ${optionalTextField(map, 'terraform_version') ?? ''}`.trimEnd(),
     sourceDigest: undefined,
+    omitsNull: true,
     exports: new Map(exports.map((output) => [output.name, output])),
   };
 }
 
 function buildOutput({ key: name, value: node, source, start, end }: Entry): AppliedExport {
-  const output = outputOf(mapOf(node, `output \`${name}\``), name);
+  const output = outputOf(mapOf(node, `output \`${name}\``));
   return { name, ...output, origin: 'given', source, start, end };
 }
 
 /** An output, as it appears in a state and in `terraform output -json`: `{value, type, sensitive}`. */
-function outputOf(map: MapNode, name: string): Pick<AppliedExport, 'value' | 'type' | 'sensitive'> {
+function outputOf(map: MapNode): Pick<AppliedExport, 'value' | 'type' | 'sensitive'> {
   const value: Node = fieldOf(map, 'value');
-  const typeNode = fieldOf(map, 'type');
-  const type = typeOfTerraform(typeNode, value);
-  if (type === undefined)
-    throw new MalformedDocumentError(`unknown type of output \`${name}\``, typeNode);
+  // A newer version may have a kind of type that is not known here.
+  const type = typeOfTerraform(fieldOf(map, 'type'), value) ?? typeOfValue(value);
   const sensitivity = { type, sensitive: flagField(map, 'sensitive') };
   return { value: markSecrets(value, sensitivity), ...sensitivity };
 }

@@ -6,7 +6,7 @@ import { fail, ok, type Result } from '../collections/result.js';
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import type { Help } from '../diagnostics/suggestion.js';
 import { holdsUnencrypted, isSensitive } from '../secrecy/secrecy.js';
-import type { StateRead } from '../state/state.js';
+import { findApplied, type StateRead } from '../state/state.js';
 import { asStep, asWord, nearestName, unknownNameHelp } from '../syntax/advice.js';
 import { describeNode } from '../syntax/describe-node.js';
 import type { MapNode, Node, StringNode } from '../syntax/node.js';
@@ -236,7 +236,7 @@ function readApplied(
     case 'broken':
       return reject(consumer, read.diagnostic);
     case 'present': {
-      const applied = read.state.exports.get(declaredExport.name);
+      const applied = findApplied(read.state, declaredExport);
       if (applied === undefined) return notYet('the state of the upstream does not contain it yet');
       const value = markSecrets(applied.value, declaredExport);
       const refusal = refuseTerraform(consumer, reference, value, spanOfPart);

@@ -34,6 +34,10 @@ export interface Decrypted {
   readonly plaintext: string;
   /** True if the text already has the label and the password that `encrypt` uses. */
   readonly isCurrent: boolean;
+  /** Whether the same password opens another text. */
+  opens(text: string): boolean;
+  /** Encrypts with the same label and password. */
+  encryptAlike(plaintext: string): string;
 }
 
 interface KeyringState {
@@ -140,7 +144,15 @@ async function decryptWith(
     if (plaintext === undefined) continue;
     session.verified.add(identity);
     const chosen = encryptingIdentity(session.identities);
-    return ok({ plaintext, isCurrent: isMatching && chosen.ok && identity === chosen.value });
+    return ok({
+      plaintext,
+      isCurrent: isMatching && chosen.ok && identity === chosen.value,
+      opens(other) {
+        const otherText = parseVaultText(other);
+        return otherText.ok && decrypt(otherText.value, password.value) !== undefined;
+      },
+      encryptAlike: (secret) => encrypt(secret, { ...password.value, label: vaultText.label }),
+    });
   }
   return fail(unreadable ?? noPassword(vaultText, matching.length > 0));
 }

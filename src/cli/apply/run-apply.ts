@@ -43,7 +43,7 @@ export function runApply(
     if (hasErrors(values.diagnostics)) return failure(system, values.diagnostics, request.colour);
     const results = await applyInventories(system, named, {
       ...options,
-      supplied: values.value,
+      ...values.value,
       withdrawn: options.unsets.map(parseUnset),
       commandFor: (path) =>
         path === named ? ownCommand(system, request, path) : commandForPath(system, path),

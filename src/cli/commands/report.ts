@@ -12,7 +12,7 @@ import { validateApplied, type LoadedInventory, type Resolution } from '../../pi
 import { isReport, renderPage, renderSite, type ReportInput } from '../../report/page.js';
 import { stateDeclarationOf } from '../../state/declaration.js';
 import { readState } from '../../state/read-state.js';
-import { sourceDigest } from '../../state/source-digest.js';
+import { hasSourceChanged } from '../../state/source-digest.js';
 import type { System } from '../../platform/system.js';
 import { displayName } from '../../source/display-name.js';
 import { startOf } from '../../source/source.js';
@@ -275,17 +275,9 @@ async function readApplied(
   const declaration = file && source && stateDeclarationOf(file, startOf(source));
   if (declaration === undefined) return undefined;
   const read = await readState(system, declaration);
-  const digest = read.kind === 'present' ? read.state.sourceDigest : undefined;
-  return {
-    read,
-    isOutdated:
-      digest !== undefined &&
-      digest !==
-        sourceDigest(
-          system,
-          exports.map((exported) => ({ ...exported, waits: undefined })),
-        ),
-  };
+  const isOutdated =
+    read.kind === 'present' && hasSourceChanged(system, read.state, exports) === true;
+  return { read, isOutdated };
 }
 
 function summary({ resolved, loaded, diagnostics }: Resolution): string {

@@ -8,6 +8,7 @@ const signs: Readonly<Record<ExportAction, string>> = { added: '+', removed: '-'
 
 export function historyText(location: string, versions: readonly StateVersion[]): string {
   if (versions.length === 0) return `${escapeControls(location)}: nothing has been applied yet\n`;
+  const lineage = versions.find(({ isCurrent }) => isCurrent)?.state?.lineage;
   const rows = versions.map(({ serial, state, isCurrent, changes }) => [
     String(serial),
     state === undefined ? 'damaged' : (state.time ?? ''),
@@ -15,6 +16,7 @@ export function historyText(location: string, versions: readonly StateVersion[])
     [
       ...(changes ?? []).map(({ name, action }) => `${signs[action]}${name}`),
       ...(isCurrent ? ['(current)'] : []),
+      ...(state && lineage !== undefined && state.lineage !== lineage ? ['(other lineage)'] : []),
     ].join(' '),
   ]);
   const widths = [0, 1, 2].map((column) => maxOf(rows.map((row) => row[column]?.length ?? 0)));
