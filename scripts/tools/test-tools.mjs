@@ -5,6 +5,7 @@
  */
 import { findAnsibles, findCores } from './ansible-core.mjs';
 import { architectures, nodeFor } from '../release/artefacts/binary.mjs';
+import { findAnsibleLint } from './ansible-lint.mjs';
 import { findChromium } from './chromium.mjs';
 import { findEmacs } from './emacs.mjs';
 import { findNeovim, findRecentNeovim } from './neovim.mjs';
@@ -18,6 +19,7 @@ import { findExtensionTools, findWorkbench } from './vscode-tools.mjs';
 const tools = {
   'ansible-core': () => findAnsibles(),
   'ansible-core 2.16 and 2.18': () => findCores(['2.16', '2.18']),
+  'ansible-lint': () => findAnsibleLint(),
   'ruff and mypy': () => findPythonCheckers(),
   'an S3 server': () => findS3Server(),
   'aws_ec2 and moto': () => findEc2Tools(),

@@ -6,7 +6,7 @@ short_description: Read the state of packages, files, accounts and units
 description: Private to the role C(inventory_script.core.services). Changes nothing.
 author: The inventory-script authors
 options:
-  files: {description: Paths of files., type: list, elements: path, default: []}
+  files: {description: Paths of files., type: list, elements: str, default: []}
   users: {description: Names of users., type: list, elements: str, default: []}
   groups: {description: Names of groups., type: list, elements: str, default: []}
   deb: {description: Names of deb packages., type: list, elements: str, default: []}
@@ -34,6 +34,8 @@ UNIT_PROPERTIES = (
 
 def inspect_file(module, path):
     # type: (AnsibleModule, str) -> dict[str, object]
+    if os.path.expandvars(path) != path:
+        return {"kind": "variable", "has_folder": False}
     folder = os.path.dirname(path)
     if not os.path.lexists(path):
         ancestor = folder
@@ -165,15 +167,14 @@ def inspect_host(module):
 def main():
     # type: () -> None
     names = {"type": "list", "elements": "str", "default": []}
-    paths = dict(names, elements="path")
     options = {
-        "files": paths,
+        "files": names,
         "users": names,
         "groups": names,
         "deb": names,
         "rpm": names,
         "units": names,
-        "records": paths,
+        "records": dict(names, elements="path"),
         "needs_systemd": {"type": "bool", "default": False},
     }
     module = AnsibleModule(argument_spec=options, supports_check_mode=True)

@@ -27,7 +27,7 @@ class ServicesAction(ActionBase):
         run = None
         try:
             run = Run(Modules(self, variables), read_settings(arguments["settings"]))
-            result = self.perform(run, read_services(variables, self._templar, run.settings))
+            result = self.perform(run, read_services(variables, run.settings))
         except ServiceError as error:
             result = {"failed": True, "msg": str(error)}
         return {**(run.summarise() if run else {}), **result}

@@ -68,6 +68,8 @@ def check_paths(run: Run, service: Service) -> Iterator[Fault]:
         kind = run.host.files[file.path].kind
         if kind == "folder":
             yield Fault(file.component, f"{file.path} is a folder")
+        elif kind == "variable":
+            yield Fault(file.component, f"Ansible would expand the variable in {file.path}")
         elif kind == "blocked" and service.is_present:
             yield Fault(file.component, f"a file is in place of a folder above {file.path}")
 

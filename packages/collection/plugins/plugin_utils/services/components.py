@@ -32,7 +32,7 @@ class Package:
 
 @dataclass(frozen=True)
 class File:
-    """A config, a unit file or a drop-in. Of an absent service, only the path is known."""
+    """A config, a unit file or a drop-in."""
 
     component: str
     path: str

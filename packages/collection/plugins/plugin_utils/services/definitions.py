@@ -1,7 +1,4 @@
-"""Reads the services of a host from its variables.
-
-Fields are evaluated one by one, so a value that is not known yet fails only where it is needed.
-"""
+"""Reads the services of a host from its variables. Their text is literal, so none is evaluated."""
 
 from __future__ import annotations
 
@@ -9,112 +6,106 @@ from collections.abc import Mapping
 from graphlib import TopologicalSorter
 from typing import Any
 
-from ansible.errors import AnsibleError
-from ansible.template import Templar
-
 from .components import File, Package, Process, Service, Trigger
 from .failure import ServiceError
 from .settings import Settings
 
 Fields = Mapping[str, Any]
 
+NEEDED_FOR_REMOVAL = (".package", ".path", ".unit", ".timeout")
 
-def read_services(variables: Fields, templar: Templar, settings: Settings) -> list[Service]:
+
+def read_services(variables: Fields, settings: Settings) -> list[Service]:
     """Returns the selected services in ascending order."""
-    assignments = templar.template(variables.get("inventory_services", []))
+    assignments = sorted(variables.get("inventory_services", []), key=lambda each: each["order"])
     return [
-        DefinitionReader(assignment, templar, settings).read_service(variables)
-        for assignment in sorted(assignments, key=lambda assignment: assignment["order"])
+        read_service(assignment, variables, settings)
+        for assignment in assignments
         if not settings.only or assignment["name"] in settings.only
     ]
 
 
-class DefinitionReader:
-    def __init__(self, assignment: Fields, templar: Templar, settings: Settings) -> None:
-        self.name = str(assignment["name"])
-        self.is_present = assignment["state"] == "present"
-        self.variable = assignment.get("definition", "")
-        self.templar = templar
-        self.settings = settings
-
-    def read_service(self, variables: Fields) -> Service:
-        if self.variable not in variables:
-            raise ServiceError(
-                f"{self.name}: the inventory does not pass the definitions of services to Ansible; "
-                "remove `service_groups: false` from it"
+def read_service(assignment: Fields, variables: Fields, settings: Settings) -> Service:
+    name = str(assignment["name"])
+    is_present = assignment["state"] == "present"
+    definition = variables.get(assignment.get("definition", ""))
+    if definition is None:
+        raise ServiceError(
+            f"{name}: the inventory does not pass the definitions of services to Ansible; "
+            "remove `service_groups: false` from it"
+        )
+    require_known(name, is_present, variables.get("inventory_unknown", {}))
+    packages = [
+        read_package(f"binary.{key}", fields) for key, fields in definition["binaries"].items()
+    ]
+    files = [
+        read_file(f"config.{key}", fields, settings)
+        for key, fields in definition["configs"].items()
+    ]
+    triggers: dict[str, Trigger] = {package.component: package for package in packages}
+    triggers.update({file.component: file for file in files})
+    processes = []
+    declared = definition["processes"]
+    for key in TopologicalSorter({key: declared[key]["after"] for key in declared}).static_order():
+        fields = declared[key]
+        unit_files = read_unit_files(f"process.{key}", fields, settings)
+        files += unit_files
+        processes.append(
+            Process(
+                f"process.{key}",
+                unit=fields["unit"],
+                is_running=is_present and fields["state"] == "running",
+                enabled=is_present and fields.get("enabled"),
+                timeout=fields["timeout"],
+                restart_on=[*unit_files, *(triggers[each] for each in fields["restart_on"])],
+                reload_on=[triggers[each] for each in fields["reload_on"]],
             )
-        definition = variables[self.variable]
-        packages = [
-            self.read_package(f"binary.{name}", fields)
-            for name, fields in definition["binaries"].items()
-        ]
-        files = [
-            self.read_file(f"config.{name}", fields)
-            for name, fields in definition["configs"].items()
-        ]
-        triggers: dict[str, Trigger] = {package.component: package for package in packages}
-        triggers.update({file.component: file for file in files})
-        processes = []
-        declared = definition["processes"]
-        order = TopologicalSorter({name: declared[name]["after"] for name in declared})
-        for name in order.static_order():
-            unit_files = self.read_unit_files(f"process.{name}", declared[name])
-            files += unit_files
-            processes.append(
-                self.read_process(f"process.{name}", declared[name], unit_files, triggers)
-            )
-        return Service(self.name, self.is_present, packages, files, processes)
-
-    def read_package(self, component: str, fields: Fields) -> Package:
-        return Package(
-            component,
-            type=fields["type"],
-            name=self.evaluate(component, fields, "package"),
-            version=self.evaluate(component, fields, "version") if self.is_present else None,
-            manager=self.evaluate(component, fields, "manager") or "apt",
         )
+    return Service(name, is_present, packages, files, processes)
 
-    def read_file(self, component: str, fields: Fields) -> File:
-        path = self.evaluate(component, fields, "path")
-        if not self.is_present:
-            return File(component, path)
-        sensitive = bool(self.evaluate(component, fields, "sensitive"))
-        host_only = () if self.settings.root else ("owner", "group", "selinux")
-        return File(
-            component,
-            path,
-            sensitive,
-            template_file=self.evaluate(component, fields["template"], "file"),
-            template_text=self.evaluate(component, fields["template"], "inline"),
-            is_literal=bool(fields["template"].get("literal")),
-            mode=self.evaluate(component, fields, "mode") or ("0600" if sensitive else None),
-            **{name: self.evaluate(component, fields, name) for name in host_only},
-        )
 
-    def read_unit_files(self, component: str, process: Fields) -> list[File]:
-        unit_file = {"unit_file": process["unit_file"]} if "unit_file" in process else {}
-        return [
-            self.read_file(f"{component}.{name}", fields)
-            for name, fields in {**unit_file, **process.get("overrides", {})}.items()
-        ]
+def require_known(service: str, is_present: bool, unknown: Fields) -> None:
+    """The inventory omits a field that is not known yet, which must not pass for its default."""
+    prefix = f"services.{service}."
+    faults = [
+        f"{service}, {path.removeprefix(prefix)}: `{reference}` is not known yet; "
+        "run `inventory-script apply` in its inventory"
+        for path, reference in unknown.items()
+        if path.startswith(prefix) and (is_present or path.endswith(NEEDED_FOR_REMOVAL))
+    ]
+    if faults:
+        raise ServiceError("\n".join(faults))
 
-    def read_process(
-        self, component: str, fields: Fields, unit_files: list[File], triggers: dict[str, Trigger]
-    ) -> Process:
-        return Process(
-            component,
-            unit=self.evaluate(component, fields, "unit"),
-            is_running=self.is_present and self.evaluate(component, fields, "state") == "running",
-            enabled=self.is_present and self.evaluate(component, fields, "enabled"),
-            timeout=self.evaluate(component, fields, "timeout"),
-            restart_on=[*unit_files, *(triggers[name] for name in fields["restart_on"])],
-            reload_on=[triggers[name] for name in fields["reload_on"]],
-        )
 
-    def evaluate(self, component: str, fields: Fields, name: str) -> Any:
-        """The inventory marks its text as literal; only an unknown value is a template."""
-        value = fields.get(name)
-        try:
-            return self.templar.template(value) if isinstance(value, str) else value
-        except AnsibleError as error:
-            raise ServiceError(f"{self.name}, {component}, {name}: {error}") from None
+def read_package(component: str, fields: Fields) -> Package:
+    return Package(
+        component,
+        type=fields["type"],
+        name=fields["package"],
+        version=fields.get("version"),
+        manager=fields.get("manager", "apt"),
+    )
+
+
+def read_file(component: str, fields: Fields, settings: Settings) -> File:
+    sensitive = bool(fields.get("sensitive"))
+    template = fields["template"]
+    host_only = () if settings.root else ("owner", "group", "selinux")
+    return File(
+        component,
+        fields["path"],
+        sensitive,
+        template_file=template.get("file"),
+        template_text=template.get("inline"),
+        is_literal=bool(template.get("literal")),
+        mode=fields.get("mode", "0600" if sensitive else None),
+        **{name: fields.get(name) for name in host_only},
+    )
+
+
+def read_unit_files(component: str, process: Fields, settings: Settings) -> list[File]:
+    unit_file = {"unit_file": process["unit_file"]} if "unit_file" in process else {}
+    return [
+        read_file(f"{component}.{name}", fields, settings)
+        for name, fields in {**unit_file, **process.get("overrides", {})}.items()
+    ]

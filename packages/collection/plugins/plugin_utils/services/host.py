@@ -18,7 +18,8 @@ Record = dict[str, Any]
 @dataclass(frozen=True)
 class FileState:
     kind: str
-    """`file`, `folder`, `other`, `missing`, or `blocked` if a file is in place of a folder above."""
+    """`file`, `folder`, `other` or `missing`; `blocked` if a file is in place of a folder above it;
+    `variable` if Ansible's modules would expand an environment variable in the path."""
     has_folder: bool
     checksum: str | None = None
     mode: int | None = None

@@ -10,7 +10,7 @@ argument_specs:
       services_root:
         description:
           - An absolute path on the host, below which files are written.
-          - With any folder but C(/), packages, units, owners, groups and SELinux contexts are left alone.
+          - With any folder but C(/), packages, units, owners, groups and SELinux contexts stay unchanged.
         type: str
         default: /
       services_only:

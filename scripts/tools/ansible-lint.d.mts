@@ -1,0 +1,2 @@
+/** Types of `ansible-lint.mjs`. */
+export function findAnsibleLint(): Promise<string>;
