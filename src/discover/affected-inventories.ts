@@ -20,6 +20,7 @@ import { byCodePoint } from '../collections/order.js';
 import { pathFrom } from '../source/path-from.js';
 import { pathAndParents } from '../source/path-and-parents.js';
 import { startOf, type Spanned } from '../source/source.js';
+import { listSourceFiles } from '../model/source-files.js';
 
 /** How an inventory uses a file. */
 type Role =
@@ -29,6 +30,7 @@ type Role =
   | 'template'
   | 'secrets'
   | 'state'
+  | 'hosts'
   | 'upstream'
   | 'variables';
 
@@ -145,6 +147,7 @@ function dependenciesOf(store: FileStore, inventory: string): readonly Dependenc
     ['service', services.flatMap(({ file }) => pathOf(file))],
     ['template', services.flatMap(templatesOf)],
     ['secrets', secretSources.flatMap(({ file }) => pathOf(file))],
+    ['hosts', listSourceFiles(inventory, workspace.files)],
     ['state', stateOf(workspace.files[0])],
     ['variables', ['group_vars', 'host_vars'].map((name) => join(dirname(inventory), name))],
     ['upstream', readPaths],
