@@ -16,7 +16,7 @@ import {
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { run } from '../../scripts/tools/ansible-core.mjs';
-import { ansibleVersions, projectRoot, temporaryFolder } from '../support/ansible.js';
+import { ansibleVersions, projectRoot, temporaryFolder, tool } from '../support/ansible.js';
 import { listPublicNames, runCheckout } from './public-names.js';
 
 const releases = join(projectRoot, 'test/fixtures/releases');
@@ -54,6 +54,18 @@ it('every frozen release has a digest', () => {
     existsSync(join(releases, name, 'names.txt')),
   );
   expect(frozen).to.have.members(Object.keys(digests));
+});
+
+it('frozen snapshots of format 1 are still current, and give the same hosts', async () => {
+  const cwd = join(projectRoot, 'test/fixtures/snapshots/format-1');
+  expect(digestFolder(cwd)).to.equal('6885ea2b71145b9a8c1f4f2951e9715e');
+  const { stdout, stderr } = await run(process.execPath, [tool, '--list'], { cwd });
+  expect(stderr).to.equal('');
+  expect(stdout).to.include('9007199254740993').and.include('"weight": 1.0');
+  expect(JSON.parse(stdout)).to.have.deep.nested.property(
+    '_meta.hostvars',
+    JSON.parse(readFileSync(join(cwd, 'hostvars.json'), 'utf8')),
+  );
 });
 
 for (const [name, digest] of Object.entries(digests)) {
