@@ -25,6 +25,7 @@ import { maxRepeatedSeconds, table } from './measure.mjs';
 import { drawPlays } from './picture.mjs';
 import { measureReclass } from './reclass.mjs';
 import { measureServices } from './services.mjs';
+import { measureSources } from './sources.mjs';
 import { measurePlugin, measureScript } from './until-play.mjs';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
@@ -67,6 +68,7 @@ const parts = {
   commands: commandsTable,
   limits: () => measureLimits(bench, rounds),
   services: () => measureServices(bench, rounds),
+  sources: () => measureSources(bench, { sizes: sizes ?? [10_000, 100_000], rounds }),
   scaling: growth,
   report: () => reportTable(5000),
   diff: diffTable,

@@ -22,8 +22,10 @@ const references = Object.fromEntries(
   ['name', 'ip', 'port', 'role', 'rack'].map((name) => [name, `"\${fleet.${name}}"`]),
 );
 
-/** `ec2Hosts` is the number of instances in moto; with 0, that comparison is omitted. */
-export async function measureSources(bench, { sizes, rounds, ec2Hosts }) {
+/** moto takes long to launch instances, so this fleet is small. */
+const ec2Hosts = 100;
+
+export async function measureSources(bench, { sizes, rounds }) {
   const costs = sizes.map((size) => measureLists(bench, size, rounds));
   const rows = costs.map(([written, ...sourced], index) => [
     sizes[index].toLocaleString('en'),
@@ -34,7 +36,7 @@ export async function measureSources(bench, { sizes, rounds, ec2Hosts }) {
 
 \`--list\` of the same hosts, with the same declared types:
 
-${table(['Hosts', 'Written by hand', 'From a CSV file', 'From a snapshot'], rows)}${ec2Hosts === 0 ? '' : await measureEc2(bench, ec2Hosts, rounds)}`;
+${table(['Hosts', 'Written by hand', 'From a CSV file', 'From a snapshot'], rows)}${await measureEc2(bench, ec2Hosts, rounds)}`;
 }
 
 function measureLists({ work, tool, env }, size, rounds) {
