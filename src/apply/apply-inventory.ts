@@ -2,16 +2,10 @@
  * Publishes the exports of one inventory to its state, or computes what that would change. Either
  * all exports are published or none.
  */
-import { withoutSecrets } from '../diagnostics/conceal.js';
 import { diagnostic, hasErrors, type Diagnostic } from '../diagnostics/diagnostic.js';
 import type { ExportUse } from '../diff/exports.js';
 import type { FileStore } from '../load/file-store.js';
-import {
-  changeState,
-  planChange,
-  type StateChange,
-  type ChangeRequest,
-} from '../state/change-state.js';
+import type { StateChange, ChangeRequest } from '../state/change-state.js';
 import type { StateDeclaration } from '../state/declaration.js';
 import { encryptExports, type Encryption } from '../state/encrypt-exports.js';
 import { envelopeText } from '../state/envelope.js';
@@ -23,7 +17,7 @@ import { namesNull } from '../state/state.js';
 import type { System } from '../platform/system.js';
 import type { CommandFor } from '../text/own-command.js';
 import { hasSecrets } from '../types/sensitive-fields.js';
-import { openOwnState, type OwnState } from './own-state.js';
+import { changeOwnState, openOwnState, type OwnState } from './own-state.js';
 import { version } from '../platform/version.js';
 import { notLoaded, withoutChanges, type Applied } from './applied.js';
 import type { SuppliedValues } from './read-values.js';
@@ -60,16 +54,13 @@ export async function applyInventory(
   const opened = await openOwnState(system, path, { drafts, store }, command);
   if (!opened.ok) return notLoaded(path, opened.error);
   const state = opened.value;
-  const { value, diagnostics } = await (drafts === undefined ? changeState : planChange)(
+  const { value, diagnostics } = await changeOwnState(
     system,
+    state,
     changeRequest(state, request),
+    drafts !== undefined,
   );
-  if (value === undefined)
-    return withoutChanges(
-      path,
-      'failed',
-      withoutSecrets([...state.notApplied, ...diagnostics], state.secrets),
-    );
+  if (value === undefined) return withoutChanges(path, 'failed', diagnostics);
   if (value.content !== undefined) drafts?.set(value.location, envelopeText(value.content));
   const exposed =
     drafts === undefined ? await findExposure(system, state.declaration, value.plan) : [];
@@ -83,7 +74,7 @@ export async function applyInventory(
       ...noteMissingOutputs(value.plan, request),
       ...secretNotes(value.changes, state, request),
     ],
-    diagnostics: withoutSecrets([...diagnostics, ...exposed], state.secrets),
+    diagnostics: [...diagnostics, ...exposed],
   };
 }
 

@@ -5,7 +5,7 @@
 import { fail, ok, type Result } from '../collections/result.js';
 import { checkState } from '../check/state.js';
 import { withoutSecrets, type Secrets } from '../diagnostics/conceal.js';
-import { diagnostic, hasErrors, type Diagnostic } from '../diagnostics/diagnostic.js';
+import { type Outcome, diagnostic, hasErrors, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { createFileStore } from '../load/file-store.js';
 import { readDeclarations } from '../load/read-declarations.js';
 import type { Inventory } from '../model/inventory.js';
@@ -30,6 +30,12 @@ import { displayName } from '../source/display-name.js';
 import { commandFor, type CommandFor } from '../text/own-command.js';
 import { startOf, type Source } from '../source/source.js';
 import { pathFrom } from '../source/path-from.js';
+import {
+  changeState,
+  planChange,
+  type ChangeRequest,
+  type StateChange,
+} from '../state/change-state.js';
 
 export interface OwnState {
   readonly declared: readonly PublishableExport[];
@@ -67,6 +73,18 @@ export async function openOwnState(
     secrets,
     notApplied: diagnostics.filter((diagnostic) => diagnostic.code === 'upstream/no-state'),
   });
+}
+
+/** Changes the state, or only plans the change. The diagnostics show none of the inventory's secrets. */
+export async function changeOwnState<T>(
+  system: System,
+  { notApplied: warnings, secrets }: OwnState,
+  request: ChangeRequest<T>,
+  isDryRun: boolean,
+): Promise<Outcome<StateChange<T> | undefined>> {
+  const { value, diagnostics } = await (isDryRun ? planChange : changeState)(system, request);
+  const causes = value === undefined ? warnings : [];
+  return { value, diagnostics: withoutSecrets([...causes, ...diagnostics], secrets) };
 }
 
 /**

@@ -3,9 +3,8 @@
  * serial. Values that are declared in the inventory stay as declared. Also restores a missing or
  * damaged state.
  */
-import { withoutSecrets } from '../diagnostics/conceal.js';
 import { diagnostic, hasErrors } from '../diagnostics/diagnostic.js';
-import { changeState, planChange, type ChangeRequest } from '../state/change-state.js';
+import type { ChangeRequest } from '../state/change-state.js';
 import { encryptExports } from '../state/encrypt-exports.js';
 import { rekeyRestored } from '../state/match-passwords.js';
 import { protectionOf } from '../state/protection.js';
@@ -17,7 +16,7 @@ import { openKeyring } from '../vault/keyring.js';
 import { describeChange, toolName } from './apply-inventory.js';
 import { notLoaded, withoutChanges, type Applied } from './applied.js';
 import { secretNotes } from './secret-notes.js';
-import { openOwnState, type OwnState } from './own-state.js';
+import { changeOwnState, openOwnState, type OwnState } from './own-state.js';
 import { openBackend, type StateContext } from './state-context.js';
 import { readVersion } from './versions.js';
 
@@ -35,16 +34,8 @@ export async function rollBack(context: StateContext, serial: number): Promise<A
   // Skip the serial of the missing state, because readers may have seen it.
   const newest = maxOf(listed.ok ? listed.value : [], serial) + 1;
   const request = requestFor(context, ownState, version.value, newest);
-  const { value, diagnostics } = await (options.isDryRun ? planChange : changeState)(
-    system,
-    request,
-  );
-  if (value === undefined)
-    return withoutChanges(
-      path,
-      'failed',
-      withoutSecrets([...ownState.notApplied, ...diagnostics], ownState.secrets),
-    );
+  const { value, diagnostics } = await changeOwnState(system, ownState, request, options.isDryRun);
+  if (value === undefined) return withoutChanges(path, 'failed', diagnostics);
   return {
     path,
     ...describeChange(value, ownState, undefined),
@@ -55,7 +46,7 @@ export async function rollBack(context: StateContext, serial: number): Promise<A
       ...notesOn(ownState, version.value),
       ...secretNotes(value.changes, ownState, { rekey: false, command }),
     ],
-    diagnostics: withoutSecrets(diagnostics, ownState.secrets),
+    diagnostics,
   };
 }
 
