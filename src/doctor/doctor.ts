@@ -2,7 +2,7 @@
  * Finds problems with how Ansible uses an inventory, and returns them with their fixes in the order
  * of `subjects`. Reads files, but does not change anything.
  */
-import { dirname, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { carriedVariables } from '../ansible/host-carriers.js';
 import { emitList } from '../ansible/list.js';
 import { cacheFolder, planCache } from '../cache/cache.js';
@@ -27,6 +27,7 @@ import { inspectSources } from './shared-hosts.js';
 import { inspectUpstreams } from './upstream-states.js';
 import { inspectVarsFiles } from './vars-files.js';
 import { counted } from '../text/counted.js';
+import { readPlaySettings } from '../vars-files/play-settings.js';
 
 export interface DoctorRequest {
   /**
@@ -117,10 +118,7 @@ export async function examineInventory(
     ...(resolution.valid ? inspectSources(system, resolution, otherInventories) : []),
     ...inspectVarsFiles(
       system,
-      [
-        dirname(path),
-        ...(playbookFolder === undefined ? [] : [resolve(system.cwd, playbookFolder)]),
-      ],
+      readPlaySettings(system, [path], playbookFolder),
       resolution.valid ? viewOf(resolution) : undefined,
     ),
     ...(await inspectUpstreams(store, path)),

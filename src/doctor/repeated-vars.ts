@@ -14,11 +14,11 @@ import { identical } from '../resolve/unify.js';
 import type { System } from '../platform/system.js';
 import type { AnsibleView } from './ansible-view.js';
 import type { CheckResult } from './finding.js';
-import type { VarsEntry, VarsFolder } from './read-vars-folder.js';
+import type { VarsEntry, VarsEntries } from './vars-entries.js';
 
 export interface VarsFolders {
-  readonly groups: VarsFolder;
-  readonly hosts: VarsFolder;
+  readonly groups: VarsEntries;
+  readonly hosts: VarsEntries;
 }
 
 /** Finds the variables in these folders that the inventory also sets. */

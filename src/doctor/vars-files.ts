@@ -4,23 +4,29 @@
  * file, and every `host_vars` file overrides them. Variables stored in groups (`variables: groups`)
  * are overridden by both.
  */
-import { join } from 'node:path';
+import { dirname } from 'node:path';
+import { groupedBy } from '../collections/grouped-by.js';
 import type { System } from '../platform/system.js';
 import type { AnsibleView } from './ansible-view.js';
 import { ok, type CheckResult } from './finding.js';
-import { readVarsFolder, type VarsEntry, type VarsFolder } from './read-vars-folder.js';
+import { listVarsEntries, type VarsEntry, type VarsEntries } from './vars-entries.js';
 import { findRepeated, inspectRepeated } from './repeated-vars.js';
+import { listParentFolders, type PlaySettings } from '../vars-files/play-settings.js';
+import { openVarsFolders, type VarsFolder } from '../vars-files/vars-folder.js';
 
 /**
- * Checks these folders; `view` is undefined if the inventory is not valid, in which case only
+ * Checks the folders that a play reads; `view` is undefined if the inventory is not valid, in which case only
  * unreadable files are reported.
  */
 export function inspectVarsFiles(
   system: System,
-  folders: readonly string[],
+  settings: PlaySettings,
   view: AnsibleView | undefined,
 ): readonly CheckResult[] {
-  const findings = [...new Set(folders)].flatMap((folder) => inspectFolder(system, folder, view));
+  const folders = openVarsFolders(system, listParentFolders(settings), settings.extensions);
+  const findings = [...groupedBy(folders, ({ path }) => dirname(path)).values()].flatMap(
+    (siblings) => inspectFolders(system, siblings, view),
+  );
   const hasProblem = findings.some(
     ({ subject, level }) => subject === 'group-vars' && level !== 'ok',
   );
@@ -29,14 +35,20 @@ export function inspectVarsFiles(
   return findings.filter((finding) => finding.level !== 'ok' || (!hasProblem && isFirst(finding)));
 }
 
-function inspectFolder(
+function inspectFolders(
   system: System,
-  folder: string,
+  siblings: readonly VarsFolder[],
   view: AnsibleView | undefined,
 ): readonly CheckResult[] {
   const files = {
-    groups: readVarsFolder(system, join(folder, 'group_vars')),
-    hosts: readVarsFolder(system, join(folder, 'host_vars')),
+    groups: listVarsEntries(
+      system,
+      siblings.find(({ kind }) => kind === 'group_vars'),
+    ),
+    hosts: listVarsEntries(
+      system,
+      siblings.find(({ kind }) => kind === 'host_vars'),
+    ),
   };
   const unreadable = [
     ...files.groups.unreadable.map((detail) => unreadableFinding('group-vars', detail)),
@@ -63,7 +75,7 @@ function unreadableFinding(subject: CheckResult['subject'], message: string): Ch
 }
 
 function inspectGroups(
-  owners: VarsFolder['owners'],
+  owners: VarsEntries['owners'],
   view: AnsibleView,
   repeated: ReadonlySet<VarsEntry>,
 ): readonly CheckResult[] {
@@ -134,7 +146,7 @@ function hostsText(hosts: readonly string[], groupHosts: readonly string[]): str
 }
 
 function inspectHosts(
-  owners: VarsFolder['owners'],
+  owners: VarsEntries['owners'],
   view: AnsibleView,
   repeated: ReadonlySet<VarsEntry>,
 ): readonly CheckResult[] {

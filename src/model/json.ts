@@ -69,24 +69,28 @@ function memberToJson(node: Node, style: JsonStyle, indent: string): string {
     : json;
 }
 
-/** Describes an unknown value for display. For any other output, callers must remove it first. */
-function unknownToJson(node: UnknownNode, style: JsonStyle, indent: string): string {
-  if (!style.redact) throw new Error(`cannot write an unknown value ${unknownText(node)}`);
-  if (style.inWords === true) return unknownText(node);
-  const inner = indent + style.unit;
+/** The fields of `$unknown`. */
+export function describeUnknown(node: UnknownNode): Readonly<Record<string, string>> {
   const { references, typeName } = node;
-  const fields = {
+  return {
     ref: references.map((reference) => reference.name).join(', '),
     type: typeName,
     reason: [...new Set(references.map((reference) => reference.reason))].join('; '),
     text: unknownText(node),
   };
+}
+
+/** Describes an unknown value for display. For any other output, callers must remove it first. */
+function unknownToJson(node: UnknownNode, style: JsonStyle, indent: string): string {
+  if (!style.redact) throw new Error(`cannot write an unknown value ${unknownText(node)}`);
+  if (style.inWords === true) return unknownText(node);
+  const inner = indent + style.unit;
   return jsonObject(
     [
       [
         '$unknown',
         jsonObject(
-          Object.entries(fields).map(([key, text]) => [key, JSON.stringify(text)]),
+          Object.entries(describeUnknown(node)).map(([key, text]) => [key, JSON.stringify(text)]),
           style,
           inner,
         ),

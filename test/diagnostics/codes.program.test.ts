@@ -40,6 +40,7 @@ const covered = [
     'cli/format.test.ts',
     'report/page-data.program.test.ts',
     'cli/get.test.ts',
+    ...readdirSync(fixtureFolder('transcripts')).map((name) => `fixtures/transcripts/${name}`),
     'cli/several/commands.test.ts',
     'lint/fix.test.ts',
     'lint/fix-files.test.ts',

@@ -22,6 +22,7 @@ import { filesOperand, scopeFlags, scopeOf } from '../several/scope.js';
 import { totalOf } from '../terminal/check-result.js';
 import { nodeVersion } from '../../platform/version.js';
 import { counted } from '../../text/counted.js';
+import { playbookFlag } from '../inventory/play-flags.js';
 
 export const doctorCommand = defineCommand({
   name: 'doctor',
@@ -29,12 +30,7 @@ export const doctorCommand = defineCommand({
   operands: { FILE: filesOperand },
   flags: {
     ...scopeFlags,
-    'playbook-dir': {
-      kind: 'text',
-      value: 'DIR',
-      description: 'the playbook folder: its group_vars and host_vars are checked too',
-      offers: 'folders',
-    },
+    ...playbookFlag,
     'with-inventory': {
       kind: 'names',
       value: 'FILE',

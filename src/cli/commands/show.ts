@@ -2,9 +2,8 @@
  * `show`: prints the resolved hosts as JSON, YAML or text. Warnings are left to `validate`, except
  * those about upstreams that have not been applied.
  */
-import { showJson } from '../../query/show/show.js';
+import { showJson, showYaml } from '../../query/show/show.js';
 import { showText } from '../../query/show/show-text.js';
-import { jsonToYaml } from '../../syntax/format/write-yaml.js';
 import type { System } from '../../platform/system.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { failure, notAppliedText } from '../terminal/report-failure.js';
@@ -44,7 +43,7 @@ async function runShow(system: System, request: ShowRequest): Promise<CommandRes
         stdout: showText(resolved, loaded.workspace.upstreams?.states),
         stderr,
       };
-    const json = showJson(resolved);
-    return { exitCode: 0, stdout: request.format === 'yaml' ? jsonToYaml(json) : json, stderr };
+    const show = request.format === 'yaml' ? showYaml : showJson;
+    return { exitCode: 0, stdout: show(resolved), stderr };
   });
 }

@@ -1,89 +1,51 @@
 /**
- * `show`: prints the resolved inventory as JSON (see `docs/commands.md`). Hosts are sorted by name
+ * `show`: prints the resolved inventory as JSON or YAML (see `docs/commands.md`). Hosts are sorted by name
  * and services by order. The output has original names, explicit defaults and absolute paths; vault
  * text is redacted.
  */
 import { componentData, type Data } from '../../model/component-data.js';
-import { dataToJson, jsonList, jsonObject, nodeToJson, type JsonStyle } from '../../model/json.js';
+import { dataToJson, type JsonStyle } from '../../model/json.js';
 import { secretSourceData } from '../../model/secret-source-data.js';
 import type { ResolvedHost, ResolvedInventory } from '../../resolve/resolve.js';
 import type { Assignment } from '../../resolve/services.js';
 import { transportFields } from '../../resolve/transport.js';
 import { byCodePoint } from '../../collections/order.js';
 import { displayVariables } from './display-variables.js';
+import type { Node } from '../../syntax/node.js';
+import { dataToYaml } from './data-to-yaml.js';
 
 const style: JsonStyle = { unit: '  ', redact: true, markTemplates: false };
 
 /** The whole JSON text, indented by 2 spaces, with a final newline. */
-export function showJson({ inventory, hosts }: ResolvedInventory): string {
-  const sorted = [...hosts].sort((a, b) => byCodePoint(a.host.name, b.host.name));
-  const text = jsonObject(
-    [
-      [
-        'hosts',
-        jsonList(
-          sorted.map((host) => hostJson(host, '    ')),
-          style,
-          '  ',
-        ),
-      ],
-      [
-        'secret_sources',
-        dataToJson(
-          inventory.secretSources.size === 0
-            ? {}
-            : secretSourceData(inventory.secretSources.values()),
-          style,
-          '  ',
-        ),
-      ],
-    ],
-    style,
-    '',
-  );
-  return `${text}\n`;
+export function showJson(resolved: ResolvedInventory): string {
+  return `${dataToJson(showData(resolved), style, '')}\n`;
 }
 
-function hostJson(host: ResolvedHost, indent: string): string {
-  const inner = `${indent}  `;
+export function showYaml(resolved: ResolvedInventory): string {
+  return dataToYaml(showData(resolved));
+}
+
+function showData({ inventory, hosts }: ResolvedInventory): Data {
+  const sources = inventory.secretSources;
+  return {
+    hosts: hosts.toSorted((a, b) => byCodePoint(a.host.name, b.host.name)).map(hostData),
+    secret_sources: sources.size === 0 ? {} : secretSourceData(sources.values()),
+  };
+}
+
+function hostData(host: ResolvedHost): Data {
   const transport = transportFields(host.host);
-  const variables = displayVariables(host);
-  return jsonObject(
-    [
-      ['name', JSON.stringify(host.host.name)],
-      [
-        'tags',
-        dataToJson(
-          host.tags.map((tag) => tag.name),
-          style,
-          inner,
-        ),
-      ],
-      ...(transport === undefined
-        ? []
-        : [
-            [
-              'transport',
-              jsonObject(
-                transport.map(({ name, value }) => [name, nodeToJson(value, style, `${inner}  `)]),
-                style,
-                inner,
-              ),
-            ] as const,
-          ]),
-      [
-        'vars',
-        jsonObject(
-          variables.map(({ name, value }) => [name, nodeToJson(value, style, `${inner}  `)]),
-          style,
-          inner,
-        ),
-      ],
-      ['services', dataToJson(host.services.map(serviceData), style, inner)],
-    ],
-    style,
-    indent,
-  );
+  return {
+    name: host.host.name,
+    tags: host.tags.map((tag) => tag.name),
+    transport: transport && valuesData(transport),
+    vars: valuesData(displayVariables(host)),
+    services: host.services.map(serviceData),
+  };
+}
+
+function valuesData(values: readonly { readonly name: string; readonly value: Node }[]): Data {
+  return new Map(values.map(({ name, value }) => [name, { special: value }]));
 }
 
 function serviceData({ service, tagService }: Assignment): Data {

@@ -1,5 +1,5 @@
 /**
- * Converts JSON to readable YAML: block style, no anchors, and block scalars for multi-line
+ * Writes a value as readable YAML: block style, no anchors, and block scalars for multi-line
  * strings. A string is unquoted only if both Ansible and YAML 1.2 read it back unchanged. Numbers
  * keep every digit.
  */
@@ -7,13 +7,21 @@ import type { Scalar } from 'yaml';
 import { loadYaml } from '../lazy-yaml.js';
 import { plainType } from '../read/plain-scalars.js';
 
-/** The YAML text of `json`, with a final newline. */
-export function jsonToYaml(json: string): string {
-  const { isScalar, isCollection, parseDocument, visit } = loadYaml();
-  const document = parseDocument(json, {
-    intAsBigInt: true,
-    strict: false,
-    uniqueKeys: false,
+export type YamlValue =
+  | string
+  | number
+  | bigint
+  | boolean
+  | null
+  | FloatLiteral
+  | readonly YamlValue[]
+  | ReadonlyMap<string, YamlValue>;
+
+/** The YAML text of a value, with a final newline. */
+export function writeYaml(value: YamlValue): string {
+  const { Document, isScalar, isCollection, visit } = loadYaml();
+  const document = new Document(value, {
+    aliasDuplicateObjects: false,
     customTags: (tags) => [
       ...tags.filter((tag) => typeof tag === 'string' || !tag.tag.endsWith(':float')),
       floatTag,
@@ -42,8 +50,8 @@ function escapeOf(character: string): string {
   return code < 0x10000 ? `\\u${digits.padStart(4, '0')}` : `\\U${digits.padStart(8, '0')}`;
 }
 
-/** A float's original digits, with the decimal point that Ansible needs to recognize it. */
-class FloatLiteral {
+/** The digits of a float. */
+export class FloatLiteral {
   constructor(readonly text: string) {}
 }
 
@@ -52,9 +60,12 @@ const floatTag = {
   default: true,
   identify: (value: unknown): boolean => value instanceof FloatLiteral,
   test: /^-?[0-9]+(?:\.[0-9]+)?(?:e[-+][0-9]+)?$/,
-  resolve: (text: string): FloatLiteral =>
-    new FloatLiteral(text.includes('.') ? text : text.replace('e', '.0e')),
-  stringify: ({ value }: Scalar): string => (value as FloatLiteral).text,
+  resolve: (text: string): FloatLiteral => new FloatLiteral(text),
+  stringify({ value }: Scalar): string {
+    const { text } = value as FloatLiteral;
+    // Ansible needs the decimal point to recognize a float.
+    return text.includes('.') ? text : text.replace('e', '.0e');
+  },
 };
 
 function styleOf(text: string): Scalar.Type {

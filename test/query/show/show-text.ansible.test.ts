@@ -7,10 +7,11 @@ import { expect } from 'chai';
 import fc from 'fast-check';
 import { nodeToJson } from '../../../src/model/json.js';
 import { parseDocument } from '../../../src/syntax/read/parse.js';
-import { jsonToYaml } from '../../../src/syntax/format/write-yaml.js';
+import { dataToYaml } from '../../../src/query/show/data-to-yaml.js';
 import { ansibleVersions, temporaryFolder } from '../../support/ansible.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { fixtureFolder, readRequest, systemIn } from '../../support/golden.js';
+import { readJson } from '../../../src/syntax/read/json.js';
 
 /** Parses YAML with our parser, and formats it as JSON in the style of `show`. */
 function readBack(text: string): string {
@@ -121,8 +122,12 @@ describe('show --format yaml', () => {
             (raw) => `\\u${raw.charCodeAt(0).toString(16).padStart(4, '0')}`,
           ),
         );
-        expect(readBack(jsonToYaml(roundTripped))).to.equal(roundTripped);
-        if (pairs.length < 200) pairs.push([roundTripped, jsonToYaml(roundTripped)]);
+        const read = readJson({ path: '', name: '', text: roundTripped });
+        const yaml = dataToYaml({
+          special: 'root' in read ? read.root : expect.fail(roundTripped),
+        });
+        expect(readBack(yaml)).to.equal(roundTripped);
+        if (pairs.length < 200) pairs.push([roundTripped, yaml]);
       }),
     );
   });
