@@ -33,6 +33,7 @@ import type { Span } from './source/source.js';
 import { runSteps, type Steps } from './collections/steps.js';
 import { addSourceHosts } from './host-sources/add-source-hosts.js';
 import type { HostSources, SnapshotOptions } from './model/host-source.js';
+import { findOmittedFromGroups } from './ansible/group-variables.js';
 
 /** An inventory that was loaded and checked. */
 export interface LoadedInventory {
@@ -312,6 +313,7 @@ const commentsOf = /* @__PURE__ */ oncePerObject(findIgnoreComments);
 
 function* withWarnings(resolution: Resolution, selection: Selection): Steps<Resolution> {
   const { documents, files } = resolution.loaded.workspace;
+  const { ansible } = resolution.loaded.inventory;
   const selectsAllHosts = selection.hosts.length + selection.tags.length === 0;
   const blanks = documents.flatMap(oddBlanksOf);
   const readings = documents.flatMap(readingsOf);
@@ -320,6 +322,9 @@ function* withWarnings(resolution: Resolution, selection: Selection): Steps<Reso
     ...readings,
     ...blanks.map(warnOfOddBlank),
     ...documents.flatMap(findMergeOverlaps),
+    ...(resolution.valid && ansible.groupVariables
+      ? findOmittedFromGroups(resolution.resolved)
+      : []),
     ...documents.flatMap(checkVaultValues),
     ...findSimilarVariables(files, resolution.loaded.declarations?.variables),
     ...(selectsAllHosts && resolution.valid ? findIdleMarkers(files, resolution.resolved) : []),

@@ -11,15 +11,16 @@ import { definitionVariables } from '../model/definition-variable.js';
 import { serviceGroup, tagGroup } from '../model/safe-name.js';
 import type { ResolvedInventory } from '../resolve/resolve.js';
 import { byCodePoint } from '../collections/order.js';
+import { oncePerObject } from '../collections/memo.js';
 
 export interface Group {
   readonly name: string;
   /** Host names in file order. */
   readonly hosts: string[];
-  /** Child groups, in code point order. */
+  /** Child groups, in the order of `child_order`. */
   readonly children: readonly string[];
   readonly vars: Readonly<Record<string, Data>> | undefined;
-  /** For a carrier group, its variables as they are printed. */
+  /** The variables that it carries for hosts, as they are printed. */
   readonly entries?: readonly string[];
 }
 
@@ -36,7 +37,10 @@ export function buildGroups({
     tags.set(tag, {
       name,
       hosts: [],
-      children: sortedNames(children.get(tag), expressionGroups.get(name)?.children.keys()),
+      children: orderChildren(inventory, [
+        ...(children.get(tag) ?? []),
+        ...(expressionGroups.get(name)?.children.keys() ?? []),
+      ]),
       vars: undefined,
     });
   }
@@ -65,7 +69,7 @@ export function buildGroups({
   const constructedGroups = constructed.map((group): Group => ({
     name: group.name,
     hosts: [...group.hosts.keys()],
-    children: sortedNames(group.children.keys()),
+    children: orderChildren(inventory, [...group.children.keys()]),
     vars: undefined,
   }));
   return [...tags.values(), ...present, ...constructedGroups, ungrouped].sort((a, b) =>
@@ -74,18 +78,34 @@ export function buildGroups({
 }
 
 /** The group `all`: every host, and every group without a parent. */
-export function groupOfAll({ hosts }: ResolvedInventory, groups: readonly Group[]): Group {
+export function groupOfAll(
+  { hosts, inventory }: ResolvedInventory,
+  groups: readonly Group[],
+): Group {
   const nested = new Set(groups.flatMap((group) => group.children));
   return {
     name: 'all',
     hosts: hosts.map(({ host }) => host.name),
-    children: groups.map((group) => group.name).filter((name) => !nested.has(name)),
+    children: orderChildren(
+      inventory,
+      groups.map((group) => group.name).filter((name) => !nested.has(name)),
+    ),
     vars: undefined,
   };
 }
 
-function sortedNames(...names: readonly (Iterable<string> | undefined)[]): readonly string[] {
-  return names.flatMap((name) => [...(name ?? [])]).sort(byCodePoint);
+const tagPositions = /* @__PURE__ */ oncePerObject(
+  ({ tags, ansible }: Inventory) =>
+    new Map([...tags.keys()].map((tag, position) => [tagGroup(tag, ansible), position])),
+);
+
+/** With `child_order: written`, the groups of tags come first, in the order of their definitions. */
+function orderChildren(inventory: Inventory, names: string[]): readonly string[] {
+  names.sort(byCodePoint);
+  if (inventory.ansible.childOrder === 'alphabetical') return names;
+  const positions = tagPositions(inventory);
+  const locate = (name: string): number => positions.get(name) ?? positions.size;
+  return names.sort((left, right) => locate(left) - locate(right));
 }
 
 /** Maps each tag to its child groups, one for each tag that includes it. */

@@ -15,6 +15,7 @@ import { byCodePoint } from '../collections/order.js';
 import { buildGroups, groupOfAll, type Group } from './groups.js';
 import { carriersOf, onlyKnown } from './host-carriers.js';
 import { entriesWriter, hostVariablesWriter } from './host-variables.js';
+import { withGroupVariables } from './group-variables.js';
 
 /** Indentation by 4 spaces, or everything on one line. */
 function styleFor(compact: boolean): JsonStyle {
@@ -71,7 +72,13 @@ export function planList(resolvedInventory: ResolvedInventory, style: JsonStyle)
       ? withCarriers(resolved, ownGroups, style)
       : { carriers: [], ownEntries: undefined };
   const groups = [...ownGroups, ...carriers].sort(byName);
-  return { resolved, groups: [...groups, groupOfAll(resolved, groups)].sort(byName), ownEntries };
+  const withAll = [...groups, groupOfAll(resolved, groups)].sort(byName);
+  const carriesVariables = resolved.inventory.ansible.groupVariables !== undefined;
+  return {
+    resolved,
+    groups: carriesVariables ? withGroupVariables(resolved, withAll, style) : withAll,
+    ownEntries,
+  };
 }
 
 function byName(left: Group, right: Group): number {

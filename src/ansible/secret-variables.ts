@@ -33,7 +33,8 @@ function byName(left: ComposedVariable, right: ComposedVariable): number {
   return byCodePoint(left.name, right.name);
 }
 
-function variablesIn(node: Node): readonly ComposedVariable[] {
+/** The secret variables that the strings in a value refer to. */
+export function variablesIn(node: Node): readonly ComposedVariable[] {
   if (node.kind === 'string')
     return Array.from(node.variables ?? [], ([name, value]) => ({ name, value }));
   if (node.kind === 'map') return node.entries.flatMap(({ value }) => variablesIn(value));

@@ -24,7 +24,7 @@ import { pathFrom } from '../source/path-from.js';
 import { pathText } from '../text/path-text.js';
 import { spanOf, type Span } from '../source/source.js';
 import { mayBecomeTemplate } from '@inventory-script/jinja/template-markers';
-import { withSecretVariables } from './secret-variables.js';
+import { variablesIn, withSecretVariables } from './secret-variables.js';
 
 /** An unknown value at the path where a host would have it. */
 interface Gap {
@@ -51,6 +51,15 @@ export function knownForAnsible(resolved: ResolvedInventory): ResolvedInventory 
       withSecretVariables(knownHost(host, knownPartOf, gapsOf, resolved.inventory)),
     ),
   };
+}
+
+/** Like `knownForAnsible`, for the variables of a group. */
+export function knownValues(values: ReadonlyMap<string, Node>): ReadonlyMap<string, Node> {
+  const secrets = [...values.values()].flatMap(variablesIn);
+  return new Map([
+    ...[...values].map(([name, value]) => [name, forAnsible(splitValue(value))] as const),
+    ...secrets.map(({ name, value }) => [name, value] as const),
+  ]);
 }
 
 /** One error for each unknown value, as `unknown: error` requires. */

@@ -151,3 +151,21 @@ function collision(group: GroupClaim, otherDefinition: Name, label: string): Dia
     },
   );
 }
+
+/** The variables of a tag's group would compete with those of carrier groups, and could win. */
+export function checkGroupVariables({
+  groupVariables,
+  variables,
+}: Inventory['ansible']): Diagnostic[] {
+  if (groupVariables === undefined || variables === 'hosts') return [];
+  return [
+    diagnostic(
+      'check/group-variables',
+      groupVariables,
+      '`group_variables` cannot be combined with `variables: groups`',
+      {
+        help: 'remove one of them: the variables of a tag could override the merged values on other groups',
+      },
+    ),
+  ];
+}

@@ -9,7 +9,7 @@ import type { Document } from '../syntax/node.js';
 import type { TypeScope } from '../types/parse-text.js';
 import { combineDefinitions } from '../model/combine-definitions.js';
 import { checkExpressions } from './expressions.js';
-import { checkGroupNames } from './groups.js';
+import { checkGroupNames, checkGroupVariables } from './groups.js';
 import { checkDefaultTags, checkHostTags } from './hosts.js';
 import { checkJumpHosts } from './jump-hosts.js';
 import { checkMarkerPlacement } from './markers.js';
@@ -92,6 +92,7 @@ export function checkWorkspace({
     ...checkVariableNames(files),
     ...documents.flatMap(checkMarkerPlacement),
     ...checkGroupNames(inventory),
+    ...checkGroupVariables(inventory.ansible),
     ...checkExpressions(inventory.ansible),
     ...(declared?.diagnostics ?? []),
     ...checkState(files[0]),

@@ -149,6 +149,7 @@ export const codes = {
   'check/repeated-tag': error,
   'check/unknown-service': error,
   'check/include-cycle': error,
+  'check/group-variables': error,
   'check/include-order': warning,
   'check/service-file': error,
   'check/empty-service': error,
@@ -211,6 +212,7 @@ export const codes = {
 
   'lint/unused-tag': hint,
   'lint/unused-service': hint,
+  'lint/missing-template': warning,
   'lint/unused-secret-source': hint,
   'lint/unused-type': hint,
   'lint/unused-export': hint,
@@ -238,6 +240,7 @@ export const codes = {
   'ansible/name-clash': warning,
   'ansible/no-match': warning,
   'ansible/carrier-match': warning,
+  'ansible/not-on-group': warning,
   'ansible/unread-vars-file': warning,
   'ansible/vars-file-type': warning,
 
@@ -264,6 +267,7 @@ export const codes = {
   'import/replaced-map': warning,
   'import/unused-vars-file': warning,
   'import/printed-differently': warning,
+  'import/play-differs': warning,
   'import/host-order': warning,
   'import/ansible-warning': warning,
   'import/no-hostvars': warning,

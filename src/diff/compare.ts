@@ -6,6 +6,7 @@
 import type { ResolvedHost } from '../resolve/resolve.js';
 import { compareExports, type ExportUse } from './exports.js';
 import { exposedSides } from './exposed-sides.js';
+import { compareChildOrder, compareGroupVariables } from './group-settings.js';
 import { compareGroups, compareOptions } from './groups.js';
 import { hidePlainText } from './hide-plain-text.js';
 import { matchHosts, movedHosts, type HostMatches } from './match-hosts.js';
@@ -29,6 +30,8 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
     ...compareHosts(matches, old),
     ...compareTags(old, current, pairs, renames),
     ...compareGroups(old, current, pairs, renames),
+    ...compareChildOrder(old, current, renames),
+    ...compareGroupVariables(old, current, renames, variables.changes),
     ...compareServices(old, current, pairs, renames),
     ...compareSecretSources(old, current),
     ...compareExports(old, current, uses),

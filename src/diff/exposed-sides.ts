@@ -4,7 +4,7 @@
  * value, is on both sides.
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
-import type { Inventory, Transport } from '../model/inventory.js';
+import type { Config, Inventory, Transport } from '../model/inventory.js';
 import { safeName } from '../model/safe-name.js';
 import { serviceFiles } from '../model/service-files.js';
 import { isRedacted, isSensitive } from '../secrecy/secrecy.js';
@@ -13,6 +13,7 @@ import { memo } from '../collections/memo.js';
 import type { Side, SideKey } from './model.js';
 import type { Difference } from './node-differences.js';
 import { listAllFiles } from '../resolve/host-files.js';
+import { pathFrom } from '../source/path-from.js';
 
 /** A secret, or a word in a template, which may be the name of one. Must not be printed. */
 interface Candidate {
@@ -87,7 +88,11 @@ function secretTest(candidates: readonly Candidate[]): (candidate: Candidate) =>
   return ({ word }) => names.has(word);
 }
 
-function candidatesOf({ resolved: { inventory, hosts }, exports }: Side): readonly Candidate[] {
+function candidatesOf({
+  resolved: { inventory, hosts },
+  exports,
+  templates,
+}: Side): readonly Candidate[] {
   const candidates: Candidate[] = [];
   const addSecret = (path: string): void => {
     candidates.push({ variable: '', path, identity: path });
@@ -114,10 +119,15 @@ function candidatesOf({ resolved: { inventory, hosts }, exports }: Side): readon
     for (const { keys, config } of serviceFiles(components)) {
       const path = [`service ${name}`, ...keys].join('\n');
       if (config.sensitive) addSecret(path);
-      else
-        collectTemplate(config.template?.inline?.value ?? '', { variable: '', path }, candidates);
+      else collectTemplate(readTemplate(config, templates), { variable: '', path }, candidates);
     }
   return candidates;
+}
+
+function readTemplate({ template }: Config, templates: Side['templates']): string {
+  const file = template?.file;
+  const content = file && templates?.get(pathFrom(file.span.source, file.value));
+  return template?.inline?.value ?? content?.source.text ?? '';
 }
 
 type NamedLayer = readonly [name: string, entries: readonly Entry[]];

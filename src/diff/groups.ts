@@ -164,7 +164,7 @@ function compareChildren(
   ];
 }
 
-/** Options that rename, add or remove all groups of a kind. */
+/** Options that rename, add, remove or change all groups of a kind. */
 export function compareOptions(old: Side, current: Side): Change[] {
   if (old.documents.length === 0 || current.documents.length === 0) return [];
   const change = (
@@ -195,6 +195,8 @@ export function compareOptions(old: Side, current: Side): Change[] {
   return [
     ...change('group_names', ({ groupNames }) => groupNames),
     ...change('variable_names', ({ variableNames }) => variableNames),
+    ...change('group_variables', ({ groupVariables }) => groupVariables !== undefined),
+    ...change('child_order', ({ childOrder }) => childOrder),
     ...change('service_groups', ({ serviceGroups }) => serviceGroups),
   ];
 }

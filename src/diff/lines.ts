@@ -154,6 +154,7 @@ function blockOf(change: Change): Block {
   const hostsText = hosts === undefined ? '' : affectedHostsText(subject, hosts);
   return [
     ...valueLines(change, title, hostsText),
+    ...effectLines(change),
     ...originLines(change),
     ...consumerLines(change),
   ];
@@ -270,6 +271,12 @@ function partLines({ unit, counts: [before, after], removed, added }: PartDiffer
       `  ${rest === 0 ? '' : `and ${rest} more; `}${before === after ? `of ${before} ${unit}` : `${before} → ${after} ${unit}`}`,
     ]),
   ];
+}
+
+function effectLines({ effects }: Change): Block {
+  return Object.entries(effects ?? {})
+    .filter(([, units]) => units.length > 0)
+    .map(([verb, units]) => line(' ', [`  ${verb} ${units.join(', ')}`]));
 }
 
 /** Lines that show where the new value of an upstream export comes from. */

@@ -6,7 +6,7 @@
 import type { Layer } from '../query/explain/layers.js';
 import type { ResolvedInventory } from '../resolve/resolve.js';
 import type { Document } from '../syntax/node.js';
-import type { Span } from '../source/source.js';
+import type { Source, Span } from '../source/source.js';
 import type { ExportOrigin } from '../upstream/export-origins.js';
 import type { OwnExport } from '../upstream/own-exports.js';
 import type { ReferenceUse } from '../upstream/upstreams.js';
@@ -22,6 +22,13 @@ export interface Side {
   readonly uses: readonly ReferenceUse[];
   /** The folder of the entry file. Paths are compared relative to it. */
   readonly folder: string;
+  /** The template files of its services that can be read, by absolute path. */
+  readonly templates?: ReadonlyMap<string, TemplateFile>;
+}
+
+export interface TemplateFile {
+  readonly source: Source;
+  readonly bytes: Uint8Array;
 }
 
 export type SideKey = 'old' | 'new';
@@ -125,6 +132,8 @@ export interface Change {
    * include it.
    */
   readonly tags?: readonly string[] | undefined;
+  /** For a template: the units that restart or reload when its file is rewritten. */
+  readonly effects?: Readonly<Record<'restarts' | 'reloads', readonly string[]>> | undefined;
   /** For a value of an upstream: where the newer value comes from. */
   readonly origins?: readonly ExportOrigin[] | undefined;
   /** For an export that existed before: the references to it, if they were looked up. */

@@ -75,6 +75,7 @@ export function changeJson(
     hosts,
     cause,
     tags,
+    effects,
     origins,
     consumers,
   }: Change,
@@ -89,6 +90,8 @@ export function changeJson(
     ...optional('new', current, aspectJson),
     ...optional('cause', cause, causeJson),
     ...optional('tags', tags, JSON.stringify),
+    ...optional('restarts', effects?.restarts, JSON.stringify),
+    ...optional('reloads', effects?.reloads, JSON.stringify),
     ...optional('upstreams', origins, (items) => JSON.stringify(items.map(originData))),
     ...optional(
       'consumers',

@@ -23,6 +23,7 @@ import {
 import { spanAtKeys } from './span-at-keys.js';
 import { samePath } from './same-path.js';
 import { displayData, displayJson, redactedDisplay, displayText } from './display.js';
+import { compareTemplates, findUnitEffects } from './templates.js';
 
 export function compareServices(
   old: Side,
@@ -42,16 +43,23 @@ function compareDefinitions(old: Side, current: Side): Change[] {
     const changes = [
       ...compareOrder(oldService, newService),
       ...compareComponents(old, current, oldService, newService),
+      ...compareTemplates(old, current, oldService, newService),
     ];
-    const hosts =
-      changes.length === 0
-        ? []
-        : namesOf(
-            current.resolved.hosts.filter(({ services }) =>
-              services.some(({ service }) => service === newService),
-            ),
-          );
-    return changes.map((change) => ({ ...change, hosts }));
+    if (changes.length === 0) return [];
+    const findHosts = (states: readonly string[]): readonly string[] =>
+      namesOf(
+        current.resolved.hosts.filter(({ services }) =>
+          services.some(
+            ({ service, tagService }) =>
+              service === newService && states.includes(tagService.state),
+          ),
+        ),
+      );
+    const [hosts, present] = [findHosts(['present', 'absent']), findHosts(['present'])];
+    return changes.map((change) => {
+      const effects = findUnitEffects(newService.components, change.keys);
+      return effects === undefined ? { ...change, hosts } : { ...change, hosts: present, effects };
+    });
   });
 }
 

@@ -24,6 +24,8 @@ import { markSecrets } from '../types/sensitive-fields.js';
 import type { OwnExport } from '../upstream/own-exports.js';
 import { readPlaySettings } from '../vars-files/play-settings.js';
 import { viewAsPlayDecrypted, type PlayOptions } from '../vars-files/play-view.js';
+import { buildAnsible } from '../model/build-ansible.js';
+import { readTemplates } from './templates.js';
 
 /** The origin of a side. */
 export interface SideOrigin {
@@ -123,6 +125,7 @@ export async function loadSide(
       exports: applied.exports,
       uses: upstreams?.uses ?? [],
       folder: dirname(path),
+      templates: await readFully(tree, () => readTemplates(files, listed.inventory)),
     },
     diagnostics:
       tree === undefined
@@ -206,19 +209,6 @@ function emptySource(path: string): Source {
 
 /** A side without an inventory. */
 function emptySide(target: string): Side {
-  const ansible = {
-    serviceGroups: true,
-    cache: undefined,
-    strict: false,
-    compose: [],
-    groups: [],
-    keyedGroups: [],
-    leadingSeparator: true,
-    groupNames: 'safe' as const,
-    variables: 'hosts' as const,
-    variableNames: 'safe' as const,
-    unknown: 'undef' as const,
-  };
   const inventory = {
     path: target,
     vars: [],
@@ -228,7 +218,7 @@ function emptySide(target: string): Side {
     secretSources: new Map(),
     upstreams: [],
     exports: [],
-    ansible,
+    ansible: buildAnsible(undefined),
   };
   return {
     resolved: { inventory, hosts: [], names: [], groups: new Map(), effective: new Set() },

@@ -8,6 +8,7 @@ import { dirname, join, resolve } from 'node:path';
 import { readBytes } from '../platform/read-bytes.js';
 import type { System } from '../platform/system.js';
 import { inventoryNames } from '../text/inventory-names.js';
+import { findConfiguredInventories } from './configured-sources.js';
 
 export interface FindRequest {
   /** FILE or `-i FILE`, if specified. */
@@ -36,6 +37,7 @@ export type NotFound =
       readonly namedBy: string | undefined;
     }
   | { readonly cause: 'ambiguous'; readonly folder: string }
+  | { readonly cause: 'several-configured'; readonly paths: readonly string[] }
   | { readonly cause: 'nothing-named'; readonly folders: ReadonlyMap<string, string> };
 
 /** The environment variable that names the inventory. */
@@ -53,7 +55,9 @@ export function findInventory(
     const located = lookIn(system, folder);
     if (located !== undefined) return located;
   }
-  return { cause: 'nothing-named', folders };
+  const [path, ...others] = findConfiguredInventories(system);
+  if (path === undefined) return { cause: 'nothing-named', folders };
+  return others.length === 0 ? { path } : { cause: 'several-configured', paths: [path, ...others] };
 }
 
 /** A file, or a folder with an inventory, specified on the command line or by `namedBy`. */

@@ -7,6 +7,7 @@ import { positionAt } from '../source/position.js';
 import type { Node } from '../syntax/node.js';
 import { readVarsFile } from '../vars-files/read-vars-file.js';
 import type { VarsFolder } from '../vars-files/vars-folder.js';
+import { readBytes } from '../platform/read-bytes.js';
 
 /** A variable in a file. */
 export interface VarsEntry {
@@ -32,9 +33,9 @@ export function listVarsEntries(system: System, folder: VarsFolder | undefined):
   const unreadable: string[] = [];
   const listFile = (owner: string, path: string): readonly VarsEntry[] => {
     const { vars, unread } = readVarsFile(system, { kind: folder.kind, owner, path });
-    const read = unread && system.readFile(path);
-    if (read !== undefined && 'failure' in read)
-      unreadable.push(`cannot read \`${vars.source.name}\`: ${read.detail}`);
+    const read = unread && readBytes(system, path);
+    if (read?.ok === false)
+      unreadable.push(`cannot read \`${vars.source.name}\`: ${read.error.detail}`);
     return vars.entries.map(({ key, value, source, start }) => ({
       name: key,
       value,

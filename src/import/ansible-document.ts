@@ -37,6 +37,29 @@ export interface AnsibleInventory {
   readonly hostVars: ReadonlyMap<string, Variables>;
   /** Host → all its variables. */
   readonly final: ReadonlyMap<string, Variables>;
+  /** Set only for a conversion. */
+  readonly plays?: PlayFacts | undefined;
+}
+
+/** What only a play would notice about an inventory. */
+export interface PlayFacts {
+  /** Group → its hosts in the order of a play. A group with grandchildren has only its direct hosts. */
+  readonly members: ReadonlyMap<string, readonly string[]>;
+  /** Group → the variables of a new host in it; `implicitHost` → those of `localhost`, unless it is listed. */
+  readonly added: ReadonlyMap<string, Variables>;
+}
+
+/** No group has this name. */
+export const implicitHost = '';
+
+export function parsePlayFacts(text: string | undefined): PlayFacts | undefined {
+  const document = parseAnsibleDocument(text);
+  if (document === undefined) return undefined;
+  const groups = [...document.groups.values()].filter(({ hosts }) => hosts.length > 1);
+  return {
+    members: new Map(groups.map(({ name, hosts }) => [name, hosts])),
+    added: document.hostvars,
+  };
 }
 
 export const noVariables: Variables = new Map();
@@ -44,8 +67,8 @@ export const noVariables: Variables = new Map();
 /** Reads a document; `all` and `ungrouped` are always among its groups. Undefined if the text is not JSON. */
 export function parseAnsibleDocument(text: string | undefined): AnsibleDocument | undefined {
   const json = readExactJson(printed(text ?? ''));
-  if ('fault' in json) return undefined;
-  const { root } = json;
+  if (!json.ok) return undefined;
+  const root = json.value;
   const groups = new Map<string, AnsibleGroup>();
   const groupVars = new Map<string, Variables>();
   for (const { key: name, value } of entriesOf(root)) {
@@ -105,18 +128,19 @@ export function variablesOf(
 }
 
 /**
- * Returns a copy with `change` applied to the group variables, host variables and merged variables.
+ * Returns a copy with `change` applied to all variables.
  */
 export function withVariables(
   inventory: AnsibleInventory,
   change: (owners: ReadonlyMap<string, Variables>) => ReadonlyMap<string, Variables>,
 ): AnsibleInventory {
-  const { groupVars, hostVars, final } = inventory;
+  const { groupVars, hostVars, final, plays } = inventory;
   return {
     ...inventory,
     groupVars: change(groupVars),
     hostVars: change(hostVars),
     final: change(final),
+    plays: plays && { ...plays, added: change(plays.added) },
   };
 }
 

@@ -15,10 +15,10 @@ import { ownersOf, variablesOf } from './ansible-document.js';
 import { ownVariable } from './compare.js';
 import type { Sources } from './read-sources.js';
 import { spanIn } from './source-spans.js';
+import { isTagName } from './tag-name.js';
 
 /** Every reader of this format rejects values that are nested more deeply than this. */
 const maxDepth = 95;
-const tagName = /^[A-Za-z0-9][A-Za-z0-9_-]*(?:\.[A-Za-z0-9_-]+)*$/;
 const reservedNames = new Set(['all', 'ungrouped', '_meta']);
 
 /** Returns all problems: first in groups, then in hosts, variable names and values. */
@@ -40,7 +40,7 @@ function checkGroups(sources: Sources): Diagnostic[] {
         ),
       ];
     if (reservedNames.has(name)) return [];
-    if (!tagName.test(name))
+    if (!isTagName(name))
       return [
         nameFault(
           span,

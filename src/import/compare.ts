@@ -3,7 +3,7 @@
  * and groups, and each group's children. Ignores only what this format adds or cannot preserve:
  * - its own `inventory_*` variables and groups;
  * - the children of `all`, which follow from the other groups;
- * - the order of hosts in a group.
+ * - the order of hosts and of keys, which `play-proof.ts` compares.
  */
 import { carrierPrefix } from '../ansible/carriers.js';
 import { textOf } from '../model/read.js';

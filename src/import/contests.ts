@@ -6,10 +6,10 @@
  */
 import type { Node } from '../syntax/node.js';
 import { overlay, settle, type OverlayListener } from '../resolve/overlay.js';
-import { identical } from '../resolve/unify.js';
 import { memo } from '../collections/memo.js';
 import { noVariables, type AnsibleInventory } from './ansible-document.js';
 import type { GroupTree, GroupCombination, RankedGroup } from './group-tree.js';
+import { isSameInOrder } from './key-order.js';
 
 /** A group's value of the variable. */
 export interface GroupValue {
@@ -120,10 +120,12 @@ function winnersOf(
     );
     if (result !== undefined && isSame(settle(result), target)) return layers;
   }
-  const winner = candidates.findLast(({ value }) => identical(value, target));
+  const winner = candidates.findLast(({ value }) => isSameInOrder(value, target));
   return winner === undefined ? [] : [winner];
 }
 
 function isSame(left: Node | undefined, right: Node | undefined): boolean {
-  return left === right || (left !== undefined && right !== undefined && identical(left, right));
+  return (
+    left === right || (left !== undefined && right !== undefined && isSameInOrder(left, right))
+  );
 }

@@ -10,13 +10,14 @@ import type { AnsibleDocument, Variables } from './ansible-document.js';
 export interface DistinctValues {
   /** Host → its variables, omitting values already seen on an earlier host. */
   readonly hostvars: ReadonlyMap<string, Variables>;
-  /** The output of an inventory script with all groups and hosts, but only these variables. */
+  /** The output of an inventory script with all groups and hosts, in which hosts have only these variables. */
   readonly json: string;
 }
 
-/** The groups of `document` must not have variables. */
 export function distinctValues(document: AnsibleDocument): DistinctValues {
   const style = { unit: '', redact: false, markTemplates: false };
+  const printPair = ([name, value]: readonly [string, Node]): string =>
+    `${JSON.stringify(name)}:${nodeToJson(value, style, '')}`;
   const earlierPairs = new Set<string>();
   const hostvars = new Map<string, Variables>();
   const hosts: string[] = [];
@@ -24,7 +25,7 @@ export function distinctValues(document: AnsibleDocument): DistinctValues {
     const distinct = new Map<string, Node>();
     const pairs: string[] = [];
     for (const [name, value] of variables) {
-      const pair = `${JSON.stringify(name)}:${nodeToJson(value, style, '')}`;
+      const pair = printPair([name, value]);
       if (earlierPairs.has(pair)) continue;
       earlierPairs.add(pair);
       pairs.push(pair);
@@ -33,8 +34,9 @@ export function distinctValues(document: AnsibleDocument): DistinctValues {
     hostvars.set(host, distinct);
     hosts.push(`${JSON.stringify(host)}:{${pairs.join()}}`);
   }
-  const groups = [...document.groups.values()].map(
-    ({ name, ...members }) => `${JSON.stringify(name)}:${JSON.stringify(members)}`,
-  );
+  const groups = [...document.groups.values()].map(({ name, hosts: members, children }) => {
+    const vars = [...(document.groupVars.get(name) ?? [])].map(printPair).join();
+    return `${JSON.stringify(name)}:{"hosts":${JSON.stringify(members)},"children":${JSON.stringify(children)},"vars":{${vars}}}`;
+  });
   return { hostvars, json: `{"_meta":{"hostvars":{${hosts.join()}}},${groups.join()}}` };
 }

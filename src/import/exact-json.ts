@@ -2,9 +2,10 @@
  * Reads Ansible's JSON output without loss: integers keep every digit, `1.0` stays a float. All
  * values get the same location, because they do not come from a file.
  */
-import { readPythonJson, type JsonRead } from '../syntax/read/json.js';
+import { readPythonJson, type JsonFault } from '../syntax/read/json.js';
 import { findEntry, type MapNode, type Node } from '../syntax/node.js';
 import type { Source, Span } from '../source/source.js';
+import { fail, ok, type Result } from '../collections/result.js';
 
 /** The placeholder location for values that do not come from a file. */
 export const nowhere: Span = {
@@ -19,8 +20,9 @@ export function printed(text: string): Source {
 }
 
 /** Parses JSON, or returns the reason why it cannot be parsed. */
-export function readExactJson(source: Source): JsonRead {
-  return readPythonJson(source, nowhere);
+export function readExactJson(source: Source): Result<Node, JsonFault> {
+  const read = readPythonJson(source, nowhere);
+  return 'root' in read ? ok(read.root) : fail(read.fault);
 }
 
 /** Whether the node is NaN or infinite, which JSON cannot represent. */

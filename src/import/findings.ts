@@ -30,13 +30,6 @@ export function findingsOf(plan: Plan, sources: Sources): Outcome<readonly Omiss
       ...losers.diagnostics,
       ...movedVariables(plan, sources),
       ...replacedMaps(plan, sources),
-      ...plan.reorderedGroups.map((name) =>
-        diagnostic(
-          'import/host-order',
-          groupSpan(sources, { name }),
-          `the order of the hosts in group \`${name}\` changes: no single order fits all groups`,
-        ),
-      ),
     ],
   };
 }

@@ -4,10 +4,10 @@
  * compared with the sources twice: as this program resolves it, and as Ansible reads it. Does not
  * write to the user's files.
  */
-import { hasErrors, type Diagnostic } from '../diagnostics/diagnostic.js';
+import { hasErrors, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
 import { safeName } from '../model/safe-name.js';
 import type { System } from '../platform/system.js';
-import { withVariables, type AnsibleInventory } from './ansible-document.js';
+import { parsePlayFacts, withVariables, type AnsibleInventory } from './ansible-document.js';
 import { withAnsible, type AnsibleSession } from './ansible/session.js';
 import { checkRepresentable } from './check-representable.js';
 import { findDrift } from './drift.js';
@@ -18,8 +18,16 @@ import type { Omission } from './omission.js';
 import { overwrittenValues, printedDifferently } from './overwritten.js';
 import { planImport, type Plan } from './plan.js';
 import { proveEqual, type Proof } from './proof.js';
-import { readSources, type SourcesRequest } from './read-sources.js';
+import { readSources, type Sources, type SourcesRequest } from './read-sources.js';
 import { writeInventory, type WrittenInventory } from './write/write-inventory.js';
+import type { Inventory } from '../model/inventory.js';
+import { loadInventory } from '../pipeline.js';
+import {
+  findEncryptedAgain,
+  findLostOverrides,
+  findMovedPaths,
+  findUnreadPlaybookVars,
+} from './play-caveats.js';
 
 export interface ImportRequest extends SourcesRequest {
   /**
@@ -27,6 +35,8 @@ export interface ImportRequest extends SourcesRequest {
    * being converted.
    */
   readonly check: string | undefined;
+  /** The path that the result will have, if it is known. */
+  readonly output: string | undefined;
   readonly allowDecrypted: boolean;
   readonly dropLosing: boolean;
   readonly split: boolean;
@@ -38,6 +48,8 @@ export interface ImportResult {
   /** Absent if there is nothing to write. */
   readonly inventory?: WrittenInventory | undefined;
   readonly plan?: Plan;
+  /** The tags for groups that only a play creates. */
+  readonly playGroups?: readonly string[];
   readonly isEqual: boolean;
   readonly hosts: number;
   readonly tags: number;
@@ -47,6 +59,13 @@ export interface ImportResult {
   readonly diagnostics: readonly Diagnostic[];
   /** The files and folders that the result was derived from. */
   readonly origin: ImportOrigin;
+}
+
+/** Counts the warnings about what a play may see differently. */
+export function countCaveats({ diagnostics }: Pick<ImportResult, 'diagnostics'>): number {
+  return diagnostics.filter(
+    ({ code }) => code === 'import/play-differs' || code === 'import/host-order',
+  ).length;
 }
 
 /** The result of an import that stops with these errors. */
@@ -68,7 +87,7 @@ export async function importInventory(
   request: ImportRequest,
 ): Promise<ImportResult> {
   const result = await withAnsible(system, (session) => importWith(system, session, request));
-  return 'isEqual' in result ? result : failedImport(result.diagnostics);
+  return result.ok ? result.value : failedImport([result.error]);
 }
 
 async function importWith(
@@ -76,9 +95,9 @@ async function importWith(
   session: AnsibleSession,
   request: ImportRequest,
 ): Promise<ImportResult> {
-  const reading = await readSources(system, session, request);
-  if (reading.value === undefined) return failedImport(reading.diagnostics);
   const { check, program, renameVariables } = request;
+  const reading = await readWithPlays(system, session, request);
+  if (reading.value === undefined) return failedImport(reading.diagnostics);
   const encryption = await encryptValues(
     session,
     reading.value,
@@ -103,7 +122,7 @@ async function importWith(
     origin,
   };
   if (check !== undefined) {
-    const drift = await findDrift(proof, check);
+    const drift = [...sources.complaints, ...(await findDrift(proof, check))];
     return { ...failedImport(drift), ...facts, isEqual: drift.length === 0 };
   }
   const conversion = await convert(proof, request);
@@ -115,18 +134,38 @@ async function importWith(
   };
 }
 
+/** A check ignores the groups that only a play creates, unless the inventory has them. */
+async function readWithPlays(
+  system: System,
+  session: AnsibleSession,
+  request: ImportRequest,
+): Promise<Outcome<Sources | undefined>> {
+  const { check } = request;
+  const keepsGroup = (name: string): boolean => check === undefined || listTags(check).has(name);
+  let tags: Inventory['tags'] | undefined;
+  const listTags = (path: string): Inventory['tags'] =>
+    (tags ??= loadInventory(system, path).value.inventory.tags);
+  const reading = await readSources(system, session, { ...request, keepsGroup });
+  if (reading.value === undefined || check !== undefined) return reading;
+  const plays = parsePlayFacts((await session.readPlays()).result);
+  return {
+    ...reading,
+    value: { ...reading.value, inventory: { ...reading.value.inventory, plays } },
+  };
+}
+
 async function convert(
   proof: Proof,
   request: ImportRequest,
 ): Promise<Omit<ImportResult, 'hosts' | 'tags' | 'encrypted' | 'origin'>> {
-  const { sources } = proof;
+  const { system, sources } = proof;
   const { hashBehaviour } = proof.session.settings;
   const plan = planImport(sources.inventory, hashBehaviour, request.dropLosing);
   const layout = { sources: request.sources.concat(request.json ?? []), split: request.split };
   const inventory = writeInventory(plan, sources.outline, layout);
-  const differences = await proveEqual(proof, inventory);
+  const differences = [...sources.complaints, ...(await proveEqual(proof, inventory))];
   const findings = [findingsOf(plan, sources), overwrittenValues(sources, hashBehaviour)];
-  const isEqual = differences.length === 0;
+  const isEqual = !hasErrors(differences);
   const warning = 'NOT verified: the result differs from what Ansible reads from the sources.';
   const forced =
     request.force && !isEqual
@@ -135,12 +174,17 @@ async function convert(
   return {
     inventory: isEqual ? inventory : forced,
     plan,
+    playGroups: sources.playGroups,
     isEqual,
     omissions: [...findings.flatMap(({ value }) => value), ...sources.omissions],
     diagnostics: [
       ...findings.flatMap(({ diagnostics }) => diagnostics),
       ...printedDifferently(sources),
       ...differences,
+      ...findLostOverrides(plan, sources),
+      ...findMovedPaths(system, sources, request.output),
+      ...findEncryptedAgain(sources),
+      ...findUnreadPlaybookVars(system, sources, proof.session.settings),
     ],
   };
 }

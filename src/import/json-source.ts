@@ -8,6 +8,7 @@
 import type { Entry, MapNode, Node } from '../syntax/node.js';
 import type { Source, Span } from '../source/source.js';
 import { entriesOf, isNotFinite, nowhere, readExactJson, valueAt } from './exact-json.js';
+import { fail, ok, type Result } from '../collections/result.js';
 
 export interface ScriptOutput {
   readonly root: Node;
@@ -33,25 +34,27 @@ interface InventoryBuilder {
 /** Reads the output of a script, or returns why it is invalid, with the location if it is known. */
 export function readScriptOutput(
   source: Source,
-): ScriptOutput | { readonly fault: string; readonly span?: Span } {
+): Result<ScriptOutput, { readonly message: string; readonly span?: Span }> {
   const read = readExactJson(source);
-  if ('fault' in read)
-    return { fault: `invalid JSON: ${read.fault.message}`, span: read.fault.span };
-  const { root } = read;
-  if (root.kind !== 'map') return { fault: 'expected a JSON object' };
-  if (someLeaf(root, isNotFinite)) return { fault: '`NaN` and `Infinity` are not valid JSON' };
-  if (someLeaf(root, hasLoneSurrogate)) return { fault: 'it contains half of a surrogate pair' };
+  if (!read.ok)
+    return fail({ message: `invalid JSON: ${read.error.message}`, span: read.error.span });
+  const root = read.value;
+  if (root.kind !== 'map') return fail({ message: 'expected a JSON object' });
+  if (someLeaf(root, isNotFinite))
+    return fail({ message: '`NaN` and `Infinity` are not valid JSON' });
+  if (someLeaf(root, hasLoneSurrogate))
+    return fail({ message: 'it contains half of a surrogate pair' });
   const builder: InventoryBuilder = { groups: new Map(), hostvars: new Map(), fault: undefined };
   const hostvars = valueAt(valueAt(root, '_meta'), 'hostvars');
   for (const { key, value } of entriesOf(hostvars)) addHostvars(builder, key, value);
   for (const { key, value } of root.entries) if (key !== '_meta') addGroup(builder, key, value);
-  if (builder.fault !== undefined) return { fault: builder.fault };
+  if (builder.fault !== undefined) return fail({ message: builder.fault });
   const groupedHosts = new Set([...builder.groups.values()].flatMap((group) => [...group.hosts]));
-  return {
+  return ok({
     root: canonical(builder),
     hasHostvars: hostvars !== undefined || builder.hostvars.size > 0,
     orphans: [...builder.hostvars.keys()].filter((name) => !groupedHosts.has(name)),
-  };
+  });
 }
 
 function addGroup(builder: InventoryBuilder, name: string, node: Node): void {

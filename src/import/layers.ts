@@ -5,11 +5,12 @@
  */
 import type { Node } from '../syntax/node.js';
 import { settle } from '../resolve/overlay.js';
-import { identical, unify } from '../resolve/unify.js';
+import { unify } from '../resolve/unify.js';
 import { memo } from '../collections/memo.js';
 import { merged, type GroupValue, type Contest, type HashBehaviour } from './contests.js';
 import type { GroupCombination, RankedGroup } from './group-tree.js';
 import { retainedCandidates, type Retained } from './orders.js';
+import { isSameInOrder } from './key-order.js';
 
 /** The layers that a host's own variables override. */
 export interface TagLayers {
@@ -60,7 +61,7 @@ export function computeTagLayers(
  */
 export function replaces(lower: Node | undefined, higher: Node, variable: string): boolean {
   if (lower?.kind !== 'map' || higher.kind !== 'map') return true;
-  return identical(merged(lower, higher, variable), higher);
+  return isSameInOrder(merged(lower, higher, variable), higher);
 }
 
 /** Groups the candidates by their `order`, lowest first. `all` is the lowest. */

@@ -15,6 +15,7 @@ import { readMessages, reportsSkipping, type AnsibleMessage } from './ansible/me
 import type { LogEntry } from './ansible/session.js';
 import { findEncodingFault, findMarkInIni } from './encoding-fault.js';
 import { entriesOf, printed, readExactJson, valueAt } from './exact-json.js';
+import { shorten } from '../text/shorten.js';
 
 /** Finds the name that a message is about. */
 export type Locate = (message: string) => Span | undefined;
@@ -53,6 +54,27 @@ export function logDiagnostics(
         message,
         originOf(system, message) ?? locate?.(message.text) ?? span,
       ),
+    );
+  });
+}
+
+/**
+ * Finds the plugins that printed to standard output or reported an error, but did not fail. Such a
+ * plugin has often lost its connection. The standard error of a script does not count.
+ */
+export function findComplaints(system: System, log: readonly LogEntry[]): Diagnostic[] {
+  return log.flatMap(({ source, plugin, stdout = '', stderr }) => {
+    if (source === undefined || typeof plugin !== 'string') return [];
+    const errors = plugin.endsWith('script')
+      ? []
+      : readMessages(stderr, 'warning').filter(({ kind }) => kind === 'error');
+    const text = /\S.*/.exec(stdout)?.[0] ?? errors[0]?.text;
+    if (text === undefined) return [];
+    return diagnostic(
+      'import/skipped-part',
+      fileStart(system, source),
+      `the plugin \`${plugin}\` may have returned only some hosts, because it printed: ${shorten(text, 200)}`,
+      { help: 'fix the cause; if the message is harmless, pass `--force` to write the result' },
     );
   });
 }
@@ -172,8 +194,8 @@ function pluginFor(path: string, text: string): string {
 function isScriptOutput(text: string): boolean {
   const json = readExactJson(printed(text));
   return (
-    'root' in json &&
-    entriesOf(json.root).some(
+    json.ok &&
+    entriesOf(json.value).some(
       ({ key, value }) =>
         key === '_meta' ||
         [value, valueAt(value, 'hosts'), valueAt(value, 'children')].some(

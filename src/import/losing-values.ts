@@ -2,9 +2,9 @@
  * Handles group values that are overridden on every host. They serve as defaults for future hosts,
  * so they are kept if that does not change the result.
  */
-import { identical } from '../resolve/unify.js';
 import type { Contest } from './contests.js';
 import type { Retained } from './orders.js';
+import { isSameInOrder } from './key-order.js';
 
 /**
  * Returns `winning` plus the losing values that are safe to keep: those that equal the winner, and
@@ -20,7 +20,9 @@ export function withLosingValues(
     for (const { group, value } of candidates) {
       if (winning.get(group)?.has(variable) === true) continue;
       const isHarmless = outcomes.every(({ winners }) =>
-        winners.some((winner) => winner.group.rank > group.rank || identical(winner.value, value)),
+        winners.some(
+          (winner) => winner.group.rank > group.rank || isSameInOrder(winner.value, value),
+        ),
       );
       if (!isHarmless || except.has(variable)) retained.get(group)?.delete(variable);
     }

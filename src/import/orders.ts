@@ -4,9 +4,10 @@
  * orders are added only for groups that give the same host different values. If a lower group wins
  * (because files override inline variables), its order is raised unless that creates a cycle.
  */
-import { findClashes, identical } from '../resolve/unify.js';
+import { findClashes } from '../resolve/unify.js';
 import type { GroupValue, Contest, HashBehaviour } from './contests.js';
 import type { GroupTree, RankedGroup } from './group-tree.js';
+import { isSameInOrder } from './key-order.js';
 
 /** Group → the names of its variables that are kept in the result. */
 export type Retained = ReadonlyMap<RankedGroup, ReadonlySet<string>>;
@@ -167,7 +168,7 @@ function separateOthers(
  */
 function mustBeApart(left: GroupValue, right: GroupValue, behaviour: HashBehaviour): boolean {
   if (left.group === right.group) return false;
-  if (behaviour === 'replace') return !identical(left.value, right.value);
+  if (behaviour === 'replace') return !isSameInOrder(left.value, right.value);
   return findClashes(left.value, right.value, { key: '', parent: undefined }).length > 0;
 }
 

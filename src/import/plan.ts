@@ -4,7 +4,6 @@
  */
 import type { MapNode, Node } from '../syntax/node.js';
 import { settle } from '../resolve/overlay.js';
-import { identical } from '../resolve/unify.js';
 import { memo } from '../collections/memo.js';
 import { noVariables, type AnsibleInventory } from './ansible-document.js';
 import { findContests, merged, type Contest, type HashBehaviour } from './contests.js';
@@ -17,7 +16,8 @@ import {
   type RankedGroup,
 } from './group-tree.js';
 import { computeTagLayers, replaces, type TagLayers } from './layers.js';
-import { orderHosts } from './host-order.js';
+import { dropUnneededOrders } from './needed-orders.js';
+import { orderToFit } from './order-to-fit.js';
 import { withLosingValues } from './losing-values.js';
 import {
   assignOrders,
@@ -26,6 +26,7 @@ import {
   type RaisedTag,
   type Retained,
 } from './orders.js';
+import { isSameInOrder } from './key-order.js';
 
 /** A variable to write: its value may have a marker. */
 export interface PlannedVariable {
@@ -67,8 +68,6 @@ export interface Plan {
   readonly hosts: readonly PlannedHost[];
   readonly moved: readonly MovedVariable[];
   readonly raisedTags: readonly RaisedTag[];
-  /** Groups whose hosts are in a different order than before. */
-  readonly reorderedGroups: readonly string[];
   readonly tree: GroupTree;
   readonly contests: readonly Contest[];
   readonly retained: Retained;
@@ -118,12 +117,20 @@ function planLayers(
   const direct = directGroups(inventory);
   const moved: MovedVariable[] = [];
   const hostVariablesOf = ownVariables(inventory, layers, behaviour, moved);
-  const order = orderHosts(inventory.hosts, inventory.groups.values());
+  const groups = [...inventory.groups.values()].filter(({ name }) => name !== 'all');
+  const hosts = orderToFit(
+    [...new Set([...(inventory.plays?.members.get('all') ?? []), ...inventory.hosts])],
+    groups.map((group) => group.hosts),
+  );
+  const tagNames = orderToFit(
+    [...inventory.groups.keys()],
+    groups.map(({ children }) => children),
+  );
   return {
     ...values,
     vars: allGroup?.vars ?? [],
-    tags: [...inventory.groups.keys()].flatMap((name) => tagsByName.get(name) ?? []),
-    hosts: order.hosts.map((name) => ({
+    tags: dropUnneededOrders(tagNames.flatMap((name) => tagsByName.get(name) ?? [])),
+    hosts: hosts.map((name) => ({
       name,
       tags: direct.get(name) ?? [],
       effective: inventory.final.get(name),
@@ -131,7 +138,6 @@ function planLayers(
     })),
     moved,
     raisedTags: findRaisedTags(contests, retained, orders, behaviour),
-    reorderedGroups: order.changed,
   };
 }
 
@@ -181,7 +187,7 @@ function ownVariables(
       planned.push({ name, value });
       if (hostVariables.has(name)) continue;
       const before = isUngrouped.has(host) ? ungrouped.get(name) : undefined;
-      const isUngroupedValue = before !== undefined && identical(before, value);
+      const isUngroupedValue = before !== undefined && isSameInOrder(before, value);
       const reason = isUngroupedValue ? 'ungrouped' : 'no-order';
       moved.push({
         variable: name,
@@ -229,7 +235,7 @@ function ownValue(
 }
 
 function isResult(value: Node | undefined, final: Node): boolean {
-  return value !== undefined && identical(value, final);
+  return value !== undefined && isSameInOrder(value, final);
 }
 
 function replacing(map: MapNode): Node {

@@ -17,6 +17,7 @@ import { shellWord } from '../text/shell-word.js';
 import { nowhere, type Span } from '../source/source.js';
 import {
   parseAnsibleDocument,
+  parsePlayFacts,
   type AnsibleDocument,
   type AnsibleInventory,
 } from './ansible-document.js';
@@ -30,6 +31,7 @@ import { writeJsonScript } from './serve-json.js';
 import { agreeing, someNames } from './some-names.js';
 import { hostValueSpan, spanIn } from './source-spans.js';
 import type { WrittenInventory } from './write/write-inventory.js';
+import { compareKeyOrder, comparePlays } from './play-proof.js';
 
 export interface Proof {
   readonly system: System;
@@ -42,7 +44,7 @@ export interface Proof {
 /** If the result has more hosts than this, Ansible reads each distinct value only once. */
 const maxHostsWithRepeats = 500;
 
-/** Verifies the result. Returns one error for each cause of a difference. */
+/** Verifies the result. Returns one error for each cause of a difference, or else the warnings about plays. */
 export async function proveEqual(
   proof: Proof,
   result: WrittenInventory,
@@ -65,14 +67,31 @@ export async function proveEqual(
   if (output === undefined) throw new Error('the output of --list is not valid JSON');
   const differences = findDifferences(sources.inventory, output);
   if (differences.length > 0) return mismatches(sources, differences);
+  const errors = await confirmOutput(proof, path, output);
+  if (errors.length > 0) return errors;
+  const plays = parsePlayFacts((await proof.session.readPlays()).result);
+  if (plays === undefined || sources.inventory.plays === undefined)
+    return [
+      diagnostic('import/mismatch', sources.span, 'Ansible cannot report what plays would see'),
+    ];
+  return [...comparePlays(sources, plays), ...compareKeyOrder(sources, output)];
+}
+
+/** Lets Ansible read the inventory at `path`, which prints `output`. */
+async function confirmOutput(
+  proof: Proof,
+  path: string,
+  output: AnsibleDocument,
+): Promise<readonly Diagnostic[]> {
+  const { system, sources } = proof;
   if (output.hostvars.size <= maxHostsWithRepeats)
-    return await confirm(proof, path, sources.inventory);
+    return await confirm(proof, path, sources.inventory, false);
   const { hostvars, json } = distinctValues(output);
   const script = join(dirname(path), 'output');
   const failure = writeJsonScript(system, script, json);
   return failure
     ? [failure]
-    : await confirm(proof, script, { ...sources.inventory, final: hostvars });
+    : await confirm(proof, script, { ...sources.inventory, final: hostvars }, true);
 }
 
 /** Compares what Ansible reads from an executable file with `expected`. */
@@ -80,8 +99,9 @@ async function confirm(
   proof: Proof,
   path: string,
   expected: AnsibleInventory,
+  isReduced: boolean,
 ): Promise<readonly Diagnostic[]> {
-  const { value, diagnostics } = await readCopy(proof, path);
+  const { value, diagnostics } = await readCopy(proof, path, isReduced);
   return value === undefined
     ? diagnostics
     : mismatches(proof.sources, findDifferences(expected, value));
@@ -117,11 +137,16 @@ export function writeCopy(
 export async function readCopy(
   { system, session }: Proof,
   path: string,
+  isReduced = false,
 ): Promise<Outcome<AnsibleDocument | undefined>> {
-  const { result, log } = await session.readResult(path, {
-    INVENTORY_SCRIPT_CACHE: '0',
-    PATH: [join(session.folder, 'programs'), system.env.PATH ?? ''].join(delimiter),
-  });
+  const { result, log } = await session.readResult(
+    path,
+    {
+      INVENTORY_SCRIPT_CACHE: '0',
+      PATH: [join(session.folder, 'programs'), system.env.PATH ?? ''].join(delimiter),
+    },
+    isReduced,
+  );
   const document = log.some(({ plugin }) => plugin === 'script')
     ? parseAnsibleDocument(result)
     : undefined;

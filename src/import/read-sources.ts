@@ -17,7 +17,7 @@ import {
 import type { AnsibleSession, LogEntry } from './ansible/session.js';
 import { findEncodingFault } from './encoding-fault.js';
 import { originOfImport, type ImportOrigin } from './import-origin.js';
-import { fileStart, hasUnreadSource, logDiagnostics } from './log-diagnostics.js';
+import { fileStart, findComplaints, hasUnreadSource, logDiagnostics } from './log-diagnostics.js';
 import type { Omission } from './omission.js';
 import { Outline } from './outline/outline.js';
 import { readOutline, type EncryptedFile, type InputFile } from './outline/read-outline.js';
@@ -28,10 +28,12 @@ import {
   allVarsFiles,
   findSourceFiles,
   findVarsFiles,
-  varsFolders,
   vaultedFiles,
   type VarsFiles,
 } from './vars-files.js';
+import { findSourceFolders } from '../vars-files/play-settings.js';
+import { openVarsFolders } from '../vars-files/vars-folder.js';
+import { addPlayGroups, findMisspeltGroups } from './play-groups.js';
 
 export interface SourcesRequest {
   /** The arguments of `-i`. */
@@ -44,6 +46,8 @@ export interface SourcesRequest {
   /** Continue if Ansible skips files, and return a result even if it differs from the sources. */
   readonly force: boolean;
   readonly renameVariables: boolean;
+  /** Selects the groups to add among those that have `group_vars`, but are not in the sources. */
+  readonly keepsGroup?: (name: string) => boolean;
 }
 
 export interface Sources {
@@ -51,6 +55,14 @@ export interface Sources {
   readonly outline: Outline;
   readonly encrypted: readonly EncryptedFile[];
   readonly origin: ImportOrigin;
+  /** The groups that were added because of their `group_vars`. */
+  readonly playGroups: readonly string[];
+  /** The absolute paths of the inventory files. */
+  readonly files: readonly string[];
+  /** The folders that Ansible has searched for `group_vars` and `host_vars`. */
+  readonly varsParents: readonly string[];
+  /** An error for each source whose plugin complained, and may have returned only some hosts. */
+  readonly complaints: readonly Diagnostic[];
   readonly omissions: readonly Omission[];
   /** The fallback location for diagnostics: the start of the first source. */
   readonly span: Span;
@@ -93,11 +105,21 @@ async function readFiles(
   system: System,
   session: AnsibleSession,
   request: SourcesRequest,
-  { inventory, log }: { readonly inventory: AnsibleInventory; readonly log: readonly LogEntry[] },
+  {
+    inventory: original,
+    log,
+  }: { readonly inventory: AnsibleInventory; readonly log: readonly LogEntry[] },
 ): Promise<Outcome<Sources>> {
   const { settings } = session;
   const folders = foldersOf(system, session, request);
-  const vars = findVarsFiles(system, folders, inventory, settings);
+  const varsFolders = openVarsFolders(system, folders, settings.varsExtensions);
+  const inventory = await addPlayGroups(
+    session,
+    original,
+    varsFolders,
+    request.keepsGroup ?? (() => false),
+  );
+  const vars = findVarsFiles(varsFolders, inventory);
   const { read, skipped } = findSourceFiles(system, request.sources, settings);
   const plugins = new Map(log.map(({ source, plugin }) => [source, plugin]));
   const varsInputs = inputsOf(vars);
@@ -119,11 +141,23 @@ async function readFiles(
   for (const file of unused)
     omissions.push({ kind: 'file', count: 1, span: file.span, text: file.message });
   return {
-    value: { inventory, outline, encrypted, origin, omissions, span },
+    value: {
+      inventory,
+      outline,
+      encrypted,
+      origin,
+      omissions,
+      span,
+      playGroups: [...inventory.groups.keys()].filter((name) => !original.groups.has(name)),
+      files: read,
+      varsParents: folders,
+      complaints: findComplaints(system, log),
+    },
     diagnostics: [
       ...logDiagnostics(system, log, span, (message) => locateName(message, inventory, outline)),
       ...emptyFolders(system, request.sources, settings),
       ...unused,
+      ...findMisspeltGroups(system, original, vars.byGroup),
     ],
   };
 }
@@ -137,7 +171,8 @@ function foldersOf(
   { settings }: AnsibleSession,
   { sources, playbookDir }: SourcesRequest,
 ): readonly string[] {
-  return varsFolders(system, sources, playbookDir ?? settings.playbookDir ?? undefined);
+  const playbookFolder = resolve(system.cwd, playbookDir ?? settings.playbookDir ?? '.');
+  return [...new Set([...findSourceFolders(system, sources), playbookFolder])];
 }
 
 function inputsOf({ byGroup, byHost }: VarsFiles): InputFile[] {
@@ -173,7 +208,9 @@ function failureDiagnostics(
   log: readonly LogEntry[],
 ): Diagnostic[] {
   const span = startOfSources(system, request);
-  const varsFiles = allVarsFiles(system, foldersOf(system, session, request));
+  const varsFiles = allVarsFiles(
+    openVarsFolders(system, foldersOf(system, session, request), session.settings.varsExtensions),
+  );
   const files = [...findSourceFiles(system, request.sources, session.settings).read, ...varsFiles];
   const errors = logDiagnostics(system, log, span).filter(({ severity }) => severity === 'error');
   if (errors.length === 0)

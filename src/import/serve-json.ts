@@ -18,21 +18,21 @@ export function serveJson(system: System, file: string, script: string): Outcome
   if (source === undefined) return { value: undefined, diagnostics };
   const span = startOf(source);
   const output = readScriptOutput(source);
-  if ('fault' in output)
+  if (!output.ok)
     return {
       value: undefined,
       diagnostics: [
         diagnostic(
           'import/json',
-          output.span ?? span,
-          `the file is not valid output of an inventory script: ${output.fault}`,
+          output.error.span ?? span,
+          `the file is not valid output of an inventory script: ${output.error.message}`,
         ),
       ],
     };
-  const json = nodeToJson(output.root, { unit: '', redact: false, markTemplates: false }, '');
+  const json = nodeToJson(output.value.root, { unit: '', redact: false, markTemplates: false }, '');
   const failure = writeJsonScript(system, script, json);
   if (failure !== undefined) return { value: undefined, diagnostics: [failure] };
-  return { value: true, diagnostics: notesOf(output, span) };
+  return { value: true, diagnostics: notesOf(output.value, span) };
 }
 
 /** Creates a script that prints `json`, or returns why it cannot. */

@@ -8,6 +8,7 @@ import type { AnsibleInventory } from './ansible-document.js';
 import type { AnsibleSettings } from './ansible/settings.js';
 import { fileStart } from './log-diagnostics.js';
 import { allVarsFiles, findSourceFiles, type VarsFiles } from './vars-files.js';
+import { openVarsFolders } from '../vars-files/vars-folder.js';
 
 /**
  * Reports files that Ansible ignores in an inventory folder. With `force`, these are warnings
@@ -38,11 +39,14 @@ export function emptyFolders(
     const path = resolve(system.cwd, source);
     if (system.kindOf(path) !== 'folder') return [];
     const { read, skipped } = findSourceFiles(system, [source], settings);
-    if (read.length + skipped.length > 0 || allVarsFiles(system, [path]).length > 0) return [];
+    const varsFiles = allVarsFiles(openVarsFolders(system, [path], settings.varsExtensions));
+    if (read.length + skipped.length + varsFiles.length > 0) return [];
     const message = `the folder \`${source}\` has neither an inventory nor \`group_vars\` or \`host_vars\``;
     return [diagnostic('import/ansible-failed', fileStart(system, path), message)];
   });
 }
+
+const localNames = new Set(['localhost', '127.0.0.1', '::1']);
 
 /** Warnings for variables files that belong to no group or host. */
 export function unusedVarsFiles(
@@ -57,12 +61,15 @@ export function unusedVarsFiles(
     const suggestion = hasOwner ? undefined : nearest(name, names);
     const reason = hasOwner
       ? `another file for that ${kind} takes precedence, or Ansible ignores its extension`
-      : `there is no ${kind} \`${name}\``;
+      : `there is no ${kind} \`${name}\`${kind === 'host' ? ', unless `add_host` creates it' : ''}`;
     const span = fileStart(system, path);
+    const isForLocalhost = kind === 'host' && !hasOwner && localNames.has(name);
     return diagnostic(
       'import/unused-vars-file',
       span,
-      `\`${span.source.name}\` is unused: ${reason}`,
+      isForLocalhost
+        ? `\`${span.source.name}\` is not imported: it is for the implicit \`localhost\`, which an inventory does not list`
+        : `\`${span.source.name}\` is unused: ${reason}`,
       {
         help: suggestion === undefined ? undefined : didYouMean(suggestion),
       },

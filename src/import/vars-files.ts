@@ -3,12 +3,15 @@
  * contents of inventory folders, and skipped or unused files. Looks only at each file's name and
  * first bytes, not at its variables.
  */
-import { dirname, extname, join, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { regexMatcher } from '../expr/expressions.js';
 import type { System } from '../platform/system.js';
 import { decodeLeniently } from '../source/decode.js';
 import type { AnsibleInventory } from './ansible-document.js';
 import type { AnsibleSettings } from './ansible/settings.js';
+import { pushAll } from '../collections/arrays.js';
+import { memo } from '../collections/memo.js';
+import type { VarsFolder } from '../vars-files/vars-folder.js';
 
 /** The absolute paths of variables files by group or host, in ascending precedence. */
 export interface VarsFiles {
@@ -25,102 +28,33 @@ export interface UnreadFile {
   readonly name: string;
 }
 
-/**
- * Returns the folders that may contain `group_vars` and `host_vars`: first the source folders, then
- * the playbook folder.
- */
-export function varsFolders(
-  system: System,
-  sources: readonly string[],
-  playbookDir: string | undefined,
-): readonly string[] {
-  const folders = sources.flatMap((source) => {
-    const path = resolve(system.cwd, source);
-    const kind = system.kindOf(path);
-    if (kind === undefined && source.includes(',')) return [];
-    return [kind === 'folder' ? path : dirname(path)];
-  });
-  return [...new Set([...folders, resolve(system.cwd, playbookDir ?? '.')])];
-}
-
 export function findVarsFiles(
-  system: System,
-  folders: readonly string[],
+  folders: readonly VarsFolder[],
   { groups, hosts }: Pick<AnsibleInventory, 'groups' | 'hosts'>,
-  settings: AnsibleSettings,
 ): VarsFiles {
+  const owners = { group: new Set(groups.keys()), host: new Set(hosts) };
+  const files = { group: new Map<string, string[]>(), host: new Map<string, string[]>() };
   const unread: UnreadFile[] = [];
-  const find = (
-    of: UnreadFile['of'],
-    names: ReadonlySet<string>,
-  ): ReadonlyMap<string, readonly string[]> => {
-    const filesByName = new Map<string, string[]>();
-    for (const folder of folders.map((folder) => join(folder, `${of}_vars`))) {
-      const entries = system.listFolder(folder);
-      if (entries === undefined) continue;
-      const entryNames = new Set(entries);
-      const read = new Set<string>();
-      for (const name of namesIn(entries, names, settings)) {
-        const entry = entryOf(name, entryNames, settings);
-        if (entry === undefined) continue;
-        read.add(entry);
-        filesByName.set(name, [
-          ...(filesByName.get(name) ?? []),
-          ...filesAt(system, join(folder, entry), settings),
-        ]);
-      }
-      for (const entry of entries)
-        if (!read.has(entry) && !entry.startsWith('.'))
-          unread.push({ path: join(folder, entry), of, name: nameOf(entry, settings) });
+  for (const folder of folders) {
+    const of = folder.kind === 'group_vars' ? 'group' : 'host';
+    for (const entry of folder.entries) {
+      const name = folder.findOwner(entry);
+      const readers = [...new Set([entry, name])].filter(
+        (owner) => owners[of].has(owner) && folder.findEntry(owner) === entry,
+      );
+      for (const owner of readers)
+        pushAll(
+          memo(files[of], owner, () => []),
+          folder.findFiles(owner),
+        );
+      if (readers.length === 0) unread.push({ path: join(folder.path, entry), of, name });
     }
-    return filesByName;
-  };
+  }
   return {
-    byGroup: find('group', new Set(groups.keys())),
-    byHost: find('host', new Set(hosts)),
-    unread,
+    byGroup: files.group,
+    byHost: files.host,
+    unread: (['group', 'host'] as const).flatMap((of) => unread.filter((file) => file.of === of)),
   };
-}
-
-/** Returns the names that have a matching directory entry, so that only these are looked up. */
-function namesIn(
-  entries: readonly string[],
-  names: ReadonlySet<string>,
-  settings: AnsibleSettings,
-): readonly string[] {
-  return [...new Set(entries.flatMap((entry) => [entry, nameOf(entry, settings)]))].filter((name) =>
-    names.has(name),
-  );
-}
-
-function nameOf(entry: string, { varsExtensions }: AnsibleSettings): string {
-  const end = varsExtensions.find(
-    (extension) => entry.endsWith(extension) && entry.length > extension.length,
-  );
-  return end === undefined ? entry : entry.slice(0, -end.length);
-}
-
-/**
- * Returns the first existing entry among `name`, `name.yml` and so on. Ansible ignores the rest.
- */
-function entryOf(
-  name: string,
-  entries: ReadonlySet<string>,
-  { varsExtensions }: AnsibleSettings,
-): string | undefined {
-  return ['', ...varsExtensions].map((end) => name + end).find((entry) => entries.has(entry));
-}
-
-function filesAt(system: System, path: string, settings: AnsibleSettings): readonly string[] {
-  if (system.kindOf(path) !== 'folder') return [path];
-  return (system.listFolder(path) ?? []).flatMap((entry) => {
-    if (entry.startsWith('.') || entry.endsWith('~')) return [];
-    const inner = join(path, entry);
-    const end = extname(entry);
-    if (system.kindOf(inner) === 'folder')
-      return end === '' ? filesAt(system, inner, settings) : [];
-    return end === '' || settings.varsExtensions.includes(end) ? [inner] : [];
-  });
 }
 
 /** The files that belong to the sources, and the files in inventory folders that Ansible ignores. */
@@ -189,19 +123,7 @@ export function vaultedFiles(system: System, paths: Iterable<string>): readonly 
   });
 }
 
-/**
- * Lists every file under `group_vars` and `host_vars` in these folders, whether or not Ansible
- * reads it.
- */
-export function allVarsFiles(system: System, folders: readonly string[]): readonly string[] {
-  const filesBelow = (path: string): readonly string[] =>
-    system.kindOf(path) === 'folder'
-      ? (system.listFolder(path) ?? []).flatMap((entry) => filesBelow(join(path, entry)))
-      : [path];
-  return folders.flatMap((folder) =>
-    ['group_vars', 'host_vars']
-      .map((name) => join(folder, name))
-      .filter((path) => system.kindOf(path) === 'folder')
-      .flatMap(filesBelow),
-  );
+/** Lists the files that any group or host would read from these folders. */
+export function allVarsFiles(folders: readonly VarsFolder[]): readonly string[] {
+  return folders.flatMap((folder) => folder.entries.flatMap((entry) => folder.findFiles(entry)));
 }

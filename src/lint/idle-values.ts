@@ -46,6 +46,13 @@ export function* findIdleValues(linted: Linted): Generator<Finding | undefined> 
   const isInTag = tagTester(linted);
   for (const idle of idleValues) {
     const warning = diagnosticOf(idle, trace, isInTag);
+    if (resolved.inventory.ansible.groupVariables !== undefined && !idle.isHostValue) {
+      yield plain({
+        ...warning,
+        help: 'remove it, unless `localhost` or a host that a play adds needs it',
+      });
+      continue;
+    }
     yield removableEntries.has(idle.entry)
       ? removable(warning, `Remove \`${pathText(idle.keys)}\``)
       : plain({

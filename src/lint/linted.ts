@@ -30,6 +30,7 @@ export interface Linted {
   /** The text of a file; undefined if it cannot be read. */
   readonly read: (path: string) => string | undefined;
   readonly usesPlugin: LintedOptions['usesPlugin'];
+  readonly findOtherSources: LintedOptions['findOtherSources'];
   /** The location keys of the tags and services that any known inventory uses. */
   readonly used: ReadonlySet<string>;
   /** True for definitions in a file that unknown inventories may read. */
@@ -42,11 +43,13 @@ export interface LintedOptions {
   readonly read: (path: string) => string | undefined;
   /** Whether Ansible is set up to read the inventory through the inventory plugin. */
   readonly usesPlugin: () => boolean;
+  /** The names of the other sources that Ansible is set up to read together with the inventory. */
+  readonly findOtherSources: () => readonly string[];
 }
 
 export function lintedOf(
   resolution: Resolution,
-  { neighbours, realPath, read, usesPlugin }: LintedOptions,
+  { neighbours, realPath, read, usesPlugin, findOtherSources }: LintedOptions,
 ): Linted {
   const pathOf = pathFinder(realPath);
   const locationKey = (span: Span): string => `${pathOf(span)}:${span.start}`;
@@ -60,6 +63,7 @@ export function lintedOf(
     realPath,
     read,
     usesPlugin,
+    findOtherSources,
     used,
     mayBeUsedElsewhere: elsewhereFinder(resolution, { neighbours, realPath }),
   };

@@ -17,6 +17,7 @@ import { pathFrom } from '../source/path-from.js';
 import { isWithin } from '../source/relative-path.js';
 import { runSteps } from '../collections/steps.js';
 import type { Neighbours, LintedOptions } from './linted.js';
+import { findOtherSources } from '../discover/configured-sources.js';
 
 /** How many files and folders are searched. Beyond that, included files count as shared. */
 const maxSearchedEntries = 100_000;
@@ -134,6 +135,7 @@ export function* lintOptionSteps(
     neighbours: yield* findNeighbours(system, resolution, options),
     realPath: (path) => system.realPath(path),
     read,
+    findOtherSources: () => findOtherSources(system, resolution.loaded.inventory.path),
     usesPlugin: () => mayUsePlugin(system, resolution.loaded.inventory.path),
   };
 }

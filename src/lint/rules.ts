@@ -7,6 +7,7 @@ import type { Finding } from './finding.js';
 import { findForeignTemplates } from './foreign-templates.js';
 import { findIdleValues } from './idle-values.js';
 import type { Linted } from './linted.js';
+import { findMissingTemplates } from './missing-templates.js';
 import { findMixedScripts } from './mixed-scripts.js';
 import { findNamedJumpHosts } from './named-jump-hosts.js';
 import { findSameAddresses } from './same-address.js';
@@ -24,6 +25,7 @@ export type LintRule = (linted: Linted) => Iterable<Finding | undefined>;
 export const lintRules: readonly LintRule[] = [
   findUnusedTags,
   findUnusedServices,
+  findMissingTemplates,
   findUnusedSecretSources,
   findUnusedTypes,
   findUnusedExports,

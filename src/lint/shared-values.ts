@@ -18,7 +18,8 @@ const bytesPerStep = 250_000;
 
 export function* findSharedValues(linted: Linted): Generator<Finding | undefined> {
   const { resolved } = linted.resolution;
-  if (inventoryOf(linted).ansible.variables === 'groups') return;
+  const { variables, groupVariables } = inventoryOf(linted).ansible;
+  if (variables === 'groups' || groupVariables !== undefined) return;
   const span = settingSpan(linted);
   const currentSize = yield* measure(emitListChunks(resolved, false));
   if (span === undefined || currentSize < minOutputBytes || linted.usesPlugin()) return;

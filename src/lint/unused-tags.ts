@@ -1,11 +1,11 @@
 /** Finds tags that no host has, directly or through other tags, and services that no host gets. */
-import { diagnostic } from '../diagnostics/diagnostic.js';
+import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import type { Tag, TagService } from '../model/inventory.js';
 import { tagGroup } from '../model/safe-name.js';
 import { pathAt } from '../syntax/path-at.js';
 import { memo } from '../collections/memo.js';
 import type { Span } from '../source/source.js';
-import { removable, type Finding } from './finding.js';
+import { plain, removable, type Finding } from './finding.js';
 import { hasHosts, inventoryOf, type Linted } from './linted.js';
 import { holdsAnchor } from './removal-edits.js';
 import { isReachedByData } from './data-reach.js';
@@ -18,18 +18,28 @@ export function findUnusedTags(linted: Linted): Finding[] {
     (tag) => isUnused(linted, tag) && !groups.has(tagGroup(tag.name, ansible)),
   );
   const includersOf = includersByName(unused);
+  const [otherSource] = unused.length === 0 ? [] : linted.findOtherSources();
   return unused.map((tag) => {
     const includers = includersOf.get(tag.name) ?? [];
     const suffix =
       includers.length === 0
         ? ''
         : `, and it is only included by unused tags: ${includers.map(({ name }) => `\`${name}\``).join(', ')}`;
-    return removable(
-      diagnostic('lint/unused-tag', tag, `tag \`${tag.name}\` is unused: no host has it${suffix}`, {
-        help: 'remove it, or add it to a host',
-      }),
-      `Remove the tag \`${tag.name}\``,
-    );
+    const message = `tag \`${tag.name}\` is unused: no host has it${suffix}`;
+    const report = (help: string): Diagnostic =>
+      diagnostic('lint/unused-tag', tag, message, { help });
+    if (otherSource !== undefined)
+      return plain(
+        report(
+          `remove it, unless another source such as \`${otherSource}\` adds hosts to its group`,
+        ),
+      );
+    if (
+      ansible.groupVariables !== undefined &&
+      (tag.vars !== undefined || tag.includes.length + includers.length > 0)
+    )
+      return plain(report('remove it, unless a play adds hosts to its group'));
+    return removable(report('remove it, or add it to a host'), `Remove the tag \`${tag.name}\``);
   });
 }
 

@@ -18,6 +18,12 @@ export function buildAnsible(map: MapNode | undefined): AnsibleOptions {
       map !== undefined && textOf(findEntry(map, 'variables')?.value) === 'groups'
         ? 'groups'
         : 'hosts',
+    groupVariables:
+      flag('group_variables') === true ? map && findEntry(map, 'group_variables') : undefined,
+    childOrder:
+      map !== undefined && textOf(findEntry(map, 'child_order')?.value) === 'written'
+        ? 'written'
+        : 'alphabetical',
     groupNames: nameStyle(map, 'group_names'),
     variableNames: nameStyle(map, 'variable_names'),
     unknown:

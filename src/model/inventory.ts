@@ -239,6 +239,10 @@ export interface AnsibleOptions {
   readonly groupNames: 'safe' | 'verbatim';
   /** Whether shared values are set on hosts or on groups. */
   readonly variables: 'hosts' | 'groups';
+  /** The span of `group_variables`, if it is true: `all` and the groups of tags then carry variables too. */
+  readonly groupVariables: Span | undefined;
+  /** The order of the children of a group. */
+  readonly childOrder: 'alphabetical' | 'written';
   /** Whether variable names that are invalid in Ansible are kept or converted to safe names. */
   readonly variableNames: 'safe' | 'verbatim';
   /** How a value that is not known yet is passed to Ansible. */

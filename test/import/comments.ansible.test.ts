@@ -162,14 +162,14 @@ describe('comments of imported sources', () => {
       const answer = await session.readSources(['-i', 'inv']);
       return { ...session, readSources: () => Promise.resolve(answer) };
     });
-    if ('diagnostics' in replay) throw new Error('cannot start Ansible');
+    if (!replay.ok) throw new Error('cannot start Ansible');
     const decorations = fc.tuple(...lines.map(() => fc.option(decoration, { freq: 2 })));
     const property = fc.asyncProperty(
       decorations,
       fc.constantFrom('\n', '\r\n'),
       async (choice, newline) => {
         const comments = writeSources(choice, newline);
-        const text = await verifiedImport(replay);
+        const text = await verifiedImport(replay.value);
         const result = text.split('\n');
         for (const [comment, neighbour] of comments) {
           expect(text.split(comment), `${comment}\n${text}`).to.have.length(2);

@@ -17,8 +17,8 @@ const style = { unit: '', redact: false, markTemplates: false };
 
 function read(json: string): Node {
   const parsed = readExactJson(printed(json));
-  if ('fault' in parsed) throw new Error(`${parsed.fault.message} at ${parsed.fault.span.start}`);
-  return parsed.root;
+  if (!parsed.ok) throw new Error(`${parsed.error.message} at ${parsed.error.span.start}`);
+  return parsed.value;
 }
 
 describe('exact JSON', () => {

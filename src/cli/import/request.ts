@@ -4,7 +4,6 @@ import type { ImportRequest } from '../../import/import.js';
 export interface ImportOptions extends Omit<ImportRequest, 'check'> {
   /** Compare `output` with the sources instead of writing it. */
   readonly check: boolean;
-  readonly output: string | undefined;
   readonly report: string | undefined;
   readonly format: 'text' | 'json';
   readonly colour: boolean | undefined;

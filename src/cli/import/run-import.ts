@@ -6,7 +6,12 @@
 import { dirname, join, resolve } from 'node:path';
 import { diagnostic, hasErrors, type Diagnostic } from '../../diagnostics/diagnostic.js';
 import { renderJson } from '../../diagnostics/render-json.js';
-import { failedImport, importInventory, type ImportResult } from '../../import/import.js';
+import {
+  countCaveats,
+  failedImport,
+  importInventory,
+  type ImportResult,
+} from '../../import/import.js';
 import { splitFolders } from '../../import/write/split.js';
 import { withSignalsHeld } from '../../platform/replace-file.js';
 import type { System } from '../../platform/system.js';
@@ -110,6 +115,7 @@ function print(system: System, options: ImportOptions, result: ImportResult): Co
       exitCode,
       stdout: renderJson(diagnostics, {
         equal: isEqual,
+        caveats: countCaveats(result),
         written: writtenPath,
         hosts,
         tags,

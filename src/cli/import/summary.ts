@@ -1,23 +1,20 @@
 /** The summary that `import` prints at the end: its result, and the commands to run next. */
-import type { ImportResult } from '../../import/import.js';
+import { countCaveats, type ImportResult } from '../../import/import.js';
 import { countOmissions } from '../../import/omission.js';
 import { counted } from '../../text/counted.js';
 import { commandFor } from '../../text/own-command.js';
 import { fileWord, shellWord } from '../../text/shell-word.js';
 import { escapeControls } from '../../text/terminal.js';
 import type { ImportOptions } from './request.js';
+import { someNames } from '../../import/some-names.js';
 
-/** Returns one line for the result, one for encrypted values and one for omissions. */
-export function summaryOf(
-  { output, check, report }: ImportOptions,
-  result: ImportResult,
-): readonly string[] {
-  const { inventory, isEqual, hosts, tags, encrypted, diagnostics } = result;
+/** Returns one line for the result, and one each for groups of plays, encrypted values, omissions and a long file. */
+export function summaryOf(options: ImportOptions, result: ImportResult): readonly string[] {
+  const { output, check, report } = options;
+  const { inventory, isEqual, hosts, tags, encrypted, playGroups = [], diagnostics } = result;
   const name = escapeControls(output ?? '');
   const counts = `${counted(hosts, 'host')}, ${counted(tags, 'tag')}`;
-  const verdict = isEqual
-    ? 'verified: every host and group matches the sources'
-    : 'NOT verified: the result differs from the sources';
+  const verdict = describeProof(result);
   if (check) {
     if (isEqual) return [`${name}: ${counts}; ${verdict}`];
     const differences = diagnostics.filter(({ code }) => code === 'import/mismatch').length;
@@ -33,6 +30,9 @@ export function summaryOf(
   const omitted = countOmissions(result.omissions);
   return [
     `${output === undefined ? '' : `wrote ${files}: `}${counts}; ${verdict}`,
+    ...(playGroups.length === 0
+      ? []
+      : [`kept for groups that only group_by or add_host creates: ${someNames(playGroups)}`]),
     ...(encrypted === 0
       ? []
       : [`encrypted again as inline vault text: ${counted(encrypted, 'string')}`]),
@@ -41,7 +41,28 @@ export function summaryOf(
       : [
           `not imported: ${omitted}${report === undefined ? ' (for a list, use --report FILE)' : ''}`,
         ]),
+    ...suggestSplit(options, inventory.text),
   ];
+}
+
+function describeProof(result: ImportResult): string {
+  if (!result.isEqual) return 'NOT verified: the result differs from the sources';
+  const caveats = countCaveats(result);
+  return caveats === 0
+    ? 'verified: every host and group matches the sources'
+    : `every listed host keeps its values, but plays may differ (${counted(caveats, 'warning')})`;
+}
+
+/** A longer file is easier to maintain in parts. */
+const maxLines = 500;
+
+function suggestSplit({ split }: ImportOptions, text: string): readonly string[] {
+  const lines = text.split('\n').length - 1;
+  return split || lines <= maxLines
+    ? []
+    : [
+        `the result has ${counted(lines, 'line')}; --split writes tags and hosts to files of their own`,
+      ];
 }
 
 /**

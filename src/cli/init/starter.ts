@@ -13,6 +13,12 @@ export const starterInventory = `#!/usr/bin/env inventory-script
 # Ansible runs this file because of its first line. The next line keeps Ansible's other inventory plugins from reading it.
 plugin: inventory-script
 
+ansible:
+  child_order: written # a play visits the groups of tags in the order in which they are defined
+  # With thousands of hosts, plays start much faster if shared values are stored in groups. Files in \`group_vars\` then
+  # override these values.
+  # variables: groups
+
 # Variables of all hosts. They have the lowest precedence.
 vars:
   timezone: UTC
@@ -57,8 +63,6 @@ hosts:
   # Many similar hosts: web01.example.org to web12.example.org.
   # - name: web[01:12].example.org
   #   tags: [office]
-
-# With thousands of hosts, plays start much sooner through the inventory plugin: run \`inventory-script init --plugin\`.
 
 # A service describes what hosts should run: packages, configuration files and systemd units. Ansible gets a group
 # \`service_web\` with its hosts, and the definition as a variable. Assign it with a tag: \`services: {web: {}}\`.

@@ -52,6 +52,8 @@ function describe(
       return emptyFolder(system, notFound, canRecurse);
     case 'ambiguous':
       return ambiguous(system, notFound.folder);
+    case 'several-configured':
+      return severalConfigured(system, notFound.paths);
     case 'nothing-named':
       return nothingNamed(system, notFound.folders, canRecurse);
   }
@@ -105,6 +107,16 @@ function ambiguous(system: System, folder: string): Diagnostic {
       related: [{ span: startOfFile(system, join(folder, secondName)), message: 'the other file' }],
       help: 'remove one of them, or specify the file',
     },
+  );
+}
+
+function severalConfigured(system: System, paths: readonly string[]): Diagnostic {
+  const flags = paths.map((path) => `\`-i ${shellWord(displayName(system.cwd, path))}\``);
+  return diagnostic(
+    'load/not-found',
+    nowhere,
+    "no inventory given, and Ansible's `inventory` setting lists several",
+    { help: `specify one of them: ${flags.join(', ')}` },
   );
 }
 

@@ -60,6 +60,23 @@ ansible/no-match:
     Correct the name. `inventory-script graph` shows all groups.
   correctedCommand: hosts web
 
+ansible/not-on-group:
+  cause: >-
+    `group_variables` leaves a variable off the groups, because a listed host would otherwise get a value that it does
+    not have. `localhost` and hosts that a play adds therefore lack the variable.
+  example: |
+    ansible: {group_variables: true}
+    vars: {proxy: proxy.example.org}
+    hosts:
+      - {name: gateway, vars: {proxy: !unset }}
+  fix: >-
+    Set another value instead of `!unset`, or set the variable in the play.
+  corrected: |
+    ansible: {group_variables: true}
+    vars: {proxy: proxy.example.org}
+    hosts:
+      - {name: gateway, vars: {proxy: ""}}
+
 ansible/unread-vars-file:
   cause: >-
     A file in `group_vars` or `host_vars` is encrypted or invalid, so its variables are unknown. A play may get other

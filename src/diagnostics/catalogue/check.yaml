@@ -146,6 +146,21 @@ check/include-cycle:
       base: {}
     hosts: []
 
+check/group-variables:
+  cause: >-
+    With `variables: groups`, hosts get their values from generated groups. `group_variables` would put other values
+    on the groups of tags, which could override those.
+  example: |
+    ansible: {variables: groups, group_variables: true}
+    hosts:
+      - {name: web1}
+  fix: >-
+    Remove one of the two settings. The inventory plugin starts large inventories quickly without `variables: groups`.
+  corrected: |
+    ansible: {group_variables: true}
+    hosts:
+      - {name: web1}
+
 check/include-order:
   cause: >-
     A tag includes another tag whose `order` is not lower. The including tag therefore cannot override the values of the

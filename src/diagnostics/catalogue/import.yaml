@@ -226,7 +226,8 @@ import/replaced-map:
 
 import/unused-vars-file:
   cause: >-
-    A variables file is unused: there is no group or host with that name, or Ansible ignores its extension.
+    A variables file has no effect: there is no group or host with that name, or Ansible ignores its extension. The file
+    of an unknown group is kept for `group_by` and `add_host`, and reported only if the name looks misspelt.
   example:
     hosts: |
       [webservers]
@@ -245,6 +246,16 @@ import/printed-differently:
     `group_vars/web.yml` has a list of maps marked with `!unsafe`, and an old Ansible prints these maps as empty.
   fix: >-
     Compare the value in the result with what your plays need, and correct it there.
+
+import/play-differs:
+  cause: >-
+    Every listed host keeps its values, but some plays may behave differently with the new inventory.
+  example:
+    hosts: |
+      db1 key_file="{{ inventory_dir }}/keys/db1"
+  command: import -i hosts
+  fix: >-
+    Check whether your plays do what the message describes, and follow its advice.
 
 import/host-order:
   cause: >-

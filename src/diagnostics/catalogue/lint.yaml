@@ -31,6 +31,21 @@ lint/unused-service:
     hosts:
       - {name: web1}
 
+lint/missing-template:
+  cause: >-
+    The template file of a config, unit file or override cannot be read. A play fails when it writes that file.
+  example: |
+    tags: {web: {services: {app: {}}}}
+    hosts:
+      - {name: web1, tags: [web]}
+    services:
+      app: {order: 1, configs: {main: {path: /etc/app.conf, template: {file: app.j2}}}}
+  fix: >-
+    Create the file, or correct the path. It is relative to the file in which it is written.
+  corrected:
+    app.j2: |
+      port = 80
+
 lint/unused-secret-source:
   cause: >-
     No variable or service template refers to this secret source. Plays may still use it, but the program cannot check

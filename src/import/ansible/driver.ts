@@ -10,7 +10,7 @@
 /** The start of every driver. It leaves the pipes in `requests` and `answers`, and Ansible unloaded. */
 export const driverStart = String.raw`
 import gc, hashlib, hmac, json, os, sys, tempfile
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from functools import partial
 
 # This file is loaded in place of the package "ansible". Make room for the real one.
@@ -35,7 +35,9 @@ export const driver = String.raw`${driverStart}
 from ansible.cli.inventory import InventoryCLI
 from ansible import constants, context
 from ansible.errors import AnsibleError
+from ansible.inventory.group import Group
 from ansible.inventory.helpers import get_group_vars
+from ansible.inventory.host import Host
 from ansible.inventory.manager import InventoryManager
 from ansible.module_utils.common.collections import ImmutableDict
 from ansible.parsing.dataloader import DataLoader
@@ -45,19 +47,25 @@ from ansible.utils.vars import combine_vars
 from ansible.vars import manager as variable_manager
 
 Display().columns = 1000000
-stderr = tempfile.TemporaryFile(buffering=0)
+stdout, stderr = tempfile.TemporaryFile(buffering=0), tempfile.TemporaryFile(buffering=0)
+os.dup2(stdout.fileno(), 1)
 os.dup2(stderr.fileno(), 2)
 log = []
 attempt = {}
 loading = {}
 
 
+def take(stream, file):
+    stream.flush()
+    file.seek(0)
+    text = file.read().decode('utf-8', 'replace')
+    file.seek(0)
+    file.truncate()
+    return text
+
+
 def record(**facts):
-    sys.stderr.flush()
-    stderr.seek(0)
-    log.append(dict(facts, stderr=stderr.read().decode('utf-8', 'replace')))
-    stderr.seek(0)
-    stderr.truncate()
+    log.append(dict(facts, stdout=take(sys.stdout, stdout), stderr=take(sys.stderr, stderr)))
 
 
 def answer(**fields):
@@ -127,6 +135,27 @@ def compact_dumps(value, dumps=json.dumps, **options):
     return dumps(value, **dict(options, indent=None, sort_keys=False))
 
 
+def arguments(**changes):
+    return replaced(context, 'CLIARGS', ImmutableDict(context.CLIARGS, **changes))
+
+
+def export_arguments():
+    # Unlike --list, --export does not read variables files in the working directory by itself.
+    return arguments(export=True, basedir=context.CLIARGS['basedir'] or os.getcwd())
+
+
+def ordered_hosts(group):
+    # The order of grandchildren depends on memory addresses.
+    is_deep = any(child.child_groups for child in group.child_groups)
+    return [host.name for host in (group.hosts if is_deep else group.get_hosts())]
+
+
+def added_host(group):
+    host = Host('(added)')
+    host.add_group(group)
+    return host
+
+
 class Driver(InventoryCLI):
     def run(self):
         super(InventoryCLI, self).run()
@@ -135,33 +164,64 @@ class Driver(InventoryCLI):
             request = json.loads(line)
             answer(result=getattr(self, request.pop('method'))(**request))
 
-    def document(self, **options):
-        with replaced(context, 'CLIARGS', ImmutableDict(context.CLIARGS, **options)):
-            groups = self.json_inventory(self.inventory.groups['all'])
+    def print_exactly(self, data):
         with replaced(json, 'dumps', compact_dumps):
-            return self.dump(groups)
+            return self.dump(data)
+
+    def document(self, mode):
+        with mode:
+            groups = self.json_inventory(self.inventory.groups['all'])
+        return self.print_exactly(groups)
 
     def read_sources(self):
         self.loader, self.inventory, self.vm = self._play_prereqs()
         return dict(
-            listed=self.document(export=False),
-            # Unlike --list, --export does not read variables files in the working directory by itself.
-            exported=self.document(export=True, basedir=context.CLIARGS['basedir'] or os.getcwd()),
+            listed=self.document(arguments(export=False)),
+            exported=self.document(export_arguments()),
             hosts=[str(name) for name in self.inventory.hosts],
             groups=[str(name) for name in self.inventory.groups],
         )
 
-    def read_result(self, path, env):
+    def add_groups(self, names):
+        groups = {}
+        for name in names:
+            with export_arguments(), suppress(AnsibleError):
+                variables = self._get_group_variables(Group(name))
+                if variables and self.inventory.add_group(name) == name:
+                    self.inventory.groups['all'].add_child_group(self.inventory.groups[name])
+                    groups[name] = dict(vars=variables)
+        return self.print_exactly(groups)
+
+    def read_plays(self):
+        groups = self.inventory.groups
+        hosts = {name: added_host(group) for name, group in groups.items() if name != 'all'}
+        localhost = self.inventory.get_host('localhost')
+        if localhost.implicit:
+            localhost.add_group(groups['all'])
+            hosts[''] = localhost
+        hostvars = {}
+        for name, host in hosts.items():
+            # A vars plugin may reject a host that it does not know.
+            with arguments(export=False), suppress(AnsibleError):
+                hostvars[name] = self._get_host_variables(host)
+        members = {name: dict(hosts=ordered_hosts(group)) for name, group in groups.items()}
+        return self.print_exactly(dict(members, _meta=dict(hostvars=hostvars)))
+
+    def read_result(self, path, env, isReduced):
         os.environ.update(env)
-        # Vars plugins do not run, so the result has to provide every value itself.
         self.inventory = InventoryManager(loader=self.loader, sources=[path], parse=False)
         self.inventory.parse_source(path)
         self.inventory.reconcile_inventory()
-        with replaced(self, '_get_host_variables', self.inventory_variables):
-            return self.document(export=False)
+        # Vars plugins do not run, so the result has to provide every value itself.
+        self._get_host_variables = self.inventory_variables
+        with replaced(self, '_get_host_variables', self.own_variables if isReduced else self.inventory_variables):
+            return self.document(arguments(export=False))
 
     def inventory_variables(self, host):
         return self._remove_internal(combine_vars(get_group_vars(host.get_groups()), host.get_vars()))
+
+    def own_variables(self, host):
+        return self._remove_internal(host.get_vars())
 
     def decrypt(self, texts):
         return [self.plaintext(text) for text in texts]

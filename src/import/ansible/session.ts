@@ -11,11 +11,13 @@ import { driver } from './driver.js';
 import { readMessages } from './messages.js';
 import type { AnsibleSettings } from './settings.js';
 import { findAnsible, startDriver, type DriverConnection } from './start-driver.js';
+import { fail, ok, type Result } from '../../collections/result.js';
 
-/** A part of what Ansible printed to standard error. */
+/** A part of what Ansible printed. */
 export interface LogEntry {
   /** The variables file that Ansible was loading when it failed. */
   readonly failedFile?: string;
+  readonly stdout?: string;
   readonly stderr: string;
   /** The file, folder or host list that Ansible was reading. Paths are absolute. */
   readonly source?: string;
@@ -49,10 +51,19 @@ export interface AnsibleSession {
   readonly folder: string;
   /** Reads the sources named by these `ansible-inventory` arguments. Must be the first request. */
   readSources(args: readonly string[]): Promise<DriverAnswer<AnsibleReading>>;
+  /** Adds those of the groups that have variables files to the sources. Returns them as `--export` does. */
+  addGroups(names: readonly string[]): Promise<DriverAnswer<string>>;
+  /** Returns the JSON for `parsePlayFacts`, about the sources or else the last result that was read. */
+  readPlays(): Promise<DriverAnswer<string>>;
   /**
-   * Runs `--list` on an executable inventory with extra environment variables. Returns the JSON.
+   * Runs `--list` on an executable inventory with extra environment variables. Returns the JSON. If
+   * `isReduced`, hosts do not get the variables of their groups.
    */
-  readResult(path: string, env: Readonly<Record<string, string>>): Promise<DriverAnswer<string>>;
+  readResult(
+    path: string,
+    env: Readonly<Record<string, string>>,
+    isReduced: boolean,
+  ): Promise<DriverAnswer<string>>;
   /** Decrypts each vault text. An item is null if no password matches. */
   decrypt(texts: readonly string[]): Promise<DriverAnswer<readonly (string | null)[]>>;
   /** Encrypts values with the password and label of the vault text `file`, and verifies them. Deterministic. */
@@ -66,18 +77,18 @@ export interface AnsibleSession {
 export async function withAnsible<T>(
   system: System,
   work: (session: AnsibleSession) => Promise<T>,
-): Promise<T | { readonly diagnostics: readonly Diagnostic[] }> {
+): Promise<Result<T, Diagnostic>> {
   const folder = system.makeTemporaryFolder();
-  if ('failure' in folder) return { diagnostics: [temporaryFileFault(folder)] };
+  if ('failure' in folder) return fail(temporaryFileFault(folder));
   try {
     const script = join(folder.path, 'ansible.py');
     const failure = system.createFile(script, driver, 0o600);
-    if (failure !== undefined) return { diagnostics: [temporaryFileFault(failure)] };
+    if (failure !== undefined) return fail(temporaryFileFault(failure));
     const start = await startDriver(system, script);
-    if (!('connection' in start)) return { diagnostics: [startFault(system, start)] };
+    if (!('connection' in start)) return fail(startFault(system, start));
     const { result: settings } = JSON.parse(start.greeting) as { result: AnsibleSettings };
     try {
-      return await work(createSession(start.connection, settings, folder.path));
+      return ok(await work(createSession(start.connection, settings, folder.path)));
     } finally {
       await start.connection.close();
     }
@@ -104,7 +115,9 @@ function createSession(
     settings,
     folder,
     readSources: (args) => ask(args),
-    readResult: (path, env) => ask({ method: 'read_result', path, env }),
+    addGroups: (names) => ask({ method: 'add_groups', names }),
+    readPlays: () => ask({ method: 'read_plays' }),
+    readResult: (path, env, isReduced) => ask({ method: 'read_result', path, env, isReduced }),
     decrypt: (texts) => ask({ method: 'decrypt', texts }),
     encrypt: (file, values) => ask({ method: 'encrypt', file, values }),
   };

@@ -7,7 +7,7 @@ import { identical } from '../../resolve/unify.js';
 import { foldRanges, type Foldable } from '../../text/fold-ranges.js';
 import { commentsIn, isCommented, type Item } from '../outline/item.js';
 import { hostsOf, patternOf, type Outline, type OwnerOutline } from '../outline/outline.js';
-import type { Plan, PlannedHost, PlannedVariable } from '../plan.js';
+import type { PlannedHost } from '../plan.js';
 import { splitConnection, type Connection } from './transport.js';
 
 /** One item of `hosts`. For a range, `outline` is that of its first host. */
@@ -47,13 +47,10 @@ export function hostEntries(hosts: readonly PlannedHost[], outline: Outline): Ho
 }
 
 /**
- * Returns the tags, transport and variables that all entries share, except those with a comment.
- * Variables that a group also sets stay on the hosts, so that they keep their precedence.
+ * Returns the tags and transport that all entries share, except those with a comment. Variables stay
+ * on the hosts: in `vars`, they would also reach `localhost` and the hosts that a play adds.
  */
-export function sharedByAll(
-  entries: readonly HostEntry[],
-  { vars, tags }: Plan,
-): HostEntry | undefined {
+export function sharedByAll(entries: readonly HostEntry[]): HostEntry | undefined {
   const [first] = entries;
   if (first === undefined || entries.length < minEntriesForDefaults) return undefined;
   const commented = new Set(
@@ -69,21 +66,16 @@ export function sharedByAll(
         .map(({ group }) => group),
     ),
   );
-  const shared = (part: keyof Connection): readonly PlannedVariable[] =>
-    entries.reduce(
-      (common, entry) => {
-        const values = new Map(entry[part].map(({ name, value }) => [name, value]));
-        return common.filter(({ name, value }) => {
-          const entryValue = values.get(name);
-          return entryValue !== undefined && identical(entryValue, value);
-        });
-      },
-      first[part].filter(({ name }) => !commented.has(name)),
-    );
-  const groupVariables = new Set(
-    [...vars, ...tags.flatMap((tag) => tag.vars)].map(({ name }) => name),
+  const transport = entries.reduce(
+    (common, entry) => {
+      const values = new Map(entry.transport.map(({ name, value }) => [name, value]));
+      return common.filter(({ name, value }) => {
+        const entryValue = values.get(name);
+        return entryValue !== undefined && identical(entryValue, value);
+      });
+    },
+    first.transport.filter(({ name }) => !commented.has(name)),
   );
-  const transport = shared('transport');
   const savesLines = transport.length > 1 || entries.some((entry) => entry.transport.length === 1);
   return {
     ...first,
@@ -91,19 +83,18 @@ export function sharedByAll(
       (tag) => !commentedTags.has(tag) && entries.every((entry) => entry.tags.includes(tag)),
     ),
     transport: transport[0]?.name === 'ansible_connection' && savesLines ? transport : [],
-    vars: shared('vars').filter(({ name }) => !groupVariables.has(name)),
+    vars: [],
   };
 }
 
 /** Removes the shared settings from an entry. A transport that still has fields keeps its type. */
 export function withoutShared(entry: HostEntry, shared: HostEntry): HostEntry {
-  const names = new Set([...shared.transport, ...shared.vars].map(({ name }) => name));
+  const names = new Set(shared.transport.map(({ name }) => name));
   const transport = entry.transport.filter(({ name }, index) => index === 0 || !names.has(name));
   return {
     ...entry,
     tags: entry.tags.filter((tag) => !shared.tags.includes(tag)),
     transport: shared.transport.length > 0 && transport.length === 1 ? [] : transport,
-    vars: entry.vars.filter(({ name }) => !names.has(name)),
   };
 }
 

@@ -1,14 +1,44 @@
 /** Distributes tags and hosts over the files of `--split`. Paths are relative to the inventory. */
 import type { PlannedTag } from '../plan.js';
 import type { HostEntry } from './host-entries.js';
+import { memo } from '../../collections/memo.js';
+import { byCodePoint } from '../../collections/order.js';
+import { fitsAll } from '../order-to-fit.js';
 
 /** The folders that `--split` creates next to the inventory. */
 export const splitFolders = ['tags', 'hosts'] as const;
 
-/** Assigns a file to each tag that has variables, much as `group_vars` does. */
-export function tagFiles(tags: readonly PlannedTag[]): ReadonlyMap<PlannedTag, string> {
-  const pathOf = uniquePaths('tags');
-  return new Map(tags.filter(({ vars }) => vars.length > 0).map((tag) => [tag, pathOf(tag.name)]));
+export interface TagFiles {
+  readonly pathsByTag: ReadonlyMap<PlannedTag, string>;
+  /** The items of `include` for them. */
+  readonly includes: readonly string[];
+}
+
+/**
+ * Assigns a file to each tag that has variables, much as `group_vars` does. If a glob would change
+ * the order of some group's children, every child gets a file, and the files are listed in order.
+ */
+export function tagFiles(tags: readonly PlannedTag[]): TagFiles {
+  const assign = (chosen: readonly PlannedTag[]): ReadonlyMap<PlannedTag, string> => {
+    const pathOf = uniquePaths('tags');
+    return new Map(chosen.map((tag) => [tag, pathOf(tag.name)]));
+  };
+  const pathsByTag = assign(tags.filter(({ vars }) => vars.length > 0));
+  const inReadingOrder = tags.toSorted((left, right) =>
+    byCodePoint(pathsByTag.get(left) ?? '', pathsByTag.get(right) ?? ''),
+  );
+  const children = new Map<string, string[]>();
+  for (const { name, includes } of tags)
+    for (const parent of includes) memo(children, parent, () => []).push(name);
+  if (
+    fitsAll(
+      inReadingOrder.map(({ name }) => name),
+      [...children.values()],
+    )
+  )
+    return { pathsByTag, includes: pathsByTag.size > 0 ? ['tags/*.yaml'] : [] };
+  const listed = assign(tags.filter(({ vars, includes }) => vars.length + includes.length > 0));
+  return { pathsByTag: listed, includes: [...listed.values()] };
 }
 
 /**

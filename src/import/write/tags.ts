@@ -76,9 +76,10 @@ function tagField(writer: ValueWriter, tag: PlannedTag, context: TagContext): Ou
     ...comments.take(sections.flatMap(({ item }) => item.below)),
   ];
   const notes = comments.notesOf(headings.map(({ item }) => item));
+  const order = wordField('order:', String(tag.order), comments.notesOf(priorities));
   const head = [
     ...description,
-    wordField('order:', String(tag.order), comments.notesOf(priorities)),
+    ...(tag.order === 0 && !hasComments(order) ? [] : [order]),
     ...membershipFields(writer, 'includes:', tag.includes, mentions),
     ...commentFields(members.length === 0 ? [] : ['# In its list of members:', ...members]),
   ];

@@ -13,6 +13,8 @@ import { formerMembers } from './members.js';
 import { hostFiles, tagFiles } from './split.js';
 import { fileComment, tagFields, type TagContext } from './tags.js';
 import { commentFields, varsFields, type ValueWriter } from './values.js';
+import { edited } from '../../source/edits.js';
+import { formatDocument } from '../../syntax/format/format-document.js';
 
 export interface OutputLayout {
   /** The sources as the command line names them. */
@@ -41,7 +43,7 @@ export function writeInventory(
   const comments = new CommentLedger();
   const writer: ValueWriter = { outline, comments, anchors: new Map() };
   const allEntries = hostEntries(plan.hosts, outline);
-  const shared = sharedByAll(allEntries, plan);
+  const shared = sharedByAll(allEntries);
   const entries = shared ? allEntries.map((entry) => withoutShared(entry, shared)) : allEntries;
   const members = formerMembers(plan, outline);
   const context: TagContext = {
@@ -50,29 +52,27 @@ export function writeInventory(
     ),
     namesFiles: layout.sources.length > 1,
   };
-  const [pathsByTag, hostsByPath] = [
-    tagFiles(layout.split ? plan.tags : []),
-    hostFiles(layout.split ? entries : []),
-  ];
+  const { pathsByTag, includes } = tagFiles(layout.split ? plan.tags : []);
+  const hostsByPath = hostFiles(layout.split ? entries : []);
   const included = new Map<string, string>();
   const addFile = (path: string, label: string, children: readonly OutputField[]): unknown =>
-    included.set(path, fieldsToYaml([createField(label, { children })]));
+    included.set(path, format(fieldsToYaml([createField(label, { children })])));
   for (const [tag, path] of pathsByTag)
     addFile(path, 'tags:', tagFields({ ...writer, anchors: new Map() }, [tag], context));
   for (const [path, hosts] of hostsByPath)
     addFile(path, 'hosts:', hostFields({ ...writer, anchors: new Map() }, hosts));
-  const paths = [...(pathsByTag.size > 0 ? ['tags/*.yaml'] : []), ...hostsByPath.keys()];
+  const paths = [...includes, ...hostsByPath.keys()];
   const inlineTags = plan.tags.filter((tag) => !pathsByTag.has(tag));
   const sections = [
     [headField(writer, layout)],
-    nameSettings(plan),
+    [settingsField(plan)],
     section(
       writer,
       'include:',
       paths.map((path) => wordField('-', path)),
       [],
     ),
-    globalVars(writer, plan, shared, context),
+    globalVars(writer, plan, context),
     [
       ...commentFields(orderComment(plan)),
       ...section(
@@ -90,7 +90,12 @@ export function writeInventory(
   const fields = sections.flatMap((parts) =>
     parts.map((field, index) => (index === 0 ? spaced(field) : field)),
   );
-  return { text: fieldsToYaml(fields), included };
+  return { text: format(fieldsToYaml(fields)), included };
+}
+
+/** Applies the edits of `format`, which change no value and no comment. */
+function format(text: string): string {
+  return edited(text, formatDocument({ path: '', name: '', text }).value);
 }
 
 function itemsOf(outline: Outline, group: string, role: SourceMention['role']): readonly Item[] {
@@ -135,20 +140,12 @@ function section(
   return [createField(label, { above, beside, children: [...commentFields(below), ...children] })];
 }
 
-/** The variables of `all`, followed by those that every host sets to the same value. */
-function globalVars(
-  writer: ValueWriter,
-  plan: Plan,
-  shared: HostEntry | undefined,
-  { namesFiles }: TagContext,
-): OutputField[] {
-  const { mentions, variables } = writer.outline.of({ kind: 'group', name: 'all' });
-  const names = new Set(shared?.vars.map(({ name }) => name));
-  const sharedItems = shared?.outline.variables.filter(({ key }) => names.has(key ?? '')) ?? [];
-  const vars = [...plan.vars, ...(shared?.vars ?? [])];
+/** The variables of `all`. */
+function globalVars(writer: ValueWriter, plan: Plan, { namesFiles }: TagContext): OutputField[] {
+  const outline = writer.outline.of({ kind: 'group', name: 'all' });
   return [
-    ...commentFields(namesFiles && plan.vars.length > 0 ? fileComment(mentions) : []),
-    ...varsFields(writer, vars, { mentions, variables: [...variables, ...sharedItems] }),
+    ...commentFields(namesFiles && plan.vars.length > 0 ? fileComment(outline.mentions) : []),
+    ...varsFields(writer, plan.vars, outline),
   ];
 }
 
@@ -158,8 +155,8 @@ function hostsSection(writer: ValueWriter, entries: readonly HostEntry[]): Outpu
   return section(writer, 'hosts:', hostFields(writer, entries), items);
 }
 
-/** Returns the settings needed to preserve names that would otherwise be changed or rejected. */
-function nameSettings({ tags, hosts, vars }: Plan): OutputField[] {
+/** The settings that keep what plays see: the variables and order of groups, and unusual names. */
+function settingsField({ tags, hosts, vars }: Plan): OutputField {
   const hostNames = new Set(hosts.map(({ name }) => name));
   const keepsGroups = tags.some(
     ({ name }) => tagGroup(name, { groupNames: 'safe' }) !== name || hostNames.has(name),
@@ -168,13 +165,14 @@ function nameSettings({ tags, hosts, vars }: Plan): OutputField[] {
     owner.vars.some(({ name }) => safeName(name) !== name),
   );
   const kinds = [...(keepsGroups ? ['group'] : []), ...(keepsVariables ? ['variable'] : [])];
-  if (kinds.length === 0) return [];
-  return [
-    createField('ansible:', {
-      above: [`# Plays use the original names of the ${kinds.join('s and ')}s.`],
-      children: kinds.map((kind) => wordField(`${kind}_names:`, 'verbatim')),
-    }),
-  ];
+  return createField('ansible:', {
+    above: ['# Plays see the same groups and variables as before the import.'],
+    children: [
+      wordField('group_variables:', 'true'),
+      wordField('child_order:', 'written'),
+      ...kinds.map((kind) => wordField(`${kind}_names:`, 'verbatim')),
+    ],
+  });
 }
 
 /** Explains the orders that do not follow from the depth of a group. */

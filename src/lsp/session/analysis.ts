@@ -26,7 +26,7 @@ import { unknownType } from '../../types/type.js';
 import type { OwnExport } from '../../upstream/own-exports.js';
 import { mentionsIn, type Mention } from '../navigate/mentions.js';
 import type { ResolvedInventory } from '../../resolve/resolve.js';
-import { pathAndParents } from '../../source/path-and-parents.js';
+import { findNearestConfig } from '../../discover/configured-sources.js';
 import { readPlaySettings } from '../../vars-files/play-settings.js';
 import { viewAsPlay } from '../../vars-files/play-view.js';
 
@@ -110,11 +110,7 @@ function withPlayedHosts(
 ): Analysis {
   let played: ResolvedInventory | undefined;
   const view = (): ResolvedInventory => {
-    const folder = dirname(path);
-    const cwd =
-      pathAndParents(folder).find(
-        (parent) => system.kindOf(join(parent, 'ansible.cfg')) === 'file',
-      ) ?? folder;
+    const cwd = dirname(findNearestConfig(system, path) ?? path);
     const settings = readPlaySettings(overlay(system, { cwd }), [path]);
     return viewAsPlay(system, { settings, resolved: analysis.bestResolution().resolved }).value;
   };
