@@ -30,6 +30,14 @@ export function enablesPlugin(config: AnsibleConfig): boolean {
   return config.get(settings.INVENTORY_ENABLED)?.value.includes(pluginName) === true;
 }
 
+/** Whether the text has `plugin: inventory-script` at its top level, in block or flow style. */
+export function hasPluginKey(text: string): boolean {
+  const { root } = parseDocument({ path: '', name: '', text }).value;
+  if (root?.kind !== 'map') return /^plugin:\s+["']?inventory-script["']?\s*(?:#.*)?$/m.test(text);
+  const value = findEntry(root, 'plugin')?.value;
+  return value?.kind === 'string' && value.value === 'inventory-script';
+}
+
 /** Also accepts an `ansible.cfg` in a folder above the inventory, from where plays may run. */
 export function mayUsePlugin(system: System, inventory: string): boolean {
   if (enablesPlugin(readAnsibleConfig(system))) return true;

@@ -10,7 +10,7 @@ import type { System } from '../platform/system.js';
 import { pluginName } from '../plugin-setup/names.js';
 import type { CommandFor } from '../text/own-command.js';
 import { ok, type CheckResult } from './finding.js';
-import { findProgram } from './source-file.js';
+import { findProgram } from './find-program.js';
 
 const configVariable = 'ANSIBLE_CONFIG';
 

@@ -2,16 +2,17 @@
  * Checks what happens when the inventory file is passed to Ansible's `-i`. Ansible should run it as
  * a script, but may parse its text if the script is not run or fails. See `docs/ansible.md`.
  */
-import { basename, delimiter, dirname, extname, isAbsolute, join, resolve } from 'node:path';
+import { basename, dirname, extname, isAbsolute, join } from 'node:path';
 
+import { hasPluginKey, readSmallFile } from '../discover/plugin-use.js';
 import { displayName } from '../source/display-name.js';
 import type { System } from '../platform/system.js';
-import { findEntry } from '../syntax/node.js';
-import { parseDocument } from '../syntax/read/parse.js';
 import { commandFor } from '../text/own-command.js';
 import { fileWord, shellWord } from '../text/shell-word.js';
+import { findProgram, programPaths } from './find-program.js';
 import { ok, type CheckResult } from './finding.js';
 import { noexecMount } from './noexec-mount.js';
+import { refuseSmallFile, withPluginFindings } from './plugin.js';
 
 /** The inventory file and its content. */
 export interface SourceFile {
@@ -26,9 +27,11 @@ export interface SourceFile {
 
 /** Returns all findings about the file itself. */
 export function inspectFile(system: System, file: SourceFile): readonly CheckResult[] {
+  const smallFile = readSmallFile(system, file.path);
+  if (smallFile !== undefined) return [refuseSmallFile(system, smallFile)];
   const shebang = /^#![ \t]*([^\r\n]*)/.exec(file.text)?.[1]?.trim();
   const hasReturn = /^#![^\r\n]*\r/.test(file.text);
-  return [
+  return withPluginFindings(system, file, [
     ...inspectFolder(system, file),
     inspectExecution(system, file, shebang),
     ...(shebang === undefined
@@ -36,7 +39,7 @@ export function inspectFile(system: System, file: SourceFile): readonly CheckRes
       : [hasReturn ? carriageReturn : inspectShebang(system, shebang)]),
     inspectGuard(file, shebang !== undefined),
     ...inspectLink(system, file),
-  ];
+  ]);
 }
 
 /** Names that Ansible ignores if `-i` is a folder. */
@@ -205,32 +208,8 @@ function inspectProgram(
   return ok('shebang', `the shebang points to \`${program}\``);
 }
 
-/** Finds an executable file, on the PATH if the name does not contain a slash. */
-export function findProgram(system: System, programName: string): string | undefined {
-  return programPaths(system, programName).find(
-    (path) => system.kindOf(path) === 'file' && system.machine().mayExecute(path),
-  );
-}
-
-/** Lists the paths at which the system looks for a program. */
-function programPaths(system: System, programName: string): readonly string[] {
-  if (programName.includes('/')) return [resolve(system.cwd, programName)];
-  return (system.env.PATH ?? '')
-    .split(delimiter)
-    .filter((folder) => folder !== '')
-    .map((folder) => resolve(system.cwd, folder, programName));
-}
-
 /** The file extensions that Ansible's own YAML inventory plugin accepts. */
 const readAsYaml = new Set(['', '.yaml', '.yml', '.json']);
-
-/** Whether the text has `plugin: inventory-script` at its top level, in block or flow style. */
-export function hasPluginKey(text: string): boolean {
-  const { root } = parseDocument({ path: '', name: '', text }).value;
-  if (root?.kind !== 'map') return /^plugin:\s+["']?inventory-script["']?\s*(?:#.*)?$/m.test(text);
-  const value = findEntry(root, 'plugin')?.value;
-  return value?.kind === 'string' && value.value === 'inventory-script';
-}
 
 function inspectGuard({ name, text }: SourceFile, hasShebang: boolean): CheckResult {
   if (!/^[^#\s]/m.test(text.replace(/^\uFEFF/, '').replace(/^---$/m, ''))) {

@@ -9,7 +9,7 @@
 import { join, resolve } from 'node:path';
 import { readSettingsFile } from '../../ansible-config/read-config.js';
 import { settings } from '../../ansible-config/settings.js';
-import { hasPluginKey } from '../../doctor/source-file.js';
+import { hasPluginKey } from '../../discover/plugin-use.js';
 import { decodeLeniently } from '../../source/decode.js';
 import { displayName } from '../../source/display-name.js';
 import type { System } from '../../platform/system.js';

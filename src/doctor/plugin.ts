@@ -1,0 +1,139 @@
+/**
+ * Checks what the inventory plugin needs, if Ansible is set up to use it: the collection, the key
+ * `plugin` and the program.
+ */
+import { basename, dirname, join } from 'node:path';
+import { readAnsibleConfig, type AnsibleConfig } from '../ansible-config/read-config.js';
+import type { System } from '../platform/system.js';
+import { isCurrent } from '../plugin-setup/install-collection.js';
+import {
+  collectionFolder,
+  findInstalled,
+  listCollectionsPaths,
+} from '../plugin-setup/locations.js';
+import { collectionName } from '../plugin-setup/names.js';
+import {
+  enablesPlugin,
+  findSmallFile,
+  hasPluginKey,
+  type SmallFile,
+} from '../discover/plugin-use.js';
+import type { Source } from '../source/source.js';
+import { displayName } from '../source/display-name.js';
+import { expandPath } from '../ansible-config/expand-path.js';
+import { commandFor } from '../text/own-command.js';
+import { shellWord } from '../text/shell-word.js';
+import { ok, type CheckResult } from './finding.js';
+import { findProgram } from './find-program.js';
+
+const executableSetting = {
+  type: 'string',
+  env: ['INVENTORY_SCRIPT_EXECUTABLE'],
+  ini: ['inventory_script.executable'],
+} as const;
+
+/** Adds to the findings about the script, which alone needs a shebang and an executable bit. */
+export function withPluginFindings(
+  system: System,
+  file: Source,
+  ofScript: readonly CheckResult[],
+): readonly CheckResult[] {
+  const config = readAnsibleConfig(system);
+  const smallFile = findSmallFile(system, file.path);
+  const isEnabled = enablesPlugin(config);
+  if (!isEnabled && smallFile === undefined) return ofScript;
+  const isClaimed = isEnabled && hasPluginKey(file.text);
+  const collection = inspectCollection(system, config, file);
+  if (!isClaimed && smallFile === undefined) return [...ofScript, collection, unclaimed(file)];
+  const isForScript = ({ subject }: CheckResult): boolean =>
+    subject === 'exec-bit' || subject === 'shebang';
+  return [
+    ...(isClaimed
+      ? ofScript.filter((finding) => !isForScript(finding))
+      : ofScript.map((finding) =>
+          isForScript(finding) && finding.level !== 'ok'
+            ? { ...finding, level: 'note' as const }
+            : finding,
+        )),
+    ...(isClaimed ? [ok('plugin', `the inventory plugin reads \`${file.name}\``)] : []),
+    ...(smallFile === undefined ? [] : [describeSmallFile(system, smallFile, file)]),
+    collection,
+    inspectProgram(system, smallFile?.executable ?? config.get(executableSetting)?.value, file),
+  ];
+}
+
+function describeSmallFile(system: System, { path }: SmallFile, file: Source): CheckResult {
+  const name = displayName(system.cwd, path);
+  return ok('plugin', `\`-i ${name}\` reads \`${file.name}\` through the inventory plugin`);
+}
+
+/** The finding for a small file that was passed instead of its inventory. */
+export function refuseSmallFile(system: System, { path, inventory }: SmallFile): CheckResult {
+  const name = displayName(system.cwd, inventory);
+  const isBeside = system.realPath(dirname(path)) === system.realPath(dirname(inventory));
+  return {
+    subject: 'plugin',
+    level: 'error',
+    message: `\`${displayName(system.cwd, path)}\` is the plugin's small file for \`${name}\`${isBeside ? '' : ', but is not in the same folder'}`,
+    remedy: isBeside
+      ? `run \`${commandFor(name)('doctor')}\`, which checks both`
+      : 'move it next to the inventory',
+  };
+}
+
+function unclaimed({ name }: Source): CheckResult {
+  return {
+    subject: 'plugin',
+    level: 'warning',
+    message: `the inventory plugin is enabled, but skips \`${name}\``,
+    remedy: 'add `plugin: inventory-script` as the first key',
+  };
+}
+
+/** Playbooks, next to which Ansible looks first, are usually in one of two folders. */
+function inspectCollection(system: System, config: AnsibleConfig, file: Source): CheckResult {
+  const nearby = [system.cwd, dirname(file.path)].map((folder) => join(folder, 'collections'));
+  const paths = [...nearby, ...listCollectionsPaths(system, config)];
+  const path = findInstalled(system, paths);
+  if (path === undefined)
+    return {
+      subject: 'plugin',
+      level: 'error',
+      message: `the collection \`${collectionName}\` is not in Ansible's collections paths, so the plugin cannot be loaded`,
+      remedy: 'run `inventory-script collection install`',
+    };
+  const name = displayName(system.cwd, path);
+  if (isCurrent(system, collectionFolder(path)))
+    return ok('plugin', `the collection \`${collectionName}\` in \`${name}\` is up to date`);
+  return {
+    subject: 'plugin',
+    level: 'warning',
+    message: `the collection \`${collectionName}\` in \`${name}\` differs from the one in this program`,
+    remedy: `run \`inventory-script collection install ${shellWord(name)}\``,
+  };
+}
+
+/** The plugin tries the option `executable`, or else the shebang and then the PATH. */
+function inspectProgram(
+  system: System,
+  executable: string | undefined,
+  { text }: Source,
+): CheckResult {
+  const inShebang = (/^#!(.*)/.exec(text)?.[1] ?? '')
+    .split(/\s+/)
+    .filter((word) => basename(word).startsWith('inventory-script'));
+  const program = (executable === undefined ? [...inShebang, 'inventory-script'] : [executable])
+    .map((name) => (name.includes('/') ? expandPath(system, system.cwd, name) : name))
+    .map((name) => findProgram(system, name))
+    .find((path) => path !== undefined);
+  if (program !== undefined) return ok('plugin', `the plugin runs \`${program}\``);
+  return {
+    subject: 'plugin',
+    level: 'error',
+    message: `the plugin cannot run \`${executable ?? 'inventory-script'}\``,
+    remedy:
+      executable === undefined
+        ? 'add its folder to the PATH, or set INVENTORY_SCRIPT_EXECUTABLE to its path'
+        : 'set the option `executable` to the path of the program',
+  };
+}
