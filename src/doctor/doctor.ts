@@ -28,6 +28,7 @@ import { inspectUpstreams } from './upstream-states.js';
 import { inspectVarsFiles } from './vars-files.js';
 import { counted } from '../text/counted.js';
 import { readPlaySettings } from '../vars-files/play-settings.js';
+import { inspectHostSources } from './host-sources.js';
 
 export interface DoctorRequest {
   /**
@@ -121,6 +122,7 @@ export async function examineInventory(
       readPlaySettings(system, [path], playbookFolder),
       resolution.valid ? viewOf(resolution) : undefined,
     ),
+    ...inspectHostSources(resolution),
     ...(await inspectUpstreams(store, path)),
     ...(await inspectOwnState(system, resolution.loaded)),
   ];

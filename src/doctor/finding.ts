@@ -22,6 +22,7 @@ export const subjects = [
   'ansible-cfg',
   'node',
   'cache',
+  'host-sources',
   'upstreams',
   'state',
 ] as const;
