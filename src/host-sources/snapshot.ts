@@ -11,6 +11,7 @@ import { startOf, type Source, type Span } from '../source/source.js';
 import { findEntry, type MapNode, type Node } from '../syntax/node.js';
 import { readJson } from '../syntax/read/json.js';
 import { createRecord, type RawRecord, type StateVersion, type TextFault } from './answer.js';
+import { readSnapshotLines } from './snapshot-lines.js';
 
 const format = 1;
 
@@ -70,7 +71,8 @@ export function readSnapshot(file: Source): Result<Snapshot, TextFault> {
       span: { source, start: span.start, end: span.start },
       message: `is damaged: ${reason}`,
     });
-  const read = readJson(source);
+  const lines = readSnapshotLines(source);
+  const read = readJson(lines?.head ?? source);
   if ('fault' in read) {
     const isConflict = /^<{7} /m.test(source.text);
     return damaged(
@@ -92,7 +94,7 @@ export function readSnapshot(file: Source): Result<Snapshot, TextFault> {
   const list = findEntry(root, 'records')?.value;
   if (head === undefined || list?.kind !== 'list')
     return damaged('it lacks `digest`, `time` or `records`');
-  const records = readRecords(list.items);
+  const records = lines === undefined ? readRecords(list.items) : ok(lines.records);
   if (!records.ok) return damaged(records.error.message, records.error.span);
   return readCount(root, 'count') === records.value.length
     ? ok({ ...head, records: records.value })
