@@ -4,12 +4,23 @@
  * lower `ulimit -v`. Failures are returned, not thrown.
  */
 import type { ClientRequest, IncomingMessage } from 'node:http';
+import type { RequestOptions } from 'node:https';
+import { routeThroughProxy } from './proxy-request.js';
+
+/** How a server is reached; see `network-route.ts`. */
+export interface Route {
+  /** The URL of a proxy, which may hold a password. */
+  readonly proxy: string | undefined;
+  /** Certificates in PEM that replace the built-in authorities. */
+  readonly authorities?: string[];
+}
 
 export interface HttpRequest {
-  readonly method: 'GET' | 'HEAD' | 'PUT' | 'DELETE';
+  readonly method: 'GET' | 'HEAD' | 'POST' | 'PUT' | 'DELETE';
   readonly url: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly body?: string;
+  readonly route?: Route;
   /** The request fails if the response is not complete after this time. */
   readonly timeoutMilliseconds: number;
 }
@@ -38,11 +49,9 @@ export function requestOverHttp({
   url,
   headers,
   body,
+  route,
   timeoutMilliseconds,
 }: HttpRequest): Promise<HttpResponse | HttpFailure> {
-  const { request } = url.startsWith('https:')
-    ? process.getBuiltinModule('node:https')
-    : process.getBuiltinModule('node:http');
   const signal = AbortSignal.timeout(timeoutMilliseconds);
   return new Promise((resolve) => {
     const fail = (error: unknown): void => {
@@ -57,7 +66,15 @@ export function requestOverHttp({
     };
     let outgoing: ClientRequest;
     try {
-      outgoing = request(url, { method, headers, signal }, (response) => {
+      const target = new URL(url);
+      const direct: RequestOptions = { method, headers, signal, ca: route?.authorities };
+      const options =
+        route?.proxy === undefined ? direct : routeThroughProxy(route.proxy, target, direct);
+      const { request } =
+        (options.protocol ?? target.protocol) === 'https:'
+          ? process.getBuiltinModule('node:https')
+          : process.getBuiltinModule('node:http');
+      outgoing = request(url, options, (response) => {
         readResponse(response).then(resolve, fail);
       });
     } catch (error) {
