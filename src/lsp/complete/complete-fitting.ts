@@ -5,10 +5,10 @@
 import { fits } from '../../types/fits.js';
 import { isAny, typeText, type Type } from '../../types/type.js';
 import { candidate, type Candidate, type CompletionContext } from './candidate.js';
-import { takesReference } from './complete-reference.js';
-import { exportDescription, fieldDescription, paragraphs } from '../language/descriptions.js';
+import { listReferables } from './complete-reference.js';
+import { fieldDescription, paragraphs } from '../language/descriptions.js';
 import { expectedTypeAt, stepsBelowVars } from '../language/expected-type.js';
-import { exportsOf } from '../session/exports-of.js';
+import type { Referable } from '../language/referables.js';
 import {
   partFits,
   partOfExport,
@@ -36,21 +36,16 @@ export function completeFitting(
   text: string,
 ): Candidate[] {
   const { path, slot, word, quote } = target;
-  const { analysis, draft } = context.located;
-  if (
-    analysis.upstreams.size === 0 ||
-    slot !== 'value' ||
-    !/^\$?[\w.-]*$/.test(word) ||
-    !takesReference(draft.kind, target, text)
-  )
-    return [];
+  const isStart = slot === 'value' && /^\$?[\w.-]*$/.test(word);
+  const referables = isStart ? listReferables(context, target, text) : [];
+  if (referables.length === 0) return [];
   const type = expectedTypeAt(context.located, path);
   const expected = type === undefined || isAny(type) ? undefined : type;
   const takesSecrets = stepsBelowVars(path) !== undefined || path[0] === 'exports';
   const key = path[0] === 'exports' && path.length === 3 ? path[1] : path.at(-1);
   const opening = quote === undefined ? '"' : '';
   const closing = quote !== undefined && text[target.end] === quote ? '' : (quote ?? '"');
-  return fittingOffers(context, expected, quote === "'" ? '"' : "'")
+  return fittingOffers(context, referables, expected, quote === "'" ? '"' : "'")
     .filter(({ part }) => takesSecrets || part.isSensitive !== true)
     .map((offer) => ({
       ...offer,
@@ -76,16 +71,17 @@ export function completeFitting(
  * quotes keys that are not plain words.
  */
 function fittingOffers(
-  { located, analyses }: CompletionContext,
+  { analyses }: CompletionContext,
+  referables: readonly Referable[],
   expected: Type | undefined,
   keyQuote: string,
 ): readonly ReferenceOffer[] {
-  const queue = [...located.analysis.upstreams].flatMap(([upstream, path]) =>
-    exportsOf(analyses, path).map((exported): ReferenceOffer => ({
-      label: `${upstream}.${exported.name}`,
+  const queue = referables.flatMap((referable) =>
+    referable.members.map((exported): ReferenceOffer => ({
+      label: `${referable.name}.${exported.name}`,
       name: exported.name,
       part: partOfExport(exported),
-      describe: () => exportDescription(path, exported.name, analyses),
+      describe: () => referable.describe(exported.name),
     })),
   );
   const offers: ReferenceOffer[] = [];

@@ -41,6 +41,8 @@ export function completeNames(
       .map(({ name, ...texts }) => candidate(target, kind, lead + name, texts));
   if (slot === 'key') return keys(analysis, target, offer);
   if (draft.kind !== 'service_file') {
+    if (matches(path, ['hosts', 0, 'each']) || matches(path, ['hosts', 0, 'amends']))
+      return offer('host source');
     if (matches(path, ['tags', '*', 'includes', 0])) return offer('tag', { except: path[1] });
     if (matches(path, ['hosts', 0, 'tags', 0]) || matches(path, ['host_defaults', 'tags', 0]))
       return offer('tag');

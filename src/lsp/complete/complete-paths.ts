@@ -30,6 +30,8 @@ export function pathKindAt(
     return 'yaml';
   return matches(path, ['hosts', 0, 'transport', 'identity_file']) ||
     matches(path, ['host_defaults', 'transport', 'identity_file']) ||
+    matches(path, ['host_sources', '*', 'file']) ||
+    matches(path, ['host_sources', '*', 'inventory']) ||
     matches(path, ['state', 'file'])
     ? 'any'
     : undefined;

@@ -1,23 +1,29 @@
 /**
- * Completes references after `${`: upstreams, then exports, then fields, keys and items. Candidates
- * of the expected type rank first.
+ * Completes references after `${`: upstreams and sources, then exports and fields, then their parts.
+ * Candidates of the expected type rank first.
  */
+import { alternativesOf } from '../../host-sources/field-values.js';
 import type { FileKind } from '../../schema/locate.js';
 import { fits } from '../../types/fits.js';
 import { builtIn, plainType, typeText, unionOf, type Type } from '../../types/type.js';
-import type { OwnExport } from '../../upstream/own-exports.js';
 import { parseReferences } from '../../upstream/reference-text.js';
-import { candidate, type Candidate, type CompletionContext } from './candidate.js';
-import { exportDescription, fieldDescription, paragraphs } from '../language/descriptions.js';
+import { candidate, matches, type Candidate, type CompletionContext } from './candidate.js';
+import { fieldDescription, paragraphs } from '../language/descriptions.js';
 import { takesCode } from '../language/embedded-code.js';
 import { expectedTypeAt } from '../language/expected-type.js';
-import { exportsOf } from '../session/exports-of.js';
+import {
+  findEachAt,
+  listNamedSource,
+  listUpstreams,
+  type Referable,
+} from '../language/referables.js';
 import {
   partBelow,
   partFits,
   partOfExport,
   partsOf,
   partValueText,
+  type Member,
   type ValuePart,
 } from '../language/parts.js';
 import type { CompletionTarget } from './completion-target.js';
@@ -37,13 +43,9 @@ export function completeReference(
   target: CompletionTarget,
   text: string,
 ): readonly Candidate[] | undefined {
-  const { analysis, draft } = context.located;
-  const upstreams = analysis.definitions.flatMap((file) => file.upstreams);
-  const open =
-    upstreams.length === 0 || target.slot === 'key' || !takesReference(draft.kind, target, text)
-      ? -1
-      : openReference(target.before);
-  if (open < 0) return undefined;
+  const open = target.slot === 'key' ? -1 : openReference(target.before);
+  const referables = open < 0 ? [] : listReferables(context, target, text);
+  if (referables.length === 0) return undefined;
   const partial: PartialReference = {
     target,
     text,
@@ -53,17 +55,18 @@ export function completeReference(
   const [, upstream, exported, steps = ''] =
     /^([\w-]+)\.(?:([\w-]+)(.*))?$/s.exec(target.before.slice(open + 2)) ?? [];
   if (upstream === undefined)
-    return upstreams.map(({ name, directory }) =>
+    return referables.map(({ name, detail }) =>
       referenceCandidate(
         partial,
         { typed: target.before.slice(open + 2), label: name },
         {
-          detail: directory?.value,
+          detail,
           insert: `${name}.`,
         },
       ),
     );
-  const exports = exportsOf(context.analyses, analysis.upstreams.get(upstream));
+  const referable = referables.find(({ name }) => name === upstream);
+  const exports = referable?.members ?? [];
   const isWhole = open === 0 && /^(?:[^}]*\}?)?$/.test(target.word.slice(target.before.length));
   const expected = !isWhole ? anyText : expectedTypeAt(context.located, target.path);
   if (exported === undefined || steps === '') {
@@ -74,7 +77,7 @@ export function completeReference(
         {
           ...insertion(partial, { name: ownExport.name }, ownExport, expected),
           documentation: paragraphs(
-            exportDescription(analysis.upstreams.get(upstream), ownExport.name, context.analyses),
+            referable?.describe(ownExport.name),
             partValueText(partOfExport(ownExport)),
           ),
         },
@@ -88,7 +91,7 @@ export function completeReference(
 /** Suggests the fields, keys or items of the value that the reference points to so far. */
 function completePart(
   partial: PartialReference,
-  exported: OwnExport,
+  exported: Member,
   steps: string,
   expected: Type | undefined,
 ): Candidate[] {
@@ -191,10 +194,11 @@ function insertion(
 }
 
 /** 0 if the type fits, 1 if it may fit, else 2. */
-function rankOf({ type, value }: ValuePart, expected: Type | undefined): number {
+function rankOf(whole: ValuePart, expected: Type | undefined): number {
+  const { type, value } = whole;
   if (expected === undefined) return 0;
   if (type.kind === 'unknown-type') return 1;
-  if (partFits({ type, value }, expected)) return 0;
+  if (partFits(whole, expected)) return 0;
   return partsOf({ type, value }).some(([, part]) => fits(part.type, expected)) ? 1 : 2;
 }
 
@@ -213,15 +217,41 @@ function openReference(before: string): number {
   return open < 0 || before[open - 1] === '$' || /[}\s]/.test(body) ? -1 : open;
 }
 
-/** Whether references are allowed here and the value has no tag that makes it literal text. */
-export function takesReference(
-  kind: FileKind,
-  { path, start, before }: CompletionTarget,
+/** What a reference at the cursor can name. */
+export function listReferables(
+  { located, analyses }: CompletionContext,
+  target: CompletionTarget,
   text: string,
-): boolean {
+): readonly Referable[] {
+  const { path, start, siblings } = target;
+  const { analysis, draft } = located;
+  if (isLiteral(target, text)) return [];
+  const written = path.length === 3 ? siblings.get('each') : undefined;
+  const each = path[0] === 'hosts' ? (written ?? findEachAt(located, start)) : undefined;
+  const sources = listNamedSource(analysis, each);
+  if (takesCode(draft.kind, path)) return [...sources, ...listUpstreams(analysis, analyses)];
+  if (matches(path, ['hosts', 0, 'name'])) return sources;
+  if (!matches(path, ['hosts', 0, 'tags', 0])) return [];
+  return sources.map((source) => ({
+    ...source,
+    members: source.members.filter(({ type }) => holdsEnum(type)),
+  }));
+}
+
+function holdsEnum(type: Type): boolean {
+  return alternativesOf(type).some((each) =>
+    each.kind === 'list' ? holdsEnum(each.item) : each.kind === 'enum',
+  );
+}
+
+/** Whether references are allowed here and the value has no tag that makes it literal text. */
+export function takesReference(kind: FileKind, target: CompletionTarget, text: string): boolean {
+  return takesCode(kind, target.path) && !isLiteral(target, text);
+}
+
+function isLiteral({ start, before }: CompletionTarget, text: string): boolean {
   return (
-    takesCode(kind, path) &&
-    !/^!(?:unsafe|vault)\s/.test(before) &&
-    !/!(?:unsafe|vault)\s+["']?$/.test(text.slice(Math.max(0, start - 40), start))
+    /^!(?:unsafe|vault)\s/.test(before) ||
+    /!(?:unsafe|vault)\s+["']?$/.test(text.slice(Math.max(0, start - 40), start))
   );
 }

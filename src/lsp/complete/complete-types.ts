@@ -55,6 +55,8 @@ function isExpression([section, , field, ...rest]: readonly string[]): boolean {
       rest.length > 0 ||
       !['pattern', 'description', 'enum', 'minimum', 'maximum'].includes(field)
     );
+  if (section === 'host_sources')
+    return field === 'fields' && (rest.length === 1 || (rest.length === 2 && rest[1] === 'type'));
   if (section === 'variables') return field === undefined || field === 'type';
   return section === 'exports' && field === 'type';
 }

@@ -43,6 +43,10 @@ const objectField: ReadonlyMap<string, string> = new Map([
   ...refinement,
   ['sensitive', 'Whether this field of an export is encrypted in the state and never shown.'],
 ]);
+const sourceField: ReadonlyMap<string, string> = new Map([
+  ...refinement,
+  ['from', "An expression over the record; by default the key with the field's name."],
+]);
 const noFields: ReadonlyMap<string, string> = new Map();
 
 /** Returns the keys allowed in the type definition at `path`; empty if it is not one. */
@@ -53,6 +57,7 @@ export function typeFieldsAt(
   const [section, name, field] = path;
   if (kind === 'service_file' || name === undefined || path.length > 12) return noFields;
   if (section === 'variables' && path.length === 2) return declaration;
+  if (section === 'host_sources' && field === 'fields' && path.length === 4) return sourceField;
   const isType =
     section === 'types' ||
     (section === 'variables' && field === 'type') ||

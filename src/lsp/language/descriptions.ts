@@ -21,7 +21,7 @@ export function paragraphs(...texts: readonly (string | undefined)[]): string | 
 /** Returns a definition's description, searching all files in the inventory. */
 export function descriptionIn(
   names: InventoryIndex | undefined,
-  section: 'tags' | 'exports' | 'types' | 'variables',
+  section: 'tags' | 'exports' | 'types' | 'variables' | 'host_sources',
   name: string,
 ): string | undefined {
   const definition = names?.drafts

@@ -1,4 +1,5 @@
 /** Finds the values nested in an export, using its type and, if known, its value. */
+import { alternativesOf } from '../../host-sources/field-values.js';
 import { nodeToJson } from '../../model/json.js';
 import { isSensitive } from '../../secrecy/secrecy.js';
 import type { Node } from '../../syntax/node.js';
@@ -6,7 +7,7 @@ import { shorten } from '../../text/shorten.js';
 import { checkValue } from '../../types/check-value.js';
 import { fits } from '../../types/fits.js';
 import { narrow, type TypeStep } from '../../types/narrow.js';
-import { plainType, type Type } from '../../types/type.js';
+import { plainType, unionOf, type Type } from '../../types/type.js';
 import type { OwnExport } from '../../upstream/own-exports.js';
 import { isPlain } from '../../upstream/receivers.js';
 
@@ -17,7 +18,12 @@ export interface ValuePart {
   readonly value: Node | undefined;
   /** True for a sensitive export and its parts. */
   readonly isSensitive?: boolean | undefined;
+  /** True for a field of a host source and its parts. */
+  readonly isPerRecord?: boolean | undefined;
 }
+
+/** An export of an upstream, or a field of a host source. */
+export type Member = Omit<OwnExport, 'typeSpan'> & Pick<ValuePart, 'isPerRecord'>;
 
 /** The maximum number of list items. */
 const maxItems = 20;
@@ -32,6 +38,7 @@ export function partBelow(whole: ValuePart, steps: readonly TypeStep[]): ValuePa
       type: narrowed.value,
       value: part.value && valueAt(part.value, step),
       isSensitive: part.isSensitive,
+      isPerRecord: part.isPerRecord,
     };
   }
   return part;
@@ -50,7 +57,7 @@ function valueAt(value: Node, step: TypeStep): Node | undefined {
 export function partsOf(whole: ValuePart): readonly (readonly [string | number, ValuePart])[] {
   return childrenOf(whole).map(([name, part]) => [
     name,
-    { ...part, isSensitive: isHidden(whole) || isHidden(part) },
+    { ...part, isSensitive: isHidden(whole) || isHidden(part), isPerRecord: whole.isPerRecord },
   ]);
 }
 
@@ -78,9 +85,9 @@ function childrenOf({
 }
 
 /** The whole value of an export. */
-export function partOfExport({ type, value, sensitive }: OwnExport): ValuePart {
+export function partOfExport({ type, value, sensitive, isPerRecord }: Member): ValuePart {
   const isSecret = isHidden({ type, value, isSensitive: sensitive });
-  return { type, value: isSecret ? undefined : value, isSensitive: isSecret };
+  return { type, value: isSecret ? undefined : value, isSensitive: isSecret, isPerRecord };
 }
 
 function isHidden(part: ValuePart): boolean {
@@ -89,10 +96,17 @@ function isHidden(part: ValuePart): boolean {
 
 /**
  * Whether the part is assignable to `expected`: by its type or, if the type is unnamed, by its
- * declared value.
+ * declared value. A field of a record may also be null, which leaves a setting out.
  */
-export function partFits({ type, value }: ValuePart, expected: Type): boolean {
+export function partFits({ type, value, isPerRecord }: ValuePart, expected: Type): boolean {
   if (fits(type, expected)) return true;
+  if (isPerRecord === true)
+    return fits(
+      unionOf(
+        alternativesOf(type).filter((each) => each.kind !== 'built-in' || each.name !== 'null'),
+      ),
+      expected,
+    );
   return (
     isPlain(type) &&
     value !== undefined &&
@@ -108,6 +122,7 @@ export const maxValueLength = 160;
 export function partValueText(part: ValuePart): string {
   const { value } = part;
   if (isHidden(part)) return 'sensitive: the value is never shown';
+  if (part.isPerRecord === true) return 'one value for each record';
   if (value === undefined) return 'known after apply';
   if (value.kind === 'unknown')
     return `not known yet: ${value.references.map(({ name, reason }) => `\`${name}\` (${reason})`).join(', ')}`;

@@ -35,6 +35,7 @@ import {
   hostsText,
   originLine,
 } from './hover-variable.js';
+import { describeSourceName } from './hover-source.js';
 import type { Mention } from './mentions.js';
 import { definitionsOf, nameAt } from './navigate.js';
 import { partOfExport, partValueText } from '../language/parts.js';
@@ -153,6 +154,9 @@ function aboutName(
       return aboutExport(mention, analyses);
     case 'upstream':
       return `${head}${definition === undefined ? ' is not declared' : `: \`${analysis.upstreams.get(name) ?? 'no inventory found'}\``}`;
+    case 'host source':
+    case 'source field':
+      return describeSourceName(analysis, mention) ?? (definition && head);
     case 'host':
       return definition && aboutHost(analysis, definition);
     default:

@@ -21,6 +21,7 @@ import { parseReferences } from '../../upstream/reference-text.js';
 import { embeddedCode, type JinjaText } from '../language/embedded-code.js';
 import { lookedUpNames } from '../language/looked-up-names.js';
 import { entriesOf, itemsOf, nodeAt } from '../language/tree.js';
+import { findSourceMentions, listFieldTypes } from './source-mentions.js';
 
 export type NameKind =
   | 'tag'
@@ -32,6 +33,8 @@ export type NameKind =
   | 'export'
   | 'type'
   | 'secret source'
+  | 'host source'
+  | 'source field'
   | 'host'
   | 'variable'
   | 'field';
@@ -109,7 +112,13 @@ export function mentionsIn(root: MapNode, context: MentionContext): readonly Men
   const code = embeddedCode({ root, kind: context.kind });
   for (const text of code.jinja) visitComparisons(collector, text);
   if (context.hasUpstreams) for (const node of code.references) visitReferences(collector, node);
-  return collector.mentions.sort((a, b) => a.span.start - b.span.start);
+  const ofSources = findSourceMentions(root, context.inventory);
+  // A reference to a record looks like one to an upstream, or like the name of a host or tag.
+  const taken = new Set(ofSources.map(({ span }) => span.start));
+  const others = collector.mentions.filter(
+    ({ name, span }) => !taken.has(span.start) && !(taken.size > 0 && name.includes('${')),
+  );
+  return [...others, ...ofSources].sort((a, b) => a.span.start - b.span.start);
 }
 
 function visitInventory(collector: Collector, root: MapNode): void {
@@ -156,6 +165,9 @@ const readers: Readonly<Record<string, (collector: Collector, entry: Entry) => v
   },
   secret_sources(collector, entry) {
     define(collector, 'secret source', entry);
+  },
+  host_sources(collector, entry) {
+    for (const type of listFieldTypes(entry.value)) visitType(collector, type);
   },
   upstreams(collector, entry) {
     define(collector, 'upstream', entry);

@@ -2,13 +2,12 @@
 import { pathAt } from '../../syntax/path-at.js';
 import type { Span } from '../../source/source.js';
 import type { TypeStep } from '../../types/narrow.js';
-import type { OwnExport } from '../../upstream/own-exports.js';
 import { spanInScalar } from '../../upstream/span-in-scalar.js';
 import { mayHoldReferences, parseReferences } from '../../upstream/reference-text.js';
 import type { Analysis } from '../session/analysis.js';
 import { fieldDescription } from '../language/descriptions.js';
-import { exportsOf } from '../session/exports-of.js';
-import { partBelow, partOfExport, type ValuePart } from '../language/parts.js';
+import { findEachAt, listNamedSource, listUpstreams } from '../language/referables.js';
+import { partBelow, partOfExport, type Member, type ValuePart } from '../language/parts.js';
 import type { LocatedDocument } from '../session/session.js';
 import { entriesOf } from '../language/tree.js';
 
@@ -22,18 +21,21 @@ export interface ReferencePart extends ValuePart {
 }
 
 export function referencePartAt(
-  { analysis, draft }: LocatedDocument,
+  located: LocatedDocument,
   offset: number,
   analyses: readonly Analysis[],
 ): ReferencePart | undefined {
-  const node = pathAt(draft.root, offset).at(-1)?.node;
-  if (node?.kind !== 'string' || !mayHoldReferences(node.value) || analysis.upstreams.size === 0)
-    return undefined;
+  const { analysis, draft } = located;
+  const path = pathAt(draft.root, offset);
+  const node = path.at(-1)?.node;
+  if (node?.kind !== 'string' || !mayHoldReferences(node.value)) return undefined;
+  const each = path[0]?.key === 'hosts' ? findEachAt(located, offset) : undefined;
+  const referables = [...listNamedSource(analysis, each), ...listUpstreams(analysis, analyses)];
   for (const piece of parseReferences(node.value).pieces) {
     if (piece.kind !== 'reference') continue;
-    const exported = exportsOf(analyses, analysis.upstreams.get(piece.upstream.name)).find(
-      (declared) => declared.name === piece.export.name,
-    );
+    const exported = referables
+      .find(({ name }) => name === piece.upstream.name)
+      ?.members.find((declared) => declared.name === piece.export.name);
     for (const [index, step] of piece.steps.entries()) {
       const span = spanInScalar(node, piece.start, step.start, step.end);
       if (exported === undefined || offset < span.start || offset > span.end) continue;
@@ -45,7 +47,7 @@ export function referencePartAt(
 }
 
 function partAt(
-  exported: OwnExport,
+  exported: Member,
   parentSteps: readonly TypeStep[],
   step: TypeStep,
   analyses: readonly Analysis[],

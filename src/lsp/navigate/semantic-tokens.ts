@@ -32,6 +32,8 @@ export interface SemanticToken {
 const typesByKind: Readonly<Record<NameKind | Exclude<JinjaToken['kind'], 'string'>, TokenType>> = {
   upstream: 'namespace',
   'secret source': 'namespace',
+  'host source': 'namespace',
+  'source field': 'variable',
   service: 'class',
   host: 'struct',
   type: 'type',

@@ -27,6 +27,8 @@ const itemKinds: Readonly<Record<Candidate['kind'], CompletionItemKind>> = {
   upstream: CompletionItemKind.Module,
   export: CompletionItemKind.Value,
   'secret source': CompletionItemKind.Constant,
+  'host source': CompletionItemKind.Module,
+  'source field': CompletionItemKind.Field,
   host: CompletionItemKind.Constant,
   function: CompletionItemKind.Function,
   keyword: CompletionItemKind.Keyword,

@@ -36,7 +36,7 @@ export function toDiagnostic(
   uris: Uris,
 ): ProtocolDiagnostic {
   return {
-    range: rangeOf(span),
+    range: rangeOf(code.startsWith('source/') ? widenToLine(span) : span),
     severity: severities[severity],
     code,
     codeDescription: { href: urlOfCode(code) },
@@ -52,6 +52,16 @@ export function toDiagnostic(
           })),
         }),
   };
+}
+
+/** The span of a record is empty, so that messages do not quote it. An editor shows the line anyway. */
+function widenToLine(span: Span): Span {
+  const { source, start, end } = span;
+  const rest = /[^\r\n]*/y;
+  rest.lastIndex = start;
+  return start < end
+    ? span
+    : { source, start, end: start + (rest.exec(source.text)?.[0].length ?? 0) };
 }
 
 export function toLocation(span: Span, uris: Uris): Location {
@@ -107,6 +117,8 @@ const outlineKinds: Readonly<Record<NameKind, OutlineSymbol['kind']>> = {
   variable: 'value',
   field: 'value',
   'secret source': 'value',
+  'host source': 'value',
+  'source field': 'value',
 };
 
 export function toWorkspaceSymbol(
