@@ -32,7 +32,8 @@
  * avoid reading a large body twice, its checksum is skipped while the file's seal (`seal.ts`) is
  * intact: the seal shows that the file was neither modified nor cut short by a crash.
  */
-import { dirname, isAbsolute, join, resolve } from 'node:path';
+import { dirname, join } from 'node:path';
+import { cacheFolder } from '../platform/cache-folder.js';
 import type { System } from '../platform/system.js';
 import { build } from './build.js';
 import { shortDigest } from './checksum.js';
@@ -69,11 +70,12 @@ export interface CachePlan {
  */
 export type CacheSetting = { readonly timeout: number | undefined } | 'none' | 'never';
 
+export { cacheFolder };
+
 /** The subfolder of the cache that contains compiled code. */
 export const codeFolderName = 'v8';
 
 const switchVariable = 'INVENTORY_SCRIPT_CACHE';
-const folderVariable = 'INVENTORY_SCRIPT_CACHE_DIR';
 
 /**
  * Decides how a run uses the cache. The flag overrides the environment, which overrides the
@@ -89,16 +91,6 @@ export function planCache(system: System, flag: CacheFlag): CachePlan | undefine
     reads: flag === undefined,
     isEnabledByUser: flag === 'refresh' || isEnabled === true,
   };
-}
-
-/** The folder of the cache; undefined if the environment does not define one. */
-export function cacheFolder({ env, cwd }: System): string | undefined {
-  const customFolder = env[folderVariable] ?? '';
-  if (customFolder !== '') return resolve(cwd, customFolder);
-  const cacheHome = env.XDG_CACHE_HOME ?? '';
-  if (isAbsolute(cacheHome)) return join(cacheHome, 'inventory-script');
-  const home = env.HOME ?? '';
-  return isAbsolute(home) ? join(home, '.cache', 'inventory-script') : undefined;
 }
 
 /** The plan and the disk that a run uses to cache its output. */
@@ -152,10 +144,15 @@ export function recordList(
     readonly setting: CacheSetting;
     readonly observations: readonly Observation[] | undefined;
     readonly chunks: Iterable<Chunk>;
+    /** When the output becomes too old, whatever the settings say. */
+    readonly expiresAt?: number | undefined;
   },
 ): Delivery | undefined {
-  const { setting, observations, chunks } = run;
+  const { setting, observations, chunks, expiresAt = Infinity } = run;
+  const createdAt = system.now();
+  const lifetime = Math.floor((expiresAt - createdAt) / 1000);
   if (
+    lifetime < 1 ||
     observations === undefined ||
     setting === 'never' ||
     (setting === 'none' && !isEnabledByUser(plan, options))
@@ -163,11 +160,12 @@ export function recordList(
     return undefined;
   if (!ensureFolder(disk, plan.folder)) return undefined;
   const key = entryKey(options);
+  const ofSettings = shorterTimeout(setting === 'none' ? undefined : setting.timeout, options);
   const header: Omit<Header, 'hosts'> = {
     key,
     options,
-    createdAt: system.now(),
-    timeout: shorterTimeout(setting === 'none' ? undefined : setting.timeout, options),
+    createdAt,
+    timeout: lifetime < (ofSettings ?? Infinity) ? lifetime : ofSettings,
     enabledBy: setting === 'none' ? 'environment' : 'inventory',
     observations,
   };

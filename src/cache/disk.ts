@@ -21,6 +21,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { fail, ok, type Result } from '../collections/result.js';
+import { isPrivate } from '../platform/cache-folder.js';
 import { isRunning, makeFolders } from '../platform/machine.js';
 
 /** A file that is open for reading. */
@@ -92,7 +93,7 @@ export const nodeDisk: Disk = {
     );
     if (descriptor === undefined) return undefined;
     const stats = attempt(() => fstatSync(descriptor));
-    if (stats?.isFile() === true && isPrivate(stats))
+    if (stats?.isFile() === true && isPrivate(stats.uid, stats.mode))
       return { descriptor, size: stats.size, modifiedAt: stats.mtimeMs, changedAt: stats.ctimeMs };
     nodeDisk.close(descriptor);
     return undefined;
@@ -173,13 +174,9 @@ export function isUsableFolder(disk: Disk, path: string): boolean {
 function statusFromStats(stats: Stats): FolderStatus {
   if (!stats.isDirectory()) return fail('it is not a folder');
   if (stats.uid !== process.geteuid?.()) return fail('it belongs to another user');
-  return isPrivate(stats)
+  return isPrivate(stats.uid, stats.mode)
     ? ok('usable')
     : fail('other users can access it; run `chmod 700` on it, or remove it');
-}
-
-function isPrivate(stats: Stats): boolean {
-  return stats.uid === process.geteuid?.() && (stats.mode & 0o077) === 0;
 }
 
 function attempt<T>(act: () => T): T | undefined {

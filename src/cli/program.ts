@@ -2,6 +2,7 @@
  * The full command line: parses the arguments as `commands.ts` defines them, runs the command and
  * returns its result. Incorrect usage exits with code 2.
  */
+import { collectNotices } from '../platform/notices.js';
 import type { System } from '../platform/system.js';
 import type { Context } from './arguments/context.js';
 import type { Command, CommandUsage } from './arguments/define-command.js';
@@ -67,12 +68,26 @@ export async function runProgram(
     );
     if (parsed.version === true) return { exitCode: 0, stdout: versionText(), stderr: '' };
     const context = { system, scriptPath, ...readCommon(selectedCommand, parsed, commands) };
-    const result = await selectedCommand.run(context, readOptions(selectedCommand, parsed));
+    const result = await runWithNotices(selectedCommand, context, parsed);
     return safeResult(system, result, outputKind(selectedCommand, parsed), context.colour);
   } catch (error) {
     if (error instanceof Misuse) return misuse(error, selectedCommand, args, commands);
     throw error;
   }
+}
+
+/** Prints the age of live snapshots, except for the commands that fetch them. */
+async function runWithNotices(
+  command: Command,
+  context: Context,
+  parsed: ParsedArguments,
+): Promise<CommandResult> {
+  const notices = new Set<string>();
+  const fetches = command.name === '' || command.name === 'refresh';
+  const system = fetches ? context.system : collectNotices(context.system, notices);
+  const result = await command.run({ ...context, system }, readOptions(command, parsed));
+  const lines = [...notices].map((notice) => `inventory-script: ${notice}\n`);
+  return { ...result, stderr: lines.join('') + result.stderr };
 }
 
 /**

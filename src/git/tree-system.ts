@@ -6,7 +6,13 @@
 import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { decodeLeniently } from '../source/decode.js';
 import { relativePath } from '../source/relative-path.js';
-import { maxFileBytes, type FileRead, type System, type Unreadable } from '../platform/system.js';
+import {
+  maxFileBytes,
+  overlay,
+  type FileRead,
+  type System,
+  type Unreadable,
+} from '../platform/system.js';
 import type { Repository } from './repository.js';
 
 /** A file, a link, or the location of a submodule. */
@@ -107,10 +113,7 @@ export function systemOf(tree: Tree, withUntracked: boolean): System {
       : undefined;
   const pathOf = (location: Location, requestedPath: string): string =>
     location.kind === 'outside' ? location.path : requestedPath;
-  return {
-    ...base,
-    cwd: base.cwd,
-    env: base.env,
+  return overlay(base, {
     readFile(path) {
       const location = locate(tree, path);
       return fallbackFor(location)?.readFile(pathOf(location, path)) ?? read(tree, location);
@@ -138,7 +141,7 @@ export function systemOf(tree: Tree, withUntracked: boolean): System {
         return join(tree.root, location.path);
       return fallbackFor(location)?.realPath(pathOf(location, path)) ?? path;
     },
-  };
+  });
 }
 
 function read(tree: Tree, location: Location): FileRead {

@@ -9,6 +9,7 @@ import { validateShape } from '../schema/validate.js';
 import { spanOf, type Span, type Spanned } from '../source/source.js';
 import { findEntry, type Entry, type MapNode } from '../syntax/node.js';
 import { nanosecondsOf } from '../text/duration.js';
+import { isHttpUrl } from '../text/http-url.js';
 import type { TypeScope } from '../types/parse-text.js';
 import { isRefinement, parseDeclaredType, parseType } from '../types/parse.js';
 import { parseKeyPath } from './key-path.js';
@@ -70,7 +71,9 @@ function declareSource(entry: Entry, types: TypeScope): Outcome<HostSource | und
   const [where, records] = [textAt(options, 'where'), textAt(options, 'records')];
   const fields = entriesOf(options, 'fields').map((field) => declareField(field, types));
   const timeout = readTimeout(textAt(options, 'timeout'));
-  const guards = readGuards(childMap(options, 'expect'));
+  const directFile = type === 'csv' || type === 'json' ? file : undefined;
+  const maxAge = readMaxAge(textAt(options, 'max_age'), directFile !== undefined);
+  const guards = readGuards(childMap(options, 'expect'), maxAge.value !== undefined);
   const diagnostics = [
     ...(alternatives[type] ?? []).flatMap((pair) => checkOneOf(entry, options, pair)),
     ...[file, nonEmptyTextAt(options, 'inventory')].flatMap((path) =>
@@ -78,7 +81,9 @@ function declareSource(entry: Entry, types: TypeScope): Outcome<HostSource | und
     ),
     ...[where, records].flatMap(checkExpression),
     ...fields.flatMap((field) => field.diagnostics),
+    ...checkUrl(textAt(options, 'url')),
     ...timeout.diagnostics,
+    ...maxAge.diagnostics,
     ...guards.diagnostics,
   ];
   if (hasErrors(diagnostics)) return { value: undefined, diagnostics };
@@ -87,11 +92,12 @@ function declareSource(entry: Entry, types: TypeScope): Outcome<HostSource | und
     name,
     type,
     options,
-    directFile: type === 'csv' || type === 'json' ? file : undefined,
+    directFile,
     where,
     fields: fields.map((field) => field.value),
     skipsInvalid: textAt(options, 'invalid')?.value === 'skip',
     timeoutMilliseconds: timeout.value,
+    maxAgeMilliseconds: maxAge.value,
     ...guards.value,
   };
   return { value, diagnostics };
@@ -167,16 +173,40 @@ function readTimeout(text: Spanned<string> | undefined): Outcome<number> {
   };
 }
 
+function readMaxAge(
+  text: Spanned<string> | undefined,
+  isDirect: boolean,
+): Outcome<number | undefined> {
+  if (text === undefined) return { value: undefined, diagnostics: [] };
+  const value = Number(nanosecondsOf(text.value) ?? -1n) / 1e6;
+  const message = isDirect
+    ? '`max_age` has no effect, because every command reads this `file` directly'
+    : '`max_age`: expected a duration, such as `0s`, `5m` or `12h`';
+  const isValid = value >= 0 && !isDirect;
+  return {
+    value,
+    diagnostics: isValid ? [] : [diagnostic('source/declaration', text.span, message)],
+  };
+}
+
+function checkUrl(url: Spanned<string> | undefined): Diagnostic[] {
+  if (url === undefined || (isHttpUrl(url.value) && !/[?#]|\/\/[^/]*@/.test(url.value))) return [];
+  const message = '`url`: expected an HTTPS or HTTP address without a login or a query';
+  const help = 'such as `https://netbox.example.com`; a query belongs in `filter`';
+  return [diagnostic('source/declaration', url.span, message, { help })];
+}
+
+/** A live fleet may shrink at any time, so it has no default limit on losses. */
 function readGuards(
   expect: MapNode | undefined,
+  isLive: boolean,
 ): Outcome<Pick<HostSource, 'minRecords' | 'maxLossPercent'>> {
   const min = expect && findEntry(expect, 'min')?.value;
   const minRecords = min?.kind === 'int' ? Number(min.value) : defaults.minRecords;
   const loss = textAt(expect, 'max_loss');
+  const usualPercent = isLive ? 100 : defaults.maxLossPercent;
   const maxLossPercent =
-    loss === undefined
-      ? defaults.maxLossPercent
-      : Number(/^(\d+(?:\.\d+)?) ?%$/.exec(loss.value)?.[1]);
+    loss === undefined ? usualPercent : Number(/^(\d+(?:\.\d+)?) ?%$/.exec(loss.value)?.[1]);
   const message = '`max_loss`: expected a percentage from `0%` to `100%`';
   return {
     value: { minRecords, maxLossPercent },

@@ -1,4 +1,5 @@
 /** Reads the records of a source from its file or its snapshot. Never runs a command. */
+import { join } from 'node:path';
 import { fail, ok, type Result } from '../collections/result.js';
 import { diagnostic, hasErrors, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
 import { readSource } from '../load/read-source.js';
@@ -8,12 +9,14 @@ import {
   type HostSource,
   type SnapshotOptions,
 } from '../model/host-source.js';
+import { notify } from '../platform/notices.js';
 import type { System } from '../platform/system.js';
 import { displayName } from '../source/display-name.js';
 import { spanOf } from '../source/source.js';
 import { inventoryNames } from '../text/inventory-names.js';
 import { commandFor } from '../text/own-command.js';
 import { nullNode } from './field-values.js';
+import { describeAge, findLiveFolder } from './live-snapshots.js';
 import { pickFields } from './pick-fields.js';
 import { readFileAnswer } from './read-file-answer.js';
 import { readSnapshot, type Snapshot } from './snapshot.js';
@@ -79,10 +82,28 @@ function loadSnapshot(context: RecordContext, hostSource: HostSource): Outcome<L
     }));
     return { value: { records: unchecked, snapshot }, diagnostics: [] };
   }
+  if (hostSource.maxAgeMilliseconds !== undefined) {
+    const age = describeAge(context.outside ?? context.system, snapshot.time);
+    notify(context.system, `the hosts of \`${hostSource.name}\` were fetched ${age} ago`);
+  }
   const fields = hostSource.fields.map((field) => ({ ...field, from: undefined }));
   const picked = pickFields(hostSource, { records }, { fields, where: undefined });
   const { value, diagnostics } = asLoaded(picked);
   return { value: { ...value, snapshot }, diagnostics };
+}
+
+/** The path of a source's snapshot. Fails if a live source has no private place for it. */
+export function locateSnapshot(
+  { system, inventory, liveFolder, outside = system }: RecordContext,
+  hostSource: HostSource,
+): Result<string, Diagnostic> {
+  const { name, maxAgeMilliseconds } = hostSource;
+  if (maxAgeMilliseconds === undefined) return ok(snapshotPath(inventory, name));
+  const folder = liveFolder === undefined ? findLiveFolder(outside, inventory) : ok(liveFolder);
+  if (folder.ok) return ok(join(folder.value, `${name}.json`));
+  const message = `the source \`${name}\` cannot have a snapshot: ${folder.error}`;
+  const help = 'set INVENTORY_SCRIPT_CACHE_DIR to a private folder';
+  return fail(diagnostic('source/no-snapshot', hostSource, message, { help }));
 }
 
 /** Reads the snapshot of a source; undefined if it does not exist. */
@@ -91,7 +112,9 @@ export function openSnapshot(
   hostSource: HostSource,
 ): Result<Snapshot | undefined, Diagnostic> {
   const { name } = hostSource;
-  const path = snapshotPath(context.inventory, name);
+  const located = locateSnapshot(context, hostSource);
+  if (!located.ok) return context.areOptional === true ? ok(undefined) : located;
+  const path = located.value;
   const draft = context.drafts?.get(name);
   const file = draft ? { value: draft, diagnostics: [] } : readSource(context.system, path, path);
   const [fault] = file.diagnostics;
@@ -102,14 +125,15 @@ export function openSnapshot(
       : readSnapshot(file.value);
   if (snapshot.ok) return snapshot;
   const { span, message, help } = snapshot.error;
+  const restore =
+    hostSource.maxAgeMilliseconds === undefined ? 'restore it from version control, or ' : '';
   return fail(
     diagnostic(
       help === undefined ? 'source/damaged-snapshot' : 'source/snapshot-format',
       span,
       `the snapshot of \`${name}\` ${message}`,
       {
-        help:
-          help ?? `restore it from version control, or run \`${refreshCommand(context, name)}\``,
+        help: help ?? `${restore}run \`${refreshCommand(context, name)}\``,
       },
     ),
   );

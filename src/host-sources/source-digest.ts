@@ -18,6 +18,7 @@ const ignoredOptions: ReadonlySet<string> = new Set([
   'description',
   'expect',
   'timeout',
+  'max_age',
   'allow_warnings',
   'invalid',
   // These two are added in a form that ignores their spelling.

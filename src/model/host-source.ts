@@ -1,5 +1,6 @@
 /** Host sources: their declarations, their records, and the entries of `hosts` that use them. */
 import { basename, dirname, extname, join } from 'node:path';
+import type { System } from '../platform/system.js';
 import type { Source, Span, Spanned } from '../source/source.js';
 import type { MapNode, Node, StringNode, UnknownNode } from '../syntax/node.js';
 import type { Type } from '../types/type.js';
@@ -19,6 +20,8 @@ export interface HostSource extends Span {
   readonly minRecords: number;
   readonly maxLossPercent: number;
   readonly timeoutMilliseconds: number;
+  /** Set for a live source, which Ansible fetches when its snapshot is older. */
+  readonly maxAgeMilliseconds: number | undefined;
 }
 
 /** An entry of `fields`. The span is its name. */
@@ -66,6 +69,10 @@ export interface SnapshotOptions {
   readonly acceptsOutdated?: boolean | undefined;
   /** Texts to use instead of the files, by the name of the source. */
   readonly drafts?: ReadonlyMap<string, Source> | undefined;
+  /** Where the snapshots of live sources are, if not in the user's cache. */
+  readonly liveFolder?: string | undefined;
+  /** The system that finds the user's cache, if that of the inventory may only read files. */
+  readonly outside?: System | undefined;
 }
 
 /** What an entry of `hosts` with `each` or `amends` has besides the usual fields. */
@@ -84,7 +91,7 @@ export function isPlaceholder(node: Node): node is Placeholder {
   return node.kind === 'unknown' && 'written' in node;
 }
 
-/** The path of a source's snapshot. The folder starts with a dot, so that Ansible never reads it. */
+/** The path of a snapshot to commit. The folder starts with a dot, so that Ansible never reads it. */
 export function snapshotPath(inventory: string, sourceName: string): string {
   const stem = basename(inventory, extname(inventory));
   return join(dirname(inventory), `.${stem}.hosts`, `${sourceName}.json`);

@@ -13,6 +13,7 @@ for descriptor in (1, 2):
 os.environ['ANSIBLE_DEPRECATION_WARNINGS'] = 'false'
 result = dict(isRead=True, hosts=None)
 
+from ansible import constants
 from ansible.cli.inventory import InventoryCLI
 from ansible.inventory.helpers import get_group_vars
 from ansible.inventory.manager import InventoryManager
@@ -20,6 +21,11 @@ from ansible.utils.display import Display
 from ansible.utils.vars import combine_vars
 
 Display().columns = 1000000
+
+# The project may enable only the plugin that reads the outer inventory.
+for plugin in ('script', 'auto', 'yaml', 'ini', 'toml'):
+    if not {plugin, 'ansible.builtin.' + plugin} & set(constants.INVENTORY_ENABLED):
+        constants.INVENTORY_ENABLED.append(plugin)
 
 
 def parse_afresh(manager, source, cache=False, parse=InventoryManager.parse_source):

@@ -5,6 +5,7 @@
 import { dirname, join } from 'node:path';
 import { fail, ok, type Result } from '../collections/result.js';
 import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
+import { readFetchChain } from '../discover/fetch-chain.js';
 import { createRecord } from '../host-sources/answer.js';
 import { readMessages } from '../import/ansible/messages.js';
 import { startDriver } from '../import/ansible/start-driver.js';
@@ -12,6 +13,7 @@ import type { HostSource } from '../model/host-source.js';
 import { boolOf, namesOf, textAt } from '../model/read.js';
 import { overlay, type ProgramRun, type System } from '../platform/system.js';
 import { pathFrom } from '../source/path-from.js';
+import { isWithin } from '../source/relative-path.js';
 import { nowhere } from '../source/source.js';
 import { findEntry } from '../syntax/node.js';
 import { readPythonJson } from '../syntax/read/json.js';
@@ -39,6 +41,14 @@ export async function fetchAnsible(system: System, hostSource: HostSource): Prom
   if (system.kindOf(path) === undefined)
     return failedFetch(
       diagnostic('load/not-found', span, `cannot read \`${written}\`: no such file`),
+    );
+  if (readFetchChain(system).some((outer) => isWithin(system.realPath(path), outer)))
+    return failedFetch(
+      reportFailedFetch(
+        hostSource,
+        `\`${written}\` leads back to an inventory that is being fetched`,
+        "name the plugin's own file, not this inventory or its folder",
+      ),
     );
   const reading = await runDriver(system, hostSource, path);
   if (!reading.ok) return failedFetch(reading.error);

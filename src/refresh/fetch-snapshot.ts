@@ -2,18 +2,14 @@
 import { byCodePoint } from '../collections/order.js';
 import { hasErrors, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
 import type { Answer, RawRecord, StateVersion } from '../host-sources/answer.js';
-import { findChange, type RecordContext } from '../host-sources/load-records.js';
+import { findChange, locateSnapshot, type RecordContext } from '../host-sources/load-records.js';
 import { pickFields } from '../host-sources/pick-fields.js';
 import { writeFields, writeSnapshot, type Snapshot } from '../host-sources/snapshot.js';
 import { digestDeclaration, digestPluginFile } from '../host-sources/source-digest.js';
-import {
-  snapshotPath,
-  type HostRecord,
-  type HostSource,
-  type RecordId,
-} from '../model/host-source.js';
+import { type HostRecord, type HostSource, type RecordId } from '../model/host-source.js';
 import { displayName } from '../source/display-name.js';
 import { spanOf, type Source, type Span } from '../source/source.js';
+import { isolateFetch } from './isolate-fetch.js';
 import { fetchAnswer } from './source-types.js';
 
 export interface SnapshotDraft {
@@ -26,21 +22,25 @@ export interface SnapshotDraft {
 
 /** The value is undefined after an error. */
 export async function fetchSnapshot(
-  { system, inventory }: RecordContext,
+  context: RecordContext,
   hostSource: HostSource,
   earlier: Snapshot | undefined,
 ): Promise<Outcome<SnapshotDraft | undefined>> {
+  const { system, inventory } = context;
+  const located = locateSnapshot(context, hostSource);
+  if (!located.ok) return { value: undefined, diagnostics: [located.error] };
   const pluginDigest = digestPluginFile(system, hostSource);
-  const fetched = await fetchAnswer(system, hostSource);
+  const start = new Date(system.now()).toISOString();
+  const fetched = await fetchAnswer(isolateFetch(system, inventory), hostSource);
   const picked = fetched.value && pickFields(hostSource, sortedById(fetched.value));
   const diagnostics = [...fetched.diagnostics, ...(picked?.diagnostics ?? [])].map((fault) =>
     withoutPlacesIn(fault, ({ path }) => path === '', hostSource),
   );
   if (picked === undefined || hasErrors(diagnostics)) return { value: undefined, diagnostics };
   const state = fetched.value?.state;
-  const time = new Date(system.now()).toISOString().replace(/\.\d+Z$/, 'Z');
+  const time = hostSource.maxAgeMilliseconds === undefined ? start.replace(/\.\d+Z$/, 'Z') : start;
   const head = { digest: digestDeclaration(hostSource), pluginDigest, time, state };
-  const path = snapshotPath(inventory, hostSource.name);
+  const path = located.value;
   const text = writeSnapshot(hostSource, head, picked.value);
   const isChanged =
     earlier === undefined ||

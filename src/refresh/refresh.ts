@@ -18,13 +18,17 @@ import { nowhere } from '../source/source.js';
 import { suggestion } from '../text/suggest.js';
 import { fetchSnapshot, withoutPlacesIn, type SnapshotDraft } from './fetch-snapshot.js';
 import { checkLoss, checkStateVersion, listSourceHosts } from './guards.js';
-import { writeSnapshots } from './write-snapshots.js';
+import { writeSnapshots, type NewSnapshot } from './write-snapshots.js';
 
 export interface RefreshOptions {
   /** The sources to refresh; all if it is empty. */
   readonly names: readonly string[];
   readonly isDryRun: boolean;
   readonly acceptsLoss: boolean;
+  /** True if the caller does not show the differences. */
+  readonly skipsDiff?: boolean;
+  /** Where the snapshots of live sources are, if not in the user's cache. */
+  readonly liveFolder?: string;
   /** Wraps each fetch, so that the caller can show progress. */
   readonly track?: <T>(sourceName: string, fetching: Promise<T>) => Promise<T>;
 }
@@ -59,12 +63,13 @@ const declarationCodes =
 export async function refreshSources(
   system: System,
   inventory: string,
-  { names, isDryRun, acceptsLoss, track = (_, fetching) => fetching }: RefreshOptions,
+  options: RefreshOptions,
 ): Promise<Outcome<Refreshed>> {
+  const { names, isDryRun, acceptsLoss, liveFolder, track = (_, fetching) => fetching } = options;
   const store = createFileStore(system);
   const before = resolvePath(system, inventory, everything, {
     store,
-    snapshots: { areOptional: true, acceptsOutdated: true },
+    snapshots: { areOptional: true, acceptsOutdated: true, liveFolder },
   });
   const chosen = chooseSources(before, names);
   const isDeclared = !before.diagnostics.some(
@@ -75,7 +80,7 @@ export async function refreshSources(
       value: { sources: [], diff: undefined, isWritten: false },
       diagnostics: chosen.ok ? listErrors(before) : chosen.error,
     };
-  const context: RecordContext = { system, inventory };
+  const context: RecordContext = { system, inventory, liveFolder };
   const outcomes = await Promise.all(
     chosen.value.map((hostSource) => track(hostSource.name, attempt(context, hostSource))),
   );
@@ -85,34 +90,49 @@ export async function refreshSources(
     attempts.map((each) => describeAttempt(inventory, each, after));
   if (hasErrors(diagnostics))
     return { value: { sources: summarize(), diff: undefined, isWritten: false }, diagnostics };
-  const changed = attempts.flatMap(({ hostSource, draft }) =>
-    draft?.isChanged ? [{ hostSource, file: draft.file }] : [],
-  );
+  const changed = attempts.flatMap(listNewSnapshot);
   const drafts = new Map(changed.map(({ hostSource, file }) => [hostSource.name, file]));
   const after = resolvePath(system, inventory, everything, {
     store,
-    snapshots: { areOptional: true, drafts },
+    snapshots: { areOptional: true, drafts, liveFolder },
   });
-  const findings = after.diagnostics
+  const findings = listFindings(after, changed);
+  const refusals =
+    after.valid && !acceptsLoss
+      ? attempts.flatMap((each) => checkGuards(context, each, before, after))
+      : [];
+  const diff =
+    after.valid && options.skipsDiff !== true
+      ? compareInventories(asSide(before), asSide(after))
+      : undefined;
+  const shouldWrite = after.valid && refusals.length === 0 && !isDryRun && drafts.size > 0;
+  const unwritten = shouldWrite ? writeSnapshots(system, changed) : undefined;
+  return {
+    value: { sources: summarize(after), diff, isWritten: shouldWrite && unwritten === undefined },
+    diagnostics: [...diagnostics, ...findings, ...refusals, ...(unwritten ? [unwritten] : [])],
+  };
+}
+
+/** The snapshot of a live source is replaced even without a change, because its age counts. */
+function listNewSnapshot({ hostSource, draft }: Attempt): NewSnapshot[] {
+  return draft && (draft.isChanged || hostSource.maxAgeMilliseconds !== undefined)
+    ? [{ hostSource, file: draft.file }]
+    : [];
+}
+
+function listFindings(
+  { diagnostics }: Resolution,
+  unwritten: readonly NewSnapshot[],
+): Diagnostic[] {
+  return diagnostics
     .filter(({ code, severity }) => severity === 'error' || code.startsWith('source/'))
     .map((fault) =>
-      changed.reduce(
+      unwritten.reduce(
         (moved, { hostSource, file }) =>
           withoutPlacesIn(moved, ({ path }) => path === file.path, hostSource),
         fault,
       ),
     );
-  const refusals =
-    after.valid && !acceptsLoss
-      ? attempts.flatMap((each) => checkGuards(context, each, before, after))
-      : [];
-  const diff = after.valid ? compareInventories(asSide(before), asSide(after)) : undefined;
-  const shouldWrite = after.valid && refusals.length === 0 && !isDryRun && drafts.size > 0;
-  const unwritten = shouldWrite ? writeSnapshots(system, [...drafts.values()]) : undefined;
-  return {
-    value: { sources: summarize(after), diff, isWritten: shouldWrite && unwritten === undefined },
-    diagnostics: [...diagnostics, ...findings, ...refusals, ...(unwritten ? [unwritten] : [])],
-  };
 }
 
 function listErrors({ diagnostics }: Resolution): Diagnostic[] {
@@ -202,7 +222,8 @@ function describeAttempt(
     (source) => source.hostSource.name === name,
   )?.count;
   if (directFile !== undefined) return { hostSource, status: 'direct', path: undefined, records };
-  const path = snapshotPath(inventory, name);
+  const path =
+    hostSource.maxAgeMilliseconds === undefined ? snapshotPath(inventory, name) : draft?.file.path;
   if (draft === undefined) return { hostSource, status: 'failed', path, records };
   if (!draft.isChanged) return { hostSource, status: 'unchanged', path, records };
   return { hostSource, status: earlier === undefined ? 'created' : 'changed', path, records };

@@ -7,6 +7,7 @@ import type { HostSource } from '../model/host-source.js';
 import type { System } from '../platform/system.js';
 import { fetchAnsible } from './ansible-records.js';
 import { failedFetch, type Fetched, type Fetcher } from './fetcher.js';
+import { fetchNetbox } from './netbox/netbox-records.js';
 import { readInput } from './read-input.js';
 import { fetchTerraform } from './terraform-records.js';
 
@@ -15,6 +16,7 @@ const fetchers: Readonly<Record<string, Fetcher>> = {
   json: fetchText,
   terraform: fetchTerraform,
   ansible: fetchAnsible,
+  netbox: fetchNetbox,
 };
 
 export function fetchAnswer(system: System, hostSource: HostSource): Promise<Fetched> {

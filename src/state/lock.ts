@@ -30,6 +30,8 @@ export interface LockRequest {
   readonly location: string;
   /** How long to wait for another owner, in milliseconds. */
   readonly patience: number;
+  /** How long the lock is valid, in milliseconds, if the operation can take long. */
+  readonly lease?: number;
   /** The command line that removes the lock by force. */
   readonly unlock: string;
   /** When the text of the lock was written, if the backend knows. */
@@ -49,7 +51,7 @@ export async function takeLock(
   const started = system.now();
   let pause = firstPause;
   for (;;) {
-    const record = newRecord(system, request.operation, leaseMilliseconds);
+    const record = newRecord(system, request.operation, request.lease ?? leaseMilliseconds);
     const lock: Lock = { slot, location: request.location, record, text: recordText(record) };
     const holder = await tryOnce(system, lock, request);
     if (!holder.ok) return fail({ ...holder.error, record });

@@ -1,35 +1,34 @@
 /**
- * Computes the output of `--list` and `--host` for Ansible. A successful run prints nothing to
- * standard error, a failed run prints nothing to standard output (see `docs/commands.md`). Does not
- * load a command-line library.
+ * Computes the output of `--list` and `--host` for Ansible. A successful run prints only the
+ * warnings of a fetch to standard error, a failed run prints nothing to standard output (see
+ * `docs/commands.md`). Does not load a command-line library.
  */
 import { emitHost, emitListChunks } from '../../ansible/list.js';
 import { emitForPlugin } from '../../ansible/plugin-output.js';
 import { planCache, recordList, type CacheSetting } from '../../cache/cache.js';
 import { nodeDisk, type Disk } from '../../cache/disk.js';
-import { observe } from '../../cache/observe.js';
+import { observe, type Observer } from '../../cache/observe.js';
+import { minOf } from '../../collections/arrays.js';
 import { hasErrors, type Diagnostic, type Outcome } from '../../diagnostics/diagnostic.js';
 import { findUnknown } from '../../ansible/unknown.js';
-import {
-  inReadingOrder,
-  loadApplied,
-  resolveApplied,
-  resolveHosts,
-  type LoadedInventory,
-  type Resolution,
-} from '../../pipeline.js';
+import { inReadingOrder, loadApplied, resolveHosts, type LoadedInventory } from '../../pipeline.js';
+import type { LoadedSource } from '../../model/host-source.js';
 import type { ResolvedInventory } from '../../resolve/resolve.js';
 import { everything } from '../../resolve/select.js';
 import type { System } from '../../platform/system.js';
 import { suggestion } from '../../text/suggest.js';
+import { answerLive } from './answer-live.js';
 import type { HostRequest, HotRequest, ListRequest } from './hot-arguments.js';
 import { locateInventory } from '../inventory/locate.js';
 import type { CommandResult } from '../terminal/output.js';
 import { failure } from '../terminal/report-failure.js';
 import { escapeControls } from '../../text/terminal.js';
 
+/** Another run may have begun a fetch while this one was reading, in milliseconds after its start. */
+const clockTolerance = 60_000;
+
 /**
- * Computes the output for Ansible, synchronously unless states of upstreams must be read.
+ * Computes the output for Ansible, synchronously unless states or live sources must be read.
  * `scriptPath` is the path by which the program was started, and `disk` stores the cached output.
  */
 export function answerAnsible(
@@ -41,46 +40,92 @@ export function answerAnsible(
   const { file, commandNames } = request;
   const located = locateInventory(system, { file, scriptPath, commandNames });
   if (!located.ok) return failure(system, [located.error]);
-  if (request.kind === 'list') return list(system, request, located.value, disk);
-  const loaded = loadApplied(system, located.value);
-  return loaded instanceof Promise
-    ? loaded.then((outcome) => host(system, request, outcome))
-    : host(system, request, loaded);
+  const call: Call = { system, request, path: located.value, disk };
+  const startedAt = system.now();
+  const isForced = request.cache !== undefined;
+  return load(call, undefined, (loaded, observer) => {
+    const stale = listStale(loaded.value, startedAt, isForced);
+    return stale.length === 0
+      ? answer(call, loaded, observer)
+      : answerLive(system, { inventory: call.path, stale, startedAt, isForced }, (liveFolder) =>
+          load(call, liveFolder, (renewed, newObserver) => answer(call, renewed, newObserver)),
+        );
+  });
 }
 
-function list(
-  system: System,
-  request: ListRequest,
-  path: string,
-  disk: Disk,
-): CommandResult | Promise<CommandResult> {
-  const { tags, services, cache, plugin } = request;
-  const plan = planCache(system, cache);
-  const observer = plan && observe(system);
-  const answer = (resolution: Resolution): CommandResult => {
-    const { resolved, valid } = resolution;
-    const diagnostics = valid ? unknownValueErrors(resolved) : resolution.diagnostics;
-    if (!valid || diagnostics.length > 0)
-      return failure(system, inReadingOrder(resolution.loaded, diagnostics));
-    const { compact } = request;
-    const chunks = plugin ? emitForPlugin(resolved) : emitListChunks(resolved, compact);
-    const run = {
-      setting: cacheSettingOf(resolution, request),
-      observations: observer?.observations(),
-      chunks,
-    };
-    const recording =
-      plan && recordList(system, { disk, plan }, { path, compact, tags, services, plugin }, run);
-    if (recording === undefined) return { exitCode: 0, stdout: textsOf(chunks), stderr: '' };
-    return { exitCode: 0, stdout: recording.output, stderr: '', onDelivered: recording.finish };
-  };
-  const resolution = resolveApplied(
-    observer?.system ?? system,
-    path,
-    { hosts: [], tags, services },
-    system,
+interface Call {
+  readonly system: System;
+  readonly request: HotRequest;
+  readonly path: string;
+  readonly disk: Disk;
+}
+
+type Answer = CommandResult | Promise<CommandResult>;
+
+/** Loads the inventory. If its output can be cached, an observer records what is read. */
+function load(
+  { system, request, path }: Call,
+  liveFolder: string | undefined,
+  use: (loaded: Outcome<LoadedInventory>, observer: Observer | undefined) => Answer,
+): Answer {
+  const mayCache = request.kind === 'list' && planCache(system, request.cache) !== undefined;
+  const observer = mayCache ? observe(system) : undefined;
+  const snapshots = { liveFolder, outside: system };
+  const loaded = loadApplied(observer?.system ?? system, path, system, { snapshots });
+  return loaded instanceof Promise
+    ? loaded.then((outcome) => use(outcome, observer))
+    : use(loaded, observer);
+}
+
+/** The live sources that must be fetched first. A snapshot from the future has no known age. */
+function listStale(
+  { hostSources }: LoadedInventory,
+  now: number,
+  isForced: boolean,
+): readonly LoadedSource[] {
+  return (hostSources?.sources ?? []).filter(({ hostSource: { maxAgeMilliseconds }, time }) => {
+    const age = now - Date.parse(time ?? '');
+    const isYoung = age > -clockTolerance && Math.max(age, 0) < (maxAgeMilliseconds ?? 0);
+    return maxAgeMilliseconds !== undefined && (isForced || !isYoung);
+  });
+}
+
+/** When the first snapshot of a live source becomes too old. */
+function findExpiry({ hostSources }: LoadedInventory): number {
+  return minOf(
+    (hostSources?.sources ?? []).flatMap(({ hostSource: { maxAgeMilliseconds }, time = '' }) =>
+      maxAgeMilliseconds === undefined ? [] : Date.parse(time) + maxAgeMilliseconds,
+    ),
   );
-  return resolution instanceof Promise ? resolution.then(answer) : answer(resolution);
+}
+
+function answer(
+  { system, request, path, disk }: Call,
+  loaded: Outcome<LoadedInventory>,
+  observer: Observer | undefined,
+): CommandResult {
+  if (request.kind === 'host') return host(system, request, loaded);
+  const { tags, services, cache, plugin, compact } = request;
+  const { value: resolved, diagnostics } = resolveHosts(loaded.value, {
+    hosts: [],
+    tags,
+    services,
+  });
+  const combined = [...loaded.diagnostics, ...diagnostics];
+  const faults = hasErrors(combined) ? combined : unknownValueErrors(resolved);
+  if (faults.length > 0) return failure(system, inReadingOrder(loaded.value, faults));
+  const chunks = plugin ? emitForPlugin(resolved) : emitListChunks(resolved, compact);
+  const run = {
+    setting: cacheSettingOf(resolved, loaded.value, request),
+    observations: observer?.observations(),
+    chunks,
+    expiresAt: findExpiry(loaded.value),
+  };
+  const plan = planCache(system, cache);
+  const recording =
+    plan && recordList(system, { disk, plan }, { path, compact, tags, services, plugin }, run);
+  if (recording === undefined) return { exitCode: 0, stdout: textsOf(chunks), stderr: '' };
+  return { exitCode: 0, stdout: recording.output, stderr: '', onDelivered: recording.finish };
 }
 
 /** Errors for unknown values, if the inventory requires all values to be known. */
@@ -94,7 +139,11 @@ function unknownValueErrors(resolved: ResolvedInventory): readonly Diagnostic[] 
  * export, or if it depends on the network and no timeout is set. `never` overrides flags and the
  * environment.
  */
-function cacheSettingOf({ resolved, loaded }: Resolution, { plugin }: ListRequest): CacheSetting {
+function cacheSettingOf(
+  resolved: ResolvedInventory,
+  loaded: LoadedInventory,
+  { plugin }: ListRequest,
+): CacheSetting {
   const { upstreams } = loaded.workspace;
   const setting = resolved.inventory.ansible.cache ?? 'none';
   if (upstreams === undefined) return setting;

@@ -14,6 +14,7 @@ import {
 import type { Header } from '../../cache/layout.js';
 import { closeEntry, openEntry } from '../../cache/read-entry.js';
 import { clearFolder, entriesIn, maxFolderBytes } from '../../cache/tidy.js';
+import { findLiveFolder } from '../../host-sources/live-snapshots.js';
 import type { System } from '../../platform/system.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { locateInventory } from '../inventory/locate.js';
@@ -32,7 +33,7 @@ export const cacheCommand = defineCommand({
       description: 'the action',
       values: {
         show: 'print the cache folder and the source of each cached output',
-        clear: 'remove all cached output',
+        clear: 'remove all cached output, and the snapshots of live sources',
       },
     },
   },
@@ -71,7 +72,11 @@ function runCache(
       stderr: 'inventory-script: cannot locate the cache folder: HOME is not set\n',
     };
   const files = listCacheFiles(system, disk, folder, located?.value);
-  if (action === 'clear') return clear(disk, folder, files, located?.value);
+  if (action === 'clear') {
+    const snapshots = findLiveFolder(system, located?.value);
+    if (snapshots.ok) disk.removeTree(snapshots.value);
+    return clear(disk, folder, files, located?.value);
+  }
   const contents: Contents = { folder, state: disk.folderStatus(folder), files };
   return success(request.format === 'json' ? asJson(system, contents) : asText(system, contents));
 }

@@ -61,7 +61,11 @@ function chooseExitCode(
 ): CommandResult['exitCode'] {
   if (!check) return hasErrors(diagnostics) ? 1 : 0;
   if (value.diff === undefined) return 2;
-  return value.sources.some(({ status }) => status === 'changed' || status === 'created') ? 1 : 0;
+  // A live source has no snapshot to commit, so it cannot drift.
+  const committed = value.sources.filter(
+    ({ hostSource }) => hostSource.maxAgeMilliseconds === undefined,
+  );
+  return committed.some(({ status }) => status === 'changed' || status === 'created') ? 1 : 0;
 }
 
 function print(
@@ -103,12 +107,12 @@ function print(
 }
 
 function describeSource(
-  { status, path = '', records }: RefreshedSource,
+  { hostSource, status, path = '', records }: RefreshedSource,
   isWritten: boolean,
   cwd: string,
 ): string {
   const count = records === undefined ? '' : `${counted(records, 'record')}, `;
-  const file = displayName(cwd, path);
+  const file = hostSource.maxAgeMilliseconds === undefined ? displayName(cwd, path) : 'the cache';
   switch (status) {
     case 'direct':
       return `${count}read directly from its file`;

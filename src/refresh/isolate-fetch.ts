@@ -1,0 +1,23 @@
+/** Gives the programs of a source an environment without the inventory of the run that started them. */
+import { resolve } from 'node:path';
+import { chainVariable, readFetchChain } from '../discover/fetch-chain.js';
+import { fileVariable } from '../discover/find-inventory.js';
+import { overlay, type System } from '../platform/system.js';
+
+export function isolateFetch(system: System, inventory: string): System {
+  const config = system.env.ANSIBLE_CONFIG ?? '';
+  const env = {
+    ...system.env,
+    ANSIBLE_INVENTORY: undefined,
+    [fileVariable]: undefined,
+    // The program runs in another folder.
+    ...(/^[^~$]/.test(config) && { ANSIBLE_CONFIG: resolve(system.cwd, config) }),
+    // A cached output could be old, and would hide that a source leads back to its inventory.
+    INVENTORY_SCRIPT_CACHE: '0',
+    [chainVariable]: [...readFetchChain(system), system.realPath(inventory)].join('\n'),
+  };
+  return overlay(system, {
+    env,
+    run: (program, args, options) => system.run(program, args, { env, ...options }),
+  });
+}
