@@ -23,6 +23,7 @@ export function licensesOf(root, metafiles) {
       'LICENSE.md',
       'LICENSE.txt',
       'license',
+      'license.md',
       'LICENCE',
       'LICENSE-MIT.txt',
       'License.txt',
