@@ -21,6 +21,7 @@ import { pathFrom } from '../source/path-from.js';
 import { pathAndParents } from '../source/path-and-parents.js';
 import { startOf, type Spanned } from '../source/source.js';
 import { listSourceFiles } from '../model/source-files.js';
+import { listParentFolders, readPlaySettings } from '../vars-files/play-settings.js';
 
 /** How an inventory uses a file. */
 type Role =
@@ -149,7 +150,7 @@ function dependenciesOf(store: FileStore, inventory: string): readonly Dependenc
     ['secrets', secretSources.flatMap(({ file }) => pathOf(file))],
     ['hosts', listSourceFiles(inventory, workspace.files)],
     ['state', stateOf(workspace.files[0])],
-    ['variables', ['group_vars', 'host_vars'].map((name) => join(dirname(inventory), name))],
+    ['variables', listVarsFolders(store.system, inventory)],
     ['upstream', readPaths],
     ['upstream', upstreamFolders.filter((folder) => store.system.kindOf(folder) !== 'folder')],
     ['upstream', upstreams.flatMap((path) => stateOf(readDeclarations(store, path).value[0]))],
@@ -184,6 +185,12 @@ function loadAndRecord(
     store: { ...createFileStore(system), open },
   }).value;
   return { workspace, readPaths: [...paths], missingFolders };
+}
+
+function listVarsFolders(system: System, inventory: string): readonly string[] {
+  return listParentFolders(readPlaySettings(system, [inventory])).flatMap((parent) =>
+    ['group_vars', 'host_vars'].map((name) => join(parent, name)),
+  );
 }
 
 function hasInventoryName(path: string): boolean {

@@ -125,7 +125,8 @@ describe('the import command', () => {
       ...args,
       ...'-o fleet/inventory.yaml --split --report import.md'.split(' '),
     );
-    expect([exitCode, stderr]).to.deep.equal([0, '']);
+    expect(exitCode).to.equal(0);
+    expect(stderr).to.match(/^.*`to_yaml`.*\n$/);
     expect(textOf(folder, 'fleet/inventory.yaml')).to.include(
       'include:\n  - tags/*.yaml\n  - hosts/web.yaml\n  - hosts/db.yaml\n',
     );

@@ -69,7 +69,7 @@ const inventory = fc
       'hosts:',
       ...hosts.map(
         ([listed, own, hasUser], index) =>
-          `  - {name: ${hostNames[index]}, tags: [${listed.join(', ')}]${own === null ? '' : `, vars: ${own}`}${hasUser && index < 2 ? ', transport: {type: ssh, user: own}' : ''}}`,
+          `  - {name: ${hostNames[index]}, tags: [${listed.join(', ')}]${own === null ? '' : `, vars: ${own}`}${hasUser && own?.includes('ansible_user') !== true ? ', transport: {type: ssh, user: own}' : ''}}`,
       ),
       '',
     ].join('\n'),

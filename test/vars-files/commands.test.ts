@@ -29,6 +29,7 @@ describe('with group_vars and host_vars,', () => {
     expect(stdout).to.include(
       '@@ 1 of 2 hosts, because of host_vars\n    web1\n~ workers  99 → 98  host_vars/web1.yml:1:10\n',
     );
+    expect((await run('diff', '--recursive')).stdout).to.include('99 → 98');
   });
 
   it('diff reports an encrypted file, and hides what it held before', async () => {
