@@ -198,7 +198,7 @@ describe('many carrier groups', () => {
       hosts.add(`h${index}`, [hosts.numberOf(`"a": [${index >> 1}]`)]);
     const names = shareValues(hosts, noExceptions).carriers.map(({ name }) => name);
     expect(names).to.have.length(30).and.deep.equal(names.toSorted());
-    for (const name of names) expect(name).to.match(/_[0-9a-f]{16}$/);
+    for (const name of names) expect(name).to.match(/_[JQXZ]{32}$/);
   });
 });
 

@@ -169,8 +169,10 @@ describe('the parts of the program', () => {
     for (const name of ['yargs', 'js-yaml', 'picomatch', 'ajv', 'levenshtein'])
       expect(entry, name).to.not.include(name);
     const required = [...entry.matchAll(/\brequire\("([^"]+)"\)/g)].map((match) => match[1]);
-    // The machine is a separate part. The next test checks that it is not loaded.
+    // These are separate parts. The next test checks that they are not loaded.
     expect([...new Set(required)].map(String).sort()).to.deep.equal([
+      './configured-sources.cjs',
+      './limit-process.cjs',
       './machine.cjs',
       'node:fs',
       'node:path',

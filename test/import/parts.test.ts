@@ -37,7 +37,7 @@ describe('exact JSON', () => {
     it(`keeps ${json}`, () => expect(nodeToJson(read(json), style, '')).to.equal(expected));
 
   for (const json of ['', '{', '[1,]', '{"a" 1}', '01', 'nul', '1 2', '"a', "'a'"]) {
-    it(`rejects ${json}`, () => expect(readExactJson(printed(json))).to.have.property('fault'));
+    it(`rejects ${json}`, () => expect(readExactJson(printed(json)).ok).to.equal(false));
   }
 
   it('reads any JSON', () => {
