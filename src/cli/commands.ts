@@ -32,7 +32,7 @@ import { versionCommand } from './commands/version.js';
 export const commands: readonly Command[] = [
   answerCommand,
   ...forTask('Create an inventory', [initCommand, importCommand]),
-  ...forTask('Take hosts from a cloud, a state or a table', [refreshCommand]),
+  ...forTask('Take hosts from other sources', [refreshCommand]),
   ...forTask('Check it', [validateCommand, lintCommand, formatCommand, doctorCommand]),
   ...forTask('Look up hosts and values', [
     hostsCommand,

@@ -28,14 +28,14 @@ const build = (): ReturnType<typeof run> => run(join(projectRoot, 'scripts/build
 
 const schema = {
   type: 'object',
-  properties: { name: { type: 'string', minLength: 2 } },
+  properties: { plugin: { type: 'string', minLength: 2 } },
   definitions: { part_file: { type: 'array' }, part: { type: 'string' } },
 };
 const main = `
   import { inventory, part_file } from '../schema/inventory-validator.generated.js';
   function describe(): string {
-    const ok = inventory({ name: 'gena' });
-    return JSON.stringify([ok, inventory({ name: 'g' }), inventory.errors?.[0]?.instancePath, part_file([]), part_file({})]);
+    const ok = inventory({ plugin: 'gena' });
+    return JSON.stringify([ok, inventory({ plugin: 'g' }), inventory.errors?.[0]?.instancePath, part_file([]), part_file({})]);
   }
   console.log(describe());
 `;
@@ -57,7 +57,7 @@ describe('scripts/build/build.mjs', () => {
 
   it('builds the program, the library, its types and the licences without output', () => {
     expect(build()).to.include({ status: 0, stdout: '', stderr: '' });
-    expect(run('dist/cli.cjs').stdout).to.equal('[true,false,"/name",true,false]\n');
+    expect(run('dist/cli.cjs').stdout).to.equal('[true,false,"/plugin",true,false]\n');
     const script = `import('./dist/index.js').then((library) => console.log(library.edits('home', 'hoem')))`;
     expect(run('-e', script)).to.include({ stdout: '2\n', stderr: '' });
     expect(readFileSync(join(root, 'dist/index.js'), 'utf8')).to.match(
