@@ -52,7 +52,7 @@ export function findMisspeltGroups(
     return diagnostic(
       'import/unused-vars-file',
       span,
-      `there is no group \`${name}\`, so \`${span.source.name}\` becomes a tag that only \`group_by\` or \`add_host\` can fill`,
+      `the group \`${name}\` does not exist, so \`${span.source.name}\` becomes a tag that only \`group_by\` or \`add_host\` can fill`,
       { help: didYouMean(similar) },
     );
   });

@@ -99,8 +99,9 @@ describe('hosts that bypass the validator', () => {
 });
 
 describe('sections with a validator of their own', () => {
-  it('are those of defaults, types and upstreams', () => {
+  it('are those of host sources, defaults, types and upstreams', () => {
     expect(validators.lateSections).to.deep.equal([
+      'host_sources',
       'host_defaults',
       'types',
       'variables',
