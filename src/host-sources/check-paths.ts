@@ -81,8 +81,7 @@ function checkPath(
   const message = `no record of \`${name}\` has \`${writeKeyPath(path)}\``;
   const help =
     near === undefined
-      ? (knownNames(siblings) ??
-        `\`inventory-script refresh ${name} --suggest\` shows what they have`)
+      ? (knownNames(siblings) ?? `\`refresh ${name} --suggest\` shows what they have`)
       : didYouMean(near);
   return [
     diagnostic(isRequired ? 'source/missing-key' : 'source/similar-key', span, message, { help }),

@@ -409,7 +409,7 @@ function isForeign(loading: Loading, root: Node): boolean {
     diagnostic('schema/plugin', plugin, `this file belongs to the plugin \`${plugin.value}\``, {
       help:
         plugin.value === pluginName
-          ? 'it only tells Ansible where the inventory is; pass the inventory itself, which has `plugin: inventory-script`'
+          ? 'it only points Ansible to the inventory; pass the inventory itself, which has `plugin: inventory-script`'
           : writeText('inventory-script', {
               lead: 'plugin: ',
               suffix: ' if the file is meant for inventory-script',

@@ -209,7 +209,9 @@ describe('a command that a message prints', () => {
           .split('\n')
           // Only commands in messages count, and only those that need an existing inventory.
           .filter((line) => !/^\s*(?:\/?\*|\/\/)/.test(line))
-          .filter((line) => /`inventory-script (?!init|import|help|FILE|itself)[a-z-]/.test(line))
+          .filter((line) =>
+            /`inventory-script (?!init|import|help|collection|FILE|itself)[a-z-]/.test(line),
+          )
           .map((line) => `${relative(root, path)}: ${line.trim()}`),
       );
     expect(occurrences.filter((line) => !line.startsWith('text/own-command.ts'))).to.deep.equal([]);

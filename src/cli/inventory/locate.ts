@@ -72,7 +72,7 @@ function missing(
   return diagnostic('load/not-found', nowhere, `\`${argument}\`${origin} does not exist`, {
     help:
       argument === 'inventory' && namedBy === undefined
-        ? `it is read as a path, not as a command: omit it, as in \`inventory-script validate\`${candidate === undefined ? '' : `, or did you mean ${candidate}?`}`
+        ? `it is read as a path, not as a command: omit it, and start with a command such as \`validate\`${candidate === undefined ? '' : `, or did you mean ${candidate}?`}`
         : candidate && `did you mean ${candidate}?`,
   });
 }
