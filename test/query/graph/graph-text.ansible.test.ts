@@ -68,8 +68,10 @@ for (const [index, server] of servers.entries()) {
       it(`draw the same: ${inventory.replace(`${projectRoot}/`, '')}`, async () => {
         // With --vars, Ansible decrypts the password that these inventories use, but we redact it.
         const flags = inventory.includes('/examples/company/web/') ? [] : ['--vars'];
+        const sensitiveTemplate =
+          /(?<='sensitive': True, 'template': \{'inline': )(['"]).*?\1(?=\})/g;
         expect(await graphOf(inventory, ...flags)).to.equal(
-          await ansibleGraph(inventory, ...flags),
+          (await ansibleGraph(inventory, ...flags)).replace(sensitiveTemplate, "'<redacted>'"),
         );
       });
     }
