@@ -123,6 +123,7 @@ export const codes = {
   'state/locked': error,
   'state/lock-not-removed': warning,
   'state/not-ignored': warning,
+  'state/copies-kept': warning,
   'state/read-only': error,
   'state/type-mismatch': error,
   'state/unresolved': error,

@@ -37,6 +37,7 @@ export function buildState(map: MapNode | undefined): StateDefinition | undefine
         endpoint: nonEmptyTextAt(map, 'endpoint'),
         pathStyle: boolOf(findEntry(map, 'path_style')?.value),
         profile: nonEmptyTextAt(map, 'profile')?.value,
+        kmsKeyId: nonEmptyTextAt(map, 'kms_key_id')?.value,
         history: historyOf(map),
         source,
         start,

@@ -211,6 +211,7 @@ export type StateDefinition = Span &
         readonly endpoint: Spanned<string> | undefined;
         readonly pathStyle: boolean | undefined;
         readonly profile: string | undefined;
+        readonly kmsKeyId?: string | undefined;
         readonly history: number | undefined;
       }
     | {

@@ -62,7 +62,7 @@ state/unreachable:
   situation: >-
     The S3 endpoint is only reachable through a VPN that is not connected.
   fix: >-
-    Check the network and the `endpoint` in the `state` section. `HTTPS_PROXY` is not used.
+    Check the network and the `endpoint` in the `state` section. Behind a proxy, set `HTTPS_PROXY`.
 
 state/unwritable:
   cause: >-
@@ -98,6 +98,15 @@ state/not-ignored:
     `inventory-script apply --allow-sensitive` wrote `.inventory.state.json`, and `.gitignore` does not list it.
   fix: >-
     Add the file to `.gitignore`. If it is already committed, run `git rm --cached` on it and replace the secrets.
+
+state/copies-kept:
+  cause: >-
+    The bucket has versioning, so it keeps every object that is replaced or removed. `state purge` cannot remove these
+    copies.
+  situation: >-
+    `state purge` is run after a secret has leaked, and the state is in a versioned bucket.
+  fix: >-
+    Delete the noncurrent versions of the state and of its earlier versions with the tools of the service.
 
 state/read-only:
   cause: >-
