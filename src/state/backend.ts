@@ -4,7 +4,7 @@ import type { System } from '../platform/system.js';
 import type { StateDeclaration } from './declaration.js';
 import { lockFileTime } from './file-lock.js';
 import { fileBackend, lockPath } from './file-state.js';
-import { s3Backend } from './s3.js';
+import { s3Backend } from './s3/s3.js';
 import type { Backend, StateFault } from './slot.js';
 
 /** For a read-only state, returns an error that names its owner. */

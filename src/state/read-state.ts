@@ -10,7 +10,7 @@ import type { Source } from '../source/source.js';
 import { locationOfState, type StateDeclaration, type TerraformState } from './declaration.js';
 import { readEnvelope } from './envelope.js';
 import { readStateFile } from './file-state.js';
-import { s3Backend } from './s3.js';
+import { s3Backend } from './s3/s3.js';
 import { reportFault, type SlotRead } from './slot.js';
 import type { StateRead } from './state.js';
 import { readTerraformState } from './terraform.js';

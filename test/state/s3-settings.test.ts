@@ -4,7 +4,7 @@
  */
 import { expect } from 'chai';
 import type { S3State } from '../../src/state/declaration.js';
-import { s3Backend } from '../../src/state/s3.js';
+import { s3Backend } from '../../src/state/s3/s3.js';
 import type { System } from '../../src/platform/system.js';
 import { memorySystem } from '../support/memory-system.js';
 import { declare } from '../support/s3-state.js';

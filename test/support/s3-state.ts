@@ -1,6 +1,6 @@
 /** Helpers for declaring S3 states and inspecting the backend's results. */
 import type { S3State } from '../../src/state/declaration.js';
-import { s3Backend } from '../../src/state/s3.js';
+import { s3Backend } from '../../src/state/s3/s3.js';
 import type { Backend, SlotRead, SlotWrite } from '../../src/state/slot.js';
 import type { System } from '../../src/platform/system.js';
 

@@ -4,14 +4,14 @@
  * lock is taken, and rejected. A state is absent only if the service responds with `NoSuchKey`.
  * Loads late: only states in S3 need it.
  */
-import { fail, ok, type Result } from '../collections/result.js';
-import type { HttpFailure, HttpResponse } from '../platform/machine.js';
-import type { System } from '../platform/system.js';
-import { awsSettings, type AwsSettings } from './aws-settings.js';
-import { locationOfState, type S3State } from './declaration.js';
-import { decodeState } from './decode-state.js';
-import { sendS3Request, type S3Answer } from './s3-request.js';
-import type { Backend, StateFault, History, Slot, SlotRead, SlotWrite } from './slot.js';
+import { fail, ok, type Result } from '../../collections/result.js';
+import type { HttpFailure, HttpResponse } from '../../platform/machine.js';
+import type { System } from '../../platform/system.js';
+import { awsSettings, type AwsSettings } from '../aws-settings.js';
+import { locationOfState, type S3State } from '../declaration.js';
+import { decodeState } from '../decode-state.js';
+import { sendS3Request, type S3Answer } from '../s3-request.js';
+import type { Backend, StateFault, History, Slot, SlotRead, SlotWrite } from '../slot.js';
 
 interface S3Object {
   readonly system: System;
