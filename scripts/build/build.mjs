@@ -1,6 +1,6 @@
 /**
  * Generates the schema validators, the catalogue of diagnostic codes, the files of the Ansible
- * collection, and the script and styles of the HTML report. Then builds `dist/`:
+ * collection, the bundle of AWS's SDK, and the script and styles of the HTML report. Then builds `dist/`:
  *   dist/*.cjs                    the program, which `bin/inventory-script` loads (see `parts.mjs`)
  *   dist/built                    when the last successful build started, for `build-if-stale.mjs`
  *   dist/index.js, dist/index.d.ts  the library and its types; its dependencies are imported, not bundled
@@ -11,6 +11,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
+import { buildAwsSdk } from './aws-sdk.mjs';
 import { common, fromRoot, importOrExplain, writeIfChanged } from './build-files.mjs';
 import { buildCatalogue } from './catalogue.mjs';
 import { embedCollection } from './collection.mjs';
@@ -24,6 +25,7 @@ try {
   embedCollection();
   const generated = [
     ...(await buildValidators(build)),
+    ...(existsSync(fromRoot('src/state/s3')) ? [await buildAwsSdk(build)] : []),
     ...(existsSync(fromRoot('packages/report-page')) ? [await buildPage(build)] : []),
   ];
   for (const entry of ['src/cli/main.ts', 'src/index.ts']) {

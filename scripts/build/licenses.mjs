@@ -29,6 +29,8 @@ export function licensesOf(root, metafiles) {
       'License.txt',
     ]
       .map((fileName) => join(root, folder, fileName))
+      // Some packages of AWS's SDK omit the text that the others have.
+      .concat(name.startsWith('@aws-sdk/') ? join(root, folder, '../core/LICENSE') : [])
       .find((path) => existsSync(path));
     if (file === undefined) throw new Error(`no licence text found in ${folder}`);
     return `${name} ${version} (${license})\n\n${readFileSync(file, 'utf8').trim()}\n`;

@@ -134,5 +134,16 @@ async function removeVersions(
     const fault = await history.remove(serial);
     if (fault !== undefined) return failed({ declaration }, fault);
   }
-  return { value: { location, serials }, diagnostics: [] };
+  const warning = diagnostic(
+    'state/copies-kept',
+    declaration,
+    `the bucket of ${location} has versioning, so it keeps copies of earlier values`,
+    {
+      help: 'delete the noncurrent versions of the state and of the objects below its `.history/` (`aws s3api list-object-versions` lists them), or let a lifecycle rule expire them',
+    },
+  );
+  return {
+    value: { location, serials },
+    diagnostics: (await history.keepsCopies?.()) === true ? [warning] : [],
+  };
 }

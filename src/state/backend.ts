@@ -16,7 +16,7 @@ export function backendOf(
     case 'file':
       return ok(fileBackend(system, declaration.path));
     case 's3':
-      return s3Backend(system, declaration);
+      return ok(s3Backend(system, declaration));
     case 'terraform':
       return fail({
         code: 'state/read-only',

@@ -24,6 +24,8 @@ export interface S3State extends Span {
   readonly endpoint: string | undefined;
   readonly pathStyle: boolean | undefined;
   readonly profile: string | undefined;
+  /** The key for server-side encryption; undefined for the default of the bucket. */
+  readonly kmsKeyId?: string | undefined;
   readonly history: number;
 }
 
@@ -82,7 +84,7 @@ export function stateDeclarationOf(
     case 'terraform':
       return { type: 'terraform', path: pathOf(state.file), source, start, end };
     case 's3': {
-      const { region, pathStyle, profile } = state;
+      const { region, pathStyle, profile, kmsKeyId } = state;
       return {
         type: 's3',
         bucket: state.bucket.value,
@@ -91,6 +93,7 @@ export function stateDeclarationOf(
         endpoint: state.endpoint?.value.replace(/\/+$/, ''),
         pathStyle,
         profile,
+        kmsKeyId,
         history: state.history ?? defaultHistory,
         source,
         start,

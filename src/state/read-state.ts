@@ -29,12 +29,12 @@ export async function readState(system: System, declaration: StateDeclaration): 
       await system.machine().sleep(writingMilliseconds);
       return readTerraform(system, declaration);
     }
-    case 's3': {
-      const opened = s3Backend(system, declaration);
-      if (!opened.ok)
-        return interpret(system, declaration, { kind: 'failed', fault: opened.error });
-      return interpret(system, declaration, await opened.value.state(false).read());
-    }
+    case 's3':
+      return interpret(
+        system,
+        declaration,
+        await s3Backend(system, declaration).state(false).read(),
+      );
   }
 }
 

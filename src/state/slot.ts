@@ -56,6 +56,8 @@ export interface History {
   remove(serial: number): Promise<StateFault | undefined>;
   /** Removes temporary files left by processes that were killed while saving a version. */
   tidy(): void;
+  /** Whether the storage itself keeps copies of what is replaced or removed. */
+  keepsCopies?(): Promise<boolean>;
 }
 
 /** The state of an inventory with its lock and history. */

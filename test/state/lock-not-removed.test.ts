@@ -60,6 +60,7 @@ function systemWith(text: string, changes: (machine: Machine) => Partial<Machine
       env: {
         AWS_ACCESS_KEY_ID: 'AKIDEXAMPLE',
         AWS_SECRET_ACCESS_KEY: 'secret',
+        AWS_EC2_METADATA_DISABLED: 'true',
         HOME: '/home/anna',
       },
       now: () => Date.UTC(2026, 7, 1, 12),
@@ -95,12 +96,12 @@ describe('a lock that cannot be removed', () => {
     [
       'the service fails on every attempt to remove it',
       answer(500, 'InternalError'),
-      `the lock on ${location} cannot be removed: the service responded with 500 InternalError`,
+      `the lock on ${location} cannot be removed: the service responded with an error (500 InternalError)`,
     ],
     [
       'the service removes nothing',
       answer(405, 'MethodNotAllowed'),
-      `the lock on ${location} cannot be removed: the service responded with 405 MethodNotAllowed`,
+      `the lock on ${location} cannot be removed: the service responded with an error (405 MethodNotAllowed)`,
     ],
     [
       'the service wrongly claims that the lock has changed',

@@ -2,38 +2,40 @@
  * S3 states on fake servers that misbehave: they hang, refuse without a reason, or ignore
  * conditions.
  */
+import { writeFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import type { S3State } from '../../src/state/declaration.js';
 import { ok } from '../../src/collections/result.js';
+import { join } from 'node:path';
 import { expect } from 'chai';
 import type { Backend } from '../../src/state/slot.js';
 import { nodeSystem, type System } from '../../src/platform/system.js';
+import { temporaryFolder } from '../support/ansible.js';
+import { runCommandLine } from '../support/command-line.js';
 import type { Keys } from '../support/s3.js';
 import { declare, open, summarizeResult } from '../support/s3-state.js';
 
 const keys: Keys = { accessKeyId: 'AKIDEXAMPLE', secretAccessKey: 'secret' };
 
 /**
- * The real system with credentials in the environment and a custom response timeout. Pauses are
- * recorded instead of awaited.
+ * The real system with credentials in the environment and a custom response timeout. Our own
+ * pauses are skipped.
  */
-function systemWith(
-  { accessKeyId, secretAccessKey }: Keys,
-  pauses: number[],
-  patience: number,
-): System {
+function systemWith({ accessKeyId, secretAccessKey }: Keys, patience: number): System {
   const machine = {
     ...nodeSystem.machine(),
     fetch: (request: Parameters<ReturnType<System['machine']>['fetch']>[0]) =>
       nodeSystem.machine().fetch({ ...request, timeoutMilliseconds: patience }),
-    sleep: (milliseconds: number) => {
-      pauses.push(milliseconds);
-      return Promise.resolve();
-    },
+    sleep: () => Promise.resolve(),
   };
   return {
     ...nodeSystem,
-    env: { AWS_ACCESS_KEY_ID: accessKeyId, AWS_SECRET_ACCESS_KEY: secretAccessKey },
+    env: {
+      AWS_EC2_METADATA_DISABLED: 'true',
+      AWS_ACCESS_KEY_ID: accessKeyId,
+      AWS_SECRET_ACCESS_KEY: secretAccessKey,
+    },
     machine: () => machine,
   };
 }
@@ -45,13 +47,13 @@ describe('a state in S3, on a service that', () => {
     server?.close();
     server = undefined;
   });
-  /** Starts a server that counts requests. Returns its backend and the pauses between attempts. */
+  /** Starts a server that counts requests. Returns its backend. */
   async function serve(
     handle: (request: IncomingMessage, response: ServerResponse, count: number) => void,
     patience = 10_000,
+    fields: Partial<S3State> = {},
   ): Promise<{
     readonly backend: Backend;
-    readonly pauses: number[];
     readonly requests: () => number;
   }> {
     let count = 0;
@@ -65,12 +67,11 @@ describe('a state in S3, on a service that', () => {
     await new Promise<void>((resolve) => {
       started.listen(0, '127.0.0.1', resolve);
     });
-    const pauses: number[] = [];
     const backend = open(
-      systemWith(keys, pauses, patience),
-      declare(`http://127.0.0.1:${(started.address() as AddressInfo).port}`),
+      systemWith(keys, patience),
+      declare(`http://127.0.0.1:${(started.address() as AddressInfo).port}`, fields),
     );
-    return { backend, pauses, requests: () => count };
+    return { backend, requests: () => count };
   }
   const error = (
     response: ServerResponse,
@@ -92,22 +93,17 @@ describe('a state in S3, on a service that', () => {
       error(response, 403, 'AccessDenied');
     });
     expect(summarizeResult(await backend.state(false).read())).to.match(
-      /^state\/forbidden: .* cannot be read: access denied, or the state is missing and the credentials cannot list the bucket \(403 AccessDenied\)$/,
+      /^state\/forbidden: .* cannot be read: access denied, or the state is missing and the credentials cannot list the bucket \(403 AccessDenied\): m$/,
     );
     expect(requests()).to.equal(1);
   });
 
-  it('never responds: four attempts with increasing delays, then an error, never an absent state', async () => {
-    const { backend, pauses, requests } = await serve(() => undefined, 300);
+  it('never responds: three attempts, then an error, never an absent state', async () => {
+    const { backend, requests } = await serve(() => undefined, 300);
     expect(summarizeResult(await backend.state(false).read())).to.match(
       /^state\/unreachable: .* cannot be reached: no response within 0\.3 seconds$/,
     );
-    expect(requests()).to.equal(4);
-    expect(pauses).to.have.length(3);
-    const [first = 0, second = 0, third = 0] = pauses;
-    expect(first).to.be.within(150, 450);
-    expect(second).to.be.within(300, 900);
-    expect(third).to.be.within(600, 1800);
+    expect(requests()).to.equal(3);
   });
 
   it('fails temporarily: the request is repeated', async () => {
@@ -131,7 +127,7 @@ describe('a state in S3, on a service that', () => {
       response.writeHead(404).end('<html>not found</html>');
     });
     expect(summarizeResult(await backend.state(false).read())).to.match(
-      /^state\/settings: .* unexpected response 404$/,
+      /^state\/settings: .* unexpected response \(404\)$/,
     );
   });
 
@@ -231,8 +227,86 @@ describe('a state in S3, on a service that', () => {
       error(response, 501, 'NotImplemented');
     });
     expect(summarizeResult(await backend.state(false).create('x'))).to.match(
-      /^state\/settings: .* does not support conditional writes \(501 NotImplemented\)$/,
+      /^state\/settings: .* does not support conditional writes \(501 NotImplemented\): m$/,
     );
+  });
+
+  const advice: [status: number, code: string, message: string, help: RegExp][] = [
+    [400, 'ExpiredToken', 'The token has expired.', /log in again/],
+    [
+      403,
+      'AccessDenied',
+      'not authorized to perform: kms:GenerateDataKey',
+      /`kms:GenerateDataKey`/,
+    ],
+    [400, 'KMS.DisabledException', 'the key is disabled', /that it is enabled/],
+  ];
+  for (const [status, code, message, help] of advice)
+    it(`answers ${code}, "${message}": both are shown, with advice`, async () => {
+      const { backend } = await serve((_, response) => {
+        response
+          .writeHead(status)
+          .end(`<Error><Code>${code}</Code><Message>${message}</Message></Error>`);
+      });
+      const written = await backend.state(false).create('x');
+      expect(summarizeResult(written))
+        .to.match(/^state\/forbidden: /)
+        .and.include(`(${status} ${code}): ${message}`);
+      expect(written.ok ? '' : written.error.help).to.match(help);
+    });
+
+  it('forbids removing an earlier version: the message names it', async () => {
+    const { backend } = await serve((_, response) => {
+      error(response, 403, 'AccessDenied');
+    });
+    const fault = await backend.history.remove(3);
+    expect(fault?.message).to.match(
+      /^the earlier version 3 of .* cannot be removed: access denied/,
+    );
+    expect(fault?.help).to.equal(
+      'grant the credentials `s3:DeleteObject` on the earlier version 3',
+    );
+  });
+
+  it('needs a checksum and a KMS key, but knows only MD5: the write carries both', async () => {
+    let sent: object = {};
+    const { backend } = await serve(
+      ({ headers }, response) => {
+        sent = Object.fromEntries(
+          Object.entries(headers).filter(([name]) => /md5|checksum|encryption/.test(name)),
+        );
+        response.end();
+      },
+      10_000,
+      { kmsKeyId: 'alias/states' },
+    );
+    expect(await backend.state(false).create('x')).to.deep.equal(ok('done'));
+    expect(sent).to.deep.equal({
+      'content-md5': 'ndTkYSaMgDT1yFZOFVxnpg==',
+      'x-amz-server-side-encryption': 'aws:kms',
+      'x-amz-server-side-encryption-aws-kms-key-id': 'alias/states',
+    });
+  });
+
+  it('has versioning: a purge warns that copies remain', async () => {
+    await serve((request, response) => {
+      response
+        .writeHead(200, { etag: '"1"', 'x-amz-version-id': 'v' })
+        .end(request.url?.includes('list-type') === true ? '<ListBucketResult/>' : '');
+    });
+    const cwd = temporaryFolder('purge');
+    const { port } = (server ?? expect.fail('no server')).address() as AddressInfo;
+    writeFileSync(
+      join(cwd, 'inventory.yaml'),
+      `hosts: []\nstate: {type: s3, bucket: states, key: k, endpoint: "http://127.0.0.1:${port}"}\n`,
+    );
+    const { exitCode, stderr } = await runCommandLine({ ...systemWith(keys, 10_000), cwd }, [
+      'state',
+      'purge',
+      '--dry-run',
+    ]);
+    expect(exitCode).to.equal(0);
+    expect(stderr).to.match(/has versioning, so it keeps copies.*\[state\/copies-kept\]/);
   });
 
   it('sends more data than a state can have: rejected without reading the rest', async () => {

@@ -18,7 +18,7 @@ describe('a state in S3 requests', () => {
   ): Promise<string> {
     const memory = memorySystem(
       { '/home/anna/.bashrc': '', ...files },
-      { env: { HOME: '/home/anna', ...env } },
+      { env: { HOME: '/home/anna', AWS_EC2_METADATA_DISABLED: 'true', ...env } },
     );
     let seen = '';
     const machine = {
@@ -29,17 +29,18 @@ describe('a state in S3 requests', () => {
         return Promise.resolve({ failure: 'too-large', detail: '' } as const);
       },
     };
-    const opened = s3Backend({ ...memory, machine: () => machine }, declaration);
-    if (!opened.ok)
-      return `${opened.error.code}: ${opened.error.message}${opened.error.help === undefined ? '' : ` (${opened.error.help})`}`;
-    await opened.value.state(false).read();
-    return seen;
+    const read = await s3Backend({ ...memory, machine: () => machine }, declaration)
+      .state(false)
+      .read();
+    return seen === '' && read.kind === 'failed'
+      ? `${read.fault.code}: ${read.fault.message}`
+      : seen;
   }
   const environment = { AWS_ACCESS_KEY_ID: 'ENV', AWS_SECRET_ACCESS_KEY: 's' };
   const credentials =
-    '[default]\naws_access_key_id = FILE\naws_secret_access_key = s\n\n# other\n[ ops ]\naws_access_key_id=OPS\naws_secret_access_key=s=1\naws_session_token=t\n[half]\naws_access_key_id = HALF\n';
+    '[default]\naws_access_key_id = FILE\naws_secret_access_key = s\n\n# other\n[ops]\naws_access_key_id=OPS\naws_secret_access_key=s=1\naws_session_token=t\n[half]\naws_access_key_id = HALF\n';
   const config =
-    '[default]\nregion = eu-west-1\n[profile ops]\nregion = ap-northeast-1 ; comment\nendpoint_url = https://s3.example.org/\ns3 =\n  addressing_style = path\n[profile sso]\nsso_session = corp\n';
+    '[default]\nregion = eu-west-1\n[profile ops]\nregion = ap-northeast-1 ; comment\nendpoint_url = https://s3.example.org/\ns3 =\n  addressing_style = path\n[profile sso]\nsso_session = corp\n[profile minio]\nservices = own\naws_access_key_id = MINIO\naws_secret_access_key = s\n[services own]\ns3 =\n  endpoint_url = https://minio.example.org\n';
   const files = { '/home/anna/.aws/credentials': credentials, '/home/anna/.aws/config': config };
   const rows: readonly [string, Readonly<Record<string, string>>, Partial<S3State>, string][] = [
     [
@@ -121,10 +122,16 @@ describe('a state in S3 requests', () => {
       'https://s3.example.org/states/net/state.json as OPS in eu-central-1 with token',
     ],
     [
+      'at the endpoint in the `services` of the declared profile',
+      {},
+      { profile: 'minio' },
+      'https://minio.example.org/states/net/state.json as MINIO in eu-central-1',
+    ],
+    [
       'nothing without credentials',
       { HOME: '/nowhere' },
       {},
-      'state/settings: no S3 credentials found in the environment or in `/nowhere/.aws/credentials` and `/nowhere/.aws/config` (set `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY`, or add `profile` to `state`)',
+      'state/settings: no S3 credentials found in the environment, the profile `default` of `/nowhere/.aws/credentials` and `/nowhere/.aws/config`, a web identity token, container credentials, or the instance metadata (disabled)',
     ],
     [
       'nothing with half of the credentials',
@@ -136,25 +143,25 @@ describe('a state in S3 requests', () => {
       'nothing with half of a profile',
       { AWS_PROFILE: 'half' },
       {},
-      'state/settings: the AWS profile `half` has no `aws_secret_access_key` in `/home/anna/.aws/credentials` and `/home/anna/.aws/config`',
+      'state/settings: the AWS profile `half` gives no credentials: Could not resolve credentials using profile: [half] in configuration/credentials file(s).',
     ],
     [
       'nothing for an unknown profile',
       {},
       { profile: 'prod' },
-      'state/settings: unknown AWS profile `prod`: it is not in `/home/anna/.aws/credentials` and `/home/anna/.aws/config` (set `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY`, or add `profile` to `state`)',
+      'state/settings: unknown AWS profile `prod`: it is not in `/home/anna/.aws/credentials` or `/home/anna/.aws/config`',
     ],
     [
       'nothing for a profile that needs a login',
       {},
       { profile: 'sso' },
-      'state/settings: the AWS profile `sso` uses `sso_session`, which is not supported (run `eval "$(aws configure export-credentials --profile sso --format env)"` first)',
+      'state/settings: the AWS profile `sso` gives no credentials: its settings are incomplete',
     ],
     [
       'nothing without a region',
       { ...environment, HOME: '/nowhere' },
       { region: undefined },
-      'state/settings: the region of bucket `states` is not set (add `region` to `state`, or set `AWS_REGION`)',
+      'state/settings: the region of bucket `states` is not set',
     ],
   ];
   for (const [title, env, declaration, expected] of rows) {

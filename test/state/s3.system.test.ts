@@ -28,7 +28,11 @@ describe('a state in S3, on a real server', () => {
   after(() => service.stop());
   const patient = (as: Keys): System => ({
     ...nodeSystem,
-    env: { AWS_ACCESS_KEY_ID: as.accessKeyId, AWS_SECRET_ACCESS_KEY: as.secretAccessKey },
+    env: {
+      AWS_EC2_METADATA_DISABLED: 'true',
+      AWS_ACCESS_KEY_ID: as.accessKeyId,
+      AWS_SECRET_ACCESS_KEY: as.secretAccessKey,
+    },
   });
   const backend = (as: Keys, overrides: Partial<S3State> = {}): Backend =>
     open(patient(as), declare(service.url, { bucket: service.bucket, ...overrides }));
@@ -60,7 +64,7 @@ describe('a state in S3, on a real server', () => {
     expect(await history.list()).to.deep.equal(ok([10, 9]));
     const blind = await backend(service.blind, { key: 'x.json' }).history.list();
     expect(!blind.ok && blind.error.message).to.match(
-      /^the earlier versions of .* cannot be listed: access denied \(403 AccessDenied\)$/,
+      /^the earlier versions of .* cannot be listed: access denied \(403 AccessDenied\): \w/,
     );
   });
 
@@ -111,6 +115,7 @@ describe('a state in S3, on a real server', () => {
       `hosts: []\nstate: {type: s3, bucket: ${service.bucket}, key: ${key}, region: eu-central-1, endpoint: "${service.url}"}\nexports:\n  zone: {value: example.org}\n${[0, 1, 2, 3].map((index) => `  n${index}: {type: integer}\n`).join('')}  token: {type: string, sensitive: true}\n`;
     const environment = (as: Keys): Record<string, string> => ({
       PATH: process.env.PATH ?? '',
+      AWS_EC2_METADATA_DISABLED: 'true',
       AWS_ACCESS_KEY_ID: as.accessKeyId,
       AWS_SECRET_ACCESS_KEY: as.secretAccessKey,
     });
@@ -221,7 +226,7 @@ describe('a state in S3, on a real server', () => {
         backend({ ...service.full, secretAccessKey: 'wrong' })
           .state(false)
           .read(),
-      /^state\/forbidden: .* the service rejected the credentials \(403 SignatureDoesNotMatch\)$/,
+      /^state\/forbidden: .* the service rejected the credentials \(403 SignatureDoesNotMatch\): \w/,
     ],
     [
       'cannot be accessed with an unknown key',
@@ -229,12 +234,12 @@ describe('a state in S3, on a real server', () => {
         backend({ ...service.full, accessKeyId: 'AKIAWRONG' })
           .state(false)
           .read(),
-      /^state\/forbidden: .* \(403 InvalidAccessKeyId\)$/,
+      /^state\/forbidden: .* \(403 InvalidAccessKeyId\): \w/,
     ],
     [
       'cannot be written by a read-only user',
       () => backend(service.reader, { key: 'x.json' }).state(false).create('x'),
-      /^state\/forbidden: .* cannot be written: access denied \(403 AccessDenied\)$/,
+      /^state\/forbidden: .* cannot be written: access denied \(403 AccessDenied\): \w/,
     ],
   ];
   for (const [title, ask, expected] of refusals)
@@ -244,7 +249,10 @@ describe('a state in S3, on a real server', () => {
 });
 
 it('is reported at its declaration if it is unreadable, and never treated as absent', async () => {
-  const read = await readState(memorySystem({}, { env: {} }), declare(undefined));
+  const read = await readState(
+    memorySystem({}, { env: { AWS_EC2_METADATA_DISABLED: 'true' } }),
+    declare(undefined),
+  );
   expect(read.kind).to.equal('broken');
   expect(read.kind === 'broken' && read.diagnostic.span.source.name).to.equal('inventory.yaml');
 });

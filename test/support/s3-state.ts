@@ -1,8 +1,7 @@
 /** Helpers for declaring S3 states and inspecting the backend's results. */
 import type { S3State } from '../../src/state/declaration.js';
 import { s3Backend } from '../../src/state/s3/s3.js';
-import type { Backend, SlotRead, SlotWrite } from '../../src/state/slot.js';
-import type { System } from '../../src/platform/system.js';
+import type { SlotRead, SlotWrite } from '../../src/state/slot.js';
 
 export function declare(endpoint: string | undefined, overrides: Partial<S3State> = {}): S3State {
   const source = { path: '/net/inventory.yaml', name: 'inventory.yaml', text: '' };
@@ -22,11 +21,7 @@ export function declare(endpoint: string | undefined, overrides: Partial<S3State
   };
 }
 
-export function open(system: System, declaration: S3State): Backend {
-  const opened = s3Backend(system, declaration);
-  if (!opened.ok) throw new Error(opened.error.message);
-  return opened.value;
-}
+export const open = s3Backend;
 
 /** Summarizes a result in one line. */
 export function summarizeResult(result: SlotRead | SlotWrite): string {
