@@ -10,6 +10,7 @@ import { inventoryNames } from '../../text/inventory-names.js';
 import { fileWord, shellWord } from '../../text/shell-word.js';
 import { nowhere, startOf, type Span } from '../../source/source.js';
 import { nearest } from '../../text/suggest.js';
+import { readFetchChain } from '../../discover/fetch-chain.js';
 import {
   fileVariable,
   findInventory,
@@ -25,7 +26,7 @@ const maxShownFolders = 6;
 /** Returns the absolute path of the inventory. */
 export function locateInventory(system: System, request: FindRequest): Result<string, Diagnostic> {
   const located = findInventory(system, request);
-  if ('path' in located) return ok(located.path);
+  if ('path' in located) return refuseCycle(system, located.path);
   const error = describe(system, located, request);
   const mayBeHost =
     request.takesHosts === true &&
@@ -38,6 +39,12 @@ export function locateInventory(system: System, request: FindRequest): Result<st
       ? { ...error, help: `for a host, use \`--host ${shellWord(located.argument)}\`` }
       : error,
   );
+}
+
+function refuseCycle(system: System, path: string): Result<string, Diagnostic> {
+  if (!readFetchChain(system).some((outer) => outer === system.realPath(path))) return ok(path);
+  const message = `a host source of \`${displayName(system.cwd, path)}\` leads back to that inventory`;
+  return fail(diagnostic('source/fetch-failed', nowhere, message));
 }
 
 function describe(
