@@ -22,6 +22,7 @@ import { faultyShapes, faultyText } from './faulty.mjs';
 import { generate } from './generate.mjs';
 import { measureLimits, measureStartUp } from './limits.mjs';
 import { maxRepeatedSeconds, table } from './measure.mjs';
+import { measureNetbox } from './netbox.mjs';
 import { drawPlays } from './picture.mjs';
 import { measureReclass } from './reclass.mjs';
 import { measureServices } from './services.mjs';
@@ -69,6 +70,7 @@ const parts = {
   limits: () => measureLimits(bench, rounds),
   services: () => measureServices(bench, rounds),
   sources: () => measureSources(bench, { sizes: sizes ?? [10_000, 100_000], rounds }),
+  netbox: () => measureNetbox(bench, rounds),
   scaling: growth,
   report: () => reportTable(5000),
   diff: diffTable,

@@ -35,9 +35,9 @@ interface Difference {
   readonly output: string;
 }
 
-/** A page ends where it needs one of these. `test/services/guide.release.test.ts` provides the host. */
+/** A page ends where it needs one of these. `test/services/guide.release.test.ts` provides the host, `test/refresh/netbox.release.test.ts` NetBox. */
 const unavailable = new Set(
-  process.env.ALL_GUIDES === '1' ? ['a host'] : ['a host', 'ansible tools'],
+  process.env.ALL_GUIDES === '1' ? ['a host', 'netbox'] : ['a host', 'netbox', 'ansible tools'],
 );
 
 let s3: S3Service | undefined;

@@ -37,8 +37,14 @@ const secretName =
 export function surveyRecords(records: readonly RawRecord[], isText: boolean): Survey {
   const keys = new Map<string, SurveyedKey>();
   const sensitive = new Set<string>();
+  const add = (key: Omit<SurveyedKey, 'values'>, value: Node): void => {
+    if (keys.size < maxKeys || keys.has(key.from))
+      memo(keys, key.from, (): SurveyedKey => ({ ...key, values: [] })).values.push(value);
+  };
   const visit = (node: Node | undefined, path: KeyPath): void => {
-    const word = foldColumn(String(path.findLast((step) => typeof step === 'string')));
+    // In NetBox, `role.slug` is the role.
+    const name = path.findLast((step) => typeof step === 'string' && step !== 'slug');
+    const word = foldColumn(String(name ?? path[0]));
     if (
       node === undefined ||
       node.kind === 'null' ||
@@ -60,8 +66,11 @@ export function surveyRecords(records: readonly RawRecord[], isText: boolean): S
         ? value.items.every(({ kind }) => kind === 'string')
         : value !== undefined;
     if (value === undefined || !isPlain || (value.kind === 'string' && value.value === '')) return;
-    if (keys.size < maxKeys || keys.has(from))
-      memo(keys, from, (): SurveyedKey => ({ path, from, word, values: [] })).values.push(value);
+    add({ path, from, word }, value);
+    if (word === 'address' && value.kind === 'string' && !sensitive.has(from)) {
+      const [, bare] = /^([\da-f.:]+)\/\d+$/.exec(value.value) ?? [];
+      if (bare) add({ path, from: `${from}.split('/')[0]`, word }, { ...value, value: bare });
+    }
   };
   for (const record of records) for (const key of record.keys()) visit(record.get(key), [key]);
   return {

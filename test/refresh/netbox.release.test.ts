@@ -39,6 +39,17 @@ hosts:
     expect(listedHosts(await fleet.run('--list'))).to.have.length(1200);
   });
 
+  it('suggests an inventory with its addresses and roles', async () => {
+    const fleet = createFleet(
+      `host_sources: {oslo: {type: netbox, url: "${netbox.url}", filter: {site: oslo}}}`,
+    );
+    fleet.env.NETBOX_TOKEN = netboxTokens.admin;
+    const { stdout } = await fleet.run('refresh --suggest');
+    writeFileSync(join(fleet.folder, 'inventory.yaml'), stdout);
+    expect(await fleet.run('refresh'), stdout).to.include({ exitCode: 0 });
+    expect((await fleet.run('--host db1')).stdout).to.include('"192.0.2.12"').and.include('"db"');
+  });
+
   it('leads from the guide to a play', async () => {
     const [ansible] = (await ansibleVersions()).slice(-1);
     if (ansible === undefined) throw new Error('no ansible-core is available');
