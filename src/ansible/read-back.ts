@@ -8,6 +8,7 @@ import type { ResolvedInventory } from '../resolve/resolve.js';
 import { memo } from '../collections/memo.js';
 import { byCodePoint } from '../collections/order.js';
 import { buildGroups, groupOfAll } from './groups.js';
+import type { AnyInventory, OrdinaryGroup } from '../resolve/ordinary.js';
 
 /** A group with its direct hosts and child groups. */
 export interface ReadGroup {
@@ -31,6 +32,8 @@ export function readBack(
   resolved: ResolvedInventory,
   carriers: readonly Pick<ReadGroup, 'name' | 'hosts'>[] = [],
 ): ReadInventory {
+  const { ordinary }: AnyInventory = resolved.inventory;
+  if (ordinary !== undefined) return selectGroups(ordinary.groups, resolved);
   const outputGroups = [
     ...buildGroups(resolved),
     ...carriers.map(({ name, hosts }) => ({
@@ -57,6 +60,18 @@ export function readBack(
   for (const { name, children } of sources)
     for (const groupName of [name, ...children]) add(groupName);
   const hosts = new Set(sources.flatMap((group) => group.hosts));
+  return { groups, hosts, membersOf: memberFinder(groups) };
+}
+
+/** The groups that Ansible has read from an ordinary inventory, with only the selected hosts. */
+function selectGroups(read: readonly OrdinaryGroup[], resolved: ResolvedInventory): ReadInventory {
+  const hosts = new Set(resolved.hosts.map(({ host }) => host.name));
+  const groups = new Map(
+    read.map(({ name, children, hosts: own }) => [
+      name,
+      { name, children, hosts: own.filter((host) => hosts.has(host)), vars: undefined },
+    ]),
+  );
   return { groups, hosts, membersOf: memberFinder(groups) };
 }
 

@@ -260,6 +260,7 @@ export const codes = {
   'import/value': error,
   'import/mismatch': error,
   'import/not-written': error,
+  'import/needs-running': error,
   'import/alphabetical-order': warning,
   'import/unrelated-depth': warning,
   'import/file-over-inline': warning,

@@ -4,7 +4,7 @@
  * value, is on both sides.
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
-import type { Config, Inventory, Transport } from '../model/inventory.js';
+import type { Config, Transport } from '../model/inventory.js';
 import { safeName } from '../model/safe-name.js';
 import { serviceFiles } from '../model/service-files.js';
 import { isRedacted, isSensitive } from '../secrecy/secrecy.js';
@@ -14,6 +14,7 @@ import type { Side, SideKey } from './model.js';
 import type { Difference } from './node-differences.js';
 import { listAllFiles } from '../resolve/host-files.js';
 import { pathFrom } from '../source/path-from.js';
+import type { AnyInventory } from '../resolve/ordinary.js';
 
 /** A secret, or a word in a template, which may be the name of one. Must not be printed. */
 interface Candidate {
@@ -133,12 +134,17 @@ function readTemplate({ template }: Config, templates: Side['templates']): strin
 type NamedLayer = readonly [name: string, entries: readonly Entry[]];
 
 /** All variables and transport settings as they are written, even if no host receives them. */
-function layersOf({ vars, tags, hosts }: Inventory): readonly NamedLayer[] {
+function layersOf({ vars, tags, hosts, ordinary }: AnyInventory): readonly NamedLayer[] {
   const layers: NamedLayer[] = [];
   const add = (name: string, map: MapNode | undefined): void => {
     if (map !== undefined) layers.push([name, map.entries]);
   };
   for (const map of vars) add('vars', map);
+  const inline = new Map<MapNode, string>();
+  for (const host of hosts)
+    for (const { kind, name = host.name, vars: map } of ordinary?.listLayers(host.name) ?? [])
+      if (!kind.endsWith('_vars')) inline.set(map, `${kind} ${name}`);
+  for (const [map, name] of inline) add(name, map);
   for (const tag of tags.values()) add(`tag ${tag.name}`, tag.vars);
   /** A setting of `host_defaults` counts once, however many hosts get it. */
   const settings = new Set<Node>();

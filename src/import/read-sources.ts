@@ -201,7 +201,7 @@ function locateName(
 }
 
 /** Ansible does not always report which file it failed on, so the files are searched for the cause. */
-function failureDiagnostics(
+export function failureDiagnostics(
   system: System,
   session: AnsibleSession,
   request: SourcesRequest,

@@ -52,7 +52,7 @@ const localNames = new Set(['localhost', '127.0.0.1', '::1']);
 export function unusedVarsFiles(
   system: System,
   { unread }: VarsFiles,
-  { groups, hosts }: AnsibleInventory,
+  { groups, hosts }: Pick<AnsibleInventory, 'groups' | 'hosts'>,
 ): Diagnostic[] {
   const namesByKind = { group: [...groups.keys()], host: hosts };
   return unread.map(({ path, of: kind, name }) => {

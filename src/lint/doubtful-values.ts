@@ -48,6 +48,11 @@ function optionFault({ key, value }: Entry): Diagnostic | undefined {
   );
 }
 
+/** The plain secrets in a value. Nodes in `visited` are skipped. */
+export function findPlainSecrets(layer: Node, visited: Set<Node>): Diagnostic[] {
+  return checkEntries(layer, visited).filter(({ code }) => code === 'lint/plain-secret');
+}
+
 /** Checks every entry in a value, recursively. Aliased values are checked only once. */
 function checkEntries(layer: Node, visited: Set<Node>): Diagnostic[] {
   const hints: Diagnostic[] = [];

@@ -40,6 +40,10 @@ export function surveyRecords(records: readonly RawRecord[], isText: boolean): S
   const add = (key: Omit<SurveyedKey, 'values'>, value: Node): void => {
     if (keys.size < maxKeys || keys.has(key.from))
       memo(keys, key.from, (): SurveyedKey => ({ ...key, values: [] })).values.push(value);
+    // NetBox writes an address with its prefix length.
+    if (key.word !== 'address' || value.kind !== 'string' || sensitive.has(key.from)) return;
+    const [, bare] = /^([\da-f.:]+)\/\d+$/.exec(value.value) ?? [];
+    if (bare) add({ ...key, from: `${key.from}.split('/')[0]` }, { ...value, value: bare });
   };
   const visit = (node: Node | undefined, path: KeyPath): void => {
     // In NetBox, `role.slug` is the role.
@@ -67,10 +71,6 @@ export function surveyRecords(records: readonly RawRecord[], isText: boolean): S
         : value !== undefined;
     if (value === undefined || !isPlain || (value.kind === 'string' && value.value === '')) return;
     add({ path, from, word }, value);
-    if (word === 'address' && value.kind === 'string' && !sensitive.has(from)) {
-      const [, bare] = /^([\da-f.:]+)\/\d+$/.exec(value.value) ?? [];
-      if (bare) add({ path, from: `${from}.split('/')[0]`, word }, { ...value, value: bare });
-    }
   };
   for (const record of records) for (const key of record.keys()) visit(record.get(key), [key]);
   return {

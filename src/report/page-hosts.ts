@@ -64,7 +64,7 @@ export function pageHosts(
 
 /** Whether a layer is shared by all hosts of a kind. */
 function isShared({ kind }: Layer): boolean {
-  return kind === 'inventory' || kind === 'tag' || kind === 'group_vars';
+  return kind === 'inventory' || kind === 'tag' || kind === 'group' || kind === 'group_vars';
 }
 
 /**

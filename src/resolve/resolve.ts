@@ -26,6 +26,7 @@ import { checkSelection, hostSelector, type Selection } from './select.js';
 import { assignServices, checkAssignments, type Members } from './services.js';
 import { tagSetsOf, type TagSet } from './tag-sets.js';
 import { createMerger, type Variable, type VariableMerger } from './variables.js';
+import type { AnyInventory } from './ordinary.js';
 
 export type { ResolvedHost, ResolvedInventory } from './resolved-host.js';
 
@@ -51,11 +52,12 @@ export interface ResolveOptions {
 
 /** Resolves the selected hosts of `inventory`. */
 export function resolveInventory(
-  original: Inventory,
+  original: AnyInventory,
   options: ResolveOptions,
 ): Outcome<ResolvedInventory> {
   const { selection, usesMarkers } = options;
-  const diagnostics: Diagnostic[] = options.complete ? checkSelection(selection, original) : [];
+  const isComplete = options.complete || original.ordinary !== undefined;
+  const diagnostics: Diagnostic[] = isComplete ? checkSelection(selection, original) : [];
   const effective = new Set<Node>();
   const twins = new Map<Node, Set<Node>>();
   const merger = createMerger(original, usesMarkers, {
@@ -96,16 +98,9 @@ export function resolveInventory(
   if (options.declared.length > 0)
     for (const diagnostic of checkDeclaredVariables(complete, { ...options, describeHosts }))
       diagnostics.push(diagnostic);
-  return {
-    value: {
-      inventory,
-      hosts: complete,
-      names: merger.names,
-      groups: construction.groups,
-      effective,
-    },
-    diagnostics,
-  };
+  const { groups } = construction;
+  const resolved = { inventory, hosts: complete, names: merger.names, groups, effective };
+  return { value: original.ordinary?.addValues(resolved) ?? resolved, diagnostics };
 }
 
 /** Whether any host may have a jump host, or a transport that meets one of the variables `names`. */

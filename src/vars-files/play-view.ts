@@ -22,6 +22,7 @@ import { addFiles } from './add-files.js';
 import { readPlaySettings, type PlaySettings } from './play-settings.js';
 import { openPlayFolders, rankGroups, type PlannedSource, type PlayFolders } from './precedence.js';
 import { decryptVarsFile, readVarsFile, type VarsPath } from './read-vars-file.js';
+import type { AnyInventory } from '../resolve/ordinary.js';
 
 /** What users say about their plays. */
 export interface PlayOptions {
@@ -49,6 +50,9 @@ export async function viewAsPlayDecrypted(
   request: PlayRequest,
   openKeyring: () => Keyring,
 ): Promise<Outcome<ResolvedInventory>> {
+  const { ordinary }: AnyInventory = request.resolved.inventory;
+  if (ordinary !== undefined)
+    return { value: request.resolved, diagnostics: ordinary.listUnread(request.resolved) };
   const plan = planPlay(system, request);
   if (plan === undefined) return { value: request.resolved, diagnostics: [] };
   let keyring: Keyring | undefined;

@@ -17,7 +17,7 @@ import { startOf, type Source } from '../source/source.js';
 import type { Entry, MapNode, Node } from '../syntax/node.js';
 import { readJson } from '../syntax/read/json.js';
 import { parseDocument, type ParseText } from '../syntax/read/parse.js';
-import type { Keyring } from '../vault/keyring.js';
+import type { VaultFault } from '../vault/identities.js';
 
 /** A file, and the group or host that it is for. */
 export interface VarsPath extends Pick<VarsFile, 'kind' | 'owner'> {
@@ -44,10 +44,16 @@ export function readVarsFile(
     : asUnread(file, source, vars.error);
 }
 
-const passwordHelp = 'pass its password with `--vault-password-file FILE` or `--vault-id`';
+/** The part of a `Keyring` that opens a file. */
+export interface Decrypter {
+  readonly isConfigured: boolean;
+  decrypt(text: string): Promise<Result<{ readonly plaintext: string }, VaultFault>>;
+}
+
+export const passwordHelp = 'pass its password with `--vault-password-file FILE` or `--vault-id`';
 
 /** Positions in the result count the lines of the decrypted text, as `ansible-vault view` shows it. */
-export async function decryptVarsFile(file: VarsFile, keyring: Keyring): Promise<VarsFile> {
+export async function decryptVarsFile(file: VarsFile, keyring: Decrypter): Promise<VarsFile> {
   if (!file.isEncrypted || !keyring.isConfigured) return file;
   const { source } = file.vars;
   const decrypted = await keyring.decrypt(source.text);

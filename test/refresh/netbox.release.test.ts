@@ -47,7 +47,9 @@ hosts:
     const { stdout } = await fleet.run('refresh --suggest');
     writeFileSync(join(fleet.folder, 'inventory.yaml'), stdout);
     expect(await fleet.run('refresh'), stdout).to.include({ exitCode: 0 });
-    expect((await fleet.run('--host db1')).stdout).to.include('"192.0.2.12"').and.include('"db"');
+    expect((await fleet.run('--host db1')).stdout)
+      .to.include('"192.0.2.12"')
+      .and.include('"db"');
   });
 
   it('leads from the guide to a play', async () => {

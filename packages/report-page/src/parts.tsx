@@ -68,6 +68,10 @@ function describeLayer({ kind, name, order }: Pick<Part, 'kind' | 'name' | 'orde
       return kind;
     case 'group_vars':
       return `group_vars of ${name ?? ''}`;
+    case 'group':
+      return `group ${name ?? ''}`;
+    case 'unattributed':
+      return 'an origin that cannot be determined';
     case 'compose':
     case 'groups':
     case 'keyed_groups':

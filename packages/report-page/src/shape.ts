@@ -79,6 +79,8 @@ export type LayerKind =
   | 'keyed_groups'
   | 'group_vars'
   | 'host_vars'
+  | 'group'
+  | 'unattributed'
   | 'tool';
 
 /**

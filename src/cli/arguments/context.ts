@@ -1,5 +1,7 @@
 /** The part of the command line that is common to all commands. */
 import type { System } from '../../platform/system.js';
+import type { OrdinarySources } from '../../discover/ordinary-sources.js';
+import type { OrdinaryRequest } from '../../ordinary/ask-ansible.js';
 
 /** Options common to all commands: the inventory, and the format of messages. */
 export interface CommandRequest {
@@ -13,6 +15,8 @@ export interface CommandRequest {
   readonly commandNames: readonly string[];
   /** True if the command selects hosts with `--host`. */
   readonly takesHosts?: boolean;
+  /** Set by `detectOrdinary` for an inventory in Ansible's own formats. */
+  readonly ordinary?: OrdinaryRequest & OrdinarySources;
 }
 
 /** The context that a command runs in. */
@@ -20,7 +24,7 @@ export interface Context extends CommandRequest {
   readonly system: System;
   /** True if the command has `--recursive`. */
   readonly canRecurse: boolean;
-  /** Every FILE and `-i FILE`. Only commands with `--recursive` accept more than one. */
+  /** Every FILE and `-i FILE`. Only commands with `--recursive` or `--run-sources` accept more than one. */
   readonly files: readonly string[];
   /** The help of a command, or of the program for ''; undefined if there is no such command. */
   readonly helpFor: (name: string) => string | undefined;

@@ -42,7 +42,7 @@ export function readFiles({ flags }: CommandUsage, parsed: ParsedArguments): rea
   if (flags.inventory !== undefined) return [];
   const files = [...stringsOf(parsed.inventory), ...stringsOf(parsed.FILE)];
   if (files.includes('')) throw new Misuse('the inventory name is empty');
-  if (files.length > 1 && flags.recursive === undefined)
+  if (files.length > 1 && (flags.recursive ?? flags['run-sources']) === undefined)
     throw new Misuse(`expected one inventory, got ${files.join(' and ')}`);
   return files;
 }

@@ -6,7 +6,9 @@ import { defineCommand } from '../arguments/define-command.js';
 import { runDiff } from '../diff/run-diff.js';
 import { flags, formatFlag, printsByJson } from '../flags.js';
 import { filesOperand, scopeFlags } from '../several/scope.js';
-import { playFlags, readPlayFlags } from '../inventory/play-flags.js';
+import { readPlayFlags } from '../inventory/play-flags.js';
+import { ordinaryFlags } from '../inventory/ordinary-flags.js';
+import { findOrdinarySides } from '../diff/ordinary-sides.js';
 
 export const diffCommand = defineCommand({
   name: 'diff',
@@ -43,7 +45,7 @@ export const diffCommand = defineCommand({
       description: 'a folder of inventories: list those that use a changed or removed export',
       offers: 'folders',
     },
-    ...playFlags,
+    ...ordinaryFlags,
     format: formatFlag('text', 'json', 'markdown'),
     json: flags.json,
     markdown: {
@@ -60,11 +62,11 @@ export const diffCommand = defineCommand({
   isAboutInventory: false,
   run(context, options) {
     const { OLD, NEW, PATH, git, recursive, consumers, format } = options;
+    const operands = [OLD, NEW, ...PATH].filter((operand) => operand !== undefined);
+    const scope = { operands, files: context.files, git, recursive };
     return runDiff(context.system, context, {
-      operands: [OLD, NEW, ...PATH].filter((operand) => operand !== undefined),
-      files: context.files,
-      git,
-      recursive,
+      ...scope,
+      ordinary: findOrdinarySides(context, scope, options),
       format,
       play: readPlayFlags(context.system, options),
       consumers: consumers.length === 0 ? undefined : consumers,

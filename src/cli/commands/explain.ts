@@ -32,9 +32,10 @@ import { runExplainAll, runExplainGroup } from '../explain/explain-all.js';
 import { runExplainAt } from '../explain/explain-at.js';
 import { looksLikeCode, runExplainCode } from '../explain/explain-code.js';
 import { withLoadedInventory } from '../inventory/with-inventory.js';
-import { playFlags, readPlayFlags } from '../inventory/play-flags.js';
+import { readPlayFlags } from '../inventory/play-flags.js';
 import { viewSelection, type PlayOptions } from '../../vars-files/play-view.js';
 import { recordOriginFinder } from '../../query/explain/record-origins.js';
+import { detectOrdinary, ordinaryFlags } from '../inventory/ordinary-flags.js';
 
 export const explainCommand = defineCommand({
   name: 'explain',
@@ -71,7 +72,7 @@ export const explainCommand = defineCommand({
       description: 'show which hosts get the value at this position in a file',
       offers: 'files',
     },
-    ...playFlags,
+    ...ordinaryFlags,
     json: flags.json,
   },
   examples: [
@@ -81,7 +82,8 @@ export const explainCommand = defineCommand({
     'inventory-script explain check/unknown-tag',
   ],
   prints: printsByJson,
-  run(context, options) {
+  run(given, options) {
+    const context = detectOrdinary(given, options);
     const { HOST: host, PATH: path, at: position, all, group, json } = options;
     const play = readPlayFlags(context.system, options);
     if (group !== undefined) {
@@ -104,6 +106,8 @@ export const explainCommand = defineCommand({
       if (path !== undefined) throw new Misuse('a code cannot be combined with PATH');
       return runExplainCode(host, json);
     }
+    if (position !== undefined && context.ordinary !== undefined)
+      throw new Misuse("--at requires an inventory in inventory-script's format; use PATH --all");
     const request = { ...context, json, play };
     return position === undefined
       ? runExplain(context.system, { ...request, host, path })

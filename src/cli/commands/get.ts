@@ -8,8 +8,9 @@ import { isMisplaced, MisplacedInventory } from '../arguments/misuse.js';
 import { flags, printsByFormat, formatFlag } from '../flags.js';
 import { diagnosticsText, failure } from '../terminal/report-failure.js';
 import { withResolvedInventory } from '../inventory/with-inventory.js';
-import { playFlags, readPlayFlags } from '../inventory/play-flags.js';
+import { readPlayFlags } from '../inventory/play-flags.js';
 import { viewSelection } from '../../vars-files/play-view.js';
+import { detectOrdinary, ordinaryFlags } from '../inventory/ordinary-flags.js';
 
 export const getCommand = defineCommand({
   name: 'get',
@@ -22,13 +23,14 @@ export const getCommand = defineCommand({
   },
   flags: {
     reveal: { kind: 'switch', description: 'print the value even if it is sensitive' },
-    ...playFlags,
+    ...ordinaryFlags,
     format: formatFlag('text', 'json'),
     json: flags.json,
   },
   examples: ['inventory-script get web1 nginx.workers'],
   prints: printsByFormat({ text: 'verbatim', json: 'json' }),
-  async run(context, options) {
+  async run(given, options) {
+    const context = detectOrdinary(given, options);
     const { HOST: name, PATH: path, reveal, json } = options;
     const { system, colour } = context;
     if (isMisplaced(system, context, name)) throw new MisplacedInventory(name);

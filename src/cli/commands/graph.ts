@@ -33,6 +33,8 @@ import { flags, formatFlag, printsByFormat, selected, selection } from '../flags
 import type { Selection } from '../../resolve/select.js';
 import { originOf } from '../files/derived-file.js';
 import { withResolvedInventory } from '../inventory/with-inventory.js';
+import { detectOrdinary, ordinaryFlags } from '../inventory/ordinary-flags.js';
+import type { AnyInventory } from '../../resolve/ordinary.js';
 
 export const graphCommand = defineCommand({
   name: 'graph',
@@ -55,6 +57,7 @@ export const graphCommand = defineCommand({
       offers: 'members',
     },
     ...selection,
+    ...ordinaryFlags,
     format: formatFlag('text', 'mermaid', 'dot', 'svg', 'json'),
     output: flags.output,
     force: flags.force,
@@ -70,7 +73,7 @@ export const graphCommand = defineCommand({
   run: (context, options) =>
     runGraph(
       context.system,
-      { ...context, ...selected(options), format: options.format },
+      { ...detectOrdinary(context, options), ...selected(options), format: options.format },
       { ...options, group: options.GROUP, variables: options.vars },
     ),
 });
@@ -112,10 +115,16 @@ async function runGraph(
     const drawing = await draw(system, request, options, resolution);
     if (typeof drawing !== 'string')
       return 'exitCode' in drawing ? drawing : failure(system, [drawing], request.colour);
-    const stderr = notAppliedText(system, resolution.diagnostics, request.colour);
+    const { ordinary }: AnyInventory = resolution.resolved.inventory;
+    const unread = options.variables ? ordinary?.listUnread(resolution.resolved) : undefined;
+    const stderr = notAppliedText(system, unread ?? resolution.diagnostics, request.colour);
     return await writeOutput(
       system,
-      { ...options, colour: request.colour, origin: originOf(resolution.loaded) },
+      {
+        ...options,
+        colour: request.colour,
+        origin: originOf(resolution.loaded, resolution.resolved.hosts),
+      },
       { exitCode: 0, stdout: drawing, stderr },
     );
   });

@@ -33,8 +33,9 @@ import { defineCommand } from '../arguments/define-command.js';
 import { flags, formatFlag, printsByFormat, selected, selection } from '../flags.js';
 import { originOf } from '../files/derived-file.js';
 import { withLoadedInventory } from '../inventory/with-inventory.js';
-import { playFlags, readPlayFlags } from '../inventory/play-flags.js';
+import { readPlayFlags } from '../inventory/play-flags.js';
 import { viewSelection, type PlayOptions } from '../../vars-files/play-view.js';
+import { detectOrdinary, ordinaryFlags } from '../inventory/ordinary-flags.js';
 
 export const hostsCommand = defineCommand({
   name: 'hosts',
@@ -87,7 +88,7 @@ export const hostsCommand = defineCommand({
       formats: ['json'],
       description: 'include the merged variables of each host',
     },
-    ...playFlags,
+    ...ordinaryFlags,
     output: flags.output,
     force: flags.force,
   },
@@ -105,7 +106,12 @@ export const hostsCommand = defineCommand({
   run: (context, options) =>
     runHosts(
       context.system,
-      { ...context, ...selected(options), strict: options.strict, format: options.format },
+      {
+        ...detectOrdinary(context, options),
+        ...selected(options),
+        strict: options.strict,
+        format: options.format,
+      },
       {
         ...options,
         pattern: options.PATTERN,

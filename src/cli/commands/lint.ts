@@ -10,6 +10,7 @@ import { flags, formatFlag, printsByFormat } from '../flags.js';
 import { runLint, type LintOptions } from '../lint/run-lint.js';
 import { filesOperand, scopeFlags, scopeOf } from '../several/scope.js';
 import { watchedOrOnce } from '../watch/watched-or-once.js';
+import { detectOrdinary, ordinaryFlags } from '../inventory/ordinary-flags.js';
 
 export const lintCommand = defineCommand({
   name: 'lint',
@@ -32,6 +33,7 @@ export const lintCommand = defineCommand({
         "a folder of inventories that use this inventory's exports or files; pass every such folder",
       offers: 'folders',
     },
+    ...ordinaryFlags,
     strict: flags.strict,
     watch: flags.watch,
     format: formatFlag('text', 'json', 'sarif', 'github'),
@@ -41,7 +43,11 @@ export const lintCommand = defineCommand({
     'inventory-script lint --recursive --consumers .',
   ],
   prints: printsByFormat({ json: 'json', sarif: 'json', github: 'verbatim' }),
-  run(context, options) {
+  run(given, options) {
+    const recursive = options.recursive || options.affected !== undefined;
+    const context = options.changed ? given : detectOrdinary(given, { ...options, recursive });
+    if (options.fix && context.ordinary !== undefined)
+      throw new Misuse("--fix requires an inventory in inventory-script's format");
     const lintOptions: LintOptions = {
       scope: scopeOf(context, options),
       fix: options.fix,

@@ -34,10 +34,11 @@ import { filesOperand, scopeFlags, scopeOf } from '../several/scope.js';
 import { combineReports } from '../terminal/check-result.js';
 import { originOf, type FileOrigin } from '../files/derived-file.js';
 import { counted } from '../../text/counted.js';
-import { withInventoryPath } from '../inventory/with-inventory.js';
-import { playFlags, readPlayFlags } from '../inventory/play-flags.js';
+import { withInventoryPath, withResolvedInventory } from '../inventory/with-inventory.js';
+import { readPlayFlags } from '../inventory/play-flags.js';
 import { withFileWarnings } from '../../vars-files/check-types.js';
 import { viewSelection, type PlayOptions } from '../../vars-files/play-view.js';
+import { detectOrdinary, ordinaryFlags } from '../inventory/ordinary-flags.js';
 
 export const reportCommand = defineCommand({
   name: 'report',
@@ -57,7 +58,7 @@ export const reportCommand = defineCommand({
       offers: 'folders',
     },
     recursive: scopeFlags.recursive,
-    ...playFlags,
+    ...ordinaryFlags,
     force: { kind: 'switch', description: 'replace a file even if it is not a report' },
   },
   examples: [
@@ -65,11 +66,12 @@ export const reportCommand = defineCommand({
     'inventory-script report --recursive --index public',
   ],
   prints: [{ flag: 'output', is: '-', kind: 'verbatim' }],
-  run(context, options) {
+  run(given, options) {
     const { index, output, force, host, tag, service } = options;
+    const context = index === undefined ? detectOrdinary(given, options) : given;
     const play = readPlayFlags(context.system, options);
     if (index === undefined) {
-      if (scopeOf(context, options) !== undefined)
+      if (context.ordinary === undefined && scopeOf(context, options) !== undefined)
         throw new Misuse('a report of several inventories requires --index DIR');
       return runReport(
         context.system,
@@ -104,10 +106,10 @@ async function runReport(
   if (output === undefined)
     throw new Misuse('report requires -o FILE; use -o - for standard output');
   if (output === '') throw new Misuse('expected a name, got an empty string');
-  return await withInventoryPath(system, request, async (path) => {
+  const write = async (validated: Resolution): Promise<CommandResult> => {
     const availability = output === '-' ? 'free' : checkOutputPath(system, output, force);
     if (typeof availability !== 'string') return failure(system, [availability], request.colour);
-    const resolution = await withFiles(system, await validateApplied(system, path, request), play);
+    const resolution = await withFiles(system, validated, play);
     const { diagnostics, loaded, resolved } = resolution;
     const unknown = diagnostics.filter(
       (diagnostic) => diagnostic.code === 'resolve/unknown-selection',
@@ -127,7 +129,12 @@ async function runReport(
       stdout: `wrote ${escapeControls(output)}: ${summary(resolution)}\n`,
       stderr,
     };
-  });
+  };
+  return request.ordinary === undefined
+    ? await withInventoryPath(system, request, async (path) =>
+        write(await validateApplied(system, path, request)),
+      )
+    : await withResolvedInventory(system, request, request, write);
 }
 
 /** Writes nothing if an inventory is missing, or if a file that is not a report is in the way. */

@@ -21,6 +21,8 @@ export interface CompareSettings {
   /** Folders of inventories that may use the exports; undefined if not requested. */
   readonly consumers: readonly string[] | undefined;
   readonly play: PlayOptions;
+  /** Loads a side of an inventory that is not in our format. */
+  readonly load?: ((origin: SideOrigin) => Promise<LoadedSide>) | undefined;
 }
 
 export type SideOutcome = Pick<LoadedSide, 'name' | 'valid' | 'diagnostics'>;
@@ -29,19 +31,18 @@ export type SideOutcome = Pick<LoadedSide, 'name' | 'valid' | 'diagnostics'>;
 export async function compareOrigins(
   system: System,
   origins: Origins,
-  { parse, consumers, play }: CompareSettings,
+  settings: CompareSettings,
 ): Promise<
   | { readonly result: Compared | 'errors'; readonly sides: readonly SideOutcome[] }
   | GitFailure
   | undefined
 > {
-  const [oldEntry, newEntry] = [findEntry(system, origins.old), findEntry(system, origins.new)];
-  if ('problem' in oldEntry) return oldEntry;
-  if ('problem' in newEntry) return newEntry;
-  const path = newEntry.path ?? oldEntry.path;
+  const loaded = await loadSides(system, origins, settings);
+  if ('problem' in loaded) return loaded;
+  const [before, after] = loaded;
+  const path = after.path ?? before.path;
   if (path === undefined) return undefined;
-  const before = await loadSide(system, origins.old, oldEntry.path, { parse, play });
-  const after = await loadSide(system, origins.new, newEntry.path, { parse, play });
+  const { parse, consumers } = settings;
   const sides = [before, after].map(({ name, valid, diagnostics }) => ({
     name,
     valid,
@@ -54,6 +55,21 @@ export async function compareOrigins(
   if (uses !== undefined && 'problem' in uses) return uses;
   const diff = compareInventories(before.side, after.side, uses);
   return { result: { diff, names: { old: before.name, new: after.name } }, sides };
+}
+
+async function loadSides(
+  system: System,
+  origins: Origins,
+  { parse, play, load }: CompareSettings,
+): Promise<readonly [LoadedSide, LoadedSide] | GitFailure> {
+  if (load !== undefined) return [await load(origins.old), await load(origins.new)];
+  const [oldEntry, newEntry] = [findEntry(system, origins.old), findEntry(system, origins.new)];
+  if ('problem' in oldEntry) return oldEntry;
+  if ('problem' in newEntry) return newEntry;
+  return [
+    await loadSide(system, origins.old, oldEntry.path, { parse, play }),
+    await loadSide(system, origins.new, newEntry.path, { parse, play }),
+  ];
 }
 
 /**

@@ -53,12 +53,15 @@ import type { CommandResult } from '../terminal/output.js';
 import { painter } from '../terminal/painter.js';
 import { diagnosticsText } from '../terminal/report-failure.js';
 import type { PlayOptions } from '../../vars-files/play-view.js';
+import type { OrdinarySides } from './ordinary-sides.js';
 
 export interface DiffOptions extends PairOptions {
   readonly format: 'text' | 'json' | 'markdown';
   /** Folders of inventories that may use the exports of this one; undefined if not requested. */
   readonly consumers: readonly string[] | undefined;
   readonly play: PlayOptions;
+  /** Set for an inventory in Ansible's own formats. */
+  readonly ordinary?: OrdinarySides | undefined;
 }
 
 export async function runDiff(
@@ -66,23 +69,29 @@ export async function runDiff(
   request: CommandRequest,
   options: DiffOptions,
 ): Promise<CommandResult> {
+  const { ordinary } = options;
   const parse = cachingParser();
   const settings = {
     parse,
     consumers: options.consumers,
     play: options.play,
     colour: request.colour,
+    load: ordinary?.load,
   };
-  const pairs = await pairInventories(system, options, parse);
+  const pairs = ordinary ? undefined : await pairInventories(system, options, parse);
   if (pairs !== undefined)
     return 'problem' in pairs
       ? failureResult(pairs)
       : await diffSeveral(system, pairs, options, settings);
-  const comparison = comparisonOf(system, options.operands, options.git);
-  const pathErrors = missingPathErrors(system, request, comparison);
+  const comparison = comparisonOf(system, (ordinary ?? options).operands, options.git);
+  const pathErrors = ordinary ? [] : missingPathErrors(system, request, comparison);
   if (pathErrors.length > 0)
     return { exitCode: 2, stdout: '', stderr: diagnosticsText(system, pathErrors, request.colour) };
-  const origins = await originsOf(system, request, comparison);
+  const origins = await originsOf(
+    system,
+    { ...request, file: (ordinary ?? request).file },
+    comparison,
+  );
   if ('problem' in origins) return failureResult(origins);
   const compared = await compareOrigins(system, origins, settings);
   if (compared === undefined) return notFoundResult(system, request, comparison, origins);
@@ -156,6 +165,7 @@ function textCommandLine(options: DiffOptions): string {
     ...operands.map(fileWord),
     ...otherFiles.flatMap((otherFile) => ['-i', fileWord(otherFile)]),
     ...consumers.flatMap((folder) => ['--consumers', shellWord(folder)]),
+    ...(options.ordinary?.runsSources === true ? ['--run-sources'] : []),
     ...(play.playbookDir === undefined ? [] : ['--playbook-dir', shellWord(play.playbookDir)]),
   ];
   return commandFor(file)(words.join(' '));

@@ -4,6 +4,7 @@
  * summary line on standard output. `--fix` also lists what was removed.
  * Loads late: only `lint` needs it.
  */
+import { isAbsolute } from 'node:path';
 import type { Diagnostic } from '../../diagnostics/diagnostic.js';
 import { editedFiles, type EditedFiles } from '../../fix/edited-files.js';
 import { fixInventory, type FixRun } from '../../lint/fix.js';
@@ -11,7 +12,7 @@ import type { Neighbours } from '../../lint/linted.js';
 import { lintOptionsFor, type RelatedInventories, cutShortNote } from '../../lint/neighbours.js';
 import { findingsWithAdopted } from '../../lint/lint.js';
 import { createFileStore, type FileStore } from '../../load/file-store.js';
-import { validatePath, type Resolution } from '../../pipeline.js';
+import { inReadingOrder, validatePath, type Resolution } from '../../pipeline.js';
 import { everything } from '../../resolve/select.js';
 import type { System } from '../../platform/system.js';
 import { counted } from '../../text/counted.js';
@@ -31,6 +32,10 @@ import {
   type InventoryReport,
 } from '../terminal/check-result.js';
 import type { CommandResult } from '../terminal/output.js';
+import type { OrdinaryRequest } from '../../ordinary/ask-ansible.js';
+import { lintOrdinary } from '../../ordinary/lint-ordinary.js';
+import { loadOrdinary } from '../../ordinary/load-ordinary.js';
+import { resolveOrdinary } from '../inventory/with-inventory.js';
 
 /** The request of `lint`. */
 export interface LintRequest extends CommandRequest {
@@ -66,7 +71,7 @@ export async function runLint(
   const settings = { ...request, ...options };
   const { scope } = options;
   const report =
-    scope === undefined
+    scope === undefined || request.ordinary !== undefined
       ? await lintOne(system, settings)
       : await lintSeveral(system, scope, settings);
   const fields = { hints: withSeverity(report.diagnostics, 'hint').length, ...report.fields };
@@ -74,6 +79,8 @@ export async function runLint(
 }
 
 async function lintOne(system: System, settings: LintRunOptions): Promise<CheckReport> {
+  if (settings.ordinary !== undefined)
+    return await lintSources(system, settings.ordinary, settings);
   const located = locateInventory(system, settings);
   if (!located.ok) return { diagnostics: [located.error], lines: ['no inventory'] };
   const path = located.value;
@@ -81,6 +88,25 @@ async function lintOne(system: System, settings: LintRunOptions): Promise<CheckR
   const { report, edited } = planFixes(system, path, settings);
   const failure = await write(system, edited, settings);
   return failure === undefined ? report : notFixed(report.file, failure);
+}
+
+async function lintSources(
+  system: System,
+  request: OrdinaryRequest,
+  { strict }: LintRunOptions,
+): Promise<CheckReport> {
+  const {
+    loaded,
+    resolved,
+    valid,
+    diagnostics: read,
+  } = resolveOrdinary(await loadOrdinary(system, request));
+  const findings = inReadingOrder(loaded, [...read, ...lintOrdinary(resolved)]);
+  const diagnostics = strict ? findings.map(asStrict) : findings;
+  const names = request.sources.map((source) =>
+    isAbsolute(source) ? displayName(system.cwd, source) : source,
+  );
+  return { diagnostics, lines: [`${names.join(', ')}: ${summary(valid, diagnostics)}`] };
 }
 
 /**

@@ -55,6 +55,17 @@ import/skipped-file:
     Rename the file, or pass it with an additional `-i`. If it is not a part of the inventory, move it elsewhere or pass
     `--force`.
 
+import/needs-running:
+  cause: >-
+    A source is an inventory script or the configuration of a plugin. Commands that read an ordinary Ansible inventory
+    run nothing from the project by default.
+  example:
+    groups.yml: |
+      plugin: constructed
+  command: hosts -i groups.yml
+  fix: >-
+    If you trust the project, pass `--run-sources`. Otherwise name only the other sources with `-i`.
+
 import/encrypted-file:
   cause: >-
     A file is encrypted as a whole with Ansible Vault. Either its password is missing, or it has values that inline vault text

@@ -31,7 +31,12 @@ for descriptor in (0, 1):
 gc.set_threshold(1000000)
 `;
 
-export const driver = String.raw`${driverStart}
+/** `extension` is Python that may replace the class `Driver` before it runs. */
+export function createDriver(extension = ''): string {
+  return definitions + extension + main;
+}
+
+const definitions = String.raw`${driverStart}
 from ansible.cli.inventory import InventoryCLI
 from ansible import constants, context
 from ansible.errors import AnsibleError
@@ -245,8 +250,9 @@ class Driver(InventoryCLI):
             if self.plaintext(texts[-1]) != value:
                 raise AnsibleError('cannot decrypt %s after encrypting it' % path)
         return texts
+`;
 
-
+const main = String.raw`
 answer(result=dict(
     hashBehaviour=constants.DEFAULT_HASH_BEHAVIOUR,
     ignoredEnds=list(constants.INVENTORY_IGNORE_EXTS),

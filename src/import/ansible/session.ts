@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { diagnostic, type Diagnostic } from '../../diagnostics/diagnostic.js';
 import type { ProgramRun, System, WriteFailure } from '../../platform/system.js';
 import { nowhere } from '../../source/source.js';
-import { driver } from './driver.js';
+import { createDriver } from './driver.js';
 import { readMessages } from './messages.js';
 import type { AnsibleSettings } from './settings.js';
 import { findAnsible, startDriver, type DriverConnection } from './start-driver.js';
@@ -51,6 +51,8 @@ export interface AnsibleSession {
   readonly folder: string;
   /** Reads the sources named by these `ansible-inventory` arguments. Must be the first request. */
   readSources(args: readonly string[]): Promise<DriverAnswer<AnsibleReading>>;
+  /** Replaces `readSources` if an extension of the driver answers in its own way. */
+  readExtended<Reading>(args: readonly string[]): Promise<DriverAnswer<Reading>>;
   /** Adds those of the groups that have variables files to the sources. Returns them as `--export` does. */
   addGroups(names: readonly string[]): Promise<DriverAnswer<string>>;
   /** Returns the JSON for `parsePlayFacts`, about the sources or else the last result that was read. */
@@ -77,6 +79,7 @@ export interface AnsibleSession {
 export async function withAnsible<T>(
   system: System,
   work: (session: AnsibleSession) => Promise<T>,
+  driver = createDriver(),
 ): Promise<Result<T, Diagnostic>> {
   const folder = system.makeTemporaryFolder();
   if ('failure' in folder) return fail(temporaryFileFault(folder));
@@ -115,6 +118,7 @@ function createSession(
     settings,
     folder,
     readSources: (args) => ask(args),
+    readExtended: (args) => ask(args),
     addGroups: (names) => ask({ method: 'add_groups', names }),
     readPlays: () => ask({ method: 'read_plays' }),
     readResult: (path, env, isReduced) => ask({ method: 'read_result', path, env, isReduced }),

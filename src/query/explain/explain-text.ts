@@ -24,6 +24,7 @@ import {
   recordText,
   type RecordOriginsAt,
 } from './record-origins.js';
+import { explainLoss } from './ansible-rules.js';
 
 const reasons: Readonly<Record<LossReason, string>> = {
   replaced: 'replaced',
@@ -102,6 +103,7 @@ export function explainData(
             ...contributionData(loser),
             ...valueData(loser),
             reason: loser.reason,
+            ...explainLoss(leaf, loser),
           })),
         }
       : {}),
@@ -170,10 +172,16 @@ function linesWithLosers(leaf: Leaf, originsAt: OriginsAt, recordsAt: RecordOrig
     ),
     ...rows.flatMap(([label, writer]) => [
       `  ${label.padEnd(9)}  ${shorten(displayText(writer.node), 120)}  ${originText([writer])}`,
+      ...lossLines(leaf, writer),
       ...originsAt(writer.span).map((origin) => `${' '.repeat(13)}${exportOriginText(origin)}`),
       ...recordsAt(writer.span).map((origin) => `${' '.repeat(13)}${recordOriginText(origin)}`),
     ]),
   ];
+}
+
+function lossLines(leaf: Leaf, writer: Contribution): readonly string[] {
+  const loss = 'reason' in writer ? explainLoss(leaf, writer) : undefined;
+  return loss === undefined ? [] : [`${' '.repeat(13)}lost: ${loss.why}`];
 }
 
 function headText(leaf: Leaf): string {
@@ -203,11 +211,18 @@ function stateText({ location, serial, time, user, status }: StateOrigin): strin
 /** The locations of contributions and their layers. */
 export function originText(contributions: readonly Contribution[]): string {
   return contributions
-    .map(
-      (contribution) =>
-        `${formatLocation(contribution.span)}  ${describeLayer(contribution.layer)}`,
-    )
+    .map((contribution) => `${locationText(contribution)}  ${describeLayer(contribution.layer)}`)
     .join('  and  ');
+}
+
+/** A script or plugin gives a value no line. */
+function hasNoLine({ span, layer }: Pick<Contribution, 'span' | 'layer'>): boolean {
+  return layer.standing !== undefined && layer.isUnread !== true && span.source.text === '';
+}
+
+function locationText(contribution: Contribution): string {
+  const { span } = contribution;
+  return hasNoLine(contribution) ? `${span.source.name} (no line)` : formatLocation(span);
 }
 
 /** The merged value of a leaf. */
@@ -254,7 +269,9 @@ function dataOf(
   origins: readonly ExportOrigin[],
 ): object {
   return {
-    place: locationData(span),
+    place: hasNoLine({ span, layer })
+      ? { file: span.source.path || null, line: null, column: null }
+      : locationData(span),
     layer: { kind: layer.kind, name: layer.name, order: layer.order },
     ...(origins.length === 0 ? {} : { upstreams: origins.map(originData) }),
   };

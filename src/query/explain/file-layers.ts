@@ -5,7 +5,7 @@ import { variableName } from '../../model/safe-name.js';
 import { listFiles, type HostFiles, type VarsFile } from '../../resolve/host-files.js';
 import { withValue } from '../../resolve/overlay.js';
 import { findEntry, markerOf, type Entry, type MapNode, type Node } from '../../syntax/node.js';
-import type { Layer } from './layer.js';
+import type { Layer } from '../../resolve/layer.js';
 
 export function toFileLayer({ kind, owner, vars, unread }: VarsFile, mergesMaps: boolean): Layer {
   return {

@@ -14,9 +14,10 @@ import { pathFrom } from '../../source/path-from.js';
 import { spanOf, type Span } from '../../source/source.js';
 import { receivedValues } from '../../resolve/received-values.js';
 import { interleaveFiles } from './file-layers.js';
-import type { Layer } from './layer.js';
+import type { Layer } from '../../resolve/layer.js';
+import type { AnyInventory } from '../../resolve/ordinary.js';
 
-export type { Layer } from './layer.js';
+export type { Layer } from '../../resolve/layer.js';
 
 /**
  * Returns a host's layers: the inventory's `vars`, the tags by order, the host's own `vars`, its
@@ -24,8 +25,9 @@ export type { Layer } from './layer.js';
  * expressions appear under `group_names`, as a map from name to expression. If the host has
  * `group_vars` or `host_vars`, each file is a layer too.
  */
-export function layersOf(resolved: ResolvedHost, inventory: Inventory): readonly Layer[] {
+export function layersOf(resolved: ResolvedHost, inventory: AnyInventory): readonly Layer[] {
   const { host, tags, composed, files } = resolved;
+  if (inventory.ordinary !== undefined) return inventory.ordinary.listLayers(host.name);
   if (files !== undefined) {
     const { listed } = files;
     return interleaveFiles(layersOf(listed, inventory), receivedValues(listed), files, inventory);
@@ -113,6 +115,10 @@ export function describeLayer({
       return kind;
     case 'group_vars':
       return `group_vars of ${name ?? ''}`;
+    case 'group':
+      return `group ${name ?? ''}`;
+    case 'unattributed':
+      return 'an origin that cannot be determined';
     case 'transport':
       return "the host's transport";
     case 'compose':

@@ -224,8 +224,12 @@ function ownVariables(
   host: ResolvedHost,
   { inventory, names }: ResolvedInventory,
 ): (readonly [string, string])[] {
+  const merged = host
+    .variables()
+    .map(({ rank, value }) => [names[rank] ?? '', pythonText(value)] as const);
+  if ('ordinary' in inventory) return merged;
   return [
-    ...host.variables().map(({ rank, value }) => [names[rank] ?? '', pythonText(value)] as const),
+    ...merged,
     ...transportVariables(host.host).map(({ name, value }) => [name, pythonText(value)] as const),
     ...(inventory.secretSources.size === 0
       ? []

@@ -1,5 +1,5 @@
-import type { VarsKind } from '../../resolve/host-files.js';
-import type { MapNode } from '../../syntax/node.js';
+import type { VarsKind } from './host-files.js';
+import type { MapNode } from '../syntax/node.js';
 
 /** The source of a value. Of two layers with the same `order`, neither wins. */
 export interface Layer {
@@ -13,8 +13,10 @@ export interface Layer {
     | 'groups'
     | 'keyed_groups'
     | 'tool'
+    | 'group'
+    | 'unattributed'
     | VarsKind;
-  /** The name of a tag, or of the group that a file in `group_vars` is for. */
+  /** The name of a tag, or of the group that sets the values inline or in `group_vars`. */
   readonly name: string | undefined;
   /** The tag's order, for a tag. */
   readonly order: number | undefined;
@@ -26,4 +28,10 @@ export interface Layer {
   readonly combines?: 'replace' | 'merge';
   /** True for a file that cannot be read, and may therefore set any variable. */
   readonly isUnread?: boolean;
+  /** Set in an ordinary Ansible inventory. `group` is undefined for the values of a host. */
+  readonly standing?: {
+    readonly group:
+      | { readonly name: string; readonly depth: number; readonly priority: number }
+      | undefined;
+  };
 }

@@ -1,0 +1,97 @@
+/**
+ * Chooses and loads the sides of `diff` for an inventory in Ansible's own formats.
+ * Loads late: only `diff` needs it.
+ */
+import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
+import { settings } from '../../ansible-config/settings.js';
+import { hasErrors } from '../../diagnostics/diagnostic.js';
+import type { PairOptions } from '../../diff/pair-inventories.js';
+import type { LoadedSide, SideOrigin } from '../../diff/side.js';
+import { readConfig } from '../../ordinary/ask-ansible.js';
+import { loadOrdinary } from '../../ordinary/load-ordinary.js';
+import type { System } from '../../platform/system.js';
+import { displayName } from '../../source/display-name.js';
+import type { Context } from '../arguments/context.js';
+import { detectOrdinary, type OrdinaryFlagValues } from '../inventory/ordinary-flags.js';
+import { resolveOrdinary } from '../inventory/with-inventory.js';
+import type { AnyInventory } from '../../resolve/ordinary.js';
+
+export interface OrdinarySides {
+  /** The operands that name the two sides. */
+  readonly operands: readonly string[];
+  /** A path in the repository; undefined if two paths are compared. */
+  readonly file: string | undefined;
+  readonly runsSources: boolean;
+  readonly load: (origin: SideOrigin) => Promise<LoadedSide>;
+}
+
+/** Undefined if the inventory is in our format. */
+export function findOrdinarySides(
+  context: Context,
+  { operands, git }: PairOptions,
+  flags: OrdinaryFlagValues,
+): OrdinarySides | undefined {
+  const { system } = context;
+  const paths = operands.filter(
+    (word, index) =>
+      word !== '' && !(git && index === 0) && system.kindOf(resolve(system.cwd, word)),
+  );
+  const revisions = operands.filter((word) => !paths.includes(word));
+  const files = [...context.files, ...paths];
+  const { ordinary } = detectOrdinary({ ...context, files }, flags);
+  if (ordinary === undefined || revisions.length > 2) return undefined;
+  const areTwoPaths = paths.length === 2 && operands.length + context.files.length === 2;
+  const namesEachSide = areTwoPaths || revisions.some((word) => /^[^{]+:/.test(word));
+  const load = async (origin: SideOrigin): Promise<LoadedSide> => {
+    const { tree, target } = origin;
+    const configured = ordinary.areConfigured
+      ? (await readConfig(system, tree)).get(settings.DEFAULT_HOST_LIST)?.value
+      : undefined;
+    const listed = namesEachSide ? [target] : (configured ?? ordinary.sources);
+    const exists = (source: string): boolean =>
+      (tree?.system ?? system).kindOf(source) !== undefined;
+    const sources = listed
+      .map((source) => (isAbsolute(source) ? followFolders(system, source) : source))
+      .filter((source) => !isAbsolute(source) || exists(source) || isMisspelt(source));
+    return describeSide(
+      system,
+      origin,
+      sources,
+      await loadOrdinary(system, { ...ordinary, sources, tree }),
+    );
+  };
+  const isMisspelt = (source: string): boolean =>
+    !namesEachSide && !ordinary.areConfigured && system.kindOf(source) === undefined;
+  const { runsSources } = ordinary;
+  return areTwoPaths
+    ? { operands, file: undefined, runsSources, load }
+    : {
+        operands: revisions,
+        file: ordinary.sources.find((source) => isAbsolute(source)),
+        runsSources,
+        load,
+      };
+}
+
+/** The files of a revision are known by their real folders. */
+function followFolders(system: System, path: string): string {
+  return join(system.realPath(dirname(path)), basename(path));
+}
+
+function describeSide(
+  system: System,
+  { kind, name, commit, target }: SideOrigin,
+  [path]: readonly string[],
+  loaded: Awaited<ReturnType<typeof loadOrdinary>>,
+): LoadedSide {
+  const { resolved, diagnostics } = resolveOrdinary(loaded);
+  const { ordinary }: AnyInventory = resolved.inventory;
+  const shown = displayName(system.cwd, path ?? target);
+  return {
+    name: { kind, name, commit, path: shown, exists: path !== undefined },
+    side: { resolved, documents: [], exports: [], uses: [], folder: dirname(path ?? target) },
+    diagnostics: [...diagnostics, ...(ordinary?.listUnread(resolved) ?? [])],
+    valid: !hasErrors(diagnostics),
+    path,
+  };
+}

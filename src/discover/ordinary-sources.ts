@@ -1,0 +1,103 @@
+/**
+ * Decides whether sources are in Ansible's own formats. Whatever may be a broken inventory in our
+ * format is not, so that its errors are still reported.
+ * Loads late: `--list` accepts only our format.
+ */
+import { basename, extname, join, resolve } from 'node:path';
+import { readAnsibleConfig } from '../ansible-config/read-config.js';
+import { settings } from '../ansible-config/settings.js';
+import { readBytes } from '../platform/read-bytes.js';
+import type { System } from '../platform/system.js';
+import { sections as ownSections } from '../schema/sections.js';
+import { decodeLeniently } from '../source/decode.js';
+import { fileVariable, findInventory, type FindRequest } from './find-inventory.js';
+import { hasOwnSection, isInventoryName, isList, readSections, recognize } from './recognize.js';
+
+type Format = 'own' | 'ordinary' | 'unknown';
+
+interface SourcesRequest extends Pick<FindRequest, 'scriptPath'> {
+  readonly files: readonly string[];
+  readonly isRecursive: boolean;
+}
+
+export interface OrdinarySources {
+  /** Absolute paths, or lists of hosts. */
+  readonly sources: readonly string[];
+  /** True if they come from Ansible's `inventory` setting. */
+  readonly areConfigured: boolean;
+}
+
+/** Undefined if any source is in our format, or none is in Ansible's. */
+export function findOrdinarySources(
+  system: System,
+  { files, scriptPath, isRecursive }: SourcesRequest,
+): OrdinarySources | undefined {
+  const fromEnvironment = system.env[fileVariable] ?? '';
+  const named = files.length > 0 || fromEnvironment === '' ? files : [fromEnvironment];
+  if (named.length > 0) return accept(system, named, false);
+  const own = findInventory(system, { scriptPath });
+  if ('cause' in own && own.cause !== 'nothing-named') return undefined;
+  const nearby = 'path' in own ? accept(system, [own.path], false) : undefined;
+  if ('path' in own && nearby === undefined) return undefined;
+  const configured = readAnsibleConfig(system).get(settings.DEFAULT_HOST_LIST)?.value ?? [];
+  const chosen = accept(system, configured, true) ?? nearby;
+  return chosen && isRecursive && classify(system, system.cwd, 0) === 'own' ? undefined : chosen;
+}
+
+function accept(
+  system: System,
+  words: readonly string[],
+  areConfigured: boolean,
+): OrdinarySources | undefined {
+  const isHostList = (word: string): boolean =>
+    word.includes(',') && !word.includes('/') && !system.kindOf(resolve(system.cwd, word));
+  const sources = words.map((word) => (isHostList(word) ? word : resolve(system.cwd, word)));
+  const formats = new Set(
+    words.map((word) =>
+      isHostList(word) ? 'ordinary' : classify(system, resolve(system.cwd, word), 0),
+    ),
+  );
+  return formats.has('ordinary') && !formats.has('own') ? { sources, areConfigured } : undefined;
+}
+
+const maxDepth = 8;
+const skippedNames = /^\.|^(?:node_modules|host_vars|group_vars|vars_plugins)$/;
+
+function classify(system: System, path: string, depth: number): Format {
+  const kind = system.kindOf(path);
+  if (kind === 'file') return classifyFile(system, path, depth === 0);
+  if (kind !== 'folder' || depth > maxDepth) return kind === 'other' ? 'own' : 'unknown';
+  const names = (system.listFolder(path) ?? []).filter((name) => !skippedNames.test(name));
+  let format: Format = 'unknown';
+  for (const name of new Set([...names.filter(isInventoryName), ...names])) {
+    const inner = classify(system, join(path, name), depth + 1);
+    if (inner === 'own') return inner;
+    if (inner === 'ordinary') format = inner;
+  }
+  return format;
+}
+
+function classifyFile(system: System, path: string, isNamed: boolean): Format {
+  if (basename(system.realPath(path)) === 'inventory-script') return 'own';
+  const extension = extname(path);
+  if (!isNamed && !/^(?:\.(?:ya?ml|json|ini|toml|py|sh))?$/.test(extension)) return 'unknown';
+  const read = readBytes(system, path);
+  const text = read.ok ? decodeLeniently(read.value) : '';
+  if (text.startsWith('$ANSIBLE_VAULT;')) return 'ordinary';
+  if (recognize(path, text) !== undefined) return 'own';
+  const isYaml = /^\.(?:ya?ml|json)$/.test(extension);
+  if (!isYaml && (text.startsWith('#!') || looksLikeIni(text))) return 'ordinary';
+  if (isList(text)) return 'unknown';
+  const sections = readSections(text);
+  if (sections.has('all')) return 'ordinary';
+  if (hasOwnSection(text)) return isNamed ? 'own' : 'unknown';
+  const isGroup = ([key, value]: readonly [string, string]): boolean =>
+    !ownSections.has(key) && !key.startsWith('x-') && /\b(?:hosts|children)["']?\s*:/.test(value);
+  return sections.has('plugin') || [...sections].some(isGroup) ? 'ordinary' : 'unknown';
+}
+
+/** Whether the first line that is not a comment is a heading or a host. */
+function looksLikeIni(text: string): boolean {
+  const line = /^[ \t]*([^\s#;].*)/m.exec(text)?.[1] ?? '';
+  return /^(?:\[[^\s\]]+\]|[\w[][\w.:[\]-]*(?<!:))(?:\s*$|\s+#|\s+\w+=)/.test(line);
+}

@@ -1,0 +1,199 @@
+/**
+ * Lets Ansible read an ordinary inventory, and reads the files that it has used. For a revision,
+ * Ansible gets a private copy of the files.
+ */
+import { isAbsolute, join } from 'node:path';
+import { readAnsibleConfig, type AnsibleConfig } from '../ansible-config/read-config.js';
+import { settings as ansibleSettings } from '../ansible-config/settings.js';
+import { diagnostic, hasErrors, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
+import type { RevisionTree } from '../git/revision-tree.js';
+import { createDriver } from '../import/ansible/driver.js';
+import {
+  temporaryFileFault,
+  withAnsible,
+  type AnsibleSession,
+  type DriverAnswer,
+} from '../import/ansible/session.js';
+import {
+  fileStart,
+  findComplaints,
+  hasUnreadSource,
+  logDiagnostics,
+} from '../import/log-diagnostics.js';
+import { failureDiagnostics } from '../import/read-sources.js';
+import { skippedFiles } from '../import/unused-files.js';
+import { findSourceFiles } from '../import/vars-files.js';
+import { overlay, type System } from '../platform/system.js';
+import {
+  findSourceFolders,
+  readPlaySettings,
+  type PlaySettings,
+} from '../vars-files/play-settings.js';
+import {
+  confineEnvironment,
+  describeSettings,
+  nameVarsPlugins,
+  readsVarsFiles,
+  refuseRunning,
+} from './confine.js';
+import { copyRevision } from './copy-revision.js';
+import { driverExtension, playbookVariable, type DriverReading } from './driver.js';
+import { readUsedFiles, type UsedFiles } from './used-files.js';
+
+export interface OrdinaryRequest {
+  /** Absolute paths, or lists of hosts such as `web1,web2`. */
+  readonly sources: readonly string[];
+  readonly playbookDir: string | undefined;
+  /** Ansible's options for vault passwords. */
+  readonly vault: readonly string[];
+  /** Allows scripts, plugins and everything else that `ansible.cfg` names. */
+  readonly runsSources: boolean;
+  /** The revision to read; undefined for the files on this machine. */
+  readonly tree?: RevisionTree | undefined;
+}
+
+export interface AnsibleAnswer extends UsedFiles {
+  readonly reading: DriverReading;
+  readonly play: PlaySettings;
+  /** Warnings about what may have changed any value. */
+  readonly doubts: readonly Diagnostic[];
+}
+
+interface Setup {
+  readonly config: AnsibleConfig;
+  readonly play: PlaySettings;
+  /** What precedes the absolute path of a file in the copy of a revision; otherwise empty. */
+  readonly prefix: string;
+}
+
+/** The value is undefined if there is an error. */
+export async function askAnsible(
+  system: System,
+  request: OrdinaryRequest,
+): Promise<Outcome<AnsibleAnswer | undefined>> {
+  const folder = system.makeTemporaryFolder();
+  if ('failure' in folder) return refuse([temporaryFileFault(folder)]);
+  try {
+    const { tree, runsSources } = request;
+    const setup = await readSetup(system, request, tree ? join(folder.path, 'revision') : '');
+    const { config, play, prefix } = setup;
+    const emptyConfig = join(folder.path, 'empty.cfg');
+    const failure =
+      system.createFile(emptyConfig, '', 0o600) ??
+      (tree && (await copyRevision(system, tree, { ...request, play, prefix })));
+    if (failure !== undefined) return refuse([temporaryFileFault(failure)]);
+    const home = join(folder.path, 'home');
+    const env = {
+      ...(runsSources ? system.env : confineEnvironment(system, config, { emptyConfig, home })),
+      ...describeSettings(config, play),
+      [playbookVariable]: prefix + (play.playbookFolder ?? ''),
+    };
+    const answer = await withAnsible(
+      overlay(system, { env }),
+      (session) => converse(tree?.system ?? system, session, request, setup),
+      createDriver(driverExtension),
+    );
+    return answer.ok ? answer.value : refuse([describeStartFault(answer.error)]);
+  } finally {
+    system.removeFolder(folder.path);
+  }
+}
+
+function refuse(diagnostics: readonly Diagnostic[]): Outcome<undefined> {
+  return { value: undefined, diagnostics };
+}
+
+function describeStartFault(fault: Diagnostic): Diagnostic {
+  if (fault.help?.startsWith('install Ansible') !== true) return fault;
+  const message = 'this inventory is read with Ansible, but `ansible-inventory` is not on the PATH';
+  return diagnostic(fault.code, fault.span, message);
+}
+
+/** Like `ansible-inventory`, this takes the working directory for that of the playbooks by default. */
+async function readSetup(
+  system: System,
+  { sources, playbookDir, tree }: OrdinaryRequest,
+  prefix: string,
+): Promise<Setup> {
+  const config = await readConfig(system, tree);
+  const files = tree?.system ?? system;
+  const folder = playbookDir ?? config.get(ansibleSettings.PLAYBOOK_DIR)?.value ?? '.';
+  const inventoryFolders = findSourceFolders(files, sources);
+  const play = { ...readPlaySettings(files, [], folder, config), inventoryFolders };
+  return { config, play, prefix };
+}
+
+/** An `ansible.cfg` that Git does not track applies to every revision. */
+export async function readConfig(
+  system: System,
+  tree: RevisionTree | undefined,
+): Promise<AnsibleConfig> {
+  let config: AnsibleConfig;
+  do config = readAnsibleConfig(tree?.withUntracked ?? system);
+  while ((await tree?.fetchMissing()) === true);
+  return config;
+}
+
+async function converse(
+  files: System,
+  session: AnsibleSession,
+  request: OrdinaryRequest,
+  setup: Setup,
+): Promise<Outcome<AnsibleAnswer | undefined>> {
+  const { sources, runsSources } = request;
+  const { config, play } = setup;
+  const { read, skipped } = findSourceFiles(files, sources, session.settings);
+  const refusals = runsSources ? [] : refuseRunning(files, read);
+  if (refusals.length > 0) return refuse(refusals);
+  const { result: reading, log } = await readSources(session, request, setup);
+  if (reading === undefined || hasUnreadSource(files, log)) {
+    const asImport = { ...request, json: undefined, force: false, renameVariables: false };
+    return refuse(failureDiagnostics(files, session, asImport, log));
+  }
+  const messages = logDiagnostics(files, log, fileStart(files, sources[0] ?? '')).map(asWarning);
+  if (hasErrors(messages)) return refuse(messages);
+  const plugins = new Map(log.map(({ source, plugin }) => [source, plugin]));
+  const used = await readUsedFiles(files, session, {
+    reading,
+    play: readsVarsFiles(config)
+      ? play
+      : { ...play, inventoryFolders: [], playbookFolder: undefined },
+    inventories: new Map(read.map((path) => [path, plugins.get(path) ?? ''])),
+    hasPassword: runsSources || request.vault.length > 0,
+  });
+  const doubts = [
+    ...(runsSources ? [] : nameVarsPlugins(files, config, play)),
+    ...[...findComplaints(files, log).map(asWarning), ...messages].filter(isAboutSkipping),
+  ];
+  return {
+    value: { ...used, reading, play, doubts },
+    diagnostics: [
+      ...messages.filter((message) => !isAboutSkipping(message)),
+      ...skippedFiles(files, skipped, true),
+    ],
+  };
+}
+
+function isAboutSkipping({ code }: Diagnostic): boolean {
+  return code === 'import/skipped-part';
+}
+
+/** An import needs every part of a source, but Ansible goes on without it. */
+function asWarning(message: Diagnostic): Diagnostic {
+  return isAboutSkipping(message) ? { ...message, severity: 'warning' } : message;
+}
+
+/** The answer names the original files, not their copies. */
+async function readSources(
+  session: AnsibleSession,
+  { sources, vault, runsSources }: OrdinaryRequest,
+  { play, prefix }: Setup,
+): Promise<DriverAnswer<DriverReading>> {
+  const answer = await session.readExtended<DriverReading>([
+    ...sources.map((source) => `--inventory=${isAbsolute(source) ? prefix : ''}${source}`),
+    ...(runsSources ? [`--playbook-dir=${prefix}${play.playbookFolder ?? ''}`] : []),
+    ...vault,
+  ]);
+  if (prefix === '') return answer;
+  return JSON.parse(JSON.stringify(answer).replaceAll(prefix, '')) as typeof answer;
+}
