@@ -59,7 +59,7 @@ export async function loadCompletion(): Promise<typeof import('./completion/comp
 }
 
 function load(name: string, flag: CacheFlag): unknown {
-  const { enableCompileCache } = module.constructor as CompileCache;
+  const { enableCompileCache } = process.getBuiltinModule('node:module') as CompileCache;
   if (enableCompileCache !== undefined) {
     const folder = codeFolder(nodeDisk, planCache(nodeSystem, flag));
     if (folder !== undefined) enableCompileCache(folder);
