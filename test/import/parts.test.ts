@@ -221,4 +221,12 @@ describe("Ansible's messages", () => {
       { kind: 'error', text: 'no such thing', origin: undefined, count: 1 },
     ]);
   });
+
+  it('keep what a failed script printed', () => {
+    const printed =
+      '[WARNING]: Exit code 1.\n\n<<< caused by >>>\n\nStandard error from inventory script:\nno\ntoken\n\n';
+    expect(readMessages(printed).map(({ text }) => text)).to.deep.equal([
+      'Exit code 1. Standard error from inventory script: no token',
+    ]);
+  });
 });

@@ -85,9 +85,11 @@ function messageOf(kind: AnsibleMessage['kind'], block: readonly string[]): Ansi
     / *(?:The error appears to (?:be in|have been)|The offending line appears to be).*$/s,
     '',
   );
+  // Older versions put what a failed script printed into the text itself.
+  const printed = block.indexOf('Standard error from inventory script:');
   return {
     kind,
-    text,
+    text: printed < 0 ? text : oneLine([text, ...block.slice(printed)]),
     origin: path === undefined ? undefined : { path, line: Number(line ?? 1) },
     count: 1,
   };
