@@ -77,7 +77,8 @@ class HostState:
     def fingerprint(self, trigger: Trigger) -> str:
         """Text that differs whenever the package or file does."""
         if isinstance(trigger, Package):
-            return " ".join(self.versions[trigger.key])
+            # Versions are not read if packages are not managed.
+            return " ".join(self.versions.get(trigger.key, []))
         state = self.files[trigger.path]
         parts = (state.kind, state.checksum, state.mode, state.uid, state.gid, *state.context)
         return " ".join(map(str, parts))
