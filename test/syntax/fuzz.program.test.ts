@@ -103,7 +103,7 @@ describe('the parser', () => {
   it('never loads `yaml` for a document that js-yaml accepts', () => {
     const script = `
       import { createRequire } from 'node:module';
-      import { parseDocument } from './src/syntax/parse.ts';
+      import { parseDocument } from './src/syntax/read/parse.ts';
       const loaded = () => Object.keys(createRequire(import.meta.url).cache).some((path) => /node_modules.yaml./.test(path));
       const parse = (text) => parseDocument({ path: '/a', name: 'a', text });
       parse('a: &x [1, {b: c}]\\nd: *x\\ne: [\\n  f\\n]\\ng: .inf\\n');
