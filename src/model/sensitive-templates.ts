@@ -66,14 +66,31 @@ export function redactTemplates(data: Data): Data {
     return new Map(
       [...(data as ReadonlyMap<string, Data>)].map(([key, value]) => [key, redactTemplates(value)]),
     );
-  const fields = data as Readonly<Record<string, Data | undefined>>;
-  const template = fields.template as Readonly<Record<string, Data | undefined>> | undefined;
-  if (fields.sensitive === true && template?.inline !== undefined)
-    return { ...fields, template: { ...template, inline: redacted } };
+  const fields = data as Fields;
+  if (isSensitiveInline(fields))
+    return { ...fields, template: { ...(fields.template as Fields), inline: redacted } };
   return Object.fromEntries(
     Object.entries(fields).map(([key, value]) => [
       key,
       value === undefined ? value : redactTemplates(value),
     ]),
   );
+}
+
+/** Whether any file of a service is sensitive and has its template in the inventory. */
+export function hasSensitiveTemplate(data: Data): boolean {
+  if (typeof data !== 'object' || Array.isArray(data) || isSpecial(data)) return false;
+  if (data instanceof Map)
+    return [...(data as ReadonlyMap<string, Data>).values()].some(hasSensitiveTemplate);
+  const fields = data as Fields;
+  return (
+    isSensitiveInline(fields) ||
+    Object.values(fields).some((value) => value !== undefined && hasSensitiveTemplate(value))
+  );
+}
+
+type Fields = Readonly<Record<string, Data | undefined>>;
+
+function isSensitiveInline({ sensitive, template }: Fields): boolean {
+  return sensitive === true && (template as Fields | undefined)?.inline !== undefined;
 }

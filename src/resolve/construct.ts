@@ -37,6 +37,8 @@ import {
 } from './constructed-groups.js';
 import type { ComposedVariable, ResolvedHost } from './resolved-host.js';
 import { sensitiveReadFinder } from './sensitive-reads.js';
+import { copyFinder, type IsCopy } from './template-copies.js';
+import { asSensitive } from '../secrecy/secrecy.js';
 
 export interface Construction {
   /** Host name → its composed variables, sorted by name. Hosts without any are omitted. */
@@ -76,12 +78,14 @@ export function construct({
   const groups = new Map<string, ConstructedGroup>();
   const context: GroupContext = { inventory, groups, ownerOf: nameOwners(inventory), faults };
   const composed = new Map<string, readonly ComposedVariable[]>();
-  const composeOn = composer(compose, faults);
+  const isCopy = copyFinder(inventory, names);
+  const composeOn = composer(compose, faults, isCopy);
   const addConditional = conditionalGroups(conditions, context);
-  const addKeyed = keyedGroups.map((keyed) => keyedGroupMaker(keyed, context));
+  const addKeyed = keyedGroups.map((keyed) => keyedGroupMaker(keyed, context, isCopy));
   const findSensitiveReads =
     inventory.upstreams.length === 0 ? undefined : sensitiveReadFinder(inventory.ansible);
-  for (const host of hosts) {
+  const mayHoldSecrets = inventory.upstreams.length > 0 || isCopy !== undefined;
+  for (let host of hosts) {
     const sensitiveReads = findSensitiveReads?.(host) ?? [];
     for (const fault of sensitiveReads) faults.add(fault, host.host.name);
     if (sensitiveReads.length > 0) continue;
@@ -89,19 +93,19 @@ export function construct({
     let composition = nothingComposed;
     // If values can be sensitive, each expression gets its own scope, which records whether the
     // expression read a sensitive value.
-    const nextScope = (): HostScope =>
-      inventory.upstreams.length === 0 ? scope : scopeOf(host, composition);
+    const nextScope = (): HostScope => (mayHoldSecrets ? scopeOf(host, composition) : scope);
     if (compose.length > 0) {
       const values = new Map<string, Final | Unknown>();
       const variables = composeOn(host, nextScope, values);
       if (variables.length > 0) {
         composed.set(host.host.name, variables);
         composition = values;
+        if (isCopy !== undefined) host = { ...host, composed: variables };
         scope = scopeOf(host, composition);
       }
     }
     addConditional(host.host.name, nextScope);
-    for (const add of addKeyed) add(host.host.name, nextScope());
+    for (const add of addKeyed) add(host, nextScope());
   }
   return { composed, groups, diagnostics: faults.diagnostics(describeHosts, hosts.length) };
 }
@@ -124,6 +128,7 @@ function parseAll(
 function composer(
   compose: readonly NamedExpression[],
   faults: FaultCollector,
+  isCopy: IsCopy | undefined,
 ): (
   host: ResolvedHost,
   nextScope: () => HostScope,
@@ -152,14 +157,7 @@ function composer(
       }
       const value = nodeOfResult(result.value, variable.expression.span);
       if (value === undefined) {
-        faults.add(
-          {
-            code: 'resolve/expression',
-            span: variable.expression.span,
-            before: `\`${variable.name}\` evaluates to infinity or NaN on `,
-          },
-          hostName,
-        );
+        faults.add(notFinite(variable), hostName);
         continue;
       }
       const fault = keyFault(variable, value);
@@ -169,10 +167,16 @@ function composer(
       }
       reportTransportClash(variable, host, faults);
       values.set(variable.name, result.value);
-      composedVariables.push({ name: variable.name, value });
+      const isSecret = scope.holdsSecret && isCopy?.(variable.expression, host, value) === true;
+      composedVariables.push({ name: variable.name, value: isSecret ? asSensitive(value) : value });
     }
     return composedVariables.sort((a, b) => byCodePoint(a.name, b.name));
   };
+}
+
+function notFinite({ name, expression }: NamedExpression): ExpressionFault {
+  const before = `\`${name}\` evaluates to infinity or NaN on `;
+  return { code: 'resolve/expression', span: expression.span, before };
 }
 
 /**

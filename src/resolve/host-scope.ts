@@ -18,6 +18,8 @@ import type { ResolvedHost } from './resolved-host.js';
 import { servicesData } from './service-data.js';
 import { transportVariables } from './transport.js';
 import type { Variable } from './variables.js';
+import { hasSensitiveTemplate, redactTemplates } from '../model/sensitive-templates.js';
+import { oncePerObject } from '../collections/memo.js';
 
 /** The values that `compose` set on a host. */
 export type Composed = ReadonlyMap<string, Raw>;
@@ -37,14 +39,23 @@ export function composedOf({ composed }: Pick<ResolvedHost, 'composed'>): Compos
   return new Map(composed.map(({ name, value }) => [name, rawOfNode(value)]));
 }
 
-/** Returns a function that creates the scope of a host. `names` lists all merged variables. */
-export function scopeMaker(inventory: Inventory, names: readonly string[]): ScopeOf {
-  const toolValue = toolValues(inventory);
+/**
+ * Returns a function that creates the scope of a host. `names` lists all merged variables. With
+ * `isPublic`, the templates of sensitive files are redacted.
+ */
+export function scopeMaker(
+  inventory: Inventory,
+  names: readonly string[],
+  isPublic = false,
+): ScopeOf {
+  const toolValue = toolValues(inventory, isPublic);
+  const secretDefinitions = findSecretDefinitions(inventory);
   const ranks = new Map(names.map((name, rank) => [name, rank]));
   const shared: (Raw | undefined)[] = [];
   const work = sharedWork();
   return (host, composed) => {
-    const mayHoldSecrets = inventory.upstreams.length > 0 || host.files !== undefined;
+    const mayHoldSecrets =
+      inventory.upstreams.length > 0 || host.files !== undefined || secretDefinitions.size > 0;
     let variables: readonly Variable[] | undefined;
     // Each value must map to a single object, because recursive templates are detected by identity.
     let ownValues: Map<string, Raw | undefined> | undefined;
@@ -60,7 +71,7 @@ export function scopeMaker(inventory: Inventory, names: readonly string[]): Scop
     const lookup = (name: string): Raw | undefined => {
       const composedValue = composed.get(name);
       if (composedValue !== undefined) {
-        if (host.files?.names.has(name) === true)
+        if (mayHoldSecrets)
           noteSecret(host.composed.find((variable) => variable.name === name)?.value);
         return composedValue;
       }
@@ -72,6 +83,7 @@ export function scopeMaker(inventory: Inventory, names: readonly string[]): Scop
           const value = transportValue(name, host) ?? variable?.value;
           noteSecret(value);
           if (value !== undefined) return rawOfNode(value);
+          if (secretDefinitions.has(name)) scope.holdsSecret = true;
           return toolValue(name, host);
         });
       }
@@ -82,6 +94,16 @@ export function scopeMaker(inventory: Inventory, names: readonly string[]): Scop
     return scope;
   };
 }
+
+/** The variables that hold the definition of a service with the template of a sensitive file. */
+export const findSecretDefinitions = /* @__PURE__ */ oncePerObject(
+  ({ services }: Inventory): ReadonlySet<string> =>
+    new Set(
+      [...services.values()]
+        .filter(({ components }) => hasSensitiveTemplate(componentData(components)))
+        .flatMap((service) => definitionVariables(service)),
+    ),
+);
 
 /** Looks up a transport variable. All of their names start with `ansible_`. */
 function transportValue(name: string, { host }: ResolvedHost): Node | undefined {
@@ -106,7 +128,7 @@ function findVariable(variables: readonly Variable[], rank: number): Variable | 
 }
 
 /** Looks up the variables that Ansible and this tool provide, including those of service groups. */
-function toolValues(inventory: Inventory): Lookup {
+function toolValues(inventory: Inventory, isPublic: boolean): Lookup {
   const { path, services, secretSources, ansible } = inventory;
   const secrets = once(() =>
     secretSources.size === 0 ? undefined : rawOfData(secretSourceData(secretSources.values())),
@@ -117,7 +139,10 @@ function toolValues(inventory: Inventory): Lookup {
         [...services.values()].flatMap((service) => {
           const definition = {
             service,
-            value: once(() => rawOfData(componentData(service.components))),
+            value: once(() => {
+              const data = componentData(service.components);
+              return rawOfData(isPublic ? redactTemplates(data) : data);
+            }),
           };
           return definitionVariables(service).map((name) => [name, definition] as const);
         }),

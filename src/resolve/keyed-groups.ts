@@ -17,7 +17,7 @@ import { constructedGroup, tagGroup } from '../model/safe-name.js';
 import { memo } from '../collections/memo.js';
 import type { Span, Spanned } from '../source/source.js';
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
-import type { FaultCollector } from './expression-faults.js';
+import type { ExpressionFault, FaultCollector } from './expression-faults.js';
 import type { HostScope } from './host-scope.js';
 import {
   groupNamed,
@@ -26,14 +26,21 @@ import {
   type GroupContext,
   type GroupOwner,
 } from './constructed-groups.js';
+import { nodeOfResult } from '../expr/convert.js';
+import type { ResolvedHost } from './resolved-host.js';
+import type { IsCopy } from './template-copies.js';
 
-type AddHost = (host: string, scope: HostScope) => void;
+type AddHost = (host: ResolvedHost, scope: HostScope) => void;
 
 /**
  * Returns a function that adds a host to the groups of `keyed`. Syntax errors were already
  * reported.
  */
-export function keyedGroupMaker(keyed: KeyedGroup, context: GroupContext): AddHost {
+export function keyedGroupMaker(
+  keyed: KeyedGroup,
+  context: GroupContext,
+  isCopy: IsCopy | undefined,
+): AddHost {
   const { groups, ownerOf, faults } = context;
   const { leadingSeparator } = context.inventory.ansible;
   const parsed = expressionAt(keyed.key);
@@ -50,10 +57,16 @@ export function keyedGroupMaker(keyed: KeyedGroup, context: GroupContext): AddHo
   const groupsByName = new Map<string, string>();
   const groupOf = (name: string): string =>
     memo(groupsByName, name, () => constructedGroup(lead + name));
-  return (host, scope) => {
+  return (resolvedHost, scope) => {
+    const host = resolvedHost.host.name;
     const result = evaluate(parsed.value, scope);
     if (result.kind !== 'value') {
       faults.failed({ subject: 'the key of this keyed group', text: key }, result, host, scope);
+      return;
+    }
+    const value = scope.holdsSecret ? nodeOfResult(result.value, key.span) : undefined;
+    if (value !== undefined && isCopy?.(key, resolvedHost, value) === true) {
+      faults.add(secretName(key.span), host);
       return;
     }
     const names = namesOf(result.value, keyed, context, host);
@@ -63,15 +76,7 @@ export function keyedGroupMaker(keyed: KeyedGroup, context: GroupContext): AddHo
     for (const name of names) {
       const group = groupOf(name);
       const owner = ownerOf(group);
-      if (group === '')
-        faults.add(
-          {
-            code: 'resolve/keyed-group',
-            span: key.span,
-            before: 'the name of a keyed group is empty on ',
-          },
-          host,
-        );
+      if (group === '') faults.add(emptyName(key.span), host);
       else if (owner !== undefined) faults.add(collision(group, owner, key.span), host);
       else {
         const { hosts } = groupNamed(groups, group);
@@ -81,6 +86,10 @@ export function keyedGroupMaker(keyed: KeyedGroup, context: GroupContext): AddHo
       }
     }
   };
+}
+
+function emptyName(span: Span): ExpressionFault {
+  return { code: 'resolve/keyed-group', span, before: 'the name of a keyed group is empty on ' };
 }
 
 function isEmpty(value: Final): boolean {
@@ -150,9 +159,7 @@ function namesOf(
 }
 
 /** The error for a sensitive key, which a group name would reveal. */
-function secretName(
-  span: Span,
-): { readonly code: 'resolve/keyed-group' } & Parameters<FaultCollector['add']>[0] {
+function secretName(span: Span): ExpressionFault {
   return {
     code: 'resolve/keyed-group',
     span,

@@ -56,6 +56,55 @@ describe('the template of a sensitive file is redacted', () => {
   });
 });
 
+describe('an expression that reads the template of a sensitive file', () => {
+  const main = 'inventory_service_app.configs.main';
+  const compose = `ansible:
+  compose:
+    copy: ${main}.template.inline
+    part: "${main}.template.inline[1:] | lower"
+    whole: inventory_service_app
+    indirect: template
+    path: ${main}.path
+`;
+  const run = (more: string, command: string) => {
+    const vars = `vars: {template: "{{ ${main}.template.inline }}"}\n`;
+    const text = inventory('template: {inline: xMARKER}', vars + compose + more);
+    const files = { '/w/inventory.yaml': text, '/w/old.yaml': inventories.valid };
+    return runCommandLine(memorySystem(files, { cwd: '/w' }), command.split(' '));
+  };
+
+  it('gives a sensitive value', async () => {
+    for (const command of [
+      'explain h',
+      'explain h copy',
+      'hosts --columns vars.copy,vars.part,vars.whole,vars.indirect',
+      'hosts --where copy|int(base=copy)>copy',
+      'get h part',
+      'graph --vars',
+      'report -o -',
+      'diff old.yaml inventory.yaml',
+    ]) {
+      const { exitCode, stdout, stderr } = await run('', command);
+      expect(exitCode, stderr).to.be.below(2);
+      expect(/.{0,80}(?:MARKER|"marker").{0,80}/.exec(stdout + stderr)?.[0], command).to.be
+        .undefined;
+    }
+    expect((await run('', 'get h path')).stdout).to.include('/a');
+    expect((await run('', 'get h part --reveal')).stdout).to.include('marker');
+    expect(JSON.parse((await run('', '--host h')).stdout)).to.include({ copy: 'xMARKER' });
+  });
+
+  it('cannot name a group, and is not quoted in errors', async () => {
+    for (const key of ['copy', `${main}.template.inline`]) {
+      const { stderr } = await run(`  keyed_groups: [{key: ${key}}]\n`, 'validate');
+      expect(stderr).to.include('the key of this keyed group is sensitive');
+    }
+    expect((await run('  keyed_groups: [{key: path}]\n', 'validate')).exitCode).to.equal(0);
+    const failed = await run('  strict: true\n  groups: {g: "{}[copy] > 1"}\n', 'validate');
+    expect(failed.stderr).to.include('details are hidden').and.not.include('MARKER');
+  });
+});
+
 describe('a report with values of a private state', () => {
   it('is private, also if it replaces a public file', async () => {
     const system = memorySystem(
