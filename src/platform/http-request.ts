@@ -6,6 +6,7 @@
 import type { ClientRequest, IncomingMessage } from 'node:http';
 import type { RequestOptions } from 'node:https';
 import { routeThroughProxy } from './proxy-request.js';
+import { maxResponseBytes } from './http-limits.js';
 
 /** How a server is reached; see `network-route.ts`. */
 export interface Route {
@@ -39,9 +40,6 @@ export interface HttpFailure {
   readonly failure: 'timeout' | 'network' | 'too-large';
   readonly detail: string;
 }
-
-/** Larger responses are rejected. */
-const maxResponseBytes = 64 * 1024 * 1024;
 
 /** Sends a request and reads the whole response. Redirects are returned, not followed. */
 export function requestOverHttp({

@@ -117,6 +117,8 @@ async function draft<T>(
     ? (plan.content ??
       nextContent(system, request, await findPredecessor(backend, previous), plan.exports))
     : undefined;
+  const oversize = content && checkSize(backend, content);
+  if (oversize !== undefined) return failed(request, oversize);
   return {
     value: {
       plan,
@@ -130,6 +132,17 @@ async function draft<T>(
           : undefined,
     },
     diagnostics,
+  };
+}
+
+/** Refuses a state that could not be read back. */
+function checkSize({ location, maxBytes }: Backend, content: StateContent): StateFault | undefined {
+  const bytes = Buffer.byteLength(envelopeText(content));
+  if (bytes <= maxBytes) return undefined;
+  return {
+    code: 'state/unwritable',
+    message: `the state \`${location}\` would have ${bytes} bytes, but the limit is ${maxBytes}; the state is unchanged`,
+    help: 'store large data elsewhere, and export its location',
   };
 }
 

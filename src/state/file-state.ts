@@ -7,7 +7,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { fail, ok } from '../collections/result.js';
 import { isReadOnly, replaceFile } from '../platform/replace-file.js';
 import type { System, WriteFailure } from '../platform/system.js';
-import { decodeState } from './decode-state.js';
+import { decodeState, maxStateBytes } from './decode-state.js';
 import { fileHistory } from './file-history.js';
 import { fileLock, tidyLock } from './file-lock.js';
 import { shellWord } from '../text/shell-word.js';
@@ -20,6 +20,7 @@ const scratchEnd = '.new';
 export function fileBackend(system: System, path: string): Backend {
   return {
     location: path,
+    maxBytes: maxStateBytes,
     state: (isPrivate) => stateFile(system, path, isPrivate),
     lock: fileLock(system, lockPath(system, path)),
     history: fileHistory(system, finalPath(system, path)),

@@ -64,6 +64,8 @@ export interface History {
 export interface Backend {
   /** The name of the state in messages. */
   readonly location: string;
+  /** The size of the largest state that can be read back. */
+  readonly maxBytes: number;
   /** The state. With `isPrivate`, only the current user can read what is written. */
   readonly state: (isPrivate: boolean) => Slot;
   readonly lock: Slot;

@@ -15,6 +15,7 @@ import {
   type Bucket,
   type S3Object,
 } from './objects.js';
+import { maxResponseBytes } from '../../platform/http-limits.js';
 
 /** Invalid settings are reported by the first request. */
 export function s3Backend(system: System, declaration: S3State): Backend {
@@ -31,6 +32,7 @@ export function s3Backend(system: System, declaration: S3State): Backend {
   });
   return {
     location: name,
+    maxBytes: maxResponseBytes,
     state: () => state,
     lock: { ...lock, create: (text) => createVerifiedLock(lock, text, name) },
     history: {
