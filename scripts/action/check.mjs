@@ -18,6 +18,7 @@ const files = input('FILE')
   .split('\n')
   .map((line) => line.trim())
   .filter(Boolean);
+const inventories = files.map((file) => `--inventory=${file}`);
 const strict = input('STRICT') === 'true' ? ['--strict'] : [];
 const annotations = isGithub ? ['--format', 'github'] : [];
 const flagsByCheck = new Map([
@@ -47,8 +48,11 @@ if (input('COMMENT') === 'true' && env.CI_OPEN_MERGE_REQUESTS && !env.CI_MERGE_R
 process.exitCode = Math.max(0, ...exitCodes);
 
 function run(args, output) {
-  const scope = ['--recursive', ...files.map((file) => `--inventory=${file}`)];
-  return spawnSync(process.execPath, [program, ...args, ...scope], {
+  return runProgram([...args, '--recursive', ...inventories], output);
+}
+
+function runProgram(args, output) {
+  return spawnSync(process.execPath, [program, ...args], {
     stdio: ['ignore', output, output],
     encoding: 'utf8',
     maxBuffer: Infinity,
@@ -86,11 +90,11 @@ function rangeOfChange() {
     : env.CI_MERGE_REQUEST_TARGET_BRANCH_SHA || env.CI_MERGE_REQUEST_DIFF_BASE_SHA;
   const base = input('BASE') || target;
   if (!base || base === 'none') return undefined;
-  if (spawnSync('git', ['merge-base', '--end-of-options', base, 'HEAD']).status === 0)
-    return `${base}...HEAD`;
+  const { status, stderr } = runProgram(['affected', ...inventories, `${base}...HEAD`], 'pipe');
+  if (status === 0) return `${base}...HEAD`;
   log(
     'warning',
-    `the history of ${base} is missing, so all inventories are checked and no comment is written; fetch the whole history (${isGithub ? 'fetch-depth' : 'GIT_DEPTH'}: 0)`,
+    `the changes since ${base} are unknown, so all inventories are checked and no comment is written; if its history is missing, fetch it (${isGithub ? 'fetch-depth' : 'GIT_DEPTH'}: 0): ${stderr}`,
   );
   return undefined;
 }
