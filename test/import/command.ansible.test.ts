@@ -1,5 +1,5 @@
 /** `import` as a command: files, permissions, `--check`, `--split`, `--report`, determinism and invalid usage. */
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import {
   chmodSync,
@@ -155,6 +155,19 @@ describe('the import command', () => {
     expect(drift.stderr)
       .to.include('the secret `vault_pg_password` differs')
       .and.not.include('hunter');
+  });
+
+  it('reads a vault password from a pipe', () => {
+    const cwd = copyOfSources('vault-other-types');
+    const script = `cat password | "$0" import -i hosts --allow-decrypted --vault-password-file /dev/stdin`;
+    const { env } = server.realSystemIn(cwd);
+    const { status, stdout, stderr } = spawnSync('sh', ['-c', script, tool], {
+      cwd,
+      env,
+      encoding: 'utf8',
+    });
+    expect(status, stderr).to.equal(0);
+    expect(stdout).to.include('pin: 918273');
   });
 
   it('asks for a vault password on the terminal', async () => {
