@@ -29,6 +29,9 @@ import { inspectVarsFiles } from './vars-files.js';
 import { counted } from '../text/counted.js';
 import { readPlaySettings } from '../vars-files/play-settings.js';
 import { inspectHostSources } from './host-sources.js';
+import { inspectConnections } from './connections.js';
+import { readSmallFile } from '../discover/plugin-use.js';
+import { refuseSmallFile } from './plugin.js';
 
 export interface DoctorRequest {
   /**
@@ -97,6 +100,14 @@ export async function examineInventory(
   }: Omit<DoctorRequest, 'inventory' | 'node' | 'disk'>,
 ): Promise<readonly CheckResult[]> {
   const { system } = store;
+  const smallFile = readSmallFile(system, path);
+  if (smallFile !== undefined) {
+    const refusal = refuseSmallFile(system, smallFile);
+    if (refusal !== undefined) return [refusal];
+    const request = { named: undefined, playbookFolder, otherInventories };
+    return examineInventory(store, smallFile.inventory, request);
+  }
+  const settings = readPlaySettings(system, [path], playbookFolder);
   const source = store.open(path).value?.source;
   const namedPath = named === undefined ? undefined : resolve(system.cwd, named);
   const namedFolder =
@@ -115,13 +126,11 @@ export async function examineInventory(
           name: displayName(system.cwd, path),
           text: source.text,
           namedFolder,
+          playbookFolder: settings.playbookFolder,
         })),
     ...(resolution.valid ? inspectSources(system, resolution, otherInventories) : []),
-    ...inspectVarsFiles(
-      system,
-      readPlaySettings(system, [path], playbookFolder),
-      resolution.valid ? viewOf(resolution) : undefined,
-    ),
+    ...inspectVarsFiles(system, settings, resolution.valid ? viewOf(resolution) : undefined),
+    ...(resolution.valid ? inspectConnections(system, settings, resolution.resolved) : []),
     ...inspectHostSources(resolution),
     ...(await inspectUpstreams(store, path)),
     ...(await inspectOwnState(system, resolution.loaded)),

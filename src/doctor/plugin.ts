@@ -16,12 +16,12 @@ import {
   enablesPlugin,
   findSmallFile,
   hasPluginKey,
+  readSmallFile,
   type SmallFile,
 } from '../discover/plugin-use.js';
 import type { Source } from '../source/source.js';
 import { displayName } from '../source/display-name.js';
 import { expandPath } from '../ansible-config/expand-path.js';
-import { commandFor } from '../text/own-command.js';
 import { shellWord } from '../text/shell-word.js';
 import { ok, type CheckResult } from './finding.js';
 import { findProgram } from './find-program.js';
@@ -32,10 +32,14 @@ const executableSetting = {
   ini: ['inventory_script.executable'],
 } as const;
 
+interface PlayedFile extends Source {
+  readonly playbookFolder: string | undefined;
+}
+
 /** Adds to the findings about the script, which alone needs a shebang and an executable bit. */
 export function withPluginFindings(
   system: System,
-  file: Source,
+  file: PlayedFile,
   ofScript: readonly CheckResult[],
 ): readonly CheckResult[] {
   const config = readAnsibleConfig(system);
@@ -67,18 +71,22 @@ function describeSmallFile(system: System, { path }: SmallFile, file: Source): C
   return ok('plugin', `\`-i ${name}\` reads \`${file.name}\` through the inventory plugin`);
 }
 
-/** The finding for a small file that was passed instead of its inventory. */
-export function refuseSmallFile(system: System, { path, inventory }: SmallFile): CheckResult {
-  const name = displayName(system.cwd, inventory);
-  const isBeside = system.realPath(dirname(path)) === system.realPath(dirname(inventory));
-  return {
+/** The error for a small file that does not lead to an inventory in its own folder. */
+export function refuseSmallFile(
+  system: System,
+  { path, inventory }: SmallFile,
+): CheckResult | undefined {
+  const refuse = (reason: string, remedy: string): CheckResult => ({
     subject: 'plugin',
     level: 'error',
-    message: `\`${displayName(system.cwd, path)}\` is the plugin's small file for \`${name}\`${isBeside ? '' : ', but is not in the same folder'}`,
-    remedy: isBeside
-      ? `run \`${commandFor(name)('doctor')}\`, which checks both`
-      : 'move it next to the inventory',
-  };
+    message: `\`${displayName(system.cwd, path)}\` is the plugin's small file for \`${displayName(system.cwd, inventory)}\`, ${reason}`,
+    remedy,
+  });
+  if (system.realPath(dirname(path)) !== system.realPath(dirname(inventory)))
+    return refuse('but is not in the same folder', 'move it next to the inventory');
+  return system.kindOf(inventory) === 'file' && readSmallFile(system, inventory) === undefined
+    ? undefined
+    : refuse('which is not an inventory', 'set its `inventory` to the name of the inventory file');
 }
 
 function unclaimed({ name }: Source): CheckResult {
@@ -90,9 +98,11 @@ function unclaimed({ name }: Source): CheckResult {
   };
 }
 
-/** Playbooks, next to which Ansible looks first, are usually in one of two folders. */
-function inspectCollection(system: System, config: AnsibleConfig, file: Source): CheckResult {
-  const nearby = [system.cwd, dirname(file.path)].map((folder) => join(folder, 'collections'));
+/** Ansible first looks next to the playbooks, which may also be here or with the inventory. */
+function inspectCollection(system: System, config: AnsibleConfig, file: PlayedFile): CheckResult {
+  const nearby = [file.playbookFolder ?? system.cwd, system.cwd, dirname(file.path)].map((folder) =>
+    join(folder, 'collections'),
+  );
   const paths = [...nearby, ...listCollectionsPaths(system, config)];
   const path = findInstalled(system, paths);
   if (path === undefined)

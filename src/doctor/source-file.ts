@@ -4,7 +4,7 @@
  */
 import { basename, dirname, extname, isAbsolute, join } from 'node:path';
 
-import { hasPluginKey, readSmallFile } from '../discover/plugin-use.js';
+import { hasPluginKey } from '../discover/plugin-use.js';
 import { displayName } from '../source/display-name.js';
 import type { System } from '../platform/system.js';
 import { commandFor } from '../text/own-command.js';
@@ -12,7 +12,7 @@ import { fileWord, shellWord } from '../text/shell-word.js';
 import { findProgram, programPaths } from './find-program.js';
 import { ok, type CheckResult } from './finding.js';
 import { noexecMount } from './noexec-mount.js';
-import { refuseSmallFile, withPluginFindings } from './plugin.js';
+import { withPluginFindings } from './plugin.js';
 
 /** The inventory file and its content. */
 export interface SourceFile {
@@ -23,12 +23,11 @@ export interface SourceFile {
   readonly text: string;
   /** The folder that the user specified instead of the file, if any. */
   readonly namedFolder: string | undefined;
+  readonly playbookFolder: string | undefined;
 }
 
 /** Returns all findings about the file itself. */
 export function inspectFile(system: System, file: SourceFile): readonly CheckResult[] {
-  const smallFile = readSmallFile(system, file.path);
-  if (smallFile !== undefined) return [refuseSmallFile(system, smallFile)];
   const shebang = /^#![ \t]*([^\r\n]*)/.exec(file.text)?.[1]?.trim();
   const hasReturn = /^#![^\r\n]*\r/.test(file.text);
   return withPluginFindings(system, file, [

@@ -171,12 +171,24 @@ describe('doctor, about the plugin,', () => {
       'inventory.yaml': inventory,
       'small.yml': smallFile,
       'a/small.yml': `${smallFile}inventory: ../inventory.yaml\n`,
+      'loop.yml': `${smallFile}inventory: loop.yml\n`,
     });
     const advise = async (named: string) => about(await findingsIn(folder, { named }), 'plugin');
-    expect((await advise('small.yml')).remedy).to.match(
-      /doctor.* inventory\.yaml|inventory\.yaml doctor/,
-    );
+    const findings = await findingsIn(folder, { named: 'small.yml', env: withCollection });
+    expect(bad(findings)).to.deep.equal([]);
+    expect(about(findings, 'inventory').message).to.equal('`inventory.yaml` is valid');
+    expect((await advise('loop.yml')).message).to.include('which is not an inventory');
     expect((await advise('a/small.yml')).remedy).to.equal('move it next to the inventory');
+  });
+
+  it('finds the collection in the folder of the playbooks', async () => {
+    const folder = writeFolder({
+      'inventory.yaml': inventory,
+      'ansible.cfg': enabled,
+      [`plays/collections/${plugin}`]: '',
+    });
+    const findings = await findingsIn(folder, { playbookFolder: 'plays' });
+    expect(findings.map(({ message }) => message).join()).to.include('in `plays/collections`');
   });
 
   it('finds `script` before the plugin', async () => {
