@@ -69,5 +69,5 @@ async function findConsumers(
 ): Promise<Result<readonly ExportUse[] | undefined>> {
   if (folders.length === 0) return ok(undefined);
   const uses = await findUses(system, { folders, tree: undefined }, path, parseDocument);
-  return 'problem' in uses ? fail(uses.problem) : ok(uses);
+  return uses.ok ? uses : fail(uses.error.problem);
 }

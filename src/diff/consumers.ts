@@ -15,6 +15,7 @@ import type { ParseText } from '../syntax/read/parse.js';
 import type { System } from '../platform/system.js';
 import { formatLocation } from '../source/position.js';
 import { pathFrom } from '../source/path-from.js';
+import { fail, ok, type Result } from '../collections/result.js';
 
 /** The folders to search for consumers, either in a revision or on disk. */
 interface ConsumerScope {
@@ -28,12 +29,12 @@ export async function findUses(
   { folders, tree }: ConsumerScope,
   path: string,
   parse: ParseText,
-): Promise<readonly ExportUse[] | GitFailure> {
+): Promise<Result<readonly ExportUse[], GitFailure>> {
   const files = tree?.system ?? system;
   const roots = folders.map((folder) => resolve(system.cwd, folder));
   const missing = roots.findIndex((root) => files.kindOf(root) !== 'folder');
   if (missing >= 0)
-    return { problem: `folder \`${folders[missing] ?? ''}\` for consumers does not exist` };
+    return fail({ problem: `folder \`${folders[missing] ?? ''}\` for consumers does not exist` });
   await tree?.prefetch(
     (file) => roots.some((root) => isWithin(root, file)) && /\.ya?ml$/.test(file),
   );
@@ -47,7 +48,7 @@ export async function findUses(
       .flatMap((inventory) => usesIn(files, inventory, path, parse));
   } while ((await tree?.fetchMissing()) === true);
   // Remove duplicates: several inventories can include the same file.
-  return [...new Map(uses.map((use) => [formatLocation(use.span), use])).values()];
+  return ok([...new Map(uses.map((use) => [formatLocation(use.span), use])).values()]);
 }
 
 function usesIn(files: System, consumer: string, path: string, parse: ParseText): ExportUse[] {

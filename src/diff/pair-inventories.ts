@@ -3,7 +3,6 @@
  * inventories. An inventory may exist on one side only.
  */
 import { basename, dirname, join, relative, resolve } from 'node:path';
-import { ok, type Result } from '../collections/result.js';
 import {
   findRepository,
   resolveRevision,
@@ -24,6 +23,7 @@ import { searchFolders, searchUnignored } from '../discover/search-folders.js';
 import { shareFiles } from '../discover/share-files.js';
 import { resolveRange } from './revision-range.js';
 import { findEntry, type SideOrigin } from './side.js';
+import { fail, ok, type Result } from '../collections/result.js';
 
 export interface InventoryPair {
   /** The display name of the inventory. */
@@ -54,7 +54,7 @@ export async function pairInventories(
   system: System,
   options: PairOptions,
   parse: ParseText,
-): Promise<readonly InventoryPair[] | GitFailure | undefined> {
+): Promise<Result<readonly InventoryPair[], GitFailure> | undefined> {
   const { operands, files, recursive, git } = options;
   const words = [...operands, ...files];
   const paths: string[] = [];
@@ -99,22 +99,24 @@ async function pairFolders(
   store: FileStore,
   oldFolder: string,
   newFolder: string,
-): Promise<readonly InventoryPair[] | GitFailure> {
+): Promise<Result<readonly InventoryPair[], GitFailure>> {
   const { system } = store;
   const names = new Set<string>();
   for (const argument of [oldFolder, newFolder]) {
     const root = resolve(system.cwd, argument);
-    if (system.kindOf(root) !== 'folder') return { problem: `\`${argument}\` is not a folder` };
+    if (system.kindOf(root) !== 'folder')
+      return fail({ problem: `\`${argument}\` is not a folder` });
     for (const path of await searchUnignored(store, root)) names.add(relative(root, path));
   }
   if (names.size === 0)
-    return { problem: `no inventory found below \`${oldFolder}\` or \`${newFolder}\`` };
-  return [...names].sort(byCodePoint).map((file) => ({
+    return fail({ problem: `no inventory found below \`${oldFolder}\` or \`${newFolder}\`` });
+  const pairs = [...names].sort(byCodePoint).map((file) => ({
     file,
     old: pathOrigin(system, join(oldFolder, file)),
     new: pathOrigin(system, join(newFolder, file)),
     causes: [],
   }));
+  return ok(pairs);
 }
 
 /**
@@ -131,15 +133,15 @@ type Snapshot = Omit<SideOrigin, 'target'>;
 async function pairRevisions(
   reader: SnapshotReader,
   { operands, isRecursive, revisions = [] }: Scope,
-): Promise<readonly InventoryPair[] | GitFailure> {
+): Promise<Result<readonly InventoryPair[], GitFailure>> {
   const { system } = reader;
   const resolved = await resolveRange(system, operands, revisions);
-  if (!resolved.ok) return resolved.error;
+  if (!resolved.ok) return resolved;
   const range = resolved.value;
   const before = await openSnapshot(system, range.repository, range.old);
-  if (!before.ok) return before.error;
+  if (!before.ok) return before;
   const after = await openSnapshot(system, range.repository, range.new);
-  if (!after.ok) return after.error;
+  if (!after.ok) return after;
   const inventories = new Set<string>();
   for (const operand of operands) {
     const target = throughFolderLinks(system, resolve(system.cwd, operand));
@@ -148,22 +150,23 @@ async function pairRevisions(
       ...(await inventoriesAt(reader, { ...after.value, target }, isRecursive)),
     ];
     if (paths.length === 0)
-      return {
+      return fail({
         problem: `no inventory found at \`${operand}\` on either side`,
         help: isRecursive ? undefined : 'use --recursive to search subfolders',
-      };
+      });
     for (const path of paths) inventories.add(path);
   }
   const targets = [...inventories].sort(byCodePoint);
   const causes = await readingFrom(reader, after.value, (sideStore) =>
     affectedInventories(sideStore, targets, range.changed),
   );
-  return targets.map((target) => ({
+  const pairs = targets.map((target) => ({
     file: displayName(system.cwd, target),
     old: { ...before.value, target },
     new: { ...after.value, target },
     causes: causes.get(target),
   }));
+  return ok(pairs);
 }
 
 /**
@@ -203,8 +206,8 @@ async function inventoriesAt(
   }
   const entry = findEntry(reader.system, origin);
   // Keep an ambiguous folder, so that the comparison reports the problem.
-  if ('problem' in entry) return [target];
-  return entry.path === undefined ? [] : [entry.path];
+  if (!entry.ok) return [target];
+  return entry.value === undefined ? [] : [entry.value];
 }
 
 /** Repeats `read` until all the files that it needs have been fetched from Git. */

@@ -26,6 +26,8 @@ import { readPlaySettings } from '../vars-files/play-settings.js';
 import { viewAsPlayDecrypted, type PlayOptions } from '../vars-files/play-view.js';
 import { buildAnsible } from '../model/build-ansible.js';
 import { readTemplates } from './templates.js';
+import type { GitFailure } from '../git/repository.js';
+import { fail, ok, type Result } from '../collections/result.js';
 
 /** The origin of a side. */
 export interface SideOrigin {
@@ -54,18 +56,18 @@ export interface LoadedSide {
 export function findEntry(
   system: System,
   { target, tree }: SideOrigin,
-): { readonly path: string | undefined } | { readonly problem: string; readonly help: string } {
+): Result<string | undefined, GitFailure> {
   const files = tree?.system ?? system;
   if (files.kindOf(target) !== 'folder')
-    return { path: files.kindOf(target) === undefined ? undefined : target };
+    return ok(files.kindOf(target) === undefined ? undefined : target);
   const [first, second] = inventoryNames
     .map((name) => join(target, name))
     .filter((path) => files.kindOf(path) !== undefined);
-  if (second === undefined) return { path: first };
-  return {
+  if (second === undefined) return ok(first);
+  return fail({
     problem: `\`${displayName(system.cwd, target)}\` contains both \`${inventoryNames.join('` and `')}\``,
     help: 'remove one of them, or specify the file',
-  };
+  });
 }
 
 /**

@@ -58,18 +58,18 @@ export function listKeyedRecords({ entries }: MapNode, place: (node: Span) => Sp
 function readDocuments(source: Source): Result<Node[], TextFault> {
   if (source.text.trim() === '') return ok([]);
   const whole = readJson(source);
-  if ('root' in whole) return ok([whole.root]);
+  if (whole.ok) return ok([whole.value]);
   const roots: Node[] = [];
   for (const { 0: line, index: start } of source.text.matchAll(/\S.*/g)) {
     const read = readJson({ ...source, text: line });
-    if ('fault' in read) {
-      const at = start + read.fault.span.start;
+    if (!read.ok) {
+      const at = start + read.error.span.start;
       const { span, message } =
-        roots.length === 0 ? whole.fault : { ...read.fault, span: { source, start: at, end: at } };
+        roots.length === 0 ? whole.error : { ...read.error, span: { source, start: at, end: at } };
       return fail({ span, message: `it is not valid JSON: ${message}` });
     }
     const end = start + line.length;
-    const { root } = read;
+    const root = read.value;
     const items =
       root.kind === 'list' ? root.items.map((item) => ({ ...item, source, start, end })) : [];
     roots.push({ ...root, ...(root.kind === 'list' && { items }), source, start, end });

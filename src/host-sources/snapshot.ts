@@ -73,14 +73,14 @@ export function readSnapshot(file: Source): Result<Snapshot, TextFault> {
     });
   const lines = readSnapshotLines(source);
   const read = readJson(lines?.head ?? source);
-  if ('fault' in read) {
+  if (!read.ok) {
     const isConflict = /^<{7} /m.test(source.text);
     return damaged(
-      isConflict ? 'it has an unresolved merge conflict' : read.fault.message,
-      read.fault.span,
+      isConflict ? 'it has an unresolved merge conflict' : read.error.message,
+      read.error.span,
     );
   }
-  const { root } = read;
+  const root = read.value;
   const version = root.kind === 'map' ? readCount(root, 'format') : undefined;
   if (root.kind !== 'map' || version === undefined || version < format)
     return damaged('it has no valid `format`');

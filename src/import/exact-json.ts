@@ -5,7 +5,7 @@
 import { readPythonJson, type JsonFault } from '../syntax/read/json.js';
 import { findEntry, type MapNode, type Node } from '../syntax/node.js';
 import type { Source, Span } from '../source/source.js';
-import { fail, ok, type Result } from '../collections/result.js';
+import type { Result } from '../collections/result.js';
 
 /** The placeholder location for values that do not come from a file. */
 export const nowhere: Span = {
@@ -21,8 +21,7 @@ export function printed(text: string): Source {
 
 /** Parses JSON, or returns the reason why it cannot be parsed. */
 export function readExactJson(source: Source): Result<Node, JsonFault> {
-  const read = readPythonJson(source, nowhere);
-  return 'root' in read ? ok(read.root) : fail(read.fault);
+  return readPythonJson(source, nowhere);
 }
 
 /** Whether the node is NaN or infinite, which JSON cannot represent. */

@@ -66,9 +66,9 @@ export async function fetchAnsible(system: System, hostSource: HostSource): Prom
   if (diagnostics.some(({ severity }) => severity === 'error'))
     return { value: undefined, diagnostics };
   const read = readPythonJson({ ...nowhere.source, text: hosts }, nowhere);
-  if ('fault' in read || read.root.kind !== 'map')
+  if (!read.ok || read.value.kind !== 'map')
     return failedFetch(reportFailedFetch(hostSource, 'the variables of its hosts cannot be read'));
-  const records = read.root.entries.map(({ key, value }) => createRecord(key, value, hostSource));
+  const records = read.value.entries.map(({ key, value }) => createRecord(key, value, hostSource));
   return { value: { records }, diagnostics };
 }
 

@@ -52,13 +52,13 @@ function readState(source: Source, declaration: Span): Result<StateDocument, Tex
       'check the folder and the workspace; a configuration that was never applied has no state',
     );
   const read = readJson(source);
-  if ('fault' in read)
+  if (!read.ok)
     return fail({
-      span: read.fault.span,
-      message: `the state is not valid JSON: ${read.fault.message}`,
+      span: read.error.span,
+      message: `the state is not valid JSON: ${read.error.message}`,
     });
   const root: MapNode =
-    read.root.kind === 'map' ? read.root : { kind: 'map', entries: [], ...startOf(source) };
+    read.value.kind === 'map' ? read.value : { kind: 'map', entries: [], ...startOf(source) };
   if (findEntry(root, 'encrypted_data')) return failed('the state is encrypted', pullHelp);
   if (findEntry(root, 'backend'))
     return failed('the file only refers to a remote backend', pullHelp);

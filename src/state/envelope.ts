@@ -88,22 +88,22 @@ export function readEnvelope(source: Source): Result<State, Diagnostic> {
 
 function readDocument(source: Source): Result<State, Diagnostic> {
   const read = readJson(source);
-  if ('fault' in read)
+  if (!read.ok)
     return fail(
       invalid(
         source,
-        `\`${source.name}\` is not a valid state file: ${read.fault.message}`,
-        read.fault.span,
+        `\`${source.name}\` is not a valid state file: ${read.error.message}`,
+        read.error.span,
       ),
     );
   try {
-    const { root } = read;
+    const root = read.value;
     const newer = newerFormat(root);
     if (newer !== undefined) return fail(newer);
     return ok(buildState(source, root));
   } catch (error) {
     if (!(error instanceof MalformedDocumentError)) throw error;
-    if (isTerraform(read.root)) return fail(foreignStateError(source));
+    if (isTerraform(read.value)) return fail(foreignStateError(source));
     return fail(
       invalid(source, `\`${source.name}\` is not a valid state file: ${error.message}`, error.span),
     );

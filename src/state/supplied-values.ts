@@ -85,9 +85,9 @@ function readValues(source: Source): ValueFile {
       }),
     ],
   });
-  if ('fault' in read) return broken(read.fault.message, read.fault.span);
-  if (read.root.kind !== 'map') return broken('expected a JSON object', read.root);
-  const { entries } = read.root;
+  if (!read.ok) return broken(read.error.message, read.error.span);
+  if (read.value.kind !== 'map') return broken('expected a JSON object', read.value);
+  const { entries } = read.value;
   const isTerraform = listsOutputs(entries.map(({ value }) => value));
   try {
     const value = entries.flatMap(({ key: name, value: node, start, end }): SuppliedValue[] => {
@@ -153,17 +153,17 @@ export function valueFromText(
   const source: Source = { ...flag, text };
   const asText: Node = { kind: 'string', value: text, source, start: 0, end: text.length };
   const json = fits(type, builtIn('string')) ? undefined : readJson(source);
-  if (json !== undefined && 'root' in json && checkValue(json.root, type).length === 0)
-    return { value: json.root, diagnostics: [] };
+  if (json?.ok === true && checkValue(json.value, type).length === 0)
+    return { value: json.value, diagnostics: [] };
   const faults = check(asText);
   if (faults.length === 0 || json === undefined) return { value: asText, diagnostics: faults };
-  if ('root' in json) return { value: json.root, diagnostics: check(json.root) };
+  if (json.ok) return { value: json.value, diagnostics: check(json.value) };
   if (!/^\s*[[{]/.test(text) && !isCollection(type)) return { value: asText, diagnostics: faults };
-  const message = `expected JSON for \`${name}\` of type \`${typeText(type)}\`: ${json.fault.message}`;
+  const message = `expected JSON for \`${name}\` of type \`${typeText(type)}\`: ${json.error.message}`;
   return {
     value: asText,
     diagnostics: [
-      diagnostic('state/set-value', json.fault.span, message, {
+      diagnostic('state/set-value', json.error.span, message, {
         help: 'write lists and maps as JSON, quoted for the shell: `--set \'name=["a", "b"]\'`',
       }),
     ],

@@ -36,16 +36,16 @@ export function readTerraformState(source: Source, inventory?: string): Result<S
 
 function readDocument(source: Source, inventory: string | undefined): Result<State, Diagnostic> {
   const read = readJson(source);
-  if ('fault' in read)
+  if (!read.ok)
     return fail(
       diagnostic(
         'state/invalid',
-        read.fault.span,
-        `\`${source.name}\` is not a valid Terraform or OpenTofu state: ${read.fault.message}`,
+        read.error.span,
+        `\`${source.name}\` is not a valid Terraform or OpenTofu state: ${read.error.message}`,
       ),
     );
   try {
-    return ok(build(source, mapOf(read.root, 'the document'), inventory));
+    return ok(build(source, mapOf(read.value, 'the document'), inventory));
   } catch (error) {
     if (!(error instanceof MalformedDocumentError)) throw error;
     return fail(

@@ -95,7 +95,7 @@ const tolerated: ReadonlySet<Code> = new Set([
 
 function parseVars(source: Source, parse: ParseText): Result<MapNode> {
   const json = /^\s*\{/.test(source.text) ? readJson(source) : undefined;
-  if (json !== undefined && 'root' in json && json.root.kind === 'map') return ok(json.root);
+  if (json?.ok === true && json.value.kind === 'map') return ok(json.value);
   const { value: document, diagnostics } = parse(source);
   const error = diagnostics.find(
     ({ severity, code }) => severity === 'error' && !tolerated.has(code),

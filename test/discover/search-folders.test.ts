@@ -56,7 +56,7 @@ describe('the same inventories are found by', () => {
         '/net/inventory.yaml',
         parseDocument,
       );
-      return 'length' in uses ? uses.map(({ span }) => span.source.path) : [];
+      return uses.ok ? uses.value.map(({ span }) => span.source.path) : [];
     },
     'the editor': () => inventoryFinder(system)(['/w']),
     'the hint for a folder without one': () =>

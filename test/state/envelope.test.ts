@@ -297,8 +297,8 @@ describe('JSON with positions', () => {
   for (const [text, message, offset] of faults) {
     it(`rejects ${JSON.stringify(text.slice(0, 20))}: ${message}`, () => {
       const result = readJson(sourceOf(text));
-      if (!('fault' in result)) throw new Error('it was read');
-      expect([result.fault.message, result.fault.span.start]).to.deep.equal([message, offset]);
+      if (result.ok) throw new Error('it was read');
+      expect([result.error.message, result.error.span.start]).to.deep.equal([message, offset]);
     });
   }
 });

@@ -11,6 +11,6 @@ export const sourceOf = (text: string): Source => ({
 
 export function read(text: string): Node {
   const result = readJson(sourceOf(text));
-  if ('fault' in result) throw new Error(`${result.fault.message} at ${result.fault.span.start}`);
-  return result.root;
+  if (!result.ok) throw new Error(`${result.error.message} at ${result.error.span.start}`);
+  return result.value;
 }

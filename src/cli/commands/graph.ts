@@ -145,8 +145,8 @@ async function draw(
   const focus: Focus[] = [];
   for (const focusName of options.focus) {
     const matches = findFocus(focusName, resolved, read);
-    if ('fault' in matches) return unknown(matches.fault, matches.help);
-    pushAll(focus, matches);
+    if (!matches.ok) return unknown(matches.error.message, matches.error.help);
+    pushAll(focus, matches.value);
   }
   const { format } = request;
   if (format === 'text') {

@@ -10,6 +10,7 @@ import { diagnosticsText, notAppliedText } from '../terminal/report-failure.js';
 import { findUses } from '../../diff/consumers.js';
 import { findEntry, loadSide, type LoadedSide, type SideOrigin } from '../../diff/side.js';
 import type { PlayOptions } from '../../vars-files/play-view.js';
+import { ok, type Result } from '../../collections/result.js';
 
 export interface Origins {
   readonly old: SideOrigin;
@@ -27,19 +28,21 @@ export interface CompareSettings {
 
 export type SideOutcome = Pick<LoadedSide, 'name' | 'valid' | 'diagnostics'>;
 
-/** `sides` has the old side first. Undefined if the inventory does not exist on either side. */
+interface ComparedSides {
+  readonly result: Compared | 'errors';
+  /** The old side comes first. */
+  readonly sides: readonly SideOutcome[];
+}
+
+/** Undefined if the inventory does not exist on either side. */
 export async function compareOrigins(
   system: System,
   origins: Origins,
   settings: CompareSettings,
-): Promise<
-  | { readonly result: Compared | 'errors'; readonly sides: readonly SideOutcome[] }
-  | GitFailure
-  | undefined
-> {
+): Promise<Result<ComparedSides, GitFailure> | undefined> {
   const loaded = await loadSides(system, origins, settings);
-  if ('problem' in loaded) return loaded;
-  const [before, after] = loaded;
+  if (!loaded.ok) return loaded;
+  const [before, after] = loaded.value;
   const path = after.path ?? before.path;
   if (path === undefined) return undefined;
   const { parse, consumers } = settings;
@@ -48,28 +51,28 @@ export async function compareOrigins(
     valid,
     diagnostics,
   }));
-  if (!before.valid || !after.valid) return { result: 'errors', sides };
+  if (!before.valid || !after.valid) return ok({ result: 'errors', sides });
   const uses =
     consumers &&
     (await findUses(system, { folders: consumers, tree: origins.new.tree }, path, parse));
-  if (uses !== undefined && 'problem' in uses) return uses;
-  const diff = compareInventories(before.side, after.side, uses);
-  return { result: { diff, names: { old: before.name, new: after.name } }, sides };
+  if (uses?.ok === false) return uses;
+  const diff = compareInventories(before.side, after.side, uses?.value);
+  return ok({ result: { diff, names: { old: before.name, new: after.name } }, sides });
 }
 
 async function loadSides(
   system: System,
   origins: Origins,
   { parse, play, load }: CompareSettings,
-): Promise<readonly [LoadedSide, LoadedSide] | GitFailure> {
-  if (load !== undefined) return [await load(origins.old), await load(origins.new)];
+): Promise<Result<readonly [LoadedSide, LoadedSide], GitFailure>> {
+  if (load !== undefined) return ok([await load(origins.old), await load(origins.new)]);
   const [oldEntry, newEntry] = [findEntry(system, origins.old), findEntry(system, origins.new)];
-  if ('problem' in oldEntry) return oldEntry;
-  if ('problem' in newEntry) return newEntry;
-  return [
-    await loadSide(system, origins.old, oldEntry.path, { parse, play }),
-    await loadSide(system, origins.new, newEntry.path, { parse, play }),
-  ];
+  if (!oldEntry.ok) return oldEntry;
+  if (!newEntry.ok) return newEntry;
+  return ok([
+    await loadSide(system, origins.old, oldEntry.value, { parse, play }),
+    await loadSide(system, origins.new, newEntry.value, { parse, play }),
+  ]);
 }
 
 /**

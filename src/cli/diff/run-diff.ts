@@ -54,6 +54,7 @@ import { painter } from '../terminal/painter.js';
 import { diagnosticsText } from '../terminal/report-failure.js';
 import type { PlayOptions } from '../../vars-files/play-view.js';
 import type { OrdinarySides } from './ordinary-sides.js';
+import { fail, ok, type Result } from '../../collections/result.js';
 
 export interface DiffOptions extends PairOptions {
   readonly format: 'text' | 'json' | 'markdown';
@@ -80,9 +81,9 @@ export async function runDiff(
   };
   const pairs = ordinary ? undefined : await pairInventories(system, options, parse);
   if (pairs !== undefined)
-    return 'problem' in pairs
-      ? failureResult(pairs)
-      : await diffSeveral(system, pairs, options, settings);
+    return pairs.ok
+      ? await diffSeveral(system, pairs.value, options, settings)
+      : failureResult(pairs.error);
   const comparison = comparisonOf(system, (ordinary ?? options).operands, options.git);
   const pathErrors = ordinary ? [] : missingPathErrors(system, request, comparison);
   if (pathErrors.length > 0)
@@ -92,11 +93,11 @@ export async function runDiff(
     { ...request, file: (ordinary ?? request).file },
     comparison,
   );
-  if ('problem' in origins) return failureResult(origins);
-  const compared = await compareOrigins(system, origins, settings);
-  if (compared === undefined) return notFoundResult(system, request, comparison, origins);
-  if ('problem' in compared) return failureResult(compared);
-  const { result, sides } = compared;
+  if (!origins.ok) return failureResult(origins.error);
+  const compared = await compareOrigins(system, origins.value, settings);
+  if (compared === undefined) return notFoundResult(system, request, comparison, origins.value);
+  if (!compared.ok) return failureResult(compared.error);
+  const { result, sides } = compared.value;
   const stderr = sideMessages(system, sides, request.colour);
   if (result === 'errors') return { exitCode: 2, stdout: '', stderr };
   const { diff, names } = result;
@@ -120,9 +121,13 @@ async function diffSeveral(
   const sides: SideOutcome[] = [];
   for (const pair of pairs) {
     const compared = pair.causes && (await compareOrigins(system, pair, settings));
-    if (compared !== undefined && 'problem' in compared) return failureResult(compared);
-    inventories.push({ file: pair.file, causes: pair.causes ?? [], result: compared?.result });
-    pushAll(sides, compared?.sides ?? []);
+    if (compared?.ok === false) return failureResult(compared.error);
+    inventories.push({
+      file: pair.file,
+      causes: pair.causes ?? [],
+      result: compared?.value.result,
+    });
+    pushAll(sides, compared?.value.sides ?? []);
   }
   const render = {
     text: () => renderSeveralText(inventories, painter(system, settings.colour)),
@@ -176,18 +181,23 @@ async function originsOf(
   system: System,
   request: CommandRequest,
   { old, new: newOperand, fromMergeBase }: Comparison,
-): Promise<Origins | GitFailure> {
+): Promise<Result<Origins, GitFailure>> {
   const paths = [old, newOperand].flatMap((side) => (side.kind === 'path' ? [side.argument] : []));
   if (paths.length > 0 && request.file !== undefined)
-    return { problem: `expected one inventory, got ${request.file} and ${paths.join(' and ')}` };
+    return fail({
+      problem: `expected one inventory, got ${request.file} and ${paths.join(' and ')}`,
+    });
   if (old.kind === 'path' && newOperand.kind === 'path')
-    return { old: pathOrigin(system, old.argument), new: pathOrigin(system, newOperand.argument) };
+    return ok({
+      old: pathOrigin(system, old.argument),
+      new: pathOrigin(system, newOperand.argument),
+    });
   const target = targetOf(system, request, paths[0], [old, newOperand]);
   const opened =
     target === undefined
       ? await openRepository(system, system.cwd)
       : await findRepository(system, target);
-  if (!opened.ok) return missingFile(system, [old, newOperand]) ?? opened.error;
+  if (!opened.ok) return fail(missingFile(system, [old, newOperand]) ?? opened.error);
   const lookup = opened.value;
   const repository = 'repository' in lookup ? lookup.repository : lookup;
   const inRepository =
@@ -197,38 +207,38 @@ async function originsOf(
         operandPath(system, repository, newOperand) ??
         repository.root);
   const commits = await commitsOf(repository, [old, newOperand], fromMergeBase);
-  if (!commits.ok) return withPathHelp(system, commits.error);
+  if (!commits.ok) return fail(withPathHelp(system, commits.error));
   const originOf = async (
     operand: DiffOperand,
     commit: Commit | undefined,
-  ): Promise<SideOrigin | GitFailure> => {
+  ): Promise<Result<SideOrigin, GitFailure>> => {
     if (operand.kind !== 'revision' || commit === undefined)
-      return {
+      return ok({
         kind: 'working tree',
         name: '',
         commit: undefined,
         target: inRepository,
         tree: undefined,
-      };
+      });
     const path = operandPath(system, repository, operand) ?? inRepository;
     if (!isWithin(repository.root, path))
-      return { problem: `\`${path}\` is outside the repository \`${repository.root}\`` };
+      return fail({ problem: `\`${path}\` is outside the repository \`${repository.root}\`` });
     const tree = await openRevision(system, repository, commit);
-    if (!tree.ok) return tree.error;
-    return {
+    if (!tree.ok) return tree;
+    return ok({
       kind: 'revision',
       name: commit.revision,
       commit: commit.id,
       target: path,
       tree: tree.value,
-    };
+    });
   };
   const [before, after] = [
     await originOf(old, commits.value[0]),
     await originOf(newOperand, commits.value[1]),
   ];
-  if ('problem' in before) return before;
-  return 'problem' in after ? after : { old: before, new: after };
+  if (!before.ok) return before;
+  return after.ok ? ok({ old: before.value, new: after.value }) : after;
 }
 
 /**

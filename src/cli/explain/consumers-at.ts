@@ -43,7 +43,7 @@ export async function consumersAt(
   return {
     name,
     declaration: exported.entry,
-    uses: 'problem' in uses ? [] : uses.filter((use) => use.exported === name),
+    uses: uses.ok ? uses.value.filter((use) => use.exported === name) : [],
   };
 }
 

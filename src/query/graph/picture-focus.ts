@@ -8,6 +8,7 @@ import { serviceGroup, tagGroup } from '../../model/safe-name.js';
 import type { ResolvedInventory } from '../../resolve/resolve.js';
 import { suggestion } from '../../text/suggest.js';
 import type { Picture } from './picture.js';
+import { fail, ok, type Result } from '../../collections/result.js';
 
 /** A target of `--focus`. The group of a tag or service resolves to that tag or service. */
 export interface Focus {
@@ -25,7 +26,7 @@ export function findFocus(
   argument: string,
   { inventory }: ResolvedInventory,
   read: ReadInventory,
-): readonly Focus[] | { readonly fault: string; readonly help: string | undefined } {
+): Result<readonly Focus[], { readonly message: string; readonly help: string | undefined }> {
   const [, requestedKind, rest] = /^(host|tag|service|upstream|group):(.*)$/s.exec(argument) ?? [];
   const name = rest ?? argument;
   const owners = new Map<string, Focus>();
@@ -57,12 +58,12 @@ export function findFocus(
         (candidate) => candidate.kind === match.kind && candidate.name === match.name,
       ) === index,
   );
-  if (distinct.length > 0) return distinct;
+  if (distinct.length > 0) return ok(distinct);
   const noun = requestedKind ?? 'host, tag, service, upstream or group';
-  return {
-    fault: `unknown ${noun} \`${name}\``,
+  return fail({
+    message: `unknown ${noun} \`${name}\``,
     help: suggestion(name, new Set(names.flatMap(([, kindNames]) => [...kindNames]))),
-  };
+  });
 }
 
 /**

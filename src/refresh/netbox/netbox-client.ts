@@ -156,7 +156,7 @@ function describeServer({ endpoint, route: { proxy } }: Client): string {
 
 function readPage(client: Client, { status, body }: HttpResponse): Result<Page, Refusal> {
   const read = readPythonJson({ ...nowhere.source, text: body }, nowhere);
-  const root = 'root' in read && read.root.kind === 'map' ? read.root : undefined;
+  const root = read.ok && read.value.kind === 'map' ? read.value : undefined;
   if (status !== 200) return fail(describeStatus(client, status, root));
   const [results, next] = ['results', 'next'].map((key) => root && findEntry(root, key)?.value);
   return results?.kind === 'list' && next !== undefined

@@ -10,6 +10,7 @@ import { memo } from '../../collections/memo.js';
 import type { Span, Source } from '../../source/source.js';
 import type { Entry, MapNode, Node } from '../node.js';
 import { parseInteger } from './numbers.js';
+import { fail, ok, type Result } from '../../collections/result.js';
 
 /** A JSON syntax error. */
 export interface JsonFault {
@@ -17,7 +18,7 @@ export interface JsonFault {
   readonly span: Span;
 }
 
-export type JsonRead = { readonly root: Node } | { readonly fault: JsonFault };
+type JsonRead = Result<Node, JsonFault>;
 
 /** The syntax that the parser accepts. */
 interface Dialect {
@@ -96,16 +97,12 @@ function read(reader: JsonReader): JsonRead {
     skipBlanks(reader);
     if (reader.offset < source.text.length)
       throw new Fault('unexpected text after the value', reader.offset);
-    return { root };
+    return ok(root);
   } catch (error) {
     if (!(error instanceof Fault)) throw error;
     const start = Math.min(error.offset, source.text.length);
-    return {
-      fault: {
-        message: error.message,
-        span: { source, start, end: Math.min(start + 1, source.text.length) },
-      },
-    };
+    const end = Math.min(start + 1, source.text.length);
+    return fail({ message: error.message, span: { source, start, end } });
   }
 }
 

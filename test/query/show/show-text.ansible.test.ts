@@ -124,7 +124,7 @@ describe('show --format yaml', () => {
         );
         const read = readJson({ path: '', name: '', text: roundTripped });
         const yaml = dataToYaml({
-          special: 'root' in read ? read.root : expect.fail(roundTripped),
+          special: read.ok ? read.value : expect.fail(roundTripped),
         });
         expect(readBack(yaml)).to.equal(roundTripped);
         if (pairs.length < 200) pairs.push([roundTripped, yaml]);
