@@ -14,7 +14,7 @@ import { timeText } from './lock-record.js';
 import { exposesSecrets } from './protection.js';
 import type { PublishableExport } from './publish.js';
 import { interpret } from './read-state.js';
-import type { Backend, StateFault } from './slot.js';
+import type { Backend, SlotRead, StateFault } from './slot.js';
 import { hasSourceChanged, sourceDigest } from './source-digest.js';
 import type { State } from './state.js';
 import { failed, underLock, type LockedWork } from './under-lock.js';
@@ -117,7 +117,7 @@ async function draft<T>(
     ? (plan.content ??
       nextContent(system, request, await findPredecessor(backend, previous), plan.exports))
     : undefined;
-  const oversize = content && checkSize(backend, content);
+  const oversize = checkSize(backend, content);
   if (oversize !== undefined) return failed(request, oversize);
   return {
     value: {
@@ -126,18 +126,27 @@ async function draft<T>(
       changes,
       serial: content?.serial ?? present?.serial,
       content,
-      replaced:
-        current.kind === 'present'
-          ? { text: current.text, version: current.version, serial: present?.serial }
-          : undefined,
+      replaced: describeReplaced(current, present),
     },
     diagnostics,
   };
 }
 
+function describeReplaced(
+  current: SlotRead,
+  present: State | undefined,
+): ReplacedState | undefined {
+  return current.kind === 'present'
+    ? { text: current.text, version: current.version, serial: present?.serial }
+    : undefined;
+}
+
 /** Refuses a state that could not be read back. */
-function checkSize({ location, maxBytes }: Backend, content: StateContent): StateFault | undefined {
-  const bytes = Buffer.byteLength(envelopeText(content));
+function checkSize(
+  { location, maxBytes }: Backend,
+  content: StateContent | undefined,
+): StateFault | undefined {
+  const bytes = content === undefined ? 0 : Buffer.byteLength(envelopeText(content));
   if (bytes <= maxBytes) return undefined;
   return {
     code: 'state/unwritable',

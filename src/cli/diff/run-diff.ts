@@ -208,37 +208,40 @@ async function originsOf(
         repository.root);
   const commits = await commitsOf(repository, [old, newOperand], fromMergeBase);
   if (!commits.ok) return fail(withPathHelp(system, commits.error));
-  const originOf = async (
-    operand: DiffOperand,
-    commit: Commit | undefined,
-  ): Promise<Result<SideOrigin, GitFailure>> => {
-    if (operand.kind !== 'revision' || commit === undefined)
-      return ok({
-        kind: 'working tree',
-        name: '',
-        commit: undefined,
-        target: inRepository,
-        tree: undefined,
-      });
-    const path = operandPath(system, repository, operand) ?? inRepository;
-    if (!isWithin(repository.root, path))
-      return fail({ problem: `\`${path}\` is outside the repository \`${repository.root}\`` });
-    const tree = await openRevision(system, repository, commit);
-    if (!tree.ok) return tree;
-    return ok({
-      kind: 'revision',
-      name: commit.revision,
-      commit: commit.id,
-      target: path,
-      tree: tree.value,
-    });
-  };
   const [before, after] = [
-    await originOf(old, commits.value[0]),
-    await originOf(newOperand, commits.value[1]),
+    await openOrigin(system, { repository, inRepository }, old, commits.value[0]),
+    await openOrigin(system, { repository, inRepository }, newOperand, commits.value[1]),
   ];
   if (!before.ok) return before;
   return after.ok ? ok({ old: before.value, new: after.value }) : after;
+}
+
+async function openOrigin(
+  system: System,
+  { repository, inRepository }: { readonly repository: Repository; readonly inRepository: string },
+  operand: DiffOperand,
+  commit: Commit | undefined,
+): Promise<Result<SideOrigin, GitFailure>> {
+  if (operand.kind !== 'revision' || commit === undefined)
+    return ok({
+      kind: 'working tree',
+      name: '',
+      commit: undefined,
+      target: inRepository,
+      tree: undefined,
+    });
+  const path = operandPath(system, repository, operand) ?? inRepository;
+  if (!isWithin(repository.root, path))
+    return fail({ problem: `\`${path}\` is outside the repository \`${repository.root}\`` });
+  const tree = await openRevision(system, repository, commit);
+  if (!tree.ok) return tree;
+  return ok({
+    kind: 'revision',
+    name: commit.revision,
+    commit: commit.id,
+    target: path,
+    tree: tree.value,
+  });
 }
 
 /**
