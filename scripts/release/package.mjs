@@ -106,7 +106,7 @@ async function buildExtension({ release }) {
 
 function artefactsIn(release) {
   return readdirSync(release)
-    .filter((file) => /^inventory[-_]script-/.test(file))
+    .filter((file) => /^inventory[-_]script[-_]/.test(file))
     .sort();
 }
 
