@@ -72,7 +72,7 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   'node:https': ['platform/http-request.ts', 'platform/proxy-request.ts'],
   'node:zlib': ['cache', 'platform/http-request.ts'],
   'node:net': ['platform/network-route.ts', 'text/address.ts'],
-  'node:module': ['platform/lazy-package.ts'],
+  'node:module': ['platform/lazy-package.ts', 'cli/parts.ts'],
   'node:util': ['cli/arguments/quick-parse.ts', 'diagnostics', 'cli/terminal/painter.ts'],
   'node:os': ['cache', 'platform/machine.ts'],
   'node:child_process': ['platform/system.ts', 'platform/machine-secrets.ts'],

@@ -34,6 +34,9 @@ const oneLine = new Set(
   [...hostileTexts('/ran')].filter(([, text]) => /^[ -~]+$/.test(text)).map(([name]) => name),
 );
 
+/** A marker of Jinja, or the start of one that other text could complete. */
+const marker = /\{(?:[{%#]|$)|#jin/;
+
 const versions = [...(await ansibleVersions()), ...(await moreAnsibleVersions(['2.16', '2.18']))];
 
 for (const ansible of versions) {
@@ -286,7 +289,7 @@ function expectedOf(
       owner: `o${value}`,
       path: posix.normalize(pathOf(name, value)),
       sensitive: false,
-      template: { inline: value },
+      template: { inline: value, ...(marker.test(value) && { literal: true }) },
     },
   ]);
   return {
