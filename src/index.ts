@@ -25,6 +25,7 @@ export { renderGithub } from './diagnostics/render-github.js';
 export { renderJson } from './diagnostics/render-json.js';
 export { renderSarif, type SarifOptions } from './diagnostics/render-sarif.js';
 export { renderText } from './diagnostics/render-text.js';
+export { isOrdinaryInventory } from './discover/ordinary-sources.js';
 export type { Workspace } from './load/load.js';
 export type { Host, HostDefinition, Inventory, Service, Tag } from './model/inventory.js';
 export {

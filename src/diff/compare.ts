@@ -25,10 +25,12 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
   const renames = findTagRenames(old.resolved, current.resolved);
   const { pairs } = matches;
   const variables = compareVariables(old, current, pairs, renames);
+  const tags = compareTags(old, current, pairs, renames);
+  const isOrdinary = [old, current].some(({ resolved }) => 'ordinary' in resolved.inventory);
   let changes: readonly Change[] = [
     ...compareOptions(old, current),
     ...compareHosts(matches, old),
-    ...compareTags(old, current, pairs, renames),
+    ...(isOrdinary ? tags.flatMap(asGroupChange) : tags),
     ...compareGroups(old, current, pairs, renames),
     ...compareChildOrder(old, current, renames),
     ...compareGroupVariables(old, current, renames, variables.changes),
@@ -49,12 +51,20 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
   return {
     changes,
     hiddenSides,
+    ...(isOrdinary && { isOrdinary }),
     hosts: {
       touched: touched.size,
       old: old.resolved.hosts.length,
       new: current.resolved.hosts.length,
     },
   };
+}
+
+/** A play does not notice whether a group lists a host, or only contains it. */
+function asGroupChange({ keys: [key], tags, ...change }: Change): readonly Change[] {
+  if (key === 'listed') return [];
+  const keys = key === undefined ? [] : [key === 'order' ? 'depth' : 'parents'];
+  return [{ ...change, subject: 'group', keys, ...(tags && { tags: tags.slice(0, 1) }) }];
 }
 
 function compareHosts({ pairs, added, removed, renamed }: HostMatches, old: Side): Change[] {

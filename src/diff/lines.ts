@@ -44,7 +44,7 @@ const titles: Readonly<Record<Subject, string>> = {
 };
 
 /** Returns the sections that have changes, in the order of `titles`. */
-export function sectionsOf({ changes, hosts }: Diff): readonly DiffSection[] {
+export function sectionsOf({ changes, hosts, isOrdinary }: Diff): readonly DiffSection[] {
   return (Object.keys(titles) as Subject[]).flatMap((subject): DiffSection[] => {
     const subjectChanges = changes.filter((change) => change.subject === subject);
     if (subjectChanges.length === 0) return [];
@@ -63,7 +63,10 @@ export function sectionsOf({ changes, hosts }: Diff): readonly DiffSection[] {
       {
         title: titles[subject],
         count: subjectChanges.length,
-        blocks: subject === 'host' ? hostBlocks(subjectChanges) : subjectChanges.map(blockOf),
+        blocks:
+          subject === 'host'
+            ? hostBlocks(subjectChanges, isOrdinary ? 'groups' : 'tags')
+            : subjectChanges.map(blockOf),
       },
     ];
   });
@@ -106,7 +109,7 @@ const signs: Readonly<Record<Change['action'], ChangeLine['sign']>> = {
 };
 
 /** Combines hosts with the same action and the same tags into one line. */
-function hostBlocks(changes: readonly Change[]): Block[] {
+function hostBlocks(changes: readonly Change[], noun: string): Block[] {
   const groups = groupedBy(changes, ({ action, name, tags = [] }) =>
     action === 'renamed' ? `renamed ${name}` : `${action} ${tags.join(' ')}`,
   );
@@ -130,7 +133,7 @@ function hostBlocks(changes: readonly Change[]): Block[] {
       ];
     const count = similar.length === 1 ? '' : ` (${similar.length} hosts)`;
     const tags =
-      (first.tags ?? []).length === 0 ? 'no tags' : `tags ${(first.tags ?? []).join(', ')}`;
+      (first.tags ?? []).length === 0 ? `no ${noun}` : `${noun} ${(first.tags ?? []).join(', ')}`;
     return [
       line(signs[first.action], [
         `${namesText(

@@ -162,6 +162,8 @@ export function addedOrRemoved(
 /** All changes, in the order in which they are displayed. */
 export interface Diff {
   readonly changes: readonly Change[];
+  /** True for an inventory in Ansible's own formats, which has groups in place of tags. */
+  readonly isOrdinary?: boolean;
   /** The sides on which values are hidden because the other side has a secret of its own. */
   readonly hiddenSides: readonly SideKey[];
   /** The number of affected hosts on the newer side, and the number of hosts on each side. */

@@ -91,7 +91,7 @@ function causeOf({
   changedReferences,
 }: LeafChange): Cause | undefined {
   const top = newWinner ?? remover;
-  const isLeft = ({ kind, name }: Layer): boolean => kind === 'tag' && !tagsAfter.has(name ?? '');
+  const isLeft = (layer: Layer): boolean => isOfTag(layer) && !tagsAfter.has(layer.name ?? '');
   if (top === undefined)
     return oldWinner && cause(oldWinner.layer, isLeft(oldWinner.layer) ? 'left' : 'silent');
   if (oldWinner !== undefined && sameLayer(oldWinner.layer, top.layer)) {
@@ -106,7 +106,7 @@ function causeOf({
           over: undefined,
         };
   }
-  if (top.layer.kind === 'tag' && !tagsBefore.has(top.layer.name ?? ''))
+  if (isOfTag(top.layer) && !tagsBefore.has(top.layer.name ?? ''))
     return cause(top.layer, 'joined');
   if (oldWinner === undefined) return cause(top.layer, 'edited');
   if (isLeft(oldWinner.layer)) return cause(oldWinner.layer, 'left');
@@ -116,6 +116,10 @@ function causeOf({
   return isOverridden
     ? { ...cause(top.layer, 'wins'), over: oldWinner.layer.name ?? oldWinner.layer.kind }
     : cause(oldWinner.layer, 'silent');
+}
+
+function isOfTag({ kind, name, standing }: Layer): boolean {
+  return kind === 'tag' || (standing?.group !== undefined && name !== 'all');
 }
 
 /** Whether a layer set something at the leaf, even if it was overridden. */

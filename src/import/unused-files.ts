@@ -55,9 +55,10 @@ export function unusedVarsFiles(
   { groups, hosts }: Pick<AnsibleInventory, 'groups' | 'hosts'>,
 ): Diagnostic[] {
   const namesByKind = { group: [...groups.keys()], host: hosts };
+  const sets = { group: new Set(groups.keys()), host: new Set(hosts) };
   return unread.map(({ path, of: kind, name }) => {
     const names = namesByKind[kind];
-    const hasOwner = names.includes(name) || names.includes(name.replace(/\.[^.]*$/, ''));
+    const hasOwner = sets[kind].has(name) || sets[kind].has(name.replace(/\.[^.]*$/, ''));
     const suggestion = hasOwner ? undefined : nearest(name, names);
     const reason = hasOwner
       ? `another file for that ${kind} takes precedence, or Ansible ignores its extension`

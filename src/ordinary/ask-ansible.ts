@@ -32,7 +32,7 @@ import {
 import {
   confineEnvironment,
   describeSettings,
-  nameVarsPlugins,
+  nameIdlePlugins,
   readsVarsFiles,
   refuseRunning,
 } from './confine.js';
@@ -77,6 +77,11 @@ export async function askAnsible(
     const { tree, runsSources } = request;
     const setup = await readSetup(system, request, tree ? join(folder.path, 'revision') : '');
     const { config, play, prefix } = setup;
+    if (config.file?.rejection !== undefined) {
+      const span = fileStart(system, config.file.path);
+      const message = `Ansible cannot read \`${span.source.name}\`: ${config.file.rejection}`;
+      return refuse([diagnostic('import/ansible-failed', span, message)]);
+    }
     const emptyConfig = join(folder.path, 'empty.cfg');
     const failure =
       system.createFile(emptyConfig, '', 0o600) ??
@@ -145,13 +150,17 @@ async function converse(
   const { read, skipped } = findSourceFiles(files, sources, session.settings);
   const refusals = runsSources ? [] : refuseRunning(files, read);
   if (refusals.length > 0) return refuse(refusals);
+  const idle = runsSources ? { vars: [], inventory: [] } : nameIdlePlugins(files, config, play);
   const { result: reading, log } = await readSources(session, request, setup);
   if (reading === undefined || hasUnreadSource(files, log)) {
     const asImport = { ...request, json: undefined, force: false, renameVariables: false };
-    return refuse(failureDiagnostics(files, session, asImport, log));
+    const causes = hasUnreadSource(files, log) ? idle.inventory.map(asError) : [];
+    return refuse([...failureDiagnostics(files, session, asImport, log), ...causes]);
   }
   const messages = logDiagnostics(files, log, fileStart(files, sources[0] ?? '')).map(asWarning);
   if (hasErrors(messages)) return refuse(messages);
+  const ignored = skippedFiles(files, skipped, true);
+  if (reading.hosts.length === 0 && ignored.length > 0) return refuse(ignored.map(asError));
   const plugins = new Map(log.map(({ source, plugin }) => [source, plugin]));
   const used = await readUsedFiles(files, session, {
     reading,
@@ -162,15 +171,13 @@ async function converse(
     hasPassword: runsSources || request.vault.length > 0,
   });
   const doubts = [
-    ...(runsSources ? [] : nameVarsPlugins(files, config, play)),
+    ...idle.inventory,
+    ...idle.vars,
     ...[...findComplaints(files, log).map(asWarning), ...messages].filter(isAboutSkipping),
   ];
   return {
     value: { ...used, reading, play, doubts },
-    diagnostics: [
-      ...messages.filter((message) => !isAboutSkipping(message)),
-      ...skippedFiles(files, skipped, true),
-    ],
+    diagnostics: [...messages.filter((message) => !isAboutSkipping(message)), ...ignored],
   };
 }
 
@@ -180,7 +187,11 @@ function isAboutSkipping({ code }: Diagnostic): boolean {
 
 /** An import needs every part of a source, but Ansible goes on without it. */
 function asWarning(message: Diagnostic): Diagnostic {
-  return isAboutSkipping(message) ? { ...message, severity: 'warning' } : message;
+  return isAboutSkipping(message) ? { ...message, severity: 'warning', help: undefined } : message;
+}
+
+function asError(message: Diagnostic): Diagnostic {
+  return { ...message, severity: 'error' };
 }
 
 /** The answer names the original files, not their copies. */

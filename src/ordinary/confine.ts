@@ -2,7 +2,7 @@
  * Keeps Ansible from running anything that a repository holds. Ansible then sees neither the
  * project's `ansible.cfg` nor any `ANSIBLE_*` variable: only the settings listed here are passed on.
  */
-import { join } from 'node:path';
+import { basename, delimiter, isAbsolute, join, resolve } from 'node:path';
 import { expandPath } from '../ansible-config/expand-path.js';
 import type { AnsibleConfig } from '../ansible-config/read-config.js';
 import { settings } from '../ansible-config/settings.js';
@@ -30,6 +30,9 @@ const harmlessSettings = {
 /** Ansible's own plugins that only parse text. */
 const defaultParsers = ['host_list', 'yaml', 'ini', 'toml'];
 const parsers = new Set([...defaultParsers, 'advanced_host_list']);
+/** These only run for a script or a plugin's configuration file, and such sources are refused. */
+const runners = new Set(['script', 'auto', 'constructed', 'generator']);
+const searchPaths = ['PATH', 'PYTHONPATH', 'LD_LIBRARY_PATH'];
 const filesPlugin = 'host_group_vars';
 
 const help = 'if you trust this project, pass `--run-sources`';
@@ -50,15 +53,21 @@ export function describeSettings(config: AnsibleConfig, play: PlaySettings): Sys
 
 /** `emptyConfig` is an empty `.cfg` file, and `home` a private folder without plugins. */
 export function confineEnvironment(
-  { env }: System,
+  { env, cwd }: System,
   config: AnsibleConfig,
   { emptyConfig, home }: { readonly emptyConfig: string; readonly home: string },
 ): System['env'] {
-  const enabled = (config.get(settings.INVENTORY_ENABLED)?.value ?? defaultParsers)
-    .map(shortenName)
-    .filter((name) => parsers.has(name));
+  const enabled = listInventoryPlugins(config).filter((name) => parsers.has(name));
+  const withoutProject = (paths: string | undefined): string | undefined =>
+    paths
+      ?.split(delimiter)
+      .filter((path) => isAbsolute(path) && resolve(path) !== cwd)
+      .join(delimiter) || undefined;
   return {
     ...Object.fromEntries(Object.entries(env).filter(([name]) => !/^_?ANSIBLE_/.test(name))),
+    // An empty or relative item of a search path would find programs and modules in the project.
+    ...Object.fromEntries(searchPaths.map((name) => [name, withoutProject(env[name])])),
+    PYTHONSAFEPATH: '1',
     ANSIBLE_CONFIG: emptyConfig,
     ANSIBLE_HOME: home,
     ANSIBLE_INVENTORY_PLUGINS: home,
@@ -71,6 +80,10 @@ export function confineEnvironment(
 
 function shortenName(plugin: string): string {
   return plugin.replace(/^ansible\.(?:builtin|legacy)\./, '');
+}
+
+function listInventoryPlugins(config: AnsibleConfig): readonly string[] {
+  return config.get(settings.INVENTORY_ENABLED)?.value.map(shortenName) ?? defaultParsers;
 }
 
 export function readsVarsFiles(config: AnsibleConfig): boolean {
@@ -104,32 +117,45 @@ export function refuseRunning(system: System, paths: readonly string[]): readonl
   });
 }
 
-/** A warning for each vars plugin that Ansible would run. */
-export function nameVarsPlugins(
+/** A warning for each plugin that Ansible would load, although no source asks for it. */
+export function nameIdlePlugins(
   system: System,
   config: AnsibleConfig,
   play: PlaySettings,
-): readonly Diagnostic[] {
-  const configured = config.get({
-    type: 'pathspec',
-    env: ['ANSIBLE_VARS_PLUGINS'],
-    ini: ['defaults.vars_plugins'],
-  })?.value ?? [expandPath(system, system.cwd, '~/.ansible/plugins/vars')];
-  const beside = listParentFolders(play).map((folder) => join(folder, 'vars_plugins'));
-  const files = [...new Set([...configured, ...beside])].flatMap((folder) =>
-    (system.listFolder(folder) ?? [])
-      .filter((name) => /^[^_.].*\.py$/.test(name))
-      .map((name) => fileStart(system, join(folder, name)).source.name),
-  );
-  const enabled = listVarsPlugins(config).filter(
-    (name) => name !== filesPlugin && !files.some((file) => file.endsWith(`/${name}.py`)),
-  );
-  return [...files, ...enabled].map((name) =>
-    diagnostic(
-      'ansible/unread-vars-file',
-      nowhere,
-      `the vars plugin \`${name}\` was not run, and may override values`,
-      { help },
-    ),
-  );
+): Readonly<Record<'vars' | 'inventory', readonly Diagnostic[]>> {
+  const listFiles = (kind: 'vars' | 'inventory'): readonly string[] => {
+    const configured = config.get({
+      type: 'pathspec',
+      env: [`ANSIBLE_${kind.toUpperCase()}_PLUGINS`],
+      ini: [`defaults.${kind}_plugins`],
+    })?.value ?? [expandPath(system, system.cwd, `~/.ansible/plugins/${kind}`)];
+    const beside = listParentFolders(play).map((folder) => join(folder, `${kind}_plugins`));
+    return [...new Set([...configured, ...beside])].flatMap((folder) =>
+      (system.listFolder(folder) ?? [])
+        .filter((name) => /^[^_.].*\.py$/.test(name))
+        .map((name) => fileStart(system, join(folder, name)).source.name),
+    );
+  };
+  const warn = (kind: string, names: readonly string[]): readonly Diagnostic[] =>
+    names.map((name) => {
+      const message = `the ${kind} plugin \`${name}\` was not run, and may change values`;
+      return {
+        ...diagnostic('import/needs-running', nowhere, message, { help }),
+        severity: 'warning',
+      };
+    });
+  const varsFiles = listFiles('vars');
+  const varsNames = new Set([filesPlugin, ...varsFiles.map((file) => basename(file, '.py'))]);
+  const enabled = listInventoryPlugins(config);
+  const replacesParser = (file: string): boolean => parsers.has(basename(file, '.py'));
+  return {
+    vars: warn('vars', [
+      ...varsFiles,
+      ...listVarsPlugins(config).filter((name) => !varsNames.has(name)),
+    ]),
+    inventory: warn('inventory', [
+      ...listFiles('inventory').filter(replacesParser),
+      ...enabled.filter((name) => name !== '' && !parsers.has(name) && !runners.has(name)),
+    ]),
+  };
 }

@@ -64,6 +64,7 @@ export function lintOrdinary(resolved: ResolvedInventory): readonly Diagnostic[]
     ...[...defeats.values()].flatMap((defeat) => [...checkOrder(defeat), ...checkMap(defeat)]),
     ...[...idle].flatMap(([id, defeat]) => (effective.has(id) ? [] : [reportIdle(defeat)])),
     ...secrets,
+    ...(ordinary?.listUnusedFiles() ?? []),
     ...(ordinary?.listUnread(resolved) ?? []),
   ].map((finding) => ({ ...finding, secrets: hidden }));
 }

@@ -5,7 +5,7 @@
  */
 import { memo } from '../collections/memo.js';
 import { byCodePoint } from '../collections/order.js';
-import type { Outcome } from '../diagnostics/diagnostic.js';
+import type { Diagnostic, Outcome } from '../diagnostics/diagnostic.js';
 import { fileStart } from '../import/log-diagnostics.js';
 import { unusedVarsFiles } from '../import/unused-files.js';
 import { findVarsFiles } from '../import/vars-files.js';
@@ -60,16 +60,13 @@ export async function loadOrdinary(
   };
   const sound = answer !== undefined || first === undefined;
   const rest = { declarations: undefined, exports: [], sound, lacksLayer: () => false };
-  return {
-    value: { workspace, inventory, ...rest },
-    diagnostics: [...diagnostics, ...(answer ? findUnusedFiles(system, answer) : [])],
-  };
+  return { value: { workspace, inventory, ...rest }, diagnostics };
 }
 
 function findUnusedFiles(
   system: System,
   { reading, varsFolders }: AnsibleAnswer,
-): Outcome<unknown>['diagnostics'] {
+): readonly Diagnostic[] {
   const owners = {
     groups: new Map(reading.groups.map((group) => [group.name, group])),
     hosts: reading.hosts.map(([name]) => name),
@@ -144,6 +141,7 @@ function createReading(system: System, answer: AnsibleAnswer): OrdinaryReading {
     groups: reading.groups,
     addValues: (resolved) => ({ ...resolved, names, hosts: resolved.hosts.map(addValues) }),
     listLayers: (host) => readHost(host).layers,
+    listUnusedFiles: () => findUnusedFiles(system, answer),
     listUnread: ({ hosts }) => [
       ...doubts,
       ...listAllFiles(hosts).flatMap(({ unread }) => unread ?? []),

@@ -14,7 +14,7 @@ import type { ExportOrigin } from '../upstream/export-origins.js';
 import type { OwnExport } from '../upstream/own-exports.js';
 import type { UpstreamStates } from '../upstream/resolve-reference.js';
 import { exportOriginText, type OriginsAt } from '../query/explain/explain-text.js';
-import { pageServices, pageTags, settingsOf } from './page-definitions.js';
+import { collectGroupVars, pageServices, pageTags, settingsOf } from './page-definitions.js';
 import { pageExports, pageState, pageUpstreams, type AppliedState } from './page-exchange.js';
 import { pageCarriers } from './page-carriers.js';
 import { numbersOf, pageHosts } from './page-hosts.js';
@@ -61,7 +61,8 @@ export function pageData({
   );
   const { inventory } = resolved;
   const numbers = numbersOf(inventory);
-  const context = { ledger, documents, nameOf };
+  const groupVars = collectGroupVars(inventory);
+  const context = { ledger, documents, nameOf, groupVars };
   const { kinds, hosts } = pageHosts(resolved, ledger, numbers);
   const safeDiagnostics = redactForPage(diagnostics, documents);
   const errors = safeDiagnostics.filter((diagnostic) => diagnostic.severity === 'error');
@@ -73,7 +74,10 @@ export function pageData({
     carriers: errors.length === 0 ? pageCarriers(resolved) : [],
     tags: pageTags(inventory, numbers, context),
     services: pageServices(inventory, numbers, context),
-    everywhere: inventory.vars.flatMap((vars) => settingsOf(vars, ledger)),
+    ...('ordinary' in inventory && { isOrdinary: true }),
+    everywhere: [...inventory.vars, ...(groupVars.get('all') ?? [])].flatMap((vars) =>
+      settingsOf(vars, ledger),
+    ),
     secretSources: sources.map((source) => ({
       name: source.name,
       location: ledger.location(source),

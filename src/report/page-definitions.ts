@@ -1,4 +1,6 @@
 /** Tags and services as defined in the files, for the page: descriptions, settings, components and owned resources. */
+import { memo } from '../collections/memo.js';
+import type { AnyInventory } from '../resolve/ordinary.js';
 import { claimsOf } from '../model/claims.js';
 import { componentData, isSpecial, type Data } from '../model/component-data.js';
 import { dataToJson } from '../model/json.js';
@@ -26,12 +28,25 @@ export interface DefinitionContext {
   readonly documents: readonly Document[];
   /** The displayed name of a file. */
   readonly nameOf: (path: string) => string;
+  readonly groupVars: ReturnType<typeof collectGroupVars>;
+}
+
+/** What each group of an ordinary inventory sets, inline and in files. Empty for our format. */
+export function collectGroupVars({
+  hosts,
+  ordinary,
+}: AnyInventory): ReadonlyMap<string, ReadonlySet<MapNode>> {
+  const byGroup = new Map<string, Set<MapNode>>();
+  for (const host of hosts)
+    for (const { standing, vars } of ordinary?.listLayers(host.name) ?? [])
+      if (standing?.group) memo(byGroup, standing.group.name, () => new Set()).add(vars);
+  return byGroup;
 }
 
 export function pageTags(
   { tags }: Inventory,
   numbers: NameIndexes,
-  { ledger, documents }: DefinitionContext,
+  { ledger, documents, groupVars }: DefinitionContext,
 ): PageTag[] {
   const descriptions = descriptionsIn(documents, 'tags');
   return inOrder(tags.values(), numbers.tags).map((tag: Tag) => ({
@@ -41,7 +56,9 @@ export function pageTags(
     ...descriptionOf(descriptions, tag),
     includes: tag.includes.map((include) => include.name),
     services: tag.services.map((service) => [service.name, service.state]),
-    vars: settingsOf(tag.vars, ledger),
+    vars: [tag.vars, ...(groupVars.get(tag.name) ?? [])].flatMap((vars) =>
+      settingsOf(vars, ledger),
+    ),
   }));
 }
 

@@ -19,6 +19,8 @@ export interface OrdinaryReading {
   addValues(resolved: ResolvedInventory): ResolvedInventory;
   /** Lowest first. Together they produce Ansible's values. */
   listLayers(host: string): readonly Layer[];
+  /** Warns about the variables files that belong to no group or host. */
+  listUnusedFiles(): readonly Diagnostic[];
   /** Warns about what was not read, and may override the values of these hosts. */
   listUnread(resolved: ResolvedInventory): readonly Diagnostic[];
 }

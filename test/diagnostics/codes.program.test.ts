@@ -40,6 +40,7 @@ const covered = [
     'cli/format.test.ts',
     'report/page-data.program.test.ts',
     'cli/get.test.ts',
+    'ordinary/commands.ansible.test.ts',
     'refresh/refresh.program.test.ts',
     'refresh/terraform-records.program.test.ts',
     'refresh/real-sources.system.test.ts',

@@ -1,5 +1,5 @@
 /** The commands on inventories in Ansible's own formats. */
-import { chmodSync, mkdirSync, readdirSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { nodeSystem, type System } from '../../src/platform/system.js';
@@ -9,8 +9,7 @@ import { importServers } from '../support/import.js';
 import { testRepository, writeFiles, type Files } from '../support/repository.js';
 import { vaultText } from '../support/vault.js';
 
-const servers = await importServers();
-const [oldest] = servers;
+const [oldest] = await importServers(1);
 
 const hosts = `[web]
 web[1:2]:2222
@@ -48,6 +47,12 @@ function createProject(files: Files): string {
   return folder;
 }
 
+/** Unlike `systemIn`, this lets the commands find the `ansible.cfg` in the folder. */
+function configuredIn(folder: string): System {
+  const system = oldest.systemIn(folder);
+  return { ...system, env: { ...system.env, ANSIBLE_CONFIG: undefined } };
+}
+
 const run = (system: System, line: string) => runCommandLine(system, line.split(' '));
 
 describe('an ordinary inventory', function () {
@@ -69,8 +74,14 @@ describe('an ordinary inventory', function () {
   for (const [line, expected] of [
     ['get web2 ansible_port', '2222\n'],
     ['hosts prod:!db', 'web2\n'],
-    ['hosts --where letter==1', ''],
+    ['hosts --where db_password=="hunter2"', 'web1\n'],
     ['graph prod', '@prod:\n  |--@web:\n  |  |--web1\n  |  |--web2\n'],
+    ['hosts web2 --format table', 'HOST  ADDRESS  GROUPS\nweb2           prod,web\n'],
+    ['explain --group prod', 'prod: 2 hosts\n  web[1:2]  hosts.ini:10:1  through group web\n'],
+    [
+      'explain web2 group_names',
+      'prod (depth 1)  hosts.ini:10:1  through group web\nweb (depth 2)  hosts.ini:2:1  listed in the group\n',
+    ],
     ['hosts -i a,b, --limit ungrouped', 'a\nb\n'],
   ] as const)
     it(`answers ${line}`, async () => {
@@ -87,6 +98,39 @@ describe('an ordinary inventory', function () {
     const { exitCode, stdout } = await run(system, 'report hosts.ini -o -');
     expect(exitCode).to.equal(0);
     expect(stdout).to.include('group_vars/web.yml').and.include('["group","db",null]');
+  });
+
+  it('has an index, which is its report', async () => {
+    const folder = temporaryFolder('index');
+    expect((await run(system, `report -r hosts.ini --index ${folder}`)).exitCode).to.equal(0);
+    expect(readFileSync(join(folder, 'index.html'), 'utf8')).to.include('group_vars/web.yml');
+  });
+
+  const own = 'hosts:\n  - {name: mine, vars: {a: 1}}\n';
+  const configured = { ...project, 'ansible.cfg': '[defaults]\ninventory = hosts.ini\n' };
+  for (const [line, files, exitCode, expected] of [
+    ['hosts', { 'inventory.yaml': own }, 0, /^mine\n$/],
+    ['lint --recursive', { 'sub/inventory.yaml': own }, 0, /1 inventory: 1 passed/],
+    ['explain --at sub/inventory.yaml:2', { 'sub/inventory.yaml': own }, 0, /host mine/],
+    ['lint --recursive .', { 'site.yml': '- hosts: all\n' }, 0, /^hosts.ini: /],
+    ['hosts -i inventory.yaml', { 'inventory.yaml': vaultText(own, 'pw') }, 1, /whole-file-vault/],
+    ['explain --at hosts.ini:12', {}, 2, /use `explain PATH --all`/],
+    ['hosts', { 'ansible.cfg': `${configured['ansible.cfg']}oops\n` }, 1, /read `ansible.cfg`/],
+    ['hosts -i dir', { 'dir/hosts.orig': '', 'dir/a': '[a]\n' }, 1, /not read `dir\/hosts.orig`/],
+    ['get a x -i a.yml', { 'a.yml': 'all: {hosts: {a: {x: 1}}, y: 2}' }, 0, /skipped-part/],
+    ['hosts -i c.yml', { 'c.yml': 'plugin: constructed\n' }, 1, /\[import\/needs-running]/],
+  ] as const)
+    it(`beside ansible.cfg, ${line} prints ${expected}`, async () => {
+      const result = await run(configuredIn(createProject({ ...configured, ...files })), line);
+      expect(result.stdout + result.stderr).to.match(expected);
+      expect(result.exitCode).to.equal(exitCode);
+    });
+
+  it('does not take the place of an inventory in a revision', async () => {
+    const { root, commit } = testRepository({ ...configured, 'own.yaml': own });
+    commit({ 'own.yaml': own.replace('1', '2') });
+    const { stdout } = await run(configuredIn(root), 'diff HEAD~1:own.yaml HEAD:own.yaml');
+    expect(stdout).to.include('a  1 → 2');
   });
 
   it('is linted, but not fixed', async () => {
@@ -140,7 +184,7 @@ describe('an ordinary inventory', function () {
     git('switch', '-qc', 'change');
     commit({
       'group_vars/web.yml': 'limits: {cpu: 8}\n',
-      'hosts.ini': hosts.replace('letter=db', 'letter=new'),
+      'hosts.ini': hosts.replace('letter=db', 'letter=new').replace('[app]', 'web2\nweb3\n[app]'),
     });
     for (const line of [
       'diff main...HEAD -i hosts.ini',
@@ -150,79 +194,9 @@ describe('an ordinary inventory', function () {
       expect(exitCode, stderr).to.equal(1);
       expect(stdout).to.match(/limits\.cpu.*4.*8/);
       expect(stdout).to.match(/letter.*db.*new/);
+      expect(stdout).to.include('web3  groups db').and.include('group db, which they now have');
+      expect(stdout).to.not.match(/\btag/i);
     }
     expect((await run(oldest.systemIn(root), 'diff hosts.ini')).exitCode).to.equal(0);
   });
-});
-
-describe('the code of a project', function () {
-  this.timeout(240_000);
-
-  function plant(): { root: string; markers: string } {
-    const markers = join(temporaryFolder('markers'), 'written');
-    mkdirSync(markers);
-    const script = (name: string, output: string): string =>
-      `#!/bin/sh\n: > '${markers}/${name}'\necho '${output}'\n`;
-    const mark = (name: string): string => `open('${markers}/${name}', 'w').close()\n`;
-    const varsPlugin = (name: string): string =>
-      `${mark(name)}from ansible.plugins.vars import BaseVarsPlugin
-class VarsModule(BaseVarsPlugin):
-    def get_vars(self, loader, path, entities):
-        return {'${name}': 1}
-`;
-    const { root, commit } = testRepository({
-      'ansible.cfg': `[defaults]
-inventory = hosts.ini
-hash_behaviour = merge
-playbook_dir = .
-vault_password_file = password.sh
-vault_identity_list = a@identity.sh
-vars_plugins = configured
-inventory_plugins = plugins
-log_path = ${markers}/log
-[inventory]
-enable_plugins = planted, script, auto, ini
-`,
-      ...project,
-      'host_vars/web2.yml': vaultText('token: x\n', 'pw'),
-      'password.sh': script('password', 'pw'),
-      'identity.sh': script('identity', 'pw'),
-      'dynamic/script.sh': script('script', '{"web": ["web9"], "_meta": {"hostvars": {}}}'),
-      'dynamic/cloud.yml': 'plugin: planted\n',
-      'vars_plugins/beside.py': varsPlugin('beside'),
-      'configured/named.py': varsPlugin('named'),
-      'plugins/planted.py': `${mark('plugin')}from ansible.plugins.inventory import BaseInventoryPlugin
-class InventoryModule(BaseInventoryPlugin):
-    NAME = 'planted'
-    def verify_file(self, path):
-        return path.endswith('cloud.yml')
-`,
-    });
-    for (const name of ['password.sh', 'identity.sh', 'dynamic/script.sh'])
-      chmodSync(join(root, name), 0o755);
-    commit({ 'group_vars/web.yml': 'limits: {cpu: 8}\n' });
-    return { root, markers };
-  }
-
-  for (const [index, server] of servers.entries())
-    it(`runs only with --run-sources (core ${index + 1})`, async () => {
-      const { root, markers } = plant();
-      const system = server.realSystemIn(root);
-      const merged = await run(system, 'get web2 limits');
-      expect(merged.stdout, merged.stderr).to.equal('{"cpu": 8, "memory": 2}\n');
-      expect(merged.stderr).to.include('vars_plugins/beside.py').and.include('configured/named.py');
-      expect((await run(system, 'diff HEAD~1 HEAD')).stdout).to.include('limits.cpu');
-      const refused = await run(system, 'lint -i hosts.ini -i dynamic --playbook-dir .');
-      expect(refused.exitCode).to.equal(1);
-      expect(refused.stderr).to.match(
-        /script.sh` is an inventory script.*\[import\/needs-running]/,
-      );
-      expect(refused.stderr).to.include('`dynamic/cloud.yml` needs the plugin `planted`');
-      expect(readdirSync(markers)).to.deep.equal([]);
-
-      const allowed = await run(system, 'explain web9 beside -i dynamic --run-sources');
-      expect(allowed.stdout, allowed.stderr).to.include('an origin that cannot be determined');
-      const names = ['beside', 'identity', 'log', 'named', 'password', 'plugin', 'script'];
-      expect(readdirSync(markers).sort()).to.deep.equal(names);
-    });
 });

@@ -13,6 +13,8 @@ import { explainLeaves } from '../../src/query/explain/explain.js';
 import { layersOf } from '../../src/query/explain/layers.js';
 import type { ResolvedHost, ResolvedInventory } from '../../src/resolve/resolve.js';
 import { textAt } from '../../src/source/source.js';
+import type { Node } from '../../src/syntax/node.js';
+import { temporaryFolder } from './ansible.js';
 import { fixtureFolder } from './golden.js';
 
 const groups = ['all', 'a', 'B', 'g10', 'g9', 'z'];
@@ -21,7 +23,7 @@ const variables = fc.subarray(['p', 'q', 'r', 'm'], { maxLength: 3 });
 const group = (name: string, index: number) =>
   fc.record({
     name: fc.constant(name),
-    children: fc.subarray(groups.slice(index + 1), { maxLength: 2 }),
+    children: fc.subarray(groups.slice(index + 1), { maxLength: Math.min(2, 5 - index) }),
     members: fc.uniqueArray(fc.tuple(fc.constantFrom(...hosts, 'h[1:2]'), variables), {
       maxLength: 2,
       selector: ([host]) => host,
@@ -100,15 +102,20 @@ export function listImportFixtures(): (readonly [name: string, args: string[]])[
   });
 }
 
+const outputFolder = temporaryFolder('output');
+
 type Values = Record<string, Record<string, unknown> | undefined>;
 
 /** Undefined if Ansible fails, or cannot parse a source. */
 async function listValues(system: System, args: readonly string[]): Promise<Values | undefined> {
   const { cwd, env } = system;
-  const run = await system.run('ansible-inventory', ['--list', ...args], { cwd, env });
+  // On standard output, the newest core masks the values of encrypted files.
+  const path = join(outputFolder, 'list.json');
+  const words = ['--list', `--output=${path}`, ...args];
+  const run = await system.run('ansible-inventory', words, { cwd, env });
   if (!('stdout' in run) || run.exitCode !== 0 || run.stderr.includes('Unable to parse'))
     return undefined;
-  return (parseValue(run.stdout) as { _meta: { hostvars: Values } })._meta.hostvars;
+  return (parseValue(readFileSync(path, 'utf8')) as { _meta: { hostvars: Values } })._meta.hostvars;
 }
 
 function parseValue(json: string): unknown {
@@ -125,7 +132,7 @@ export interface Tally {
   edits: number;
 }
 
-/** Changes the files in the system's working directory. Sources that Ansible rejects add nothing to the tally. */
+/** Changes the files in the system's working directory. */
 export async function compareWithAnsible(
   system: System,
   args: readonly string[],
@@ -134,14 +141,13 @@ export async function compareWithAnsible(
 ): Promise<void> {
   const after = (flag: string): string[] => args.filter((_, index) => args[index - 1] === flag);
   const expected = await listValues(system, args);
-  if (expected === undefined) return;
   const detected = findOrdinarySources(system, {
     files: after('-i'),
     scriptPath: '',
     isRecursive: false,
   });
   if (detected === undefined) {
-    expect(expected, 'the sources are recognized if they have values').to.deep.equal({});
+    expect(expected ?? {}, 'the sources are recognized if they have values').to.deep.equal({});
     return;
   }
   const vault = ['--vault-id', '--vault-password-file'].flatMap((flag) =>
@@ -149,6 +155,10 @@ export async function compareWithAnsible(
   );
   const request = { ...detected, vault, playbookDir: after('--playbook-dir')[0], runsSources };
   const { resolved, valid, diagnostics } = resolveOrdinary(await loadOrdinary(system, request));
+  if (expected === undefined) {
+    expect(resolved.hosts, 'Ansible rejects the sources').to.deep.equal([]);
+    return;
+  }
   expect(valid, diagnostics.map(({ message }) => message).join('\n')).to.equal(true);
   const style = { unit: '', redact: false, markTemplates: false };
   expect(resolved.hosts.map(({ host }) => host.name)).to.include.members(Object.keys(expected));
@@ -184,17 +194,17 @@ async function editWinners(
   if (winners.length === 0) return 0;
   const places = new Map(winners.map(({ node }) => [`${node.source.path} ${node.start}`, node]));
   const edited = new Map<string, string>();
-  for (const { source: file, start, end } of [...places.values()].sort(
-    (a, b) => b.start - a.start,
-  )) {
+  const invent = ({ kind, start }: Node) => (kind === 'string' ? `new${start}` : 9_000_000 + start);
+  for (const node of [...places.values()].sort((a, b) => b.start - a.start)) {
+    const { source: file, start, end } = node;
     const text = edited.get(file.path) ?? file.text;
-    edited.set(file.path, `${text.slice(0, start)}${9_000_000 + start}${text.slice(end)}`);
+    edited.set(file.path, `${text.slice(0, start)}${invent(node)}${text.slice(end)}`);
   }
   for (const [path, text] of edited) writeFileSync(path, text);
   const values = (await listValues(system, args))?.[host.host.name];
   for (const { keys, node } of winners) {
     const actual = keys.reduce<unknown>((map, key) => (map as Values | undefined)?.[key], values);
-    expect(actual, `${host.host.name} ${keys.join('.')}`).to.equal(9_000_000 + node.start);
+    expect(actual, `${host.host.name} ${keys.join('.')}`).to.equal(invent(node));
     writeFileSync(node.source.path, node.source.text);
   }
   return winners.length;

@@ -26,7 +26,7 @@ export function HostList({
       labelOf={(host) => [model.hostName(host), ...tagNames(host)].join(' ')}
       query={query}
       setQuery={setQuery}
-      label="Filter by name or tag"
+      label={model.say('Filter by name or tag')}
       noun="host"
     >
       {(matches) => (

@@ -66,6 +66,7 @@ export function openModel(data: PageData) {
       .sort((a, b) => a - b);
   return {
     data,
+    say: (words: string): string => adaptWords(data, words),
     text,
     location,
     leaf,
@@ -101,6 +102,14 @@ export function openModel(data: PageData) {
         text: text(value),
       })),
   };
+}
+
+/** Puts the page's own words about tags into Ansible's terms, for an ordinary inventory. */
+function adaptWords({ isOrdinary }: PageData, words: string): string {
+  const terms = { tag: 'group', Tag: 'Group', order: 'depth', Order: 'Depth' };
+  return isOrdinary
+    ? words.replace(/\b(?:[Tt]ag|[Oo]rder)/g, (word) => terms[word as keyof typeof terms])
+    : words;
 }
 
 /** Returns functions that look up strings, locations and leaves by index. */

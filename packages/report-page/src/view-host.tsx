@@ -51,7 +51,7 @@ function SimilarHosts({
   return (
     <a href={linkTo('kind', ...names)}>
       {counted(otherCount, 'other host')} with{' '}
-      {names.length === 0 ? 'no tags either' : 'the same tags'}
+      {model.say(names.length === 0 ? 'no tags either' : 'the same tags')}
     </a>
   );
 }
@@ -65,9 +65,12 @@ function HostTags({
 }): JSX.Element {
   const { tags } = model.data;
   return (
-    <Section title="Tags" note="with their order, lowest precedence first">
+    <Section
+      title={model.say('Tags')}
+      note={model.say('with their order, lowest precedence first')}
+    >
       {kind === undefined || kind.tags.length === 0 ? (
-        <Empty>This host has no tags.</Empty>
+        <Empty>{model.say('This host has no tags.')}</Empty>
       ) : (
         <ul class="chips">
           {kind.tags.map((tag) => (

@@ -35,7 +35,7 @@ export function KindView({ model, route }: ViewProps): JSX.Element {
     <>
       <h1 tabIndex={-1}>
         {route.names.length === 0 ? (
-          'Hosts without tags'
+          model.say('Hosts without tags')
         ) : (
           <>
             <span class="of">Hosts that list</span> {route.names.join(', ')}

@@ -18,7 +18,7 @@ export function Overview({ model }: ViewProps): JSX.Element {
       <Health model={model} />
       <ul class="tiles" aria-label="Contents">
         <Tile link={linkTo('hosts')} count={data.hosts.length} noun="host" />
-        <Tile link={linkTo('tags')} count={data.tags.length} noun="tag" />
+        <Tile link={linkTo('tags')} count={data.tags.length} noun={model.say('tag')} />
         <Tile link={linkTo('variables')} count={model.paths().variables.length} noun="variable" />
         <Tile link={linkTo('services')} count={data.services.length} noun="service" />
         {data.upstreams.length > 0 && (
@@ -125,9 +125,9 @@ function Tags({ model }: Pick<ViewProps, 'model'>): JSX.Element {
     [data],
   );
   return (
-    <Section title="Tags" note="by number of hosts">
-      {rows.length === 0 && <Empty>There are no tags.</Empty>}
-      <Shares of="Tag">
+    <Section title={model.say('Tags')} note="by number of hosts">
+      {rows.length === 0 && <Empty>{model.say('There are no tags.')}</Empty>}
+      <Shares of={model.say('Tag')}>
         {rows.slice(0, maxRows).map(({ tag, hosts }) => (
           <tr key={tag.name}>
             <th scope="row">
@@ -140,12 +140,14 @@ function Tags({ model }: Pick<ViewProps, 'model'>): JSX.Element {
       </Shares>
       {rows.length > maxRows && (
         <p>
-          <a href={linkTo('tags')}>All {rows.length} tags</a>
+          <a href={linkTo('tags')}>
+            All {rows.length} {model.say('tags')}
+          </a>
         </p>
       )}
       {untagged > 0 && (
         <p class="note">
-          {counted(untagged, 'host')} {untagged === 1 ? 'has' : 'have'} no tags.
+          {counted(untagged, 'host')} {untagged === 1 ? 'has' : 'have'} {model.say('no tags.')}
         </p>
       )}
     </Section>
@@ -193,7 +195,7 @@ function Kinds({ model }: Pick<ViewProps, 'model'>): JSX.Element | null {
     return (
       <Section title="Kinds of hosts">
         <p class="note">
-          Almost every host has its own combination of tags: there are{' '}
+          Almost every host has its own combination of {model.say('tags')}: there are{' '}
           {counted(rows.length, 'combination')}.
         </p>
       </Section>
@@ -202,8 +204,11 @@ function Kinds({ model }: Pick<ViewProps, 'model'>): JSX.Element | null {
   const topRows = rows.slice(0, maxRows);
   const rest = rows.slice(maxRows).reduce((sum, row) => sum + row.hosts.length, 0);
   return (
-    <Section title="Kinds of hosts" note={`${counted(rows.length, 'combination')} of tags`}>
-      <Shares of="Tags">
+    <Section
+      title="Kinds of hosts"
+      note={model.say(`${counted(rows.length, 'combination')} of tags`)}
+    >
+      <Shares of={model.say('Tags')}>
         {topRows.map(({ index, kind, hosts }) => (
           <KindRow key={index} model={model} kind={kind} hosts={hosts} />
         ))}
@@ -233,7 +238,7 @@ function KindRow({
     <tr>
       <th scope="row" class="chips">
         {names.length === 0 ? (
-          <span class="note">no tags</span>
+          <span class="note">{model.say('no tags')}</span>
         ) : (
           names.map((name) => <TagChip key={name} name={name} />)
         )}

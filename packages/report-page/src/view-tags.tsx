@@ -21,21 +21,25 @@ export function Tags({ model, route }: ViewProps): JSX.Element {
   );
   return (
     <>
-      <h1 tabIndex={-1}>Tags</h1>
-      <p class="facts">By order: a tag wins over the tags above it.</p>
+      <h1 tabIndex={-1}>{model.say('Tags')}</h1>
+      <p class="facts">
+        {model.data.isOrdinary
+          ? 'By depth below all.'
+          : 'By order: a tag wins over the tags above it.'}
+      </p>
       <Filter
         items={rows}
         labelOf={({ tag }) => `${tag.name} ${tag.description ?? ''}`}
         {...queryProps(route)}
         label="Filter by name"
-        noun="tag"
+        noun={model.say('tag')}
       >
         {(matches) => (
           <List
             items={matches}
-            label="Tags"
+            label={model.say('Tags')}
             height={37}
-            empty={rows.length === 0 ? 'There are no tags.' : 'No tag matches.'}
+            empty={model.say(rows.length === 0 ? 'There are no tags.' : 'No tag matches.')}
             row={({ tag, hosts }, tabIndex) => (
               <a class="row link tag" href={linkTo('tag', tag.name)} data-row tabIndex={tabIndex}>
                 <span class="count">{tag.order}</span>
@@ -50,7 +54,7 @@ export function Tags({ model, route }: ViewProps): JSX.Element {
         )}
       </Filter>
       {model.data.everywhere.length > 0 && (
-        <Section title="Values of every host" note="overridden by the values of tags">
+        <Section title="Values of every host" note={model.say('overridden by the values of tags')}>
           <List
             items={model.settings(model.data.everywhere)}
             label="Values of every host"
@@ -80,22 +84,22 @@ export function TagView({ model, route }: ViewProps): JSX.Element {
     () => (number === undefined ? [] : model.hostsOfTag(number)),
     [model, number],
   );
-  if (tag === undefined) return <Missing name={name} noun="tag" list="tags" />;
+  if (tag === undefined) return <Missing name={name} noun={model.say('tag')} list="tags" />;
   return (
     <>
       <h1 tabIndex={-1}>
-        <span class="of">Tag</span> {name}
+        <span class="of">{model.say('Tag')}</span> {name}
       </h1>
       <p class="facts">
-        Order {tag.order} <span class="place">{model.location(tag.location)}</span>
+        {model.say('Order')} {tag.order} <span class="place">{model.location(tag.location)}</span>
       </p>
       {tag.description !== undefined && <p>{tag.description}</p>}
-      <Includes tags={model.data.tags} tag={tag} />
+      <Includes data={model.data} tag={tag} />
       {tag.services.length > 0 && <AssignedServices services={tag.services} />}
       <TagValues model={model} tag={tag} hosts={hosts.length} />
       <Section title="Hosts" note={counted(hosts.length, 'host')}>
         {hosts.length === 0 ? (
-          <Empty>No host has this tag.</Empty>
+          <Empty>{model.say('No host has this tag.')}</Empty>
         ) : (
           <HostList model={model} hosts={hosts} {...queryProps(route)} />
         )}
@@ -106,18 +110,22 @@ export function TagView({ model, route }: ViewProps): JSX.Element {
 
 /** Shows the tags that a tag includes, and the tags that include it. */
 function Includes({
-  tags,
+  data: { tags, isOrdinary },
   tag: { name, includes },
 }: {
-  readonly tags: readonly PageTag[];
+  readonly data: Model['data'];
   readonly tag: PageTag;
 }): JSX.Element | null {
   const includedBy = tags.filter((tag) => tag.includes.includes(name)).map((tag) => tag.name);
   if (includes.length === 0 && includedBy.length === 0) return null;
   return (
     <dl class="pairs">
-      {includes.length > 0 && <TagPair title="Includes" names={includes} />}
-      {includedBy.length > 0 && <TagPair title="Included by" names={includedBy} />}
+      {includes.length > 0 && (
+        <TagPair title={isOrdinary ? 'Parents' : 'Includes'} names={includes} />
+      )}
+      {includedBy.length > 0 && (
+        <TagPair title={isOrdinary ? 'Children' : 'Included by'} names={includedBy} />
+      )}
     </dl>
   );
 }
@@ -166,12 +174,12 @@ function TagValues({
   readonly hosts: number;
 }): JSX.Element {
   return (
-    <Section title="Values" note="set by this tag">
+    <Section title="Values" note={model.say('set by this tag')}>
       <List
         items={model.settings(vars)}
         label={`Values of ${name}`}
         height={37}
-        empty="This tag sets no variables."
+        empty={model.say('This tag sets no variables.')}
         row={(setting, tabIndex) => (
           <SettingRow
             model={model}
@@ -204,15 +212,16 @@ function SettingRow({ model, setting, tag, hosts, tabIndex }: SettingProps): JSX
         .reduce(
           (sum, { leaf, hosts: outcomeHosts }) =>
             sum +
-            ([...leaf.winners, ...(leaf.remover === undefined ? [] : [leaf.remover])].some(
-              (part) =>
-                part.kind === (tag === undefined ? 'inventory' : 'tag') && part.name === tag,
+            ([...leaf.winners, ...(leaf.remover === undefined ? [] : [leaf.remover])].some((part) =>
+              model.data.isOrdinary
+                ? part.location === setting.location
+                : part.kind === (tag === undefined ? 'inventory' : 'tag') && part.name === tag,
             )
               ? outcomeHosts.length
               : 0),
           0,
         ),
-    [model, setting.path, tag],
+    [model, setting.path, setting.location, tag],
   );
   return (
     <a class="row link" href={linkTo('variable', setting.path)} data-row tabIndex={tabIndex}>

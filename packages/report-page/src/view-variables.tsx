@@ -181,7 +181,7 @@ function Outcomes({ model, path, outcomes, query, setQuery }: OutcomesProps): JS
       }
       query={query}
       setQuery={setQuery}
-      label="Filter by value, tag or host"
+      label={model.say('Filter by value, tag or host')}
       noun="value"
     >
       {(matches) => (

@@ -106,8 +106,6 @@ export const explainCommand = defineCommand({
       if (path !== undefined) throw new Misuse('a code cannot be combined with PATH');
       return runExplainCode(host, json);
     }
-    if (position !== undefined && context.ordinary !== undefined)
-      throw new Misuse("--at requires an inventory in inventory-script's format; use PATH --all");
     const request = { ...context, json, play };
     return position === undefined
       ? runExplain(context.system, { ...request, host, path })
@@ -157,8 +155,9 @@ async function runExplain(system: System, request: ExplainRequest): Promise<Comm
     );
     if (!isKnown || resolvedHost === undefined) return failure(system, faults, request.colour);
     const layers = layersOf(resolvedHost, resolved.inventory);
+    const asked = request.ordinary && path === 'group_names' ? 'tags' : path;
     const kind = membershipKinds.find(
-      (kind) => kind === path && !spelledKeys(layers, []).includes(kind),
+      (kind) => kind === asked && !spelledKeys(layers, []).includes(path ?? ''),
     );
     const keys = path === undefined ? [] : keysOf(layers, path);
     const leaves = keys === undefined ? [] : explainLeaves(layers, keys);

@@ -296,7 +296,7 @@ function limitPatterns(
 
 function render(
   { resolved, read, resolveAll, hosts }: FilteredHosts,
-  { format }: HostsRequest,
+  { format, ordinary }: HostsRequest,
   { columns, port, variables, output }: HostsOptions,
 ): HostList {
   if (format === 'names')
@@ -315,7 +315,7 @@ function render(
     read,
     resolveAll,
     hosts,
-    columns,
+    columns: ordinary && columns.length === 0 ? ['host', 'address', 'groups'] : columns,
     port: port === undefined ? undefined : Number(port),
     variables,
     width: output === undefined ? terminalWidth('stdout') : undefined,

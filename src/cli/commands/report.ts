@@ -27,6 +27,7 @@ import { notWritten, writeText } from '../files/write-output.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { flags, selected, selection } from '../flags.js';
 import { everything, type Selection } from '../../resolve/select.js';
+import type { AnyInventory } from '../../resolve/ordinary.js';
 import { pathAndParents } from '../../source/path-and-parents.js';
 import { chooseInventories } from '../several/choose-inventories.js';
 import type { Scope } from '../../discover/scope.js';
@@ -68,7 +69,10 @@ export const reportCommand = defineCommand({
   prints: [{ flag: 'output', is: '-', kind: 'verbatim' }],
   run(given, options) {
     const { index, output, force, host, tag, service } = options;
-    const context = index === undefined ? detectOrdinary(given, options) : given;
+    const context = detectOrdinary(given, {
+      ...options,
+      recursive: options.recursive || (index !== undefined && given.files.length === 0),
+    });
     const play = readPlayFlags(context.system, options);
     if (index === undefined) {
       if (context.ordinary === undefined && scopeOf(context, options) !== undefined)
@@ -82,6 +86,13 @@ export const reportCommand = defineCommand({
     if (output !== undefined || [...host, ...tag, ...service].length > 0)
       throw new Misuse('--index cannot be combined with --output, --host, --tag or --service');
     if (index === '' || index === '-') throw new Misuse('--index requires the name of a folder');
+    if (context.ordinary !== undefined) {
+      const page = join(index, 'index.html');
+      const fault = context.system.makeFolder(resolve(context.system.cwd, index));
+      return fault === undefined
+        ? runReport(context.system, { ...context, ...everything }, { output: page, force, play })
+        : failure(context.system, [notWritten(context.system, page, fault.detail)], context.colour);
+    }
     const { files } = context;
     const scope =
       files.length === 0
@@ -288,10 +299,13 @@ async function readApplied(
 }
 
 function summary({ resolved, loaded, diagnostics }: Resolution): string {
-  const { tags, services } = loaded.inventory;
+  const { tags, services, ordinary }: AnyInventory = loaded.inventory;
+  const members = ordinary
+    ? counted(tags.size, 'group')
+    : `${counted(tags.size, 'tag')}, ${counted(services.size, 'service')}`;
   const errors = diagnostics.filter((diagnostic) => diagnostic.severity === 'error').length;
   const counts = `${counted(errors, 'error')}, ${counted(diagnostics.length - errors, 'warning')}`;
-  return `${counted(resolved.hosts.length, 'host')}, ${counted(tags.size, 'tag')}, ${counted(services.size, 'service')} (${counts})`;
+  return `${counted(resolved.hosts.length, 'host')}, ${members} (${counts})`;
 }
 
 /** Whether the output file exists, and if so, whether it can be replaced. */

@@ -5,6 +5,7 @@
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { settings } from '../../ansible-config/settings.js';
 import { hasErrors } from '../../diagnostics/diagnostic.js';
+import { revisionOf } from '../../diff/operands.js';
 import type { PairOptions } from '../../diff/pair-inventories.js';
 import type { LoadedSide, SideOrigin } from '../../diff/side.js';
 import { readConfig } from '../../ordinary/ask-ansible.js';
@@ -37,11 +38,12 @@ export function findOrdinarySides(
       word !== '' && !(git && index === 0) && system.kindOf(resolve(system.cwd, word)),
   );
   const revisions = operands.filter((word) => !paths.includes(word));
-  const files = [...context.files, ...paths];
+  const inRevisions = revisions.flatMap((word) => revisionOf(word).path ?? []);
+  const files = [...context.files, ...paths, ...inRevisions];
   const { ordinary } = detectOrdinary({ ...context, files }, flags);
   if (ordinary === undefined || revisions.length > 2) return undefined;
   const areTwoPaths = paths.length === 2 && operands.length + context.files.length === 2;
-  const namesEachSide = areTwoPaths || revisions.some((word) => /^[^{]+:/.test(word));
+  const namesEachSide = areTwoPaths || inRevisions.length > 0;
   const load = async (origin: SideOrigin): Promise<LoadedSide> => {
     const { tree, target } = origin;
     const configured = ordinary.areConfigured

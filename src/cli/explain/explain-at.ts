@@ -48,7 +48,12 @@ export async function runExplainAt(
   const path = resolve(system.cwd, position.file);
   const isInventory =
     request.file === undefined && (inventoryNames as readonly string[]).includes(basename(path));
-  const named = isInventory ? { ...request, file: position.file } : request;
+  const { ordinary, ...own } = request;
+  if (ordinary !== undefined && !isInventory)
+    throw new Misuse(
+      "--at requires inventory-script's format; use `explain PATH --all` to see which hosts get a value",
+    );
+  const named = isInventory ? { ...own, file: position.file } : own;
   return await withLoadedInventory(system, named, async ({ value: loaded, diagnostics }) => {
     const { value: listed, diagnostics: conflicts } = resolveHosts(loaded, everything);
     const { value: resolved, diagnostics: unread } = await viewSelection(

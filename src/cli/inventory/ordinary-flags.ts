@@ -1,6 +1,5 @@
 /** Lets a command accept an inventory in Ansible's own formats. */
 import { findOrdinarySources } from '../../discover/ordinary-sources.js';
-import type { OrdinaryRequest } from '../../ordinary/ask-ansible.js';
 import type { Context } from '../arguments/context.js';
 import type { Flags } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
@@ -27,28 +26,26 @@ export interface OrdinaryFlagValues {
 /** Sets `ordinary` if the inventory is one. Only a command with `--recursive` takes several of ours. */
 export function detectOrdinary(context: Context, options: OrdinaryFlagValues): Context {
   const { system, files, canRecurse } = context;
+  const vault = listVaultOptions(options);
   const detected = findOrdinarySources(system, {
     ...context,
     isRecursive: options.recursive === true,
+    hasPassword: vault.length > 0 || options['run-sources'],
   });
-  if (detected !== undefined)
-    return { ...context, ordinary: { ...detected, ...readOrdinaryFlags(context, options) } };
+  if (detected !== undefined) {
+    const { playbookDir } = readPlayFlags(system, options);
+    const runsSources = options['run-sources'];
+    return { ...context, ordinary: { ...detected, playbookDir, runsSources, vault } };
+  }
   if (files.length > 1 && !canRecurse)
     throw new Misuse(`expected one inventory, got ${files.join(' and ')}`);
   return context;
 }
 
-function readOrdinaryFlags(
-  { system }: Context,
-  options: OrdinaryFlagValues,
-): Omit<OrdinaryRequest, 'sources'> {
-  return {
-    playbookDir: readPlayFlags(system, options).playbookDir,
-    runsSources: options['run-sources'],
-    vault: [
-      ...options['vault-id'].map((id) => `--vault-id=${id}`),
-      ...options['vault-password-file'].map((file) => `--vault-password-file=${file}`),
-      ...(options['ask-vault-pass'] ? ['--ask-vault-pass'] : []),
-    ],
-  };
+function listVaultOptions(options: OrdinaryFlagValues): readonly string[] {
+  return [
+    ...options['vault-id'].map((id) => `--vault-id=${id}`),
+    ...options['vault-password-file'].map((file) => `--vault-password-file=${file}`),
+    ...(options['ask-vault-pass'] ? ['--ask-vault-pass'] : []),
+  ];
 }

@@ -31,7 +31,12 @@ export function diagnosticsText(
   });
 }
 
-const missingValueCodes = new Set(['upstream/no-state', 'ansible/unread-vars-file']);
+const missingValueCodes = new Set([
+  'upstream/no-state',
+  'ansible/unread-vars-file',
+  'import/needs-running',
+  'import/skipped-part',
+]);
 
 /** The warnings about unapplied upstreams and unread files, for commands that print values. */
 export function notAppliedText(

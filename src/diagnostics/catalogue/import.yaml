@@ -2,7 +2,7 @@
 
 import/no-ansible:
   cause: >-
-    Ansible's programs cannot be started. The import needs them to read the sources exactly as Ansible does.
+    Ansible's programs cannot be started. They are needed to read an inventory in Ansible's own formats.
   situation: >-
     Ansible is installed in a Python environment that is not active.
   fix: >-
@@ -26,7 +26,7 @@ import/ansible-failed:
 
 import/skipped-part:
   cause: >-
-    Ansible skips a part of a source that it cannot use. The import would lose that part, so it stops.
+    Ansible skips a part of a source that it cannot use. `import` would lose that part, so it stops; other commands warn.
   example:
     hosts.yml: |
       web:
@@ -52,13 +52,13 @@ import/skipped-file:
       web2
   command: import -i sources
   fix: >-
-    Rename the file, or pass it with an additional `-i`. If it is not a part of the inventory, move it elsewhere or pass
-    `--force`.
+    Rename the file, or pass it with an additional `-i`. If it is not a part of the inventory, move it elsewhere, or pass
+    `--force` to `import`.
 
 import/needs-running:
   cause: >-
     A source is an inventory script or the configuration of a plugin. Commands that read an ordinary Ansible inventory
-    run nothing from the project by default.
+    run nothing from the project by default. Other plugins that Ansible would load get a warning.
   example:
     groups.yml: |
       plugin: constructed
@@ -68,8 +68,8 @@ import/needs-running:
 
 import/encrypted-file:
   cause: >-
-    A file is encrypted as a whole with Ansible Vault. Either its password is missing, or it has values that inline vault text
-    cannot hold: numbers, booleans, null and templates.
+    A file is encrypted as a whole with Ansible Vault. Either its password is missing, or `import` finds values that inline
+    vault text cannot hold: numbers, booleans, null and templates.
   situation: >-
     The encrypted file `group_vars/web.yml` sets `pin: 1234`.
   fix: >-
@@ -159,14 +159,15 @@ import/not-written:
 import/alphabetical-order:
   cause: >-
     Two groups set the same variable, and only the alphabetical order of their names decides which value a host gets.
-    Renaming a group could change that value. The import keeps the current value.
+    Renaming a group could change that value. `import` keeps the current value.
   example:
     hosts.yml: |
       backup: {hosts: {web1: }, vars: {port: 8001}}
       web: {hosts: {web1: }, vars: {port: 8080}}
   command: import -i hosts.yml
   fix: >-
-    Check that the right value wins. In the result, the `order` of the tags decides, and you can change it there.
+    Check that the right value wins, and set `ansible_group_priority` on its group in the inventory file. After an import,
+    the `order` of the tags decides.
 
 import/unrelated-depth:
   cause: >-
@@ -200,8 +201,8 @@ import/file-over-inline:
 
 import/unused-value:
   cause: >-
-    A value in the sources is omitted because no host ends up using it. This happens when a later definition for the
-    same group or host replaces it, when keeping it would change a host's variables, or when you pass `--drop-losing`.
+    No host ends up with a value, because others override it everywhere. `import` omits such a value if a later definition
+    for the same group or host replaces it, if keeping it would change a host's variables, or with `--drop-losing`.
   example:
     hosts.yml: |
       web:
@@ -222,8 +223,8 @@ import/host-variable:
 
 import/replaced-map:
   cause: >-
-    A map replaces the map of a lower-precedence group, as Ansible does by default. inventory-script merges maps, so the
-    result marks it with `!replace`.
+    A map replaces the map of a lower-precedence group, as Ansible does by default, so keys of the lower map are lost.
+    inventory-script merges maps, so `import` marks it with `!replace`.
   example:
     hosts.yml: |
       all:
@@ -233,12 +234,12 @@ import/replaced-map:
           db: {hosts: {db1: }}
   command: import -i hosts.yml
   fix: >-
-    No action is needed if the replacement is intended. To merge the maps, remove `!replace` from the result.
+    No action is needed if the replacement is intended. Otherwise repeat the lost keys, or remove `!replace` after an import.
 
 import/unused-vars-file:
   cause: >-
-    A variables file has no effect: there is no group or host with that name, or Ansible ignores its extension. The file
-    of an unknown group is kept for `group_by` and `add_host`, and reported only if the name looks misspelt.
+    A variables file has no effect: there is no group or host with that name, or Ansible ignores its extension. `import`
+    keeps the file of an unknown group for `group_by` and `add_host`, and reports it only if the name looks misspelt.
   example:
     hosts: |
       [webservers]
@@ -285,7 +286,7 @@ import/ansible-warning:
         hosts: {web1: {tags: x}}
   command: import -i hosts.yml
   fix: >-
-    Correct the sources as the warning says. The import itself is not affected.
+    Correct the sources as the warning says.
 
 import/no-hostvars:
   cause: >-

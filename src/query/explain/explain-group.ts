@@ -11,7 +11,7 @@ import { groupedBy } from '../../collections/grouped-by.js';
 import { formatLocation, positionAt } from '../../source/position.js';
 import type { Span } from '../../source/source.js';
 import { escapeControls } from '../../text/terminal.js';
-import { describeAssigner, membershipsOf } from './membership.js';
+import { describeAssigner, describeListing, membershipsOf } from './membership.js';
 
 /** Why a host is in a group, and where that is written. */
 interface GroupReason {
@@ -62,6 +62,7 @@ function reasonOf(host: ResolvedHost, inventory: Inventory, group: string): Grou
     );
   if (membership !== undefined) {
     const { name, state, through, isDefault, span } = membership;
+    if ('ordinary' in inventory) return { text: describeListing(through), span };
     const subject = state === undefined ? `tag ${name}` : `service ${name} (${state})`;
     return { text: `${subject} from ${describeAssigner(through, isDefault)}`, span };
   }

@@ -44,11 +44,12 @@ export function membershipText(
   inventory: Inventory,
 ): string {
   const memberships = membershipsOf(kind, resolved, inventory);
-  if (memberships.length === 0) return `no ${kind}\n`;
+  const isOrdinary = 'ordinary' in inventory;
+  if (memberships.length === 0) return `no ${isOrdinary && kind === 'tags' ? 'groups' : kind}\n`;
   return memberships
     .map(({ name, order, state, span, through, isDefault, records }) => {
-      const source = describeAssigner(through, isDefault);
-      const line = `${name} (order ${order}${state === undefined ? '' : `, ${state}`})  ${formatLocation(span)}  ${source}`;
+      const source = isOrdinary ? describeListing(through) : describeAssigner(through, isDefault);
+      const line = `${name} (${isOrdinary ? 'depth' : 'order'} ${order}${state === undefined ? '' : `, ${state}`})  ${formatLocation(span)}  ${source}`;
       const lines = [line, ...records.map((origin) => `  ${recordOriginText(origin)}`)];
       return lines.map((text) => `${escapeControls(text)}\n`).join('');
     })
@@ -60,6 +61,13 @@ export function describeAssigner(through: readonly string[], isDefault: boolean)
   if (through.length === 0) return isDefault ? 'host_defaults' : 'the host itself';
   const tags = `${plural(through.length, 'tag')} ${through.join(', which includes ')}`;
   return isDefault ? `${tags} of host_defaults` : tags;
+}
+
+/** Describes why a host is in a group of an ordinary inventory. */
+export function describeListing(through: readonly string[]): string {
+  return through.length === 0
+    ? 'listed in the group'
+    : `through group ${through.join(', a child of ')}`;
 }
 
 /** `{"host", "tags": [{"name", "order", "state"?, "place", "through", "default"?}]}`, and the same with `services`. */

@@ -103,13 +103,14 @@ function groupParts({ groups, read }: PictureSource): Subgraph {
 function tagParts({ resolved: { inventory, hosts } }: PictureSource, uses: UpstreamUses): Subgraph {
   const counts = countBy(hosts, (host) => host.tags.map((tag) => tag.name));
   const tags = [...inventory.tags.values()];
+  const isOrdinary = 'ordinary' in inventory;
   return {
     nodes: tags.map(({ name, order }) => ({
       id: `tag:${name}`,
-      kind: 'tag',
+      kind: isOrdinary ? 'group' : 'tag',
       names: [name],
       hosts: counts.get(name) ?? 0,
-      order,
+      order: isOrdinary ? undefined : order,
       notes: [],
     })),
     arrows: tags.flatMap(({ name, includes, services }) => {

@@ -22,9 +22,13 @@ const font = 'Helvetica,Arial,Liberation Sans,DejaVu Sans,sans-serif';
 /** Node IDs in the text are `n1`, `n2` …, in order. */
 export function pictureDot({ nodes, arrows, remarks }: Picture): string {
   const ids = new Map(nodes.map((node, index) => [node.id, `n${index + 1}`]));
-  const legend = [legendText(arrows.map((arrow) => arrow.kind)), ...remarks].filter(
-    (line) => line !== '',
-  );
+  const legend = [
+    legendText(
+      arrows.map((arrow) => arrow.kind),
+      nodes,
+    ),
+    ...remarks,
+  ].filter((line) => line !== '');
   const lines = [
     'digraph inventory {',
     `  graph [rankdir=LR, bgcolor=transparent, nodesep=0.2, ranksep=0.9, fontname="${font}", fontsize=9, fontcolor="${lineColour}"${legend.length === 0 ? '' : `, labelloc=b, label=${quoted(legend)}`}]`,
@@ -92,10 +96,12 @@ function invisibleEdges({ nodes, arrows }: Picture): readonly (readonly [string,
 }
 
 /** A legend for the kinds of edges in the diagram. */
-function legendText(kinds: readonly ArrowKind[]): string {
+function legendText(kinds: readonly ArrowKind[], nodes: Picture['nodes']): string {
   const present = new Set(kinds);
   const names: Readonly<Record<ArrowKind, string>> = {
-    has: 'grey: has the tag',
+    has: nodes.some(({ id, kind }) => kind === 'group' && id.startsWith('tag:'))
+      ? 'grey: is in the group'
+      : 'grey: has the tag',
     includes: 'dashed: includes',
     gives: 'green: assigns the service',
     removes: 'red, with a bar: makes it absent',

@@ -80,7 +80,9 @@ export function dropOutranked(
   const name = keysOf(path)?.[0] ?? '';
   const top = layers.findLastIndex(({ vars }) => findEntry(vars, name) !== undefined);
   const outranked = new Set(layers.slice(0, top + 1).map(({ vars }) => vars.source.path));
-  return warnings.filter(({ span }) => !outranked.has(span.source.path));
+  return warnings.filter(
+    ({ code, span }) => code !== 'ansible/unread-vars-file' || !outranked.has(span.source.path),
+  );
 }
 
 /**
