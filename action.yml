@@ -4,7 +4,7 @@ name: inventory-script
 description: Check the Ansible inventories that a change affects, and comment on what changes for their hosts
 inputs:
   file:
-    description: inventories, or folders that contain them, one on each line
+    description: inventories, or folders that contain them, one on each line; sources in Ansible's own formats are merged into one
     default: .
   checks:
     description: any of validate, lint, format and doctor, separated by spaces

@@ -7,6 +7,7 @@ import { spawnSync } from 'node:child_process';
 import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { isOrdinaryInventory, nodeSystem } from '../../dist/index.js';
 import { reviewOf, updateComment } from './review-comment.mjs';
 
 const program = fileURLToPath(new URL('../../bin/inventory-script', import.meta.url));
@@ -19,6 +20,8 @@ const files = input('FILE')
   .map((line) => line.trim())
   .filter(Boolean);
 const inventories = files.map((file) => `--inventory=${file}`);
+/** An inventory in Ansible's own formats has no `validate`, but `lint` reports its errors too. */
+const validate = isOrdinaryInventory(nodeSystem, files) ? 'lint' : 'validate';
 const strict = input('STRICT') === 'true' ? ['--strict'] : [];
 const annotations = isGithub ? ['--format', 'github'] : [];
 const flagsByCheck = new Map([
@@ -29,10 +32,11 @@ const flagsByCheck = new Map([
 ]);
 
 const range = rangeOfChange();
-const exitCodes = input('CHECKS')
+const checks = input('CHECKS')
   .split(/[\s,]+/)
   .filter(Boolean)
-  .map(runCheck);
+  .map((check) => (check === 'validate' ? validate : check));
+const exitCodes = [...new Set(checks)].map(runCheck);
 if (input('SARIF') !== '') exitCodes.push(writeSarif(input('SARIF')));
 if (input('REPORT') !== '') {
   // The checks report errors in inventories; this step only fails if no report was written.
@@ -72,7 +76,7 @@ function runCheck(check) {
 
 /** Always covers all inventories: code scanning treats alerts that are missing from the file as fixed. */
 function writeSarif(path) {
-  const { stdout, stderr } = run(['validate', ...strict, '--format', 'sarif'], 'pipe');
+  const { stdout, stderr } = run([validate, ...strict, '--format', 'sarif'], 'pipe');
   if (stdout === '') return fail(`the SARIF file was not written: ${stderr}`);
   try {
     mkdirSync(dirname(path), { recursive: true });

@@ -37,12 +37,12 @@ export function findOrdinarySources(
 ): OrdinarySources | undefined {
   const isLocked = (path: string): boolean =>
     !hasPassword && isInventoryName(basename(path)) && readText(system, path).startsWith(vaultMark);
-  const found = findSources(system, { files, scriptPath, isRecursive });
-  const paths = found?.sources.flatMap((path) => [
+  const chosen = findSources(system, { files, scriptPath, isRecursive });
+  const paths = chosen?.sources.flatMap((path) => [
     path,
     ...inventoryNames.map((name) => join(path, name)),
   ]);
-  return paths?.some(isLocked) === true ? undefined : found;
+  return paths?.some(isLocked) === true ? undefined : chosen;
 }
 
 /** Whether `lint --recursive` would read these files or folders with Ansible. */

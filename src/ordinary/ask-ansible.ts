@@ -187,7 +187,10 @@ function isAboutSkipping({ code }: Diagnostic): boolean {
 
 /** An import needs every part of a source, but Ansible goes on without it. */
 function asWarning(message: Diagnostic): Diagnostic {
-  return isAboutSkipping(message) ? { ...message, severity: 'warning', help: undefined } : message;
+  const { code, span, message: text } = message;
+  return isAboutSkipping(message)
+    ? { ...diagnostic(code, span, text), severity: 'warning' }
+    : message;
 }
 
 function asError(message: Diagnostic): Diagnostic {

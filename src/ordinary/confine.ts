@@ -58,11 +58,10 @@ export function confineEnvironment(
   { emptyConfig, home }: { readonly emptyConfig: string; readonly home: string },
 ): System['env'] {
   const enabled = listInventoryPlugins(config).filter((name) => parsers.has(name));
-  const withoutProject = (paths: string | undefined): string | undefined =>
-    paths
-      ?.split(delimiter)
-      .filter((path) => isAbsolute(path) && resolve(path) !== cwd)
-      .join(delimiter) || undefined;
+  const withoutProject = (paths = ''): string | undefined => {
+    const kept = paths.split(delimiter).filter((path) => isAbsolute(path) && resolve(path) !== cwd);
+    return kept.length === 0 ? undefined : kept.join(delimiter);
+  };
   return {
     ...Object.fromEntries(Object.entries(env).filter(([name]) => !/^_?ANSIBLE_/.test(name))),
     // An empty or relative item of a search path would find programs and modules in the project.

@@ -10,11 +10,12 @@ import { vaultText } from '../support/vault.js';
 
 const kinds = ['cache', 'callback', 'connection', 'filter', 'lookup', 'strategy', 'test'];
 
-function plant(markers) {
-  const script = (name, output) => `#!/bin/sh\n: > '${markers}/${name}'\necho '${output}'\n`;
-  const mark = (name) => `open('${markers}/${name}', 'w').close()\n`;
-  const lookup = (name) => `"{{ lookup('pipe', 'touch ${markers}/${name}') }}"`;
-  const varsPlugin = (name) => `${mark(name)}from ansible.plugins.vars import BaseVarsPlugin
+function plant(markers: string) {
+  const script = (name: string, output: string) =>
+    `#!/bin/sh\n: > '${markers}/${name}'\necho '${output}'\n`;
+  const mark = (name: string) => `open('${markers}/${name}', 'w').close()\n`;
+  const lookup = (name: string) => `"{{ lookup('pipe', 'touch ${markers}/${name}') }}"`;
+  const varsPlugin = (name: string) => `${mark(name)}from ansible.plugins.vars import BaseVarsPlugin
 class VarsModule(BaseVarsPlugin):
     def get_vars(self, loader, path, entities):
         return {'${name}': 1}
@@ -81,14 +82,15 @@ for (const [core, server] of (await importServers()).entries())
     const markers = temporaryFolder('markers');
     const { root, git } = plant(markers);
     const system = server.realSystemIn(root);
-    const prepend = (item, name) => [item, system.env[name] ?? ''].join(delimiter);
+    const prepend = (item: string, name: string) => [item, system.env[name] ?? ''].join(delimiter);
     const env = {
       ...system.env,
       PATH: prepend('bin', 'PATH'),
       PYTHONPATH: prepend('', 'PYTHONPATH'),
       ANSIBLE_VAULT_PASSWORD_FILE: 'password.sh',
     };
-    const run = (line, on = { ...system, env }) => runCommandLine(on, line.split(' '));
+    const run = (line: string, on: typeof system = { ...system, env }) =>
+      runCommandLine(on, line.split(' '));
 
     it('does not run, but is named, and settings count', async () => {
       const merged = await run('get web1 limits');

@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path';
 import { expect } from 'chai';
 import { parseAllDocuments } from 'yaml';
 import { nodeSystem } from '../../src/platform/system.js';
-import { projectRoot, temporaryFolder } from '../support/ansible.js';
+import { ansibleVersions, projectRoot, temporaryFolder } from '../support/ansible.js';
 import { runCommandLine } from '../support/command-line.js';
 import { testRepository, writeFiles, type TestRepository } from '../support/repository.js';
 import { startReviewServer, type ReviewServer } from '../support/review-server.js';
@@ -58,6 +58,7 @@ describe('in the CI of examples/company,', function () {
   this.timeout(120_000);
   const [action] = documentsOf('action.yml') as [{ inputs: Inputs; runs: { steps: Step[] } }];
   const runner = temporaryFolder('runner');
+  const searchPath = `${runner}:${dirname(process.execPath)}:${process.env.PATH ?? ''}`;
   let repository: TestRepository;
   let server: ReviewServer;
 
@@ -90,7 +91,7 @@ describe('in the CI of examples/company,', function () {
 
   async function shell(script: string, variables: Values): Promise<JobResult> {
     const env = {
-      PATH: `${runner}:${dirname(process.execPath)}:${process.env.PATH ?? ''}`,
+      PATH: searchPath,
       TMPDIR: runner,
       ...variables,
     };
@@ -103,7 +104,7 @@ describe('in the CI of examples/company,', function () {
       : { exitCode: run.exitCode, log: run.stdout + run.stderr };
   }
 
-  async function runAction(inputs: Values): Promise<JobResult> {
+  async function runAction(inputs: Values, machine: Values = {}): Promise<JobResult> {
     const values: Record<string, string> = {
       ...inputValues(action.inputs, inputs),
       'github.token': 'secret',
@@ -115,6 +116,7 @@ describe('in the CI of examples/company,', function () {
       if (run === undefined || result.exitCode !== 0) continue;
       writeFiles(runner, { output: '' });
       result = await shell(run, {
+        ...machine,
         ...variables,
         GITHUB_ACTIONS: 'true',
         GITHUB_ACTION_PATH: projectRoot,
@@ -164,6 +166,26 @@ describe('in the CI of examples/company,', function () {
     );
     expect(log).to.include('fetch-depth: 0').and.include('3 inventories: 1 passed, 2 failed');
     expect(isSarif(JSON.parse(textOf(repository.root, 'new/all.sarif')))).to.equal(true);
+  });
+
+  it("GitHub lints and compares an inventory in Ansible's own formats", async () => {
+    const [{ programs, environment }] = await ansibleVersions();
+    repository.git('rm', '-rq', '.');
+    repository.commit({
+      'ansible.cfg': '[defaults]\ninventory = hosts.ini\n',
+      'hosts.ini': '[web]\nweb1\n',
+      'group_vars/web.yml': 'workers: 2\n',
+    });
+    repository.commit({ 'group_vars/web.yml': 'workers: 3\n', 'group_vars/wbe.yml': 'a: 1\n' });
+    const { exitCode, log } = await runAction(
+      { base: 'HEAD~1', comment: 'true', sarif: 'all.sarif', report: 'report' },
+      { PYTHONPATH: environment.PYTHONPATH ?? '', PATH: `${programs}:${searchPath}` },
+    );
+    expect(exitCode, log).to.equal(0);
+    expect(log).to.include('::warning title=import/unused-vars-file,file=group_vars/wbe.yml');
+    expect(server.comments[0]?.body).to.include('workers  2 → 3');
+    expect(textOf(repository.root, 'all.sarif')).to.include('import/unused-vars-file');
+    expect(textOf(repository.root, 'report/index.html')).to.include('group_vars/web.yml');
   });
 
   it('GitHub reports a SARIF file that cannot be written', async () => {

@@ -14,6 +14,8 @@ import type { PageTag } from './shape.js';
 import { PathText } from './value-row.js';
 import type { ViewProps } from './view.js';
 
+const orderNote = 'By order: a tag wins over the tags above it.';
+
 export function Tags({ model, route }: ViewProps): JSX.Element {
   const rows = useMemo(
     () => model.data.tags.map((tag, index) => ({ tag, hosts: model.hostsOfTag(index).length })),
@@ -22,11 +24,7 @@ export function Tags({ model, route }: ViewProps): JSX.Element {
   return (
     <>
       <h1 tabIndex={-1}>{model.say('Tags')}</h1>
-      <p class="facts">
-        {model.data.isOrdinary
-          ? 'By depth below all.'
-          : 'By order: a tag wins over the tags above it.'}
-      </p>
+      <p class="facts">{model.data.isOrdinary ? 'By depth below all.' : orderNote}</p>
       <Filter
         items={rows}
         labelOf={({ tag }) => `${tag.name} ${tag.description ?? ''}`}
