@@ -23,6 +23,7 @@ import { generate } from './generate.mjs';
 import { measureLimits, measureStartUp } from './limits.mjs';
 import { maxRepeatedSeconds, table } from './measure.mjs';
 import { measureNetbox } from './netbox.mjs';
+import { measureOrdinary } from './ordinary.mjs';
 import { drawPlays } from './picture.mjs';
 import { measureReclass } from './reclass.mjs';
 import { measureServices } from './services.mjs';
@@ -71,6 +72,7 @@ const parts = {
   services: () => measureServices(bench, rounds),
   sources: () => measureSources(bench, { sizes: sizes ?? [10_000, 100_000], rounds }),
   netbox: () => measureNetbox(bench, rounds),
+  ordinary: () => measureOrdinary(bench, rounds),
   scaling: growth,
   report: () => reportTable(5000),
   diff: diffTable,

@@ -1,0 +1,82 @@
+/** `explain` of an inventory in Ansible's own formats, beside `ansible-inventory --list`. */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { delimiter, dirname, join } from 'node:path';
+import { commandOf, findAnsibles } from '../scripts/tools/ansible-core.mjs';
+import { measureInTurn, table } from './measure.mjs';
+
+const sizes = [10, 2500, 10_000];
+const limits = { ratio: 2, growth: 4.6 };
+
+/** Sets the exit code if a limit is missed. */
+export async function measureOrdinary(bench, rounds) {
+  const sources = sizes.map((count) => writeProject(join(bench.work, `ordinary-${count}`), count));
+  const { cores } = await findAnsibles();
+  const rows = cores.map((ansible) => {
+    const env = provideCore(bench, ansible);
+    const times = sources.map((source, index) =>
+      measureInTurn(
+        [
+          { command: ['ansible-inventory', '-i', source, '--list'], env },
+          {
+            command: [bench.tool, '-i', source, 'explain', 'host5', 'port'],
+            env,
+            expected: 'wins',
+          },
+        ],
+        index === 0 ? rounds : 1,
+      ).map(({ seconds }) => seconds),
+    );
+    const [start, small, large] = times.map(([, explain]) => explain);
+    const growth = (large - start) / (small - start);
+    if (growth > limits.growth || times.some(([list, explain]) => explain / list > limits.ratio))
+      process.exitCode = 1;
+    const cells = times.map(
+      ([list, explain]) => `${explain.toFixed(2)} s (${(explain / list).toFixed(2)}×)`,
+    );
+    return [ansible.version, ...cells, growth.toFixed(2)];
+  });
+  const headings = sizes.map((count) => `${count.toLocaleString('en')} hosts`);
+  return `## Ordinary inventories
+
+\`explain\` of an INI file with \`group_vars\` and \`host_vars\`, and its ratio to \`ansible-inventory --list\` (limit: ${limits.ratio}).
+Growth compares the two large sizes, each run once, without start-up (limit: ${limits.growth}).
+
+${table(['ansible-core', ...headings, 'growth'], rows)}`;
+}
+
+/** Returns an environment whose `ansible-inventory` is that of this core. */
+function provideCore({ work, env: base, ansibleEnv }, ansible) {
+  const { command, args, env } = commandOf(ansible, 'ansible-inventory');
+  const folder = join(work, `core-${ansible.version}`);
+  const words = [command, ...args].map((word) => `'${word}'`).join(' ');
+  mkdirSync(folder);
+  writeFileSync(join(folder, 'ansible-inventory'), `#!/bin/sh\nexec ${words} "$@"\n`, {
+    mode: 0o755,
+  });
+  return ansibleEnv({ ...base, ...env, PATH: [folder, base.PATH].join(delimiter) });
+}
+
+/** Each host is in a role and a site, and every tenth has a file. Returns the path of the INI file. */
+function writeProject(folder, count) {
+  const write = (name, text) => {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), text);
+  };
+  const hosts = Array.from({ length: count }, (_, index) => index);
+  const lines = [];
+  for (const [kind, groups] of Object.entries({ role: 7, site: 10 }))
+    for (let group = 0; group < groups; group++) {
+      const name = `${kind}${group}`;
+      const members = hosts.filter((host) => host % groups === group);
+      const own = (host) =>
+        kind === 'role' ? ` ansible_host=10.0.${host >> 8}.${host & 255}` : '';
+      lines.push(`[${name}]`, members.map((host) => `host${host}${own(host)}`).join('\n'));
+      lines.push(`[${name}:vars]`, `port=${group}`, '[fleet:children]', name);
+      write(`group_vars/${name}.yml`, `${kind}: ${name}\nlimits: {${kind}: ${group}}\n`);
+    }
+  write('group_vars/all.yml', 'ntp: [a.example.org, b.example.org]\nlimits: {cpu: 1}\n');
+  for (let host = 5; host < count; host += 10)
+    write(`host_vars/host${host}.yml`, `rack: ${host}\n`);
+  write('hosts.ini', `${lines.join('\n')}\n`);
+  return join(folder, 'hosts.ini');
+}
