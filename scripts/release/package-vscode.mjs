@@ -62,7 +62,7 @@ function copyFiles() {
   writeFileSync(join(stage, 'package.json'), JSON.stringify(manifest, null, 2));
   writeFileSync(
     join(stage, 'server/bin/lsp.js'),
-    `require('../../dist/server.cjs').serveStandardStreams('${version}');\n`,
+    `require('../dist/server.cjs').serveStandardStreams('${version}');\n`,
   );
   writeFileSync(join(stage, 'server/package.json'), JSON.stringify({ name, version }));
 }
