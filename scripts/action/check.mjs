@@ -20,8 +20,9 @@ const files = input('FILE')
   .map((line) => line.trim())
   .filter(Boolean);
 const inventories = files.map((file) => `--inventory=${file}`);
+const isOrdinary = isOrdinaryInventory(nodeSystem, files);
 /** An inventory in Ansible's own formats has no `validate`, but `lint` reports its errors too. */
-const validate = isOrdinaryInventory(nodeSystem, files) ? 'lint' : 'validate';
+const validate = isOrdinary ? 'lint' : 'validate';
 const strict = input('STRICT') === 'true' ? ['--strict'] : [];
 const annotations = isGithub ? ['--format', 'github'] : [];
 const flagsByCheck = new Map([
@@ -94,6 +95,8 @@ function rangeOfChange() {
     : env.CI_MERGE_REQUEST_TARGET_BRANCH_SHA || env.CI_MERGE_REQUEST_DIFF_BASE_SHA;
   const base = input('BASE') || target;
   if (!base || base === 'none') return undefined;
+  // Such an inventory is always checked, and `diff` reports a missing history itself.
+  if (isOrdinary) return `${base}...HEAD`;
   const { status, stderr } = runProgram(['affected', ...inventories, `${base}...HEAD`], 'pipe');
   if (status === 0) return `${base}...HEAD`;
   log(

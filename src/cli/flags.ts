@@ -11,7 +11,8 @@ export const commonFlags = {
     kind: 'text',
     short: 'i',
     value: 'FILE',
-    description: 'the inventory: a file, or a folder that contains inventory.yaml',
+    description:
+      "the inventory: a file, or a folder that contains inventory.yaml; commands with --run-sources also read INI and YAML in Ansible's own formats",
     offers: 'files',
   },
   color: { kind: 'switch', description: 'colour messages even without a terminal' },

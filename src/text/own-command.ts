@@ -18,5 +18,5 @@ export function commandFor(file: string | undefined): CommandFor {
 
 /** Suggests `import` for a file in one of Ansible's own formats. */
 export function importHelp(name: string): string {
-  return `if this is an Ansible inventory, convert it: \`inventory-script import -i ${fileWord(name)}\``;
+  return `if this is an Ansible inventory, \`lint\` checks it as it is; to convert it: \`inventory-script import -i ${fileWord(name)}\``;
 }

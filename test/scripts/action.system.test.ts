@@ -169,7 +169,7 @@ describe('in the CI of examples/company,', function () {
   });
 
   it("GitHub lints and compares an inventory in Ansible's own formats", async () => {
-    const { programs } = (await ansibleVersions())[0] ?? expect.fail('no Ansible');
+    const { programs, environment } = (await ansibleVersions())[0] ?? expect.fail('no Ansible');
     repository.git('rm', '-rq', '.');
     repository.commit({
       'ansible.cfg': '[defaults]\ninventory = hosts.ini\n',
@@ -179,7 +179,7 @@ describe('in the CI of examples/company,', function () {
     repository.commit({ 'group_vars/web.yml': 'workers: 3\n', 'group_vars/wbe.yml': 'a: 1\n' });
     const { exitCode, log } = await runAction(
       { base: 'HEAD~1', comment: 'true', sarif: 'all.sarif', report: 'report' },
-      { PATH: `${programs}:${searchPath}` },
+      { PYTHONPATH: environment.PYTHONPATH ?? '', PATH: `${programs}:${searchPath}` },
     );
     expect(exitCode, log).to.equal(0);
     expect(log).to.include('::warning title=import/unused-vars-file,file=group_vars/wbe.yml');

@@ -93,7 +93,7 @@ const rows: readonly Row[] = [
     '# our servers\n\n‹[web]›\nweb1\nweb2 ansible_host=192.0.2.2\n',
     'syntax/invalid',
     'this is a section of an INI file, not YAML',
-    'if this is an Ansible inventory, convert it: `inventory-script import -i inventory.yaml`',
+    'if this is an Ansible inventory, `lint` checks it as it is; to convert it: `inventory-script import -i inventory.yaml`',
   ],
   ['‹[prod:children]›\nweb\n', 'syntax/invalid', 'this is a section of an INI file, not YAML'],
 
