@@ -31,6 +31,8 @@ export interface RawRecord extends Span {
   readonly id: RecordId;
   /** Set if the record is malformed: completes "record 3 of `cmdb` …". */
   readonly fault?: string | undefined;
+  /** Reported if `where` selects the record. */
+  readonly warning?: Diagnostic;
   /** What `record` means in an expression, if it is not the map of all keys. */
   readonly whole?: Node;
   get(key: string): Node | undefined;

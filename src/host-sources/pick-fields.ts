@@ -84,8 +84,9 @@ export function pickFields(
     const picked = pickRecord(raw, selects, pickers);
     const { id, source, start, end } = raw;
     if (picked.ok) {
-      if (picked.value !== undefined)
-        records.push({ hostSource, id, values: picked.value, source, start, end });
+      if (picked.value === undefined) continue;
+      records.push({ hostSource, id, values: picked.value, source, start, end });
+      if (raw.warning !== undefined) diagnostics.push(raw.warning);
       continue;
     }
     for (const fault of picked.error) {

@@ -3,7 +3,7 @@
  * or the items of one output. Values that the state marks as sensitive are marked here too.
  */
 import { fail, ok, type Result } from '../collections/result.js';
-import { diagnostic, type Diagnostic, type Outcome } from '../diagnostics/diagnostic.js';
+import { diagnostic, type Diagnostic } from '../diagnostics/diagnostic.js';
 import { createRecord, type RawRecord, type TextFault } from '../host-sources/answer.js';
 import { nullNode, textNode } from '../host-sources/field-values.js';
 import { followKeys } from '../host-sources/key-path.js';
@@ -30,8 +30,7 @@ export async function fetchTerraform(system: System, hostSource: HostSource): Pr
   const output = textAt(hostSource.options, 'output');
   const records = output ? listOutput(root, output) : listInstances(root, hostSource);
   if (!records.ok) return failedFetch(reportUnreadable(hostSource, records.error));
-  const { value, diagnostics } = records.value;
-  return { value: { records: value, isBlankNull: true, state: version }, diagnostics };
+  return { value: { records: records.value, isBlankNull: true, state: version }, diagnostics: [] };
 }
 
 interface StateDocument {
@@ -79,7 +78,7 @@ function readState(source: Source, declaration: Span): Result<StateDocument, Tex
     : ok({ root, lineage, serial });
 }
 
-type Records = Result<Outcome<readonly RawRecord[]>, TextFault>;
+type Records = Result<readonly RawRecord[], TextFault>;
 
 function place({ source, start }: Span): Span {
   return { source, start, end: start };
@@ -103,11 +102,10 @@ function listOutput(root: MapNode, { value: name, span }: Spanned<string>): Reco
       help: 'add an output without the secrets; a snapshot is not encrypted',
     });
   const value = findEntry(output, 'value')?.value;
-  if (value?.kind === 'map') return ok({ value: listKeyedRecords(value, place), diagnostics: [] });
+  if (value?.kind === 'map') return ok(listKeyedRecords(value, place));
   if (value?.kind !== 'list')
     return fail({ span, message: `the output \`${name}\` is not a list or a map of objects` });
-  const records = value.items.map((item, index) => createRecord(index, item, place(item)));
-  return ok({ value: records, diagnostics: [] });
+  return ok(value.items.map((item, index) => createRecord(index, item, place(item))));
 }
 
 function listInstances(root: MapNode, hostSource: HostSource): Records {
@@ -124,22 +122,19 @@ function listInstances(root: MapNode, hostSource: HostSource): Records {
       help: suggestion(wanted.value, new Set(types)),
     });
   const records: RawRecord[] = [];
-  const diagnostics: Diagnostic[] = [];
   for (const resource of resources)
     for (const instance of itemsOf(resource, 'instances')) {
       if (instance.kind !== 'map' || findEntry(instance, 'deposed') !== undefined) continue;
       const record = readInstance(resource, instance);
-      records.push(record);
-      if (textAt(instance, 'status')?.value === 'tainted')
-        diagnostics.push(
-          diagnostic(
-            'source/tainted',
-            hostSource,
-            `\`${record.id}\` of \`${hostSource.name}\` is tainted: the next apply replaces it`,
-          ),
-        );
+      const isTainted = textAt(instance, 'status')?.value === 'tainted';
+      records.push(isTainted ? { ...record, warning: warnOfTaint(hostSource, record) } : record);
     }
-  return ok({ value: records, diagnostics });
+  return ok(records);
+}
+
+function warnOfTaint(hostSource: HostSource, { id }: RawRecord): Diagnostic {
+  const message = `\`${id}\` of \`${hostSource.name}\` is tainted: the next apply replaces it`;
+  return diagnostic('source/tainted', hostSource, message);
 }
 
 function readInstance(resource: MapNode, instance: MapNode): RawRecord {

@@ -41,6 +41,16 @@ describe('a Terraform source', () => {
       .and.not.include('192.0.2.41');
   });
 
+  it('does not warn about a tainted instance that `where` excludes', async () => {
+    const project = withState(
+      saved('tofu-1.11.5'),
+      `${instances}, where: "false", expect: {min: 0}`,
+    );
+    const { exitCode, stderr } = await project.run('refresh');
+    expect(exitCode, stderr).to.equal(0);
+    expect(stderr).to.not.include('tainted');
+  });
+
   it('reads an output', async () => {
     const project = withState(saved('tofu-1.11.5'), 'output: hosts, fields: {name: hostname}');
     await project.run('refresh');
