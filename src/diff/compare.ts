@@ -18,6 +18,7 @@ import { compareTags } from './tags.js';
 import { compareUnreadFiles } from './unread-files.js';
 import { compareUpstreams } from './upstreams.js';
 import { compareVariables } from './variables.js';
+import { withRecordPlaces } from './record-places.js';
 
 /** `uses` are the references from other inventories to the exports, if they were looked up. */
 export function compareInventories(old: Side, current: Side, uses?: readonly ExportUse[]): Diff {
@@ -49,7 +50,7 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
   }
   const touched = new Set(changes.flatMap(({ hosts }) => hosts ?? []));
   return {
-    changes,
+    changes: withRecordPlaces(changes, old, current),
     hiddenSides,
     ...(isOrdinary && { isOrdinary }),
     hosts: {

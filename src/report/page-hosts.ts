@@ -54,7 +54,7 @@ export function pageHosts(
           : layers.filter(({ vars }) => findEntry(vars, name) !== undefined),
       ),
     );
-    const locationIndex = ledger.location(host.host.definition.name);
+    const locationIndex = ledger.location(host.host.definition.record ?? host.host.definition.name);
     return variables.length === 0
       ? [host.host.name, kind.index, locationIndex]
       : [host.host.name, kind.index, locationIndex, variables];

@@ -350,3 +350,19 @@ describe('report', () => {
     ).to.deep.equal(['db1.example.org', '2001:db8::7', 'loner']);
   });
 });
+
+describe('the report of a host from a source', () => {
+  it('points to its record', async () => {
+    const inventory =
+      'host_sources: {racks: {type: csv, file: a.csv, fields: {name: hostname}}}\nhosts: [{each: racks, name: "${racks.name}"}]\n';
+    const system = memorySystem(
+      { '/w/inventory.yaml': inventory, '/w/a.csv': 'name\nweb1\n' },
+      { cwd: '/w' },
+    );
+    const { hosts, locations, texts } = dataIn(
+      (await runCommandLine(system, ['report', '-o', '-'])).stdout,
+    );
+    const [file = -1, line] = locations.slice(3 * (hosts[0]?.[2] ?? -1));
+    expect([texts[file], line]).to.deep.equal(['a.csv', 2]);
+  });
+});
