@@ -128,7 +128,8 @@ function candidatesOf({
 function readTemplate({ template }: Config, templates: Side['templates']): string {
   const file = template?.file;
   const content = file && templates?.get(pathFrom(file.span.source, file.value));
-  return template?.inline?.value ?? content?.source.text ?? '';
+  const files = [content, ...(content?.included?.values() ?? [])];
+  return template?.inline?.value ?? files.map((each) => each?.source.text ?? '').join('');
 }
 
 type NamedLayer = readonly [name: string, entries: readonly Entry[]];

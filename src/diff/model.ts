@@ -29,6 +29,8 @@ export interface Side {
 export interface TemplateFile {
   readonly source: Source;
   readonly bytes: Uint8Array;
+  /** The templates that it includes at any depth, by name; undefined for one that is missing. */
+  readonly included?: ReadonlyMap<string, TemplateFile | undefined>;
 }
 
 export type SideKey = 'old' | 'new';

@@ -127,7 +127,9 @@ export async function loadSide(
       exports: applied.exports,
       uses: upstreams?.uses ?? [],
       folder: dirname(path),
-      templates: await readFully(tree, () => readTemplates(files, listed.inventory)),
+      templates: await readFully(tree, () =>
+        readTemplates(files, listed.inventory, settings.playbookFolder),
+      ),
     },
     diagnostics:
       tree === undefined

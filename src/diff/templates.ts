@@ -9,24 +9,29 @@ import { pathFrom } from '../source/path-from.js';
 import { displayData, redactedDisplay } from './display.js';
 import { actionOf, type Aspect, type Change, type Side, type TemplateFile } from './model.js';
 import { readBytes } from '../platform/read-bytes.js';
+import { findIncludedTemplates } from '../load/included-templates.js';
 
 /** Maps the absolute path of each template file that can be read to its content. */
 export function readTemplates(
   system: System,
   { services }: Inventory,
+  playbookFolder: string | undefined,
 ): ReadonlyMap<string, TemplateFile> {
   const templates = new Map<string, TemplateFile | undefined>();
+  const toFile = (path: string, bytes: Uint8Array): TemplateFile => ({
+    source: { path, name: displayName(system.cwd, path), text: decodeLeniently(bytes) },
+    bytes,
+  });
   for (const { components } of services.values())
     for (const path of serviceFiles(components).flatMap((file) => locate(file) ?? []))
       memo(templates, path, () => {
         const read = readBytes(system, path);
         if (!read.ok) return undefined;
-        const source = {
-          path,
-          name: displayName(system.cwd, path),
-          text: decodeLeniently(read.value),
-        };
-        return { source, bytes: read.value };
+        const included = [...findIncludedTemplates(system, path, playbookFolder)].map(
+          ([name, { paths, bytes }]) =>
+            [name, bytes && toFile(paths.at(-1) ?? name, bytes)] as const,
+        );
+        return { ...toFile(path, read.value), included: new Map(included) };
       });
   return new Map([...templates].flatMap(([path, file]) => (file ? [[path, file] as const] : [])));
 }
@@ -36,7 +41,7 @@ function locate({ config }: ServiceFile): string | undefined {
   return file && pathFrom(file.span.source, file.value);
 }
 
-/** One change for each file of the service that has a template file on both sides, with other content. */
+/** One change for each template file that both sides use, directly or included, with other content. */
 export function compareTemplates(
   old: Side,
   current: Side,
@@ -51,33 +56,46 @@ export function compareTemplates(
     const [oldPath, newPath] = [oldFile && locate(oldFile), locate(newFile)];
     if (oldPath === undefined || newPath === undefined) return [];
     const [oldContent, newContent] = [old.templates?.get(oldPath), current.templates?.get(newPath)];
-    if (isSame(oldContent, newContent)) return [];
-    const isSecret =
-      oldFile?.config.sensitive === true ||
-      newFile.config.sensitive ||
-      [oldContent, newContent].some(isOpaque);
-    const describe = (content?: TemplateFile, other?: TemplateFile): Aspect | undefined => {
-      if (content === undefined) return undefined;
-      const { source } = content;
-      const start = other === undefined ? 0 : findFirstDifference(source.text, other.source.text);
-      const value = isSecret
-        ? redactedDisplay
-        : { ...displayData(source.text), holdsPlainText: true };
-      return { value, span: { source, start, end: start } };
+    const isSensitive = oldFile?.config.sensitive === true || newFile.config.sensitive;
+    const compare = (
+      keys: readonly string[],
+      left?: TemplateFile,
+      right?: TemplateFile,
+    ): Change[] => {
+      if (isSame(left, right)) return [];
+      const isSecret = isSensitive || isOpaque(left) || isOpaque(right);
+      return [
+        {
+          subject: 'service',
+          action: actionOf(left, right),
+          name: newService.name,
+          keys: [...newFile.keys, 'template', ...keys],
+          old: left && describe(left, right, isSecret),
+          new: right && describe(right, left, isSecret),
+          hosts: undefined,
+          cause: undefined,
+        },
+      ];
     };
     return [
-      {
-        subject: 'service',
-        action: actionOf(oldContent, newContent),
-        name: newService.name,
-        keys: [...newFile.keys, 'template', 'content'],
-        old: describe(oldContent, newContent),
-        new: describe(newContent, oldContent),
-        hosts: undefined,
-        cause: undefined,
-      },
+      ...compare(['content'], oldContent, newContent),
+      ...[...(newContent?.included ?? [])]
+        .filter(([name]) => oldContent?.included?.has(name) === true)
+        .flatMap(([name, file]) =>
+          compare(['includes', name], oldContent?.included?.get(name), file),
+        ),
     ];
   });
+}
+
+function describe(
+  { source }: TemplateFile,
+  other: TemplateFile | undefined,
+  isSecret: boolean,
+): Aspect {
+  const start = other === undefined ? 0 : findFirstDifference(source.text, other.source.text);
+  const value = isSecret ? redactedDisplay : { ...displayData(source.text), holdsPlainText: true };
+  return { value, span: { source, start, end: start } };
 }
 
 function isSame(left: TemplateFile | undefined, right: TemplateFile | undefined): boolean {

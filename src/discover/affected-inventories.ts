@@ -22,6 +22,7 @@ import { pathAndParents } from '../source/path-and-parents.js';
 import { startOf, type Spanned } from '../source/source.js';
 import { listSourceFiles } from '../model/source-files.js';
 import { listParentFolders, readPlaySettings } from '../vars-files/play-settings.js';
+import { findIncludedTemplates } from '../load/included-templates.js';
 
 /** How an inventory uses a file. */
 type Role =
@@ -146,7 +147,7 @@ function dependenciesOf(store: FileStore, inventory: string): readonly Dependenc
     ['include', workspace.inclusions.map(({ file }) => file)],
     ['include', missingFolders],
     ['service', services.flatMap(({ file }) => pathOf(file))],
-    ['template', services.flatMap(templatesOf)],
+    ['template', listTemplates(store.system, inventory, services)],
     ['secrets', secretSources.flatMap(({ file }) => pathOf(file))],
     ['hosts', listSourceFiles(inventory, workspace.files)],
     ['state', stateOf(workspace.files[0])],
@@ -197,8 +198,21 @@ function hasInventoryName(path: string): boolean {
   return inventoryNames.some((name) => name === basename(path));
 }
 
-function templatesOf({ components }: Service): readonly string[] {
-  return serviceFiles(components).flatMap(({ config }) => pathOf(config.template?.file));
+function listTemplates(
+  system: System,
+  inventory: string,
+  services: readonly Service[],
+): readonly string[] {
+  const { playbookFolder } = readPlaySettings(system, [inventory]);
+  const templates = services
+    .flatMap(({ components }) => serviceFiles(components))
+    .flatMap(({ config }) => pathOf(config.template?.file));
+  return [...new Set(templates)].flatMap((path) => [
+    path,
+    ...[...findIncludedTemplates(system, path, playbookFolder).values()].flatMap(
+      ({ paths }) => paths,
+    ),
+  ]);
 }
 
 function stateOf(entry: FileDefinitions | undefined): readonly string[] {

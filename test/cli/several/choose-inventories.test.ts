@@ -182,6 +182,12 @@ describe('affected', () => {
       expect(await affected()).to.equal(expected);
     });
 
+  it('handles a template that another one includes', async () => {
+    repository.commit({ 'web/site.j2': '{% include "part.j2" %}', 'web/part.j2': 'a' });
+    repository.write({ 'web/part.j2': 'b' });
+    expect(await affected()).to.equal('web: web/part.j2 (template)');
+  });
+
   it('compares revisions without the working tree', async () => {
     repository.git('checkout', '--quiet', '-b', 'topic');
     repository.commit({ 'web/site.j2': 'a' });
