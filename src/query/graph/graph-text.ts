@@ -17,6 +17,7 @@ import { byCodePoint } from '../../collections/order.js';
 import { escapeControls } from '../../text/terminal.js';
 import type { Focus } from './picture-focus.js';
 import { isTooLarge, maxDepth } from './tree-bound.js';
+import { findGroupVariables } from '../../ansible/group-variables.js';
 
 /** The kinds of elements in the tree, for colouring. */
 export type TreePart = 'frame' | 'group' | 'host' | 'variable';
@@ -166,12 +167,16 @@ interface VariableLines {
 /** `{name = value}` for each variable, by name. Hosts include the variables of their groups. */
 function variableLines(inventory: ReadInventory, resolved: ResolvedInventory): VariableLines {
   const hosts = new Map(resolved.hosts.map((host) => [host.host.name, host]));
+  const carried = resolved.inventory.ansible.groupVariables && findGroupVariables(resolved);
   const variablesByGroup = new Map(
     [...inventory.groups.values()].map(({ name, vars }) => [
       name,
-      Object.entries(vars ?? {}).map(
-        ([key, value]) => [key, pythonTextOfData(redactTemplates(value))] as const,
-      ),
+      [
+        ...Object.entries(vars ?? {}).map(
+          ([key, value]) => [key, pythonTextOfData(redactTemplates(value))] as const,
+        ),
+        ...[...(carried?.get(name) ?? [])].map(([key, value]) => [key, pythonText(value)] as const),
+      ],
     ]),
   );
   const inherited = new Map<string, Map<string, string>>();
