@@ -4,14 +4,15 @@ import { resolveApplied } from '../pipeline.js';
 import { receivedValues } from '../resolve/received-values.js';
 import type { Node } from '../syntax/node.js';
 import { holdsSensitive } from '../secrecy/secrecy.js';
-import type { AnsibleDocument } from './ansible-document.js';
+import { parsePlayFacts, type AnsibleDocument, type Variables } from './ansible-document.js';
 import { findDifferences, type ImportDifference } from './compare.js';
 import { mapAllLeaves } from './leaves.js';
 import { launcher, mismatches, readCopy, writeCopy, type Proof } from './proof.js';
+import { compareKeyOrder, comparePlays, reportUnknownPlays } from './play-proof.js';
 
 /**
- * Reports each difference with its location on both sides. Returns nothing if every host and group
- * matches. `path` is absolute.
+ * Reports each difference with its location on both sides. If every host and group matches, returns
+ * the warnings about plays. `path` is absolute.
  */
 export async function findDrift(proof: Proof, path: string): Promise<readonly Diagnostic[]> {
   const { resolved, diagnostics, valid } = await resolveApplied(proof.system, path);
@@ -33,6 +34,7 @@ export async function findDrift(proof: Proof, path: string): Promise<readonly Di
       ? { ...difference, text: `the secret \`${difference.variable ?? ''}\` differs` }
       : difference;
   });
+  if (differences.length === 0) return await findPlayDrift(proof, reading.value);
   return mismatches(proof.sources, differences, (difference) => {
     const { kind, name } = difference.owner;
     if (kind === 'group') return resolved.inventory.tags.get(name);
@@ -42,28 +44,52 @@ export async function findDrift(proof: Proof, path: string): Promise<readonly Di
   });
 }
 
-/**
- * Compares vault values by their plaintext, so that re-encrypting a file does not count as drift.
- */
+async function findPlayDrift(
+  proof: Proof,
+  document: AnsibleDocument,
+): Promise<readonly Diagnostic[]> {
+  const { session, sources } = proof;
+  const [expected, actual] = [
+    sources.inventory.plays,
+    parsePlayFacts((await session.readPlays()).result),
+  ];
+  if (expected === undefined || actual === undefined) return [reportUnknownPlays(sources)];
+  const [before, after] = await decryptBoth(proof, expected.added, actual.added);
+  const inventory = { ...sources.inventory, plays: { ...expected, added: before } };
+  return [
+    ...comparePlays({ ...sources, inventory }, { ...actual, added: after }),
+    ...compareKeyOrder(sources, document),
+  ];
+}
+
 async function compareDecrypted(
-  { session, sources: { inventory } }: Proof,
+  proof: Proof,
   actual: AnsibleDocument,
 ): Promise<readonly ImportDifference[]> {
-  const differences = findDifferences(inventory, actual);
-  if (differences.length === 0) return [];
+  const { inventory } = proof.sources;
+  if (findDifferences(inventory, actual).length === 0) return [];
+  const [final, hostvars] = await decryptBoth(proof, inventory.final, actual.hostvars);
+  return findDifferences({ ...inventory, final }, { ...actual, hostvars });
+}
+
+type ByOwner = ReadonlyMap<string, Variables>;
+
+/** Vault values are compared by their plaintext, so that re-encrypting a file does not count as drift. */
+async function decryptBoth(
+  { session }: Proof,
+  left: ByOwner,
+  right: ByOwner,
+): Promise<readonly [ByOwner, ByOwner]> {
   const texts = new Set<string>();
-  for (const hosts of [inventory.final, actual.hostvars])
-    mapAllLeaves(hosts, (leaf) => {
+  for (const owners of [left, right])
+    mapAllLeaves(owners, (leaf) => {
       if (leaf.kind === 'vault') texts.add(leaf.value);
       return leaf;
     });
-  if (texts.size === 0) return differences;
+  if (texts.size === 0) return [left, right];
   const { result } = await session.decrypt([...texts]);
   const contents = new Map([...texts].map((text, index) => [text, result?.[index]]));
   const decrypt = (leaf: Node): Node =>
     leaf.kind === 'vault' ? { ...leaf, value: contents.get(leaf.value) ?? leaf.value } : leaf;
-  return findDifferences(
-    { ...inventory, final: mapAllLeaves(inventory.final, decrypt) },
-    { ...actual, hostvars: mapAllLeaves(actual.hostvars, decrypt) },
-  );
+  return [mapAllLeaves(left, decrypt), mapAllLeaves(right, decrypt)];
 }

@@ -123,7 +123,8 @@ async function importWith(
   };
   if (check !== undefined) {
     const drift = [...sources.complaints, ...(await findDrift(proof, check))];
-    return { ...failedImport(drift), ...facts, isEqual: drift.length === 0 };
+    const isEqual = sources.complaints.length === 0 && !hasErrors(drift);
+    return { ...failedImport(drift), ...facts, isEqual };
   }
   const conversion = await convert(proof, request);
   return {
@@ -146,7 +147,7 @@ async function readWithPlays(
   const listTags = (path: string): Inventory['tags'] =>
     (tags ??= loadInventory(system, path).value.inventory.tags);
   const reading = await readSources(system, session, { ...request, keepsGroup });
-  if (reading.value === undefined || check !== undefined) return reading;
+  if (reading.value === undefined) return reading;
   const plays = parsePlayFacts((await session.readPlays()).result);
   return {
     ...reading,

@@ -102,3 +102,7 @@ export function compareKeyOrder(sources: Sources, { hostvars }: AnsibleDocument)
     ),
   );
 }
+
+export function reportUnknownPlays({ span }: Sources): Diagnostic {
+  return diagnostic('import/mismatch', span, 'Ansible cannot report what plays would see');
+}

@@ -31,7 +31,7 @@ import { writeJsonScript } from './serve-json.js';
 import { agreeing, someNames } from './some-names.js';
 import { hostValueSpan, spanIn } from './source-spans.js';
 import type { WrittenInventory } from './write/write-inventory.js';
-import { compareKeyOrder, comparePlays } from './play-proof.js';
+import { compareKeyOrder, comparePlays, reportUnknownPlays } from './play-proof.js';
 
 export interface Proof {
   readonly system: System;
@@ -71,9 +71,7 @@ export async function proveEqual(
   if (errors.length > 0) return errors;
   const plays = parsePlayFacts((await proof.session.readPlays()).result);
   if (plays === undefined || sources.inventory.plays === undefined)
-    return [
-      diagnostic('import/mismatch', sources.span, 'Ansible cannot report what plays would see'),
-    ];
+    return [reportUnknownPlays(sources)];
   return [...comparePlays(sources, plays), ...compareKeyOrder(sources, output)];
 }
 

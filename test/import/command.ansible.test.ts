@@ -157,6 +157,39 @@ describe('the import command', () => {
       .and.not.include('hunter');
   });
 
+  it('warns in a check if only a play would notice the difference', async () => {
+    const folder = sources();
+    writeFileSync(
+      join(folder, 'new.yaml'),
+      'tags: {web: {vars: {port: 80}}}\nhosts: [{name: "w[1:2]", tags: [web], vars: {a: 1}}]\n',
+    );
+    const { exitCode, stdout, stderr } = await runImport(
+      folder,
+      ...'--check -i hosts -o new.yaml'.split(' '),
+    );
+    expect(exitCode, stderr).to.equal(0);
+    expect(stderr).to.include('puts into group `web` gets another value of `port`');
+    expect(stdout).to.include('plays may differ (1 warning)');
+  });
+
+  it('keeps the order of child groups in a split result, which it suggests for a long one', async () => {
+    const folder = temporaryFolder('sources');
+    const variables = Array.from({ length: 500 }, (_, index) => `v${index}=1\n`).join('');
+    writeFileSync(
+      join(folder, 'hosts'),
+      `[k3s:children]\nserver\nagent\n[server]\ns1\n[agent]\na1\n[agent:vars]\nb=1\n[server:vars]\n${variables}`,
+    );
+    expect((await runImport(folder, '-i', 'hosts')).stderr).to.include('--split writes tags');
+    const { stdout, stderr } = await runImport(
+      folder,
+      ...'-i hosts -o new/inventory.yaml --split'.split(' '),
+    );
+    expect(stdout, stderr).to.include('; verified').and.not.include('--split writes');
+    expect(textOf(folder, 'new/inventory.yaml')).to.include(
+      '- tags/server.yaml\n  - tags/agent.yaml\n',
+    );
+  });
+
   it('reads a vault password from a pipe', () => {
     const cwd = copyOfSources('vault-other-types');
     const script = `cat password | "$0" import -i hosts --allow-decrypted --vault-password-file /dev/stdin`;
