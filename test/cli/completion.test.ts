@@ -246,3 +246,24 @@ describe('the names of an inventory', () => {
     );
   });
 });
+
+describe('completion in an inventory with host sources', () => {
+  const withSource = memorySystem(
+    {
+      '/w/inventory.yaml':
+        'host_sources: {racks: {type: csv, file: a.csv, fields: {name: hostname}}}\nhosts: [{each: racks, name: "${racks.name}"}]\n',
+      '/w/a.csv': 'name\nweb1\n',
+    },
+    { cwd: '/w' },
+  );
+  for (const [command, word] of [
+    ['refresh', 'racks'],
+    ['explain', 'web1'],
+  ] as const)
+    it(`offers ${word} to ${command}`, () => {
+      const words = ['inventory-script', command, ''];
+      expect(complete(withSource, words, '/usr/bin/inventory-script')).to.equal(
+        `nothing\n${word}\n`,
+      );
+    });
+});

@@ -15,6 +15,7 @@ export type Offer =
   | 'tags'
   | 'services'
   | 'exports'
+  | 'sources'
   | 'groups'
   /** An Ansible host pattern. */
   | 'pattern'

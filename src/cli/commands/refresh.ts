@@ -14,6 +14,7 @@ export const refreshCommand = defineCommand({
       isOptional: true,
       isRepeated: true,
       names: 'a host source',
+      offers: 'sources',
     },
   },
   flags: {

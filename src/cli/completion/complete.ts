@@ -237,7 +237,8 @@ function offerValue(
     case 'tags':
     case 'services':
     case 'exports':
-      return offerWords(namesFor(context)[offers], current, prefix);
+    case 'sources':
+      return offerWords(namesFor(context)[offers] ?? [], current, prefix);
     default:
       return offerWords(offers, current, prefix);
   }

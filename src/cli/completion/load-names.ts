@@ -12,18 +12,21 @@ import { loadInventory } from '../../pipeline.js';
 /** The names that could be read; none if the file is not YAML. */
 export function loadNames(system: System, path: string): InventoryNames {
   const { files } = loadWorkspace(system, path).value;
-  const hosts = files.some((file) => file.hostSources.length > 0)
-    ? loadInventory(system, path).value.inventory.hosts.map(({ name }) => name)
-    : files.flatMap((file) =>
-        file.hosts.flatMap(({ name }) => {
-          const expansion = expandRange(name.name);
-          return expansion.ok ? expansion.value : [];
-        }),
-      );
+  const sources = files.flatMap((file) => file.hostSources.map(({ key }) => key));
+  const hosts =
+    sources.length > 0
+      ? loadInventory(system, path).value.inventory.hosts.map(({ name }) => name)
+      : files.flatMap((file) =>
+          file.hosts.flatMap(({ name }) => {
+            const expansion = expandRange(name.name);
+            return expansion.ok ? expansion.value : [];
+          }),
+        );
   return {
     hosts: hosts.filter((name) => name !== ''),
     tags: files.flatMap((file) => file.tags.map((tag) => tag.name)),
     services: files.flatMap((file) => file.services.map((service) => service.name)),
     exports: files.flatMap((file) => file.exports.map((exported) => exported.name)),
+    ...(sources.length > 0 && { sources }),
   };
 }

@@ -10,7 +10,10 @@ import { textAt, type Source } from '../../source/source.js';
 /** Names by kind. */
 export type InventoryNames = Readonly<
   Record<'hosts' | 'tags' | 'services' | 'exports', readonly string[]>
->;
+> & {
+  /** Set if the inventory has host sources, which only the loader reads. */
+  readonly sources?: readonly string[];
+};
 
 /** The names in one file. */
 export interface ScannedNames extends InventoryNames {
