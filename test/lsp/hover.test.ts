@@ -2,6 +2,7 @@
 import { expect } from 'chai';
 import { hoverAt } from '../../src/lsp/navigate/hover.js';
 import { files, editing } from '../support/editor-fleet.js';
+import { edit } from '../support/editing.js';
 
 /** [file, old text, new text, expected hover] */
 const hovers: readonly (readonly [keyof typeof files, string, string, RegExp])[] = [
@@ -98,4 +99,16 @@ describe('hover', () => {
       expect(hoverAt(located(), offset, session.analyses())?.text).to.match(expected);
     });
   }
+});
+
+describe('hover in a project with host_vars', () => {
+  it('shows the value that a play gets, and its file', () => {
+    const { session, located, offset } = edit({
+      'inventory.yaml': 'vars: {po|>rt: 2}\nhosts: [{name: web1}, {name: web2}]\n',
+      'host_vars/web1.yml': 'port: 99\n',
+    });
+    expect(hoverAt(located(), offset, session.analyses())?.text)
+      .to.match(/`port` = `99` {2}\n\S*host_vars\/web1\.yml:1:\d+.*\n1 host: web1/)
+      .and.match(/`port` = `2` {2}\n.*\n1 host: web2/);
+  });
 });
