@@ -169,7 +169,7 @@ export function resolveHosts(
   { workspace, inventory, declarations, hostSources, sound, lacksLayer }: LoadedInventory,
   selection: Selection,
 ): Outcome<ResolvedInventory> {
-  return resolveInventory(inventory, {
+  const { value, diagnostics } = resolveInventory(inventory, {
     selection,
     usesMarkers: workspace.documents.some((document) => document.usesMarkers),
     complete:
@@ -182,6 +182,7 @@ export function resolveHosts(
     referenceTypeOf: workspace.upstreams?.referenceTypeOf,
     isStatic: workspace.upstreams?.isStatic ?? false,
   });
+  return { value, diagnostics: withoutSecrets(diagnostics, workspace.secrets) };
 }
 
 /** A loaded and resolved inventory, with all diagnostics in file order. */

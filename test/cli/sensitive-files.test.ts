@@ -4,6 +4,7 @@ import { hoverAt } from '../../src/lsp/navigate/hover.js';
 import { runCommandLine } from '../support/command-line.js';
 import { edit } from '../support/editing.js';
 import { memorySystem } from '../support/memory-system.js';
+import { everything, loadInventory, renderText, resolveHosts } from '../../src/index.js';
 
 const head = 'hosts: [{name: h, tags: [t]}]\ntags: {t: {services: {app: {}}}}\n';
 const inventory = (fields: string, more = ''): string =>
@@ -48,6 +49,17 @@ describe('the template of a sensitive file is redacted', () => {
         ).to.deep.equal([]);
       }
     });
+
+  it('in the excerpts of `resolveHosts`', () => {
+    const text =
+      '{hosts: [{name: h, tags: [a, b]}], tags: {a: {vars: {x: 1}}, b: {vars: {x: 2}}}, services: {s: {order: 1, configs: {c: {path: /a, sensitive: true, template: {inline: MARKER}}}}}}';
+    const loaded = loadInventory(memorySystem({ '/w/inventory.yaml': text }), '/w/inventory.yaml');
+    const { diagnostics } = resolveHosts(loaded.value, everything);
+    expect(diagnostics.map(({ code }) => code)).to.deep.equal(['resolve/equal-order-conflict']);
+    expect(renderText(diagnostics, { excerpts: true, colour: false, limit: 9, width: 500 }))
+      .to.include('x: 2')
+      .and.not.include('MARKER');
+  });
 
   it('in hover', () => {
     const text = `${inventories.valid}    processes: {p: {type: systemd, unit: p.service, restart_on: [config.ma|>in]}}\n`;
