@@ -286,7 +286,7 @@ function limitPatterns(
       return [];
     }
     const source = read.value;
-    return [...source.text.matchAll(/[^\n]+/g)].flatMap((line) => {
+    return [...source.text.matchAll(/[^\r\n]+/g)].flatMap((line) => {
       const value = line[0].trim();
       const start = line.index + line[0].indexOf(value);
       return value === '' ? [] : [{ value, span: { source, start, end: start + value.length } }];
