@@ -18,7 +18,7 @@ export async function measureOrdinary(bench, rounds) {
         [
           { command: ['ansible-inventory', '-i', source, '--list'], env },
           {
-            command: [bench.tool, '-i', source, 'explain', 'host5', 'port'],
+            command: [bench.tool, '-i', source, 'explain', 'host5', 'http_port'],
             env,
             expected: 'wins',
           },
@@ -71,7 +71,7 @@ function writeProject(folder, count) {
       const own = (host) =>
         kind === 'role' ? ` ansible_host=10.0.${host >> 8}.${host & 255}` : '';
       lines.push(`[${name}]`, members.map((host) => `host${host}${own(host)}`).join('\n'));
-      lines.push(`[${name}:vars]`, `port=${group}`, '[fleet:children]', name);
+      lines.push(`[${name}:vars]`, `http_port=${group}`, '[fleet:children]', name);
       write(`group_vars/${name}.yml`, `${kind}: ${name}\nlimits: {${kind}: ${group}}\n`);
     }
   write('group_vars/all.yml', 'ntp: [a.example.org, b.example.org]\nlimits: {cpu: 1}\n');

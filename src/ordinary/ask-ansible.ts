@@ -37,7 +37,7 @@ import {
   refuseRunning,
 } from './confine.js';
 import { copyRevision } from './copy-revision.js';
-import { driverExtension, playbookVariable, type DriverReading } from './driver.js';
+import { driverExtension, hostVariable, playbookVariable, type DriverReading } from './driver.js';
 import { readUsedFiles, type UsedFiles } from './used-files.js';
 
 export interface OrdinaryRequest {
@@ -48,6 +48,8 @@ export interface OrdinaryRequest {
   readonly vault: readonly string[];
   /** Allows scripts, plugins and everything else that `ansible.cfg` names. */
   readonly runsSources: boolean;
+  /** If set, other hosts get no values, which saves most of the time. */
+  readonly host?: string;
   /** The revision to read; undefined for the files on this machine. */
   readonly tree?: RevisionTree | undefined;
 }
@@ -91,6 +93,7 @@ export async function askAnsible(
     const env = {
       ...(runsSources ? system.env : confineEnvironment(system, config, { emptyConfig, home })),
       ...describeSettings(config, play),
+      [hostVariable]: request.host ?? '',
       [playbookVariable]: prefix + (play.playbookFolder ?? ''),
     };
     const answer = await withAnsible(

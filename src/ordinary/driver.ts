@@ -14,8 +14,8 @@ export type Assignment = readonly [
 
 export interface DriverReading {
   readonly groups: readonly OrdinaryGroup[];
-  /** Each host with the JSON of its final variables. */
-  readonly hosts: readonly (readonly [name: string, json: string])[];
+  /** Each host with the JSON of its final variables; null if they were not asked for. */
+  readonly hosts: readonly (readonly [name: string, json: string | null])[];
   /** The names of all final variables. */
   readonly names: readonly string[];
   readonly assignments: readonly Assignment[];
@@ -27,6 +27,9 @@ export interface DriverReading {
 
 /** Names the playbooks' folder. Unlike `--playbook-dir`, it does not load the plugins there. */
 export const playbookVariable = 'INVENTORY_SCRIPT_PLAYBOOK_DIR';
+
+/** Names the only host whose variables are needed. An unknown name stands for all. */
+export const hostVariable = 'INVENTORY_SCRIPT_ONLY_HOST';
 
 export const driverExtension = String.raw`
 import re
@@ -91,8 +94,12 @@ class Driver(Driver):
         self.loader, self.inventory, self.vm = self._play_prereqs()
         self.loader.set_basedir(os.environ['${playbookVariable}'])
         hosts, names = [], set()
+        only = os.environ['${hostVariable}']
         with arguments(export=False):
             for name, host in list(self.inventory.hosts.items()):
+                if name != only and only in self.inventory.hosts:
+                    hosts.append([str(name), None])
+                    continue
                 variables = self._get_host_variables(host)
                 names.update(variables)
                 hosts.append([str(name), self.print_exactly(variables)])

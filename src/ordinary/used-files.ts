@@ -62,7 +62,8 @@ export async function readUsedFiles(
   const shared = new Map<object, readonly PlannedSource[]>();
   const plans = new Map<string, HostPlan>();
   const varsFiles = new Map<VarsPath, VarsFile>();
-  for (const [host] of reading.hosts) {
+  for (const [host, json] of reading.hosts) {
+    if (json === null) continue;
     const groups = rankGroupsOf(host);
     const common = memo(shared, groups, () => folders.planGroups(groups));
     const sources = [...common, ...folders.planHost(host)];

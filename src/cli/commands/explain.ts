@@ -35,7 +35,7 @@ import { withLoadedInventory } from '../inventory/with-inventory.js';
 import { readPlayFlags } from '../inventory/play-flags.js';
 import { viewSelection, type PlayOptions } from '../../vars-files/play-view.js';
 import { recordOriginFinder } from '../../query/explain/record-origins.js';
-import { detectOrdinary, ordinaryFlags } from '../inventory/ordinary-flags.js';
+import { detectOrdinary, narrowToHost, ordinaryFlags } from '../inventory/ordinary-flags.js';
 
 export const explainCommand = defineCommand({
   name: 'explain',
@@ -106,7 +106,7 @@ export const explainCommand = defineCommand({
       if (path !== undefined) throw new Misuse('a code cannot be combined with PATH');
       return runExplainCode(host, json);
     }
-    const request = { ...context, json, play };
+    const request = { ...narrowToHost(context, host ?? ''), json, play };
     return position === undefined
       ? runExplain(context.system, { ...request, host, path })
       : runExplainAt(context.system, request, position);

@@ -10,7 +10,7 @@ import { diagnosticsText, failure } from '../terminal/report-failure.js';
 import { withResolvedInventory } from '../inventory/with-inventory.js';
 import { readPlayFlags } from '../inventory/play-flags.js';
 import { viewSelection } from '../../vars-files/play-view.js';
-import { detectOrdinary, ordinaryFlags } from '../inventory/ordinary-flags.js';
+import { detectOrdinary, narrowToHost, ordinaryFlags } from '../inventory/ordinary-flags.js';
 
 export const getCommand = defineCommand({
   name: 'get',
@@ -30,7 +30,7 @@ export const getCommand = defineCommand({
   examples: ['inventory-script get web1 nginx.workers'],
   prints: printsByFormat({ text: 'verbatim', json: 'json' }),
   async run(given, options) {
-    const context = detectOrdinary(given, options);
+    const context = narrowToHost(detectOrdinary(given, options), options.HOST);
     const { HOST: name, PATH: path, reveal, json } = options;
     const { system, colour } = context;
     if (isMisplaced(system, context, name)) throw new MisplacedInventory(name);

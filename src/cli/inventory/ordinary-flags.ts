@@ -42,6 +42,12 @@ export function detectOrdinary(context: Context, options: OrdinaryFlagValues): C
   return context;
 }
 
+/** For a command that shows the values of one host. */
+export function narrowToHost(context: Context, host: string): Context {
+  const { ordinary } = context;
+  return ordinary === undefined ? context : { ...context, ordinary: { ...ordinary, host } };
+}
+
 function listVaultOptions(options: OrdinaryFlagValues): readonly string[] {
   return [
     ...options['vault-id'].map((id) => `--vault-id=${id}`),
