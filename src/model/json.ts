@@ -194,8 +194,9 @@ export function namePunctuation(
     : { open: `[\n${indent}${unit}"`, between: `",\n${indent}${unit}"`, close: `"\n${indent}]` };
 }
 
-/** A finite float as Python's `repr` writes it: `1.0`, `1e+16`, `5e-324`. */
+/** A float as Python's `json` writes it: `1.0`, `1e+16`, `5e-324`, `NaN`. */
 export function pythonFloat(value: number): string {
+  if (!Number.isFinite(value)) return String(value);
   if (Object.is(value, -0)) return '-0.0';
   const [digits = '0', exponentText = '0'] = value.toExponential().split('e');
   const exponent = Number(exponentText);

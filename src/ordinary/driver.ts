@@ -49,7 +49,7 @@ def track_variables(owner_class, kind, ignored):
     set_variable = owner_class.set_variable
 
     def tracked_set(owner, key, value):
-        if parsing and key not in ignored:
+        if parsing and key not in ('inventory_file', 'inventory_dir', *ignored):
             assignments.append([parsing[-1], kind, str(owner.name), str(key)])
             values.append(value)
         return set_variable(owner, key, value)
@@ -86,7 +86,7 @@ def tolerant_load(loader, file_name, *args, load=DataLoader.load_from_file, **op
 InventoryManager.parse_source = tracked_parse
 DataLoader.load_from_file = tolerant_load
 track_variables(Group, 'group', ['ansible_group_priority'])
-track_variables(Host, 'host', ['inventory_file', 'inventory_dir'])
+track_variables(Host, 'host', [])
 
 
 class Driver(Driver):

@@ -118,6 +118,13 @@ describe('an ordinary inventory', function () {
     ['hosts', { 'ansible.cfg': `${configured['ansible.cfg']}oops\n` }, 1, /read `ansible.cfg`/],
     ['hosts -i dir', { 'dir/hosts.orig': '', 'dir/a': '[a]\n' }, 1, /not read `dir\/hosts.orig`/],
     ['get a x -i a.yml', { 'a.yml': 'all: {hosts: {a: {x: 1}}, y: 2}' }, 0, /skipped-part/],
+    [
+      'explain a -i a.ini',
+      { 'a.ini': '[a]\na x=1\n' },
+      0,
+      /^(?![^]*determined)[^]*x = 1 .*group a/,
+    ],
+    ['get web1 x', { 'host_vars/web1': 'x: [.inf]' }, 0, /^\[Infinity]/],
     ['hosts -i c.yml', { 'c.yml': 'plugin: constructed\n' }, 1, /\[import\/needs-running]/],
   ] as const)
     it(`beside ansible.cfg, ${line} prints ${expected}`, async () => {

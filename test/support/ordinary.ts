@@ -11,6 +11,7 @@ import { loadOrdinary } from '../../src/ordinary/load-ordinary.js';
 import type { System } from '../../src/platform/system.js';
 import { explainLeaves } from '../../src/query/explain/explain.js';
 import { layersOf } from '../../src/query/explain/layers.js';
+import { listAllFiles } from '../../src/resolve/host-files.js';
 import type { ResolvedHost, ResolvedInventory } from '../../src/resolve/resolve.js';
 import { textAt } from '../../src/source/source.js';
 import type { Node } from '../../src/syntax/node.js';
@@ -113,7 +114,7 @@ async function listValues(system: System, args: readonly string[]): Promise<Valu
   const path = join(outputFolder, 'list.json');
   const words = ['--list', `--output=${path}`, ...args];
   const run = await system.run('ansible-inventory', words, { cwd, env });
-  if (!('stdout' in run) || run.exitCode !== 0 || run.stderr.includes('Unable to parse'))
+  if (!('stdout' in run) || run.exitCode !== 0 || run.stderr.includes('Failed to parse'))
     return undefined;
   return (parseValue(readFileSync(path, 'utf8')) as { _meta: { hostvars: Values } })._meta.hostvars;
 }
@@ -156,7 +157,8 @@ export async function compareWithAnsible(
   const request = { ...detected, vault, playbookDir: after('--playbook-dir')[0], runsSources };
   const { resolved, valid, diagnostics } = resolveOrdinary(await loadOrdinary(system, request));
   if (expected === undefined) {
-    expect(resolved.hosts, 'Ansible rejects the sources').to.deep.equal([]);
+    const unread = listAllFiles(resolved.hosts).filter((file) => file.unread);
+    expect(!valid || unread.length > 0, 'Ansible rejects the sources').to.equal(true);
     return;
   }
   expect(valid, diagnostics.map(({ message }) => message).join('\n')).to.equal(true);
