@@ -24,7 +24,7 @@ import { markSecrets } from '../types/sensitive-fields.js';
 import type { OwnExport } from '../upstream/own-exports.js';
 import { readPlaySettings } from '../vars-files/play-settings.js';
 import { viewAsPlayDecrypted, type PlayOptions } from '../vars-files/play-view.js';
-import { buildAnsible } from '../model/build-ansible.js';
+import { createEmptyInventory } from '../model/empty-inventory.js';
 import { readTemplates } from './templates.js';
 import type { GitFailure } from '../git/repository.js';
 import { fail, ok, type Result } from '../collections/result.js';
@@ -213,17 +213,7 @@ function emptySource(path: string): Source {
 
 /** A side without an inventory. */
 function emptySide(target: string): Side {
-  const inventory = {
-    path: target,
-    vars: [],
-    hosts: [],
-    tags: new Map(),
-    services: new Map(),
-    secretSources: new Map(),
-    upstreams: [],
-    exports: [],
-    ansible: buildAnsible(undefined),
-  };
+  const inventory = createEmptyInventory(target);
   return {
     resolved: { inventory, hosts: [], names: [], groups: new Map(), effective: new Set() },
     documents: [],

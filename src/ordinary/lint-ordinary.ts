@@ -46,7 +46,7 @@ export function lintOrdinary(resolved: ResolvedInventory): readonly Diagnostic[]
       for (const loser of rivals) {
         const winner = rivals.at(-1) ?? loser;
         if (winner === loser || isMerged(winner, loser)) effective.add(identify(loser));
-        else
+        if (winner !== loser)
           memo(defeats, `${identify(winner)} ${identify(loser)}`, () => ({
             winner,
             loser,
@@ -81,7 +81,7 @@ function isMerged(winner: Candidate, loser: Candidate): boolean {
 
 function checkOrder({ winner, loser, hosts }: Defeat): readonly Diagnostic[] {
   if (findAnsibleRule(winner.layer, loser.layer).rule !== 'alphabet') return [];
-  if (isSameData(winner.entry.value, loser.entry.value)) return [];
+  if (!contradicts(winner.entry.value, loser.entry.value, isMerged(winner, loser))) return [];
   const [high, low] = [winner.layer.name ?? '', loser.layer.name ?? ''];
   const message = `\`${winner.entry.key}\` of group \`${high}\` overrides the value from \`${low}\` on ${someNames(hosts)} only because of alphabetical order`;
   return [
@@ -92,9 +92,17 @@ function checkOrder({ winner, loser, hosts }: Defeat): readonly Diagnostic[] {
   ];
 }
 
+function contradicts(high: Node, low: Node, mergesMaps: boolean): boolean {
+  if (!mergesMaps || high.kind !== 'map' || low.kind !== 'map') return !isSameData(high, low);
+  return low.entries.some(({ key, value }) => {
+    const rival = findEntry(high, key)?.value;
+    return rival !== undefined && contradicts(rival, value, true);
+  });
+}
+
 function checkMap({ winner, loser, hosts }: Defeat): readonly Diagnostic[] {
   const [high, low] = [winner.entry.value, loser.entry.value];
-  if (isSensitive(high) || isSensitive(low)) return [];
+  if (isMerged(winner, loser) || isSensitive(high) || isSensitive(low)) return [];
   const lost = listLostKeys(high, low);
   if (lost.length === 0) return [];
   const message = `the map \`${winner.entry.key}\` replaces a lower map whole, which drops ${someNames(lost)} on ${someNames(hosts)}`;

@@ -9,7 +9,7 @@ import type { Diagnostic, Outcome } from '../diagnostics/diagnostic.js';
 import { fileStart } from '../import/log-diagnostics.js';
 import { unusedVarsFiles } from '../import/unused-files.js';
 import { findVarsFiles } from '../import/vars-files.js';
-import { buildAnsible } from '../model/build-ansible.js';
+import { createEmptyInventory } from '../model/empty-inventory.js';
 import type { Host, Inventory, Name, Tag } from '../model/inventory.js';
 import type { LoadedInventory } from '../pipeline.js';
 import type { System } from '../platform/system.js';
@@ -30,17 +30,11 @@ export async function loadOrdinary(
   const start = fileStart(system, first ?? '');
   const { value: answer, diagnostics } =
     first === undefined ? { value: undefined, diagnostics: [] } : await askAnsible(system, request);
+  const empty = createEmptyInventory(start.source.path);
   const inventory: AnyInventory = {
-    path: start.source.path,
-    vars: [],
-    hosts: [],
-    tags: new Map(),
-    services: new Map(),
-    secretSources: new Map(),
-    upstreams: [],
-    exports: [],
+    ...empty,
     ansible: {
-      ...buildAnsible(undefined),
+      ...empty.ansible,
       serviceGroups: false,
       groupNames: 'verbatim',
       variableNames: 'verbatim',

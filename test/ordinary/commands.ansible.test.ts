@@ -154,6 +154,18 @@ describe('an ordinary inventory', function () {
     expect((await run(system, 'lint hosts.ini --fix')).exitCode).to.equal(2);
   });
 
+  it('reports only the maps that contradict each other, if they are merged', async () => {
+    const folder = createProject({
+      'ansible.cfg': '[defaults]\nhash_behaviour = merge\n',
+      hosts: '[a]\nh\n[b]\nh\n',
+      'group_vars/a.yml': 'clash: {x: 1, y: 1}\napart: {x: 1}\n',
+      'group_vars/b.yml': 'clash: {x: 2}\napart: {y: 2}\n',
+    });
+    const { stdout, stderr } = await run(oldest.realSystemIn(folder), 'lint hosts');
+    expect(stdout).to.equal('hosts: 1 warning\n');
+    expect(stderr).to.include('`clash` of group `b` overrides');
+  });
+
   it('is not merged with one in our format', async () => {
     const mixed = createProject({ ...project, 'own.yaml': 'hosts:\n  - name: a\n' });
     const { stderr } = await run(oldest.systemIn(mixed), 'hosts -i own.yaml -i hosts.ini');

@@ -67,7 +67,9 @@ function HostTags({
   return (
     <Section
       title={model.say('Tags')}
-      note={model.say('with their order, lowest precedence first')}
+      note={
+        model.data.isOrdinary ? 'with their depth' : 'with their order, lowest precedence first'
+      }
     >
       {kind === undefined || kind.tags.length === 0 ? (
         <Empty>{model.say('This host has no tags.')}</Empty>
