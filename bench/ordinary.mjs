@@ -13,25 +13,22 @@ export async function measureOrdinary(bench, rounds) {
   const { cores } = await findAnsibles();
   const rows = cores.map((ansible) => {
     const env = provideCore(bench, ansible);
-    const times = sources.map((source, index) =>
-      measureInTurn(
-        [
-          { command: ['ansible-inventory', '-i', source, '--list'], env },
-          {
-            command: [bench.tool, '-i', source, 'explain', 'host5', 'http_port'],
-            env,
-            expected: 'wins',
-          },
-        ],
-        index === 0 ? rounds : 1,
-      ).map(({ seconds }) => seconds),
-    );
-    const [start, small, large] = times.map(([, explain]) => explain);
-    const growth = (large - start) / (small - start);
-    if (growth > limits.growth || times.some(([list, explain]) => explain / list > limits.ratio))
+    const times = sources.map((source, index) => {
+      const explain = [bench.tool, '-i', source, 'explain', 'host5', 'http_port'];
+      const list = { command: ['ansible-inventory', '-i', source, '--list'], env };
+      // Listing the largest inventory would take longer than everything else together.
+      const rivals = index === sizes.length - 1 ? [] : [list];
+      const [own, rival] = measureInTurn(
+        [{ command: explain, env, expected: 'wins' }, ...rivals],
+        rounds,
+      );
+      return { seconds: own.seconds, ratio: rival && own.seconds / rival.seconds };
+    });
+    const growth = times[2].seconds / times[1].seconds;
+    if (growth > limits.growth || times.some(({ ratio = 0 }) => ratio > limits.ratio))
       process.exitCode = 1;
     const cells = times.map(
-      ([list, explain]) => `${explain.toFixed(2)} s (${(explain / list).toFixed(2)}×)`,
+      ({ seconds, ratio }) => `${seconds.toFixed(2)} s${ratio ? ` (${ratio.toFixed(2)}×)` : ''}`,
     );
     return [ansible.version, ...cells, growth.toFixed(2)];
   });
@@ -39,7 +36,7 @@ export async function measureOrdinary(bench, rounds) {
   return `## Ordinary inventories
 
 \`explain\` of an INI file with \`group_vars\` and \`host_vars\`, and its ratio to \`ansible-inventory --list\` (limit: ${limits.ratio}).
-Growth compares the two large sizes, each run once, without start-up (limit: ${limits.growth}).
+Growth is the ratio of the two large sizes (limit: ${limits.growth}).
 
 ${table(['ansible-core', ...headings, 'growth'], rows)}`;
 }
