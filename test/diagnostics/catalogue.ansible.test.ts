@@ -31,10 +31,14 @@ function wordsOf(command: string): string[] {
   return [...command.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, word]) => quoted ?? word ?? '');
 }
 
-async function runExample({ files, command }: Example): Promise<CommandOutput> {
+async function runExample(
+  { files, command }: Example,
+  needsAnsible = false,
+): Promise<CommandOutput> {
   const words = wordsOf(command);
   // An import verifies its result by running the executable.
-  if (words[0] === 'import') return await runCommandLine(await systemForImport(files), words, tool);
+  if (needsAnsible || words[0] === 'import')
+    return await runCommandLine(await systemForImport(files), words, tool);
   const entries = Object.entries(files).map(([name, text]) => [`/fleet/${name}`, text] as const);
   return await runCommandLine(memorySystem(Object.fromEntries(entries), { cwd: '/fleet' }), words);
 }
@@ -96,7 +100,7 @@ describe('catalogue', function () {
 
     if (example !== undefined)
       it(`${code} is reported for its example`, async () => {
-        const { stdout, stderr } = await runExample(example);
+        const { stdout, stderr } = await runExample(example, code.startsWith('import/'));
         expect(stdout + stderr).to.include(`[${code}]`);
       });
 
