@@ -6,9 +6,10 @@
  *   NAME.program.test.ts   the built program                           default
  *   NAME.ansible.test.ts   the oldest and the newest ansible-core      default
  *   NAME.system.test.ts    other tools, or much time                   --all
- *   NAME.release.test.ts   a throw-away host or a large server         --release
+ *   NAME.release.test.ts   a host, a large server or an artefact       --release
  *
- * Each mode includes those above it. `--all` repeats the first two kinds on other versions of Node.js.
+ * Each mode includes those above it. On other versions of Node.js, `--all` repeats the tests of
+ * start-up and of the golden files, and `--release` the first two kinds.
  */
 import { spawnSync } from 'node:child_process';
 import { availableParallelism } from 'node:os';
@@ -32,10 +33,12 @@ if (options.includes('--quick')) {
   await import('./tools/test-tools.mjs');
   const files = [tier('system'), tier('ansible'), tier('program'), everyFile];
   runMocha(process.execPath, [...files, ...without('release')]);
+  const repeated = options.includes('--release')
+    ? [tier('program'), everyFile, ...without('ansible', 'system', 'release')]
+    : ['test/cache/process.program.test.ts', 'test/golden.test.ts'];
   for (const { version, path } of await findOtherNodes()) {
-    console.log(`Node.js ${version}: repeating the tests that need no other tools`);
-    const others = without('ansible', 'system', 'release');
-    runMocha(path, ['--reporter=dot', tier('program'), everyFile, ...others]);
+    console.log(`Node.js ${version}: repeating tests that need no other tools`);
+    runMocha(path, ['--reporter=dot', ...repeated]);
   }
   if (options.includes('--release')) runMocha(process.execPath, ['--no-parallel', tier('release')]);
 } else {

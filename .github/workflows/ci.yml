@@ -13,11 +13,11 @@ jobs:
   test:
     name: Node.js ${{ matrix.node }}
     runs-on: ubuntu-latest
-    # The tests get Chromium, Neovim, rpm and QEMU from Debian.
+    # The tests get Chromium and Neovim from Debian.
     container:
       image: node:${{ matrix.node }}-bookworm
       options: --init
-    timeout-minutes: 30
+    timeout-minutes: 45
     strategy:
       fail-fast: false
       matrix:

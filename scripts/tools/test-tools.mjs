@@ -1,20 +1,19 @@
 /**
  * Installs external test tools up front, before the test files run in parallel. These include several versions of
  * ansible-core, an S3 server, Emacs, Neovim and Chromium. Missing tools are reported on stderr, and the tests that need them fail. A
- * test file that is run on its own installs the tools it needs.
+ * test file that is run on its own, or only for releases, installs the tools it needs.
  */
 import { findAnsibles, findCores } from './ansible-core.mjs';
-import { architectures, nodeFor } from '../release/artefacts/binary.mjs';
 import { findAnsibleLint } from './ansible-lint.mjs';
 import { findChromium } from './chromium.mjs';
 import { findEmacs } from './emacs.mjs';
 import { findNeovim, findRecentNeovim } from './neovim.mjs';
 import { findOpenSsh } from './openssh.mjs';
-import { findEmulator, findRpm } from './package-tools.mjs';
+import { findOtherNodes } from './other-nodes.mjs';
 import { findPythonCheckers } from './python-checkers.mjs';
 import { findS3Server } from './s3-server.mjs';
 import { findEc2Tools, findTofu } from './source-tools.mjs';
-import { findExtensionTools, findWorkbench } from './vscode-tools.mjs';
+import { findExtensionTools } from './vscode-tools.mjs';
 
 const tools = {
   'ansible-core': () => findAnsibles(),
@@ -25,11 +24,8 @@ const tools = {
   'aws_ec2 and moto': () => findEc2Tools(),
   OpenTofu: () => findTofu(),
   OpenSSH: () => findOpenSsh(),
-  rpm: () => findRpm('rpmbuild'),
-  QEMU: () => findEmulator(),
-  'Node.js for the binaries': () => Promise.all(architectures.map((arch) => nodeFor(arch))),
+  'other versions of Node.js': () => findOtherNodes(),
   Neovim: () => findNeovim(),
-  'VS Code': () => findWorkbench(),
   vsce: () => findExtensionTools(),
   'Neovim 0.11': () => findRecentNeovim(),
   Emacs: () => findEmacs(),

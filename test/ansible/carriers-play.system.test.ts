@@ -7,7 +7,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { carrierPrefix } from '../../src/ansible/carriers.js';
 import {
-  ansibleVersions,
+  exampleVersions,
   moreAnsibleVersions,
   projectRoot,
   quietly,
@@ -17,7 +17,7 @@ import {
 import { parseInventory } from '../support/inventory-json.js';
 import { listOf, writeInventory } from '../support/tool.js';
 
-const versions = [...(await ansibleVersions()), ...(await moreAnsibleVersions(['2.18']))];
+const versions = [...(await exampleVersions()), ...(await moreAnsibleVersions(['2.18']))];
 const fixtures = join(projectRoot, 'test', 'fixtures');
 const body = readFileSync(join(fixtures, 'carriers', 'play', 'body.yaml'), 'utf8');
 const play = join(fixtures, 'carriers', 'play', 'play.yml');

@@ -213,7 +213,9 @@ describe('a terminal', () => {
 
   for (const words of args) {
     it(`is safe from \`${words.join(' ')}\``, async () => {
-      const { code, shown } = await runOnTerminal(tool, words, { cwd: workingFolder });
+      // On other terminals, a slow run draws its progress with control characters.
+      const env = { TERM: 'dumb' };
+      const { code, shown } = await runOnTerminal(tool, words, { cwd: workingFolder, env });
       expect(code).to.equal(0);
       const text = shown.replaceAll('\r', '');
       expect(text).to.include('31m');

@@ -1,5 +1,5 @@
 /**
- * Runs `import` against the oldest and the newest Ansible. Every inventory in `fixtures/import` is
+ * Runs `import` against the newest Ansible, and with `ALL_CORES=1` the oldest too. Every inventory in `fixtures/import` is
  * either converted and verified, or rejected with the expected message.
  * `args.json` contains the arguments if they are not `-i hosts`. `programs.txt` contains `real` if
  * the fixture needs its own Ansible configuration, or `none` to run without Ansible. If the cores
@@ -12,9 +12,10 @@ import { nodeSystem, type System } from '../../src/platform/system.js';
 import { copyOfSources, importIn, importServers } from '../support/import.js';
 import type { AnsibleServer } from '../support/ansible-server.js';
 import { fixtureFolder } from '../support/golden.js';
+import { ansibleVersions } from '../support/ansible.js';
 
 const updates = process.env.UPDATE_GOLDEN === '1';
-const servers = await importServers();
+const servers = (await importServers()).slice(updates || process.env.ALL_CORES === '1' ? 0 : -1);
 const cases = readdirSync(fixtureFolder('import')).sort();
 
 /** The written file and the messages, with {here} for the folder of the sources. */
@@ -25,8 +26,8 @@ interface Imported {
 }
 
 describe('import', () => {
-  it('has an Ansible and enough test cases', () => {
-    expect(servers).to.have.length.greaterThan(1);
+  it('has an Ansible and enough test cases', async () => {
+    expect(await ansibleVersions()).to.have.length.greaterThan(1);
     expect(cases.filter(isImported)).to.have.length.of.at.least(40);
   });
 

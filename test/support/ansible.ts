@@ -106,8 +106,8 @@ export async function moreAnsibleVersions(requested: readonly string[]): Promise
 }
 
 /**
- * The versions that run the slow scenarios of the examples: the newest, or all with `ALL_CORES=1`.
- * `examples/scratch.test.ts` always runs every playbook on the oldest.
+ * The versions that run slow scenarios, such as the examples: the newest, or all with `ALL_CORES=1`.
+ * `examples/scratch.system.test.ts` always runs every example's playbook on the oldest.
  */
 export async function exampleVersions(): Promise<Ansible[]> {
   return (await ansibleVersions()).slice(process.env.ALL_CORES === '1' ? 0 : -1);

@@ -7,7 +7,7 @@ import { expect } from 'chai';
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import {
-  ansibleVersions,
+  exampleVersions,
   projectRoot,
   quietly,
   temporaryFolder,
@@ -22,7 +22,7 @@ import {
 } from '../support/inventory-json.js';
 import { listOf, writeInventory } from '../support/tool.js';
 
-const versions = await ansibleVersions();
+const versions = await exampleVersions();
 const groups = join(projectRoot, 'test', 'fixtures', 'ansible', 'groups', 'inventory.yaml');
 
 const twoHosts = `

@@ -2,10 +2,10 @@
 import { expect } from 'chai';
 import { cpSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { ansibleVersions, projectRoot, temporaryFolder } from '../support/ansible.js';
+import { exampleVersions, projectRoot, temporaryFolder } from '../support/ansible.js';
 import { installCollection, listSteps } from '../support/services.js';
 
-for (const ansible of await ansibleVersions()) {
+for (const ansible of await exampleVersions()) {
   describe(`inventory_script.core.deploy with ${ansible.label}`, () => {
     it('applies the two-host example outside the checkout, and prints no content', async () => {
       const cwd = temporaryFolder('example');

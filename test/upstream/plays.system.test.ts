@@ -6,7 +6,7 @@ import { expect } from 'chai';
 import { chmodSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import {
-  ansibleVersions,
+  exampleVersions,
   isAtLeast,
   temporaryFolder,
   type Ansible,
@@ -43,7 +43,7 @@ tags:
 `;
 const hint = 'known after upstream apply: network.vpc_id';
 
-const versions = await ansibleVersions();
+const versions = await exampleVersions();
 
 for (const ansible of versions) {
   describe(`${ansible.label} with upstream values`, () => {
