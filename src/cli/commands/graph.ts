@@ -70,12 +70,14 @@ export const graphCommand = defineCommand({
     svg: 'verbatim',
     json: 'json',
   }),
-  run: (context, options) =>
-    runGraph(
+  run(given, options) {
+    const context = detectOrdinary(given, options);
+    return runGraph(
       context.system,
-      { ...detectOrdinary(context, options), ...selected(options), format: options.format },
+      { ...context, ...selected(options), format: options.format },
       { ...options, group: options.GROUP, variables: options.vars },
-    ),
+    );
+  },
 });
 
 /** The hosts that `graph` draws, and the output format. */

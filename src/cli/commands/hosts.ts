@@ -103,11 +103,12 @@ export const hostsCommand = defineCommand({
     'ssh-config': 'verbatim',
     'hosts-file': 'verbatim',
   }),
-  run: (context, options) =>
-    runHosts(
+  run(given, options) {
+    const context = detectOrdinary(given, options);
+    return runHosts(
       context.system,
       {
-        ...detectOrdinary(context, options),
+        ...context,
         ...selected(options),
         strict: options.strict,
         format: options.format,
@@ -118,7 +119,8 @@ export const hostsCommand = defineCommand({
         variables: options.vars,
         play: readPlayFlags(context.system, options),
       },
-    ),
+    );
+  },
 });
 
 /** The hosts that `hosts` lists, and the output format. */

@@ -1,5 +1,6 @@
 /** Lets a command accept an inventory in Ansible's own formats. */
 import { findOrdinarySources } from '../../discover/ordinary-sources.js';
+import { overlay, type FileRead } from '../../platform/system.js';
 import type { Context } from '../arguments/context.js';
 import type { Flags } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
@@ -27,7 +28,14 @@ export interface OrdinaryFlagValues {
 export function detectOrdinary(context: Context, options: OrdinaryFlagValues): Context {
   const { system, files, canRecurse } = context;
   const vault = listVaultOptions(options);
-  const detected = findOrdinarySources(system, {
+  let last: readonly [path: string, read: FileRead] | undefined;
+  const recording = overlay(system, {
+    readFile(path) {
+      last = [path, system.readFile(path)];
+      return last[1];
+    },
+  });
+  const detected = findOrdinarySources(recording, {
     ...context,
     isRecursive: options.recursive === true,
     hasPassword: vault.length > 0 || options['run-sources'],
@@ -39,7 +47,14 @@ export function detectOrdinary(context: Context, options: OrdinaryFlagValues): C
   }
   if (files.length > 1 && !canRecurse)
     throw new Misuse(`expected one inventory, got ${files.join(' and ')}`);
-  return context;
+  // The file that was recognized as ours is not read again for loading it.
+  const readFile = (path: string): FileRead => {
+    if (last?.[0] !== path) return system.readFile(path);
+    const [, read] = last;
+    last = undefined;
+    return read;
+  };
+  return { ...context, system: overlay(system, { readFile }) };
 }
 
 /** For a command that shows the values of one host. */
