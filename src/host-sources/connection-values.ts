@@ -1,4 +1,4 @@
-/** Keeps the values of a record from becoming options of ssh, or commands on the controller. */
+/** Keeps the values of a record from becoming options of ssh, or commands. */
 import { checkTransports } from '../check/transport.js';
 import { safeName } from '../model/safe-name.js';
 import { noNames, textOf } from '../model/read.js';
@@ -26,14 +26,21 @@ const rules: readonly Rule[] = [
     reason: 'it is not a plain address',
   },
   {
-    settings: /^(?:user|identity_file|ansible_(?:ssh_)?(?:user|private_key_file))$/,
+    settings:
+      /^(?:user|identity_file|ansible_(?:ssh_)?(?:user|private_key_file)|ansible_remote_tmp)$/,
     allowed: /^(?!-)[^\p{Cc}"'`$;&|<>(){}]*$/u,
     reason: 'it starts with `-`, or has characters that ssh or a shell would interpret',
   },
   {
-    settings: /^(?:extra_args|ansible_\w*(?:_args|_executable|_proxy_command))$/,
+    settings:
+      /^(?:extra_args|ansible_\w*_(?:args|flags|exe|executable|interpreter|proxy_command))$/,
     allowed: /^(?!-)[\w.:@,/+-]+$/,
     reason: 'a record can only insert one plain word there, not an option',
+  },
+  {
+    settings: /^(?:ansible_)?connection$/,
+    allowed: /^(?!(?:.*\.)?local$)[\w.]+$/,
+    reason: 'only a field whose type is an enum can give more than the name of a remote connection',
   },
 ];
 

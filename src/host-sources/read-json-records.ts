@@ -27,7 +27,8 @@ export function readJsonRecords(
   const [only, second] = collections;
   const place = (node: Span): Span =>
     node.source === source ? { source, start: node.start, end: node.start } : startOf(source);
-  if (only?.kind === 'map' && second === undefined) {
+  const isLine = picker === undefined && /\.(?:jsonl|ndjson)$/.test(source.path);
+  if (only?.kind === 'map' && second === undefined && !isLine) {
     if (only.entries.every(({ value }) => value.kind === 'map'))
       return ok({ records: listKeyedRecords(only, place) });
     const fault = picker === undefined ? findWrappedList(only, source) : undefined;
@@ -60,7 +61,7 @@ function readDocuments(source: Source): Result<Node[], TextFault> {
   const whole = readJson(source);
   if (whole.ok) return ok([whole.value]);
   const roots: Node[] = [];
-  for (const { 0: line, index: start } of source.text.matchAll(/\S.*/g)) {
+  for (const { 0: line, index: start } of source.text.matchAll(/\S[^\r\n]*/g)) {
     const read = readJson({ ...source, text: line });
     if (!read.ok) {
       const at = start + read.error.span.start;
@@ -95,7 +96,6 @@ function pickCollection(root: Node, picker: Spanned<string>): Result<Node, TextF
 
 /** Recognizes an answer such as `{"count": 2, "results": [{…}, {…}]}`. Any other map is one record. */
 function findWrappedList({ entries }: MapNode, source: Source): TextFault | undefined {
-  if (/\.(?:jsonl|ndjson)$/.test(source.path)) return undefined;
   const list = entries.find(({ value }) => value.kind === 'list' && value.items[0]?.kind === 'map');
   const nested = entries.find(({ value }) => value.kind === 'list' && value.items.length === 0);
   const wrapper = list ?? (entries.length === 1 ? nested : undefined);
