@@ -17,6 +17,8 @@ export interface SnapshotDraft {
   readonly file: Source;
   /** False if the earlier snapshot has the same records, and still fits the declaration. */
   readonly isChanged: boolean;
+  /** The number of its records. */
+  readonly count: number;
   readonly state: StateVersion | undefined;
 }
 
@@ -48,10 +50,8 @@ export async function fetchSnapshot(
     earlier.state?.lineage !== state?.lineage ||
     (earlier.state?.serial ?? 0) > (state?.serial ?? 0) ||
     !haveSameRecords(hostSource, earlier.records, picked.value);
-  return {
-    value: { file: { path, name: displayName(system.cwd, path), text }, isChanged, state },
-    diagnostics,
-  };
+  const file = { path, name: displayName(system.cwd, path), text };
+  return { value: { file, isChanged, count: picked.value.length, state }, diagnostics };
 }
 
 /** Moves a diagnostic to the declaration if it points into text that the user cannot open. */

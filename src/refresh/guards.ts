@@ -34,8 +34,7 @@ export function checkLoss(
     kind: string,
   ): Diagnostic[] => {
     const lost = names.filter((name) => !remains(name));
-    if (lost.length < minLoss || lost.length * 100 <= hostSource.maxLossPercent * names.length)
-      return [];
+    if (isTolerated(hostSource, lost.length, names.length)) return [];
     const examples = lost
       .slice(0, 5)
       .map((name) => `\`${name}\``)
@@ -55,6 +54,22 @@ export function checkLoss(
       `hosts with the tag \`${tag}\``,
     ),
   );
+}
+
+/** For an earlier snapshot that gives no host names, as after the field of the name was renamed. */
+export function checkRecordLoss(
+  hostSource: HostSource,
+  before: number,
+  after: number,
+  acceptHelp: string,
+): Diagnostic[] {
+  if (isTolerated(hostSource, before - after, before)) return [];
+  const message = `the source \`${hostSource.name}\` has lost ${before - after} of its ${before} records, more than ${hostSource.maxLossPercent}%`;
+  return [diagnostic('source/loss', hostSource, message, { help: acceptHelp })];
+}
+
+function isTolerated({ maxLossPercent }: HostSource, lost: number, total: number): boolean {
+  return lost < minLoss || lost * 100 <= maxLossPercent * total;
 }
 
 export function checkStateVersion(

@@ -17,7 +17,7 @@ import { everything } from '../resolve/select.js';
 import { nowhere } from '../source/source.js';
 import { suggestion } from '../text/suggest.js';
 import { fetchSnapshot, withoutPlacesIn, type SnapshotDraft } from './fetch-snapshot.js';
-import { checkLoss, checkStateVersion, listSourceHosts } from './guards.js';
+import { checkLoss, checkRecordLoss, checkStateVersion, listSourceHosts } from './guards.js';
 import { writeSnapshots, type NewSnapshot } from './write-snapshots.js';
 
 export interface RefreshOptions {
@@ -201,14 +201,12 @@ function checkGuards(
   if (draft === undefined) return [];
   const { name } = hostSource;
   const help = `if this is intended, run \`${refreshCommand(context, name)} --accept-loss\``;
+  const hosts = listSourceHosts(before.resolved, name);
   return [
     ...checkStateVersion(hostSource, earlier?.state, draft.state, help),
-    ...checkLoss(
-      hostSource,
-      listSourceHosts(before.resolved, name),
-      listSourceHosts(after.resolved, name),
-      help,
-    ),
+    ...(hosts.size === 0
+      ? checkRecordLoss(hostSource, earlier?.records.length ?? 0, draft.count, help)
+      : checkLoss(hostSource, hosts, listSourceHosts(after.resolved, name), help)),
   ];
 }
 

@@ -106,6 +106,7 @@ hosts:
     ['fails on the second page', [page(1, 'more'), status(500)], 'status 500'],
     ['repeats a page', [page(1, 'more')], 'order of IDs'],
     ['shows a login page', [status(200, {}, '<html>')], 'is not a list of NetBox'],
+    ['is behind a firewall that refuses', [status(403, {}, '<html>')], 'answers with status 403'],
     ['quotes the token', [status(403, {}, `{"detail": "bad ${token}"}`)], 'bad [token]'],
   ];
   for (const [what, answers, cause] of failures)

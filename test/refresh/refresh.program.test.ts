@@ -122,6 +122,33 @@ describe('refresh', function () {
       expect(readdirSync(join(project.cwd, '.inventory.hosts'))).to.deep.equal(['cmdb.json']);
     });
 
+  it('notices a loss although the field of the name was renamed', async () => {
+    const project = await refreshed();
+    const renamed = inventory().replace('name: hostname', 'label: {type: hostname, from: name}');
+    project.write('inventory.yaml', renamed.replace('cmdb.name', 'cmdb.label'));
+    project.answer(fleet(2, 0));
+    expect((await project.run('refresh')).stderr).to.include('lost 22 of its 24 records');
+    expect(project.read(snapshot)).to.equal(project.stored);
+    project.answer(fleet(18, 4));
+    expect(await project.run('refresh')).to.include({ exitCode: 0, stderr: '' });
+  });
+
+  for (const flag of ['--dry-run', '--suggest'])
+    it(`gives a command absolute paths for Ansible, and no outer inventory, with ${flag}`, async () => {
+      const fetch = `#!/bin/sh
+echo "$ANSIBLE_VAULT_PASSWORD_FILE $ANSIBLE_COLLECTIONS_PATH <$ANSIBLE_INVENTORY>" >&2; exit 1`;
+      const { cwd, run } = sourceProject(
+        { 'prod/inventory.yaml': inventory(), 'prod/fetch': fetch },
+        {
+          ANSIBLE_VAULT_PASSWORD_FILE: '.password',
+          ANSIBLE_COLLECTIONS_PATH: 'own:~/shared',
+          ANSIBLE_INVENTORY: 'prod',
+        },
+      );
+      const { stderr } = await run('-i', 'prod', 'refresh', flag);
+      expect(stderr).to.include(`${cwd}/.password ${cwd}/own:~/shared <>`);
+    });
+
   it('accepts the loss of two hosts, and a larger one on request', async () => {
     const project = await refreshed();
     project.answer(fleet(20, 2));

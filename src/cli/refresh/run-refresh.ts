@@ -7,6 +7,7 @@ import { renderJson } from '../../diagnostics/render-json.js';
 import { renderDiffJson } from '../../diff/render-json.js';
 import { renderDiffText, type SideNames } from '../../diff/render-text.js';
 import { resolvePath } from '../../pipeline.js';
+import { isolateFetch } from '../../refresh/isolate-fetch.js';
 import {
   chooseSources,
   refreshSources,
@@ -145,10 +146,11 @@ async function suggest(
     types: new Set(declarations?.types.types.keys()),
     tags: new Set(inventory.tags.keys()),
   };
+  const isolated = isolateFetch(system, path);
   const outcomes = [];
   // One after the other, so that the names of types do not depend on which source answers first.
   for (const hostSource of chosen.value)
-    outcomes.push(await trackFetch(hostSource.name, suggestSource(system, hostSource, defined)));
+    outcomes.push(await trackFetch(hostSource.name, suggestSource(isolated, hostSource, defined)));
   const suggestions = outcomes.flatMap(({ value }) => value ?? []);
   const diagnostics = outcomes.flatMap((outcome) => outcome.diagnostics);
   return finish(

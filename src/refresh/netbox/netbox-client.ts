@@ -180,7 +180,8 @@ function describeStatus(client: Client, status: number, root: MapNode | undefine
       ...refuse(client, `NetBox rejects the filter${cause}`),
       rejected: entries.map(({ key }) => key),
     };
-  if (status === 401 || status === 403)
+  // A refusal without JSON comes from a proxy or a firewall.
+  if ((status === 401 || status === 403) && root !== undefined)
     return refuse(
       client,
       `NetBox does not let the token in ${client.tokenVariable} read ${client.objects} (status ${status})${cause}`,
