@@ -34,6 +34,11 @@ const faults: readonly (readonly [title: string, config: object, message: RegExp
     hidden(`{{ {}[${secret("'value'").slice(2, -2)}] }}`),
     /hidden/,
   ],
+  [
+    'an error that quotes a secret in an ordinary file',
+    inline(`{{ {}[${secret("'value'").slice(2, -2)}] }}`),
+    /hidden, because it could quote a secret/,
+  ],
   ['a value that is not known yet', inline('${other.later}'), /`other.later` is not known/],
   ['a mode that is not known yet', inline('', { mode: '${other.mode}' }), /mode: `other.mode`/],
   ['a variable in a path', inline('', { path: '/$HOME' }), /would expand the variable/],
@@ -174,6 +179,7 @@ for (const ansible of await exampleVersions()) {
 
     for (const [title, args, change, message] of [
       ['an unknown service', ['-e', 'services_only=ap'], '', 'services that no host has: ap'],
+      ['an empty selection', ['-e', 'services_only='], '', '`services_only` has an empty name'],
       ['an empty root', ['--check', '-e', 'services_root='], '', 'must be an absolute path'],
       ['an invalid inventory', [], 'hots: []', 'has no hosts, or could not be read'],
       ['missing definitions', [], 'ansible: {service_groups: false}', 'remove `service_groups'],

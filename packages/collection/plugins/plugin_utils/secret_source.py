@@ -19,6 +19,9 @@ YAML_TAG = "tag:yaml.org,2002:"
 
 Decrypt = Callable[[bytes], bytes]
 
+keys_read: list[str] = []
+"""Grows with each secret that this process reads, which tells whether a template read one."""
+
 
 class SourceError(Exception):
     """Why a secret cannot be read, without any value."""
@@ -67,6 +70,7 @@ def read_secret(path: str, key: str, decrypt: Decrypt) -> object:
         raise SourceError("there is no such key")
     if secrets[key] is None:
         raise SourceError('the key has no value; write "" for an empty one')
+    keys_read.append(key)
     return decrypt_values(secrets[key], decrypt)
 
 

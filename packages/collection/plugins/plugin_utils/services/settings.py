@@ -43,6 +43,9 @@ def read_settings(values: dict[str, Any]) -> Settings:
             f"`services_root` must be an absolute path, not `{folder}`; "
             "`/` is the host's own file system"
         )
+    only = values["only"] or []
+    if "" in only:
+        raise ServiceError("`services_only` has an empty name; omit it to apply all services")
     root = posixpath.normpath(folder).rstrip("/")
 
     def choose_manager(name: str) -> str:
@@ -50,7 +53,7 @@ def read_settings(values: dict[str, Any]) -> Settings:
 
     return Settings(
         root=root,
-        only=values["only"] or [],
+        only=only,
         package_manager=choose_manager("package_manager"),
         service_manager=choose_manager("service_manager"),
         restart_if_no_reload=bool(values["restart_if_no_reload"]),

@@ -13,7 +13,7 @@ from ansible.errors import AnsibleError
 
 from ansible import constants
 
-from ..secret_source import SECRET_ERROR, VAULT_HEADER
+from ..secret_source import SECRET_ERROR, VAULT_HEADER, keys_read
 from .components import File
 from .failure import ServiceError
 from .modules import Modules
@@ -41,12 +41,14 @@ def render_path(modules: Modules, file: File, path: str) -> str:
     action._shared_loader_obj = SimpleNamespace(action_loader=SimpleNamespace(get=CopyReceiver))
     action.TRANSFERS_FILES = False
     search_path = list(modules.variables.get("ansible_search_path", []))
+    earlier_reads = len(keys_read)
     try:
         result = action.run(task_vars={**modules.variables, "ansible_search_path": search_path})
     except AnsibleError as error:
         result = {"msg": str(error)}
     if "rendered" not in result:
-        raise ServiceError(describe_error(str(result.get("msg")), file, path))
+        has_read_secret = len(keys_read) > earlier_reads
+        raise ServiceError(describe_error(str(result.get("msg")), file, path, has_read_secret))
     return keep_final_newline(str(result["rendered"]), Path(path).read_bytes())
 
 
@@ -66,12 +68,12 @@ class CopyReceiver:
         return {"rendered": self.path.read_bytes().decode("utf-8", "surrogateescape")}
 
 
-def describe_error(message: str, file: File, path: str) -> str:
-    """Messages of Jinja and of filters can quote values, so a sensitive file shows only names."""
+def describe_error(message: str, file: File, path: str, has_read_secret: bool) -> str:
+    """Messages of Jinja and of filters can quote values, so with secrets only names are shown."""
     secret_error = SECRET_ERROR.search(message)
     if secret_error:
         return secret_error[0]
-    if not file.sensitive:
+    if not (file.sensitive or has_read_secret):
         return message.replace(path, file.template_file or "the inline template")
     undefined = UNDEFINED_VARIABLE.search(message)
     if undefined:
@@ -79,4 +81,5 @@ def describe_error(message: str, file: File, path: str) -> str:
     attribute = MISSING_ATTRIBUTE.search(message)
     if attribute and attribute[1] in re.findall(r"\w+", Path(path).read_text("utf-8", "replace")):
         return f"a value {attribute[0]}"
-    return "the template failed; the reason is hidden, because the file is sensitive"
+    cause = "the file is sensitive" if file.sensitive else "it could quote a secret"
+    return f"the template failed; the reason is hidden, because {cause}"
