@@ -12,8 +12,9 @@
  * start-up and of the golden files, and `--release` the first two kinds.
  */
 import { spawnSync } from 'node:child_process';
+import { existsSync, readdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { delimiter, dirname } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { findAnsibles } from './tools/ansible-core.mjs';
 import { findOtherNodes } from './tools/other-nodes.mjs';
@@ -22,30 +23,43 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 
 const options = process.argv.slice(2);
 const modes = ['--quick', '--all', '--release'];
-const everyFile = '{test,packages/*/test}/**/*.test.ts';
-const tier = (suffix) => everyFile.replace('*.test.ts', `*.${suffix}.test.ts`);
-const without = (...suffixes) => suffixes.map((suffix) => `--ignore=${tier(suffix)}`);
+const slowTiers = ['release', 'system', 'ansible', 'program'];
+const testFiles = [
+  'test',
+  ...readdirSync(join(root, 'packages')).map((name) => `packages/${name}/test`),
+]
+  .filter((folder) => existsSync(join(root, folder)))
+  .flatMap((folder) =>
+    readdirSync(join(root, folder), { recursive: true }).map((name) => `${folder}/${name}`),
+  )
+  .filter((path) => path.endsWith('.test.ts'))
+  .sort();
 
 // Slow files start first, so that none of them runs alone at the end.
 if (options.includes('--quick')) {
-  runMocha(process.execPath, [everyFile, ...without('program', 'ansible', 'system', 'release')]);
+  runMocha(process.execPath, listFiles('quick'));
 } else if (options.includes('--all') || options.includes('--release')) {
   await import('./tools/test-tools.mjs');
-  const files = [tier('system'), tier('ansible'), tier('program'), everyFile];
-  runMocha(process.execPath, [...files, ...without('release')]);
+  runMocha(process.execPath, listFiles('system', 'ansible', 'program', 'quick'));
   const repeated = options.includes('--release')
-    ? [tier('program'), everyFile, ...without('ansible', 'system', 'release')]
+    ? listFiles('program', 'quick')
     : ['test/cache/process.program.test.ts', 'test/golden.test.ts'];
   for (const { version, path } of await findOtherNodes()) {
     console.log(`Node.js ${version}: repeating tests that need no other tools`);
     runMocha(path, ['--reporter=dot', ...repeated]);
   }
-  if (options.includes('--release')) runMocha(process.execPath, ['--no-parallel', tier('release')]);
+  if (options.includes('--release'))
+    runMocha(process.execPath, ['--no-parallel', ...listFiles('release')]);
 } else {
   await findAnsibles();
-  const files = [tier('ansible'), tier('program'), everyFile];
-  runMocha(process.execPath, [...files, ...without('system', 'release')]);
+  runMocha(process.execPath, listFiles('ansible', 'program', 'quick'));
   console.log('`npm test -- --all` also runs the slow system tests.');
+}
+
+/** The files of these tiers, in this order. Mocha would run a file once for each glob that matches it. */
+function listFiles(...tiers) {
+  const findTier = (path) => slowTiers.find((tier) => path.endsWith(`.${tier}.test.ts`)) ?? 'quick';
+  return tiers.flatMap((tier) => testFiles.filter((path) => findTier(path) === tier));
 }
 
 function runMocha(node, args) {
