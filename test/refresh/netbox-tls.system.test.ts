@@ -36,8 +36,9 @@ describe('NetBox over HTTPS', function () {
     const proxy = createProxy().on('connect', ({ url = '', headers }, socket) => {
       tunnels.push(`${url} ${headers.authorization ?? 'without the token'}`);
       socket.write('HTTP/1.1 200 OK\r\n\r\n');
-      socket.on('error', () => undefined);
-      socket.pipe(connect(port, '127.0.0.1')).pipe(socket);
+      const upstream = connect(port, '127.0.0.1');
+      for (const end of [socket, upstream]) end.on('error', () => undefined);
+      socket.pipe(upstream).pipe(socket);
     });
     const https_proxy = `127.0.0.1:${await listen(proxy)}`;
     const fleet = createFleet(`host_sources:
