@@ -212,6 +212,17 @@ for (const ansible of versions) {
       expect(await lines(leftovers)).to.deep.equal([]);
       expect((await play(0)).stdout).to.include('changed=0');
     });
+
+    it('restarts a unit whose package a later service upgrades as a dependency', async () => {
+      await host.shell('apt-get install --yes web=1.0-1');
+      write(join(cwd, 'inventory.yaml'), fixture('dependency.yaml'));
+      expect(await apply()).to.deep.equal([
+        'web.service: start',
+        'install theme',
+        'web.service: restart, because binary.package changed',
+      ]);
+      expect((await play(0)).stdout).to.include('changed=0');
+    });
   });
 }
 

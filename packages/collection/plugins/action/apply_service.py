@@ -18,7 +18,7 @@ class ActionModule(ServicesAction):
         index = [service.name for service in services].index(str(self._task.args["service"]))
         service, *later = services[index:]
         if service.is_present:
-            install_service(run, service, later)
+            install_service(run, service, services[:index], later)
         else:
             remove_service(run, service)
         return {}

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from .checks import check_services, render_all
-from .components import Service
+from .components import Package, Service
 from .files import find_outdated, remove_files, write_files
 from .packages import find_missing, install_packages, remove_packages, report_skipped_packages
-from .pending import record_triggers
+from .pending import delete_record, record_triggers
 from .run import Run
-from .units import apply_process, reload_systemd, report_skipped_units
+from .units import apply_process, find_change, reload_systemd, report_skipped_units
 
 
 def plan_services(run: Run, services: list[Service]) -> None:
@@ -23,15 +23,22 @@ def plan_services(run: Run, services: list[Service]) -> None:
         record_triggers(run, services)
 
 
-def install_service(run: Run, service: Service, later: list[Service]) -> None:
+def install_service(
+    run: Run, service: Service, earlier: list[Service], later: list[Service]
+) -> None:
     render_all(run, [service])
     run.inspect([service])
     report_skipped_packages(run, service)
     checked = [service]
     if find_missing(run, service):
-        record_triggers(run, [service])
+        exposed = [each for each in earlier if restarts_on_packages(run, each)]
+        if exposed:
+            run.inspect([*exposed, service])
+        record_triggers(run, [*exposed, service])
         install_packages(run, service)
         if not run.modules.is_check:
+            for each in exposed:
+                handle_upgrades(run, each)
             checked += later
             run.inspect(checked)
     if not run.modules.is_check:
@@ -46,6 +53,26 @@ def install_service(run: Run, service: Service, later: list[Service]) -> None:
     reload_systemd(run, service)
     for process in service.processes:
         apply_process(run, service, process)
+
+
+def restarts_on_packages(run: Run, service: Service) -> bool:
+    return run.settings.manages_units and any(
+        isinstance(trigger, Package)
+        for process in service.processes
+        if process.is_running
+        for trigger in process.restart_on + process.reload_on
+    )
+
+
+def handle_upgrades(run: Run, service: Service) -> None:
+    """The packages of a later service may have upgraded those of this one, as dependencies."""
+    run.inspect([service])
+    reload_systemd(run, service)
+    for process in service.processes:
+        if find_change(run, process) is None:
+            delete_record(run, process.unit)
+        else:
+            apply_process(run, service, process)
 
 
 def remove_service(run: Run, service: Service) -> None:
