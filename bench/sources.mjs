@@ -63,7 +63,8 @@ function measureLists({ work, tool, env }, size, rounds) {
   const commands = ['written', 'csv', 'snapshot'].map((name) => ({
     command: [process.execPath, tool, '--list', join(folder, `${name}.yaml`)],
     env,
-    expected: hosts.at(-1).name,
+    // Only the end of the output is kept.
+    expected: hosts.findLast(({ role }) => role === 'web').name,
   }));
   return measureInTurn(commands, rounds);
 }
