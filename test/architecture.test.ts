@@ -41,7 +41,7 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   'node:tls': ['platform/proxy-request.ts'],
   'node:stream': ['state/s3/transport.ts'],
   'vscode-languageserver/node': ['lsp'],
-  'vscode-languageserver-textdocument': ['lsp/server.ts'],
+  'vscode-languageserver-textdocument': ['lsp/server.ts', 'lsp/protocol/text-documents.ts'],
   '@hpcc-js/wasm-graphviz': ['cli/graph/graphviz.ts'],
   chokidar: ['cli/watch/watch-files.ts'],
   papaparse: ['host-sources/read-csv.ts'],

@@ -2,7 +2,7 @@
  * Connects a session to the language server protocol. Every answer is computed from the current files.
  * Loads late: only `lsp` needs it.
  */
-import { TextDocument } from 'vscode-languageserver-textdocument';
+import type { TextDocument } from 'vscode-languageserver-textdocument';
 import {
   TextDocuments,
   TextDocumentSyncKind,
@@ -25,6 +25,7 @@ import { Scheduler, type ScheduledWork } from './session/scheduler.js';
 import { serveFeatures, capabilities } from './protocol/serve-features.js';
 import { lensCapabilities } from './protocol/serve-lenses.js';
 import { createSession, type Session } from './session/session.js';
+import { textDocuments } from './protocol/text-documents.js';
 
 export interface ServerOptions {
   readonly inventory: string | undefined;
@@ -50,7 +51,7 @@ export function serveConnection(
     client.logCrash(error);
   };
   const connection = guardHandlers(requests.connect(open), onCrash);
-  const documents = guardHandlers(new TextDocuments(TextDocument), onCrash);
+  const documents = guardHandlers(new TextDocuments(textDocuments), onCrash);
   const client = new Client(connection, system.env);
   const disk = observeDisk(system);
   const paths = createPaths(

@@ -130,7 +130,9 @@ describe('lsp under any client', function () {
 
   async function change(name: Name, change: TextDocumentContentChangeEvent): Promise<void> {
     const document = await ensureOpen(name);
-    TextDocument.update(document, [change], ++version);
+    const text = TextDocument.update(document, [change], ++version).getText();
+    // The library's index of lines does not survive a range below the last line.
+    open.set(name, TextDocument.create(document.uri, 'yaml', version, text));
     await client.change(pathOf(name), version, [change]);
   }
 
@@ -230,6 +232,18 @@ describe('lsp under any client', function () {
         position: { line: 0, character: 8 },
       }),
     ).to.have.property('contents');
+  });
+
+  it('completes after an edit below the last line', async () => {
+    const name = 'inventory.yaml';
+    const at = (line: number) => ({ line, character: 20 });
+    await take({ kind: 'reset', name });
+    await change(name, { range: { start: at(12), end: at(13) }, text: 'types: {}\n' });
+    const answer = await client.connection.sendRequest('textDocument/completion', {
+      textDocument: { uri: uriOf(name) },
+      position: at(11),
+    });
+    expect(JSON.stringify(answer)).to.include('"label":"ansible"');
   });
 
   it('exits with the client', async () => {
