@@ -10,7 +10,14 @@
  */
 import { sensitiveOf } from '../secrecy/secrecy.js';
 import type { Marker } from '../syntax/markers.js';
-import { markerOf, type Entry, type ListNode, type MapNode, type Node } from '../syntax/node.js';
+import {
+  findEntry,
+  markerOf,
+  type Entry,
+  type ListNode,
+  type MapNode,
+  type Node,
+} from '../syntax/node.js';
 import { asUnknownList, asUnknownMap } from './unknown.js';
 
 /** The keys from a variable down to a value, innermost first; undefined is the variable itself. */
@@ -160,4 +167,13 @@ export function settle(node: Node): Node | undefined {
     if (value !== entry.value) changed = true;
   }
   return changed ? { ...node, entries, marker: undefined } : node;
+}
+
+/** Whether `node` has something other than a map in a place where `result` has a map. */
+export function yieldsToMap(node: Node, result: Node | undefined): boolean {
+  if (result?.kind !== 'map') return false;
+  return (
+    node.kind !== 'map' ||
+    node.entries.some(({ key, value }) => yieldsToMap(value, findEntry(result, key)?.value))
+  );
 }

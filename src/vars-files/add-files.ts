@@ -51,7 +51,9 @@ function findWinner(
     const inFile = typeof source === 'string' ? undefined : findEntry(source.vars, name)?.value;
     const value = source === stage ? listed : inFile;
     if (value === undefined) continue;
-    winner = mergesMaps && winner !== undefined ? settle(overlayAlone(winner, value)) : value;
+    // A map that replaced another kind of value in the inventory still has a marker.
+    const higher = winner !== undefined && mergesMaps ? settle(value) : undefined;
+    winner = winner && higher ? settle(overlayAlone(winner, higher)) : value;
   }
   return winner;
 }

@@ -23,6 +23,7 @@ import { readPlaySettings, type PlaySettings } from './play-settings.js';
 import { openPlayFolders, rankGroups, type PlannedSource, type PlayFolders } from './precedence.js';
 import { decryptVarsFile, readVarsFile, type VarsPath } from './read-vars-file.js';
 import type { AnyInventory } from '../resolve/ordinary.js';
+import { settleFolders } from './settle-folders.js';
 
 /** What users say about their plays. */
 export interface PlayOptions {
@@ -142,7 +143,7 @@ function finish({ resolved, settings }: PlayRequest, plan: PlayPlan): Outcome<Re
       .flatMap((source) => (typeof source === 'string' ? source : (files.get(source) ?? [])));
     const keys = listFiles({ sources }).flatMap(({ vars }) => vars.entries.map(({ key }) => key));
     return {
-      sources,
+      sources: settings.mergesMaps ? settleFolders(sources) : sources,
       mergesMaps: settings.mergesMaps,
       names: new Map(keys.map((key) => [key, spelling.inAnsible.get(key) ?? key])),
       carried: new Set(carried),

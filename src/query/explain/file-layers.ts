@@ -3,7 +3,7 @@ import { memo } from '../../collections/memo.js';
 import type { Inventory } from '../../model/inventory.js';
 import { variableName } from '../../model/safe-name.js';
 import { listFiles, type HostFiles, type VarsFile } from '../../resolve/host-files.js';
-import { withValue } from '../../resolve/overlay.js';
+import { settle, withValue, yieldsToMap } from '../../resolve/overlay.js';
 import { findEntry, markerOf, type Entry, type MapNode, type Node } from '../../syntax/node.js';
 import type { Layer } from '../../resolve/layer.js';
 
@@ -63,8 +63,8 @@ function splitLayer(
 }
 
 /**
- * Merge markers do not act on the values of files. Where maps merge, a marked variable is therefore
- * reduced to its result, in the last layer that sets it.
+ * Merge markers do not act on the values of files, nor does a value that a later map replaces. Where
+ * maps merge, such a variable is therefore reduced to its result, in the last layer that sets it.
  */
 function settleMarked(
   layers: readonly Layer[],
@@ -74,14 +74,17 @@ function settleMarked(
   const marked = new Set(
     layers
       .flatMap(({ vars }) => vars.entries)
-      .filter(({ key, value }) => names.has(key) && values.has(key) && holdsMarker(value))
+      .filter(({ key, value }) => names.has(key) && values.has(key))
+      .filter(({ key, value }) => holdsMarker(value) || yieldsToMap(value, values.get(key)))
       .map(({ key }) => key),
   );
   if (marked.size === 0) return layers;
   const settleEntry = (entry: Entry, layer: Layer): Entry[] => {
     if (!marked.has(entry.key)) return [entry];
     const last = layers.findLast(({ vars }) => findEntry(vars, entry.key) !== undefined);
-    return layer === last ? [withValue(entry, values.get(entry.key) ?? entry.value)] : [];
+    return layer === last
+      ? [withValue(entry, settle(values.get(entry.key) ?? entry.value) ?? entry.value)]
+      : [];
   };
   return layers.map((layer) => {
     const entries = layer.vars.entries.flatMap((entry) => settleEntry(entry, layer));
