@@ -214,7 +214,8 @@ for (const ansible of versions) {
     });
 
     it('restarts a unit whose package a later service upgrades as a dependency', async () => {
-      await host.shell('apt-get install --yes web=1.0-1');
+      await host.shell(`echo 'deb [trusted=yes] file:/srv/deb ./' > /etc/apt/sources.list.d/local.list
+        apt-get update && apt-get install --yes web=1.0-1 && systemctl daemon-reload`);
       write(join(cwd, 'inventory.yaml'), fixture('dependency.yaml'));
       expect(await apply()).to.deep.equal([
         'web.service: start',
