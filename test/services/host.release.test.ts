@@ -217,7 +217,8 @@ for (const ansible of versions) {
       await host.shell(`echo 'deb [trusted=yes] file:/srv/deb ./' > /etc/apt/sources.list.d/local.list
         apt-get update && apt-get install --yes web=1.0-1 && systemctl daemon-reload`);
       write(join(cwd, 'inventory.yaml'), fixture('dependency.yaml'));
-      expect(await apply()).to.deep.equal([
+      // Whether systemd needs a reload depends on the times of the packaged unit files.
+      expect((await apply()).filter((step) => step !== 'reload systemd')).to.deep.equal([
         'web.service: start',
         'install theme',
         'web.service: restart, because binary.package changed',

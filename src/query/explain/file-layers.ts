@@ -74,7 +74,7 @@ function settleMarked(
   const marked = new Set(
     layers
       .flatMap(({ vars }) => vars.entries)
-      .filter(({ key, value }) => names.has(key) && values.has(key))
+      .filter(({ key }) => names.has(key) && values.has(key))
       .filter(({ key, value }) => holdsMarker(value) || yieldsToMap(value, values.get(key)))
       .map(({ key }) => key),
   );
