@@ -9,7 +9,7 @@ import type { System } from '../platform/system.js';
 import { toFileLayer } from '../query/explain/file-layers.js';
 import type { VarsFile } from '../resolve/host-files.js';
 import type { Layer } from '../resolve/layer.js';
-import { overlayAlone, settle } from '../resolve/overlay.js';
+import { mergeAsAnsible } from '../resolve/overlay.js';
 import { asSensitive, holdsSensitive } from '../secrecy/secrecy.js';
 import type { Span } from '../source/source.js';
 import { findEntry, type Entry, type Node } from '../syntax/node.js';
@@ -144,7 +144,7 @@ function reconcile(
   for (const { vars, combines } of layers)
     for (const { key, value } of vars.entries) {
       const lower = combines === 'merge' ? values.get(key) : undefined;
-      values.set(key, (lower && settle(overlayAlone(lower, value))) ?? value);
+      values.set(key, mergeAsAnsible(lower, value));
     }
   const truth = new Map(entriesOf(final).map(({ key, value }) => [key, value]));
   const entries: Entry[] = [];

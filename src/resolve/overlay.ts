@@ -169,6 +169,14 @@ export function settle(node: Node): Node | undefined {
   return changed ? { ...node, entries, marker: undefined } : node;
 }
 
+/**
+ * Combines two values as `hash_behaviour = merge` does. Ansible sees no markers, but a map that
+ * replaced another kind of value in the inventory still has one.
+ */
+export function mergeAsAnsible(lower: Node | undefined, higher: Node): Node {
+  return (lower && settle(overlayAlone(lower, settle(higher) ?? higher))) ?? higher;
+}
+
 /** Whether `node` has something other than a map in a place where `result` has a map. */
 export function yieldsToMap(node: Node, result: Node | undefined): boolean {
   if (result?.kind !== 'map') return false;

@@ -8,7 +8,7 @@ import { byCodePoint } from '../collections/order.js';
 import type { Inventory } from '../model/inventory.js';
 import { variableName } from '../model/safe-name.js';
 import { listFiles, type HostFiles, type ValueSource } from '../resolve/host-files.js';
-import { overlayAlone, settle } from '../resolve/overlay.js';
+import { mergeAsAnsible } from '../resolve/overlay.js';
 import { ownValues } from '../resolve/received-values.js';
 import type { ResolvedHost, ResolvedInventory } from '../resolve/resolved-host.js';
 import type { Variable } from '../resolve/variables.js';
@@ -51,9 +51,7 @@ function findWinner(
     const inFile = typeof source === 'string' ? undefined : findEntry(source.vars, name)?.value;
     const value = source === stage ? listed : inFile;
     if (value === undefined) continue;
-    // A map that replaced another kind of value in the inventory still has a marker.
-    const higher = winner !== undefined && mergesMaps ? settle(value) : undefined;
-    winner = winner && higher ? settle(overlayAlone(winner, higher)) : value;
+    winner = mergesMaps ? mergeAsAnsible(winner, value) : value;
   }
   return winner;
 }

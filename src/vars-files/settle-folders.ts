@@ -3,14 +3,13 @@
  * result into the lower values. This differs from merging file by file only where a map replaces
  * another kind of value. Such a variable is reduced to its result, in the last file that sets it.
  */
-import { memo } from '../collections/memo.js';
+import { groupedBy } from '../collections/grouped-by.js';
 import { listFiles, type ValueSource, type VarsFile } from '../resolve/host-files.js';
-import { overlayAlone, settle, withValue, yieldsToMap } from '../resolve/overlay.js';
+import { mergeAsAnsible, withValue, yieldsToMap } from '../resolve/overlay.js';
 import type { Node } from '../syntax/node.js';
 
 export function settleFolders(sources: readonly ValueSource[]): readonly ValueSource[] {
-  const folders = new Map<string, VarsFile[]>();
-  for (const file of listFiles({ sources })) memo(folders, nameStage(file), () => []).push(file);
+  const folders = groupedBy(listFiles({ sources }), nameStage);
   const settled = new Map<ValueSource, VarsFile>([...folders.values()].flatMap(settleFiles));
   return sources.map((source) => settled.get(source) ?? source);
 }
@@ -27,7 +26,7 @@ function settleFiles(files: readonly VarsFile[]): (readonly [VarsFile, VarsFile]
   for (const file of files)
     for (const { key, value } of file.vars.entries) {
       const lower = results.get(key)?.value;
-      results.set(key, { value: (lower && settle(overlayAlone(lower, value))) ?? value, file });
+      results.set(key, { value: mergeAsAnsible(lower, value), file });
     }
   const reduced = new Set(
     files
