@@ -13,7 +13,7 @@ import { measureTyping } from './typing.mjs';
 // Bundled as in the released program, not transpiled at run time.
 const root = fileURLToPath(new URL('..', import.meta.url));
 const outfile = join(root, '.cache', 'bench', 'editor.cjs');
-const contents = `export { createSession } from './lsp/session.js'; export { complete } from './lsp/complete.js'; export { nodeSystem } from './system.js';`;
+const contents = `export { createSession } from './lsp/session/session.js'; export { complete } from './lsp/complete/complete.js'; export { nodeSystem } from './base/platform/system.js';`;
 await build({
   stdin: { contents, resolveDir: join(root, 'src'), loader: 'ts' },
   outfile,

@@ -1,5 +1,5 @@
 /**
- * `npm run mutate [-- --mutate src/resolve/unify.ts]`: mutation testing with Stryker, configured in `test/stryker.json`. Arguments
+ * `npm run mutate [-- --mutate src/inventory/resolve/unify.ts]`: mutation testing with Stryker, configured in `test/stryker.json`. Arguments
  * are passed on to `stryker run`. Stryker is installed in `.cache/` on first use, because it is large and no other task needs it.
  */
 import { execFileSync, spawnSync } from 'node:child_process';

@@ -43,7 +43,7 @@ if (options.includes('--quick')) {
   runMocha(process.execPath, listFiles('system', 'ansible', 'program', 'quick'));
   const repeated = options.includes('--release')
     ? listFiles('program', 'quick')
-    : ['test/cache/process.program.test.ts', 'test/golden.test.ts'];
+    : ['test/tools/cache/process.program.test.ts', 'test/golden.test.ts'];
   for (const { version, path } of await findOtherNodes()) {
     console.log(`Node.js ${version}: repeating tests that need no other tools`);
     runMocha(path, ['--reporter=dot', ...repeated]);

@@ -4,36 +4,46 @@
  * errors. Everything that needs hosts or diagnostics goes through this module. Completion needs
  * only names, and reads them from the loaded files.
  */
-import { withoutSecrets } from './diagnostics/conceal.js';
-import { hasErrors, inFileOrder, type Diagnostic, type Outcome } from './diagnostics/diagnostic.js';
-import { checkVaultValues } from './check/vault-values.js';
-import { checkWorkspace } from './check/rules.js';
-import { findSimilarVariables } from './check/similar-variables.js';
-import type { Declarations } from './check/types.js';
-import { loadWorkspace, startLoading, type LoadOptions, type Workspace } from './load/load.js';
-import type { FileDefinitions, Inventory } from './model/inventory.js';
-import { layersLackedBy, type LacksLayer } from './resolve/broken-layers.js';
-import { findIdleMarkers } from './resolve/idle-markers.js';
-import { resolveInventory, type ResolvedInventory } from './resolve/resolve.js';
-import { findMergeOverlaps } from './resolve/merge-overlaps.js';
-import { everything, type Selection } from './resolve/select.js';
+import { withoutSecrets } from './base/diagnostics/conceal.js';
+import {
+  hasErrors,
+  inFileOrder,
+  type Diagnostic,
+  type Outcome,
+} from './base/diagnostics/diagnostic.js';
+import { checkVaultValues } from './inventory/check/vault-values.js';
+import { checkWorkspace } from './inventory/check/rules.js';
+import { findSimilarVariables } from './inventory/check/similar-variables.js';
+import type { Declarations } from './inventory/check/types.js';
+import {
+  loadWorkspace,
+  startLoading,
+  type LoadOptions,
+  type Workspace,
+} from './inventory/load/load.js';
+import type { FileDefinitions, Inventory } from './inventory/model/inventory.js';
+import { layersLackedBy, type LacksLayer } from './inventory/resolve/broken-layers.js';
+import { findIdleMarkers } from './inventory/resolve/idle-markers.js';
+import { resolveInventory, type ResolvedInventory } from './inventory/resolve/resolve.js';
+import { findMergeOverlaps } from './inventory/resolve/merge-overlaps.js';
+import { everything, type Selection } from './inventory/resolve/select.js';
 import {
   findIgnoreComments,
   withoutSilenced,
   type IgnoreComment,
-} from './syntax/ignore-comments.js';
-import { findOddBlanks, warnOfOddBlank, type OddBlank } from './syntax/errors/odd-blanks.js';
-import { findDifferentReadings } from './syntax/readings.js';
-import type { System } from './platform/system.js';
-import type { StateRead } from './state/state.js';
-import { ownExports, type OwnExport } from './upstream/own-exports.js';
-import type { StateSources } from './upstream/state-sources.js';
-import { oncePerObject } from './collections/memo.js';
-import type { Span } from './source/source.js';
-import { runSteps, type Steps } from './collections/steps.js';
-import { addSourceHosts } from './host-sources/add-source-hosts.js';
-import type { HostSources, SnapshotOptions } from './model/host-source.js';
-import { findOmittedFromGroups } from './ansible/group-variables.js';
+} from './formats/yaml/ignore-comments.js';
+import { findOddBlanks, warnOfOddBlank, type OddBlank } from './formats/yaml/errors/odd-blanks.js';
+import { findDifferentReadings } from './formats/yaml/readings.js';
+import type { System } from './base/platform/system.js';
+import type { StateRead } from './inventory/state/state.js';
+import { ownExports, type OwnExport } from './inventory/upstream/own-exports.js';
+import type { StateSources } from './inventory/upstream/state-sources.js';
+import { oncePerObject } from './base/data/memo.js';
+import type { Span } from './base/source/source.js';
+import { runSteps, type Steps } from './base/data/steps.js';
+import { addSourceHosts } from './inventory/host-sources/add-source-hosts.js';
+import type { HostSources, SnapshotOptions } from './inventory/model/host-source.js';
+import { findOmittedFromGroups } from './ansible/output/group-variables.js';
 
 /** An inventory that was loaded and checked. */
 export interface LoadedInventory {

@@ -1,5 +1,5 @@
 /**
- * Enforces the layers of `src/README.md`, forbids import cycles, and restricts which files may
+ * Enforces the order of the wings and folders in `src/README.md`, forbids import cycles, and restricts which files may
  * import each external module. Imports are read as text.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
@@ -11,71 +11,75 @@ const root = fileURLToPath(new URL('../src/', import.meta.url));
 const map = readFileSync(join(root, 'README.md'), 'utf8');
 const packages = fileURLToPath(new URL('../packages/', import.meta.url));
 
-/** Lowest layer first. Modules in the same layer may not import each other. */
-const layers: readonly (readonly string[])[] = readLayers();
+/**
+ * The wings and their folders in the order of the map, where each heading names a wing and each row
+ * of its table a folder. A module may import only those that come before it.
+ */
+const modules: readonly string[] = map.split(/^### /m).slice(1).flatMap(readWing);
 
-function readLayers(): string[][] {
-  const [, section = ''] = map.split('\n## Layers\n');
-  const rows = [...section.matchAll(/^\| (`[^|]*) \|/gm)];
-  return rows.map(([, names = '']) =>
-    [...names.matchAll(/`([^`]+)`/g)].map(([, name = '']) => name),
-  );
+function readWing(section: string): readonly string[] {
+  const [wing = ''] = section.split(/^## /m);
+  const folder = /^`([\w-]+\/)`/.exec(wing)?.[1] ?? '';
+  return Array.from(wing.matchAll(/^\| `([^`]+)` \|/gm), ([, name = '']) => folder + name);
 }
+
+/** `pipeline.ts` joins the phases of a typed inventory, and what a play sees builds on its result. */
+const importsPipeline = /^(?:ansible\/(?!output\/)|tools\/)/;
 
 /** The folders and files that may import each external module. */
 const allowedImporters: Readonly<Record<string, readonly string[]>> = {
-  yaml: ['syntax'],
-  'js-yaml': ['syntax'],
-  '@inventory-script/report-page/shape': ['report'],
-  '@inventory-script/jinja': ['expr'],
-  '@inventory-script/jinja/open-templates': ['upstream/template-danger.ts'],
-  '@inventory-script/jinja/values': ['expr'],
-  ajv: ['schema', 'types/schema-check.ts'],
+  yaml: ['formats/yaml'],
+  'js-yaml': ['formats/yaml'],
+  '@inventory-script/report-page/shape': ['tools/report'],
+  '@inventory-script/jinja': ['inventory/expr'],
+  '@inventory-script/jinja/open-templates': ['inventory/upstream/template-danger.ts'],
+  '@inventory-script/jinja/values': ['inventory/expr'],
+  ajv: ['inventory/schema', 'inventory/types/schema-check.ts'],
   yargs: ['cli/arguments/yargs-parse.ts'],
-  'ansible-vault': ['vault/cipher.ts'],
-  '@aws-sdk/client-s3': ['state/s3/sdk-exports.ts'],
-  '@aws-sdk/credential-provider-ini': ['state/s3/sdk-exports.ts'],
-  '@aws-sdk/credential-provider-node': ['state/s3/sdk-exports.ts'],
-  '@smithy/core/config': ['state/s3/sdk-exports.ts'],
-  '@smithy/core/protocols': ['state/s3/sdk-exports.ts'],
-  'node:tls': ['platform/proxy-request.ts'],
-  'node:stream': ['state/s3/transport.ts'],
+  'ansible-vault': ['formats/vault/cipher.ts'],
+  '@aws-sdk/client-s3': ['inventory/state/s3/sdk-exports.ts'],
+  '@aws-sdk/credential-provider-ini': ['inventory/state/s3/sdk-exports.ts'],
+  '@aws-sdk/credential-provider-node': ['inventory/state/s3/sdk-exports.ts'],
+  '@smithy/core/config': ['inventory/state/s3/sdk-exports.ts'],
+  '@smithy/core/protocols': ['inventory/state/s3/sdk-exports.ts'],
+  'node:tls': ['base/platform/proxy-request.ts'],
+  'node:stream': ['inventory/state/s3/transport.ts'],
   'vscode-languageserver/node': ['lsp'],
   'vscode-languageserver-textdocument': ['lsp/server.ts', 'lsp/protocol/text-documents.ts'],
   '@hpcc-js/wasm-graphviz': ['cli/graph/graphviz.ts'],
   chokidar: ['cli/watch/watch-files.ts'],
-  papaparse: ['host-sources/read-csv.ts'],
-  'https-proxy-agent': ['platform/proxy-request.ts'],
-  picomatch: ['load/paths.ts'],
-  'fastest-levenshtein': ['text/suggest.ts'],
+  papaparse: ['inventory/host-sources/read-csv.ts'],
+  'https-proxy-agent': ['base/platform/proxy-request.ts'],
+  picomatch: ['inventory/load/paths.ts'],
+  'fastest-levenshtein': ['base/text/suggest.ts'],
   'node:fs': [
-    'platform/system.ts',
-    'platform/machine.ts',
-    'platform/machine-files.ts',
-    'platform/machine-secrets.ts',
-    'platform/raw-path.ts',
+    'base/platform/system.ts',
+    'base/platform/machine.ts',
+    'base/platform/machine-files.ts',
+    'base/platform/machine-secrets.ts',
+    'base/platform/raw-path.ts',
     'cli/terminal/output.ts',
     'cli/terminal/progress.ts',
-    'cache',
+    'tools/cache',
   ],
   'node:crypto': [
-    'state/s3/objects.ts',
-    'host-sources/source-digest.ts',
-    'cache',
-    'platform/system.ts',
-    'platform/machine.ts',
+    'inventory/state/s3/objects.ts',
+    'inventory/host-sources/source-digest.ts',
+    'tools/cache',
+    'base/platform/system.ts',
+    'base/platform/machine.ts',
   ],
-  'node:tty': ['cli/terminal/output.ts', 'platform/machine-secrets.ts'],
-  'node:readline': ['platform/machine-secrets.ts'],
+  'node:tty': ['cli/terminal/output.ts', 'base/platform/machine-secrets.ts'],
+  'node:readline': ['base/platform/machine-secrets.ts'],
   'node:worker_threads': ['cli/terminal/progress.ts'],
-  'node:http': ['platform/http-request.ts'],
-  'node:https': ['platform/http-request.ts', 'platform/proxy-request.ts'],
-  'node:zlib': ['cache', 'platform/http-request.ts'],
-  'node:net': ['platform/network-route.ts', 'text/address.ts'],
-  'node:module': ['platform/lazy-package.ts', 'cli/parts.ts'],
-  'node:util': ['cli/arguments/quick-parse.ts', 'diagnostics', 'cli/terminal/painter.ts'],
-  'node:os': ['cache', 'platform/machine.ts'],
-  'node:child_process': ['platform/system.ts', 'platform/machine-secrets.ts'],
+  'node:http': ['base/platform/http-request.ts'],
+  'node:https': ['base/platform/http-request.ts', 'base/platform/proxy-request.ts'],
+  'node:zlib': ['tools/cache', 'base/platform/http-request.ts'],
+  'node:net': ['base/platform/network-route.ts', 'base/text/address.ts'],
+  'node:module': ['base/platform/lazy-package.ts', 'cli/parts.ts'],
+  'node:util': ['cli/arguments/quick-parse.ts', 'base/diagnostics', 'cli/terminal/painter.ts'],
+  'node:os': ['tools/cache', 'base/platform/machine.ts'],
+  'node:child_process': ['base/platform/system.ts', 'base/platform/machine-secrets.ts'],
 };
 
 /** May be imported anywhere: pure functions. */
@@ -94,33 +98,26 @@ const imports: readonly Import[] = files.flatMap((from) =>
 );
 
 function layerOf(file: string): number {
-  return layers.findIndex((names) => names.includes(moduleOf(file)));
-}
-
-/** The name of a file's module in the table of layers: its top folder, or a subfolder with a row of its own. */
-function moduleOf(file: string): string {
-  const [top = '', subfolder = ''] = file.replace(/\.ts$/, '').split('/');
-  return layers.flat().includes(`${top}/${subfolder}`) ? `${top}/${subfolder}` : top;
+  return modules.findIndex((name) => file.startsWith(name));
 }
 
 describe('in the sources,', () => {
-  it('every file belongs to a layer, and every layer has files', () => {
-    const empty = layers
-      .flat()
-      .filter((name) => !existsSync(join(root, name)) && !files.includes(`${name}.ts`));
+  it('every file belongs to a folder of the map, and every folder has files', () => {
+    const empty = modules.filter((name) => !existsSync(join(root, name)));
     expect(empty).to.deep.equal([]);
     expect(files.filter((file) => layerOf(file) < 0)).to.deep.equal([]);
     expect(files.length).to.be.greaterThan(50);
   });
 
-  it('a file imports from its own folder and from the layers below it', () => {
+  it('a file imports only from earlier wings, and from earlier folders of its own wing', () => {
     const wrong = imports
       .filter(({ to }) => to.startsWith('.') && !to.includes('package.json'))
       .map(({ from, to }) => ({
         from,
         to: relative(root, resolve(root, dirname(from), to)).replace(/\.js$/, '.ts'),
       }))
-      .filter(({ from, to }) => moduleOf(from) !== moduleOf(to) && layerOf(to) >= layerOf(from));
+      .filter(({ from, to }) => layerOf(to) > layerOf(from))
+      .filter(({ from, to }) => to !== 'pipeline.ts' || !importsPipeline.test(from));
     expect(wrong).to.deep.equal([]);
   });
 
@@ -182,7 +179,7 @@ describe('in the sources,', () => {
   it('only the entry point and the system access `process`', () => {
     const touches =
       /\bprocess\.(?:argv|env|exit|exitCode|cwd|std\w+|platform|arch|version|versions|pid|hrtime|getuid|kill|on)\b/;
-    const allowed = /^(?:platform\/|lsp\/protocol\/channel\.ts|cli\/|cache\/)/;
+    const allowed = /^(?:base\/platform\/|lsp\/protocol\/channel\.ts|cli\/|tools\/cache\/)/;
     expect(files.filter((file) => !allowed.test(file) && touches.test(code(file)))).to.deep.equal(
       [],
     );
@@ -191,10 +188,10 @@ describe('in the sources,', () => {
   it('one module decodes input, and one starts Git', () => {
     const usersOf = (pattern: RegExp): string[] => files.filter((file) => pattern.test(code(file)));
     expect(usersOf(/new TextDecoder/)).to.have.members([
-      'source/decode.ts',
+      'base/source/decode.ts',
       'cli/terminal/output.ts',
     ]);
-    expect(usersOf(/\.run\(\s*'git'/)).to.deep.equal(['git/run-git.ts']);
+    expect(usersOf(/\.run\(\s*'git'/)).to.deep.equal(['base/git/run-git.ts']);
   });
 
   it('no module prints directly', () => {
@@ -209,14 +206,14 @@ describe('in the sources,', () => {
         spreadCalls(code(relative(root, file))).map((name) => `${relative(root, file)}: ${name}`),
       );
     // This call runs for every host, so it must be fast. It checks the length of its array first.
-    expect(calls).to.deep.equal(['resolve/tag-sets.ts: fromCharCode']);
+    expect(calls).to.deep.equal(['inventory/resolve/tag-sets.ts: fromCharCode']);
   });
 
   it('the map names folders and files that exist', () => {
     const named = [...map.matchAll(/`([a-z][\w./-]*(?:\/|\.ts|\.json))`/g)]
       .map((match) => match[1] ?? '')
       .filter((name) => !/^(?:test|packages|scripts)\//.test(name));
-    const existing = [...files, 'schema/inventory.schema.json'];
+    const existing = [...files, 'inventory/schema/inventory.schema.json'];
     expect(
       named.filter((name) => !existing.some((file) => `/${file}`.includes(`/${name}`))),
     ).to.deep.equal([]);

@@ -1,11 +1,11 @@
 /** User-written regular expressions and globs finish quickly on any input, wherever they run. */
 import { expect } from 'chai';
-import { compileGlob } from '../src/ansible/glob.js';
-import { regexMatcher } from '../src/expr/expressions.js';
-import { expandGlob } from '../src/load/paths.js';
+import { compileGlob } from '../src/ansible/output/glob.js';
+import { regexMatcher } from '../src/inventory/expr/expressions.js';
+import { expandGlob } from '../src/inventory/load/paths.js';
 import { resolvePath } from '../src/pipeline.js';
-import { composedOf, scopeMaker } from '../src/resolve/host-scope.js';
-import { everything } from '../src/resolve/select.js';
+import { composedOf, scopeMaker } from '../src/inventory/resolve/host-scope.js';
+import { everything } from '../src/inventory/resolve/select.js';
 import { limits, sharedWork } from '../packages/jinja/src/limits.js';
 import { runCommandLine } from './support/command-line.js';
 import { evaluateLine, scopeOf } from '../packages/jinja/test/engine.js';

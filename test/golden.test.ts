@@ -4,16 +4,16 @@
  */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { emitList } from '../src/ansible/list.js';
+import { emitList } from '../src/ansible/output/list.js';
 import { locateInventory } from '../src/cli/inventory/locate.js';
-import { compareInventories } from '../src/diff/compare.js';
-import { renderDiffText } from '../src/diff/render-text.js';
-import type { Diagnostic } from '../src/diagnostics/diagnostic.js';
-import { explainLeaves } from '../src/query/explain/explain.js';
-import { explainText } from '../src/query/explain/explain-text.js';
-import { layersOf } from '../src/query/explain/layers.js';
-import { showJson } from '../src/query/show/show.js';
-import { parsePath } from '../src/text/path-text.js';
+import { compareInventories } from '../src/tools/diff/compare.js';
+import { renderDiffText } from '../src/tools/diff/render-text.js';
+import type { Diagnostic } from '../src/base/diagnostics/diagnostic.js';
+import { explainLeaves } from '../src/tools/query/explain/explain.js';
+import { explainText } from '../src/tools/query/explain/explain-text.js';
+import { layersOf } from '../src/tools/query/explain/layers.js';
+import { showJson } from '../src/tools/query/show/show.js';
+import { parsePath } from '../src/base/text/path-text.js';
 import { resolvePath, validatePath } from '../src/pipeline.js';
 import { sideOf } from './support/diff-sides.js';
 import {

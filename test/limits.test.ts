@@ -1,7 +1,7 @@
 /** Input beyond a limit gets one error that names it. */
 import { expect } from 'chai';
 import { validatePath } from '../src/pipeline.js';
-import { decodeState } from '../src/state/decode-state.js';
+import { decodeState } from '../src/inventory/state/decode-state.js';
 import { memorySystem } from './support/memory-system.js';
 
 const repeat = <T>(length: number, item: (index: number) => T): T[] =>

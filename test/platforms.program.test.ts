@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, posix, win32 } from 'node:path';
 import { expect } from 'chai';
-import { isWithin, relativePath } from '../src/source/relative-path.js';
+import { isWithin, relativePath } from '../src/base/source/relative-path.js';
 import { temporaryFolder, tool } from './support/ansible.js';
 
 const hideProc = `

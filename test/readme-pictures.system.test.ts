@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { chromium } from 'playwright-core';
 import { findChromium } from '../scripts/tools/chromium.mjs';
 import { runProgram } from '../src/cli/program.js';
-import { renderText } from '../src/diagnostics/render-text.js';
+import { renderText } from '../src/base/diagnostics/render-text.js';
 import { validatePath } from '../src/pipeline.js';
 import { projectRoot, temporaryFolder, tool } from './support/ansible.js';
 import { expectGolden, fixtureFolder, systemIn } from './support/golden.js';

@@ -1,5 +1,5 @@
 /**
- * Converts the catalogue of codes, `src/diagnostics/catalogue/*.yaml`, to a module, so that the program can explain a code without
+ * Converts the catalogue of codes, `src/base/diagnostics/catalogue/*.yaml`, to a module, so that the program can explain a code without
  * parsing YAML. An entry has these fields:
  *   cause             what is wrong and why it matters; lists show only the first sentence
  *   example           an inventory that produces the code, or several files by name; a test runs it
@@ -13,7 +13,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import { fromRoot, writeIfChanged } from './build-files.mjs';
 
-const folder = 'src/diagnostics/catalogue';
+const folder = 'src/base/diagnostics/catalogue';
 const stringFields = ['cause', 'command', 'situation', 'fix', 'correctedCommand'];
 const required = ['cause', 'fix'];
 
@@ -22,7 +22,7 @@ export function buildCatalogue() {
   const entries = Object.assign({}, ...sourceFiles().map(readEntries));
   const names = Object.keys(entries).map((code) => JSON.stringify(code));
   const head = `// Generated from ${folder} by scripts/build/catalogue.mjs. Do not edit.\n`;
-  const target = fromRoot('src/diagnostics/catalogue.generated');
+  const target = fromRoot('src/base/diagnostics/catalogue.generated');
   writeIfChanged(
     `${target}.js`,
     `${head}export const catalogue = ${JSON.stringify(entries, null, 1)};\n`,

@@ -4,7 +4,7 @@ import { fromRoot, writeIfChanged } from './build-files.mjs';
 
 const notShipped = /(?:^|\/)(?:\.|__pycache__\/|tests\/)|~$/;
 
-/** Writes `src/plugin-setup/files.generated.js` and its types. */
+/** Writes `src/ansible/plugin-setup/files.generated.js` and its types. */
 export function embedCollection() {
   const folder = fromRoot('packages/collection');
   if (!existsSync(folder)) return;
@@ -13,7 +13,7 @@ export function embedCollection() {
     .filter((name) => !notShipped.test(name) && statSync(`${folder}/${name}`).isFile())
     .sort()
     .map((name) => [name, readFileSync(`${folder}/${name}`, 'utf8')]);
-  const target = fromRoot('src/plugin-setup/files.generated');
+  const target = fromRoot('src/ansible/plugin-setup/files.generated');
   const head =
     '// Generated from packages/collection by scripts/build/collection.mjs. Do not edit.\n';
   writeIfChanged(

@@ -7,13 +7,13 @@ import { commandsPage, manPage } from './manual.mjs';
 import '../typescript.mjs';
 
 buildCatalogue();
-const catalogue = await import('../../src/diagnostics/catalogue.ts');
-const { codes } = await import('../../src/diagnostics/codes.ts');
+const catalogue = await import('../../src/base/diagnostics/catalogue.ts');
+const { codes } = await import('../../src/base/diagnostics/codes.ts');
 const { commands } = await import('../../src/cli/commands.ts');
 const help = await import('../../src/cli/arguments/help.ts');
 const surroundings = await import('../../src/cli/arguments/environment.ts');
-const { jsonSchema } = await import('../../src/schema/json-schema.ts');
-const { version } = await import('../../src/platform/version.ts');
+const { jsonSchema } = await import('../../src/inventory/schema/json-schema.ts');
+const { version } = await import('../../src/base/platform/version.ts');
 
 const manual = { commands, help, surroundings };
 const projectPath = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));

@@ -1,4 +1,4 @@
-/** The precompiled validators of the inventory's schema: `src/schema/*.generated.js` and their types. */
+/** The precompiled validators of the inventory's schema: `src/inventory/schema/*.generated.js` and their types. */
 import { readFileSync } from 'node:fs';
 import { common, fromRoot, importOrExplain, writeIfChanged } from './build-files.mjs';
 
@@ -24,7 +24,7 @@ const commonSections = [
  */
 export async function buildValidators(build) {
   const { definitions = {}, ...inventory } = withoutDescriptions(
-    JSON.parse(readFileSync(fromRoot('src/schema/inventory.schema.json'), 'utf8')),
+    JSON.parse(readFileSync(fromRoot('src/inventory/schema/inventory.schema.json'), 'utf8')),
   );
   delete inventory.$schema; // only allowed at the root of a schema
   const files = ['inventory', ...Object.keys(definitions).filter((name) => name.endsWith('_file'))];
@@ -101,7 +101,7 @@ async function buildValidator(build, definitions, { module, names, late }) {
     (late === undefined ? '' : 'export declare const lateSections: readonly string[];\n');
   const validator =
     'export interface Validator {\n  (data: unknown): boolean;\n  errors?: ErrorObject[] | null;\n}\n';
-  const target = fromRoot(`src/schema/${module}.generated`);
+  const target = fromRoot(`src/inventory/schema/${module}.generated`);
   writeIfChanged(`${target}.js`, banner + outputFiles[0].text);
   writeIfChanged(
     `${target}.d.ts`,

@@ -3,7 +3,7 @@
  * description: `{ ...selection.service, description: '…' }`.
  */
 import type { Flags, Operands, OutputKind, PrintCase } from './arguments/define-command.js';
-import type { Selection } from '../resolve/select.js';
+import type { Selection } from '../inventory/resolve/select.js';
 
 /** Flags common to all commands. */
 export const commonFlags = {

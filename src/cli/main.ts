@@ -3,14 +3,14 @@
  * code that computes an answer and the full command line are separate parts that are loaded only
  * when needed. An internal error exits with code 70 and a report.
  */
-import { processArguments } from '../platform/raw-path.js';
-import { crashText } from '../secrecy/crash-text.js';
-import { nodeSystem } from '../platform/system.js';
+import { processArguments } from '../base/platform/raw-path.js';
+import { crashText } from '../base/secrecy/crash-text.js';
+import { nodeSystem } from '../base/platform/system.js';
 import { mayBeCommand, parseHotArguments, type HotRequest } from './ansible/hot-arguments.js';
 import { deliver, writeErr, type CommandResult } from './terminal/output.js';
 import { loadCompletion, loadHot, loadProgram, loadUsage, scriptPathOf } from './parts.js';
 import { answerFromCache } from './ansible/stored.js';
-import { escapeLines } from '../text/terminal.js';
+import { escapeLines } from '../base/text/terminal.js';
 
 async function run(args: readonly string[], scriptPath: string): Promise<CommandResult> {
   if (args[0] === '__complete')

@@ -2,9 +2,9 @@
  * The parts of the program that `main.ts` loads on demand. In the build, each is a separate file
  * next to the program (`scripts/build/parts.mjs`). When running from source, each is a normal module.
  */
-import { codeFolder, planCache, type CacheFlag } from '../cache/cache.js';
-import { nodeDisk } from '../cache/disk.js';
-import { nodeSystem } from '../platform/system.js';
+import { codeFolder, planCache, type CacheFlag } from '../tools/cache/cache.js';
+import { nodeDisk } from '../tools/cache/disk.js';
+import { nodeSystem } from '../base/platform/system.js';
 
 /** Set by `scripts/build/build.mjs`. */
 declare const inventoryScriptBuild: string | undefined;

@@ -2,8 +2,8 @@
  * The full command line: parses the arguments as `commands.ts` defines them, runs the command and
  * returns its result. Incorrect usage exits with code 2.
  */
-import { collectNotices } from '../platform/notices.js';
-import type { System } from '../platform/system.js';
+import { collectNotices } from '../base/platform/notices.js';
+import type { System } from '../base/platform/system.js';
 import type { Context } from './arguments/context.js';
 import type { Command, CommandUsage } from './arguments/define-command.js';
 import { commandFirst, commandOf, valueFlags } from './arguments/file-first.js';
@@ -16,7 +16,7 @@ import { commands as allCommands } from './commands.js';
 import { terminalWidth, type CommandResult } from './terminal/output.js';
 import { outputKind, safeResult } from './terminal/safe-output.js';
 import { withProgress } from './terminal/progress.js';
-import { versionText } from '../platform/version.js';
+import { versionText } from '../base/platform/version.js';
 
 /** Like `runProgram`, but shows progress during long runs. */
 export async function runWithProgress(

@@ -11,8 +11,8 @@ import {
   type InitializeParams,
   type InitializeResult,
 } from 'vscode-languageserver/node';
-import { hasOwnSection } from '../discover/recognize.js';
-import { nodeSystem, overlay, type System } from '../platform/system.js';
+import { hasOwnSection } from '../inventory/load/recognize.js';
+import { nodeSystem, overlay, type System } from '../base/platform/system.js';
 import { connect, type Channel } from './protocol/channel.js';
 import { Client } from './protocol/client.js';
 import { toDiagnostic } from './protocol/convert.js';

@@ -8,7 +8,7 @@ import { loadNames } from '../../src/cli/completion/load-names.js';
 import { namesIn } from '../../src/cli/completion/names.js';
 import { scanNames } from '../../src/cli/completion/scan-names.js';
 import { usages } from '../../src/cli/usage.js';
-import { nodeSystem } from '../../src/platform/system.js';
+import { nodeSystem } from '../../src/base/platform/system.js';
 import { projectRoot } from '../support/ansible.js';
 import { draft, draftText } from '../support/arbitrary-inventories.js';
 import { memorySystem } from '../support/memory-system.js';

@@ -2,8 +2,8 @@
 import { expect } from 'chai';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { alignColumns } from '../../src/text/columns.js';
-import { shellWords } from '../../src/text/shell-words.js';
+import { alignColumns } from '../../src/base/text/columns.js';
+import { shellWords } from '../../src/base/text/shell-words.js';
 import { runCommandLine } from '../support/command-line.js';
 import { expectGolden, fixtureFolder, systemIn } from '../support/golden.js';
 import { memorySystem } from '../support/memory-system.js';

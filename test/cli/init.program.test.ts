@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { expect } from 'chai';
 import { runInit } from '../../src/cli/commands/init.js';
 import { starterConfig, starterIgnore, starterInventory } from '../../src/cli/init/starter.js';
-import { renderText } from '../../src/diagnostics/render-text.js';
+import { renderText } from '../../src/base/diagnostics/render-text.js';
 import { validatePath } from '../../src/pipeline.js';
-import { nodeSystem } from '../../src/platform/system.js';
-import { shellWord } from '../../src/text/shell-word.js';
+import { nodeSystem } from '../../src/base/platform/system.js';
+import { shellWord } from '../../src/base/text/shell-word.js';
 import { temporaryFolder } from '../support/ansible.js';
 import { memorySystem, type MemoryEntry } from '../support/memory-system.js';
 

@@ -8,7 +8,7 @@ import * as surroundings from '../../src/cli/arguments/environment.js';
 import * as help from '../../src/cli/arguments/help.js';
 import { flagsOf } from '../../src/cli/arguments/known-flags.js';
 import { commands } from '../../src/cli/commands.js';
-import { version } from '../../src/platform/version.js';
+import { version } from '../../src/base/platform/version.js';
 import { projectRoot } from '../support/ansible.js';
 import { runCommandLine } from '../support/command-line.js';
 import { memorySystem } from '../support/memory-system.js';

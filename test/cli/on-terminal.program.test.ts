@@ -67,7 +67,7 @@ describe('on a terminal', () => {
       script,
       `
       import { withProgress } from ${JSON.stringify(join(projectRoot, 'src/cli/terminal/progress.ts'))};
-      import { nodeSystem } from ${JSON.stringify(join(projectRoot, 'src/platform/system.ts'))};
+      import { nodeSystem } from ${JSON.stringify(join(projectRoot, 'src/base/platform/system.ts'))};
       void withProgress(nodeSystem, (system) => {
         system.readFile('inventory.yaml');
         for (const end = Date.now() + 3000; Date.now() < end; );

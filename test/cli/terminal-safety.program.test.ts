@@ -5,7 +5,7 @@
 import { expect } from 'chai';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { escapeJson, isUnsafe } from '../../src/text/terminal.js';
+import { escapeJson, isUnsafe } from '../../src/base/text/terminal.js';
 import { complete } from '../../src/cli/completion/complete.js';
 import { temporaryFolder, tool } from '../support/ansible.js';
 import { runCommandLine } from '../support/command-line.js';

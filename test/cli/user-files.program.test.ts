@@ -18,9 +18,9 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { run } from '../../scripts/tools/ansible-core.mjs';
-import { nodeMachine, type Machine } from '../../src/platform/machine.js';
-import { replaceFile } from '../../src/platform/replace-file.js';
-import { nodeSystem, type System } from '../../src/platform/system.js';
+import { nodeMachine, type Machine } from '../../src/base/platform/machine.js';
+import { replaceFile } from '../../src/base/platform/replace-file.js';
+import { nodeSystem, type System } from '../../src/base/platform/system.js';
 import { temporaryFolder } from '../support/ansible.js';
 import { memorySystem } from '../support/memory-system.js';
 import { runTool } from '../support/tool.js';

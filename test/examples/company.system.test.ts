@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { expect } from 'chai';
 import { parse } from 'yaml';
 import { run as runProcess } from '../../scripts/tools/ansible-core.mjs';
-import { nodeSystem, overlay } from '../../src/platform/system.js';
+import { nodeSystem, overlay } from '../../src/base/platform/system.js';
 import { ansibleVersions, projectRoot, temporaryFolder, toolPath } from '../support/ansible.js';
 import { runCommandLine } from '../support/command-line.js';
 

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import type { Diagnostic } from '../../src/diagnostics/diagnostic.js';
+import type { Diagnostic } from '../../src/base/diagnostics/diagnostic.js';
 import type { Edit } from '../../src/lsp/actions/edits.js';
 import { fixesFor } from '../../src/lsp/actions/fixes.js';
 import { createSession } from '../../src/lsp/session/session.js';

@@ -10,7 +10,7 @@ import {
   type TextDocumentContentChangeEvent,
 } from 'vscode-languageserver-textdocument';
 import { createSession } from '../../src/lsp/session/session.js';
-import { nodeSystem } from '../../src/platform/system.js';
+import { nodeSystem } from '../../src/base/platform/system.js';
 import { temporaryFolder } from '../support/ansible.js';
 import { startClient, type LanguageClient } from '../support/language-client.js';
 

@@ -2,16 +2,16 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import type { Diagnostic } from '../../src/diagnostics/diagnostic.js';
-import { isLintCode } from '../../src/diagnostics/lint-codes.js';
-import { lintOptionsFor } from '../../src/lint/neighbours.js';
-import { findingsWithAdopted } from '../../src/lint/lint.js';
+import type { Diagnostic } from '../../src/base/diagnostics/diagnostic.js';
+import { isLintCode } from '../../src/base/diagnostics/lint-codes.js';
+import { lintOptionsFor } from '../../src/tools/lint/neighbours.js';
+import { findingsWithAdopted } from '../../src/tools/lint/lint.js';
 import { complete } from '../../src/lsp/complete/complete.js';
 import type { QuickFix } from '../../src/lsp/actions/edits.js';
 import { removalsFor, ignoreFixesFor } from '../../src/lsp/actions/lint-fixes.js';
 import { createSession, type Session } from '../../src/lsp/session/session.js';
 import { validatePath } from '../../src/pipeline.js';
-import { edited } from '../../src/source/edits.js';
+import { edited } from '../../src/base/source/edits.js';
 import { fixtureFolder, systemIn, formatDiagnostics } from '../support/golden.js';
 import { memorySystem } from '../support/memory-system.js';
 

@@ -2,10 +2,10 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import type { Diagnostic } from '../../src/diagnostics/diagnostic.js';
+import type { Diagnostic } from '../../src/base/diagnostics/diagnostic.js';
 import { createSession } from '../../src/lsp/session/session.js';
 import { validatePath } from '../../src/pipeline.js';
-import { decodeLeniently } from '../../src/source/decode.js';
+import { decodeLeniently } from '../../src/base/source/decode.js';
 import { fixtureFolder, systemIn, formatDiagnostics } from '../support/golden.js';
 
 /** Reads a file as an editor does, without a byte-order mark. */

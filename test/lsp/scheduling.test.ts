@@ -14,7 +14,7 @@ import {
 import { RequestQueue } from '../../src/lsp/protocol/request-queue.js';
 import { Scheduler } from '../../src/lsp/session/scheduler.js';
 import { createSession } from '../../src/lsp/session/session.js';
-import { runSteps } from '../../src/collections/steps.js';
+import { runSteps } from '../../src/base/data/steps.js';
 import { memorySystem } from '../support/memory-system.js';
 
 /**

@@ -6,7 +6,7 @@ import { cpSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect } from 'chai';
 import { parseAllDocuments } from 'yaml';
-import { nodeSystem } from '../../src/platform/system.js';
+import { nodeSystem } from '../../src/base/platform/system.js';
 import { ansibleVersions, projectRoot, temporaryFolder } from '../support/ansible.js';
 import { runCommandLine } from '../support/command-line.js';
 import { testRepository, writeFiles, type TestRepository } from '../support/repository.js';

@@ -32,7 +32,7 @@ const schema = {
   definitions: { part_file: { type: 'array' }, part: { type: 'string' } },
 };
 const main = `
-  import { inventory, part_file } from '../schema/inventory-validator.generated.js';
+  import { inventory, part_file } from '../inventory/schema/inventory-validator.generated.js';
   function describe(): string {
     const ok = inventory({ plugin: 'gena' });
     return JSON.stringify([ok, inventory({ plugin: 'g' }), inventory.errors?.[0]?.instancePath, part_file([]), part_file({})]);
@@ -45,8 +45,8 @@ describe('scripts/build/build.mjs', () => {
     for (const name of ['package.json', 'tsconfig.json', 'tsconfig.build.json'])
       cpSync(join(projectRoot, name), join(root, name));
     symlinkSync(join(projectRoot, 'node_modules'), join(root, 'node_modules'));
-    write('src/schema/inventory.schema.json', JSON.stringify(schema));
-    mkdirSync(join(root, 'src/diagnostics/catalogue'), { recursive: true });
+    write('src/inventory/schema/inventory.schema.json', JSON.stringify(schema));
+    mkdirSync(join(root, 'src/base/diagnostics/catalogue'), { recursive: true });
     write('src/cli/main.ts', main);
     for (const part of ['ansible/hot', 'program']) write(`src/cli/${part}.ts`, 'export {};\n');
     write(
@@ -79,8 +79,8 @@ describe('scripts/build/build.mjs', () => {
     const paths = [
       'dist/cli.cjs',
       'dist/index.js',
-      'src/schema/inventory-validator.generated.js',
-      'src/schema/inventory-validator.generated.d.ts',
+      'src/inventory/schema/inventory-validator.generated.js',
+      'src/inventory/schema/inventory-validator.generated.d.ts',
     ];
     const times = (): number[] => paths.map((path) => statSync(join(root, path)).mtimeMs);
     const before = times();
@@ -144,7 +144,10 @@ describe('scripts/build/build.mjs', () => {
   });
 
   it('names a schema that cannot be compiled, and fails', () => {
-    write('src/schema/inventory.schema.json', JSON.stringify({ type: 'object', requird: [] }));
+    write(
+      'src/inventory/schema/inventory.schema.json',
+      JSON.stringify({ type: 'object', requird: [] }),
+    );
     expect(build()).to.include({
       status: 1,
       stdout: '',

@@ -18,7 +18,7 @@ import { basename, join } from 'node:path';
 import { expect } from 'chai';
 import manifest from '../../package.json' with { type: 'json' };
 import { findEmulator, findRpm } from '../../scripts/tools/package-tools.mjs';
-import { version } from '../../src/platform/version.js';
+import { version } from '../../src/base/platform/version.js';
 import { ansibleVersions, projectRoot, temporaryFolder, toolPath } from '../support/ansible.js';
 import { startClient } from '../support/language-client.js';
 import { writeInventory } from '../support/tool.js';

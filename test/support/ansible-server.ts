@@ -12,8 +12,8 @@ import {
   type ProgramRun,
   type RunOptions,
   type System,
-} from '../../src/platform/system.js';
-import { importSettings } from '../../src/import/ansible/start-driver.js';
+} from '../../src/base/platform/system.js';
+import { importSettings } from '../../src/ansible/ask/start-driver.js';
 import { temporaryFolder, type Ansible } from './ansible.js';
 
 export interface AnsibleServer {

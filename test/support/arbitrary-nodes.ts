@@ -1,6 +1,6 @@
 /** Random values as frozen syntax trees with merge markers. They use few keys, so that they overlap. */
 import fc from 'fast-check';
-import type { Entry, Node, UnknownNode } from '../../src/syntax/node.js';
+import type { Entry, Node, UnknownNode } from '../../src/formats/yaml/node.js';
 
 const span = {
   source: { path: '/inventory.yaml', name: 'inventory.yaml', text: '' },

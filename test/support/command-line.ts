@@ -1,7 +1,7 @@
 /** Runs the command line inside the test process. */
 import { join } from 'node:path';
 import { runProgram } from '../../src/cli/program.js';
-import type { System } from '../../src/platform/system.js';
+import type { System } from '../../src/base/platform/system.js';
 
 export interface CommandOutput {
   readonly exitCode: number;

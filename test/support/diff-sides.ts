@@ -1,8 +1,8 @@
 /** Builds the sides of a diff from source text or resolved inventories. */
 import { dirname } from 'node:path';
-import { compareInventories } from '../../src/diff/compare.js';
-import type { Diff, Side } from '../../src/diff/model.js';
-import { sectionsOf } from '../../src/diff/lines.js';
+import { compareInventories } from '../../src/tools/diff/compare.js';
+import type { Diff, Side } from '../../src/tools/diff/model.js';
+import { sectionsOf } from '../../src/tools/diff/lines.js';
 import { resolvePath, type Resolution } from '../../src/pipeline.js';
 import { formatDiagnostics } from './golden.js';
 import { memorySystem } from './memory-system.js';

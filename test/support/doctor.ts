@@ -2,10 +2,10 @@
 import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { nodeDisk } from '../../src/cache/disk.js';
-import { examine } from '../../src/doctor/doctor.js';
-import type { CheckResult } from '../../src/doctor/finding.js';
-import { nodeSystem, type System } from '../../src/platform/system.js';
+import { nodeDisk } from '../../src/tools/cache/disk.js';
+import { examine } from '../../src/tools/doctor/doctor.js';
+import type { CheckResult } from '../../src/tools/doctor/finding.js';
+import { nodeSystem, type System } from '../../src/base/platform/system.js';
 import { temporaryFolder, tool } from './ansible.js';
 import { writeInventory } from './tool.js';
 

@@ -4,8 +4,8 @@ import {
   type LocatedDocument,
   type Session,
 } from '../../src/lsp/session/session.js';
-import type { System } from '../../src/platform/system.js';
-import type { Span } from '../../src/source/source.js';
+import type { System } from '../../src/base/platform/system.js';
+import type { Span } from '../../src/base/source/source.js';
 import { memorySystem } from './memory-system.js';
 
 export interface Editing {

@@ -3,12 +3,12 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect } from 'chai';
-import { version } from '../../src/platform/version.js';
-import type { Diagnostic } from '../../src/diagnostics/diagnostic.js';
-import { everything, type Selection } from '../../src/resolve/select.js';
-import { nodeSystem, type System } from '../../src/platform/system.js';
-import { formatLocation } from '../../src/source/position.js';
-import { isNowhere } from '../../src/source/source.js';
+import { version } from '../../src/base/platform/version.js';
+import type { Diagnostic } from '../../src/base/diagnostics/diagnostic.js';
+import { everything, type Selection } from '../../src/inventory/resolve/select.js';
+import { nodeSystem, type System } from '../../src/base/platform/system.js';
+import { formatLocation } from '../../src/base/source/position.js';
+import { isNowhere } from '../../src/base/source/source.js';
 
 const fixtures = fileURLToPath(new URL('../fixtures/', import.meta.url));
 

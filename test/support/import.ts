@@ -1,7 +1,7 @@
 /** Runs `import` in the process of the tests, with the real Ansible behind a server. */
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
-import type { System } from '../../src/platform/system.js';
+import type { System } from '../../src/base/platform/system.js';
 import { startAnsible, type AnsibleServer } from './ansible-server.js';
 import { ansibleVersions, temporaryFolder, tool } from './ansible.js';
 import { runCommandLine, type CommandOutput } from './command-line.js';

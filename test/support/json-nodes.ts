@@ -1,7 +1,7 @@
 /** Parses JSON into nodes with spans. */
-import { readJson } from '../../src/syntax/read/json.js';
-import type { Node } from '../../src/syntax/node.js';
-import type { Source } from '../../src/source/source.js';
+import { readJson } from '../../src/formats/yaml/read/json.js';
+import type { Node } from '../../src/formats/yaml/node.js';
+import type { Source } from '../../src/base/source/source.js';
 
 export const sourceOf = (text: string): Source => ({
   path: '/state.json',

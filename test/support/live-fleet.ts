@@ -1,7 +1,7 @@
 /** An inventory with host sources in a real folder, with its own cache, for commands that run in this process. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { nodeSystem, overlay, type System } from '../../src/platform/system.js';
+import { nodeSystem, overlay, type System } from '../../src/base/platform/system.js';
 import { temporaryFolder } from './ansible.js';
 import { runCommandLine, type CommandOutput } from './command-line.js';
 

@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
-import type { Machine } from '../../src/platform/machine.js';
+import type { Machine } from '../../src/base/platform/machine.js';
 import type {
   FileRead,
   ReadFailure,
@@ -12,7 +12,7 @@ import type {
   System,
   Unreadable,
   WriteFailure,
-} from '../../src/platform/system.js';
+} from '../../src/base/platform/system.js';
 
 export type MemoryEntry =
   | string

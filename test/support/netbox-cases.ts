@@ -4,8 +4,8 @@
  */
 import { expect } from 'chai';
 import { netboxTokens } from '../../scripts/tools/netbox-server.mjs';
-import type { Machine } from '../../src/platform/machine.js';
-import { nodeSystem } from '../../src/platform/system.js';
+import type { Machine } from '../../src/base/platform/machine.js';
+import { nodeSystem } from '../../src/base/platform/system.js';
 import { fixtureFolder } from './golden.js';
 import { createFleet, listedHosts } from './live-fleet.js';
 

@@ -1,10 +1,10 @@
 /** Lets a real Ansible read inventories through the inventory plugin. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { nodeSystem } from '../../src/platform/system.js';
-import { installCollection } from '../../src/plugin-setup/install-collection.js';
-import { collectionFolder } from '../../src/plugin-setup/locations.js';
-import { pluginName } from '../../src/plugin-setup/names.js';
+import { nodeSystem } from '../../src/base/platform/system.js';
+import { installCollection } from '../../src/ansible/plugin-setup/install-collection.js';
+import { collectionFolder } from '../../src/ansible/plugin-setup/locations.js';
+import { pluginName } from '../../src/base/text/collection-names.js';
 import { projectRoot, quietly, temporaryFolder, type Ansible } from './ansible.js';
 
 export interface ReadRequest {

@@ -1,8 +1,8 @@
 /** Compares the quick reader with the full parser. */
 import { expect } from 'chai';
-import { readText } from '../../src/syntax/read/full-parse.js';
-import type { Node } from '../../src/syntax/node.js';
-import { readBraces, readSections } from '../../src/syntax/read/quick-read.js';
+import { readText } from '../../src/formats/yaml/read/full-parse.js';
+import type { Node } from '../../src/formats/yaml/node.js';
+import { readBraces, readSections } from '../../src/formats/yaml/read/quick-read.js';
 
 /** The tree from the full parser alone; undefined if it reports any diagnostic. */
 export function fullTree(text: string): unknown {

@@ -2,7 +2,7 @@
  * A fleet for testing `report`. It covers everything that the page shows, plus secrets and
  * injection attempts.
  */
-import type { System } from '../../src/platform/system.js';
+import type { System } from '../../src/base/platform/system.js';
 import { memorySystem, type MemorySystem } from './memory-system.js';
 import { runCommandLine } from './command-line.js';
 

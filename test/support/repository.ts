@@ -5,7 +5,7 @@
 import { execFileSync } from 'node:child_process';
 import { chmodSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { nodeSystem, type System } from '../../src/platform/system.js';
+import { nodeSystem, type System } from '../../src/base/platform/system.js';
 import { temporaryFolder } from './ansible.js';
 
 /** Path relative to the root → text, a link, or undefined to delete the file. */

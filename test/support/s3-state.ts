@@ -1,7 +1,7 @@
 /** Helpers for declaring S3 states and inspecting the backend's results. */
-import type { S3State } from '../../src/state/declaration.js';
-import { s3Backend } from '../../src/state/s3/s3.js';
-import type { SlotRead, SlotWrite } from '../../src/state/slot.js';
+import type { S3State } from '../../src/inventory/state/declaration.js';
+import { s3Backend } from '../../src/inventory/state/s3/s3.js';
+import type { SlotRead, SlotWrite } from '../../src/inventory/state/slot.js';
 
 export function declare(endpoint: string | undefined, overrides: Partial<S3State> = {}): S3State {
   const source = { path: '/net/inventory.yaml', name: 'inventory.yaml', text: '' };

@@ -1,7 +1,7 @@
 /** A schema for the SARIF that GitHub accepts, and sample diagnostics. */
 import { Ajv } from 'ajv';
-import { diagnostic } from '../../src/diagnostics/diagnostic.js';
-import type { Span } from '../../src/source/source.js';
+import { diagnostic } from '../../src/base/diagnostics/diagnostic.js';
+import type { Span } from '../../src/base/source/source.js';
 
 /**
  * The parts of SARIF 2.1.0 that we use. Required properties must be present, and unknown ones are

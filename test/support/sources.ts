@@ -1,7 +1,7 @@
 /** A folder on disk in which command lines run inside the test process. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { nodeSystem, overlay } from '../../src/platform/system.js';
+import { nodeSystem, overlay } from '../../src/base/platform/system.js';
 import { temporaryFolder } from './ansible.js';
 import { runCommandLine } from './command-line.js';
 

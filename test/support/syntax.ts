@@ -1,8 +1,8 @@
 /** Compact views of syntax trees, so that an expectation fits on one line. */
-import { parseDocument } from '../../src/syntax/read/parse.js';
-import type { Diagnostic, Outcome } from '../../src/diagnostics/diagnostic.js';
-import type { Document, Node } from '../../src/syntax/node.js';
-import type { Source } from '../../src/source/source.js';
+import { parseDocument } from '../../src/formats/yaml/read/parse.js';
+import type { Diagnostic, Outcome } from '../../src/base/diagnostics/diagnostic.js';
+import type { Document, Node } from '../../src/formats/yaml/node.js';
+import type { Source } from '../../src/base/source/source.js';
 
 /** A source with this text. */
 export function sourceOf(text: string): Source {

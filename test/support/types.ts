@@ -1,7 +1,7 @@
 /** Helpers for parsing and generating types, with a few predefined user types. */
 import fc from 'fast-check';
-import { declareTypes } from '../../src/types/declare.js';
-import { parseType } from '../../src/types/parse.js';
+import { declareTypes } from '../../src/inventory/types/declare.js';
+import { parseType } from '../../src/inventory/types/parse.js';
 import {
   builtIn,
   builtIns,
@@ -10,7 +10,7 @@ import {
   type Constraints,
   type Literal,
   type Type,
-} from '../../src/types/type.js';
+} from '../../src/inventory/types/type.js';
 import { valueOfA } from './syntax.js';
 
 const declared = valueOfA(`a:

@@ -1,6 +1,6 @@
 /** Vault texts for tests: intact ones, and every kind of damage. */
-import { decrypt, encrypt } from '../../src/vault/cipher.js';
-import { parseVaultText } from '../../src/vault/vault-text.js';
+import { decrypt, encrypt } from '../../src/formats/vault/cipher.js';
+import { parseVaultText } from '../../src/formats/vault/vault-text.js';
 
 export function vaultText(plaintext: string, password: string, label = 'default'): string {
   return encrypt(plaintext, { label, bytes: Buffer.from(password) });

@@ -2,11 +2,11 @@
  * Answers Ansible after fetching the live sources that are too old.
  * Loads late: only such a fetch needs it.
  */
-import { hasErrors, diagnostic, type Diagnostic } from '../../diagnostics/diagnostic.js';
-import type { System } from '../../platform/system.js';
-import { renewSnapshots, type Renewal } from '../../refresh/renew-snapshots.js';
-import { makeLiveFolder } from '../../refresh/write-snapshots.js';
-import { nowhere } from '../../source/source.js';
+import { hasErrors, diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { System } from '../../base/platform/system.js';
+import { renewSnapshots, type Renewal } from '../../tools/refresh/renew-snapshots.js';
+import { makeLiveFolder } from '../../tools/refresh/write-snapshots.js';
+import { nowhere } from '../../base/source/source.js';
 import type { CommandResult } from '../terminal/output.js';
 import { diagnosticsText, failure } from '../terminal/report-failure.js';
 

@@ -4,10 +4,10 @@
  * valid. Anything else is left to the full parser, which also reports errors. This module does not
  * know the command names: `mayBeCommand` only checks whether the FILE argument looks like one.
  */
-import type { CacheFlag } from '../../cache/cache.js';
-import type { PluginOptions } from '../../cache/layout.js';
-import { memo } from '../../collections/memo.js';
-import { fail, ok, type Result } from '../../collections/result.js';
+import type { CacheFlag } from '../../tools/cache/cache.js';
+import type { PluginOptions } from '../../tools/cache/layout.js';
+import { memo } from '../../base/data/memo.js';
+import { fail, ok, type Result } from '../../base/data/result.js';
 
 interface Request {
   /**

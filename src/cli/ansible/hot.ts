@@ -3,26 +3,26 @@
  * warnings of a fetch to standard error, a failed run prints nothing to standard output (see
  * `docs/commands.md`). Does not load a command-line library.
  */
-import { emitHost, emitListChunks } from '../../ansible/list.js';
-import { emitForPlugin } from '../../ansible/plugin-output.js';
-import { planCache, recordList, type CacheSetting } from '../../cache/cache.js';
-import { nodeDisk, type Disk } from '../../cache/disk.js';
-import { observe, type Observer } from '../../cache/observe.js';
-import { minOf } from '../../collections/arrays.js';
-import { hasErrors, type Diagnostic, type Outcome } from '../../diagnostics/diagnostic.js';
-import { findUnknown } from '../../ansible/unknown.js';
+import { emitHost, emitListChunks } from '../../ansible/output/list.js';
+import { emitForPlugin } from '../../ansible/output/plugin-output.js';
+import { planCache, recordList, type CacheSetting } from '../../tools/cache/cache.js';
+import { nodeDisk, type Disk } from '../../tools/cache/disk.js';
+import { observe, type Observer } from '../../tools/cache/observe.js';
+import { minOf } from '../../base/data/arrays.js';
+import { hasErrors, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
+import { findUnknown } from '../../ansible/output/unknown.js';
 import { inReadingOrder, loadApplied, resolveHosts, type LoadedInventory } from '../../pipeline.js';
-import type { LoadedSource } from '../../model/host-source.js';
-import type { ResolvedInventory } from '../../resolve/resolve.js';
-import { everything } from '../../resolve/select.js';
-import type { System } from '../../platform/system.js';
-import { suggestion } from '../../text/suggest.js';
+import type { LoadedSource } from '../../inventory/model/host-source.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
+import { everything } from '../../inventory/resolve/select.js';
+import type { System } from '../../base/platform/system.js';
+import { suggestion } from '../../base/text/suggest.js';
 import { answerLive } from './answer-live.js';
 import type { HostRequest, HotRequest, ListRequest } from './hot-arguments.js';
 import { locateInventory } from '../inventory/locate.js';
 import type { CommandResult } from '../terminal/output.js';
 import { failure } from '../terminal/report-failure.js';
-import { escapeControls } from '../../text/terminal.js';
+import { escapeControls } from '../../base/text/terminal.js';
 
 /** Another run may have begun a fetch while this one was reading, in milliseconds after its start. */
 const clockTolerance = 60_000;

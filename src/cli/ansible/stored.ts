@@ -2,12 +2,12 @@
  * Answers `--list` and `--host` from the cache. If there is a cached output, only this code runs,
  * so it does not load anything that is needed only to compute the output.
  */
-import { planCache, storedHost, storedList } from '../../cache/cache.js';
-import { nodeDisk, type Disk } from '../../cache/disk.js';
-import type { Delivery } from '../../cache/write-entry.js';
-import type { System } from '../../platform/system.js';
+import { planCache, storedHost, storedList } from '../../tools/cache/cache.js';
+import { nodeDisk, type Disk } from '../../tools/cache/disk.js';
+import type { Delivery } from '../../tools/cache/write-entry.js';
+import type { System } from '../../base/platform/system.js';
 import type { HotRequest } from './hot-arguments.js';
-import { findInventory } from '../../discover/find-inventory.js';
+import { findInventory } from '../../tools/discover/find-inventory.js';
 import type { CommandResult } from '../terminal/output.js';
 
 /**

@@ -1,14 +1,14 @@
 /** Prints what `apply` changed in each inventory, or would change, for people and for programs. */
-import type { Applied, ApplyResult } from '../../apply/applied.js';
-import { sectionsOf } from '../../diff/lines.js';
-import type { Change } from '../../diff/model.js';
-import { changeJson } from '../../diff/render-json.js';
-import { lineText, type DiffPaint } from '../../diff/render-text.js';
-import { jsonList, jsonObject, type JsonStyle } from '../../model/json.js';
-import type { System } from '../../platform/system.js';
-import { counted } from '../../text/counted.js';
-import { displayName } from '../../source/display-name.js';
-import { escapeControls } from '../../text/terminal.js';
+import type { Applied, ApplyResult } from '../../tools/apply/applied.js';
+import { sectionsOf } from '../../tools/diff/lines.js';
+import type { Change } from '../../tools/diff/model.js';
+import { changeJson } from '../../tools/diff/render-json.js';
+import { lineText, type DiffPaint } from '../../tools/diff/render-text.js';
+import { jsonList, jsonObject, type JsonStyle } from '../../inventory/model/json.js';
+import type { System } from '../../base/platform/system.js';
+import { counted } from '../../base/text/counted.js';
+import { displayName } from '../../base/source/display-name.js';
+import { escapeControls } from '../../base/text/terminal.js';
 
 /**
  * Formats the result for one inventory. Returns '' if it failed or was skipped, because the reason

@@ -4,14 +4,14 @@
  * the old state is kept, and the exit code is 1.
  * Loads late: only `apply` needs it.
  */
-import type { AppliedStep } from '../../apply/apply-all.js';
-import { applyInventories, type ApplySettings } from '../../apply/apply-inventories.js';
-import { readSuppliedValues, type ValueSources } from '../../apply/read-values.js';
-import { hasErrors } from '../../diagnostics/diagnostic.js';
-import type { System } from '../../platform/system.js';
-import { displayName } from '../../source/display-name.js';
-import { parseSet, parseUnset, type TextValue } from '../../state/supplied-values.js';
-import { escapeControls } from '../../text/terminal.js';
+import type { AppliedStep } from '../../tools/apply/apply-all.js';
+import { applyInventories, type ApplySettings } from '../../tools/apply/apply-inventories.js';
+import { readSuppliedValues, type ValueSources } from '../../tools/apply/read-values.js';
+import { hasErrors } from '../../base/diagnostics/diagnostic.js';
+import type { System } from '../../base/platform/system.js';
+import { displayName } from '../../base/source/display-name.js';
+import { parseSet, parseUnset, type TextValue } from '../../inventory/state/supplied-values.js';
+import { escapeControls } from '../../base/text/terminal.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { Misuse } from '../arguments/misuse.js';
 import { commandForPath, ownCommand } from '../inventory/own-command.js';

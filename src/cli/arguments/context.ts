@@ -1,7 +1,7 @@
 /** The part of the command line that is common to all commands. */
-import type { System } from '../../platform/system.js';
-import type { OrdinarySources } from '../../discover/ordinary-sources.js';
-import type { OrdinaryRequest } from '../../ordinary/ask-ansible.js';
+import type { System } from '../../base/platform/system.js';
+import type { OrdinarySources } from '../../tools/discover/ordinary-sources.js';
+import type { OrdinaryRequest } from '../../ansible/ordinary/ask-ansible.js';
 
 /** Options common to all commands: the inventory, and the format of messages. */
 export interface CommandRequest {

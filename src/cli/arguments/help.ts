@@ -3,11 +3,11 @@
  * usage, summary, operands, flags and examples. The help of the whole program also lists commands,
  * environment variables and exit codes.
  */
-import { maxOf } from '../../collections/arrays.js';
-import { plural } from '../../text/counted.js';
+import { maxOf } from '../../base/data/arrays.js';
+import { plural } from '../../base/text/counted.js';
 import type { CommandUsage, Flag } from './define-command.js';
-import { groupedBy } from '../../collections/grouped-by.js';
-import { wrap } from '../../text/wrap.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { wrap } from '../../base/text/wrap.js';
 import { environment, exitCodes } from './environment.js';
 import { commonFlagsOf, ownFlags } from './known-flags.js';
 

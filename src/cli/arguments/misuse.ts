@@ -3,11 +3,11 @@
  * messages of yargs, or a `Misuse`. The exit code is 2.
  */
 import { resolve } from 'node:path';
-import type { System } from '../../platform/system.js';
-import { plural } from '../../text/counted.js';
-import { nearest } from '../../text/suggest.js';
-import { fileWord } from '../../text/shell-word.js';
-import { escapeControls } from '../../text/terminal.js';
+import type { System } from '../../base/platform/system.js';
+import { plural } from '../../base/text/counted.js';
+import { nearest } from '../../base/text/suggest.js';
+import { fileWord } from '../../base/text/shell-word.js';
+import { escapeControls } from '../../base/text/terminal.js';
 import type { CommandResult } from '../terminal/output.js';
 import type { CommandRequest } from './context.js';
 import type { CommandUsage } from './define-command.js';

@@ -1,7 +1,7 @@
 /** `affected [REVISIONS]`: prints the inventories in the working tree that a change can affect. */
-import { jsonForTerminals } from '../../diagnostics/render-json.js';
-import { displayName } from '../../source/display-name.js';
-import { escapeControls } from '../../text/terminal.js';
+import { jsonForTerminals } from '../../base/diagnostics/render-json.js';
+import { displayName } from '../../base/source/display-name.js';
+import { escapeControls } from '../../base/text/terminal.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { flags, printsByJson } from '../flags.js';
 import { chooseInventories } from '../several/choose-inventories.js';

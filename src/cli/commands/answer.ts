@@ -8,8 +8,8 @@ import { answerFromCache } from '../ansible/stored.js';
 import type { Context } from '../arguments/context.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
-import { commandFor } from '../../text/own-command.js';
-import { shellWord } from '../../text/shell-word.js';
+import { commandFor } from '../../base/text/own-command.js';
+import { shellWord } from '../../base/text/shell-word.js';
 import { operands, selection } from '../flags.js';
 import type { CommandResult } from '../terminal/output.js';
 

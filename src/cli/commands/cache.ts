@@ -3,27 +3,27 @@
  * or for all.
  */
 import { join } from 'node:path';
-import { cacheFolder, codeFolderName, entryStatus } from '../../cache/cache.js';
+import { cacheFolder, codeFolderName, entryStatus } from '../../tools/cache/cache.js';
 import {
   isUsableFolder,
   nodeDisk,
   type Disk,
   type FileInFolder,
   type FolderStatus,
-} from '../../cache/disk.js';
-import type { Header } from '../../cache/layout.js';
-import { closeEntry, openEntry } from '../../cache/read-entry.js';
-import { clearFolder, entriesIn, maxFolderBytes } from '../../cache/tidy.js';
-import { findLiveFolder } from '../../host-sources/live-snapshots.js';
-import type { System } from '../../platform/system.js';
+} from '../../tools/cache/disk.js';
+import type { Header } from '../../tools/cache/layout.js';
+import { closeEntry, openEntry } from '../../tools/cache/read-entry.js';
+import { clearFolder, entriesIn, maxFolderBytes } from '../../tools/cache/tidy.js';
+import { findLiveFolder } from '../../inventory/host-sources/live-snapshots.js';
+import type { System } from '../../base/platform/system.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { locateInventory } from '../inventory/locate.js';
 import type { CommandResult } from '../terminal/output.js';
 import { failure } from '../terminal/report-failure.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { formatFlag, printsByFormat } from '../flags.js';
-import { escapeControls, escapeJson } from '../../text/terminal.js';
-import { counted } from '../../text/counted.js';
+import { escapeControls, escapeJson } from '../../base/text/terminal.js';
+import { counted } from '../../base/text/counted.js';
 
 export const cacheCommand = defineCommand({
   name: 'cache',

@@ -1,18 +1,18 @@
 /** `collection install [DIR]`: puts the Ansible collection where Ansible finds it, offline. */
 import { resolve } from 'node:path';
-import { readAnsibleConfig, type AnsibleConfig } from '../../ansible-config/read-config.js';
-import type { System } from '../../platform/system.js';
-import { version } from '../../platform/version.js';
-import { installCollection } from '../../plugin-setup/install-collection.js';
+import { readAnsibleConfig, type AnsibleConfig } from '../../formats/ansible-config/read-config.js';
+import type { System } from '../../base/platform/system.js';
+import { version } from '../../base/platform/version.js';
+import { installCollection } from '../../ansible/plugin-setup/install-collection.js';
 import {
   collectionFolder,
   findInstalled,
   listCollectionsPaths,
   withoutRootName,
-} from '../../plugin-setup/locations.js';
-import { collectionName } from '../../plugin-setup/names.js';
-import { displayName } from '../../source/display-name.js';
-import { escapeControls } from '../../text/terminal.js';
+} from '../../ansible/plugin-setup/locations.js';
+import { collectionName } from '../../base/text/collection-names.js';
+import { displayName } from '../../base/source/display-name.js';
+import { escapeControls } from '../../base/text/terminal.js';
 import { defineCommand } from '../arguments/define-command.js';
 import type { TextResult } from '../terminal/output.js';
 

@@ -2,26 +2,26 @@
  * `doctor [FILE …]`: checks the setup around the inventory and reports findings with their fixes.
  * The exit code is 1 if there is an error or, with `--strict`, a warning.
  */
-import { nodeDisk } from '../../cache/disk.js';
-import { bySubject, examine, examineInventory, examineMachine } from '../../doctor/doctor.js';
-import type { CheckResult, CheckLevel } from '../../doctor/finding.js';
-import { jsonForTerminals } from '../../diagnostics/render-json.js';
-import type { System } from '../../platform/system.js';
-import { pushAll } from '../../collections/arrays.js';
-import { displayName } from '../../source/display-name.js';
-import { escapeControls } from '../../text/terminal.js';
-import { fileVariable } from '../../discover/find-inventory.js';
+import { nodeDisk } from '../../tools/cache/disk.js';
+import { bySubject, examine, examineInventory, examineMachine } from '../../tools/doctor/doctor.js';
+import type { CheckResult, CheckLevel } from '../../tools/doctor/finding.js';
+import { jsonForTerminals } from '../../base/diagnostics/render-json.js';
+import type { System } from '../../base/platform/system.js';
+import { pushAll } from '../../base/data/arrays.js';
+import { displayName } from '../../base/source/display-name.js';
+import { escapeControls } from '../../base/text/terminal.js';
+import { fileVariable } from '../../tools/discover/find-inventory.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { locateInventory } from '../inventory/locate.js';
 import type { CommandResult } from '../terminal/output.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { flags, formatFlag, printsByFormat } from '../flags.js';
 import { chooseInventories } from '../several/choose-inventories.js';
-import type { Scope } from '../../discover/scope.js';
+import type { Scope } from '../../tools/discover/scope.js';
 import { filesOperand, scopeFlags, scopeOf } from '../several/scope.js';
 import { totalOf } from '../terminal/check-result.js';
-import { nodeVersion } from '../../platform/version.js';
-import { counted } from '../../text/counted.js';
+import { nodeVersion } from '../../base/platform/version.js';
+import { counted } from '../../base/text/counted.js';
 import { playbookFlag } from '../inventory/play-flags.js';
 
 export const doctorCommand = defineCommand({

@@ -4,24 +4,28 @@
  * still explained, but the errors are printed too and the exit code is 1.
  */
 import { resolve } from 'node:path';
-import { carriedVariables } from '../../ansible/host-carriers.js';
-import { codes } from '../../diagnostics/codes.js';
-import { diagnostic, hasErrors, type Diagnostic } from '../../diagnostics/diagnostic.js';
-import { safeName } from '../../model/safe-name.js';
+import { carriedVariables } from '../../ansible/output/host-carriers.js';
+import { codes } from '../../base/diagnostics/codes.js';
+import { diagnostic, hasErrors, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { safeName } from '../../inventory/model/safe-name.js';
 import { inReadingOrder, resolveHosts, type LoadedInventory } from '../../pipeline.js';
-import { explainLeaves, spelledKeys } from '../../query/explain/explain.js';
-import { explainJson, explainText, type CarrierOf } from '../../query/explain/explain-text.js';
+import { explainLeaves, spelledKeys } from '../../tools/query/explain/explain.js';
+import {
+  explainJson,
+  explainText,
+  type CarrierOf,
+} from '../../tools/query/explain/explain-text.js';
 import {
   membershipJson,
   membershipText,
   type MembershipKind,
-} from '../../query/explain/membership.js';
-import { layersOf, type Layer } from '../../query/explain/layers.js';
-import { parsePath, pathText } from '../../text/path-text.js';
-import { everything } from '../../resolve/select.js';
-import type { System } from '../../platform/system.js';
-import { nowhere } from '../../source/source.js';
-import { suggestion } from '../../text/suggest.js';
+} from '../../tools/query/explain/membership.js';
+import { layersOf, type Layer } from '../../tools/query/explain/layers.js';
+import { parsePath, pathText } from '../../base/text/path-text.js';
+import { everything } from '../../inventory/resolve/select.js';
+import type { System } from '../../base/platform/system.js';
+import { nowhere } from '../../base/source/source.js';
+import { suggestion } from '../../base/text/suggest.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { diagnosticsText, failure, notAppliedText } from '../terminal/report-failure.js';
 import { MisplacedInventory, Misuse } from '../arguments/misuse.js';
@@ -33,8 +37,8 @@ import { runExplainAt } from '../explain/explain-at.js';
 import { looksLikeCode, runExplainCode } from '../explain/explain-code.js';
 import { withLoadedInventory } from '../inventory/with-inventory.js';
 import { readPlayFlags } from '../inventory/play-flags.js';
-import { viewSelection, type PlayOptions } from '../../vars-files/play-view.js';
-import { recordOriginFinder } from '../../query/explain/record-origins.js';
+import { viewSelection, type PlayOptions } from '../../ansible/vars-files/play-view.js';
+import { recordOriginFinder } from '../../tools/query/explain/record-origins.js';
 import { detectOrdinary, narrowToHost, ordinaryFlags } from '../inventory/ordinary-flags.js';
 
 export const explainCommand = defineCommand({

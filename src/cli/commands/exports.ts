@@ -5,36 +5,36 @@
  * printed if its name is given, as in Terraform.
  */
 import { resolve } from 'node:path';
-import { fail, ok, type Result } from '../../collections/result.js';
-import { diagnostic, type Diagnostic } from '../../diagnostics/diagnostic.js';
-import { jsonObject, nodeToJson, type JsonStyle } from '../../model/json.js';
+import { fail, ok, type Result } from '../../base/data/result.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { jsonObject, nodeToJson, type JsonStyle } from '../../inventory/model/json.js';
 import { loadInventory } from '../../pipeline.js';
-import { holdsSensitive } from '../../secrecy/secrecy.js';
-import { displayValue } from '../../state/changes.js';
-import { locationOfState } from '../../state/declaration.js';
-import { isKnown, withoutUnsafe } from '../../state/nodes.js';
-import { withDeclaredSecrets } from '../../state/protection.js';
-import { readState } from '../../state/read-state.js';
-import type { System } from '../../platform/system.js';
-import { unknownText, type Node } from '../../syntax/node.js';
-import { byCodePoint } from '../../collections/order.js';
-import type { Span } from '../../source/source.js';
-import { suggestion } from '../../text/suggest.js';
-import { displayName } from '../../source/display-name.js';
-import { typeToData } from '../../types/data.js';
-import { hasSecrets } from '../../types/sensitive-fields.js';
-import { typeText, type Type } from '../../types/type.js';
+import { holdsSensitive } from '../../base/secrecy/secrecy.js';
+import { displayValue } from '../../inventory/state/changes.js';
+import { locationOfState } from '../../inventory/state/declaration.js';
+import { isKnown, withoutUnsafe } from '../../inventory/state/nodes.js';
+import { withDeclaredSecrets } from '../../inventory/state/protection.js';
+import { readState } from '../../inventory/state/read-state.js';
+import type { System } from '../../base/platform/system.js';
+import { unknownText, type Node } from '../../formats/yaml/node.js';
+import { byCodePoint } from '../../base/data/order.js';
+import type { Span } from '../../base/source/source.js';
+import { suggestion } from '../../base/text/suggest.js';
+import { displayName } from '../../base/source/display-name.js';
+import { typeToData } from '../../inventory/types/data.js';
+import { hasSecrets } from '../../inventory/types/sensitive-fields.js';
+import { typeText, type Type } from '../../inventory/types/type.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { locateInventory } from '../inventory/locate.js';
 import { MisplacedInventory, Misuse } from '../arguments/misuse.js';
 import type { CommandResult } from '../terminal/output.js';
 import { failure } from '../terminal/report-failure.js';
 import { ownCommand } from '../inventory/own-command.js';
-import { findOwnState, notApplied, openOwnState } from '../../apply/own-state.js';
+import { findOwnState, notApplied, openOwnState } from '../../tools/apply/own-state.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { flags, printsByJson } from '../flags.js';
-import type { CommandFor } from '../../text/own-command.js';
-import { escapeControls } from '../../text/terminal.js';
+import type { CommandFor } from '../../base/text/own-command.js';
+import { escapeControls } from '../../base/text/terminal.js';
 
 export const exportsCommand = defineCommand({
   name: 'exports',

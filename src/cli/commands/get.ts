@@ -1,15 +1,15 @@
 /** `get HOST PATH`: prints one value for scripts. The exit code is 1 if there is none to print. */
-import { diagnostic } from '../../diagnostics/diagnostic.js';
-import { dropOutranked, lookUpValue, plainText } from '../../query/show/look-up-value.js';
-import { everything } from '../../resolve/select.js';
-import { nowhere } from '../../source/source.js';
+import { diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { dropOutranked, lookUpValue, plainText } from '../../tools/query/show/look-up-value.js';
+import { everything } from '../../inventory/resolve/select.js';
+import { nowhere } from '../../base/source/source.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { isMisplaced, MisplacedInventory } from '../arguments/misuse.js';
 import { flags, printsByFormat, formatFlag } from '../flags.js';
 import { diagnosticsText, failure } from '../terminal/report-failure.js';
 import { withResolvedInventory } from '../inventory/with-inventory.js';
 import { readPlayFlags } from '../inventory/play-flags.js';
-import { viewSelection } from '../../vars-files/play-view.js';
+import { viewSelection } from '../../ansible/vars-files/play-view.js';
 import { detectOrdinary, narrowToHost, ordinaryFlags } from '../inventory/ordinary-flags.js';
 
 export const getCommand = defineCommand({

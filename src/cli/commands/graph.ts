@@ -3,11 +3,11 @@
  * hosts, tags, services and upstreams as a diagram (Mermaid, DOT, SVG).
  */
 import { basename } from 'node:path';
-import { readBack } from '../../ansible/read-back.js';
-import { knownForAnsible } from '../../ansible/unknown.js';
-import { diagnostic, type Diagnostic } from '../../diagnostics/diagnostic.js';
+import { readBack } from '../../ansible/output/read-back.js';
+import { knownForAnsible } from '../../ansible/output/unknown.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Resolution } from '../../pipeline.js';
-import { branchesOf, graphText, type TreePart } from '../../query/graph/graph-text.js';
+import { branchesOf, graphText, type TreePart } from '../../tools/query/graph/graph-text.js';
 import {
   drawPicture,
   pictureJson,
@@ -16,11 +16,11 @@ import {
   writeMermaid,
   writeSvg,
   type Focus,
-} from '../../query/graph/graph-picture.js';
-import type { System } from '../../platform/system.js';
-import { pushAll } from '../../collections/arrays.js';
-import { nowhere } from '../../source/source.js';
-import { suggestion } from '../../text/suggest.js';
+} from '../../tools/query/graph/graph-picture.js';
+import type { System } from '../../base/platform/system.js';
+import { pushAll } from '../../base/data/arrays.js';
+import { nowhere } from '../../base/source/source.js';
+import { suggestion } from '../../base/text/suggest.js';
 import { decideColour } from '../terminal/colour.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { layOut } from '../graph/graphviz.js';
@@ -30,11 +30,11 @@ import { failure, notAppliedText } from '../terminal/report-failure.js';
 import { writeOutput } from '../files/write-output.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { flags, formatFlag, printsByFormat, selected, selection } from '../flags.js';
-import type { Selection } from '../../resolve/select.js';
+import type { Selection } from '../../inventory/resolve/select.js';
 import { originOf } from '../files/derived-file.js';
 import { withResolvedInventory } from '../inventory/with-inventory.js';
 import { detectOrdinary, ordinaryFlags } from '../inventory/ordinary-flags.js';
-import type { AnyInventory } from '../../resolve/ordinary.js';
+import type { AnyInventory } from '../../inventory/resolve/ordinary.js';
 
 export const graphCommand = defineCommand({
   name: 'graph',

@@ -3,27 +3,31 @@
  * their variables. The exit code is 1 if no hosts match.
  */
 import { resolve } from 'node:path';
-import { carrierNames } from '../../ansible/host-carriers.js';
-import { matchHosts } from '../../ansible/host-pattern.js';
-import { readBack, type ReadInventory } from '../../ansible/read-back.js';
-import { splitPattern } from '../../ansible/split-pattern.js';
+import { carrierNames } from '../../ansible/output/host-carriers.js';
+import { matchHosts } from '../../ansible/output/host-pattern.js';
+import { readBack, type ReadInventory } from '../../ansible/output/read-back.js';
+import { splitPattern } from '../../ansible/output/split-pattern.js';
 import {
   diagnostic,
   hasErrors,
   type Diagnostic,
   type Outcome,
-} from '../../diagnostics/diagnostic.js';
-import { readInputFile } from '../../load/read-input.js';
+} from '../../base/diagnostics/diagnostic.js';
+import { readInputFile } from '../../inventory/load/read-input.js';
 import { inReadingOrder, resolveHosts, type LoadedInventory } from '../../pipeline.js';
-import type { HostList, HostOmission } from '../../query/hosts/host-facts.js';
-import { faultOfColumn, listHosts, type HostListFormat } from '../../query/hosts/host-lists.js';
-import { hostDescriber } from '../../resolve/host-list.js';
-import type { ResolvedHost, ResolvedInventory } from '../../resolve/resolve.js';
-import { everything, type Selection } from '../../resolve/select.js';
-import { hostsWhere } from '../../resolve/where.js';
-import type { System } from '../../platform/system.js';
-import { groupedBy } from '../../collections/grouped-by.js';
-import type { Source, Spanned } from '../../source/source.js';
+import type { HostList, HostOmission } from '../../tools/query/hosts/host-facts.js';
+import {
+  faultOfColumn,
+  listHosts,
+  type HostListFormat,
+} from '../../tools/query/hosts/host-lists.js';
+import { hostDescriber } from '../../inventory/resolve/host-list.js';
+import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolve.js';
+import { everything, type Selection } from '../../inventory/resolve/select.js';
+import { hostsWhere } from '../../inventory/resolve/where.js';
+import type { System } from '../../base/platform/system.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import type { Source, Spanned } from '../../base/source/source.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { isMisplaced, MisplacedInventory, Misuse } from '../arguments/misuse.js';
 import { terminalWidth, type CommandResult } from '../terminal/output.js';
@@ -34,7 +38,7 @@ import { flags, formatFlag, printsByFormat, selected, selection } from '../flags
 import { originOf } from '../files/derived-file.js';
 import { withLoadedInventory } from '../inventory/with-inventory.js';
 import { readPlayFlags } from '../inventory/play-flags.js';
-import { viewSelection, type PlayOptions } from '../../vars-files/play-view.js';
+import { viewSelection, type PlayOptions } from '../../ansible/vars-files/play-view.js';
 import { detectOrdinary, ordinaryFlags } from '../inventory/ordinary-flags.js';
 
 export const hostsCommand = defineCommand({

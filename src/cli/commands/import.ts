@@ -3,7 +3,7 @@
  * the result is written to a new file and the report to standard output. Otherwise, the result
  * itself goes to standard output.
  */
-import { passPipes } from '../../vault/pass-pipes.js';
+import { passPipes } from '../../formats/vault/pass-pipes.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
 import { flags, formatFlag, printsByFormat } from '../flags.js';

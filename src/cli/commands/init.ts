@@ -7,14 +7,14 @@
  * settings are in place.
  */
 import { join, resolve } from 'node:path';
-import { readSettingsFile } from '../../ansible-config/read-config.js';
-import { settings } from '../../ansible-config/settings.js';
-import { hasPluginKey } from '../../discover/plugin-use.js';
-import { decodeLeniently } from '../../source/decode.js';
-import { displayName } from '../../source/display-name.js';
-import type { System } from '../../platform/system.js';
-import { shellWord } from '../../text/shell-word.js';
-import { escapeControls } from '../../text/terminal.js';
+import { readSettingsFile } from '../../formats/ansible-config/read-config.js';
+import { settings } from '../../formats/ansible-config/settings.js';
+import { hasPluginKey } from '../../tools/discover/plugin-use.js';
+import { decodeLeniently } from '../../base/source/decode.js';
+import { displayName } from '../../base/source/display-name.js';
+import type { System } from '../../base/platform/system.js';
+import { shellWord } from '../../base/text/shell-word.js';
+import { escapeControls } from '../../base/text/terminal.js';
 import type { TextResult } from '../terminal/output.js';
 import { starterConfig, starterIgnore, starterInventory, stateIgnore } from '../init/starter.js';
 import { linkProgram } from '../init/link-program.js';

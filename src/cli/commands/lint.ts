@@ -3,7 +3,7 @@
  * `lint/run-lint.ts`.
  */
 import { resolve } from 'node:path';
-import type { System } from '../../platform/system.js';
+import type { System } from '../../base/platform/system.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
 import { flags, formatFlag, printsByFormat } from '../flags.js';

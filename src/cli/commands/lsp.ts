@@ -1,9 +1,9 @@
 /** `lsp`: runs the language server until the editor ends it. */
 import { serve } from '../../lsp/server.js';
-import type { System } from '../../platform/system.js';
+import type { System } from '../../base/platform/system.js';
 import type { CommandRequest } from '../arguments/context.js';
 import type { CommandResult } from '../terminal/output.js';
-import { version } from '../../platform/version.js';
+import { version } from '../../base/platform/version.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { operands } from '../flags.js';
 import type { Channel } from '../../lsp/protocol/channel.js';

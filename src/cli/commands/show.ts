@@ -2,16 +2,16 @@
  * `show`: prints the resolved hosts as JSON, YAML or text. Warnings are left to `validate`, except
  * those about upstreams that have not been applied.
  */
-import { showJson, showYaml } from '../../query/show/show.js';
-import { showText } from '../../query/show/show-text.js';
-import type { System } from '../../platform/system.js';
+import { showJson, showYaml } from '../../tools/query/show/show.js';
+import { showText } from '../../tools/query/show/show-text.js';
+import type { System } from '../../base/platform/system.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { failure, notAppliedText } from '../terminal/report-failure.js';
 import type { CommandResult } from '../terminal/output.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { flags, formatFlag, operands, printsByFormat, selected, selection } from '../flags.js';
 import { watchedOrOnce } from '../watch/watched-or-once.js';
-import type { Selection } from '../../resolve/select.js';
+import type { Selection } from '../../inventory/resolve/select.js';
 import { withResolvedInventory } from '../inventory/with-inventory.js';
 
 export const showCommand = defineCommand({

@@ -1,18 +1,18 @@
 /** `validate`: reports the errors and warnings of inventories, with a summary line for each. */
-import { findNameClashes } from '../../ansible/name-clashes.js';
-import type { Diagnostic } from '../../diagnostics/diagnostic.js';
+import { findNameClashes } from '../../ansible/output/name-clashes.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { validatePath, type Resolution } from '../../pipeline.js';
-import { everything, type Selection } from '../../resolve/select.js';
-import type { System } from '../../platform/system.js';
-import { counted } from '../../text/counted.js';
-import { displayName } from '../../source/display-name.js';
+import { everything, type Selection } from '../../inventory/resolve/select.js';
+import type { System } from '../../base/platform/system.js';
+import { counted } from '../../base/text/counted.js';
+import { displayName } from '../../base/source/display-name.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
 import { flags, formatFlag, printsByFormat, selected, selection } from '../flags.js';
 import { locateInventory } from '../inventory/locate.js';
 import { chooseInventories } from '../several/choose-inventories.js';
-import type { Scope } from '../../discover/scope.js';
+import type { Scope } from '../../tools/discover/scope.js';
 import { filesOperand, scopeFlags, scopeOf } from '../several/scope.js';
 import {
   checkResult,
@@ -24,7 +24,7 @@ import {
 import { runFix } from '../validate/run-fix.js';
 import { watchedOrOnce } from '../watch/watched-or-once.js';
 import { playbookFlag, readPlayFlags } from '../inventory/play-flags.js';
-import { withFileWarnings } from '../../vars-files/check-types.js';
+import { withFileWarnings } from '../../ansible/vars-files/check-types.js';
 
 export const validateCommand = defineCommand({
   name: 'validate',

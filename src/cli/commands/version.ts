@@ -1,7 +1,7 @@
 /** `version`: the same line as `--version`, or its parts as JSON. */
 import { defineCommand } from '../arguments/define-command.js';
 import { flags, printsByJson } from '../flags.js';
-import { versionJson, versionText } from '../../platform/version.js';
+import { versionJson, versionText } from '../../base/platform/version.js';
 
 export const versionCommand = defineCommand({
   name: 'version',

@@ -5,17 +5,17 @@
  * tab and a description. Never fails and prints nothing else.
  */
 import { basename, resolve } from 'node:path';
-import { codes } from '../../diagnostics/codes.js';
-import { safeName, serviceGroup } from '../../model/safe-name.js';
-import type { System } from '../../platform/system.js';
-import { findInventory } from '../../discover/find-inventory.js';
+import { codes } from '../../base/diagnostics/codes.js';
+import { safeName, serviceGroup } from '../../inventory/model/safe-name.js';
+import type { System } from '../../base/platform/system.js';
+import { findInventory } from '../../tools/discover/find-inventory.js';
 import type { CommandUsage, Flag, Offer as Offered } from '../arguments/define-command.js';
 import { flagsOf, knownFlags } from '../arguments/known-flags.js';
 import { usages as allUsages } from '../usage.js';
 import { revisionsAround } from './revisions.js';
 import { namesIn } from './names.js';
 import type { InventoryNames } from './scan-names.js';
-import { isUnsafe } from '../../text/terminal.js';
+import { isUnsafe } from '../../base/text/terminal.js';
 
 interface ShellWord {
   readonly word: string;

@@ -3,9 +3,9 @@
  * scan.
  * Loads late: completion needs the full loader only for unusual files.
  */
-import { expandRange } from '../../model/host-range.js';
-import { loadWorkspace } from '../../load/load.js';
-import type { System } from '../../platform/system.js';
+import { expandRange } from '../../inventory/model/host-range.js';
+import { loadWorkspace } from '../../inventory/load/load.js';
+import type { System } from '../../base/platform/system.js';
 import type { InventoryNames } from './scan-names.js';
 import { loadInventory } from '../../pipeline.js';
 

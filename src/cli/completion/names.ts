@@ -3,10 +3,10 @@
  * completion. Files are scanned line by line. If any file is too unusual to scan, the regular
  * loader is used instead. Never fails: unreadable files contribute no names.
  */
-import { expandRange } from '../../model/host-range.js';
-import { expandFrom, isGlob, resolveFrom } from '../../load/paths.js';
-import type { System } from '../../platform/system.js';
-import { decodeLeniently } from '../../source/decode.js';
+import { expandRange } from '../../inventory/model/host-range.js';
+import { expandFrom, isGlob, resolveFrom } from '../../inventory/load/paths.js';
+import type { System } from '../../base/platform/system.js';
+import { decodeLeniently } from '../../base/source/decode.js';
 import { loadNames } from './load-names.js';
 import { scanNames, type InventoryNames, type ScannedNames } from './scan-names.js';
 

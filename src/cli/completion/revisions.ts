@@ -3,9 +3,9 @@
  * directly, so that completion does not have to start Git. Unreadable files are skipped.
  */
 import { dirname, join, resolve } from 'node:path';
-import type { System } from '../../platform/system.js';
-import { byCodePoint } from '../../collections/order.js';
-import { decodeLeniently } from '../../source/decode.js';
+import type { System } from '../../base/platform/system.js';
+import { byCodePoint } from '../../base/data/order.js';
+import { decodeLeniently } from '../../base/source/decode.js';
 
 const kinds = ['heads', 'tags', 'remotes'] as const;
 

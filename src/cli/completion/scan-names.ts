@@ -2,10 +2,15 @@
  * Finds the names in an inventory file without parsing it. This takes a few milliseconds for ten
  * thousand hosts, and works even if the file has errors.
  */
-import { findEntry, type Entry, type Node } from '../../syntax/node.js';
-import { isEnclosed, itemStarts, scanSections, type Section } from '../../syntax/scan/sections.js';
-import { sketchRange } from '../../syntax/read/sketch.js';
-import { textAt, type Source } from '../../source/source.js';
+import { findEntry, type Entry, type Node } from '../../formats/yaml/node.js';
+import {
+  isEnclosed,
+  itemStarts,
+  scanSections,
+  type Section,
+} from '../../base/yaml-tokens/sections.js';
+import { sketchRange } from '../../formats/yaml/read/sketch.js';
+import { textAt, type Source } from '../../base/source/source.js';
 
 /** Names by kind. */
 export type InventoryNames = Readonly<

@@ -1,16 +1,16 @@
 /** Loads both sides of one inventory, compares them, and reports their errors. */
-import { compareInventories } from '../../diff/compare.js';
-import type { Compared } from '../../diff/render-several.js';
-import type { GitFailure } from '../../git/repository.js';
-import type { ParseText } from '../../syntax/read/parse.js';
-import type { System } from '../../platform/system.js';
-import { formatLocation } from '../../source/position.js';
-import { escapeControls } from '../../text/terminal.js';
+import { compareInventories } from '../../tools/diff/compare.js';
+import type { Compared } from '../../tools/diff/render-several.js';
+import type { GitFailure } from '../../base/git/repository.js';
+import type { ParseText } from '../../formats/yaml/read/parse.js';
+import type { System } from '../../base/platform/system.js';
+import { formatLocation } from '../../base/source/position.js';
+import { escapeControls } from '../../base/text/terminal.js';
 import { diagnosticsText, notAppliedText } from '../terminal/report-failure.js';
-import { findUses } from '../../diff/consumers.js';
-import { findEntry, loadSide, type LoadedSide, type SideOrigin } from '../../diff/side.js';
-import type { PlayOptions } from '../../vars-files/play-view.js';
-import { ok, type Result } from '../../collections/result.js';
+import { findUses } from '../../tools/diff/consumers.js';
+import { findEntry, loadSide, type LoadedSide, type SideOrigin } from '../../tools/diff/side.js';
+import type { PlayOptions } from '../../ansible/vars-files/play-view.js';
+import { ok, type Result } from '../../base/data/result.js';
 
 export interface Origins {
   readonly old: SideOrigin;

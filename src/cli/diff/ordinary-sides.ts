@@ -3,19 +3,19 @@
  * Loads late: only `diff` needs it.
  */
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
-import { settings } from '../../ansible-config/settings.js';
-import { hasErrors } from '../../diagnostics/diagnostic.js';
-import { revisionOf } from '../../diff/operands.js';
-import type { PairOptions } from '../../diff/pair-inventories.js';
-import type { LoadedSide, SideOrigin } from '../../diff/side.js';
-import { readConfig } from '../../ordinary/ask-ansible.js';
-import { loadOrdinary } from '../../ordinary/load-ordinary.js';
-import type { System } from '../../platform/system.js';
-import { displayName } from '../../source/display-name.js';
+import { settings } from '../../formats/ansible-config/settings.js';
+import { hasErrors } from '../../base/diagnostics/diagnostic.js';
+import { revisionOf } from '../../tools/diff/operands.js';
+import type { PairOptions } from '../../tools/diff/pair-inventories.js';
+import type { LoadedSide, SideOrigin } from '../../tools/diff/side.js';
+import { readConfig } from '../../ansible/ordinary/ask-ansible.js';
+import { loadOrdinary } from '../../ansible/ordinary/load-ordinary.js';
+import type { System } from '../../base/platform/system.js';
+import { displayName } from '../../base/source/display-name.js';
 import type { Context } from '../arguments/context.js';
 import { detectOrdinary, type OrdinaryFlagValues } from '../inventory/ordinary-flags.js';
 import { resolveOrdinary } from '../inventory/with-inventory.js';
-import type { AnyInventory } from '../../resolve/ordinary.js';
+import type { AnyInventory } from '../../inventory/resolve/ordinary.js';
 
 export interface OrdinarySides {
   /** The operands that name the two sides. */

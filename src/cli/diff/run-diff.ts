@@ -5,31 +5,31 @@
  * Loads late: only `diff` needs it.
  */
 import { dirname, join, resolve } from 'node:path';
-import { pushAll } from '../../collections/arrays.js';
-import { isWithin } from '../../source/relative-path.js';
-import type { Diagnostic } from '../../diagnostics/diagnostic.js';
-import { renderDiffJson } from '../../diff/render-json.js';
-import { renderDiffMarkdown } from '../../diff/render-markdown.js';
+import { pushAll } from '../../base/data/arrays.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { renderDiffJson } from '../../tools/diff/render-json.js';
+import { renderDiffMarkdown } from '../../tools/diff/render-markdown.js';
 import {
   exitCodeOf,
   renderSeveralJson,
   renderSeveralMarkdown,
   renderSeveralText,
   type InventoryDiff,
-} from '../../diff/render-several.js';
-import { renderDiffText } from '../../diff/render-text.js';
+} from '../../tools/diff/render-several.js';
+import { renderDiffText } from '../../tools/diff/render-text.js';
 import {
   findRepository,
   openRepository,
   type Commit,
   type GitFailure,
   type Repository,
-} from '../../git/repository.js';
-import { openRevision } from '../../git/revision-tree.js';
-import type { System } from '../../platform/system.js';
-import { commandFor } from '../../text/own-command.js';
-import { fileWord, shellWord } from '../../text/shell-word.js';
-import { escapeControls } from '../../text/terminal.js';
+} from '../../base/git/repository.js';
+import { openRevision } from '../../base/git/revision-tree.js';
+import type { System } from '../../base/platform/system.js';
+import { commandFor } from '../../base/text/own-command.js';
+import { fileWord, shellWord } from '../../base/text/shell-word.js';
+import { escapeControls } from '../../base/text/terminal.js';
 import {
   compareOrigins,
   sideMessages,
@@ -37,24 +37,24 @@ import {
   type Origins,
   type SideOutcome,
 } from './compare-origins.js';
-import { comparisonOf, type Comparison, type DiffOperand } from '../../diff/operands.js';
+import { comparisonOf, type Comparison, type DiffOperand } from '../../tools/diff/operands.js';
 import {
   pairInventories,
   type InventoryPair,
   type PairOptions,
   pathOrigin,
-} from '../../diff/pair-inventories.js';
-import { commitsOf, failureText } from '../../diff/revision-range.js';
-import { cachingParser, type SideOrigin } from '../../diff/side.js';
-import { fileVariable } from '../../discover/find-inventory.js';
+} from '../../tools/diff/pair-inventories.js';
+import { commitsOf, failureText } from '../../tools/diff/revision-range.js';
+import { cachingParser, type SideOrigin } from '../../tools/diff/side.js';
+import { fileVariable } from '../../tools/discover/find-inventory.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { locateInventory } from '../inventory/locate.js';
 import type { CommandResult } from '../terminal/output.js';
 import { painter } from '../terminal/painter.js';
 import { diagnosticsText } from '../terminal/report-failure.js';
-import type { PlayOptions } from '../../vars-files/play-view.js';
+import type { PlayOptions } from '../../ansible/vars-files/play-view.js';
 import type { OrdinarySides } from './ordinary-sides.js';
-import { fail, ok, type Result } from '../../collections/result.js';
+import { fail, ok, type Result } from '../../base/data/result.js';
 
 export interface DiffOptions extends PairOptions {
   readonly format: 'text' | 'json' | 'markdown';

@@ -2,16 +2,16 @@
  * `explain --at` for an export: lists the references to it in all inventories below the working
  * directory.
  */
-import type { ExportUse } from '../../diff/exports.js';
+import type { ExportUse } from '../../tools/diff/exports.js';
 import type { LoadedInventory } from '../../pipeline.js';
-import { pathAt } from '../../syntax/path-at.js';
-import { parseDocument } from '../../syntax/read/parse.js';
-import type { System } from '../../platform/system.js';
-import { counted } from '../../text/counted.js';
-import { offsetAt, formatLocation, positionAt } from '../../source/position.js';
-import type { Span } from '../../source/source.js';
-import { escapeControls } from '../../text/terminal.js';
-import { findUses } from '../../diff/consumers.js';
+import { pathAt } from '../../formats/yaml/path-at.js';
+import { parseDocument } from '../../formats/yaml/read/parse.js';
+import type { System } from '../../base/platform/system.js';
+import { counted } from '../../base/text/counted.js';
+import { offsetAt, formatLocation, positionAt } from '../../base/source/position.js';
+import type { Span } from '../../base/source/source.js';
+import { escapeControls } from '../../base/text/terminal.js';
+import { findUses } from '../../tools/diff/consumers.js';
 
 /** An export of the inventory and the references to it, ordered by file and position. */
 export interface ExportConsumers {

@@ -2,25 +2,29 @@
  * The forms of `explain` that cover all hosts: `PATH --all` and `--group NAME`. If the inventory
  * has errors, they explain what could be resolved, print the errors and exit with 1.
  */
-import { readBack } from '../../ansible/read-back.js';
-import { diagnostic, type Diagnostic } from '../../diagnostics/diagnostic.js';
-import { serviceGroup, tagGroup } from '../../model/safe-name.js';
+import { readBack } from '../../ansible/output/read-back.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { serviceGroup, tagGroup } from '../../inventory/model/safe-name.js';
 import type { Resolution } from '../../pipeline.js';
-import { explainGroup } from '../../query/explain/explain-group.js';
-import { alikeHostsJson, alikeHostsText, explainHosts } from '../../query/explain/explain-hosts.js';
-import { spelledKeys } from '../../query/explain/explain.js';
-import { layersOf } from '../../query/explain/layers.js';
-import type { ResolvedInventory } from '../../resolve/resolve.js';
-import { parsePath, pathText } from '../../text/path-text.js';
-import { nowhere } from '../../source/source.js';
-import { nearest, didYouMean, suggestion } from '../../text/suggest.js';
+import { explainGroup } from '../../tools/query/explain/explain-group.js';
+import {
+  alikeHostsJson,
+  alikeHostsText,
+  explainHosts,
+} from '../../tools/query/explain/explain-hosts.js';
+import { spelledKeys } from '../../tools/query/explain/explain.js';
+import { layersOf } from '../../tools/query/explain/layers.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
+import { parsePath, pathText } from '../../base/text/path-text.js';
+import { nowhere } from '../../base/source/source.js';
+import { nearest, didYouMean, suggestion } from '../../base/text/suggest.js';
 import type { Context } from '../arguments/context.js';
 import { Misuse } from '../arguments/misuse.js';
 import type { CommandResult } from '../terminal/output.js';
 import { diagnosticsText, failure, notAppliedText } from '../terminal/report-failure.js';
 import { withResolvedInventory } from '../inventory/with-inventory.js';
-import { everything } from '../../resolve/select.js';
-import { viewSelection, type PlayOptions } from '../../vars-files/play-view.js';
+import { everything } from '../../inventory/resolve/select.js';
+import { viewSelection, type PlayOptions } from '../../ansible/vars-files/play-view.js';
 
 /** `explain PATH --all`. Throws a `Misuse` if `path` is not a path. */
 export function runExplainAll(

@@ -4,9 +4,9 @@
  * line.
  */
 import { basename, resolve } from 'node:path';
-import { diagnostic, hasErrors, type Diagnostic } from '../../diagnostics/diagnostic.js';
+import { diagnostic, hasErrors, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { inReadingOrder, resolveHosts, type LoadedInventory } from '../../pipeline.js';
-import { originText, valueText } from '../../query/explain/explain-text.js';
+import { originText, valueText } from '../../tools/query/explain/explain-text.js';
 import { consumersAt, consumersJson, consumersText } from './consumers-at.js';
 import {
   servicesIn,
@@ -14,24 +14,24 @@ import {
   useTargetsAt,
   type Use,
   type UseTarget,
-} from '../../query/explain/uses.js';
-import type { ResolvedInventory } from '../../resolve/resolve.js';
-import { everything } from '../../resolve/select.js';
-import { pathAt } from '../../syntax/path-at.js';
-import type { System } from '../../platform/system.js';
-import { inventoryNames } from '../../text/inventory-names.js';
-import { pathText } from '../../text/path-text.js';
-import { offsetAt, formatLocation, positionAt } from '../../source/position.js';
-import { nowhere, type Span } from '../../source/source.js';
-import { displayName } from '../../source/display-name.js';
+} from '../../tools/query/explain/uses.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
+import { everything } from '../../inventory/resolve/select.js';
+import { pathAt } from '../../formats/yaml/path-at.js';
+import type { System } from '../../base/platform/system.js';
+import { inventoryNames } from '../../base/text/inventory-names.js';
+import { pathText } from '../../base/text/path-text.js';
+import { offsetAt, formatLocation, positionAt } from '../../base/source/position.js';
+import { nowhere, type Span } from '../../base/source/source.js';
+import { displayName } from '../../base/source/display-name.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { Misuse } from '../arguments/misuse.js';
 import type { CommandResult } from '../terminal/output.js';
 import { failure, notAppliedText } from '../terminal/report-failure.js';
-import { escapeControls } from '../../text/terminal.js';
-import { counted } from '../../text/counted.js';
+import { escapeControls } from '../../base/text/terminal.js';
+import { counted } from '../../base/text/counted.js';
 import { withLoadedInventory } from '../inventory/with-inventory.js';
-import { viewSelection, type PlayOptions } from '../../vars-files/play-view.js';
+import { viewSelection, type PlayOptions } from '../../ansible/vars-files/play-view.js';
 
 interface FilePosition {
   readonly file: string;

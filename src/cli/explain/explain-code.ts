@@ -1,13 +1,13 @@
 /** `explain CODE`: prints the meaning of a diagnostic code, an example, and the fix. */
-import { describeCode, summarizeCode, urlOfCode } from '../../diagnostics/catalogue.js';
-import type { Example } from '../../diagnostics/code-description.js';
-import { codes, type Code } from '../../diagnostics/codes.js';
-import { jsonForTerminals } from '../../diagnostics/render-json.js';
-import { suggestion } from '../../text/suggest.js';
-import { wrap } from '../../text/wrap.js';
+import { describeCode, summarizeCode, urlOfCode } from '../../base/diagnostics/catalogue.js';
+import type { Example } from '../../base/diagnostics/code-description.js';
+import { codes, type Code } from '../../base/diagnostics/codes.js';
+import { jsonForTerminals } from '../../base/diagnostics/render-json.js';
+import { suggestion } from '../../base/text/suggest.js';
+import { wrap } from '../../base/text/wrap.js';
 import { Misuse } from '../arguments/misuse.js';
 import { terminalWidth, type CommandResult } from '../terminal/output.js';
-import { findCode } from '../../diagnostics/former-codes.js';
+import { findCode } from '../../base/diagnostics/former-codes.js';
 
 const maxWidth = 100;
 

@@ -3,9 +3,9 @@
  * its sources. As with any new file, access is also limited by the folder and the user's umask.
  */
 import type { LoadedInventory } from '../../pipeline.js';
-import type { System, WriteFailure } from '../../platform/system.js';
-import { listAllFiles } from '../../resolve/host-files.js';
-import type { ResolvedHost } from '../../resolve/resolve.js';
+import type { System, WriteFailure } from '../../base/platform/system.js';
+import { listAllFiles } from '../../inventory/resolve/host-files.js';
+import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
 
 /** The sources of a derived file. */
 export interface FileOrigin {

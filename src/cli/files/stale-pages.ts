@@ -1,11 +1,11 @@
 /** Finds and removes the pages that an earlier `report --index` wrote and the new index no longer lists. */
 import { dirname, join, resolve } from 'node:path';
-import type { Diagnostic } from '../../diagnostics/diagnostic.js';
-import { isReport, pagesOfIndex } from '../../report/page.js';
-import type { System } from '../../platform/system.js';
-import { decodeLeniently } from '../../source/decode.js';
-import { pathAndParents } from '../../source/path-and-parents.js';
-import { isWithin } from '../../source/relative-path.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { isReport, pagesOfIndex } from '../../tools/report/page.js';
+import type { System } from '../../base/platform/system.js';
+import { decodeLeniently } from '../../base/source/decode.js';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
+import { isWithin } from '../../base/source/relative-path.js';
 import { notWritten } from './write-output.js';
 
 /**

@@ -1,21 +1,21 @@
 /**
  * Replaces several files, all or none: complete copies are written to disk before the first file is
- * replaced. Keeps a byte-order mark and everything that `platform/replace-file.ts` keeps. Fails if a file
+ * replaced. Keeps a byte-order mark and everything that `base/platform/replace-file.ts` keeps. Fails if a file
  * has changed in the meantime. A signal either prevents all replacements, or waits for them.
  */
 import { dirname } from 'node:path';
-import { fail, ok, type Result } from '../../collections/result.js';
-import { diagnostic, type Diagnostic } from '../../diagnostics/diagnostic.js';
-import type { FixedFile } from '../../fix/edited-files.js';
-import type { FileRead, System } from '../../platform/system.js';
-import { decodeText } from '../../source/decode.js';
-import { startOf } from '../../source/source.js';
+import { fail, ok, type Result } from '../../base/data/result.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { FixedFile } from '../../tools/fix/edited-files.js';
+import type { FileRead, System } from '../../base/platform/system.js';
+import { decodeText } from '../../base/source/decode.js';
+import { startOf } from '../../base/source/source.js';
 import {
   prepareReplacement,
   replaceFile,
   type PreparedReplacement,
   withSignalsHeld,
-} from '../../platform/replace-file.js';
+} from '../../base/platform/replace-file.js';
 
 /** A changed file, and the copy that will replace it. */
 interface PreparedFile {

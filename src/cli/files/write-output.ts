@@ -4,14 +4,14 @@
  * inventory.
  */
 import { resolve } from 'node:path';
-import { diagnostic, type Diagnostic } from '../../diagnostics/diagnostic.js';
-import type { System, WriteFailure } from '../../platform/system.js';
-import { displayName } from '../../source/display-name.js';
-import { nowhere } from '../../source/source.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { System, WriteFailure } from '../../base/platform/system.js';
+import { displayName } from '../../base/source/display-name.js';
+import { nowhere } from '../../base/source/source.js';
 import type { CommandResult } from '../terminal/output.js';
 import { diagnosticsText } from '../terminal/report-failure.js';
-import { isReadOnly, replaceFile } from '../../platform/replace-file.js';
-import { shellWord } from '../../text/shell-word.js';
+import { isReadOnly, replaceFile } from '../../base/platform/replace-file.js';
+import { shellWord } from '../../base/text/shell-word.js';
 import { createDerived, type FileOrigin, allowedModeFor } from './derived-file.js';
 
 export interface OutputRequest {

@@ -3,22 +3,22 @@
  * The files must be valid YAML, but the inventory may have other errors.
  * Loads late: only `format` needs it.
  */
-import { withoutSecrets, type Secrets } from '../../diagnostics/conceal.js';
-import { diagnostic, type Diagnostic } from '../../diagnostics/diagnostic.js';
-import { editableFiles } from '../../fix/editable-files.js';
-import { createFileStore, type FileStore } from '../../load/file-store.js';
-import { loadWorkspace } from '../../load/load.js';
-import { formatDocument } from '../../syntax/format/format-document.js';
-import { counted } from '../../text/counted.js';
-import { displayName } from '../../source/display-name.js';
-import { edited, type TextEdit } from '../../source/edits.js';
-import { oncePerObject } from '../../collections/memo.js';
-import { spanOf, type Source } from '../../source/source.js';
+import { withoutSecrets, type Secrets } from '../../base/diagnostics/conceal.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { editableFiles } from '../../tools/fix/editable-files.js';
+import { createFileStore, type FileStore } from '../../inventory/load/file-store.js';
+import { loadWorkspace } from '../../inventory/load/load.js';
+import { formatDocument } from '../../formats/yaml/format/format-document.js';
+import { counted } from '../../base/text/counted.js';
+import { displayName } from '../../base/source/display-name.js';
+import { edited, type TextEdit } from '../../base/source/edits.js';
+import { oncePerObject } from '../../base/data/memo.js';
+import { spanOf, type Source } from '../../base/source/source.js';
 import type { Context } from '../arguments/context.js';
 import { writeFixed } from '../files/write-fixed.js';
 import { locateInventory } from '../inventory/locate.js';
 import { chooseInventories } from '../several/choose-inventories.js';
-import type { Scope } from '../../discover/scope.js';
+import type { Scope } from '../../tools/discover/scope.js';
 import {
   checkResult,
   combineReports,

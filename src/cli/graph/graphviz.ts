@@ -2,7 +2,7 @@
  * The only module that loads Graphviz, the WebAssembly program that lays out diagrams. It is loaded
  * only to draw one.
  */
-import { lazyPackage } from '../../platform/lazy-package.js';
+import { lazyPackage } from '../../base/platform/lazy-package.js';
 
 const loadGraphviz = lazyPackage(
   '@hpcc-js/wasm-graphviz',

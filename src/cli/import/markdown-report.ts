@@ -2,12 +2,12 @@
  * Renders the file for `import --report`: the result, omissions and decisions, for example for a
  * pull request.
  */
-import type { Diagnostic } from '../../diagnostics/diagnostic.js';
-import type { ImportResult } from '../../import/import.js';
-import type { Plan } from '../../import/plan.js';
-import { formatLocation } from '../../source/position.js';
-import { isNowhere, type Span } from '../../source/source.js';
-import { escapeControls } from '../../text/terminal.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { ImportResult } from '../../tools/import/import.js';
+import type { Plan } from '../../tools/import/plan.js';
+import { formatLocation } from '../../base/source/position.js';
+import { isNowhere, type Span } from '../../base/source/source.js';
+import { escapeControls } from '../../base/text/terminal.js';
 import type { ImportOptions } from './request.js';
 import { nextSteps, summaryOf } from './summary.js';
 

@@ -1,5 +1,5 @@
 /** The options of `import`. */
-import type { ImportRequest } from '../../import/import.js';
+import type { ImportRequest } from '../../tools/import/import.js';
 
 export interface ImportOptions extends Omit<ImportRequest, 'check'> {
   /** Compare `output` with the sources instead of writing it. */

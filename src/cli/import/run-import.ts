@@ -4,19 +4,19 @@
  * Loads late: only `import` needs it.
  */
 import { dirname, join, resolve } from 'node:path';
-import { diagnostic, hasErrors, type Diagnostic } from '../../diagnostics/diagnostic.js';
-import { renderJson } from '../../diagnostics/render-json.js';
+import { diagnostic, hasErrors, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { renderJson } from '../../base/diagnostics/render-json.js';
 import {
   countCaveats,
   failedImport,
   importInventory,
   type ImportResult,
-} from '../../import/import.js';
-import { splitFolders } from '../../import/write/split.js';
-import { withSignalsHeld } from '../../platform/replace-file.js';
-import type { System } from '../../platform/system.js';
-import { displayName } from '../../source/display-name.js';
-import { nowhere } from '../../source/source.js';
+} from '../../tools/import/import.js';
+import { splitFolders } from '../../tools/import/write/split.js';
+import { withSignalsHeld } from '../../base/platform/replace-file.js';
+import type { System } from '../../base/platform/system.js';
+import { displayName } from '../../base/source/display-name.js';
+import { nowhere } from '../../base/source/source.js';
 import { createDerived } from '../files/derived-file.js';
 import type { CommandResult } from '../terminal/output.js';
 import { diagnosticsText } from '../terminal/report-failure.js';

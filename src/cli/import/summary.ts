@@ -1,12 +1,12 @@
 /** The summary that `import` prints at the end: its result, and the commands to run next. */
-import { countCaveats, type ImportResult } from '../../import/import.js';
-import { countOmissions } from '../../import/omission.js';
-import { counted } from '../../text/counted.js';
-import { commandFor } from '../../text/own-command.js';
-import { fileWord, shellWord } from '../../text/shell-word.js';
-import { escapeControls } from '../../text/terminal.js';
+import { countCaveats, type ImportResult } from '../../tools/import/import.js';
+import { countOmissions } from '../../ansible/ask/omission.js';
+import { counted } from '../../base/text/counted.js';
+import { commandFor } from '../../base/text/own-command.js';
+import { fileWord, shellWord } from '../../base/text/shell-word.js';
+import { escapeControls } from '../../base/text/terminal.js';
 import type { ImportOptions } from './request.js';
-import { someNames } from '../../import/some-names.js';
+import { someNames } from '../../base/text/some-names.js';
 
 /** Returns one line for the result, and one each for groups of plays, encrypted values, omissions and a long file. */
 export function summaryOf(options: ImportOptions, result: ImportResult): readonly string[] {

@@ -3,11 +3,11 @@
  * has no other way to skip the file. Does nothing if ansible-lint is not configured.
  */
 import { dirname, join } from 'node:path';
-import { byteOrderMark, decodeText, describeNotText } from '../../source/decode.js';
-import { relativePath } from '../../source/relative-path.js';
-import { replaceFile } from '../../platform/replace-file.js';
-import { addToYamlList } from '../../syntax/format/yaml-list.js';
-import type { System } from '../../platform/system.js';
+import { byteOrderMark, decodeText, describeNotText } from '../../base/source/decode.js';
+import { relativePath } from '../../base/source/relative-path.js';
+import { replaceFile } from '../../base/platform/replace-file.js';
+import { addToYamlList } from '../../formats/yaml/format/yaml-list.js';
+import type { System } from '../../base/platform/system.js';
 
 /** The settings file, the path to add to it, and the reason if that failed. */
 export interface LintExclusion {

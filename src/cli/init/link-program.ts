@@ -3,10 +3,10 @@
  * Ansible's `-i` reads that inventory from any working directory. Never replaces anything.
  */
 import { dirname, join, relative, resolve, sep } from 'node:path';
-import type { System } from '../../platform/system.js';
-import { displayName } from '../../source/display-name.js';
-import { shellWord } from '../../text/shell-word.js';
-import { escapeControls } from '../../text/terminal.js';
+import type { System } from '../../base/platform/system.js';
+import { displayName } from '../../base/source/display-name.js';
+import { shellWord } from '../../base/text/shell-word.js';
+import { escapeControls } from '../../base/text/terminal.js';
 import type { TextResult } from '../terminal/output.js';
 
 const linkName = 'inventory-script';

@@ -3,17 +3,17 @@
  * collection where Ansible looks for it from there. Existing settings are kept.
  */
 import { join } from 'node:path';
-import { addOption, prependItem } from '../../ansible-config/add-option.js';
-import { readAnsibleConfig, readSettingsFile } from '../../ansible-config/read-config.js';
-import { settings } from '../../ansible-config/settings.js';
-import { fail, ok, type Result } from '../../collections/result.js';
-import { replaceFile } from '../../platform/replace-file.js';
-import { overlay, type System } from '../../platform/system.js';
-import { pluginName } from '../../plugin-setup/names.js';
-import { enablesPlugin } from '../../discover/plugin-use.js';
-import { decodeText, describeNotText } from '../../source/decode.js';
-import { displayName } from '../../source/display-name.js';
-import { escapeControls } from '../../text/terminal.js';
+import { addOption, prependItem } from '../../formats/ansible-config/add-option.js';
+import { readAnsibleConfig, readSettingsFile } from '../../formats/ansible-config/read-config.js';
+import { settings } from '../../formats/ansible-config/settings.js';
+import { fail, ok, type Result } from '../../base/data/result.js';
+import { replaceFile } from '../../base/platform/replace-file.js';
+import { overlay, type System } from '../../base/platform/system.js';
+import { pluginName } from '../../base/text/collection-names.js';
+import { enablesPlugin } from '../../tools/discover/plugin-use.js';
+import { decodeText, describeNotText } from '../../base/source/decode.js';
+import { displayName } from '../../base/source/display-name.js';
+import { escapeControls } from '../../base/text/terminal.js';
 import { runInstall } from '../commands/collection.js';
 import type { TextResult } from '../terminal/output.js';
 import { starterConfig } from './starter.js';

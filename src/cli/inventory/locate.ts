@@ -3,22 +3,22 @@
  * none.
  */
 import { basename, dirname, join } from 'node:path';
-import { diagnostic, type Diagnostic } from '../../diagnostics/diagnostic.js';
-import { displayName } from '../../source/display-name.js';
-import type { System } from '../../platform/system.js';
-import { inventoryNames } from '../../text/inventory-names.js';
-import { fileWord, shellWord } from '../../text/shell-word.js';
-import { nowhere, startOf, type Span } from '../../source/source.js';
-import { nearest } from '../../text/suggest.js';
-import { readFetchChain } from '../../discover/fetch-chain.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { displayName } from '../../base/source/display-name.js';
+import type { System } from '../../base/platform/system.js';
+import { inventoryNames } from '../../base/text/inventory-names.js';
+import { fileWord, shellWord } from '../../base/text/shell-word.js';
+import { nowhere, startOf, type Span } from '../../base/source/source.js';
+import { nearest } from '../../base/text/suggest.js';
+import { readFetchChain } from '../../tools/discover/fetch-chain.js';
 import {
   fileVariable,
   findInventory,
   type FindRequest,
   type NotFound,
-} from '../../discover/find-inventory.js';
-import { foldersWithInventory } from '../../discover/inventories-below.js';
-import { fail, ok, type Result } from '../../collections/result.js';
+} from '../../tools/discover/find-inventory.js';
+import { foldersWithInventory } from '../../tools/discover/inventories-below.js';
+import { fail, ok, type Result } from '../../base/data/result.js';
 
 const [firstName, secondName] = inventoryNames;
 const maxShownFolders = 6;

@@ -1,6 +1,6 @@
 /** Lets a command accept an inventory in Ansible's own formats. */
-import { findOrdinarySources } from '../../discover/ordinary-sources.js';
-import { overlay, type FileRead } from '../../platform/system.js';
+import { findOrdinarySources } from '../../tools/discover/ordinary-sources.js';
+import { overlay, type FileRead } from '../../base/platform/system.js';
 import type { Context } from '../arguments/context.js';
 import type { Flags } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';

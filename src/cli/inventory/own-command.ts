@@ -1,8 +1,8 @@
 /** Builds command lines for messages, naming the inventory the way the user did. */
 import { dirname } from 'node:path';
-import type { System } from '../../platform/system.js';
-import { displayName } from '../../source/display-name.js';
-import { commandFor, type CommandFor } from '../../text/own-command.js';
+import type { System } from '../../base/platform/system.js';
+import { displayName } from '../../base/source/display-name.js';
+import { commandFor, type CommandFor } from '../../base/text/own-command.js';
 
 /**
  * Names the inventory as the user did with `-i` or FILE. Otherwise uses its path, because another

@@ -1,8 +1,8 @@
 /** The flags of commands that show what a play sees. */
 import { resolve } from 'node:path';
-import type { System } from '../../platform/system.js';
-import type { PlayOptions } from '../../vars-files/play-view.js';
-import { openKeyring, type Keyring } from '../../vault/keyring.js';
+import type { System } from '../../base/platform/system.js';
+import type { PlayOptions } from '../../ansible/vars-files/play-view.js';
+import { openKeyring, type Keyring } from '../../formats/vault/keyring.js';
 import type { Flags } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
 import { vaultFlags } from '../flags.js';

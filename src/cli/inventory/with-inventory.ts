@@ -2,7 +2,7 @@
  * The preamble of commands. A command says what it needs (a path, a loaded or a resolved inventory)
  * and runs only if the inventory exists. Errors inside the inventory are left to the command.
  */
-import { hasErrors, type Outcome } from '../../diagnostics/diagnostic.js';
+import { hasErrors, type Outcome } from '../../base/diagnostics/diagnostic.js';
 import {
   loadApplied,
   resolveApplied,
@@ -10,13 +10,13 @@ import {
   type LoadedInventory,
   type Resolution,
 } from '../../pipeline.js';
-import type { System } from '../../platform/system.js';
-import { everything, type Selection } from '../../resolve/select.js';
+import type { System } from '../../base/platform/system.js';
+import { everything, type Selection } from '../../inventory/resolve/select.js';
 import type { CommandRequest } from '../arguments/context.js';
 import type { CommandResult } from '../terminal/output.js';
 import { failure } from '../terminal/report-failure.js';
 import { locateInventory } from './locate.js';
-import { loadOrdinary } from '../../ordinary/load-ordinary.js';
+import { loadOrdinary } from '../../ansible/ordinary/load-ordinary.js';
 
 type Run<Need> = (need: Need) => CommandResult | Promise<CommandResult>;
 

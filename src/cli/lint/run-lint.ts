@@ -5,25 +5,29 @@
  * Loads late: only `lint` needs it.
  */
 import { isAbsolute } from 'node:path';
-import type { Diagnostic } from '../../diagnostics/diagnostic.js';
-import { editedFiles, type EditedFiles } from '../../fix/edited-files.js';
-import { fixInventory, type FixRun } from '../../lint/fix.js';
-import type { Neighbours } from '../../lint/linted.js';
-import { lintOptionsFor, type RelatedInventories, cutShortNote } from '../../lint/neighbours.js';
-import { findingsWithAdopted } from '../../lint/lint.js';
-import { createFileStore, type FileStore } from '../../load/file-store.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { editedFiles, type EditedFiles } from '../../tools/fix/edited-files.js';
+import { fixInventory, type FixRun } from '../../tools/lint/fix.js';
+import type { Neighbours } from '../../tools/lint/linted.js';
+import {
+  lintOptionsFor,
+  type RelatedInventories,
+  cutShortNote,
+} from '../../tools/lint/neighbours.js';
+import { findingsWithAdopted } from '../../tools/lint/lint.js';
+import { createFileStore, type FileStore } from '../../inventory/load/file-store.js';
 import { inReadingOrder, validatePath, type Resolution } from '../../pipeline.js';
-import { everything } from '../../resolve/select.js';
-import type { System } from '../../platform/system.js';
-import { counted } from '../../text/counted.js';
-import { displayName } from '../../source/display-name.js';
-import { memo } from '../../collections/memo.js';
-import { formatLocation } from '../../source/position.js';
+import { everything } from '../../inventory/resolve/select.js';
+import type { System } from '../../base/platform/system.js';
+import { counted } from '../../base/text/counted.js';
+import { displayName } from '../../base/source/display-name.js';
+import { memo } from '../../base/data/memo.js';
+import { formatLocation } from '../../base/source/position.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { writeFixed } from '../files/write-fixed.js';
 import { locateInventory } from '../inventory/locate.js';
 import { chooseInventories } from '../several/choose-inventories.js';
-import type { Scope } from '../../discover/scope.js';
+import type { Scope } from '../../tools/discover/scope.js';
 import {
   checkResult,
   combineReports,
@@ -32,9 +36,9 @@ import {
   type InventoryReport,
 } from '../terminal/check-result.js';
 import type { CommandResult } from '../terminal/output.js';
-import type { OrdinaryRequest } from '../../ordinary/ask-ansible.js';
-import { lintOrdinary } from '../../ordinary/lint-ordinary.js';
-import { loadOrdinary } from '../../ordinary/load-ordinary.js';
+import type { OrdinaryRequest } from '../../ansible/ordinary/ask-ansible.js';
+import { lintOrdinary } from '../../tools/lint/lint-ordinary.js';
+import { loadOrdinary } from '../../ansible/ordinary/load-ordinary.js';
 import { resolveOrdinary } from '../inventory/with-inventory.js';
 
 /** The request of `lint`. */

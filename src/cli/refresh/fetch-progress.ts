@@ -1,5 +1,5 @@
 /** Reports slow sources on standard error, in whole lines, so that a CI log shows them too. */
-import { escapeControls } from '../../text/terminal.js';
+import { escapeControls } from '../../base/text/terminal.js';
 import { isTerminal, writeErr } from '../terminal/output.js';
 
 const firstReportSeconds = 2;

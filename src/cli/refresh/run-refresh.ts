@@ -2,22 +2,22 @@
  * Runs `refresh`, and prints the differences and the state of each source.
  * Loads late: only `refresh` needs it.
  */
-import { hasErrors, type Diagnostic, type Outcome } from '../../diagnostics/diagnostic.js';
-import { renderJson } from '../../diagnostics/render-json.js';
-import { renderDiffJson } from '../../diff/render-json.js';
-import { renderDiffText, type SideNames } from '../../diff/render-text.js';
+import { hasErrors, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
+import { renderJson } from '../../base/diagnostics/render-json.js';
+import { renderDiffJson } from '../../tools/diff/render-json.js';
+import { renderDiffText, type SideNames } from '../../tools/diff/render-text.js';
 import { resolvePath } from '../../pipeline.js';
-import { isolateFetch } from '../../refresh/isolate-fetch.js';
+import { isolateFetch } from '../../tools/refresh/isolate-fetch.js';
 import {
   chooseSources,
   refreshSources,
   type Refreshed,
   type RefreshedSource,
-} from '../../refresh/refresh.js';
-import { joinSuggestions, suggestSource } from '../../refresh/suggest-source.js';
-import { everything } from '../../resolve/select.js';
-import { displayName } from '../../source/display-name.js';
-import { counted } from '../../text/counted.js';
+} from '../../tools/refresh/refresh.js';
+import { joinSuggestions, suggestSource } from '../../tools/refresh/suggest-source.js';
+import { everything } from '../../inventory/resolve/select.js';
+import { displayName } from '../../base/source/display-name.js';
+import { counted } from '../../base/text/counted.js';
 import type { Context } from '../arguments/context.js';
 import { isMisplaced, MisplacedInventory } from '../arguments/misuse.js';
 import { withInventoryPath } from '../inventory/with-inventory.js';

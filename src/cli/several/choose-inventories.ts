@@ -3,14 +3,14 @@
  * that a command works on.
  */
 import { resolve } from 'node:path';
-import { failureText, resolveRange } from '../../diff/revision-range.js';
+import { failureText, resolveRange } from '../../tools/diff/revision-range.js';
 import {
   chooseInventories as choose,
   type Inventories,
-} from '../../discover/choose-inventories.js';
-import type { Scope } from '../../discover/scope.js';
-import { removedFiles } from '../../git/changed-files.js';
-import type { System } from '../../platform/system.js';
+} from '../../tools/discover/choose-inventories.js';
+import type { Scope } from '../../tools/discover/scope.js';
+import { removedFiles } from '../../base/git/changed-files.js';
+import type { System } from '../../base/platform/system.js';
 import { Misuse } from '../arguments/misuse.js';
 import { locateInventory } from '../inventory/locate.js';
 

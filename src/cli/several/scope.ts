@@ -1,5 +1,5 @@
 /** The operands and flags that make a command work on several inventories. */
-import type { Scope } from '../../discover/scope.js';
+import type { Scope } from '../../tools/discover/scope.js';
 import type { Context } from '../arguments/context.js';
 import type { Flags, Operand } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';

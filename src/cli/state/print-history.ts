@@ -1,8 +1,8 @@
 /** Prints the versions of a state, and those that `state purge` removed. */
-import type { ExportAction, Purged, StateVersion } from '../../apply/versions.js';
-import { maxOf } from '../../collections/arrays.js';
-import { plural } from '../../text/counted.js';
-import { escapeControls } from '../../text/terminal.js';
+import type { ExportAction, Purged, StateVersion } from '../../tools/apply/versions.js';
+import { maxOf } from '../../base/data/arrays.js';
+import { plural } from '../../base/text/counted.js';
+import { escapeControls } from '../../base/text/terminal.js';
 
 const signs: Readonly<Record<ExportAction, string>> = { added: '+', removed: '-', changed: '~' };
 

@@ -4,19 +4,19 @@
  * Loads late: only `state` needs it.
  */
 import { resolve } from 'node:path';
-import type { Result } from '../../collections/result.js';
-import type { Applied } from '../../apply/applied.js';
-import { inspectState } from '../../apply/inspect-state.js';
-import { pullState, pushState } from '../../apply/move-state.js';
-import { findOwnState, notApplied } from '../../apply/own-state.js';
-import { rollBack } from '../../apply/rollback.js';
-import type { StateContext, StateOptions } from '../../apply/state-context.js';
-import { unlockState } from '../../apply/unlock-state.js';
-import { purgeHistory, readHistory } from '../../apply/versions.js';
-import type { Diagnostic } from '../../diagnostics/diagnostic.js';
-import type { System } from '../../platform/system.js';
-import { displayName } from '../../source/display-name.js';
-import { escapeControls } from '../../text/terminal.js';
+import type { Result } from '../../base/data/result.js';
+import type { Applied } from '../../tools/apply/applied.js';
+import { inspectState } from '../../tools/apply/inspect-state.js';
+import { pullState, pushState } from '../../tools/apply/move-state.js';
+import { findOwnState, notApplied } from '../../tools/apply/own-state.js';
+import { rollBack } from '../../tools/apply/rollback.js';
+import type { StateContext, StateOptions } from '../../tools/apply/state-context.js';
+import { unlockState } from '../../tools/apply/unlock-state.js';
+import { purgeHistory, readHistory } from '../../tools/apply/versions.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { System } from '../../base/platform/system.js';
+import { displayName } from '../../base/source/display-name.js';
+import { escapeControls } from '../../base/text/terminal.js';
 import { appliedJson, appliedText } from '../apply/print-applied.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { Misuse } from '../arguments/misuse.js';

@@ -1,15 +1,15 @@
 /** `state show`: prints the location, serial and lock of a state, and the applied exports. */
-import { holdsRedacted } from '../../secrecy/secrecy.js';
-import { displayValue } from '../../state/changes.js';
-import { locationOfState, type StateDeclaration } from '../../state/declaration.js';
-import { describeHolder, parseRecord } from '../../state/lock-record.js';
-import { describeProtection, protectionOf } from '../../state/protection.js';
-import type { AppliedExport, State } from '../../state/state.js';
-import { escapeControls } from '../../text/terminal.js';
-import { typeToData } from '../../types/data.js';
-import { typeText } from '../../types/type.js';
-import type { StateView } from '../../apply/inspect-state.js';
-import type { StateContext } from '../../apply/state-context.js';
+import { holdsRedacted } from '../../base/secrecy/secrecy.js';
+import { displayValue } from '../../inventory/state/changes.js';
+import { locationOfState, type StateDeclaration } from '../../inventory/state/declaration.js';
+import { describeHolder, parseRecord } from '../../inventory/state/lock-record.js';
+import { describeProtection, protectionOf } from '../../inventory/state/protection.js';
+import type { AppliedExport, State } from '../../inventory/state/state.js';
+import { escapeControls } from '../../base/text/terminal.js';
+import { typeToData } from '../../inventory/types/data.js';
+import { typeText } from '../../inventory/types/type.js';
+import type { StateView } from '../../tools/apply/inspect-state.js';
+import type { StateContext } from '../../tools/apply/state-context.js';
 
 export function stateText(
   { declaration, command }: StateContext,

@@ -3,15 +3,15 @@
  * standard error and summaries to standard output. `json` and `sarif` are one document on standard
  * output, and `github` is annotations followed by the summaries.
  */
-import type { Severity } from '../../diagnostics/codes.js';
-import { hasErrors, type Diagnostic } from '../../diagnostics/diagnostic.js';
-import { githubLog, renderGithub, splitForGithub } from '../../diagnostics/render-github.js';
-import { renderJson } from '../../diagnostics/render-json.js';
-import type { Inventories } from '../../discover/choose-inventories.js';
-import type { System } from '../../platform/system.js';
-import { counted } from '../../text/counted.js';
-import { memo } from '../../collections/memo.js';
-import { escapeControls } from '../../text/terminal.js';
+import type { Severity } from '../../base/diagnostics/codes.js';
+import { hasErrors, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { githubLog, renderGithub, splitForGithub } from '../../base/diagnostics/render-github.js';
+import { renderJson } from '../../base/diagnostics/render-json.js';
+import type { Inventories } from '../../tools/discover/choose-inventories.js';
+import type { System } from '../../base/platform/system.js';
+import { counted } from '../../base/text/counted.js';
+import { memo } from '../../base/data/memo.js';
+import { escapeControls } from '../../base/text/terminal.js';
 import { nameInRepository } from './name-in-repository.js';
 import type { CommandResult } from './output.js';
 import { diagnosticsText } from './report-failure.js';

@@ -1,8 +1,8 @@
 /** Names files for CI annotations and code scanning. */
 import { isAbsolute } from 'node:path';
-import { relativePath } from '../../source/relative-path.js';
-import type { System } from '../../platform/system.js';
-import type { Source } from '../../source/source.js';
+import { relativePath } from '../../base/source/relative-path.js';
+import type { System } from '../../base/platform/system.js';
+import type { Source } from '../../base/source/source.js';
 
 /**
  * Returns a function that names files relative to `GITHUB_WORKSPACE`, if that is set and contains

@@ -5,7 +5,7 @@
  * Control characters never reach a terminal, except for colours.
  */
 import { fstatSync, writeSync } from 'node:fs';
-import { escapeForTerminal, escapeLines } from '../../text/terminal.js';
+import { escapeForTerminal, escapeLines } from '../../base/text/terminal.js';
 
 /** The result of a write: success, a closed pipe, or the reason for the failure. */
 export type WriteResult = 'written' | 'closed' | { readonly failure: string };

@@ -4,8 +4,8 @@
  * thread works synchronously, so a worker thread draws the line. The two communicate through shared
  * memory.
  */
-import type { Machine } from '../../platform/machine.js';
-import { overlay, type System } from '../../platform/system.js';
+import type { Machine } from '../../base/platform/machine.js';
+import { overlay, type System } from '../../base/platform/system.js';
 import { isTerminal } from './output.js';
 
 /** Cells of the shared memory. */

@@ -2,9 +2,9 @@
  * Prints diagnostics to standard error. A terminal gets source excerpts and colour. Elsewhere, each
  * diagnostic is one self-contained line, because Ansible rewraps the output of a failing script.
  */
-import type { Diagnostic } from '../../diagnostics/diagnostic.js';
-import { renderText } from '../../diagnostics/render-text.js';
-import type { System } from '../../platform/system.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { renderText } from '../../base/diagnostics/render-text.js';
+import type { System } from '../../base/platform/system.js';
 import { decideColour } from './colour.js';
 import { isTerminal, terminalWidth, type CommandResult } from './output.js';
 

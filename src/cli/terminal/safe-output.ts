@@ -2,8 +2,8 @@
  * Escapes control characters in everything that a command prints for people or as JSON. Output for
  * other programs is not changed.
  */
-import { escapeJson, escapeLines } from '../../text/terminal.js';
-import type { System } from '../../platform/system.js';
+import { escapeJson, escapeLines } from '../../base/text/terminal.js';
+import type { System } from '../../base/platform/system.js';
 import { decideColour } from './colour.js';
 import { isTerminal, type CommandResult } from './output.js';
 import type { CommandUsage, Flag, OutputKind } from '../arguments/define-command.js';

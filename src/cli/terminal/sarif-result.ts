@@ -2,11 +2,11 @@
  * Prints diagnostics as SARIF to standard output. If size limits cause results to be omitted,
  * prints a note to standard error.
  */
-import type { Diagnostic } from '../../diagnostics/diagnostic.js';
-import { renderSarif } from '../../diagnostics/render-sarif.js';
-import { limitForSarif } from '../../diagnostics/sarif-limits.js';
-import type { Source } from '../../source/source.js';
-import { version } from '../../platform/version.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { renderSarif } from '../../base/diagnostics/render-sarif.js';
+import { limitForSarif } from '../../base/diagnostics/sarif-limits.js';
+import type { Source } from '../../base/source/source.js';
+import { version } from '../../base/platform/version.js';
 import type { CommandResult } from './output.js';
 
 export function sarifResult(

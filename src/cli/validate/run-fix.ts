@@ -3,20 +3,24 @@
  * reasons, and then validates the fixed inventories.
  * Loads late: only `validate --fix` needs it.
  */
-import { applySuggestions, type FixOutcome, type SkippedFix } from '../../fix/apply-suggestions.js';
-import { changeOf, hasSecret, unifiedDiff } from '../../fix/changed-lines.js';
-import { lintOptionsFor, cutShortNote } from '../../lint/neighbours.js';
+import {
+  applySuggestions,
+  type FixOutcome,
+  type SkippedFix,
+} from '../../tools/fix/apply-suggestions.js';
+import { changeOf, hasSecret, unifiedDiff } from '../../tools/fix/changed-lines.js';
+import { lintOptionsFor, cutShortNote } from '../../tools/lint/neighbours.js';
 import { resolvePath } from '../../pipeline.js';
-import type { System } from '../../platform/system.js';
-import { counted } from '../../text/counted.js';
-import { formatLocation, positionAt } from '../../source/position.js';
-import { textAt } from '../../source/source.js';
-import { escapeControls, escapeLines } from '../../text/terminal.js';
+import type { System } from '../../base/platform/system.js';
+import { counted } from '../../base/text/counted.js';
+import { formatLocation, positionAt } from '../../base/source/position.js';
+import { textAt } from '../../base/source/source.js';
+import { escapeControls, escapeLines } from '../../base/text/terminal.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { byteOrderMarkOf, writeFixed } from '../files/write-fixed.js';
 import { locateInventory } from '../inventory/locate.js';
 import { chooseInventories } from '../several/choose-inventories.js';
-import type { Scope } from '../../discover/scope.js';
+import type { Scope } from '../../tools/discover/scope.js';
 import { checkResult, type CheckFormat, type CheckReport } from '../terminal/check-result.js';
 import { decideColour } from '../terminal/colour.js';
 import { isTerminal, type CommandResult } from '../terminal/output.js';

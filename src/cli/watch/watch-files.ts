@@ -4,7 +4,7 @@
  */
 import { basename, dirname, join } from 'node:path';
 import { watch } from 'chokidar';
-import type { System } from '../../platform/system.js';
+import type { System } from '../../base/platform/system.js';
 
 /** Stops watching. */
 export type StopWatching = () => Promise<void>;

@@ -4,10 +4,10 @@
  * run are recorded and repeated after every event, so that only a real difference causes a new run.
  * Ctrl-C stops it.
  */
-import { revalidate, observeReads, type Observation } from '../../cache/observe.js';
-import type { System } from '../../platform/system.js';
-import { displayName } from '../../source/display-name.js';
-import { escapeControls } from '../../text/terminal.js';
+import { revalidate, observeReads, type Observation } from '../../tools/cache/observe.js';
+import type { System } from '../../base/platform/system.js';
+import { displayName } from '../../base/source/display-name.js';
+import { escapeControls } from '../../base/text/terminal.js';
 import { deliver, isTerminal, writeErr, type CommandResult } from '../terminal/output.js';
 import { watchFiles, type StopWatching } from './watch-files.js';
 

@@ -1,5 +1,5 @@
 /** Commands that take `--watch`. */
-import type { System } from '../../platform/system.js';
+import type { System } from '../../base/platform/system.js';
 import type { CommandResult } from '../terminal/output.js';
 import { watchCommand } from './watch.js';
 

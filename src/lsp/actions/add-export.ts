@@ -1,10 +1,10 @@
 /**
  * The quick fix that adds a missing export to an upstream, with the type expected at the reference.
  */
-import { pathAt } from '../../syntax/path-at.js';
-import type { Span } from '../../source/source.js';
-import { builtIn, isAny, typeText, type Type } from '../../types/type.js';
-import { parseReferences } from '../../upstream/reference-text.js';
+import { pathAt } from '../../formats/yaml/path-at.js';
+import type { Span } from '../../base/source/source.js';
+import { builtIn, isAny, typeText, type Type } from '../../inventory/types/type.js';
+import { parseReferences } from '../../inventory/upstream/reference-text.js';
 import type { InventoryIndex } from '../session/analysis.js';
 import { addToSection, fileForSection, type QuickFix } from './edits.js';
 import { expectedTypeAt } from '../language/expected-type.js';

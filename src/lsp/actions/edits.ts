@@ -1,7 +1,7 @@
 /** Text edits that preserve the rest of the file: add a definition, change an order. */
-import { findEntry, type Entry, type MapNode } from '../../syntax/node.js';
-import { endOfLine, lineBreakOf } from '../../syntax/scan/characters.js';
-import { textAt, spanOf, type Source, type Span } from '../../source/source.js';
+import { findEntry, type Entry, type MapNode } from '../../formats/yaml/node.js';
+import { endOfLine, lineBreakOf } from '../../base/yaml-tokens/characters.js';
+import { textAt, spanOf, type Source, type Span } from '../../base/source/source.js';
 import type { Draft, InventoryIndex } from '../session/analysis.js';
 
 export interface Edit {

@@ -2,11 +2,11 @@
  * Quick fixes that apply a diagnostic's suggestion, change an order, add a missing definition or
  * restructure a field. A diagnostic can have several fixes.
  */
-import type { Diagnostic } from '../../diagnostics/diagnostic.js';
-import { titleOf } from '../../diagnostics/suggestion.js';
-import { pathAt } from '../../syntax/path-at.js';
-import { unquoted } from '../../syntax/scan/scalars.js';
-import { textAt, type Span } from '../../source/source.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { titleOf } from '../../base/diagnostics/suggestion.js';
+import { pathAt } from '../../formats/yaml/path-at.js';
+import { unquoted } from '../../base/yaml-tokens/scalars.js';
+import { textAt, type Span } from '../../base/source/source.js';
 import { addExport } from './add-export.js';
 import type { Analysis, Draft } from '../session/analysis.js';
 import {

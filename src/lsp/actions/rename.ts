@@ -2,16 +2,16 @@
  * Computes the edits for a rename across all known inventories, or explains why the rename would
  * break them.
  */
-import { fail, ok, type Result } from '../../collections/result.js';
-import { isJinjaKeyword } from '../../expr/scan-jinja.js';
-import { isHostName } from '../../model/build-hosts.js';
-import { hasRange } from '../../model/host-range.js';
-import { safeName } from '../../model/safe-name.js';
-import type { System } from '../../platform/system.js';
-import { parseDocument } from '../../syntax/read/parse.js';
-import { isPlainText } from '../../syntax/format/scalar-style.js';
-import { formatLocation } from '../../source/position.js';
-import { textAt } from '../../source/source.js';
+import { fail, ok, type Result } from '../../base/data/result.js';
+import { isJinjaKeyword } from '../../inventory/expr/scan-jinja.js';
+import { isHostName } from '../../inventory/model/build-hosts.js';
+import { hasRange } from '../../inventory/model/host-range.js';
+import { safeName } from '../../inventory/model/safe-name.js';
+import type { System } from '../../base/platform/system.js';
+import { parseDocument } from '../../formats/yaml/read/parse.js';
+import { isPlainText } from '../../formats/yaml/format/scalar-style.js';
+import { formatLocation } from '../../base/source/position.js';
+import { textAt } from '../../base/source/source.js';
 import type { InventoryIndex } from '../session/analysis.js';
 import type { Edit } from './edits.js';
 import { isKeyMention, type KeyMention, type Mention } from '../navigate/mentions.js';

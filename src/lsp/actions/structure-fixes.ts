@@ -1,12 +1,12 @@
 /** Quick fixes that restructure a file, which a one-line suggestion cannot do. */
-import type { Code } from '../../diagnostics/codes.js';
-import type { Diagnostic } from '../../diagnostics/diagnostic.js';
-import { editsFor } from '../../lint/removal-edits.js';
-import { findEntry, type Entry, type MapNode } from '../../syntax/node.js';
-import { pathAt } from '../../syntax/path-at.js';
-import { isPlainText, quoted } from '../../syntax/format/scalar-style.js';
-import { endOfLine } from '../../syntax/scan/characters.js';
-import { spanOf, textAt, type Span } from '../../source/source.js';
+import type { Code } from '../../base/diagnostics/codes.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { editsFor } from '../../tools/lint/removal-edits.js';
+import { findEntry, type Entry, type MapNode } from '../../formats/yaml/node.js';
+import { pathAt } from '../../formats/yaml/path-at.js';
+import { isPlainText, quoted } from '../../formats/yaml/format/scalar-style.js';
+import { endOfLine } from '../../base/yaml-tokens/characters.js';
+import { spanOf, textAt, type Span } from '../../base/source/source.js';
 import type { Draft } from '../session/analysis.js';
 import {
   addEntries,

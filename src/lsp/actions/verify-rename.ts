@@ -3,16 +3,16 @@
  * hosts, groups and values, apart from the name. Also finds the uses that the edits do not reach.
  */
 import { dirname, join } from 'node:path';
-import { byCodePoint } from '../../collections/order.js';
-import { editedFiles } from '../../fix/edited-files.js';
-import { safeName } from '../../model/safe-name.js';
+import { byCodePoint } from '../../base/data/order.js';
+import { editedFiles } from '../../tools/fix/edited-files.js';
+import { safeName } from '../../inventory/model/safe-name.js';
 import { resolvePath, type Resolution } from '../../pipeline.js';
-import type { System } from '../../platform/system.js';
-import type { ResolvedHost } from '../../resolve/resolve.js';
-import { displayName } from '../../source/display-name.js';
-import { formatLocation } from '../../source/position.js';
-import { overlapTest } from '../../source/ranges.js';
-import type { Node } from '../../syntax/node.js';
+import type { System } from '../../base/platform/system.js';
+import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
+import { displayName } from '../../base/source/display-name.js';
+import { formatLocation } from '../../base/source/position.js';
+import { overlapTest } from '../../base/source/ranges.js';
+import type { Node } from '../../formats/yaml/node.js';
 import { embeddedCode, tokensWithSpans } from '../language/embedded-code.js';
 import { spanKey, type Mention } from '../navigate/mentions.js';
 import type { InventoryIndex } from '../session/analysis.js';

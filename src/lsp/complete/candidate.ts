@@ -1,6 +1,6 @@
 /** Completion candidates, shared by all sources of completions. */
-import type { FileKind } from '../../schema/locate.js';
-import type { System } from '../../platform/system.js';
+import type { FileKind } from '../../inventory/schema/locate.js';
+import type { System } from '../../base/platform/system.js';
 import type { Analysis } from '../session/analysis.js';
 import type { NameKind } from '../navigate/mentions.js';
 import type { LocatedDocument } from '../session/session.js';

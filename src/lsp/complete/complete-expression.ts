@@ -3,17 +3,17 @@
  * `is`. Inside a string in a comparison, suggests the other operand's possible values. Inserts a
  * placeholder at the cursor to determine what kind of word belongs there.
  */
-import { builtInVariables } from '../../expr/built-in-variables.js';
-import { comparedNames, type ComparedName } from '../../expr/compared-names.js';
+import { builtInVariables } from '../../inventory/expr/built-in-variables.js';
+import { comparedNames, type ComparedName } from '../../inventory/expr/compared-names.js';
 import {
   scanJinja,
   type JinjaForm,
   type JinjaToken,
   type ValueKeys,
-} from '../../expr/scan-jinja.js';
-import { serviceGroup, variableName } from '../../model/safe-name.js';
-import { sshVariables } from '../../model/transport-names.js';
-import { declaredTypeAt, listedStrings } from '../../types/type-at.js';
+} from '../../inventory/expr/scan-jinja.js';
+import { serviceGroup, variableName } from '../../inventory/model/safe-name.js';
+import { sshVariables } from '../../inventory/model/transport-names.js';
+import { declaredTypeAt, listedStrings } from '../../inventory/types/type-at.js';
 import { ansibleVariables } from '../language/ansible-variables.js';
 import { candidate, matches, type Candidate, type CompletionContext } from './candidate.js';
 import { groups, hostNames, names } from './complete-names.js';

@@ -2,8 +2,8 @@
  * Suggests whole references even before the user types `${`. Offers the exports, and the values
  * nested in them, that have the expected type.
  */
-import { fits } from '../../types/fits.js';
-import { isAny, typeText, type Type } from '../../types/type.js';
+import { fits } from '../../inventory/types/fits.js';
+import { isAny, typeText, type Type } from '../../inventory/types/type.js';
 import { candidate, type Candidate, type CompletionContext } from './candidate.js';
 import { listReferables } from './complete-reference.js';
 import { fieldDescription, paragraphs } from '../language/descriptions.js';

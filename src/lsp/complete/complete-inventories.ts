@@ -3,13 +3,13 @@
  * `include`.
  */
 import { basename, dirname, relative, resolve, sep } from 'node:path';
-import { isInventoryName, readForSearch, recognize } from '../../discover/recognize.js';
-import { walkFolders } from '../../discover/walk-folders.js';
-import { workTreeOf } from '../../git/work-tree.js';
-import { isPlainText, quoted } from '../../syntax/format/scalar-style.js';
-import type { System } from '../../platform/system.js';
+import { isInventoryName, readForSearch, recognize } from '../../inventory/load/recognize.js';
+import { walkFolders } from '../../tools/discover/walk-folders.js';
+import { workTreeOf } from '../../base/git/work-tree.js';
+import { isPlainText, quoted } from '../../formats/yaml/format/scalar-style.js';
+import type { System } from '../../base/platform/system.js';
 import { candidate, type Candidate, type CompletionContext } from './candidate.js';
-import { isWithin } from '../../source/relative-path.js';
+import { isWithin } from '../../base/source/relative-path.js';
 import { isIncludable } from '../session/recognize.js';
 import type { CompletionTarget } from './completion-target.js';
 

@@ -1,7 +1,7 @@
 /**
  * Completes the names of tags, services, hosts and components, omitting those already in the list.
  */
-import { tagGroup } from '../../model/safe-name.js';
+import { tagGroup } from '../../inventory/model/safe-name.js';
 import type { Analysis } from '../session/analysis.js';
 import {
   candidate,

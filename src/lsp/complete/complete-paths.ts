@@ -1,8 +1,8 @@
 /** Completes paths of files and folders, relative to the file that contains them. */
 import { dirname, isAbsolute, join, resolve } from 'node:path';
-import { resolveFrom } from '../../load/paths.js';
-import type { FileKind } from '../../schema/locate.js';
-import { inventoryNames } from '../../text/inventory-names.js';
+import { resolveFrom } from '../../inventory/load/paths.js';
+import type { FileKind } from '../../inventory/schema/locate.js';
+import { inventoryNames } from '../../base/text/inventory-names.js';
 import {
   candidate,
   matches,

@@ -2,11 +2,11 @@
  * Completes references after `${`: upstreams and sources, then exports and fields, then their parts.
  * Candidates of the expected type rank first.
  */
-import { alternativesOf } from '../../host-sources/field-values.js';
-import type { FileKind } from '../../schema/locate.js';
-import { fits } from '../../types/fits.js';
-import { builtIn, plainType, typeText, unionOf, type Type } from '../../types/type.js';
-import { parseReferences } from '../../upstream/reference-text.js';
+import { alternativesOf } from '../../inventory/host-sources/field-values.js';
+import type { FileKind } from '../../inventory/schema/locate.js';
+import { fits } from '../../inventory/types/fits.js';
+import { builtIn, plainType, typeText, unionOf, type Type } from '../../inventory/types/type.js';
+import { parseReferences } from '../../inventory/upstream/reference-text.js';
 import { candidate, matches, type Candidate, type CompletionContext } from './candidate.js';
 import { fieldDescription, paragraphs } from '../language/descriptions.js';
 import { takesCode } from '../language/embedded-code.js';

@@ -1,5 +1,5 @@
 /** Completes type names in type expressions. */
-import { builtIns } from '../../types/type.js';
+import { builtIns } from '../../inventory/types/type.js';
 import { candidate, type Candidate, type CompletionContext } from './candidate.js';
 import { descriptionIn } from '../language/descriptions.js';
 import type { CompletionTarget } from './completion-target.js';

@@ -2,10 +2,10 @@
  * Completes keys and values in variables and exports. Suggestions come from declared types, other
  * layers and Ansible's own variables.
  */
-import type { ValueKeys } from '../../expr/scan-jinja.js';
-import { isPlainText, quoted } from '../../syntax/format/scalar-style.js';
-import { declaredTypeAt, literalsOf, membersOf } from '../../types/type-at.js';
-import { literalText, typeText, type Type } from '../../types/type.js';
+import type { ValueKeys } from '../../inventory/expr/scan-jinja.js';
+import { isPlainText, quoted } from '../../formats/yaml/format/scalar-style.js';
+import { declaredTypeAt, literalsOf, membersOf } from '../../inventory/types/type-at.js';
+import { literalText, typeText, type Type } from '../../inventory/types/type.js';
 import { ansibleVariables } from '../language/ansible-variables.js';
 import { candidate, keyed, type Candidate, type CompletionContext } from './candidate.js';
 import { fieldDescription, fieldsOf, variableDescription } from '../language/descriptions.js';

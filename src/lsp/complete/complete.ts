@@ -2,9 +2,9 @@
  * Completion: fields with their descriptions, names, references, paths and enum values. Works from the text and the last known
  * state of the inventory, so the text does not have to parse.
  */
-import { summarizeCode } from '../../diagnostics/catalogue.js';
-import { lintCodes } from '../../diagnostics/lint-codes.js';
-import type { Schema } from '../../schema/locate.js';
+import { summarizeCode } from '../../base/diagnostics/catalogue.js';
+import { lintCodes } from '../../base/diagnostics/lint-codes.js';
+import type { Schema } from '../../inventory/schema/locate.js';
 import { candidate, keyed, matches, type Candidate, type CompletionContext } from './candidate.js';
 import { completeExpression } from './complete-expression.js';
 import { completeFitting } from './complete-fitting.js';

@@ -2,7 +2,7 @@
  * Finds the key path and the word at the cursor, even if the text does not parse. Relies on the
  * indentation of the surrounding lines or, inside flow collections, on brackets.
  */
-import { skipBlanks, startOfNextLine } from '../../syntax/scan/characters.js';
+import { skipBlanks, startOfNextLine } from '../../base/yaml-tokens/characters.js';
 import {
   columnOf,
   commentColumn,
@@ -13,8 +13,8 @@ import {
   parentLine,
   valueOf,
   type Line,
-} from '../../syntax/scan/lines.js';
-import { isQuote, propertyEnd, skipProperties, unquoted } from '../../syntax/scan/scalars.js';
+} from '../../base/yaml-tokens/lines.js';
+import { isQuote, propertyEnd, skipProperties, unquoted } from '../../base/yaml-tokens/scalars.js';
 import { flowPositionAt, type FlowPosition } from './flow-position.js';
 
 /** A key, or 0 for an item of a list. */

@@ -1,7 +1,7 @@
 /** Finds the position of a cursor in a flow collection, which may not be closed yet. */
-import { unquoted } from '../../syntax/scan/scalars.js';
-import { isLeaf, isProperty, type Token } from '../../syntax/scan/token.js';
-import { scanTokens } from '../../syntax/scan/tokens.js';
+import { unquoted } from '../../base/yaml-tokens/scalars.js';
+import { isLeaf, isProperty, type Token } from '../../base/yaml-tokens/token.js';
+import { scanTokens } from '../../base/yaml-tokens/tokens.js';
 
 export interface FlowPosition {
   /** The path within the collection, with 0 for every list index. A key has the path of its map. */

@@ -1,5 +1,5 @@
 /** Snippets, for editors that support them: whole definitions, and the start of a field's value. */
-import type { FileKind, Schema } from '../../schema/locate.js';
+import type { FileKind, Schema } from '../../inventory/schema/locate.js';
 import { candidate, matches, stepsInService, type Candidate } from './candidate.js';
 import { takes } from '../language/schema-at.js';
 import type { CompletionTarget } from './completion-target.js';

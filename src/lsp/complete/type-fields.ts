@@ -2,8 +2,8 @@
  * The keys allowed in a type refinement, with their descriptions. They are listed here because the
  * schema accepts any key in a refinement.
  */
-import type { FileKind } from '../../schema/locate.js';
-import type { ConstraintName } from '../../types/constraints.js';
+import type { FileKind } from '../../inventory/schema/locate.js';
+import type { ConstraintName } from '../../inventory/types/constraints.js';
 import type { CursorStep } from './completion-target.js';
 
 const constraints: Readonly<Record<ConstraintName, string>> = {

@@ -1,7 +1,7 @@
 /** Collects the keys and string values found in inventory, tag and host variables. */
-import type { ValueKeys } from '../../expr/scan-jinja.js';
-import { isSensitive } from '../../secrecy/secrecy.js';
-import type { Node } from '../../syntax/node.js';
+import type { ValueKeys } from '../../inventory/expr/scan-jinja.js';
+import { isSensitive } from '../../base/secrecy/secrecy.js';
+import type { Node } from '../../formats/yaml/node.js';
 import type { InventoryIndex } from '../session/analysis.js';
 import { entriesOf, itemsOf, nodeAt } from '../language/tree.js';
 

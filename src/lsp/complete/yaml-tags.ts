@@ -1,5 +1,5 @@
 /** Completion and descriptions of YAML tags, such as `!append`. */
-import { isAny, plainType } from '../../types/type.js';
+import { isAny, plainType } from '../../inventory/types/type.js';
 import { candidate, type Candidate, type CompletionContext } from './candidate.js';
 import { takesCode } from '../language/embedded-code.js';
 import { expectedTypeAt } from '../language/expected-type.js';

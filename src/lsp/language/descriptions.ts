@@ -1,11 +1,11 @@
 /** Looks up descriptions: those that users wrote, and built-in ones for Ansible and Jinja names. */
-import { builtInVariables } from '../../expr/built-in-variables.js';
-import { pluginsOf } from '../../expr/expressions.js';
-import type { Node } from '../../syntax/node.js';
-import { pathAt } from '../../syntax/path-at.js';
-import { pathText } from '../../text/path-text.js';
-import { declaredTypeAt, membersOf } from '../../types/type-at.js';
-import { plainType, type Field, type Type } from '../../types/type.js';
+import { builtInVariables } from '../../inventory/expr/built-in-variables.js';
+import { pluginsOf } from '../../inventory/expr/expressions.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { pathAt } from '../../formats/yaml/path-at.js';
+import { pathText } from '../../base/text/path-text.js';
+import { declaredTypeAt, membersOf } from '../../inventory/types/type-at.js';
+import { plainType, type Field, type Type } from '../../inventory/types/type.js';
 import type { Analysis, InventoryIndex } from '../session/analysis.js';
 import { ansibleVariables } from './ansible-variables.js';
 import { nodeAt } from './tree.js';

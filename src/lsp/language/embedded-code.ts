@@ -1,16 +1,21 @@
 /** Finds the strings in a file that contain code: expressions, templates and references. */
-import { codeRanges, scanJinja, type JinjaForm, type JinjaToken } from '../../expr/scan-jinja.js';
-import type { FileKind } from '../../schema/locate.js';
+import {
+  codeRanges,
+  scanJinja,
+  type JinjaForm,
+  type JinjaToken,
+} from '../../inventory/expr/scan-jinja.js';
+import type { FileKind } from '../../inventory/schema/locate.js';
 import {
   scannedInInventory,
   scannedInService,
   type Scanned,
-} from '../../schema/reference-fields.js';
-import type { MapNode, Node, StringNode } from '../../syntax/node.js';
-import { memo } from '../../collections/memo.js';
-import { wordSpan } from '../../source/word-span.js';
-import type { Span } from '../../source/source.js';
-import { mayHoldReferences } from '../../upstream/reference-text.js';
+} from '../../inventory/schema/reference-fields.js';
+import type { MapNode, Node, StringNode } from '../../formats/yaml/node.js';
+import { memo } from '../../base/data/memo.js';
+import { wordSpan } from '../../base/source/word-span.js';
+import type { Span } from '../../base/source/source.js';
+import { mayHoldReferences } from '../../inventory/upstream/reference-text.js';
 import { entriesOf, itemsOf, nodeAt } from './tree.js';
 
 export interface JinjaText {

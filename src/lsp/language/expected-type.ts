@@ -1,8 +1,8 @@
 /** Finds the declared type of the value at a path, if there is one. */
 import type { LocatedDocument } from '../session/session.js';
-import { declaredTypeAt, typeBelow } from '../../types/type-at.js';
-import type { Type } from '../../types/type.js';
-import { receiverOf } from '../../upstream/receivers.js';
+import { declaredTypeAt, typeBelow } from '../../inventory/types/type-at.js';
+import type { Type } from '../../inventory/types/type.js';
+import { receiverOf } from '../../inventory/upstream/receivers.js';
 import { schemasAt } from './schema-at.js';
 import type { CursorStep } from '../complete/completion-target.js';
 

@@ -1,5 +1,5 @@
 /** Finds `groups.web`, `groups['web']` and `groups.get('web')`, and the same with `hostvars`, without parsing. */
-import type { Span } from '../../source/source.js';
+import type { Span } from '../../base/source/source.js';
 import { tokensWithSpans, type JinjaText } from './embedded-code.js';
 
 export interface LookedUpName {

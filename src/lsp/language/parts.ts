@@ -1,15 +1,15 @@
 /** Finds the values nested in an export, using its type and, if known, its value. */
-import { alternativesOf } from '../../host-sources/field-values.js';
-import { nodeToJson } from '../../model/json.js';
-import { isSensitive } from '../../secrecy/secrecy.js';
-import type { Node } from '../../syntax/node.js';
-import { shorten } from '../../text/shorten.js';
-import { checkValue } from '../../types/check-value.js';
-import { fits } from '../../types/fits.js';
-import { narrow, type TypeStep } from '../../types/narrow.js';
-import { plainType, unionOf, type Type } from '../../types/type.js';
-import type { OwnExport } from '../../upstream/own-exports.js';
-import { isPlain } from '../../upstream/receivers.js';
+import { alternativesOf } from '../../inventory/host-sources/field-values.js';
+import { nodeToJson } from '../../inventory/model/json.js';
+import { isSensitive } from '../../base/secrecy/secrecy.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { shorten } from '../../base/text/shorten.js';
+import { checkValue } from '../../inventory/types/check-value.js';
+import { fits } from '../../inventory/types/fits.js';
+import { narrow, type TypeStep } from '../../inventory/types/narrow.js';
+import { plainType, unionOf, type Type } from '../../inventory/types/type.js';
+import type { OwnExport } from '../../inventory/upstream/own-exports.js';
+import { isPlain } from '../../inventory/upstream/receivers.js';
 
 /** A value or a part of one. */
 export interface ValuePart {

@@ -1,7 +1,7 @@
 /** What can follow `${`: the upstreams with their exports and, in an `each` entry, its source with its fields. */
-import type { LoadedSource, SourceField } from '../../model/host-source.js';
-import { textOf } from '../../model/read.js';
-import { spanOf } from '../../source/source.js';
+import type { LoadedSource, SourceField } from '../../inventory/model/host-source.js';
+import { textOf } from '../../inventory/model/read.js';
+import { spanOf } from '../../base/source/source.js';
 import type { Analysis } from '../session/analysis.js';
 import { exportsOf } from '../session/exports-of.js';
 import type { LocatedDocument } from '../session/session.js';

@@ -1,5 +1,5 @@
 /** Looks up the schema at a path of keys, whether or not the text contains anything there. */
-import { schemaOf, type FileKind, type Schema } from '../../schema/locate.js';
+import { schemaOf, type FileKind, type Schema } from '../../inventory/schema/locate.js';
 import type { CursorStep } from '../complete/completion-target.js';
 
 /** Returns the schemas at a path. There are several if the schema depends on a `type` field. */

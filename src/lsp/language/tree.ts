@@ -1,7 +1,7 @@
 /**
  * Lenient accessors for trees that are being edited. A node of the wrong kind is treated as empty.
  */
-import { findEntry, type Entry, type Node } from '../../syntax/node.js';
+import { findEntry, type Entry, type Node } from '../../formats/yaml/node.js';
 
 export function entriesOf(node: Node | undefined): readonly Entry[] {
   return node?.kind === 'map' ? node.entries : [];

@@ -1,11 +1,11 @@
 /** Hovers for host sources and their fields, from the files and snapshots that exist. Nothing is fetched. */
-import { scalarText } from '../../host-sources/field-references.js';
-import { alternativesOf } from '../../host-sources/field-values.js';
-import type { HostSource, LoadedSource, SourceField } from '../../model/host-source.js';
-import { counted } from '../../text/counted.js';
-import { commandFor } from '../../text/own-command.js';
-import { shorten } from '../../text/shorten.js';
-import { typeText } from '../../types/type.js';
+import { scalarText } from '../../inventory/host-sources/field-references.js';
+import { alternativesOf } from '../../inventory/host-sources/field-values.js';
+import type { HostSource, LoadedSource, SourceField } from '../../inventory/model/host-source.js';
+import { counted } from '../../base/text/counted.js';
+import { commandFor } from '../../base/text/own-command.js';
+import { shorten } from '../../base/text/shorten.js';
+import { typeText } from '../../inventory/types/type.js';
 import { descriptionIn, paragraphs } from '../language/descriptions.js';
 import { describeField, listSources } from '../language/referables.js';
 import type { Analysis } from '../session/analysis.js';

@@ -1,25 +1,31 @@
 /**
  * Builds hovers for variables: the declaration, and each distinct value with its source and hosts.
  */
-import { builtInVariables } from '../../expr/built-in-variables.js';
-import type { ValueKeys } from '../../expr/scan-jinja.js';
-import { safeName } from '../../model/safe-name.js';
+import { builtInVariables } from '../../inventory/expr/built-in-variables.js';
+import type { ValueKeys } from '../../inventory/expr/scan-jinja.js';
+import { safeName } from '../../inventory/model/safe-name.js';
 import {
   exportOriginText,
   originText,
   rivalsText,
   valueText,
-} from '../../query/explain/explain-text.js';
-import { decidingIn, type Leaf } from '../../query/explain/explain.js';
-import { servicesIn, usesOf, valuesAt, useTargetsAt, type Use } from '../../query/explain/uses.js';
-import type { PathStep } from '../../syntax/path-at.js';
-import { counted } from '../../text/counted.js';
-import { memo } from '../../collections/memo.js';
-import { pathText } from '../../text/path-text.js';
-import { shorten } from '../../text/shorten.js';
-import { declaredTypeAt } from '../../types/type-at.js';
-import { typeText } from '../../types/type.js';
-import type { ExportOrigin } from '../../upstream/export-origins.js';
+} from '../../tools/query/explain/explain-text.js';
+import { decidingIn, type Leaf } from '../../tools/query/explain/explain.js';
+import {
+  servicesIn,
+  usesOf,
+  valuesAt,
+  useTargetsAt,
+  type Use,
+} from '../../tools/query/explain/uses.js';
+import type { PathStep } from '../../formats/yaml/path-at.js';
+import { counted } from '../../base/text/counted.js';
+import { memo } from '../../base/data/memo.js';
+import { pathText } from '../../base/text/path-text.js';
+import { shorten } from '../../base/text/shorten.js';
+import { declaredTypeAt } from '../../inventory/types/type-at.js';
+import { typeText } from '../../inventory/types/type.js';
+import type { ExportOrigin } from '../../inventory/upstream/export-origins.js';
 import type { Analysis } from '../session/analysis.js';
 import { paragraphs, variableDescription } from '../language/descriptions.js';
 import { maxValueLength } from '../language/parts.js';

@@ -5,19 +5,19 @@
  * - a name's definition;
  * - a field's purpose.
  */
-import { findSensitiveTemplates } from '../../model/sensitive-templates.js';
-import { usesOf, type Use } from '../../query/explain/uses.js';
-import { redactRanges } from '../../secrecy/redact-text.js';
-import type { Node } from '../../syntax/node.js';
-import { pathAt, type PathStep } from '../../syntax/path-at.js';
-import { parseDocument } from '../../syntax/read/parse.js';
-import { sketchOf } from '../../syntax/read/sketch.js';
-import { commandFor } from '../../text/own-command.js';
-import { shorten } from '../../text/shorten.js';
-import type { Span } from '../../source/source.js';
-import { typeText } from '../../types/type.js';
-import type { OwnExport } from '../../upstream/own-exports.js';
-import { mayHoldReferences } from '../../upstream/reference-text.js';
+import { findSensitiveTemplates } from '../../inventory/model/sensitive-templates.js';
+import { usesOf, type Use } from '../../tools/query/explain/uses.js';
+import { redactRanges } from '../../base/secrecy/redact-text.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { pathAt, type PathStep } from '../../formats/yaml/path-at.js';
+import { parseDocument } from '../../formats/yaml/read/parse.js';
+import { sketchOf } from '../../formats/yaml/read/sketch.js';
+import { commandFor } from '../../base/text/own-command.js';
+import { shorten } from '../../base/text/shorten.js';
+import type { Span } from '../../base/source/source.js';
+import { typeText } from '../../inventory/types/type.js';
+import type { OwnExport } from '../../inventory/upstream/own-exports.js';
+import { mayHoldReferences } from '../../inventory/upstream/reference-text.js';
 import type { Analysis } from '../session/analysis.js';
 import {
   descriptionIn,

@@ -3,16 +3,16 @@
  * the fields of exports and types. There are too many mentions to cache, so each search walks the
  * tree with a filter.
  */
-import type { ValueKeys } from '../../expr/scan-jinja.js';
-import { variableName } from '../../model/safe-name.js';
-import { sshVariables } from '../../model/transport-names.js';
-import type { Entry, Node, StringNode } from '../../syntax/node.js';
-import { parsePath } from '../../text/path-text.js';
-import { wordSpan } from '../../source/word-span.js';
-import type { Span } from '../../source/source.js';
-import { isRefinement } from '../../types/parse.js';
-import { isBuiltIn } from '../../types/type.js';
-import { parseReferences, type Reference } from '../../upstream/reference-text.js';
+import type { ValueKeys } from '../../inventory/expr/scan-jinja.js';
+import { variableName } from '../../inventory/model/safe-name.js';
+import { sshVariables } from '../../inventory/model/transport-names.js';
+import type { Entry, Node, StringNode } from '../../formats/yaml/node.js';
+import { parsePath } from '../../base/text/path-text.js';
+import { wordSpan } from '../../base/source/word-span.js';
+import type { Span } from '../../base/source/source.js';
+import { isRefinement } from '../../inventory/types/parse.js';
+import { isBuiltIn } from '../../inventory/types/type.js';
+import { parseReferences, type Reference } from '../../inventory/upstream/reference-text.js';
 import type { Draft, InventoryIndex } from '../session/analysis.js';
 import { embeddedCode, tokensWithSpans } from '../language/embedded-code.js';
 import { scopeOfUpstream, type KeyMention, type KeyPath } from './mentions.js';

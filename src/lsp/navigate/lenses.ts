@@ -3,13 +3,13 @@
  * or declared variable is used.
  */
 import { basename, dirname } from 'node:path';
-import { isInventoryName } from '../../discover/recognize.js';
-import { usesOf, useTargetsAt } from '../../query/explain/uses.js';
-import { findEntry, type Entry, type Node } from '../../syntax/node.js';
-import { pathAt } from '../../syntax/path-at.js';
-import { counted } from '../../text/counted.js';
-import { formatLocation } from '../../source/position.js';
-import type { Source, Span } from '../../source/source.js';
+import { isInventoryName } from '../../inventory/load/recognize.js';
+import { usesOf, useTargetsAt } from '../../tools/query/explain/uses.js';
+import { findEntry, type Entry, type Node } from '../../formats/yaml/node.js';
+import { pathAt } from '../../formats/yaml/path-at.js';
+import { counted } from '../../base/text/counted.js';
+import { formatLocation } from '../../base/source/position.js';
+import type { Source, Span } from '../../base/source/source.js';
 import type { InventoryIndex } from '../session/analysis.js';
 import { mentionAt, mentionsOf } from './navigate.js';
 import { isDirectEntry } from './outline.js';

@@ -2,22 +2,22 @@
  * Finds where names are defined and used in one file's tree. Every name belongs to a scope: the
  * inventory, a service or an upstream.
  */
-import { comparedNames } from '../../expr/compared-names.js';
-import type { ValueKeys } from '../../expr/scan-jinja.js';
-import type { FileKind } from '../../schema/locate.js';
+import { comparedNames } from '../../inventory/expr/compared-names.js';
+import type { ValueKeys } from '../../inventory/expr/scan-jinja.js';
+import type { FileKind } from '../../inventory/schema/locate.js';
 import {
   findEntry,
   type Entry,
   type MapNode,
   type Node,
   type StringNode,
-} from '../../syntax/node.js';
-import { spanWithin } from '../../source/span-within.js';
-import { spanOf, type Source, type Span } from '../../source/source.js';
-import { isRefinement } from '../../types/parse.js';
-import { isBuiltIn } from '../../types/type.js';
-import { spanInScalar } from '../../upstream/span-in-scalar.js';
-import { parseReferences } from '../../upstream/reference-text.js';
+} from '../../formats/yaml/node.js';
+import { spanWithin } from '../../base/source/span-within.js';
+import { spanOf, type Source, type Span } from '../../base/source/source.js';
+import { isRefinement } from '../../inventory/types/parse.js';
+import { isBuiltIn } from '../../inventory/types/type.js';
+import { spanInScalar } from '../../inventory/upstream/span-in-scalar.js';
+import { parseReferences } from '../../inventory/upstream/reference-text.js';
 import { embeddedCode, type JinjaText } from '../language/embedded-code.js';
 import { lookedUpNames } from '../language/looked-up-names.js';
 import { entriesOf, itemsOf, nodeAt } from '../language/tree.js';
@@ -287,7 +287,7 @@ function visitProcessField(collector: Collector, { key, value }: Entry, scope: s
 const constraintKeys = new Set(['type', 'enum', 'required', 'description']);
 const word = /[A-Za-z0-9][\w-]*(?:\.[A-Za-z0-9][\w-]*)?/g;
 
-/** Collects the type names in a type expression, following the grammar in `types/parse.ts`. */
+/** Collects the type names in a type expression, following the grammar in `inventory/types/parse.ts`. */
 function visitType(collector: Collector, node: Node): void {
   if (node.kind === 'string') {
     for (const match of node.value.matchAll(word))

@@ -3,14 +3,14 @@
  * in a shared file is the same name in every inventory that includes it.
  */
 import { join } from 'node:path';
-import { expandFrom, isGlob } from '../../load/paths.js';
-import { expandRange, hasRange } from '../../model/host-range.js';
-import { pathAt } from '../../syntax/path-at.js';
-import type { System } from '../../platform/system.js';
-import { groupedBy } from '../../collections/grouped-by.js';
-import { inventoryNames } from '../../text/inventory-names.js';
-import { pathFrom } from '../../source/path-from.js';
-import type { Span } from '../../source/source.js';
+import { expandFrom, isGlob } from '../../inventory/load/paths.js';
+import { expandRange, hasRange } from '../../inventory/model/host-range.js';
+import { pathAt } from '../../formats/yaml/path-at.js';
+import type { System } from '../../base/platform/system.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { inventoryNames } from '../../base/text/inventory-names.js';
+import { pathFrom } from '../../base/source/path-from.js';
+import type { Span } from '../../base/source/source.js';
 import type { Analysis, Draft, InventoryIndex } from '../session/analysis.js';
 import { pathKindAt } from '../complete/complete-paths.js';
 import { isKeyMention, spanKey, type KeyMention, type Mention } from './mentions.js';

@@ -1,7 +1,7 @@
 /** Document symbols and inlay hints. */
-import { findEntry, type Entry, type Node } from '../../syntax/node.js';
-import { spanOf, type Span } from '../../source/source.js';
-import { typeText } from '../../types/type.js';
+import { findEntry, type Entry, type Node } from '../../formats/yaml/node.js';
+import { spanOf, type Span } from '../../base/source/source.js';
+import { typeText } from '../../inventory/types/type.js';
 import type { LocatedDocument } from '../session/session.js';
 
 export interface OutlineSymbol {

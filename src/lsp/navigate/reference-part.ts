@@ -1,9 +1,9 @@
 /** The parts of a reference after the export: `.field`, `["key"]`, `[0]`, each with its type, value and location. */
-import { pathAt } from '../../syntax/path-at.js';
-import type { Span } from '../../source/source.js';
-import type { TypeStep } from '../../types/narrow.js';
-import { spanInScalar } from '../../upstream/span-in-scalar.js';
-import { mayHoldReferences, parseReferences } from '../../upstream/reference-text.js';
+import { pathAt } from '../../formats/yaml/path-at.js';
+import type { Span } from '../../base/source/source.js';
+import type { TypeStep } from '../../inventory/types/narrow.js';
+import { spanInScalar } from '../../inventory/upstream/span-in-scalar.js';
+import { mayHoldReferences, parseReferences } from '../../inventory/upstream/reference-text.js';
 import type { Analysis } from '../session/analysis.js';
 import { fieldDescription } from '../language/descriptions.js';
 import { findEachAt, listNamedSource, listUpstreams } from '../language/referables.js';

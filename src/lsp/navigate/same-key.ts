@@ -4,9 +4,9 @@
  * - one source location has both paths (in a shared file or through an alias); or
  * - a value or type flows from one path to the other.
  */
-import { safeName } from '../../model/safe-name.js';
-import { groupedBy } from '../../collections/grouped-by.js';
-import type { Span } from '../../source/source.js';
+import { safeName } from '../../inventory/model/safe-name.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import type { Span } from '../../base/source/source.js';
 import type { InventoryIndex } from '../session/analysis.js';
 import { searchKeys } from './key-mentions.js';
 import { spanKey, type KeyMention, type KeyPath } from './mentions.js';

@@ -1,9 +1,9 @@
 /** Finds where host sources and their fields are defined and used in one file's tree. */
-import { spanWithin } from '../../source/span-within.js';
-import type { Span } from '../../source/source.js';
-import type { Node, StringNode } from '../../syntax/node.js';
-import { mayHoldReferences, parseReferences } from '../../upstream/reference-text.js';
-import { spanInScalar } from '../../upstream/span-in-scalar.js';
+import { spanWithin } from '../../base/source/span-within.js';
+import type { Span } from '../../base/source/source.js';
+import type { Node, StringNode } from '../../formats/yaml/node.js';
+import { mayHoldReferences, parseReferences } from '../../inventory/upstream/reference-text.js';
+import { spanInScalar } from '../../inventory/upstream/span-in-scalar.js';
 import { entriesOf, itemsOf, nodeAt } from '../language/tree.js';
 
 /** Fits `Mention`. */

@@ -1,5 +1,5 @@
 /** Searches the definitions of all inventories by name. */
-import type { Span } from '../../source/source.js';
+import type { Span } from '../../base/source/source.js';
 import type { InventoryIndex } from '../session/analysis.js';
 import { shortName } from './lenses.js';
 import type { NameKind } from './mentions.js';

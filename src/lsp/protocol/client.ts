@@ -10,8 +10,8 @@ import {
   type InitializeParams,
   type ProgressToken,
 } from 'vscode-languageserver/node';
-import { crashText } from '../../secrecy/crash-text.js';
-import type { System } from '../../platform/system.js';
+import { crashText } from '../../base/secrecy/crash-text.js';
+import type { System } from '../../base/platform/system.js';
 import {
   defaultSettings,
   logLevels,

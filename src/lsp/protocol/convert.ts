@@ -10,10 +10,10 @@ import {
   type TextEdit,
   type WorkspaceEdit,
 } from 'vscode-languageserver/node';
-import { urlOfCode } from '../../diagnostics/catalogue.js';
-import type { Diagnostic } from '../../diagnostics/diagnostic.js';
-import { reportsUnusedConfig } from '../../lint/finding.js';
-import type { Span } from '../../source/source.js';
+import { urlOfCode } from '../../base/diagnostics/catalogue.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { reportsUnusedConfig } from '../../tools/lint/finding.js';
+import type { Span } from '../../base/source/source.js';
 import type { Edit } from '../actions/edits.js';
 import type { NameKind } from '../navigate/mentions.js';
 import type { OutlineSymbol } from '../navigate/outline.js';

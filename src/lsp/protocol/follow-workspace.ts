@@ -2,7 +2,7 @@
 import { resolve } from 'node:path';
 import { DidChangeWatchedFilesNotification, type Connection } from 'vscode-languageserver/node';
 import type { Client } from './client.js';
-import { isWithin } from '../../source/relative-path.js';
+import { isWithin } from '../../base/source/relative-path.js';
 import type { ObservedDisk } from '../session/observe-disk.js';
 import type { Paths } from './paths.js';
 import type { Session } from '../session/session.js';

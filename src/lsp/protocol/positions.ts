@@ -2,8 +2,8 @@
  * Converts between offsets and LSP positions: zero-based lines and UTF-16 columns, with any kind of
  * line break.
  */
-import { lineIndex } from '../../source/position.js';
-import type { Source, Span } from '../../source/source.js';
+import { lineIndex } from '../../base/source/position.js';
+import type { Source, Span } from '../../base/source/source.js';
 
 export interface UnitPosition {
   readonly line: number;

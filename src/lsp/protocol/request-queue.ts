@@ -11,7 +11,7 @@ import {
   type ConnectionOptions,
   type RequestMessage,
 } from 'vscode-languageserver/node';
-import type { Steps } from '../../collections/steps.js';
+import type { Steps } from '../../base/data/steps.js';
 import type { Scheduler } from '../session/scheduler.js';
 import { propertyOf } from '../session/settings.js';
 

@@ -5,9 +5,9 @@ import {
   type Connection,
   type ServerCapabilities,
 } from 'vscode-languageserver/node';
-import type { System } from '../../platform/system.js';
-import { displayName } from '../../source/display-name.js';
-import type { Span } from '../../source/source.js';
+import type { System } from '../../base/platform/system.js';
+import { displayName } from '../../base/source/display-name.js';
+import type { Span } from '../../base/source/source.js';
 import type { RequestContext } from './request-context.js';
 import { complete } from '../complete/complete.js';
 import { toCompletions } from './completion-items.js';

@@ -3,7 +3,7 @@
  * the editor and the command agree.
  */
 import type { Connection, TextEdit } from 'vscode-languageserver/node';
-import { formatDocument } from '../../syntax/format/format-document.js';
+import { formatDocument } from '../../formats/yaml/format/format-document.js';
 import type { RequestContext } from './request-context.js';
 import { rangeOf, unitOffset, type UnitRange } from './positions.js';
 

@@ -13,8 +13,8 @@ import {
   type TextDocumentPositionParams,
   type WorkDoneProgressParams,
 } from 'vscode-languageserver/node';
-import { fail } from '../../collections/result.js';
-import { shorten } from '../../text/shorten.js';
+import { fail } from '../../base/data/result.js';
+import { shorten } from '../../base/text/shorten.js';
 import type { InventoryIndex } from '../session/analysis.js';
 import type { RequestContext } from './request-context.js';
 import { toLocation, toWorkspaceEdit, toWorkspaceSymbol } from './convert.js';

@@ -4,31 +4,31 @@
  * names and locations remain available.
  */
 import { dirname, join } from 'node:path';
-import { createFileStore, type FileStore } from '../../load/file-store.js';
-import { noteLinkedPaths } from '../../load/linked-paths.js';
-import { loadWorkspace, type Workspace } from '../../load/load.js';
-import type { Member } from '../../load/named-files.js';
-import { buildDefinitions } from '../../model/build.js';
-import type { FileDefinitions } from '../../model/inventory.js';
-import { tagGroup } from '../../model/safe-name.js';
+import { createFileStore, type FileStore } from '../../inventory/load/file-store.js';
+import { noteLinkedPaths } from '../../inventory/load/linked-paths.js';
+import { loadWorkspace, type Workspace } from '../../inventory/load/load.js';
+import type { Member } from '../../inventory/load/named-files.js';
+import { buildDefinitions } from '../../inventory/model/build.js';
+import type { FileDefinitions } from '../../inventory/model/inventory.js';
+import { tagGroup } from '../../inventory/model/safe-name.js';
 import { resolvePath, validateSteps, type Resolution } from '../../pipeline.js';
-import type { Declarations } from '../../check/types.js';
-import { everything } from '../../resolve/select.js';
-import type { ParseText } from '../../syntax/read/parse.js';
-import { sketchParts } from '../../syntax/read/parse-parts.js';
-import { overlay, type System } from '../../platform/system.js';
-import { inventoryNames } from '../../text/inventory-names.js';
-import { memo } from '../../collections/memo.js';
-import { pathFrom } from '../../source/path-from.js';
-import type { Steps } from '../../collections/steps.js';
-import { markSecrets } from '../../types/sensitive-fields.js';
-import { unknownType } from '../../types/type.js';
-import type { OwnExport } from '../../upstream/own-exports.js';
+import type { Declarations } from '../../inventory/check/types.js';
+import { everything } from '../../inventory/resolve/select.js';
+import type { ParseText } from '../../formats/yaml/read/parse.js';
+import { sketchParts } from '../../formats/yaml/read/parse-parts.js';
+import { overlay, type System } from '../../base/platform/system.js';
+import { inventoryNames } from '../../base/text/inventory-names.js';
+import { memo } from '../../base/data/memo.js';
+import { pathFrom } from '../../base/source/path-from.js';
+import type { Steps } from '../../base/data/steps.js';
+import { markSecrets } from '../../inventory/types/sensitive-fields.js';
+import { unknownType } from '../../inventory/types/type.js';
+import type { OwnExport } from '../../inventory/upstream/own-exports.js';
 import { mentionsIn, type Mention } from '../navigate/mentions.js';
-import type { ResolvedInventory } from '../../resolve/resolve.js';
-import { findNearestConfig } from '../../discover/configured-sources.js';
-import { readPlaySettings } from '../../vars-files/play-settings.js';
-import { viewAsPlay } from '../../vars-files/play-view.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
+import { findNearestConfig } from '../../tools/discover/configured-sources.js';
+import { readPlaySettings } from '../../ansible/vars-files/play-settings.js';
+import { viewAsPlay } from '../../ansible/vars-files/play-view.js';
 
 /** One file of an inventory. */
 export type Draft = Member;

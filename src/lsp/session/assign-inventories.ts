@@ -3,8 +3,8 @@
  * not on the order in which they were opened.
  */
 import { basename, dirname } from 'node:path';
-import { isInventoryName, isList, listsHosts, recognize } from '../../discover/recognize.js';
-import { workTreeOf } from '../../git/work-tree.js';
+import { isInventoryName, isList, listsHosts, recognize } from '../../inventory/load/recognize.js';
+import { workTreeOf } from '../../base/git/work-tree.js';
 import type { InventoryIndex } from './analysis.js';
 import { foldersAround, inventoriesAbove } from './find-inventories.js';
 import {

@@ -1,5 +1,5 @@
 /** Looks up another inventory's exports in its latest analysis. */
-import type { OwnExport } from '../../upstream/own-exports.js';
+import type { OwnExport } from '../../inventory/upstream/own-exports.js';
 import type { Analysis } from './analysis.js';
 
 /** The exports of the inventory at `path`. */

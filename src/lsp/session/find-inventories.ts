@@ -3,11 +3,11 @@
  * client's workspace folders. A candidate must still be loaded to see which files it includes.
  */
 import { dirname, join } from 'node:path';
-import { isInventoryName, mayBeInventory, recognizeFile } from '../../discover/recognize.js';
-import { walkFolders } from '../../discover/walk-folders.js';
-import type { System } from '../../platform/system.js';
-import { isWithin } from '../../source/relative-path.js';
-import { inventoryNames } from '../../text/inventory-names.js';
+import { isInventoryName, mayBeInventory, recognizeFile } from '../../inventory/load/recognize.js';
+import { walkFolders } from '../../tools/discover/walk-folders.js';
+import type { System } from '../../base/platform/system.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import { inventoryNames } from '../../base/text/inventory-names.js';
 
 /** The maximum number of files to inspect per folder when looking for a file's inventory. */
 const maxNeighbours = 60;

@@ -2,15 +2,15 @@
  * Lints open inventories in small steps while the server is idle. While a file is being edited or
  * has errors, earlier findings move with the text, and those in the edited range are dropped.
  */
-import type { Diagnostic } from '../../diagnostics/diagnostic.js';
-import { isLintCode } from '../../diagnostics/lint-codes.js';
-import type { Finding } from '../../lint/finding.js';
-import { lintOptionSteps } from '../../lint/neighbours.js';
-import { lintSteps } from '../../lint/lint.js';
-import { withLintLevel, readSettings } from '../../lint/settings.js';
-import type { ParseText } from '../../syntax/read/parse.js';
-import type { System } from '../../platform/system.js';
-import type { Source, Span } from '../../source/source.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { isLintCode } from '../../base/diagnostics/lint-codes.js';
+import type { Finding } from '../../tools/lint/finding.js';
+import { lintOptionSteps } from '../../tools/lint/neighbours.js';
+import { lintSteps } from '../../tools/lint/lint.js';
+import { withLintLevel, readSettings } from '../../tools/lint/settings.js';
+import type { ParseText } from '../../formats/yaml/read/parse.js';
+import type { System } from '../../base/platform/system.js';
+import type { Source, Span } from '../../base/source/source.js';
 import type { Analysis } from './analysis.js';
 
 /** The maximum number of findings per inventory. More are of no use in an editor. */

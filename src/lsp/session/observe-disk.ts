@@ -3,15 +3,15 @@
  * analysis saw. Unlike a watcher, this cannot miss a change made just after a file was read. It
  * also works on network file systems.
  */
-import { memo } from '../../collections/memo.js';
+import { memo } from '../../base/data/memo.js';
 import {
   ask,
   isSameAnswer,
   recordReads,
   type Answer,
   type Question,
-} from '../../platform/record-reads.js';
-import type { System } from '../../platform/system.js';
+} from '../../base/platform/record-reads.js';
+import type { System } from '../../base/platform/system.js';
 
 export interface ObservedDisk {
   /** A `System` that records the state of each path it accesses. */

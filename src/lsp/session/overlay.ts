@@ -1,9 +1,9 @@
 /**
  * A `System` that overlays the editor's open documents on the disk and records the paths accessed.
  */
-import { recordReads } from '../../platform/record-reads.js';
-import { overlay, type FileRead, type Stamp, type System } from '../../platform/system.js';
-import { decodeLeniently } from '../../source/decode.js';
+import { recordReads } from '../../base/platform/record-reads.js';
+import { overlay, type FileRead, type Stamp, type System } from '../../base/platform/system.js';
+import { decodeLeniently } from '../../base/source/decode.js';
 
 /** A document that is open in the editor. */
 export interface Buffer {

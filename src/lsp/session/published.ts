@@ -1,10 +1,10 @@
 /**
  * Tracks the diagnostics sent to the client for each file, so that only changes need to be sent.
  */
-import { inFileOrder, type Diagnostic } from '../../diagnostics/diagnostic.js';
-import { memo } from '../../collections/memo.js';
-import { formatLocation } from '../../source/position.js';
-import type { Source } from '../../source/source.js';
+import { inFileOrder, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { memo } from '../../base/data/memo.js';
+import { formatLocation } from '../../base/source/position.js';
+import type { Source } from '../../base/source/source.js';
 import type { Analysis } from './analysis.js';
 
 /**

@@ -1,12 +1,12 @@
-/** What the editor asks about a text, beyond the rules of `discover/recognize.ts`. */
+/** What the editor asks about a text, beyond the rules of `inventory/load/recognize.ts`. */
 import {
   hasOwnSection,
   isList,
   listsHosts,
   readSections,
   recognize,
-} from '../../discover/recognize.js';
-import { schemaOf } from '../../schema/locate.js';
+} from '../../inventory/load/recognize.js';
+import { schemaOf } from '../../inventory/schema/locate.js';
 
 /** Whether a file is worth suggesting for `include`: it has only sections that an included file may have. */
 export function isIncludable(text: string): boolean {

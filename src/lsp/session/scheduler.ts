@@ -3,7 +3,7 @@
  * between. The analysis runs first, followed by its diagnostics, any waiting requests and finally
  * lint. A new edit cancels the remaining work.
  */
-import type { Steps } from '../../collections/steps.js';
+import type { Steps } from '../../base/data/steps.js';
 
 export interface ScheduledWork {
   analyse(): Steps;

@@ -2,11 +2,11 @@
  * The session state: open documents, the analyses of the inventories they need, and a cache of
  * parsed files. `assign-inventories.ts` decides which inventories are needed.
  */
-import { parseSteps, type ParseText } from '../../syntax/read/parse.js';
-import { readSource } from '../../load/read-source.js';
-import type { System } from '../../platform/system.js';
-import type { Source } from '../../source/source.js';
-import { runSteps, type Steps } from '../../collections/steps.js';
+import { parseSteps, type ParseText } from '../../formats/yaml/read/parse.js';
+import { readSource } from '../../inventory/load/read-source.js';
+import type { System } from '../../base/platform/system.js';
+import type { Source } from '../../base/source/source.js';
+import { runSteps, type Steps } from '../../base/data/steps.js';
 import {
   analyse,
   indexInventory,

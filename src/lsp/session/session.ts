@@ -4,10 +4,10 @@
  * Independent of the protocol.
  */
 import { dirname } from 'node:path';
-import type { Diagnostic } from '../../diagnostics/diagnostic.js';
-import type { Finding } from '../../lint/finding.js';
-import type { System } from '../../platform/system.js';
-import { runSteps, type Steps } from '../../collections/steps.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { Finding } from '../../tools/lint/finding.js';
+import type { System } from '../../base/platform/system.js';
+import { runSteps, type Steps } from '../../base/data/steps.js';
 import type { Analysis, Draft, InventoryIndex } from './analysis.js';
 import { inventoryFinder } from './find-inventories.js';
 import { createLinting } from './linting.js';

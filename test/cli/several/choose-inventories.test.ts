@@ -2,13 +2,13 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { searchFolders } from '../../../src/discover/search-folders.js';
-import { shareFiles } from '../../../src/discover/share-files.js';
-import { schemaOf } from '../../../src/schema/locate.js';
+import { searchFolders } from '../../../src/tools/discover/search-folders.js';
+import { shareFiles } from '../../../src/tools/discover/share-files.js';
+import { schemaOf } from '../../../src/inventory/schema/locate.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { memorySystem } from '../../support/memory-system.js';
 import { testRepository, type Files, type TestRepository } from '../../support/repository.js';
-import { sections } from '../../../src/schema/sections.js';
+import { sections } from '../../../src/inventory/schema/sections.js';
 
 const hosts = 'hosts:\n  - name: web1\n';
 

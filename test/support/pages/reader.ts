@@ -5,7 +5,7 @@
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { run } from '../../../scripts/tools/ansible-core.mjs';
-import { nodeSystem } from '../../../src/platform/system.js';
+import { nodeSystem } from '../../../src/base/platform/system.js';
 import { projectRoot, temporaryFolder, tool, type Ansible } from '../ansible.js';
 import { runCommandLine } from '../command-line.js';
 

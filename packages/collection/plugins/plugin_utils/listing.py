@@ -1,5 +1,5 @@
 """
-Decodes the output of the program, whose format `src/ansible/plugin-output.ts` describes. Values
+Decodes the output of the program, whose format `src/ansible/output/plugin-output.ts` describes. Values
 become what Ansible's script plugin makes of them, but each is built once, and hosts share it.
 """
 

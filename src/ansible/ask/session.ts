@@ -1,0 +1,145 @@
+/**
+ * Keeps one Ansible process running throughout an import, using the user's installation and
+ * configuration. The process reads the sources, handles vault text and reads the result. Only
+ * Ansible decides what the sources mean.
+ */
+import { join } from 'node:path';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { ProgramRun, System, WriteFailure } from '../../base/platform/system.js';
+import { nowhere } from '../../base/source/source.js';
+import { createDriver } from './driver.js';
+import { readMessages } from './messages.js';
+import type { AnsibleSettings } from './settings.js';
+import { findAnsible, startDriver, type DriverConnection } from './start-driver.js';
+import { fail, ok, type Result } from '../../base/data/result.js';
+
+/** A part of what Ansible printed. */
+export interface LogEntry {
+  /** The variables file that Ansible was loading when it failed. */
+  readonly failedFile?: string;
+  readonly stdout?: string;
+  readonly stderr: string;
+  /** The file, folder or host list that Ansible was reading. Paths are absolute. */
+  readonly source?: string;
+  /** The plugin that read the source, such as `ini`; null if none could. */
+  readonly plugin?: string | null;
+  /** The number of the last line that the `ini` plugin read, counting from 1. */
+  readonly iniLine?: number;
+  /** True if Ansible ended after printing this. */
+  readonly isFatal?: true;
+  /** True if Ansible read the source through a temporary script. */
+  readonly isServed?: true;
+}
+
+/** `result` is absent if Ansible failed, which ends the session. */
+export interface DriverAnswer<T> {
+  readonly result?: T;
+  readonly log: readonly LogEntry[];
+}
+
+/** The JSON output of `--list` and `--list --export`, plus all names in source order. */
+export interface AnsibleReading {
+  readonly listed: string;
+  readonly exported: string;
+  readonly hosts: readonly string[];
+  readonly groups: readonly string[];
+}
+
+export interface AnsibleSession {
+  readonly settings: AnsibleSettings;
+  /** A private folder that is removed with the session. */
+  readonly folder: string;
+  /** Reads the sources named by these `ansible-inventory` arguments. Must be the first request. */
+  readSources(args: readonly string[]): Promise<DriverAnswer<AnsibleReading>>;
+  /** Replaces `readSources` if an extension of the driver answers in its own way. */
+  readExtended<Reading>(args: readonly string[]): Promise<DriverAnswer<Reading>>;
+  /** Adds those of the groups that have variables files to the sources. Returns them as `--export` does. */
+  addGroups(names: readonly string[]): Promise<DriverAnswer<string>>;
+  /** Returns the JSON for `parsePlayFacts`, about the sources or else the last result that was read. */
+  readPlays(): Promise<DriverAnswer<string>>;
+  /**
+   * Runs `--list` on an executable inventory with extra environment variables. Returns the JSON. If
+   * `isReduced`, hosts do not get the variables of their groups.
+   */
+  readResult(
+    path: string,
+    env: Readonly<Record<string, string>>,
+    isReduced: boolean,
+  ): Promise<DriverAnswer<string>>;
+  /** Decrypts each vault text. An item is null if no password matches. */
+  decrypt(texts: readonly string[]): Promise<DriverAnswer<readonly (string | null)[]>>;
+  /** Encrypts values with the password and label of the vault text `file`, and verifies them. Deterministic. */
+  encrypt(
+    file: string,
+    values: readonly (readonly [path: string, value: string])[],
+  ): Promise<DriverAnswer<readonly string[]>>;
+}
+
+/** Runs `work` with a session, or returns why Ansible cannot be started. */
+export async function withAnsible<T>(
+  system: System,
+  work: (session: AnsibleSession) => Promise<T>,
+  driver = createDriver(),
+): Promise<Result<T, Diagnostic>> {
+  const folder = system.makeTemporaryFolder();
+  if ('failure' in folder) return fail(temporaryFileFault(folder));
+  try {
+    const script = join(folder.path, 'ansible.py');
+    const failure = system.createFile(script, driver, 0o600);
+    if (failure !== undefined) return fail(temporaryFileFault(failure));
+    const start = await startDriver(system, script);
+    if (!('connection' in start)) return fail(startFault(system, start));
+    const { result: settings } = JSON.parse(start.greeting) as { result: AnsibleSettings };
+    try {
+      return ok(await work(createSession(start.connection, settings, folder.path)));
+    } finally {
+      await start.connection.close();
+    }
+  } finally {
+    system.removeFolder(folder.path);
+  }
+}
+
+/** Reports a failure to write to the session's temporary folder. */
+export function temporaryFileFault({ detail }: WriteFailure): Diagnostic {
+  return diagnostic('import/not-written', nowhere, `cannot write a temporary file: ${detail}`);
+}
+
+function createSession(
+  connection: DriverConnection,
+  settings: AnsibleSettings,
+  folder: string,
+): AnsibleSession {
+  const ask = async <T>(request: object): Promise<DriverAnswer<T>> => {
+    const line = await connection.ask(JSON.stringify(request));
+    return line === undefined ? { log: [] } : (JSON.parse(line) as DriverAnswer<T>);
+  };
+  return {
+    settings,
+    folder,
+    readSources: (args) => ask(args),
+    readExtended: (args) => ask(args),
+    addGroups: (names) => ask({ method: 'add_groups', names }),
+    readPlays: () => ask({ method: 'read_plays' }),
+    readResult: (path, env, isReduced) => ask({ method: 'read_result', path, env, isReduced }),
+    decrypt: (texts) => ask({ method: 'decrypt', texts }),
+    encrypt: (file, values) => ask({ method: 'encrypt', file, values }),
+  };
+}
+
+function startFault(system: System, run: ProgramRun): Diagnostic {
+  if (!('failure' in run)) {
+    const reason = readMessages(run.stderr).at(-1)?.text ?? `exit code ${run.exitCode}`;
+    return diagnostic('import/no-ansible', nowhere, `cannot load Ansible: ${reason}`, {
+      help: 'check that `ansible-inventory --version` works and runs on this machine, not in a container',
+    });
+  }
+  // The system also reports "no such program" for a script whose interpreter is missing.
+  const path = findAnsible(system);
+  const help =
+    path === undefined
+      ? 'install Ansible or add it to the PATH; the import uses it to read the sources'
+      : `check the first line of \`${path}\`: the Python that it names may not exist, for example after a virtual environment was moved`;
+  const message = `cannot run \`ansible-inventory\`: ${run.detail}`;
+  return diagnostic('import/no-ansible', nowhere, message, { help });
+}

@@ -1,0 +1,220 @@
+/**
+ * Lets Ansible read an ordinary inventory, and reads the files that it has used. For a revision,
+ * Ansible gets a private copy of the files.
+ */
+import { isAbsolute, join } from 'node:path';
+import { readAnsibleConfig, type AnsibleConfig } from '../../formats/ansible-config/read-config.js';
+import { settings as ansibleSettings } from '../../formats/ansible-config/settings.js';
+import {
+  diagnostic,
+  hasErrors,
+  type Diagnostic,
+  type Outcome,
+} from '../../base/diagnostics/diagnostic.js';
+import type { RevisionTree } from '../../base/git/revision-tree.js';
+import { createDriver } from '../ask/driver.js';
+import {
+  temporaryFileFault,
+  withAnsible,
+  type AnsibleSession,
+  type DriverAnswer,
+} from '../ask/session.js';
+import {
+  fileStart,
+  findComplaints,
+  hasUnreadSource,
+  logDiagnostics,
+} from '../ask/log-diagnostics.js';
+import { failureDiagnostics } from '../ask/failure-diagnostics.js';
+import { skippedFiles } from '../ask/unused-files.js';
+import { findSourceFiles } from '../ask/source-files.js';
+import { overlay, type System } from '../../base/platform/system.js';
+import {
+  findSourceFolders,
+  readPlaySettings,
+  type PlaySettings,
+} from '../vars-files/play-settings.js';
+import {
+  confineEnvironment,
+  describeSettings,
+  nameIdlePlugins,
+  readsVarsFiles,
+  refuseRunning,
+} from './confine.js';
+import { copyRevision } from './copy-revision.js';
+import { driverExtension, hostVariable, playbookVariable, type DriverReading } from './driver.js';
+import { readUsedFiles, type UsedFiles } from './used-files.js';
+
+export interface OrdinaryRequest {
+  /** Absolute paths, or lists of hosts such as `web1,web2`. */
+  readonly sources: readonly string[];
+  readonly playbookDir: string | undefined;
+  /** Ansible's options for vault passwords. */
+  readonly vault: readonly string[];
+  /** Allows scripts, plugins and everything else that `ansible.cfg` names. */
+  readonly runsSources: boolean;
+  /** If set, other hosts get no values, which saves most of the time. */
+  readonly host?: string;
+  /** The revision to read; undefined for the files on this machine. */
+  readonly tree?: RevisionTree | undefined;
+}
+
+export interface AnsibleAnswer extends UsedFiles {
+  readonly reading: DriverReading;
+  readonly play: PlaySettings;
+  /** Warnings about what may have changed any value. */
+  readonly doubts: readonly Diagnostic[];
+}
+
+interface Setup {
+  readonly config: AnsibleConfig;
+  readonly play: PlaySettings;
+  /** What precedes the absolute path of a file in the copy of a revision; otherwise empty. */
+  readonly prefix: string;
+}
+
+/** The value is undefined if there is an error. */
+export async function askAnsible(
+  system: System,
+  request: OrdinaryRequest,
+): Promise<Outcome<AnsibleAnswer | undefined>> {
+  const folder = system.makeTemporaryFolder();
+  if ('failure' in folder) return refuse([temporaryFileFault(folder)]);
+  try {
+    const { tree, runsSources } = request;
+    const setup = await readSetup(system, request, tree ? join(folder.path, 'revision') : '');
+    const { config, play, prefix } = setup;
+    if (config.file?.rejection !== undefined) {
+      const span = fileStart(system, config.file.path);
+      const message = `Ansible cannot read \`${span.source.name}\`: ${config.file.rejection}`;
+      return refuse([diagnostic('import/ansible-failed', span, message)]);
+    }
+    const emptyConfig = join(folder.path, 'empty.cfg');
+    const failure =
+      system.createFile(emptyConfig, '', 0o600) ??
+      (tree && (await copyRevision(system, tree, { ...request, play, prefix })));
+    if (failure !== undefined) return refuse([temporaryFileFault(failure)]);
+    const home = join(folder.path, 'home');
+    const env = {
+      ...(runsSources ? system.env : confineEnvironment(system, config, { emptyConfig, home })),
+      ...describeSettings(config, play),
+      [hostVariable]: request.host ?? '',
+      [playbookVariable]: prefix + (play.playbookFolder ?? ''),
+    };
+    const answer = await withAnsible(
+      overlay(system, { env }),
+      (session) => converse(tree?.system ?? system, session, request, setup),
+      createDriver(driverExtension),
+    );
+    return answer.ok ? answer.value : refuse([describeStartFault(answer.error)]);
+  } finally {
+    system.removeFolder(folder.path);
+  }
+}
+
+function refuse(diagnostics: readonly Diagnostic[]): Outcome<undefined> {
+  return { value: undefined, diagnostics };
+}
+
+function describeStartFault(fault: Diagnostic): Diagnostic {
+  if (fault.help?.startsWith('install Ansible') !== true) return fault;
+  const message = 'this inventory is read with Ansible, but `ansible-inventory` is not on the PATH';
+  return diagnostic(fault.code, fault.span, message);
+}
+
+/** Like `ansible-inventory`, this takes the working directory for that of the playbooks by default. */
+async function readSetup(
+  system: System,
+  { sources, playbookDir, tree }: OrdinaryRequest,
+  prefix: string,
+): Promise<Setup> {
+  const config = await readConfig(system, tree);
+  const files = tree?.system ?? system;
+  const folder = playbookDir ?? config.get(ansibleSettings.PLAYBOOK_DIR)?.value ?? '.';
+  const inventoryFolders = findSourceFolders(files, sources);
+  const play = { ...readPlaySettings(files, [], folder, config), inventoryFolders };
+  return { config, play, prefix };
+}
+
+/** An `ansible.cfg` that Git does not track applies to every revision. */
+export async function readConfig(
+  system: System,
+  tree: RevisionTree | undefined,
+): Promise<AnsibleConfig> {
+  let config: AnsibleConfig;
+  do config = readAnsibleConfig(tree?.withUntracked ?? system);
+  while ((await tree?.fetchMissing()) === true);
+  return config;
+}
+
+async function converse(
+  files: System,
+  session: AnsibleSession,
+  request: OrdinaryRequest,
+  setup: Setup,
+): Promise<Outcome<AnsibleAnswer | undefined>> {
+  const { sources, runsSources } = request;
+  const { config, play } = setup;
+  const { read, skipped } = findSourceFiles(files, sources, session.settings);
+  const refusals = runsSources ? [] : refuseRunning(files, read);
+  if (refusals.length > 0) return refuse(refusals);
+  const idle = runsSources ? { vars: [], inventory: [] } : nameIdlePlugins(files, config, play);
+  const { result: reading, log } = await readSources(session, request, setup);
+  if (reading === undefined || hasUnreadSource(files, log)) {
+    const causes = hasUnreadSource(files, log) ? idle.inventory.map(asError) : [];
+    return refuse([...failureDiagnostics(files, session, request, log), ...causes]);
+  }
+  const messages = logDiagnostics(files, log, fileStart(files, sources[0] ?? '')).map(asWarning);
+  if (hasErrors(messages)) return refuse(messages);
+  const ignored = skippedFiles(files, skipped, true);
+  if (reading.hosts.length === 0 && ignored.length > 0) return refuse(ignored.map(asError));
+  const plugins = new Map(log.map(({ source, plugin }) => [source, plugin]));
+  const used = await readUsedFiles(files, session, {
+    reading,
+    play: readsVarsFiles(config)
+      ? play
+      : { ...play, inventoryFolders: [], playbookFolder: undefined },
+    inventories: new Map(read.map((path) => [path, plugins.get(path) ?? ''])),
+    hasPassword: runsSources || request.vault.length > 0,
+  });
+  const doubts = [
+    ...idle.inventory,
+    ...idle.vars,
+    ...[...findComplaints(files, log).map(asWarning), ...messages].filter(isAboutSkipping),
+  ];
+  return {
+    value: { ...used, reading, play, doubts },
+    diagnostics: [...messages.filter((message) => !isAboutSkipping(message)), ...ignored],
+  };
+}
+
+function isAboutSkipping({ code }: Diagnostic): boolean {
+  return code === 'import/skipped-part';
+}
+
+/** An import needs every part of a source, but Ansible goes on without it. */
+function asWarning(message: Diagnostic): Diagnostic {
+  const { code, span, message: text } = message;
+  return isAboutSkipping(message)
+    ? { ...diagnostic(code, span, text), severity: 'warning' }
+    : message;
+}
+
+function asError(message: Diagnostic): Diagnostic {
+  return { ...message, severity: 'error' };
+}
+
+/** The answer names the original files, not their copies. */
+async function readSources(
+  session: AnsibleSession,
+  { sources, vault, runsSources }: OrdinaryRequest,
+  { play, prefix }: Setup,
+): Promise<DriverAnswer<DriverReading>> {
+  const answer = await session.readExtended<DriverReading>([
+    ...sources.map((source) => `--inventory=${isAbsolute(source) ? prefix : ''}${source}`),
+    ...(runsSources ? [`--playbook-dir=${prefix}${play.playbookFolder ?? ''}`] : []),
+    ...vault,
+  ]);
+  if (prefix === '') return answer;
+  return JSON.parse(JSON.stringify(answer).replaceAll(prefix, '')) as typeof answer;
+}

@@ -1,0 +1,160 @@
+/**
+ * Keeps Ansible from running anything that a repository holds. Ansible then sees neither the
+ * project's `ansible.cfg` nor any `ANSIBLE_*` variable: only the settings listed here are passed on.
+ */
+import { basename, delimiter, isAbsolute, join, resolve } from 'node:path';
+import { expandPath } from '../../formats/ansible-config/expand-path.js';
+import type { AnsibleConfig } from '../../formats/ansible-config/read-config.js';
+import { settings } from '../../formats/ansible-config/settings.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { readSections } from '../../inventory/load/recognize.js';
+import { fileStart } from '../ask/log-diagnostics.js';
+import { readBytes } from '../../base/platform/read-bytes.js';
+import type { System } from '../../base/platform/system.js';
+import { decodeLeniently } from '../../base/source/decode.js';
+import { nowhere } from '../../base/source/source.js';
+import { listParentFolders, type PlaySettings } from '../vars-files/play-settings.js';
+
+/** The settings that change values and name no code, besides those of `PlaySettings`. */
+const harmlessSettings = {
+  ANSIBLE_TRANSFORM_INVALID_GROUP_CHARS: 'defaults.force_valid_group_chars',
+  ANSIBLE_DUPLICATE_YAML_DICT_KEY: 'defaults.duplicate_dict_key',
+  ANSIBLE_INVENTORY_IGNORE: 'defaults.inventory_ignore_extensions inventory.ignore_extensions',
+  ANSIBLE_INVENTORY_IGNORE_REGEX: 'defaults.inventory_ignore_patterns inventory.ignore_patterns',
+  ANSIBLE_INVENTORY_PLUGIN_EXTS: 'inventory_plugin_yaml.yaml_valid_extensions',
+  ANSIBLE_RUN_VARS_PLUGINS: 'defaults.run_vars_plugins',
+  ANSIBLE_VAULT_IDENTITY: 'defaults.vault_identity',
+  ANSIBLE_VAULT_ID_MATCH: 'defaults.vault_id_match',
+};
+
+/** Ansible's own plugins that only parse text. */
+const defaultParsers = ['host_list', 'yaml', 'ini', 'toml'];
+const parsers = new Set([...defaultParsers, 'advanced_host_list']);
+/** These only run for a script or a plugin's configuration file, and such sources are refused. */
+const runners = new Set(['script', 'auto', 'constructed', 'generator']);
+const searchPaths = ['PATH', 'PYTHONPATH', 'LD_LIBRARY_PATH'];
+const filesPlugin = 'host_group_vars';
+
+const help = 'if you trust this project, pass `--run-sources`';
+
+/** The settings that decide the values, as environment variables. */
+export function describeSettings(config: AnsibleConfig, play: PlaySettings): System['env'] {
+  const harmless = Object.entries(harmlessSettings).flatMap(([name, keys]) => {
+    const setting = config.get({ type: 'string', env: [name], ini: keys.split(' ') });
+    return setting === undefined ? [] : [[name, setting.value] as const];
+  });
+  return {
+    ...Object.fromEntries(harmless),
+    ANSIBLE_HASH_BEHAVIOUR: play.mergesMaps ? 'merge' : 'replace',
+    ANSIBLE_PRECEDENCE: play.precedence.join(),
+    ANSIBLE_YAML_FILENAME_EXT: play.extensions.join(),
+  };
+}
+
+/** `emptyConfig` is an empty `.cfg` file, and `home` a private folder without plugins. */
+export function confineEnvironment(
+  { env, cwd }: System,
+  config: AnsibleConfig,
+  { emptyConfig, home }: { readonly emptyConfig: string; readonly home: string },
+): System['env'] {
+  const enabled = listInventoryPlugins(config).filter((name) => parsers.has(name));
+  const withoutProject = (paths = ''): string | undefined => {
+    const kept = paths.split(delimiter).filter((path) => isAbsolute(path) && resolve(path) !== cwd);
+    return kept.length === 0 ? undefined : kept.join(delimiter);
+  };
+  return {
+    ...Object.fromEntries(Object.entries(env).filter(([name]) => !/^_?ANSIBLE_/.test(name))),
+    // An empty or relative item of a search path would find programs and modules in the project.
+    ...Object.fromEntries(searchPaths.map((name) => [name, withoutProject(env[name])])),
+    PYTHONSAFEPATH: '1',
+    ANSIBLE_CONFIG: emptyConfig,
+    ANSIBLE_HOME: home,
+    ANSIBLE_INVENTORY_PLUGINS: home,
+    ANSIBLE_VARS_PLUGINS: home,
+    ANSIBLE_COLLECTIONS_PATH: home,
+    ANSIBLE_INVENTORY_ENABLED: enabled.length === 0 ? 'host_list' : enabled.join(),
+    ANSIBLE_VARS_ENABLED: listVarsPlugins(config).includes(filesPlugin) ? filesPlugin : '',
+  };
+}
+
+function shortenName(plugin: string): string {
+  return plugin.replace(/^ansible\.(?:builtin|legacy)\./, '');
+}
+
+function listInventoryPlugins(config: AnsibleConfig): readonly string[] {
+  return config.get(settings.INVENTORY_ENABLED)?.value.map(shortenName) ?? defaultParsers;
+}
+
+export function readsVarsFiles(config: AnsibleConfig): boolean {
+  return listVarsPlugins(config).includes(filesPlugin);
+}
+
+function listVarsPlugins(config: AnsibleConfig): readonly string[] {
+  const enabled = config.get({
+    type: 'list',
+    env: ['ANSIBLE_VARS_ENABLED'],
+    ini: ['defaults.vars_plugins_enabled'],
+  });
+  return enabled?.value.map(shortenName).filter((name) => name !== '') ?? [filesPlugin];
+}
+
+/** An error for each inventory file that is a program, or the configuration of a plugin. */
+export function refuseRunning(system: System, paths: readonly string[]): readonly Diagnostic[] {
+  return paths.flatMap((path) => {
+    const read = readBytes(system, path);
+    const text = read.ok ? decodeLeniently(read.value) : '';
+    const span = fileStart(system, path);
+    const refuse = (reason: string): Diagnostic =>
+      diagnostic('import/needs-running', span, `\`${span.source.name}\` ${reason}`, { help });
+    if (text.startsWith('#!') || text.startsWith('\x7fELF'))
+      return refuse('is an inventory script, and scripts are not run by default');
+    const plugin = /\bplugin["']?\s*:/.test(text) ? readSections(text).get('plugin') : undefined;
+    const name = /^[ \t]*["']?([\w.-]+)/.exec(plugin ?? '')?.[1];
+    return name === undefined
+      ? []
+      : refuse(`needs the plugin \`${name}\`, and plugins are not run by default`);
+  });
+}
+
+/** A warning for each plugin that Ansible would load, although no source asks for it. */
+export function nameIdlePlugins(
+  system: System,
+  config: AnsibleConfig,
+  play: PlaySettings,
+): Readonly<Record<'vars' | 'inventory', readonly Diagnostic[]>> {
+  const listFiles = (kind: 'vars' | 'inventory'): readonly string[] => {
+    const configured = config.get({
+      type: 'pathspec',
+      env: [`ANSIBLE_${kind.toUpperCase()}_PLUGINS`],
+      ini: [`defaults.${kind}_plugins`],
+    })?.value ?? [expandPath(system, system.cwd, `~/.ansible/plugins/${kind}`)];
+    const beside = listParentFolders(play).map((folder) => join(folder, `${kind}_plugins`));
+    return [...new Set([...configured, ...beside])].flatMap((folder) =>
+      (system.listFolder(folder) ?? [])
+        .filter((name) => /^[^_.].*\.py$/.test(name))
+        .map((name) => fileStart(system, join(folder, name)).source.name),
+    );
+  };
+  const warn = (kind: string, names: readonly string[]): readonly Diagnostic[] =>
+    names.map((name) => {
+      const message = `the ${kind} plugin \`${name}\` was not run, and may change values`;
+      return {
+        ...diagnostic('import/needs-running', nowhere, message, { help }),
+        severity: 'warning',
+      };
+    });
+  const varsFiles = listFiles('vars');
+  const varsNames = new Set([filesPlugin, ...varsFiles.map((file) => basename(file, '.py'))]);
+  const enabled = listInventoryPlugins(config);
+  const replacesParser = (file: string): boolean => parsers.has(basename(file, '.py'));
+  return {
+    vars: warn('vars', [
+      ...varsFiles,
+      ...listVarsPlugins(config).filter((name) => !varsNames.has(name)),
+    ]),
+    inventory: warn('inventory', [
+      ...listFiles('inventory').filter(replacesParser),
+      ...enabled.filter((name) => name !== '' && !parsers.has(name) && !runners.has(name)),
+    ]),
+  };
+}

@@ -1,0 +1,61 @@
+/** Copies the files of a revision that Ansible will read into a private folder. Links become files. */
+import { dirname, isAbsolute, join } from 'node:path';
+import type { RevisionTree } from '../../base/git/revision-tree.js';
+import { readBytes } from '../../base/platform/read-bytes.js';
+import type { System, WriteFailure } from '../../base/platform/system.js';
+import { decodeLeniently } from '../../base/source/decode.js';
+import { listParentFolders, type PlaySettings } from '../vars-files/play-settings.js';
+
+interface CopyRequest {
+  readonly sources: readonly string[];
+  readonly runsSources: boolean;
+  readonly play: PlaySettings;
+  /** Each file is written to this, followed by its absolute path. */
+  readonly prefix: string;
+}
+
+/** Scripts and plugins may read the files beside them, so these are copied too if they may run. */
+export async function copyRevision(
+  system: System,
+  tree: RevisionTree,
+  { sources, runsSources, play, prefix }: CopyRequest,
+): Promise<WriteFailure | undefined> {
+  const files = tree.system;
+  const parents = listParentFolders(play);
+  const roots = runsSources
+    ? parents
+    : parents.flatMap((folder) => [join(folder, 'group_vars'), join(folder, 'host_vars')]);
+  let contents: ReadonlyMap<string, ReturnType<typeof readBytes>>;
+  do {
+    const paths = [...sources.filter((source) => isAbsolute(source)), ...roots].flatMap((root) =>
+      listBelow(files, root, []),
+    );
+    contents = new Map(paths.map((path) => [path, readBytes(files, path)]));
+  } while (await tree.fetchMissing());
+  for (const folder of new Set([
+    ...parents,
+    ...[...contents.keys()].map((path) => dirname(path)),
+  ])) {
+    const failure = system.makeFolder(prefix + folder);
+    if (failure !== undefined) return failure;
+  }
+  for (const [path, read] of contents) {
+    if (!read.ok) return { failure: 'io-error', detail: `${path}: ${read.error.detail}` };
+    const text = decodeLeniently(read.value);
+    const mode = runsSources && text.startsWith('#!') ? 0o700 : 0o600;
+    const failure = system.createFile(prefix + path, text, mode);
+    if (failure !== undefined) return failure;
+  }
+  return undefined;
+}
+
+/** Does not follow a link back to one of `ancestors`. */
+function listBelow(system: System, path: string, ancestors: readonly string[]): readonly string[] {
+  const kind = system.kindOf(path);
+  if (kind !== 'folder') return kind === 'file' ? [path] : [];
+  const real = system.realPath(path);
+  if (ancestors.includes(real)) return [];
+  return (system.listFolder(path) ?? []).flatMap((name) =>
+    listBelow(system, join(path, name), [...ancestors, real]),
+  );
+}

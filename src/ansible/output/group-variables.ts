@@ -1,0 +1,131 @@
+/**
+ * The variables of `all` and of the groups of tags under `group_variables: true`, for hosts that a
+ * play adds (`docs/ansible.md`, "Hosts that a play adds"). Listed hosts have every variable
+ * themselves, which overrides those of groups. Whatever could still change their values is omitted.
+ * Loads late: only inventories with this setting need it.
+ */
+import { byCodePoint } from '../../base/data/order.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { Inventory, Tag } from '../../inventory/model/inventory.js';
+import { tagGroup, variableName } from '../../inventory/model/safe-name.js';
+import { settle } from '../../inventory/resolve/overlay.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
+import { unify } from '../../inventory/resolve/unify.js';
+import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
+import { nodeToJson, type JsonStyle } from '../../inventory/model/json.js';
+import type { Group } from './groups.js';
+import { knownValues } from './unknown.js';
+
+/** On a group, it would change the order in which Ansible reads `group_vars`. */
+const priority = 'ansible_group_priority';
+
+export function withGroupVariables(
+  resolved: ResolvedInventory,
+  groups: readonly Group[],
+  style: JsonStyle,
+): readonly Group[] {
+  const variables = findGroupVariables(resolved);
+  const hasUpstreams = resolved.inventory.upstreams.length > 0;
+  return groups.map((group) => {
+    const values = variables.get(group.name);
+    if (values === undefined) return group;
+    const entries = [...(hasUpstreams ? knownValues(values) : values)].map(
+      ([name, value]) =>
+        `${JSON.stringify(name)}: ${nodeToJson(value, style, style.unit.repeat(3))}`,
+    );
+    return { ...group, entries };
+  });
+}
+
+/** Group → its variables, sorted by their names in Ansible. Groups without any are omitted. */
+export function findGroupVariables(
+  resolved: ResolvedInventory,
+): ReadonlyMap<string, ReadonlyMap<string, Node>> {
+  const { inventory } = resolved;
+  const { vars, tags, ansible } = inventory;
+  const [unset, mixed] = [findUnset(inventory), findMixedTags(resolved)];
+  const collect = (layers: readonly (MapNode | undefined)[]): ReadonlyMap<string, Node> => {
+    const values = new Map<string, Node>();
+    for (const { key, value } of layers.flatMap((layer) => layer?.entries ?? [])) {
+      if (unset.has(key) || key === priority) continue;
+      const name = variableName(key, ansible);
+      const peer = values.get(name);
+      values.set(name, peer === undefined ? value : unify(peer, value));
+    }
+    const sorted = [...values].sort(([left], [right]) => byCodePoint(left, right));
+    return new Map(sorted.map(([name, value]) => [name, settle(value) ?? value]));
+  };
+  const groups = [
+    ['all', collect(vars)] as const,
+    ...[...tags.values()]
+      .filter((tag) => !mixed.has(tag))
+      .map((tag) => [tagGroup(tag.name, ansible), collect([tag.vars])] as const),
+  ];
+  return new Map(groups.filter(([, values]) => values.size > 0));
+}
+
+/** Warns about each variable and each tag whose values stay off the groups. */
+export function findOmittedFromGroups(resolved: ResolvedInventory): Diagnostic[] {
+  const { vars, tags } = resolved.inventory;
+  const layers = [...vars, ...[...tags.values()].map((tag) => tag.vars)];
+  const shared = new Set(
+    layers
+      .flatMap((layer) => layer?.entries ?? [])
+      .filter(({ value }) => value.kind !== 'unset')
+      .map(({ key }) => key),
+  );
+  const variables = [...findUnset(resolved.inventory)]
+    .filter(([name]) => shared.has(name))
+    .map(([name, entry]) =>
+      diagnostic(
+        'ansible/not-on-group',
+        entry,
+        `hosts that a play adds do not get \`${name}\`: on a group, it would undo this \`!unset\``,
+        { help: 'set another value instead of `!unset`, or set the variable in the play' },
+      ),
+    );
+  const groups = [...findMixedTags(resolved)]
+    .filter((tag) => (tag.vars?.entries.length ?? 0) > 0)
+    .map((tag) =>
+      diagnostic(
+        'ansible/not-on-group',
+        tag,
+        `hosts that a play adds do not get the variables of \`${tag.name}\`: its group also has the hosts of \`keyed_groups\`, which lack the tag`,
+        { help: 'choose a `parent_group` that is not a tag with variables' },
+      ),
+    );
+  return [...variables, ...groups];
+}
+
+/** Variable → its first `!unset`, at any depth. */
+function findUnset({ vars, tags, hosts }: Inventory): ReadonlyMap<string, Entry> {
+  const owners = [...tags.values(), ...new Set(hosts.map(({ definition }) => definition))];
+  const unset = new Map<string, Entry>();
+  for (const layer of [...vars, ...owners.map((owner) => owner.vars)])
+    for (const entry of layer?.entries ?? []) {
+      const marked = unset.has(entry.key) ? undefined : findUnsetEntry(entry);
+      if (marked !== undefined) unset.set(entry.key, marked);
+    }
+  return unset;
+}
+
+function findUnsetEntry(entry: Entry): Entry | undefined {
+  const { value } = entry;
+  if (value.kind === 'unset') return entry;
+  if (value.kind !== 'map') return undefined;
+  return value.entries.map(findUnsetEntry).find((marked) => marked !== undefined);
+}
+
+/** The tags whose groups have hosts without the tag: parents of keyed groups, and the tags that they include. */
+function findMixedTags({ inventory, groups }: ResolvedInventory): ReadonlySet<Tag> {
+  const { tags, ansible } = inventory;
+  const mixed = new Set(
+    [...tags.values()].filter(({ name }) => groups.has(tagGroup(name, ansible))),
+  );
+  for (const { includes } of mixed)
+    for (const { name } of includes) {
+      const included = tags.get(name);
+      if (included !== undefined) mixed.add(included);
+    }
+  return mixed;
+}

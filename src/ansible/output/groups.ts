@@ -1,0 +1,141 @@
+/**
+ * The groups that Ansible receives (`docs/format.md`, "What Ansible receives"):
+ * - a group for each tag, containing the hosts that list the tag;
+ * - groups for each service, containing the hosts where it is present or absent;
+ * - the groups created by expressions;
+ * - `all` and `ungrouped`.
+ */
+import { componentData, type Data } from '../../inventory/model/component-data.js';
+import type { Inventory } from '../../inventory/model/inventory.js';
+import { definitionVariables } from '../../inventory/model/definition-variable.js';
+import { serviceGroup, tagGroup } from '../../inventory/model/safe-name.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
+import { byCodePoint } from '../../base/data/order.js';
+import { oncePerObject } from '../../base/data/memo.js';
+
+export interface Group {
+  readonly name: string;
+  /** Host names in file order. */
+  readonly hosts: string[];
+  /** Child groups, in the order of `child_order`. */
+  readonly children: readonly string[];
+  readonly vars: Readonly<Record<string, Data>> | undefined;
+  /** The variables that it carries for hosts, as they are printed. */
+  readonly entries?: readonly string[];
+}
+
+/** Every group except `all`, in code point order; includes `ungrouped`. */
+export function buildGroups({
+  inventory,
+  hosts,
+  groups: expressionGroups,
+}: ResolvedInventory): Group[] {
+  const children = childGroups(inventory);
+  const tags = new Map<string, Group>();
+  for (const tag of inventory.tags.keys()) {
+    const name = tagGroup(tag, inventory.ansible);
+    tags.set(tag, {
+      name,
+      hosts: [],
+      children: orderChildren(inventory, [
+        ...(children.get(tag) ?? []),
+        ...(expressionGroups.get(name)?.children.keys() ?? []),
+      ]),
+      vars: undefined,
+    });
+  }
+  const services = serviceGroups(inventory);
+  const tagGroupNames = new Set([...tags.values()].map((group) => group.name));
+  const constructed = [...expressionGroups.values()].filter(
+    (group) => !tagGroupNames.has(group.name),
+  );
+  const placed = new Set(constructed.flatMap((group) => [...group.hosts.keys()]));
+  const ungrouped: Group = { name: 'ungrouped', hosts: [], children: [], vars: undefined };
+  for (const { host, services: assigned } of hosts) {
+    let grouped = false;
+    for (const name of host.definition.tags.names) {
+      const group = tags.get(name);
+      if (group === undefined) continue;
+      grouped = true;
+      if (group.hosts.at(-1) !== host.name) group.hosts.push(host.name);
+    }
+    for (const { service, tagService } of assigned)
+      services.get(`${tagService.state} ${service.name}`)?.hosts.push(host.name);
+    if (!grouped && !placed.has(host.name)) ungrouped.hosts.push(host.name);
+  }
+  const present = [...services]
+    .filter(([key, group]) => !key.startsWith('absent ') || group.hosts.length > 0)
+    .map(([, group]) => group);
+  const constructedGroups = constructed.map((group): Group => ({
+    name: group.name,
+    hosts: [...group.hosts.keys()],
+    children: orderChildren(inventory, [...group.children.keys()]),
+    vars: undefined,
+  }));
+  return [...tags.values(), ...present, ...constructedGroups, ungrouped].sort((a, b) =>
+    byCodePoint(a.name, b.name),
+  );
+}
+
+/** The group `all`: every host, and every group without a parent. */
+export function groupOfAll(
+  { hosts, inventory }: ResolvedInventory,
+  groups: readonly Group[],
+): Group {
+  const nested = new Set(groups.flatMap((group) => group.children));
+  return {
+    name: 'all',
+    hosts: hosts.map(({ host }) => host.name),
+    children: orderChildren(
+      inventory,
+      groups.map((group) => group.name).filter((name) => !nested.has(name)),
+    ),
+    vars: undefined,
+  };
+}
+
+const tagPositions = /* @__PURE__ */ oncePerObject(
+  ({ tags, ansible }: Inventory) =>
+    new Map([...tags.keys()].map((tag, position) => [tagGroup(tag, ansible), position])),
+);
+
+/** With `child_order: written`, the groups of tags come first, in the order of their definitions. */
+function orderChildren(inventory: Inventory, names: string[]): readonly string[] {
+  names.sort(byCodePoint);
+  if (inventory.ansible.childOrder === 'alphabetical') return names;
+  const positions = tagPositions(inventory);
+  const locate = (name: string): number => positions.get(name) ?? positions.size;
+  return names.sort((left, right) => locate(left) - locate(right));
+}
+
+/** Maps each tag to its child groups, one for each tag that includes it. */
+function childGroups({ tags, ansible }: Inventory): ReadonlyMap<string, ReadonlySet<string>> {
+  const children = new Map<string, Set<string>>();
+  for (const tag of tags.values()) {
+    for (const { name } of tag.includes) {
+      const childNames = children.get(name) ?? new Set<string>();
+      children.set(name, childNames.add(tagGroup(tag.name, ansible)));
+    }
+  }
+  return children;
+}
+
+/** `<state> <service>` → its group, which carries the components. */
+function serviceGroups(inventory: Inventory): Map<string, Group> {
+  const { services, ansible } = inventory;
+  const groups = new Map<string, Group>();
+  if (!ansible.serviceGroups) return groups;
+  for (const service of services.values()) {
+    const definition = componentData(service.components);
+    const vars = Object.fromEntries(definitionVariables(service).map((name) => [name, definition]));
+    for (const state of ['present', 'absent'] as const) {
+      groups.set(`${state} ${service.name}`, {
+        name: serviceGroup(service.name, state),
+        hosts: [],
+        children: [],
+        vars,
+      });
+    }
+  }
+  return groups;
+}

@@ -1,0 +1,202 @@
+/**
+ * The output of `--list` and `--host` (`docs/format.md`, "What Ansible receives"). Only for
+ * inventories that were resolved without errors. Returns the text in chunks, so that a large
+ * inventory is never one string.
+ */
+import {
+  dataToJson,
+  jsonObject,
+  namesJson,
+  namePunctuation,
+  type JsonStyle,
+} from '../../inventory/model/json.js';
+import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolve.js';
+import { byCodePoint } from '../../base/data/order.js';
+import { buildGroups, groupOfAll, type Group } from './groups.js';
+import { carriersOf, onlyKnown } from './host-carriers.js';
+import { entriesWriter, hostVariablesWriter } from './host-variables.js';
+import { withGroupVariables } from './group-variables.js';
+
+/** Indentation by 4 spaces, or everything on one line. */
+function styleFor(compact: boolean): JsonStyle {
+  return { unit: compact ? '' : '    ', redact: false, markTemplates: true };
+}
+
+/**
+ * A chunk of `--list` output. If the chunk is exactly one entry of `_meta.hostvars`, it also
+ * records the host's name.
+ */
+export interface ListChunk {
+  readonly text: string;
+  readonly host?: string;
+}
+
+/** The JSON object of `--list` in chunks, with a final newline. */
+export function* emitList(resolved: ResolvedInventory, compact: boolean): Generator<string> {
+  for (const { text } of emitListChunks(resolved, compact)) yield text;
+}
+
+/**
+ * Like `emitList`, but chunks name their host. Top-level keys, including `_meta`, are in code point
+ * order.
+ */
+export function* emitListChunks(
+  resolvedInventory: ResolvedInventory,
+  compact: boolean,
+): Generator<ListChunk> {
+  const style = styleFor(compact);
+  const plan = planList(resolvedInventory, style);
+  const members: Member[] = plan.groups.map((group) => [group.name, emitGroup(group, style)]);
+  members.push(['_meta', emitMeta(plan.resolved, hostWriter(plan, style), style)]);
+  members.sort(([left], [right]) => byCodePoint(left, right));
+  yield* emitObject(members, style, '');
+  yield { text: '\n' };
+}
+
+/** What Ansible receives, from the script or through the inventory plugin. */
+export interface ListPlan {
+  /** The inventory without unknown values. */
+  readonly resolved: ResolvedInventory;
+  /** Every group, including `all`, in the order in which Ansible reads them. */
+  readonly groups: readonly Group[];
+  /** The entries that stay on a host; undefined if hosts keep all their variables. */
+  readonly ownEntries: ((hostIndex: number) => string[]) | undefined;
+}
+
+/** Decides which groups Ansible receives, and which values they carry for their hosts. */
+export function planList(resolvedInventory: ResolvedInventory, style: JsonStyle): ListPlan {
+  const resolved = onlyKnown(resolvedInventory);
+  const ownGroups = buildGroups(resolved);
+  const { carriers, ownEntries } =
+    resolved.inventory.ansible.variables === 'groups'
+      ? withCarriers(resolved, ownGroups, style)
+      : { carriers: [], ownEntries: undefined };
+  const groups = [...ownGroups, ...carriers].sort(byName);
+  const withAll = [...groups, groupOfAll(resolved, groups)].sort(byName);
+  const carriesVariables = resolved.inventory.ansible.groupVariables !== undefined;
+  return {
+    resolved,
+    groups: carriesVariables ? withGroupVariables(resolved, withAll, style) : withAll,
+    ownEntries,
+  };
+}
+
+function byName(left: Group, right: Group): number {
+  return byCodePoint(left.name, right.name);
+}
+
+/** A key of a JSON object, and the chunks of its value. */
+type Member = readonly [key: string, chunks: Iterable<ListChunk>];
+
+/** Like `jsonObject`, but in chunks. `members` must not be empty. */
+function* emitObject(
+  members: readonly Member[],
+  { unit }: JsonStyle,
+  indent: string,
+): Generator<ListChunk> {
+  const lineStart = unit === '' ? '' : `\n${indent}`;
+  let lead = `{${lineStart}${unit}`;
+  for (const [key, chunks] of members) {
+    yield { text: `${lead}${JSON.stringify(key)}: ` };
+    yield* chunks;
+    lead = `,${lineStart || ' '}${unit}`;
+  }
+  yield { text: `${lineStart}}` };
+}
+
+/** Prints `before`, followed by the variables of the host at `hostIndex`. */
+type HostWriter = (host: ResolvedHost, before: string, hostIndex: number) => ListChunk;
+
+/** Prints hosts. The cache answers `--host` from the chunks that have all variables of a host. */
+function hostWriter({ resolved, ownEntries }: ListPlan, style: JsonStyle): HostWriter {
+  const indent = style.unit.repeat(3);
+  if (ownEntries !== undefined) {
+    const writeOwn = entriesWriter(style, indent);
+    return (_, before, hostIndex) => ({ text: writeOwn(ownEntries(hostIndex), before) });
+  }
+  const write = hostVariablesWriter(resolved, style, indent);
+  return (host, before) => ({ text: write(host, before), host: host.host.name });
+}
+
+/** Returns the carrier groups, and the entries that stay on each host. */
+function withCarriers(
+  resolved: ResolvedInventory,
+  groups: readonly Group[],
+  style: JsonStyle,
+): { readonly carriers: readonly Group[]; readonly ownEntries: ListPlan['ownEntries'] } {
+  const { carriers, ownEntries } = carriersOf(resolved, groups, style, style.unit.repeat(4));
+  return {
+    carriers: carriers.map(({ name, hosts, entries }) => ({
+      name,
+      hosts,
+      children: [],
+      vars: undefined,
+      entries: entries.map((entry) => entry.replaceAll(`\n${style.unit}`, '\n')),
+    })),
+    ownEntries,
+  };
+}
+
+/** The JSON object of `--host`, with a final newline: the entry of the host in `_meta.hostvars`. */
+export function emitHost(
+  resolvedInventory: ResolvedInventory,
+  host: ResolvedHost,
+  compact: boolean,
+): string {
+  const { hosts, ...resolved } = onlyKnown({ ...resolvedInventory, hosts: [host] });
+  const [only = host] = hosts;
+  return `${hostVariablesWriter({ ...resolved, hosts }, styleFor(compact), '')(only, '')}\n`;
+}
+
+function* emitMeta(
+  { hosts }: ResolvedInventory,
+  writeHost: HostWriter,
+  style: JsonStyle,
+): Generator<ListChunk> {
+  const { unit } = style;
+  const [level2, level3] = [unit + unit, unit + unit + unit];
+  if (hosts.length === 0) {
+    yield { text: jsonObject([['hostvars', '{}']], style, unit) };
+    return;
+  }
+  const line = unit === '' ? '' : '\n';
+  let before = `{${line}${level2}"hostvars": {${line}${level3}`;
+  const between = unit === '' ? ', ' : `,\n${level3}`;
+  for (const [hostIndex, host] of hosts.entries()) {
+    yield { text: before };
+    yield writeHost(host, `"${host.host.name}": `, hostIndex);
+    before = between;
+  }
+  yield { text: `${line}${level2}}${line}${unit}}` };
+}
+
+/** The JSON object of a group, in chunks. */
+export function emitGroup(
+  { hosts, children, vars, entries }: Group,
+  style: JsonStyle,
+): Iterable<ListChunk> {
+  const inner = style.unit.repeat(2);
+  const members: Member[] = [];
+  const add = (key: string, text: string): void => void members.push([key, [{ text }]]);
+  if (children.length > 0) add('children', namesJson(children, style, inner));
+  members.push(['hosts', emitHostNames(hosts, style, inner)]);
+  if (vars !== undefined) add('vars', dataToJson(vars, style, inner));
+  if (entries !== undefined) add('vars', entriesWriter(style, inner)([...entries], ''));
+  return emitObject(members, style, style.unit);
+}
+
+/** Small enough for the text to be freed cheaply, however many hosts a group has. */
+const maxNamesPerChunk = 1000;
+
+function* emitHostNames(
+  hosts: readonly string[],
+  style: JsonStyle,
+  indent: string,
+): Generator<ListChunk> {
+  const { open, between, close } = namePunctuation(style, indent);
+  for (let start = 0; start < hosts.length; start += maxNamesPerChunk) {
+    yield { text: start === 0 ? open : between };
+    yield { text: hosts.slice(start, start + maxNamesPerChunk).join(between) };
+  }
+  yield { text: hosts.length === 0 ? '[]' : close };
+}

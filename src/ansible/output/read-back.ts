@@ -1,0 +1,96 @@
+/**
+ * The inventory as Ansible stores it after reading `--list`, with groups and hosts in Ansible's order. This order
+ * determines the tree of `ansible-inventory --graph` and the order of hosts that match a pattern. Where Ansible orders
+ * by memory address (three or more levels down), the written order is used.
+ */
+import type { Data } from '../../inventory/model/component-data.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
+import { memo } from '../../base/data/memo.js';
+import { byCodePoint } from '../../base/data/order.js';
+import { buildGroups, groupOfAll } from './groups.js';
+import type { AnyInventory, OrdinaryGroup } from '../../inventory/resolve/ordinary.js';
+
+/** A group with its direct hosts and child groups. */
+export interface ReadGroup {
+  readonly name: string;
+  readonly hosts: readonly string[];
+  readonly children: readonly string[];
+  readonly vars: Readonly<Record<string, Data>> | undefined;
+}
+
+export interface ReadInventory {
+  /** `all`, `ungrouped`, then the others in the order in which they are read. */
+  readonly groups: ReadonlyMap<string, ReadGroup>;
+  /** Every host, in the order in which they are read. */
+  readonly hosts: ReadonlySet<string>;
+  /** The hosts of a group and its descendants; empty for an unknown group. */
+  membersOf(group: string): readonly string[];
+}
+
+/** Builds Ansible's view of an inventory, without the groups that carry values unless they are given. */
+export function readBack(
+  resolved: ResolvedInventory,
+  carriers: readonly Pick<ReadGroup, 'name' | 'hosts'>[] = [],
+): ReadInventory {
+  const { ordinary }: AnyInventory = resolved.inventory;
+  if (ordinary !== undefined) return selectGroups(ordinary.groups, resolved);
+  const outputGroups = [
+    ...buildGroups(resolved),
+    ...carriers.map(({ name, hosts }) => ({
+      name,
+      hosts: [...hosts],
+      children: [],
+      vars: undefined,
+    })),
+  ].sort((a, b) => byCodePoint(a.name, b.name));
+  const allGroup = groupOfAll(resolved, outputGroups);
+  const sources = [...outputGroups, allGroup].sort((a, b) => byCodePoint(a.name, b.name));
+  const byName = new Map(sources.map((group) => [group.name, group]));
+  const groups = new Map<string, ReadGroup>();
+  const add = (name: string): void => {
+    const group = byName.get(name);
+    if (group === undefined || groups.has(name)) return;
+    const children =
+      name === 'all'
+        ? ['ungrouped', ...group.children.filter((child) => child !== 'ungrouped')]
+        : group.children;
+    groups.set(name, { name, hosts: group.hosts, children, vars: group.vars });
+  };
+  for (const name of ['all', 'ungrouped']) add(name);
+  for (const { name, children } of sources)
+    for (const groupName of [name, ...children]) add(groupName);
+  const hosts = new Set(sources.flatMap((group) => group.hosts));
+  return { groups, hosts, membersOf: memberFinder(groups) };
+}
+
+/** The groups that Ansible has read from an ordinary inventory, with only the selected hosts. */
+function selectGroups(read: readonly OrdinaryGroup[], resolved: ResolvedInventory): ReadInventory {
+  const hosts = new Set(resolved.hosts.map(({ host }) => host.name));
+  const groups = new Map(
+    read.map(({ name, children, hosts: own }) => [
+      name,
+      { name, children, hosts: own.filter((host) => hosts.has(host)), vars: undefined },
+    ]),
+  );
+  return { groups, hosts, membersOf: memberFinder(groups) };
+}
+
+/**
+ * Returns a function that lists the distinct hosts of a group and its descendants, breadth first.
+ */
+function memberFinder(groups: ReadonlyMap<string, ReadGroup>): (name: string) => readonly string[] {
+  const membersByGroup = new Map<string, readonly string[]>();
+  return (name) =>
+    memo(membersByGroup, name, () => [
+      ...new Set(descendants(groups, name).flatMap((group) => groups.get(group)?.hosts ?? [])),
+    ]);
+}
+
+/** A group and its descendants. */
+function descendants(groups: ReadonlyMap<string, ReadGroup>, name: string): readonly string[] {
+  const groupNames = new Set([name]);
+  // Iterating over a set includes the elements that are added meanwhile.
+  for (const groupName of groupNames)
+    for (const child of groups.get(groupName)?.children ?? []) groupNames.add(child);
+  return [...groupNames];
+}

@@ -1,0 +1,49 @@
+/** Checks the values that `group_vars` and `host_vars` give to hosts against the declared variables. */
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { inReadingOrder, type Resolution } from '../../pipeline.js';
+import type { System } from '../../base/platform/system.js';
+import { checkDeclaredVariables } from '../../inventory/resolve/declared-variables.js';
+import { hostDescriber } from '../../inventory/resolve/host-list.js';
+import { withoutSilenced } from '../../formats/yaml/ignore-comments.js';
+import { requestSelection, viewAsPlay } from './play-view.js';
+
+/**
+ * Adds a warning for each violation. Only a valid inventory is checked, so every violation is due to
+ * a file. Encrypted files are not read.
+ */
+export function withFileWarnings(
+  system: System,
+  resolution: Resolution,
+  playbookDir: string | undefined,
+): Resolution {
+  const { loaded, valid, diagnostics, silencing } = resolution;
+  const declared = loaded.declarations?.variables.variables ?? [];
+  if (!valid || declared.length === 0) return resolution;
+  const request = requestSelection(system, resolution, playbookDir);
+  const hosts = viewAsPlay(system, request).value.hosts.filter(({ files }) => files !== undefined);
+  const violations = checkDeclaredVariables(hosts, {
+    declared,
+    describeHosts: hostDescriber(loaded.inventory.hosts),
+    referenceTypeOf: loaded.workspace.upstreams?.referenceTypeOf,
+    lacksLayer: () => false,
+  }).filter(({ severity }) => severity === 'error');
+  if (violations.length === 0) return resolution;
+  const warnings = withoutSilenced(
+    violations.map(toWarning),
+    (warning) => warning,
+    silencing?.comments ?? [],
+    new Set(),
+  );
+  return { ...resolution, diagnostics: inReadingOrder(loaded, [...diagnostics, ...warnings]) };
+}
+
+/** Drops suggested edits, because `--fix` changes only the inventory. */
+function toWarning({ code, span, message, related, help }: Diagnostic): Diagnostic {
+  return diagnostic('ansible/vars-file-type', span, message, {
+    related,
+    help:
+      code === 'resolve/required-variable'
+        ? 'a file in `group_vars` or `host_vars` replaces the whole map: set the key there too'
+        : help,
+  });
+}

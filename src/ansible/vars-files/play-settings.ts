@@ -1,0 +1,90 @@
+/** Where a play looks for `group_vars` and `host_vars`, and how it combines them. */
+import { basename, dirname, join, resolve } from 'node:path';
+import { readAnsibleConfig, type AnsibleConfig } from '../../formats/ansible-config/read-config.js';
+import { expandPath } from '../../formats/ansible-config/expand-path.js';
+import { settings } from '../../formats/ansible-config/settings.js';
+import type { System } from '../../base/platform/system.js';
+
+export interface PlaySettings {
+  /** The folders of the sources, in Ansible's order. */
+  readonly inventoryFolders: readonly string[];
+  readonly playbookFolder: string | undefined;
+  /** True with `hash_behaviour = merge`. */
+  readonly mergesMaps: boolean;
+  /** The extensions of variables files. */
+  readonly extensions: readonly string[];
+  /** Ansible's `precedence`: the stages in which it reads the variables of groups. */
+  readonly precedence: readonly string[];
+}
+
+const defaultExtensions = ['.yml', '.yaml', '.json'];
+const defaultPrecedence = [
+  'all_inventory',
+  'groups_inventory',
+  'all_plugins_inventory',
+  'all_plugins_play',
+  'groups_plugins_inventory',
+  'groups_plugins_play',
+];
+
+/**
+ * `sources` are absolute paths, as after `-i`. If `ansible.cfg` lists a single one among others, the
+ * folders of those others count too. `playbookDir` is the value of `--playbook-dir`.
+ */
+export function readPlaySettings(
+  system: System,
+  sources: readonly string[],
+  playbookDir?: string,
+  config: AnsibleConfig = readAnsibleConfig(system),
+): PlaySettings {
+  const [only, ...others] = sources;
+  const configured =
+    only === undefined || others.length > 0 ? undefined : findSourcesWith(system, config, only);
+  return {
+    inventoryFolders: findSourceFolders(system, configured ?? sources),
+    playbookFolder:
+      playbookDir === undefined
+        ? (config.get(settings.PLAYBOOK_DIR)?.value ?? findProjectFolder(system, config))
+        : resolve(system.cwd, playbookDir),
+    mergesMaps: config.get(settings.DEFAULT_HASH_BEHAVIOUR)?.value === 'merge',
+    extensions: config.get(settings.YAML_FILENAME_EXTENSIONS)?.value ?? defaultExtensions,
+    precedence: config.get(settings.VARIABLE_PRECEDENCE)?.value ?? defaultPrecedence,
+  };
+}
+
+/** The folders that may contain `group_vars` and `host_vars`, lowest precedence first. */
+export function listParentFolders({
+  inventoryFolders,
+  playbookFolder,
+}: Pick<PlaySettings, 'inventoryFolders' | 'playbookFolder'>): readonly string[] {
+  return playbookFolder === undefined ? inventoryFolders : [...inventoryFolders, playbookFolder];
+}
+
+/** The folder of each source. A list of hosts such as `web1,web2` has none. */
+export function findSourceFolders(system: System, sources: readonly string[]): readonly string[] {
+  return sources.flatMap((source) => {
+    const path = resolve(system.cwd, source);
+    const kind = system.kindOf(path);
+    if (kind === undefined && source.includes(',')) return [];
+    return [kind === 'folder' ? path : dirname(path)];
+  });
+}
+
+/** The sources of Ansible's `inventory` setting, if the file at `path` is one of them. */
+function findSourcesWith(
+  system: System,
+  config: AnsibleConfig,
+  path: string,
+): readonly string[] | undefined {
+  const sources = config.get(settings.DEFAULT_HOST_LIST)?.value ?? [];
+  const locate = (file: string): string => join(system.realPath(dirname(file)), basename(file));
+  return sources.some((source) => locate(source) === locate(path))
+    ? sources.map((source) => (locate(source) === locate(path) ? path : source))
+    : undefined;
+}
+
+/** The settings of a user or of the machine do not belong to a project. */
+function findProjectFolder(system: System, { file }: AnsibleConfig): string | undefined {
+  const general = [expandPath(system, system.cwd, '~/.ansible.cfg'), '/etc/ansible/ansible.cfg'];
+  return file === undefined || general.includes(file.path) ? undefined : dirname(file.path);
+}

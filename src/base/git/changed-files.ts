@@ -1,0 +1,154 @@
+/** Asks Git which files differ between two revisions, and which files it ignores. */
+import { join, resolve } from 'node:path';
+import { fail, ok, type Result } from '../data/result.js';
+import type { System } from '../platform/system.js';
+import { findRepository, openRepository, type GitFailure, type Repository } from './repository.js';
+import { runGit } from './run-git.js';
+
+/**
+ * Returns the absolute paths of files that were added, changed or removed between two commit IDs.
+ * Without `to`, compares with the working tree, including files that `git add` would add. A renamed
+ * file is listed under both names. If a submodule's commit changed, its folder is listed.
+ */
+export async function changedFiles(
+  system: System,
+  repository: Repository,
+  from: string,
+  to?: string,
+): Promise<Result<readonly string[], GitFailure>> {
+  const names =
+    to === undefined
+      ? await changedInWorkTree(system, repository, from)
+      : await namesFrom(repository, [
+          'diff-tree',
+          '-r',
+          '--name-only',
+          ...diffOptions,
+          from,
+          to,
+          '--',
+        ]);
+  if (names === undefined)
+    return fail({ problem: `git cannot list the changed files in \`${repository.root}\`` });
+  const paths = names.map((name) => join(repository.root, name));
+  if (to !== undefined) return ok(paths);
+  const untracked = await namesFrom(repository, [
+    'ls-files',
+    '-z',
+    '--others',
+    '--exclude-standard',
+  ]);
+  return ok([
+    ...paths,
+    ...(untracked ?? []).map((name) => resolve(repository.root, name)),
+    ...(await changedInSubmodules(system, repository)),
+  ]);
+}
+
+/** Lists the files that were removed from the working directory's repository since its last commit. */
+export async function removedFiles(system: System): Promise<readonly string[]> {
+  const lookup = await findRepository(system, system.cwd);
+  const paths = lookup.ok ? await changedFiles(system, lookup.value.repository, 'HEAD') : lookup;
+  return paths.ok ? paths.value.filter((path) => system.kindOf(path) === undefined) : [];
+}
+
+const diffOptions = [
+  '-z',
+  '--no-renames',
+  '--no-ext-diff',
+  '--no-textconv',
+  '--ignore-submodules=dirty',
+];
+
+/**
+ * Lists the tracked files that differ from a commit. `git diff` would rewrite the index for files
+ * whose time alone has changed, so such files are compared by their digests here.
+ */
+async function changedInWorkTree(
+  system: System,
+  repository: Repository,
+  commit: string,
+): Promise<readonly string[] | undefined> {
+  const settings = await withoutFilters(repository);
+  const fields =
+    settings &&
+    (await namesFrom(repository, [
+      ...settings,
+      'diff-index',
+      '--raw',
+      ...diffOptions,
+      commit,
+      '--',
+    ]));
+  if (settings === undefined || fields === undefined) return undefined;
+  const names = new Set<string>();
+  const doubtful: { readonly name: string; readonly id: string }[] = [];
+  const hash = async (args: readonly string[], input: string): Promise<readonly string[]> => {
+    const run = await repository.run([...settings, 'hash-object', ...args], { input });
+    return run.ok ? run.value.stdout.split('\n') : [];
+  };
+  for (let index = 0; index + 1 < fields.length; index += 2) {
+    const name = fields[index + 1] ?? '';
+    // The same mode on both sides, and no digest for the working tree.
+    const [, mode, id = ''] = /^:(100\d+|120000) \1 (\w+) 0+ M$/.exec(fields[index] ?? '') ?? [];
+    const target =
+      mode === '120000' ? system.machine().linkTarget(join(repository.root, name)) : undefined;
+    if (target !== undefined && (await hash(['--stdin'], target))[0] === id) continue;
+    names.add(name);
+    if (mode?.startsWith('100') === true && !/^"|[\r\n\p{Cs}]/u.test(name))
+      doubtful.push({ name, id });
+  }
+  const ids =
+    doubtful.length === 0
+      ? []
+      : await hash(['--stdin-paths'], doubtful.map(({ name }) => `${name}\n`).join(''));
+  for (const [index, { name, id }] of doubtful.entries()) if (ids[index] === id) names.delete(name);
+  return [...names];
+}
+
+/** Returns the absolute paths of the untracked, Git-ignored files and folders below `folder`. */
+export async function ignoredFiles(system: System, folder: string): Promise<readonly string[]> {
+  const listing = ['ls-files', '-z', '--others', '--ignored', '--exclude-standard', '--directory'];
+  const names = await namesFrom({ run: (args) => runGit(system, folder, args) }, listing);
+  return (names ?? []).map((name) => resolve(folder, name));
+}
+
+/**
+ * Settings that prevent Git from running the filter commands in a repository's configuration;
+ * undefined if the name of a filter cannot be expressed in a setting.
+ */
+async function withoutFilters(repository: Repository): Promise<readonly string[] | undefined> {
+  const keys =
+    (await namesFrom(repository, ['config', '-z', '--name-only', '--get-regexp', '^filter\\.'])) ??
+    [];
+  return keys.some((key) => key.includes('='))
+    ? undefined
+    : keys.flatMap((key) => ['-c', `${key}=`]);
+}
+
+/** Uncommitted changes in the submodules that are checked out. */
+async function changedInSubmodules(
+  system: System,
+  repository: Repository,
+): Promise<readonly string[]> {
+  if (system.kindOf(join(repository.root, '.gitmodules')) === undefined) return [];
+  const changes: (readonly string[])[] = [];
+  for (const entry of (await namesFrom(repository, ['ls-files', '-z', '--stage'])) ?? []) {
+    if (!entry.startsWith('160000 ')) continue;
+    const folder = join(repository.root, entry.slice(entry.indexOf('\t') + 1));
+    const submodule = await openRepository(system, folder);
+    if (!submodule.ok || submodule.value.root !== folder) continue;
+    const paths = await changedFiles(system, submodule.value, 'HEAD');
+    changes.push(paths.ok ? paths.value : [folder]);
+  }
+  return changes.flat();
+}
+
+/** The output of a command with `-z`; undefined if it fails. */
+async function namesFrom(
+  { run }: Pick<Repository, 'run'>,
+  args: readonly string[],
+): Promise<readonly string[] | undefined> {
+  const result = await run(args);
+  return result.ok ? result.value.stdout.split('\0').slice(0, -1) : undefined;
+}

@@ -1,0 +1,63 @@
+/**
+ * The one place that starts Git. The repository may be untrusted, so Git runs none of its hooks or
+ * monitors, contacts no remote, writes no index, and asks no question.
+ */
+import { fail, ok, type Result } from '../data/result.js';
+import type { RunOptions, System } from '../platform/system.js';
+
+export type GitOptions = Pick<RunOptions, 'input' | 'asBytes'>;
+
+export interface GitOutput {
+  readonly stdout: string;
+  /** Standard output with `asBytes`. */
+  readonly output?: Uint8Array | undefined;
+}
+
+export interface FailedRun extends Pick<GitOutput, 'output'> {
+  /** Undefined if Git could not be started. */
+  readonly exitCode: number | undefined;
+  /** Git's standard error, or why it could not be started. */
+  readonly detail: string;
+}
+
+export type GitRun = Result<GitOutput, FailedRun>;
+
+const settings = [
+  'core.quotePath=false',
+  'core.fsmonitor=false',
+  'core.hooksPath=/dev/null',
+  // `git diff` rewrites the index in spite of `GIT_OPTIONAL_LOCKS`.
+  'diff.autoRefreshIndex=false',
+].flatMap((setting) => ['-c', setting]);
+
+const variables = {
+  LC_ALL: 'C',
+  GIT_TERMINAL_PROMPT: '0',
+  GIT_OPTIONAL_LOCKS: '0',
+  GIT_NO_LAZY_FETCH: '1',
+  // Older versions lack `GIT_NO_LAZY_FETCH`. With no protocol allowed, their fetch fails.
+  GIT_ALLOW_PROTOCOL: '',
+  // Git sets these in hooks. They would point it at another repository than the folder's.
+  GIT_DIR: undefined,
+  GIT_WORK_TREE: undefined,
+  GIT_INDEX_FILE: undefined,
+  GIT_PREFIX: undefined,
+  GIT_COMMON_DIR: undefined,
+  GIT_NAMESPACE: undefined,
+  GIT_OBJECT_DIRECTORY: undefined,
+  GIT_ALTERNATE_OBJECT_DIRECTORIES: undefined,
+};
+
+/** Runs Git in a folder. Any exit code other than 0 is a failure. */
+export async function runGit(
+  system: System,
+  folder: string,
+  args: readonly string[],
+  options: GitOptions = {},
+): Promise<GitRun> {
+  const env = { ...system.env, ...variables };
+  const run = await system.run('git', [...settings, ...args], { cwd: folder, env, ...options });
+  if (!('exitCode' in run)) return fail({ exitCode: undefined, detail: run.detail });
+  const { exitCode, stderr, output } = run;
+  return exitCode === 0 ? ok(run) : fail({ exitCode, detail: stderr, output });
+}

@@ -1,0 +1,300 @@
+/**
+ * Operating system services that only some commands need: crash-safe files, the network, processes,
+ * host and user names, and random values. They are available through `System.machine()`. Failures
+ * are returned, not thrown, as in `base/platform/system.ts`.
+ * Loads late: `--list` without a state needs neither network nor locks.
+ */
+import {
+  accessSync,
+  closeSync,
+  constants,
+  existsSync,
+  fchmodSync,
+  fstatSync,
+  fsyncSync,
+  mkdirSync,
+  openSync,
+  readFileSync,
+  readlinkSync,
+  renameSync,
+  statSync,
+  symlinkSync,
+  unlinkSync,
+  writeSync,
+} from 'node:fs';
+import { dirname } from 'node:path';
+import {
+  requestOverHttp,
+  type HttpFailure,
+  type HttpRequest,
+  type HttpResponse,
+} from './http-request.js';
+import {
+  attempt,
+  metadataOf,
+  setOwnership,
+  setMode,
+  overwrite,
+  type FileMetadata,
+  type WriteFailure,
+} from './machine-files.js';
+import { secretInput, type SecretInput } from './machine-secrets.js';
+import { textFromBytes, rawPath } from './raw-path.js';
+import { holdSignals, type SignalHold } from './signals.js';
+
+export type { HttpFailure, HttpRequest, HttpResponse } from './http-request.js';
+export { writeFailureOf, type FileMetadata, type WriteFailure } from './machine-files.js';
+export type { SecretRead } from './machine-secrets.js';
+
+export interface Machine {
+  /**
+   * Creates a file with exactly these permissions and flushes it to disk. Never changes an existing
+   * file, and leaves nothing behind on failure.
+   */
+  createDurably(path: string, text: string, mode: number): WriteFailure | undefined;
+  /** Atomically replaces `to` with `from`. */
+  rename(from: string, to: string): WriteFailure | undefined;
+  /** Removes a file. A missing file is not an error. */
+  remove(path: string): WriteFailure | undefined;
+  /** Flushes the entries of a folder to disk, if the file system supports that. */
+  syncFolder(path: string): void;
+  /** Returns the unresolved target of a symbolic link; undefined if the path is not a link. */
+  linkTarget(path: string): string | undefined;
+  /** Creates a symbolic link to `target` at `path`. Never replaces anything. */
+  createLink(target: string, path: string): WriteFailure | undefined;
+  /** Returns the permissions of a file; undefined if it does not exist. */
+  modeOf(path: string): number | undefined;
+  /** Returns the metadata of a file, following links; undefined if it does not exist. */
+  metadataOf(path: string): FileMetadata | undefined;
+  /** Sets the owner, group and permissions of a file. */
+  setOwnership(path: string, metadata: Omit<FileMetadata, 'links'>): WriteFailure | undefined;
+  setMode(path: string, mode: number): WriteFailure | undefined;
+  /**
+   * Overwrites an existing file in place and flushes it to disk, keeping its metadata. If the disk
+   * is full, the old content is kept.
+   */
+  overwrite(path: string, text: string): WriteFailure | undefined;
+  /** Whether this user can execute a file. The executable bit alone does not guarantee that. */
+  mayExecute(path: string): boolean;
+  /** The content of `/proc/self/mountinfo` on Linux; empty on other systems. */
+  mounts(): string;
+  /** Sends a request and reads the whole response. Redirects are returned, not followed. */
+  fetch(request: HttpRequest): Promise<HttpResponse | HttpFailure>;
+  /** Reads all of standard input as text. */
+  readInput(): string | WriteFailure;
+  /** Reads all of standard input as bytes. An implementation that has only text returns that. */
+  readInput(form: 'bytes'): Uint8Array | string | WriteFailure;
+  /** Reads passwords and other secrets. */
+  readonly secrets: SecretInput;
+  /** The host name, and the name of the current user. */
+  readonly host: string;
+  readonly user: string;
+  readonly processId: number;
+  /** Identifies the PID namespace. Process IDs are comparable only within the same namespace. */
+  readonly processSpace: string;
+  /** Whether a process with this ID is running. */
+  isRunning(processId: number): boolean;
+  /** A new UUID. */
+  randomId(): string;
+  /** A random number in the range [0, 1). */
+  random(): number;
+  /** The hexadecimal SHA-256 digest of a string's UTF-8 encoding. */
+  sha256(text: string): string;
+  sleep(milliseconds: number): Promise<void>;
+  /** Delays the signals that end the process until the hold is released. */
+  holdSignals?(): SignalHold;
+}
+
+/** The machine that this process runs on. */
+export function nodeMachine(): Machine {
+  const os = process.getBuiltinModule('node:os');
+  const crypto = process.getBuiltinModule('node:crypto');
+  const host = os.hostname();
+  return {
+    createDurably,
+    rename: (from, to) =>
+      attempt(() => {
+        renameSync(rawPath(from), rawPath(to));
+      }),
+    remove,
+    syncFolder,
+    linkTarget,
+    createLink: (target, path) =>
+      attempt(() => {
+        symlinkSync(rawPath(target), rawPath(path));
+      }),
+    modeOf,
+    metadataOf,
+    setOwnership,
+    setMode,
+    overwrite,
+    mayExecute: (path) =>
+      attempt(() => {
+        accessSync(rawPath(path), constants.X_OK);
+      }) === undefined,
+    mounts,
+    fetch: requestOverHttp,
+    readInput,
+    holdSignals,
+    secrets: secretInput,
+    host,
+    user: userName(),
+    processId: process.pid,
+    processSpace: processSpace() ?? host,
+    isRunning,
+    randomId: () => crypto.randomUUID(),
+    random: Math.random,
+    sha256: (text) => crypto.createHash('sha256').update(text).digest('hex'),
+    sleep: (milliseconds) =>
+      new Promise((resolve) => {
+        setTimeout(resolve, milliseconds);
+      }),
+  };
+}
+
+function createDurably(path: string, text: string, mode: number): WriteFailure | undefined {
+  let descriptor: number | undefined;
+  const openFailure = attempt(() => {
+    descriptor = openSync(
+      rawPath(path),
+      constants.O_WRONLY | constants.O_CREAT | constants.O_EXCL | constants.O_NOFOLLOW,
+      mode,
+    );
+  });
+  if (descriptor === undefined) return openFailure;
+  const file = descriptor;
+  const writeFailure =
+    protect(file, mode) ??
+    attempt(() => {
+      const bytes = Buffer.from(text, 'utf8');
+      for (let offset = 0; offset < bytes.length;) offset += writeSync(file, bytes, offset);
+      fsyncSync(file);
+    });
+  const closeFailure = attempt(() => {
+    closeSync(file);
+  });
+  const failure = writeFailure ?? closeFailure;
+  if (failure !== undefined) remove(path);
+  return failure;
+}
+
+/**
+ * Sets the permissions of an open file. Fails if the file system leaves it more accessible than
+ * requested.
+ */
+function protect(file: number, mode: number): WriteFailure | undefined {
+  let actualMode = 0;
+  const failure = attempt(() => {
+    if ((fstatSync(file).mode & 0o777) !== mode) fchmodSync(file, mode);
+    actualMode = fstatSync(file).mode & 0o777;
+  });
+  return (
+    failure ??
+    ((actualMode & ~mode) === 0
+      ? undefined
+      : { failure: 'io-error', detail: 'the file system cannot restrict access to it' })
+  );
+}
+
+function remove(path: string): WriteFailure | undefined {
+  const failure = attempt(() => {
+    unlinkSync(rawPath(path));
+  });
+  return failure?.failure === 'missing' ? undefined : failure;
+}
+
+/** Ignores errors, because some file systems cannot sync a folder. */
+function syncFolder(path: string): void {
+  let descriptor: number | undefined;
+  attempt(() => {
+    descriptor = openSync(rawPath(path), constants.O_RDONLY);
+    fsyncSync(descriptor);
+  });
+  const opened = descriptor;
+  if (opened !== undefined)
+    attempt(() => {
+      closeSync(opened);
+    });
+}
+
+function linkTarget(path: string): string | undefined {
+  try {
+    return textFromBytes(readlinkSync(rawPath(path), 'buffer'));
+  } catch {
+    return undefined;
+  }
+}
+
+function modeOf(path: string): number | undefined {
+  let mode: number | undefined;
+  attempt(() => {
+    mode = statSync(rawPath(path)).mode & 0o777;
+  });
+  return mode;
+}
+
+function mounts(): string {
+  let text = '';
+  attempt(() => {
+    text = readFileSync('/proc/self/mountinfo', 'utf8');
+  });
+  return text;
+}
+
+function readInput(): string | WriteFailure;
+function readInput(form: 'bytes'): Uint8Array | WriteFailure;
+function readInput(form?: 'bytes'): Uint8Array | string | WriteFailure {
+  let bytes = Buffer.of();
+  const failure = attempt(() => {
+    bytes = readFileSync(0);
+  });
+  return failure ?? (form === 'bytes' ? bytes : bytes.toString());
+}
+
+/** Whether a process with this ID is running on this machine. */
+export function isRunning(processId: number): boolean {
+  try {
+    return process.kill(processId, 0);
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code !== 'ESRCH';
+  }
+}
+
+function userName(): string {
+  try {
+    return process.getBuiltinModule('node:os').userInfo().username;
+  } catch {
+    return String(process.getuid?.() ?? 'unknown');
+  }
+}
+
+/**
+ * Returns the boot ID and PID namespace on Linux. Unlike the host name, these tell containers
+ * apart.
+ */
+function processSpace(): string | undefined {
+  try {
+    return `${readFileSync('/proc/sys/kernel/random/boot_id', 'latin1').trim()} ${readlinkSync('/proc/self/ns/pid')}`;
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * Creates a folder and its parents, unless it exists. Node's `recursive` option is avoided: it
+ * loops forever on file systems that refuse new folders (`/proc`, automounts), and reports a
+ * read-only file system as a missing folder.
+ */
+export function makeFolders(path: string, mode = 0o777): void {
+  try {
+    mkdirSync(rawPath(path), { mode });
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    if (code === 'ENOENT' && dirname(path) !== path && !existsSync(rawPath(dirname(path)))) {
+      makeFolders(dirname(path), mode);
+      mkdirSync(rawPath(path), { mode });
+    } else if (statSync(rawPath(path), { throwIfNoEntry: false })?.isDirectory() !== true) {
+      throw error;
+    }
+  }
+}

@@ -1,0 +1,156 @@
+/**
+ * Replaces the content of a user's file as an editor would, keeping its owner, group, permissions,
+ * hard links, access control lists and extended attributes. A complete copy is written to disk
+ * first. If the copy can get the same owner and the file has no other hard links, the copy is
+ * renamed over it. Otherwise, the file is overwritten in place, and the copy is kept until that is
+ * done. Either way, a crash or a full disk loses no data, and a signal leaves no copy behind.
+ */
+import { basename, dirname, join } from 'node:path';
+import { fail, ok, type Result } from '../data/result.js';
+import type { System, WriteFailure } from './system.js';
+
+export interface Replacement {
+  /** The file to replace, with links already resolved. */
+  readonly path: string;
+  readonly text: string;
+  /** The path of the temporary copy, in the same folder; by default a hidden name. */
+  readonly scratch?: string;
+  /** The permission bits that the file may keep; by default all. */
+  readonly allowedMode?: number;
+  /** True to make the file accessible only to its owner. */
+  readonly isPrivate?: boolean;
+}
+
+/** A complete copy on disk. `commit` replaces the file with it, and `discard` removes it. */
+export interface PreparedReplacement {
+  readonly commit: () => WriteFailure | undefined;
+  readonly discard: () => void;
+}
+
+export async function replaceFile(
+  system: System,
+  replacement: Replacement,
+): Promise<WriteFailure | undefined> {
+  return await withSignalsHeld(system, async () => {
+    const prepared = await prepareReplacement(system, replacement);
+    return prepared.ok ? prepared.value.commit() : prepared.error;
+  });
+}
+
+/** Runs `work` to its end, even if a signal arrives. */
+export async function withSignalsHeld<T>(
+  system: System,
+  work: (hasSignal: () => boolean) => T | Promise<T>,
+): Promise<T> {
+  const hold = system.machine().holdSignals?.();
+  try {
+    return await work(() => hold?.hasSignal() === true);
+  } finally {
+    await hold?.release();
+  }
+}
+
+export async function prepareReplacement(
+  system: System,
+  replacement: Replacement,
+): Promise<Result<PreparedReplacement, WriteFailure>> {
+  const machine = system.machine();
+  const { path, text, isPrivate = false, allowedMode = 0o7777 } = replacement;
+  const scratch =
+    replacement.scratch ??
+    join(dirname(path), `.${basename(path).slice(0, maxNameLength)}.${machine.randomId()}.new`);
+  const metadata = machine.metadataOf(path);
+  if (metadata === undefined) return fail({ failure: 'missing', detail: 'no such file' });
+  if (isReadOnly(system, path)) return fail({ failure: 'forbidden', detail: 'it is read-only' });
+  const mode = isPrivate ? 0o600 : metadata.mode & allowedMode;
+  const isRestricted = isPrivate || mode !== metadata.mode;
+  // The copy may start out with a different group, so keep it private unless the file is open to
+  // everyone.
+  const failure = machine.createDurably(
+    scratch,
+    text,
+    mode & ((mode & 0o007) === 0 ? 0o700 : 0o777),
+  );
+  if (failure !== undefined) return fail(failure);
+  const discard = (): void => {
+    machine.remove(scratch);
+  };
+  const canRename =
+    metadata.links === 1 && machine.setOwnership(scratch, { ...metadata, mode }) === undefined;
+  if (canRename && !isRestricted) await copyAttributes(system, path, scratch);
+  const commit = (): WriteFailure | undefined => {
+    const commitFailure = canRename
+      ? replaceByRename(system, path, scratch)
+      : replaceByOverwrite(system, { path, text, scratch, isRestricted }, mode);
+    if (commitFailure === undefined) removeLeftovers(system, path);
+    return commitFailure;
+  };
+  return ok({ discard, commit });
+}
+
+/** How much of a file's name is repeated in the name of its copy, which has to fit in 255 bytes. */
+const maxNameLength = 64;
+
+/** Removes the copies of a file that a killed process has left. */
+function removeLeftovers(system: System, path: string): void {
+  // The copies of files with longer names cannot be told apart.
+  if (basename(path).length >= maxNameLength) return;
+  const start = `.${basename(path)}.`;
+  for (const name of system.listFolder(dirname(path)) ?? [])
+    if (name.startsWith(start) && /^[0-9a-f-]{36}\.new$/.test(name.slice(start.length)))
+      system.machine().remove(join(dirname(path), name));
+}
+
+/** Whether a file has no write permission bits, even though a superuser could still write to it. */
+export function isReadOnly(system: System, path: string): boolean {
+  const mode = system.machine().modeOf(path);
+  return mode !== undefined && (mode & 0o222) === 0;
+}
+
+function replaceByRename(system: System, path: string, scratch: string): WriteFailure | undefined {
+  const failure = system.machine().rename(scratch, path);
+  if (failure !== undefined) system.machine().remove(scratch);
+  return failure;
+}
+
+/**
+ * Overwrites the file in place. If that leaves it partly written, the copy is kept for recovery.
+ */
+function replaceByOverwrite(
+  system: System,
+  {
+    path,
+    text,
+    scratch,
+    isRestricted,
+  }: Record<'path' | 'text' | 'scratch', string> & { readonly isRestricted: boolean },
+  mode: number,
+): WriteFailure | undefined {
+  const machine = system.machine();
+  const chmodFailure = isRestricted ? machine.setMode(path, mode) : undefined;
+  const failure = chmodFailure ?? machine.overwrite(path, text);
+  // Writing to a file may clear its setuid and setgid bits.
+  if (machine.metadataOf(path)?.mode !== mode) machine.setMode(path, mode);
+  if (failure?.isTorn === true)
+    return {
+      ...failure,
+      detail: `${failure.detail}; the file is incomplete, but the full content is in \`${scratch}\``,
+    };
+  machine.remove(scratch);
+  return failure;
+}
+
+/**
+ * Copies access control lists and extended attributes if the system's `cp` supports that. Node has
+ * no API for them.
+ */
+async function copyAttributes(system: System, from: string, to: string): Promise<void> {
+  await system.run('cp', [
+    '--attributes-only',
+    '--preserve=all',
+    '--no-preserve=timestamps',
+    '--',
+    from,
+    to,
+  ]);
+}

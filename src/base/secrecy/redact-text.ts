@@ -1,0 +1,50 @@
+/** Removes secrets from messages that may quote them. */
+import { memo } from '../data/memo.js';
+import { mergeRanges, type OffsetRange } from '../source/ranges.js';
+import { redacted, type InspectedValue } from './secrecy.js';
+
+/** Lists the strings and numbers in a value, in the form that they have in messages. */
+export function textsIn({ kind, value, items, entries }: InspectedValue): readonly string[] {
+  if (['string', 'unsafe', 'int', 'float'].includes(kind)) return [String(value)];
+  return (entries?.map((entry) => entry.value) ?? items ?? []).flatMap(textsIn);
+}
+
+/** Shorter secrets occur in ordinary words, so they are replaced only between backticks. */
+const minBareLength = 4;
+
+/**
+ * Returns a function that redacts all `secrets` in a message; overlapping secrets are redacted together. It looks up
+ * substrings of the message, so a call does not iterate over the secrets.
+ */
+export function textRedactor(secrets: ReadonlySet<string>): (text: string) => string {
+  if (secrets.size === 0) return (text) => text;
+  const lengthsByPrefix = new Map<string, Set<number>>();
+  for (const secret of secrets)
+    if (secret.length >= minBareLength)
+      memo(lengthsByPrefix, secret.slice(0, minBareLength), () => new Set()).add(secret.length);
+  return (text) => {
+    const matches: OffsetRange[] = [];
+    const match = (start: number, end: number): void => {
+      if (end <= text.length && secrets.has(text.slice(start, end))) matches.push({ start, end });
+    };
+    for (let start = 0; start < text.length; start++) {
+      for (const length of lengthsByPrefix.get(text.slice(start, start + minBareLength)) ?? [])
+        match(start, start + length);
+      if (text[start - 1] !== '`') continue;
+      for (let end = start + 1; end < start + minBareLength; end++)
+        if (text[end] === '`') match(start, end);
+    }
+    return redactRanges(text, matches);
+  };
+}
+
+/** Replaces the given ranges of a string with `redacted`. */
+export function redactRanges(text: string, ranges: readonly OffsetRange[]): string {
+  let result = '';
+  let offset = 0;
+  for (const { start, end } of mergeRanges(ranges)) {
+    result += text.slice(offset, start) + redacted;
+    offset = end;
+  }
+  return result + text.slice(offset);
+}

@@ -1,0 +1,114 @@
+/**
+ * Reads Ansible's settings as Ansible does: from the environment, or else from the first
+ * `ansible.cfg` that can be read. Ansible itself need not be installed. Does not know the defaults.
+ */
+import { dirname, join } from 'node:path';
+import type { System } from '../../base/platform/system.js';
+import { expandPath } from './expand-path.js';
+import { parseConfig, type ParsedConfig } from './parse-config.js';
+import type { SettingDefinition, SettingType, SettingValues } from './settings.js';
+
+export interface Setting<Value> {
+  readonly value: Value;
+  /** The environment variable, or the absolute path of the file. */
+  readonly origin: string;
+}
+
+export interface ConfigFile extends ParsedConfig {
+  readonly path: string;
+}
+
+export interface AnsibleConfig {
+  readonly file: ConfigFile | undefined;
+  /** Undefined if the setting is not set, or is an empty string or path, or an invalid integer. */
+  get<Type extends SettingType>(
+    definition: SettingDefinition<Type>,
+  ): Setting<SettingValues[Type]> | undefined;
+}
+
+export function readAnsibleConfig(system: System): AnsibleConfig {
+  for (const path of listCandidates(system)) {
+    const file = readConfigFile(system, path);
+    if (file !== undefined) return configure(system, file, system.env);
+  }
+  return configure(system, undefined, system.env);
+}
+
+/** The settings of one file, regardless of the variables that override it. */
+export function readSettingsFile(system: System, path: string): AnsibleConfig {
+  return configure(system, readConfigFile(system, path), {});
+}
+
+/** Ansible skips such a folder, where anyone could plant settings that run a password script. */
+export function isWorldWritable(system: System, folder: string): boolean {
+  return ((system.machine().modeOf(folder) ?? 0) & 0o002) !== 0;
+}
+
+function listCandidates(system: System): readonly string[] {
+  const { cwd, env } = system;
+  const named =
+    env.ANSIBLE_CONFIG === undefined ? [] : [expandPath(system, cwd, env.ANSIBLE_CONFIG)];
+  return [
+    ...named.map((path) => (system.kindOf(path) === 'folder' ? join(path, 'ansible.cfg') : path)),
+    ...(isWorldWritable(system, cwd) ? [] : [join(cwd, 'ansible.cfg')]),
+    expandPath(system, cwd, '~/.ansible.cfg'),
+    '/etc/ansible/ansible.cfg',
+  ];
+}
+
+function readConfigFile(system: System, path: string): ConfigFile | undefined {
+  const read = system.readFile(path);
+  if (!('bytes' in read)) return undefined;
+  // Like Ansible, this keeps a byte-order mark and tolerates bytes that are not UTF-8.
+  const text = Buffer.from(read.bytes).toString();
+  const parsed = parseConfig(text);
+  if (!/\.(?:cfg|ini)$/.test(path))
+    return { ...parsed, path, rejection: 'its name does not end in `.cfg` or `.ini`' };
+  return text.includes('\0')
+    ? { ...parsed, path, rejection: 'it is in UTF-16, not UTF-8' }
+    : { ...parsed, path };
+}
+
+function configure(
+  system: System,
+  file: ConfigFile | undefined,
+  variables: System['env'],
+): AnsibleConfig {
+  return {
+    file,
+    get({ type, env, ini }) {
+      const read = (text: string, origin: string, folder: string) => {
+        const value = converters[type](text, (path) =>
+          expandPath(system, folder, path.split('{{CWD}}').join(system.cwd)),
+        );
+        return value === undefined ? undefined : { value, origin };
+      };
+      const variable = env.findLast((name) => variables[name] !== undefined);
+      if (variable !== undefined) return read(variables[variable] ?? '', variable, system.cwd);
+      const text = ini
+        .map((name) => file?.lookUp(name.replace(/\.[^.]*$/, ''), name.replace(/^.*\./, '')))
+        .findLast((written) => written !== undefined);
+      if (file === undefined || text === undefined) return undefined;
+      return read(type === 'string' ? unquote(text) : text, file.path, dirname(file.path));
+    },
+  };
+}
+
+const converters: {
+  readonly [Type in SettingType]: (
+    text: string,
+    resolvePath: (path: string) => string,
+  ) => SettingValues[Type] | undefined;
+} = {
+  string: (text) => (text === '' ? undefined : text),
+  boolean: (text) => /^(?:y|yes|on|1|t|true)$/i.test(text.trim()),
+  integer: (text) => (/^[-+]?\d+$/.test(text.trim()) ? Number(text) : undefined),
+  list: (text) => text.split(',').map((item) => unquote(item.trim())),
+  path: (text, resolvePath) => (text === '' ? undefined : resolvePath(text)),
+  pathlist: (text, resolvePath) => text.split(',').map((path) => resolvePath(path.trim())),
+  pathspec: (text, resolvePath) => text.split(':').map((path) => resolvePath(path)),
+};
+
+function unquote(text: string): string {
+  return /^(["']).*(?<!\\)\1$/s.test(text) ? text.slice(1, -1) : text;
+}

@@ -1,0 +1,102 @@
+/**
+ * Finds `# inventory-script: ignore CODE, CODE -- why` comments and filters out the diagnostics
+ * they suppress. A comment applies to its own line or, if it is alone on a line, to the next line
+ * that is not a comment. Matching text inside a string does not count. Errors cannot be suppressed.
+ */
+import { codes } from '../../base/diagnostics/codes.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { lineRange, positionAt } from '../../base/source/position.js';
+import type { Source, Span } from '../../base/source/source.js';
+import type { Document } from './node.js';
+import { isCommentLine, linesFrom } from '../../base/yaml-tokens/lines.js';
+import { tokenFinder } from '../../base/yaml-tokens/sections.js';
+import { findCode } from '../../base/diagnostics/former-codes.js';
+
+export interface IgnoreComment {
+  /** From the `#` to the end of the directive, including its reason. */
+  readonly span: Span;
+  /** The codes that it lists, with their spans. They may be invalid. */
+  readonly named: readonly (Span & { readonly name: string })[];
+  /** The 1-based line that it applies to. */
+  readonly line: number;
+}
+
+const pattern =
+  /(?<=^|[ \t])#+[ \t]*inventory-script:[ \t]*ignore\b[ \t:]*((?:(?!--)[^\n#])*)[^\n#]*/gm;
+
+/** Returns a document's ignore comments, in order. */
+export function findIgnoreComments({ source, root }: Document): IgnoreComment[] {
+  if (root === undefined || !source.text.includes('inventory-script:')) return [];
+  const matches = [...source.text.matchAll(pattern)];
+  const tokenAt = tokenFinder(source.text);
+  return matches
+    .filter(({ index }) => tokenAt(index)?.kind === 'comment')
+    .map((match) => {
+      const directive = match[0].trimEnd();
+      const start = match.index;
+      const names = start + match[0].indexOf(match[1] ?? '', match[0].indexOf('ignore') + 6);
+      const named = [...(match[1] ?? '').matchAll(/[^\s,]+/g)].map(({ 0: name, index }) => ({
+        name,
+        source,
+        start: names + index,
+        end: names + index + name.length,
+      }));
+      return {
+        span: { source, start, end: start + directive.length },
+        named,
+        line: targetLine(source, positionAt(source, start).line),
+      };
+    });
+}
+
+/** Returns the line that a comment applies to. Starts at `line` and skips comment-only lines. */
+function targetLine(source: Source, line: number): number {
+  let target = line;
+  for (const nextLine of linesFrom(source.text, lineRange(source, line).start)) {
+    if (!isCommentLine(nextLine)) break;
+    target++;
+  }
+  return target;
+}
+
+/**
+ * Whether a comment can suppress a code: it must be a warning or hint from `validate` or `lint`.
+ */
+export function mayBeSilenced(name: string): boolean {
+  const code = findCode(name);
+  return (
+    code !== undefined &&
+    codes[code].severity !== 'error' &&
+    !code.startsWith('import/') &&
+    code !== 'upstream/no-state'
+  );
+}
+
+/** Filters out suppressed items. Adds the span of each code that suppressed something to `used`. */
+export function withoutSilenced<T>(
+  items: readonly T[],
+  diagnosticOf: (item: T) => Diagnostic,
+  comments: readonly IgnoreComment[],
+  used?: Set<Span>,
+): T[] {
+  if (comments.length === 0) return [...items];
+  const byLine = new Map<string, Map<string, Span>>();
+  for (const { span, named, line } of comments) {
+    const key = `${line} ${span.source.path}`;
+    const codesOnLine = byLine.get(key) ?? new Map<string, Span>();
+    for (const ignoredCode of named) {
+      const code = findCode(ignoredCode.name);
+      if (code !== undefined && !codesOnLine.has(code)) codesOnLine.set(code, ignoredCode);
+    }
+    byLine.set(key, codesOnLine);
+  }
+  return items.filter((item) => {
+    const { code, span } = diagnosticOf(item);
+    const codeSpan = byLine
+      .get(`${positionAt(span.source, span.start).line} ${span.source.path}`)
+      ?.get(code);
+    if (codeSpan === undefined || !mayBeSilenced(code)) return true;
+    used?.add(codeSpan);
+    return false;
+  });
+}

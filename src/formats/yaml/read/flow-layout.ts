@@ -1,0 +1,88 @@
+/**
+ * Normalizes layout that PyYAML accepts but stricter parsers reject: arbitrary indentation in flow
+ * collections, and comments with no space before them. Line breaks, tabs and comments inside
+ * brackets become spaces, so offsets are preserved. Quoted and block scalars are unchanged. Also
+ * locates unclosed quotes and brackets for error messages. Never fails, even on invalid input.
+ */
+import { isFlowIndicator, isSpace, skipBlanks } from '../../../base/yaml-tokens/characters.js';
+import type { Token } from '../../../base/yaml-tokens/token.js';
+import { lastToken, streamTokens } from '../../../base/yaml-tokens/tokens.js';
+
+export interface FlowLayout {
+  readonly text: string;
+  /** Offset of the quote that is never closed, or -1. */
+  readonly openQuote: number;
+  /** Offset of the innermost bracket that is never closed, or -1. */
+  readonly openBracket: number;
+  /** Offset of the first closing bracket that closes nothing, or -1. */
+  readonly strayBracket: number;
+  /** Offsets of the first mismatched pair, such as `[` closed by `}`. */
+  readonly mismatch: { readonly open: number; readonly close: number } | undefined;
+}
+
+/** Replaces the `-` in `[-]`, which is a string in PyYAML but invalid in YAML 1.2. */
+const loneDash = 'x';
+
+/** Rewrites each flow collection onto a single line. */
+export function unfoldFlow(text: string): FlowLayout {
+  const brackets: Brackets = { open: [], stray: undefined, mismatch: undefined };
+  const pieces: string[] = [];
+  let copied = 0;
+  const replace = (start: number, replacement: string): void => {
+    if (text.startsWith(replacement, start)) return;
+    pieces.push(text.slice(copied, start), replacement);
+    copied = start + replacement.length;
+  };
+  let last: Token | undefined;
+  const blankGap = (nextStart: number): void => {
+    if (last === undefined || last.kind === 'block' || last.end === nextStart) return;
+    const end = brackets.open.length > 0 ? nextStart : skipBlanks(text, last.end);
+    replace(last.end, ' '.repeat(end - last.end));
+  };
+  for (const token of streamTokens(text, { isStrict: true })) {
+    blankGap(token.start);
+    replace(token.start, replacementOf(text, token));
+    matchBracket(brackets, text, token);
+    last = token;
+  }
+  blankGap(text.length);
+  return {
+    text: pieces.join('') + text.slice(copied),
+    openQuote: last?.kind === 'open-quote' ? last.start : -1,
+    openBracket: brackets.open.at(-1) ?? -1,
+    strayBracket: brackets.stray ?? -1,
+    mismatch: brackets.mismatch,
+  };
+}
+
+/** The start of the quoted scalar that `offset` lies in, its quotes included; -1 if it lies in none. */
+export function quoteAround(text: string, offset: number): number {
+  const token = lastToken(text, { end: offset + 1, isStrict: true });
+  return token?.kind === 'open-quote' || (token?.kind === 'quoted' && offset < token.end)
+    ? token.start
+    : -1;
+}
+
+/** The text to write over a token; empty if it stays as it is. */
+function replacementOf(text: string, { kind, start, end, depth }: Token): string {
+  if (kind === 'comment' && (depth > 0 || !isSpace(text, start - 1)))
+    return ' '.repeat(end - start);
+  if (kind !== 'plain' || depth === 0) return '';
+  if (text[start] === '-' && isFlowIndicator(text, start + 1)) return loneDash;
+  return text.slice(start, end).replace(/[\r\n\t]/g, ' ');
+}
+
+interface Brackets {
+  readonly open: number[];
+  stray: number | undefined;
+  mismatch: FlowLayout['mismatch'];
+}
+
+function matchBracket(brackets: Brackets, text: string, { kind, start }: Token): void {
+  if (kind === 'open') brackets.open.push(start);
+  if (kind !== 'close') return;
+  const open = brackets.open.pop();
+  if (open === undefined) brackets.stray ??= start;
+  else if ((text[open] === '[') !== (text[start] === ']'))
+    brackets.mismatch ??= { open, close: start };
+}

@@ -1,0 +1,51 @@
+/**
+ * The full parser, which handles any YAML. It tries js-yaml first. Ansible accepts some input that
+ * js-yaml rejects, so it retries with flow collections unfolded, and then with `yaml`, which alone
+ * reads a few layouts, such as an anchor that is indented further than its map. If all
+ * attempts fail, it reports one `syntax/invalid`.
+ * Loads late: only YAML that the quick reader cannot handle needs it.
+ */
+import type { Outcome } from '../../../base/diagnostics/diagnostic.js';
+import type { Source } from '../../../base/source/source.js';
+import { isRefusal, readEvents, tooDeep, type Event, type Refusal } from './events.js';
+import { explainRefusal } from '../errors/explain.js';
+import { unfoldFlow } from './flow-layout.js';
+import { loadYaml } from '../lazy-yaml.js';
+import { failedDocument, type Document } from '../node.js';
+import { buildDocument } from './tree.js';
+import { isYamlRefusal, readYamlEvents } from './yaml-events.js';
+import { errorContextOf } from '../errors/error-context.js';
+
+/** Longer input is not passed to `yaml`, which would take seconds and a lot of memory. */
+const maxYamlLength = 512 * 1024;
+
+/** Parses `text`, which has the offsets of `source`. */
+export function readText(source: Source, text: string): Outcome<Document> {
+  const events = readEvents(text);
+  if (!isRefusal(events)) return buildDocument(source, text, events);
+  // Unfolding does not reduce the nesting depth.
+  if (events.reason === tooDeep)
+    return failedDocument(source, [
+      explainRefusal(source, errorContextOf(text, events, unfoldFlow(''))),
+    ]);
+  const layout = unfoldFlow(text);
+  const unfolded = layout.text === text ? events : readEvents(layout.text);
+  if (!isRefusal(unfolded)) return buildDocument(source, text, unfolded, true);
+  const yamlRefusal = shouldTryYaml(text, unfolded) ? readYamlEvents(text, loadYaml()) : undefined;
+  if (yamlRefusal !== undefined && !isYamlRefusal(yamlRefusal))
+    return buildDocument(source, text, yamlRefusal);
+  return failedDocument(source, [
+    explainRefusal(source, errorContextOf(text, unfolded, layout, yamlRefusal)),
+  ]);
+}
+
+/** Parses YAML into events, even if a flow collection closes in the same column as its key. */
+export function eventsOf(text: string): readonly Event[] | undefined {
+  let events = readEvents(text);
+  if (isRefusal(events)) events = readEvents(unfoldFlow(text).text);
+  return isRefusal(events) ? undefined : events;
+}
+
+function shouldTryYaml(text: string, refusal: Refusal): boolean {
+  return refusal.reason !== tooDeep && text.length <= maxYamlLength;
+}

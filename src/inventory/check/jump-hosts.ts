@@ -1,0 +1,86 @@
+/** Checks that `proxy_jump: {host: NAME}` names an ssh host of the inventory and forms no cycle. */
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { jumpHostOf, jumpsThroughHost, ownJump } from '../model/default-jumps.js';
+import { identifyPlugin, usesSsh } from '../model/connection.js';
+import { isWrittenBy } from '../model/host-owner.js';
+import type { Host, Inventory, Name } from '../model/inventory.js';
+import { unknownNameHelp } from '../../formats/yaml/advice.js';
+import { pushAll } from '../../base/data/arrays.js';
+import { findCycles } from './cycles.js';
+
+/** Reports each invalid jump once. `complete` is false if a missing file may define more hosts. */
+export function checkJumpHosts(
+  { hosts }: Pick<Inventory, 'hosts'>,
+  complete: boolean,
+): Diagnostic[] {
+  const jumping = hosts.filter(({ definition }) => jumpsThroughHost(definition));
+  if (jumping.length === 0) return [];
+  const byName = new Map(hosts.map((host) => [host.name, host]));
+  const checkedJumps = new Set<string>();
+  const diagnostics: Diagnostic[] = [];
+  for (const { definition } of jumping) {
+    const jump = jumpOf(definition);
+    const jumpKey = jump && `${jump.start} ${jump.source.path}`;
+    if (jump === undefined || jumpKey === undefined || checkedJumps.has(jumpKey)) continue;
+    checkedJumps.add(jumpKey);
+    const host = byName.get(jump.name);
+    if (host !== undefined) pushAll(diagnostics, checkConnection(jump, host));
+    else if (complete)
+      diagnostics.push(
+        diagnostic('check/jump-host', jump, `unknown jump host \`${jump.name}\``, {
+          help:
+            unknownNameHelp(jump.name, byName) ??
+            'use a host from this inventory, or write the address as a string: `proxy_jump: admin@192.0.2.1`',
+        }),
+      );
+  }
+  const next = (name: string): readonly Name[] => {
+    const definition = byName.get(name)?.definition;
+    const jump = definition && jumpOf(definition);
+    return jump === undefined ? [] : [jump];
+  };
+  return [
+    ...diagnostics,
+    ...findCycles(
+      jumping.map(({ name }) => name),
+      next,
+    ).map((cycle) =>
+      diagnostic('check/jump-cycle', cycle.span, `jump hosts form a cycle: ${cycle.text}`, {
+        help: 'connect to one of them directly: remove its `proxy_jump`, or set it to `null` if it comes from `host_defaults`',
+      }),
+    ),
+  ];
+}
+
+function jumpOf(definition: Host['definition']): Name | undefined {
+  const jump = ownJump(definition);
+  return jump && jumpHostOf(jump);
+}
+
+function checkConnection(jump: Name, { name, definition }: Host): Diagnostic[] {
+  const { transport } = definition;
+  const connection =
+    transport?.type === 'plugin' && transport.connection?.kind === 'string'
+      ? transport.connection.value
+      : transport?.type;
+  if (transport === undefined || connection === undefined || usesSsh(identifyPlugin(connection)))
+    return [];
+  return [
+    diagnostic(
+      'check/jump-host',
+      jump,
+      `\`${name}\` cannot be a jump host: its connection is \`${connection}\`, not ssh`,
+      {
+        related: [
+          {
+            span: transport,
+            message: isWrittenBy(definition, transport)
+              ? 'its transport is set here'
+              : 'its default transport is set here',
+          },
+        ],
+        help: 'use a host that has an ssh transport',
+      },
+    ),
+  ];
+}

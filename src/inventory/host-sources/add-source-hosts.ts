@@ -1,0 +1,212 @@
+/**
+ * Joins the steps from declarations to hosts: reads the records of each source, fills in the `each`
+ * entries, drops records whose names are taken, and prepares the amendments. Reads only files.
+ * Loads late: only inventories with host sources need it.
+ */
+import { listGroupNames } from '../check/groups.js';
+import { unknownTags } from '../check/hosts.js';
+import type { SourcedDefinitions } from '../check/rules.js';
+import { pushAll } from '../../base/data/arrays.js';
+import {
+  diagnostic,
+  hasErrors,
+  type Diagnostic,
+  type Outcome,
+} from '../../base/diagnostics/diagnostic.js';
+import type { Workspace } from '../load/load.js';
+import { combineDefinitions } from '../model/combine-definitions.js';
+import type { HostRecord, HostSource, LoadedSource } from '../model/host-source.js';
+import type { HostDefinition, Inventory, Name } from '../model/inventory.js';
+import { counted } from '../../base/text/counted.js';
+import { noTypes, type TypeScope } from '../types/parse-text.js';
+import { amendHosts } from './amend-hosts.js';
+import { reportMisfit, type Misfit } from './answer.js';
+import { checkEntries } from './check-entries.js';
+import { compileEntry } from './compile-entry.js';
+import { declareSources } from './declare-sources.js';
+import { loadRecords, type LoadedRecords, type RecordContext } from './load-records.js';
+import {
+  controllerNames,
+  findTakenNames,
+  type NameOwner,
+  type RecordDefinition,
+} from './unique-names.js';
+
+interface Expansion {
+  readonly workspace: Workspace;
+  /** The inventory without the hosts of sources. */
+  readonly written: Inventory;
+  readonly sources: ReadonlyMap<string, LoadedRecords & { readonly hostSource: HostSource }>;
+  readonly selectableTags: Name[];
+  /** The records that some entry could not use. */
+  readonly lost: Set<HostRecord>;
+  /** The sources with an error, whose hosts are therefore incomplete. */
+  readonly broken: Set<string>;
+  readonly diagnostics: Diagnostic[];
+}
+
+export function addSourceHosts(
+  workspace: Workspace,
+  context: RecordContext,
+  types: TypeScope = noTypes,
+): Outcome<SourcedDefinitions> {
+  const { path, files, complete } = workspace;
+  const declared = declareSources(files, types);
+  const diagnostics = [
+    ...declared.diagnostics.filter(({ code }) => complete || code !== 'types/unknown-type'),
+    ...checkEntries(workspace, declared.value),
+  ];
+  const broken = new Set<string>();
+  const sources = new Map<string, LoadedRecords & { hostSource: HostSource }>();
+  for (const [name, hostSource] of declared.value) {
+    const loaded = hostSource && loadRecords(context, hostSource);
+    if (hostSource && loaded) sources.set(name, { ...loaded.value, hostSource });
+    if (loaded?.value.records === undefined || hasErrors(loaded.diagnostics)) broken.add(name);
+    pushAll(diagnostics, loaded?.diagnostics ?? []);
+  }
+  const written = combineDefinitions(path, files).value;
+  const expansion: Expansion = {
+    workspace,
+    written,
+    sources,
+    selectableTags: [],
+    lost: new Set(),
+    broken,
+    diagnostics,
+  };
+  const filled = fillEntries(expansion);
+  const expand = (definition: HostDefinition): readonly HostDefinition[] =>
+    filled.get(definition) ?? [];
+  const amendments = files
+    .flatMap((file) => file.amendments)
+    .flatMap((definition) =>
+      definition.entry?.each === undefined ? [definition] : expand(definition),
+    );
+  const loadedSources = [...sources.values()].map((source) => finishSource(expansion, source));
+  const value: SourcedDefinitions = {
+    files: files.map((file) => ({
+      ...file,
+      hosts: file.hosts.flatMap((host) =>
+        host.entry === undefined ? host : [host, ...expand(host)],
+      ),
+    })),
+    amend: (hosts) =>
+      amendHosts(hosts, amendments, (name) => sources.has(name) && !broken.has(name)),
+    hostSources: {
+      sources: loadedSources,
+      selectableTags: expansion.selectableTags,
+      isComplete: broken.size === 0,
+    },
+  };
+  return { value, diagnostics };
+}
+
+/** Returns the definitions that each entry with `each` gives. */
+function fillEntries(
+  expansion: Expansion,
+): ReadonlyMap<HostDefinition, readonly RecordDefinition[]> {
+  const { files } = expansion.workspace;
+  const fill = (definitions: readonly HostDefinition[]): [HostDefinition, RecordDefinition[]][] =>
+    definitions
+      .filter(({ entry }) => entry?.each !== undefined)
+      .map((definition) => [definition, fillEntry(expansion, definition)]);
+  const hosts = fill(files.flatMap((file) => file.hosts));
+  const joins = fill(files.flatMap((file) => file.amendments));
+  const clashes = [
+    findTakenNames(
+      hosts.flatMap(([, definitions]) => definitions),
+      listNameOwners(expansion.written),
+    ),
+    ...joins.map(([, definitions]) => findTakenNames(definitions, new Map())),
+  ];
+  const dropped = new Set(clashes.flatMap(({ value }) => [...value]));
+  pushAll(
+    expansion.diagnostics,
+    clashes.flatMap(({ diagnostics }) => diagnostics),
+  );
+  for (const { record } of dropped) if (record !== undefined) lose(expansion, record);
+  return new Map(
+    [...hosts, ...joins].map(([entry, definitions]) => [
+      entry,
+      dropped.size === 0
+        ? definitions
+        : definitions.filter((definition) => !dropped.has(definition)),
+    ]),
+  );
+}
+
+function lose({ lost, broken }: Expansion, record: HostRecord): void {
+  lost.add(record);
+  if (!record.hostSource.skipsInvalid) broken.add(record.hostSource.name);
+}
+
+function fillEntry(expansion: Expansion, definition: HostDefinition): RecordDefinition[] {
+  const { workspace, written, diagnostics } = expansion;
+  const { entry } = definition;
+  const source = expansion.sources.get(entry?.each?.value ?? '');
+  if (entry === undefined || source === undefined || source.hostSource.fields.length === 0)
+    return [];
+  const { hostSource, records = [] } = source;
+  const faults: Diagnostic[] = [];
+  const context = { hostSource, upstreams: workspace.upstreams?.substitution, diagnostics: faults };
+  const { fill, selectableTags } = compileEntry(context, definition, entry);
+  pushAll(expansion.selectableTags, selectableTags);
+  if (workspace.complete)
+    pushAll(
+      diagnostics,
+      unknownTags(
+        `the values that \`${hostSource.name}\` can select`,
+        selectableTags,
+        written.tags,
+      ),
+    );
+  pushAll(diagnostics, faults);
+  if (faults.length > 0 || !entry.node.entries.some(({ key }) => key === 'name')) {
+    expansion.broken.add(hostSource.name);
+    return [];
+  }
+  const definitions: RecordDefinition[] = [];
+  const misfits: Misfit[] = [];
+  for (const record of records) {
+    const filled = fill(record, misfits);
+    if (misfits.length === 0) definitions.push(filled);
+    else {
+      lose(expansion, record);
+      for (const misfit of misfits.splice(0)) diagnostics.push(reportMisfit(record, misfit));
+    }
+  }
+  return definitions;
+}
+
+function listNameOwners(written: Inventory): ReadonlyMap<string, NameOwner> {
+  const owners = new Map<string, NameOwner>();
+  for (const name of controllerNames) owners.set(name, { label: 'the machine that runs Ansible' });
+  for (const [name, span] of listGroupNames(written)) owners.set(name, { label: 'a group', span });
+  for (const { name, definition } of written.hosts)
+    if (!owners.has(name)) owners.set(name, { label: 'a written host', span: definition.name });
+  return owners;
+}
+
+/** Checks `expect.min`. Skipped records do not count. */
+function finishSource(
+  { lost, broken, diagnostics }: Expansion,
+  { hostSource, records, snapshot }: LoadedRecords & { readonly hostSource: HostSource },
+): LoadedSource {
+  const { name, minRecords } = hostSource;
+  const count = records?.filter((record) => !lost.has(record)).length;
+  if (count !== undefined && count < minRecords && !broken.has(name)) {
+    broken.add(name);
+    const actual = count === 0 ? 'no usable records' : `only ${counted(count, 'usable record')}`;
+    diagnostics.push(
+      diagnostic(
+        'source/too-few',
+        hostSource,
+        `the source \`${name}\` has ${actual}, but at least ${minRecords} must exist`,
+        {
+          help: `check the source${hostSource.where ? ' and its `where`' : ''}; if this is right, set \`expect: {min: ${count}}\``,
+        },
+      ),
+    );
+  }
+  return { hostSource, count, time: snapshot?.time };
+}

@@ -1,0 +1,110 @@
+/** The tags of an `each` entry. Data can only select among the values of an enum, so the author decides. */
+import { diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { isPlaceholder, type HostRecord } from '../model/host-source.js';
+import type { Name, NameList } from '../model/inventory.js';
+import { nameList, textOf } from '../model/read.js';
+import { spanOf, type Span } from '../../base/source/source.js';
+import { findEntry, type MapNode, type Node, type StringNode } from '../../formats/yaml/node.js';
+import { plainType, typeText, type Literal, type Type } from '../types/type.js';
+import { compileText, scalarText, type EntryContext } from './field-references.js';
+
+export interface CompiledTags {
+  /** Every tag that a record can select, at the reference that selects it. */
+  readonly selectable: readonly Name[];
+  readonly fill: (record: HostRecord) => NameList;
+}
+
+/** An item of `tags`. */
+interface TagItem {
+  readonly span: Span;
+  readonly select: (record: HostRecord) => readonly string[];
+}
+
+export function compileTags(context: EntryContext, entry: MapNode): CompiledTags {
+  const written = findEntry(entry, 'tags')?.value;
+  const nodes = written?.kind === 'list' ? written.items : [written ?? []].flat();
+  const selectable: Name[] = [];
+  const items = nodes.flatMap((node): TagItem[] => {
+    if (isPlaceholder(node)) return [compileItem(context, node.written, selectable)];
+    const names = [textOf(node) ?? []].flat();
+    return [{ span: node, select: () => names }];
+  });
+  // Records with the same tags share one list, which later phases recognize.
+  const lists = new Map<string, NameList>();
+  return {
+    selectable,
+    fill(record) {
+      let key = '';
+      for (const { select } of items) key += `${select(record).join(',')} `;
+      let list = lists.get(key);
+      if (list === undefined) lists.set(key, (list = listTags(items, record)));
+      return list;
+    },
+  };
+}
+
+function listTags(items: readonly TagItem[], record: HostRecord): NameList {
+  const spans = new Map<string, Span>();
+  for (const { span, select } of items)
+    for (const name of select(record)) if (!spans.has(name)) spans.set(name, span);
+  return nameList([...spans.keys()], () =>
+    [...spans].map(([name, span]) => ({ name, ...spanOf(span) })),
+  );
+}
+
+function compileItem(context: EntryContext, node: StringNode, selectable: Name[]): TagItem {
+  const { pieces, references } = compileText(context, node);
+  const [reference, second] = references.values();
+  const choices = reference && listChoices(reference.type);
+  if (
+    reference === undefined ||
+    second !== undefined ||
+    choices === undefined ||
+    pieces.some((piece) => piece.kind === 'reference' && !references.has(piece))
+  ) {
+    const message =
+      reference === undefined || choices !== undefined
+        ? 'a tag from data needs exactly one reference, to a field of the source'
+        : `\`${reference.name}\` cannot select a tag: its type \`${typeText(reference.type)}\` is not an enum`;
+    context.diagnostics.push(
+      diagnostic('source/free-tag', node, message, {
+        help: 'list the allowed tags in the type of the field, as in `{enum: [web, db]}`; for free text, set a variable and use `ansible.keyed_groups`',
+      }),
+    );
+    return { span: node, select: () => [] };
+  }
+  const tagName = (value: string): string =>
+    pieces.map((piece) => (piece.kind === 'text' ? piece.text : value)).join('');
+  const names = new Map(choices.map((choice) => [choice, [tagName(choice)]]));
+  for (const choice of names.keys()) selectable.push({ name: tagName(choice), ...spanOf(node) });
+  const select = (value: Node): readonly string[] => {
+    if (value.kind === 'list') return value.items.flatMap(select);
+    const text = scalarText(value);
+    return text === undefined ? [] : (names.get(text) ?? [tagName(text)]);
+  };
+  return { span: node, select: (record) => select(reference.read(record)) };
+}
+
+/** The values of an enum, or of the items of a list; undefined if there can be any others. */
+function listChoices(type: Type): readonly string[] | undefined {
+  if (type.kind === 'named') return listChoices(type.type);
+  if (type.kind === 'refined')
+    return type.constraints.enum ? listTexts(type.constraints.enum) : listChoices(type.base);
+  const plain = plainType(type);
+  switch (plain.kind) {
+    case 'enum':
+      return listTexts(plain.values);
+    case 'list':
+      return listChoices(plain.item);
+    case 'union': {
+      const choices = plain.members.map(listChoices);
+      return choices.includes(undefined) ? undefined : choices.flatMap((names) => names ?? []);
+    }
+    default:
+      return plain.kind === 'unknown-type' || typeText(plain) === 'null' ? [] : undefined;
+  }
+}
+
+function listTexts(values: readonly Literal[]): string[] {
+  return values.flatMap((literal) => (literal.kind === 'null' ? [] : [String(literal.value)]));
+}

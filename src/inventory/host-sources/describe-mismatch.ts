@@ -1,0 +1,70 @@
+/** Explains why the value of a record does not fit its field. Quotes that value, and nothing else. */
+import type { SourceField } from '../model/host-source.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { shorten } from '../../base/text/shorten.js';
+import { didYouMean, nearest } from '../../base/text/suggest.js';
+import { expectation } from '../types/phrases.js';
+import { enumTexts, typeText, type Type } from '../types/type.js';
+import type { Misfit } from './answer.js';
+import { alternativesOf, createConverter, splitCell } from './field-values.js';
+
+export function describeMismatch(field: SourceField, value: Node, isText: boolean): Misfit {
+  const { type, node } = narrow(field.type, value, isText);
+  const expected = type.kind === 'refined' ? `type \`${typeText(type)}\`` : expectation(type, '');
+  return {
+    message: `: \`${field.name}\`: expected ${expected}, got ${describeValue(node)}`,
+    help: adviseOn(field, type, node),
+    related: [{ span: field, message: 'the field is declared here' }],
+  };
+}
+
+/** Finds the innermost part that does not fit, and the type that it was meant to have. */
+function narrow(type: Type, node: Node, isText: boolean): { type: Type; node: Node } {
+  if (type.kind === 'named') return narrow(type.type, node, isText);
+  if (type.kind === 'union') {
+    const [only, second] = type.members.filter((member) => typeText(member) !== 'null');
+    return only === undefined || second !== undefined ? { type, node } : narrow(only, node, isText);
+  }
+  if (type.kind !== 'list') return { type, node };
+  const cells = isText && node.kind === 'string' ? splitCell(node.value) : [];
+  const convert = createConverter(type.item, isText);
+  const item = (node.kind === 'list' ? node.items : cells).find((part) => !convert(part));
+  return item === undefined ? { type, node } : narrow(type.item, item, isText);
+}
+
+function adviseOn(field: SourceField, type: Type, node: Node): string | undefined {
+  if (node.kind === 'null')
+    return `to allow that, declare the type \`${typeText(field.type)} | null\`; to omit such records, use \`where\``;
+  const from = field.from?.value ?? field.name;
+  if (node.kind === 'int' && typeText(type) === 'string')
+    return `convert it: \`from: ${from} | string\``;
+  if (node.kind !== 'string') return undefined;
+  const choices = alternativesOf(type).flatMap((member) =>
+    member.kind === 'enum' ? enumTexts(member) : [],
+  );
+  const near = nearest(node.value, choices);
+  if (near !== undefined) return didYouMean(near);
+  const filter = createConverter(type, true)(node)?.kind;
+  return filter === 'int' || filter === 'float' || filter === 'bool'
+    ? `convert it: \`from: ${from} | ${filter}\``
+    : undefined;
+}
+
+/** Unlike `describeNode`, never reads the source text, which holds the record's other values. */
+export function describeValue(node: Node): string {
+  switch (node.kind) {
+    case 'string':
+    case 'unsafe':
+      return node.value === '' ? 'an empty string' : `the string \`${shorten(node.value, 60)}\``;
+    case 'int':
+    case 'float':
+      return `the ${node.kind === 'int' ? 'integer' : 'float'} \`${String(node.value)}\``;
+    case 'bool':
+      return `the boolean \`${String(node.value)}\``;
+    case 'list':
+    case 'map':
+      return `a ${node.kind}`;
+    default:
+      return 'no value';
+  }
+}

@@ -1,0 +1,207 @@
+/** Applies `where` and `fields` to the records of an answer. Nothing else of a record is kept. */
+import { fail, ok, type Result } from '../../base/data/result.js';
+import {
+  diagnostic,
+  hasErrors,
+  type Diagnostic,
+  type Outcome,
+} from '../../base/diagnostics/diagnostic.js';
+import {
+  describeRecord,
+  type HostRecord,
+  type HostSource,
+  type SourceField,
+} from '../model/host-source.js';
+import { holdsSensitive } from '../../base/secrecy/secrecy.js';
+import { nowhere, type Span, type Spanned } from '../../base/source/source.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { reportMisfit, type Answer, type Misfit, type RawRecord } from './answer.js';
+import { checkPaths } from './check-paths.js';
+import { describeMismatch, describeValue } from './describe-mismatch.js';
+import { createConverter, findForbidden, nullNode, withoutMarks } from './field-values.js';
+import { followKeys, parseKeyPath, type KeyPath } from './key-path.js';
+import {
+  compileRecordExpression,
+  type ReadFault,
+  type RecordReader,
+} from './record-expressions.js';
+
+/** A fault of one record, or of the declaration, which no other record is read after. */
+type Fault = Misfit | Diagnostic;
+
+type Picker<T> = (record: RawRecord) => Result<T, Fault>;
+
+export function compileReader(text: Spanned<string>): RecordReader {
+  const path = parseKeyPath(text.value);
+  return path === undefined ? compileRecordExpression(text) : pathReader(path);
+}
+
+function pathReader(path: KeyPath): RecordReader {
+  const [key, ...steps] = path;
+  return {
+    paths: [path],
+    read(record) {
+      const value = followKeys(record.get(key), steps) ?? nullNode;
+      return holdsSensitive(value) ? fail({ kind: 'sensitive' }) : ok(value);
+    },
+  };
+}
+
+function isCollection({ kind }: Node): boolean {
+  return kind === 'map' || kind === 'list';
+}
+
+function fieldReader({ name, from }: SourceField): RecordReader {
+  return from === undefined ? pathReader([name]) : compileReader(from);
+}
+
+/** The keys of a record that a source reads. */
+export function listReadKeys({ fields, where }: HostSource): string[] {
+  const readers = [...fields.map(fieldReader), ...(where ? [compileReader(where)] : [])];
+  return [...new Set(readers.flatMap(({ paths }) => paths.map(([key]) => key)))];
+}
+
+/** Returns the records that `where` selects and whose fields fit their types. */
+export function pickFields(
+  hostSource: HostSource,
+  answer: Answer,
+  { where, fields: declaredFields }: Pick<HostSource, 'where' | 'fields'> = hostSource,
+): Outcome<HostRecord[]> {
+  const condition = where && { span: where.span, reader: compileReader(where) };
+  const fields = declaredFields.map((field) => ({ field, reader: fieldReader(field) }));
+  const diagnostics = [
+    ...(condition ? checkPaths(hostSource, answer, { ...condition, isRequired: false }) : []),
+    ...fields.flatMap(({ field, reader }) =>
+      checkPaths(hostSource, answer, {
+        span: field.from?.span ?? field,
+        reader,
+        isRequired:
+          (field.from === undefined || parseKeyPath(field.from.value) !== undefined) &&
+          createConverter(field.type, false)(nullNode) === undefined,
+      }),
+    ),
+  ];
+  if (hasErrors(diagnostics)) return { value: [], diagnostics };
+  const selects = condition ? selector(hostSource, condition) : () => ok(true);
+  const pickers = fields.map(({ field, reader }) => fieldPicker(hostSource, field, reader, answer));
+  const records: HostRecord[] = [];
+  for (const raw of answer.records) {
+    const picked = pickRecord(raw, selects, pickers);
+    const { id, source, start, end } = raw;
+    if (picked.ok) {
+      if (picked.value === undefined) continue;
+      records.push({ hostSource, id, values: picked.value, source, start, end });
+      if (raw.warning !== undefined) diagnostics.push(raw.warning);
+      continue;
+    }
+    for (const fault of picked.error) {
+      if ('code' in fault) return { value: [], diagnostics: [...diagnostics, fault] };
+      diagnostics.push(reportMisfit({ hostSource, id, source, start, end }, fault));
+    }
+  }
+  return { value: records, diagnostics };
+}
+
+/** The values of a record; undefined if it is not selected. */
+function pickRecord(
+  raw: RawRecord,
+  selects: Picker<boolean>,
+  pickers: readonly Picker<Node>[],
+): Result<Node[] | undefined, readonly Fault[]> {
+  if (raw.fault !== undefined) return fail([{ message: ` ${raw.fault}` }]);
+  const selected = selects(raw);
+  if (!selected.ok) return fail([selected.error]);
+  if (!selected.value) return ok(undefined);
+  const values: Node[] = [];
+  let faults: Fault[] | undefined;
+  for (const pick of pickers) {
+    const picked = pick(raw);
+    if (picked.ok) values.push(picked.value);
+    else (faults ??= []).push(picked.error);
+  }
+  return faults === undefined ? ok(values) : fail(faults);
+}
+
+function selector(
+  hostSource: HostSource,
+  { span, reader }: { readonly span: Span; readonly reader: RecordReader },
+): Picker<boolean> {
+  return (record) => {
+    const read = reader.read(record);
+    if (!read.ok)
+      return fail(describeFault(hostSource, record, { name: 'where', span }, read.error));
+    const { value } = read;
+    if (value.kind === 'bool' || value.kind === 'null')
+      return ok(value.kind === 'bool' && value.value);
+    const actual = isCollection(value) ? describeValue(value) : `a value of type ${value.kind}`;
+    const subject = describeRecord({ hostSource, id: record.id });
+    return fail(
+      diagnostic(
+        'source/declaration',
+        span,
+        `\`where\` gives ${actual} for ${subject}, not true or false`,
+        {
+          help: 'compare it, or append `| bool` or `is truthy`',
+        },
+      ),
+    );
+  };
+}
+
+function describeFault(
+  hostSource: HostSource,
+  { id }: RawRecord,
+  { name, span }: { readonly name: string; readonly span: Span },
+  fault: ReadFault,
+): Fault {
+  if (fault.kind === 'sensitive')
+    return diagnostic(
+      'source/sensitive',
+      span,
+      `\`${name}\` reads a value that is marked as sensitive, in ${describeRecord({ hostSource, id })}`,
+      { help: 'read only the other values; a snapshot is not encrypted' },
+    );
+  return {
+    message: `: \`${name}\` cannot be evaluated: ${fault.message}`,
+    help:
+      hostSource.type === 'csv'
+        ? 'cells are text: convert them with `| int` or `| bool`'
+        : undefined,
+    related: [{ span, message: 'the expression is here' }],
+  };
+}
+
+/** Results are remembered for this many different cells of a column. */
+const maxRemembered = 256;
+
+function fieldPicker(
+  hostSource: HostSource,
+  field: SourceField,
+  reader: RecordReader,
+  { columns, isBlankNull = false }: Answer,
+): Picker<Node> {
+  const isText = columns !== undefined;
+  const convert = createConverter(field.type, isText);
+  const emptyList: Node = { kind: 'list', items: [], ...nowhere };
+  const asNull = convert(nullNode) ?? (isText ? convert(emptyList) : undefined);
+  const fit = (node: Node): Result<Node, Fault> => {
+    const forbidden = findForbidden(node);
+    if (forbidden !== undefined) return fail({ message: `: \`${field.name}\` ${forbidden}` });
+    const plain = withoutMarks(node);
+    const isBlank = plain.kind === 'string' && plain.value === '';
+    const converted = isBlank && isBlankNull ? (asNull ?? convert(plain)) : convert(plain);
+    const value = converted ?? (isBlank || plain.kind === 'null' ? asNull : undefined);
+    return value === undefined ? fail(describeMismatch(field, plain, isText)) : ok(value);
+  };
+  const results = new Map<string, Result<Node, Fault>>();
+  const subject = { name: field.name, span: field.from?.span ?? field };
+  return (record) => {
+    const read = reader.read(record);
+    if (!read.ok) return fail(describeFault(hostSource, record, subject, read.error));
+    const node = read.value;
+    if (node.kind !== 'string' || results.size > maxRemembered) return fit(node);
+    let result = results.get(node.value);
+    if (result === undefined) results.set(node.value, (result = fit(node)));
+    return result;
+  };
+}

@@ -1,0 +1,181 @@
+/**
+ * Reads a table as spreadsheets save it. The delimiter and the header are those that have the most
+ * of the columns that the source reads. Messages never quote a row.
+ * Loads late: only CSV sources need the parser.
+ */
+import Papa from 'papaparse';
+import { fail, ok, type Result } from '../../base/data/result.js';
+import { whollySecret } from '../../base/secrecy/secret-sources.js';
+import type { Source } from '../../base/source/source.js';
+import type { Node } from '../../formats/yaml/node.js';
+import type { Answer, RawRecord, TextFault } from './answer.js';
+import { foldColumn } from './check-paths.js';
+import { textNode } from './field-values.js';
+
+interface Row {
+  readonly cells: readonly string[];
+  readonly line: number;
+  readonly start: number;
+}
+
+interface Layout {
+  readonly delimiter: string;
+  /** The index of the header among the rows that are not empty. */
+  readonly header: number;
+  /** How many of the wanted columns the header has, and how many columns in all. */
+  readonly matches: number;
+  readonly width: number;
+}
+
+const delimiters = [',', ';', '\t', '|'];
+
+/** The header is searched in this many rows and characters at the start. */
+const maxTitleRows = 20;
+const maxTitleLength = 65_536;
+
+/** `wanted` are the keys that the source reads. */
+export function readCsv(file: Source, wanted: readonly string[]): Result<Answer, TextFault> {
+  const lines = file.text.includes('\r') ? file.text.replace(/\r\n?/g, '\n') : file.text;
+  const [hint = '', declared] = /^"?sep=(.)"?[^\w\n]*(?=\n)/i.exec(lines) ?? [];
+  const body = lines.slice(hint.length);
+  const layout = findLayout(body, declared === undefined ? delimiters : [declared], wanted);
+  const text = withoutIndentedQuotes(body, layout.delimiter);
+  const source = whollySecret({ ...file, text });
+  const { rows, unclosed } = parseRows(text, layout.delimiter);
+  if (unclosed !== undefined)
+    return fail({
+      span: { source, start: unclosed.start, end: unclosed.start },
+      message: `the row on line ${unclosed.line} has a quoted cell that does not end properly`,
+      help: 'close the quotes, and write a quote inside a cell as `""`',
+    });
+  const { cells: header = [], start = 0 } = rows[layout.header] ?? {};
+  const names = header.map((name) => name.trim());
+  const indexes = new Map(names.map((name, index) => [name, index]));
+  for (const key of wanted) {
+    const [index, second] = findColumns(names, key);
+    if (second !== undefined)
+      return fail({
+        span: { source, start, end: start },
+        message: `the columns ${(index ?? 0) + 1} and ${second + 1} are both named \`${key}\``,
+        help: 'rename one of them',
+      });
+    if (index !== undefined) indexes.set(key, index);
+  }
+  const table: Table = { source, indexes, names: names.filter(Boolean), width: names.length };
+  return ok({
+    records: rows.slice(layout.header + 1).map((row) => new CsvRecord(table, row)),
+    columns: {
+      names: table.names,
+      has: (key) => rows.length === 0 || indexes.has(key),
+      isCertain: layout.matches > 0,
+    },
+  });
+}
+
+/** The columns with exactly this name, or else those whose names differ only in case and separators. */
+function findColumns(names: readonly string[], key: string): number[] {
+  const where = (matches: (name: string) => boolean): number[] =>
+    names.flatMap((name, index) => (name !== '' && matches(name) ? [index] : []));
+  const exact = where((name) => name === key);
+  const folded = foldColumn(key);
+  return exact.length > 0 ? exact : where((name) => foldColumn(name) === folded);
+}
+
+function findLayout(
+  text: string,
+  candidates: readonly string[],
+  wanted: readonly string[],
+): Layout {
+  const head = text.slice(0, maxTitleLength);
+  const layouts = candidates.flatMap((delimiter): Layout[] => {
+    const { rows } = parseRows(withoutIndentedQuotes(head, delimiter), delimiter, maxTitleRows);
+    const widths = rows.map(({ cells }) => cells.filter((cell) => cell.trim() !== '').length);
+    const widest = widths.reduce((max, width) => Math.max(max, width), 0);
+    return rows.map(({ cells }, header) => {
+      const names = new Set(cells.map(foldColumn));
+      const matches = wanted.filter((key) => names.has(foldColumn(key))).length;
+      // A title is much narrower than the table, but a header may lack a few names.
+      return { delimiter, header, matches, width: (widths[header] ?? 0) * 2 > widest ? widest : 0 };
+    });
+  });
+  const [best] = layouts.sort((a, b) => b.matches - a.matches || b.width - a.width);
+  return best ?? { delimiter: ',', header: 0, matches: 0, width: 0 };
+}
+
+/** The parser only recognizes a quote that directly follows the delimiter. */
+function withoutIndentedQuotes(text: string, delimiter: string): string {
+  if (!text.includes(' "')) return text;
+  const escaped = `\\u{${(delimiter.codePointAt(0) ?? 0).toString(16)}}`;
+  return text.replace(new RegExp(`(^|${escaped}) *("[^"]*(?:""[^"]*)*")`, 'gmu'), '$1$2');
+}
+
+/** Returns the rows that are not empty, up to the first whose quotes are malformed. */
+function parseRows(
+  text: string,
+  delimiter: string,
+  limit = Infinity,
+): { readonly rows: readonly Row[]; readonly unclosed: Row | undefined } {
+  const rows: Row[] = [];
+  let unclosed: Row | undefined;
+  let [start, line] = [0, 1];
+  Papa.parse<string[]>(text, {
+    delimiter,
+    newline: '\n',
+    step({ data: cells, errors, meta: { cursor } }, parser) {
+      const row = { cells, line, start };
+      if (errors.length > 0) unclosed = row;
+      else if (cells.some((cell) => cell.trim() !== '')) rows.push(row);
+      if (unclosed !== undefined || rows.length >= limit) parser.abort();
+      for (
+        let at = text.indexOf('\n', start);
+        at >= 0 && at < cursor;
+        at = text.indexOf('\n', at + 1)
+      )
+        line++;
+      start = cursor;
+    },
+  });
+  return { rows, unclosed };
+}
+
+interface Table {
+  readonly source: Source;
+  readonly indexes: ReadonlyMap<string, number>;
+  readonly names: readonly string[];
+  /** The number of cells in the header. */
+  readonly width: number;
+}
+
+/** A class, because a table can have many rows, and an instance needs no closures. */
+class CsvRecord implements RawRecord {
+  readonly id: number;
+  readonly source: Source;
+  readonly start: number;
+  readonly end: number;
+  readonly fault: string | undefined;
+  private readonly cells: readonly string[];
+
+  constructor(
+    private readonly table: Table,
+    { cells, line, start }: Row,
+  ) {
+    this.id = line;
+    this.source = table.source;
+    this.start = this.end = start;
+    this.cells = cells;
+    const isTooLong =
+      cells.length > table.width && cells.slice(table.width).some((cell) => cell.trim() !== '');
+    this.fault = isTooLong
+      ? 'has more cells than the header; a cell that contains the delimiter needs quotes'
+      : undefined;
+  }
+
+  get(key: string): Node | undefined {
+    const text = this.cells[this.table.indexes.get(key) ?? -1]?.trim();
+    return text === undefined || text === '' ? undefined : textNode(text);
+  }
+
+  keys(): readonly string[] {
+    return this.table.names;
+  }
+}

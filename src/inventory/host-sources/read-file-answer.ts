@@ -1,0 +1,66 @@
+/** Turns the text of a CSV or JSON source into an answer, whether it is a file or a command's output. */
+import { fail, ok, type Result } from '../../base/data/result.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { readSource } from '../load/read-source.js';
+import type { HostSource } from '../model/host-source.js';
+import { textAt } from '../model/read.js';
+import type { System } from '../../base/platform/system.js';
+import type { OtherEncodings } from '../../base/source/decode.js';
+import { pathFrom } from '../../base/source/path-from.js';
+import { spanOf, type Source, type Spanned } from '../../base/source/source.js';
+import type { Answer, TextFault } from './answer.js';
+import { listReadKeys } from './pick-fields.js';
+import { readCsv } from './read-csv.js';
+import { readJsonRecords } from './read-json-records.js';
+
+export function acceptedEncodings({ type }: HostSource): OtherEncodings {
+  return { utf16: true, windows1252: type === 'csv' };
+}
+
+/** Reads the `file` of a source. Errors point to the declaration, and show nothing of the file. */
+export function readSourceFile(
+  system: System,
+  hostSource: HostSource,
+  { value, span }: Spanned<string>,
+): Result<Source, Diagnostic> {
+  const path = pathFrom(span.source, value);
+  if (/\.(?:xls[xmb]?|ods|numbers)$/i.test(path))
+    return fail(
+      diagnostic('source/unreadable', span, `\`${value}\` is a workbook, not a text file`, {
+        help: 'save the sheet as CSV, and name that file',
+      }),
+    );
+  const read = readSource(system, path, path, acceptedEncodings(hostSource));
+  const [fault] = read.diagnostics;
+  if (read.value !== undefined) return ok(read.value);
+  if (fault === undefined) throw new Error('a file was neither read nor reported');
+  if (fault.code !== 'load/not-text') return fail({ ...fault, span: spanOf(span) });
+  const help = hostSource.type === 'csv' ? 'save the sheet as CSV, in UTF-8' : 'save it as UTF-8';
+  return fail(diagnostic(fault.code, span, `cannot read \`${value}\`: ${fault.message}`, { help }));
+}
+
+export function parseAnswer(hostSource: HostSource, text: Source): Result<Answer, Diagnostic> {
+  const answer =
+    hostSource.type === 'csv'
+      ? readCsv(text, listReadKeys(hostSource))
+      : readJsonRecords(text, textAt(hostSource.options, 'records'));
+  return answer.ok ? answer : fail(reportUnreadable(hostSource, answer.error));
+}
+
+export function reportUnreadable(
+  { name }: HostSource,
+  { span, message, help }: TextFault,
+): Diagnostic {
+  return diagnostic('source/unreadable', span, `cannot read the source \`${name}\`: ${message}`, {
+    help,
+  });
+}
+
+export function readFileAnswer(
+  system: System,
+  hostSource: HostSource,
+  file: Spanned<string>,
+): Result<Answer, Diagnostic> {
+  const text = readSourceFile(system, hostSource, file);
+  return text.ok ? parseAnswer(hostSource, text.value) : text;
+}

@@ -1,0 +1,109 @@
+/** Reads the records of a JSON document or of JSON Lines. Messages never quote the text. */
+import { fail, ok, type Result } from '../../base/data/result.js';
+import { whollySecret } from '../../base/secrecy/secret-sources.js';
+import { startOf, type Source, type Span, type Spanned } from '../../base/source/source.js';
+import type { MapNode, Node } from '../../formats/yaml/node.js';
+import { readJson } from '../../formats/yaml/read/json.js';
+import { knownNames } from '../../base/text/suggest.js';
+import { createRecord, type Answer, type RawRecord, type TextFault } from './answer.js';
+import { writeKeyPath } from './key-path.js';
+import { compileReader } from './pick-fields.js';
+
+/** `picker` is the option `records`: an expression that gives the list or map of records. */
+export function readJsonRecords(
+  file: Source,
+  picker: Spanned<string> | undefined,
+): Result<Answer, TextFault> {
+  const source = whollySecret(file);
+  const documents = readDocuments(source);
+  if (!documents.ok) return documents;
+  const { value: roots } = documents;
+  const collections: Node[] = [];
+  for (const root of roots) {
+    const picked = picker === undefined ? ok(root) : pickCollection(root, picker);
+    if (!picked.ok) return picked;
+    collections.push(picked.value);
+  }
+  const [only, second] = collections;
+  const place = (node: Span): Span =>
+    node.source === source ? { source, start: node.start, end: node.start } : startOf(source);
+  const isLine = picker === undefined && /\.(?:jsonl|ndjson)$/.test(source.path);
+  if (only?.kind === 'map' && second === undefined && !isLine) {
+    if (only.entries.every(({ value }) => value.kind === 'map'))
+      return ok({ records: listKeyedRecords(only, place) });
+    const fault = picker === undefined ? findWrappedList(only, source) : undefined;
+    if (fault !== undefined) return fail(fault);
+    if (picker !== undefined) return ok({ records: listKeyedRecords(only, place) });
+  }
+  const items = collections.flatMap((node) => (node.kind === 'list' ? node.items : [node]));
+  return ok({ records: items.map((item, index) => createRecord(index, item, place(item))) });
+}
+
+/** The key under which a record of a map has its own key. */
+const keyField = 'record_key';
+
+/** The records of a map. Each also has its key, which is often the only name of the host. */
+export function listKeyedRecords({ entries }: MapNode, place: (node: Span) => Span): RawRecord[] {
+  return entries.map((entry) => {
+    const { key, value, source, start, end } = entry;
+    const name: Node = { kind: 'string', value: key, source, start, end };
+    const keyed: Node =
+      value.kind === 'map'
+        ? { ...value, entries: [...value.entries, { ...entry, key: keyField, value: name }] }
+        : value;
+    return createRecord(key, keyed, place(entry));
+  });
+}
+
+/** One document, or one for each line that is not empty. */
+function readDocuments(source: Source): Result<Node[], TextFault> {
+  if (source.text.trim() === '') return ok([]);
+  const whole = readJson(source);
+  if (whole.ok) return ok([whole.value]);
+  const roots: Node[] = [];
+  for (const { 0: line, index: start } of source.text.matchAll(/\S[^\r\n]*/g)) {
+    const read = readJson({ ...source, text: line });
+    if (!read.ok) {
+      const at = start + read.error.span.start;
+      const { span, message } =
+        roots.length === 0 ? whole.error : { ...read.error, span: { source, start: at, end: at } };
+      return fail({ span, message: `it is not valid JSON: ${message}` });
+    }
+    const end = start + line.length;
+    const root = read.value;
+    const items =
+      root.kind === 'list' ? root.items.map((item) => ({ ...item, source, start, end })) : [];
+    roots.push({ ...root, ...(root.kind === 'list' && { items }), source, start, end });
+  }
+  return ok(roots);
+}
+
+function pickCollection(root: Node, picker: Spanned<string>): Result<Node, TextFault> {
+  const document = createRecord(0, root, root);
+  const reader = compileReader(picker);
+  const read = reader.read(root.kind === 'map' ? document : { ...document, whole: root });
+  if (read.ok && (read.value.kind === 'list' || read.value.kind === 'map')) return read;
+  const reason =
+    !read.ok && read.error.kind === 'failed'
+      ? `cannot be evaluated: ${read.error.message}`
+      : 'does not give a list or a map';
+  return fail({
+    span: picker.span,
+    message: `\`records\` ${reason}`,
+    help: knownNames(document.keys()),
+  });
+}
+
+/** Recognizes an answer such as `{"count": 2, "results": [{…}, {…}]}`. Any other map is one record. */
+function findWrappedList({ entries }: MapNode, source: Source): TextFault | undefined {
+  const list = entries.find(({ value }) => value.kind === 'list' && value.items[0]?.kind === 'map');
+  const nested = entries.find(({ value }) => value.kind === 'list' && value.items.length === 0);
+  const wrapper = list ?? (entries.length === 1 ? nested : undefined);
+  return (
+    wrapper && {
+      span: startOf(source),
+      message: 'it is a map that contains a list, not a list of records',
+      help: `add \`records: ${writeKeyPath([wrapper.key])}\` to the source`,
+    }
+  );
+}

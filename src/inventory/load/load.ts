@@ -1,0 +1,447 @@
+/**
+ * Loads a workspace from its entry file: reads and parses every file in the inventory, checks it
+ * against the schema and builds its definitions. Follows `include` (each file once; a cycle is an
+ * error) and each service's `file`. This is the only phase that reads files. An unreadable file
+ * does not stop the others from being checked.
+ */
+import type { Secrets } from '../../base/diagnostics/conceal.js';
+import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
+import { buildComponents } from '../model/build-components.js';
+import { buildDefinitions } from '../model/build.js';
+import type { Components, FileDefinitions, Inclusion, Service } from '../model/inventory.js';
+import { checkLocal } from '../model/local-path.js';
+import { itemsOf } from '../model/read.js';
+import { secretSpansOf } from '../model/secret-spans.js';
+import { withTemplates } from '../model/sensitive-templates.js';
+import { fieldsOf, schemaOf, type FileKind } from '../schema/locate.js';
+import { sections } from '../schema/sections.js';
+import { isAnsibleGroup, validateShape } from '../schema/validate.js';
+import { writeText } from '../../formats/yaml/advice.js';
+import {
+  findEntry,
+  type Document,
+  type MapNode,
+  type Node,
+  type StringNode,
+} from '../../formats/yaml/node.js';
+import { withoutOddBlanks } from '../../formats/yaml/errors/odd-blanks.js';
+import type { ParseText } from '../../formats/yaml/read/parse.js';
+import { pluginName } from '../../base/text/collection-names.js';
+import type { System } from '../../base/platform/system.js';
+import { pushAll } from '../../base/data/arrays.js';
+import { displayName } from '../../base/source/display-name.js';
+import { memo } from '../../base/data/memo.js';
+import { linkHelp, pathFrom } from '../../base/source/path-from.js';
+import { startOf, spanOf, type Source, type Span, type Spanned } from '../../base/source/source.js';
+import { nearest } from '../../base/text/suggest.js';
+import type { UpstreamStates } from '../upstream/resolve-reference.js';
+import { openUpstreams, type Upstreams, type PendingUpstreams } from '../upstream/upstreams.js';
+import { createFileStore, type FileStore } from './file-store.js';
+import { describeCycle, describeLongChain, maxIncludeDepth } from './include-chain.js';
+import { noteLinkedPaths } from './linked-paths.js';
+import { includeTree, membersOf, type Member, type Sketch } from './named-files.js';
+import { isGlob } from './paths.js';
+import { readDeclarations, peerReader } from './read-declarations.js';
+import type { SnapshotOptions } from '../model/host-source.js';
+import { withPlaceholders } from './record-placeholders.js';
+
+/** All files of one inventory. */
+export interface Workspace {
+  /** Absolute path of the entry file. */
+  readonly path: string;
+  /** The definitions of the entry file, then of the included files, depth first in source order. */
+  readonly files: readonly FileDefinitions[];
+  /** Which file includes which, in reading order. */
+  readonly inclusions: readonly Inclusion[];
+  /** Every parsed file, including service files, in reading order. */
+  readonly documents: readonly Document[];
+  /**
+   * False if some definitions could not be read, so a name that seems undefined may in fact exist.
+   */
+  readonly complete: boolean;
+  /** The inventories that this one takes values from; undefined if it declares none. */
+  readonly upstreams: Upstreams | undefined;
+  /**
+   * Lists every file with its kind, entry file first. Uses `sketch` to follow the paths in files
+   * that do not parse.
+   */
+  readonly members: (sketch: Sketch) => readonly Member[];
+  /**
+   * The secrets to redact from diagnostics: in these files, in upstream files and in referenced
+   * values.
+   */
+  readonly secrets: Secrets;
+}
+
+/** Optional inputs and caches for loading an inventory. */
+export interface LoadOptions {
+  /**
+   * The upstreams' states. If omitted, no state is read and values that come from a state are
+   * unknown.
+   */
+  readonly states?: UpstreamStates | undefined;
+  /**
+   * A file cache that can be shared between inventories. It must use the same `System`. If it is
+   * given, `parse` is ignored.
+   */
+  readonly store?: FileStore | undefined;
+  /** The parser. Callers that load repeatedly can pass one that caches unchanged files. */
+  readonly parse?: ParseText | undefined;
+  /** How the snapshots of host sources are treated. */
+  readonly snapshots?: SnapshotOptions | undefined;
+}
+
+interface Loading {
+  readonly system: System;
+  readonly store: FileStore;
+  readonly upstreams: Upstreams | undefined;
+  /** The kind of each file that was read, by path. */
+  readonly kinds: Map<string, FileKind>;
+  readonly files: FileDefinitions[];
+  readonly inclusions: Inclusion[];
+  readonly documents: Document[];
+  readonly diagnostics: Diagnostic[];
+  readonly serviceFiles: Map<string, Components | undefined>;
+  /** Maps the real path of each visited file to the path by which it was first reached. */
+  readonly seen: Map<string, string>;
+  complete: boolean;
+}
+
+/** A partly loaded inventory: its upstreams are known, but their states have not been read. */
+export interface PendingWorkspace {
+  /** Undefined if the inventory declares no upstreams. */
+  readonly upstreams: PendingUpstreams | undefined;
+  /** Finishes loading. Without `states`, values that come from a state are unknown. */
+  readonly resume: (states?: UpstreamStates) => Outcome<Workspace>;
+}
+
+/** Loads the inventory at `path` (absolute). */
+export function loadWorkspace(
+  system: System,
+  path: string,
+  options: LoadOptions = {},
+): Outcome<Workspace> {
+  return startLoading(system, path, options).resume(options.states);
+}
+
+/**
+ * The first half of `loadWorkspace`. Lets callers read upstream states before they finish loading.
+ */
+export function startLoading(
+  system: System,
+  path: string,
+  { parse, store = createFileStore(system, parse) }: Omit<LoadOptions, 'states'> = {},
+): PendingWorkspace {
+  const [entry, ...includedFiles] = declaresUpstreams(store, path)
+    ? readDeclarations(store, path).value
+    : [];
+  const upstreams = entry && openUpstreams(peerReader(store), [entry, ...includedFiles]);
+  return { upstreams, resume: (states) => loadFiles(store, path, upstreams?.withStates(states)) };
+}
+
+/**
+ * Whether any file in the inventory declares upstreams. If none does, references are plain text.
+ */
+function declaresUpstreams(store: FileStore, path: string): boolean {
+  if (foreignPlugin(store.open(path).value?.root) !== undefined) return false;
+  return includeTree(store, path).some((file) => {
+    const root = store.open(file).value?.root;
+    return root?.kind === 'map' && findEntry(root, 'upstreams') !== undefined;
+  });
+}
+
+function loadFiles(
+  store: FileStore,
+  path: string,
+  upstreams: Upstreams | undefined,
+): Outcome<Workspace> {
+  const loading: Loading = {
+    system: store.system,
+    store,
+    upstreams,
+    kinds: new Map(),
+    files: [],
+    inclusions: [],
+    documents: [],
+    diagnostics: [],
+    serviceFiles: new Map(),
+    seen: new Map(),
+    complete: true,
+  };
+  loadFile(loading, 'inventory', { path, from: undefined, chain: [] });
+  checkHostsPresent(loading);
+  const { files, inclusions, documents, complete, diagnostics, kinds } = loading;
+  const members: Workspace['members'] = (sketch) => membersOf(store, kinds, sketch);
+  const secrets = withTemplates(
+    upstreams?.secrets() ?? { spans: secretSpansOf(files), texts: new Set<string>() },
+    documents,
+  );
+  return {
+    value: { path, files, inclusions, documents, complete, upstreams, members, secrets },
+    diagnostics,
+  };
+}
+
+/**
+ * A file to load. `from` is the `include` item that names it; that item is in the last file of
+ * `chain`.
+ */
+interface PendingFile {
+  readonly path: string;
+  readonly from: Span | undefined;
+  /** The real paths of the including files, outermost first. */
+  readonly chain: readonly string[];
+}
+
+function loadFile(loading: Loading, kind: FileKind, { path, from, chain }: PendingFile): void {
+  const real = loading.store.realPath(path);
+  if (chain.includes(real)) {
+    if (from) loading.diagnostics.push(describeCycle(loading.system.cwd, [...chain, real], from));
+    return;
+  }
+  const first = loading.seen.get(real);
+  if (from !== undefined)
+    loading.inclusions.push({
+      by: loading.seen.get(chain.at(-1) ?? '') ?? '',
+      file: first ?? path,
+      span: from,
+    });
+  if (first !== undefined) return;
+  if (from !== undefined && chain.length >= maxIncludeDepth) {
+    loading.diagnostics.push(describeLongChain(from));
+    loading.complete = false;
+    return;
+  }
+  loading.seen.set(real, path);
+  const root = readMap(loading, { path, from }, kind);
+  if (root === undefined) {
+    loading.complete = false;
+    return;
+  }
+  if (!hasAllDefinitions(root, kind)) loading.complete = false;
+  if (kind === 'inventory') checkPlugin(loading, root);
+  const definitions = memo(loading.store.derived.definitions, root, () =>
+    buildDefinitions(path, root),
+  );
+  const index = loading.files.push(definitions) - 1;
+  loading.files[index] = {
+    ...definitions,
+    services: definitions.services.map((service) => withFile(loading, service)),
+  };
+  for (const include of definitions.includes) loadIncludes(loading, include, [...chain, real]);
+}
+
+/**
+ * False if a reported error hides some definitions: a section name is misspelt, a section has the
+ * wrong type, or the file is in Ansible's own inventory format.
+ */
+function hasAllDefinitions(root: MapNode, kind: FileKind): boolean {
+  const fields = fieldsOf(schemaOf(kind), root);
+  return root.entries.every(({ key, value }) => {
+    if (!fields.includes(key))
+      return (
+        sections.get(nearest(key, fields) ?? '')?.definesNamesIn === undefined &&
+        !isAnsibleGroup(root, key)
+      );
+    const expected = sections.get(key)?.definesNamesIn;
+    return expected === undefined || value.kind === expected || value.kind === 'null';
+  });
+}
+
+/** Reads, parses and checks one file. Reports an error and returns undefined if it is not a map. */
+function readMap(
+  loading: Loading,
+  { path, from }: Omit<PendingFile, 'chain'>,
+  kind: FileKind,
+): MapNode | undefined {
+  const { value: document, diagnostics } = loading.store.open(path);
+  pushAll(
+    loading.diagnostics,
+    diagnostics.map((fault) => inContext(loading, fault, from, kind)),
+  );
+  if (document === undefined) return undefined;
+  loading.documents.push(document);
+  if (kind !== 'service_file' || !loading.kinds.has(path)) loading.kinds.set(path, kind);
+  const { root } = document;
+  if (root === undefined || (kind === 'inventory' && isForeign(loading, root))) return undefined;
+  const substituted = root.kind === 'map' ? substitute(loading, root, kind) : root;
+  if (substituted !== root) noteLinkedPaths(loading.system, substituted);
+  const faults = memo(loading.store.derived.faults[kind], substituted, () =>
+    withoutOddBlanks(document, validateShape(substituted, kind)),
+  );
+  if (faults.some((fault) => fault.code === 'syntax/invalid-space')) loading.complete = false;
+  pushAll(loading.diagnostics, faults);
+  return substituted.kind === 'map' ? substituted : undefined;
+}
+
+/** Replaces references to upstreams with their values, and references to records with placeholders. */
+function substitute({ upstreams }: Loading, root: MapNode, kind: FileKind): MapNode {
+  const hasEach =
+    root.source.text.includes('each') &&
+    itemsOf(root, 'hosts').some((item) => item.kind === 'map' && findEntry(item, 'each'));
+  const marked = hasEach ? withPlaceholders(root, upstreams !== undefined) : root;
+  return upstreams?.substitute(marked, kind) ?? marked;
+}
+
+/**
+ * Adapts a file's diagnostic to this inventory. An unreadable file is reported at the line that
+ * names it.
+ */
+function inContext(
+  loading: Loading,
+  fault: Diagnostic,
+  from: Span | undefined,
+  kind: FileKind,
+): Diagnostic {
+  if (fault.code === 'syntax/empty') return { ...fault, help: helpForEmpty[kind] };
+  const blamed = { ...fault, span: spanOf(from ?? fault.span) };
+  if (fault.code === 'load/not-found') return withLinkHelp(loading, blamed);
+  return fault.code === 'load/unreadable' ? blamed : fault;
+}
+
+/**
+ * Adds help to a missing-path diagnostic in a symlinked file, naming the other location that was
+ * tried.
+ */
+function withLinkHelp({ system }: Loading, missing: Diagnostic): Diagnostic {
+  const { source, start, end } = missing.span;
+  const declaredPath = source.text.slice(start, end).replace(/^(["'])(.*)\1$/s, '$2');
+  const help = linkHelp(source, declaredPath, {
+    realPath: (path) => system.realPath(path),
+    nameOf: (path) => displayName(system.cwd, path),
+  });
+  return help === undefined ? missing : { ...missing, help };
+}
+
+/** Help that shows the minimal content for each kind of file. */
+const helpForEmpty: Readonly<Record<FileKind, string>> = {
+  inventory: 'write at least `hosts: []`',
+  included_file: 'write at least `tags: {}`, or do not include it',
+  service_file: 'write at least one component below `binaries`, `configs` or `processes`',
+};
+
+function loadIncludes(loading: Loading, include: Spanned<string>, chain: readonly string[]): void {
+  const faults = checkLocal(include);
+  pushAll(loading.diagnostics, faults);
+  if (faults.length > 0) {
+    loading.complete = false;
+    return;
+  }
+  const { source } = include.span;
+  if (!isGlob(include.value)) {
+    loadFile(loading, 'included_file', {
+      path: pathFrom(source, include.value),
+      from: include.span,
+      chain,
+    });
+    return;
+  }
+  const includedPaths = loading.store.expand(include);
+  if (includedPaths.length === 0) {
+    const message = `\`${include.value}\` does not match any file`;
+    loading.diagnostics.push(
+      withLinkHelp(loading, diagnostic('load/include-no-match', include.span, message)),
+    );
+  }
+  for (const includedPath of includedPaths) {
+    if (loading.store.realPath(includedPath) !== chain.at(-1))
+      loadFile(loading, 'included_file', { path: includedPath, from: include.span, chain });
+  }
+}
+
+/** Returns the service with its components loaded from its `file`, if it has one. */
+function withFile(loading: Loading, service: Service): Service {
+  if (service.file === undefined) return service;
+  const faults = checkLocal(service.file);
+  pushAll(loading.diagnostics, faults);
+  const path = pathFrom(service.file.span.source, service.file.value);
+  const components = faults.length > 0 ? undefined : componentsIn(loading, path, service.file.span);
+  const inline = service.components.kinds;
+  return {
+    ...service,
+    components:
+      components === undefined
+        ? { ...emptyComponents(path), kinds: inline }
+        : { ...components, kinds: inline },
+  };
+}
+
+function componentsIn(loading: Loading, path: string, from: Span): Components | undefined {
+  const cached = loading.serviceFiles.get(path);
+  if (cached !== undefined || loading.serviceFiles.has(path)) return cached;
+  const root = readMap(loading, { path, from }, 'service_file');
+  const components =
+    root && memo(loading.store.derived.components, root, () => buildComponents(path, root, true));
+  loading.serviceFiles.set(path, components);
+  return components;
+}
+
+function emptyComponents(path: string): Components {
+  return { path, binaries: [], configs: [], processes: [], complete: false, kinds: [] };
+}
+
+/**
+ * A file with a shebang needs `plugin: inventory-script`. Otherwise Ansible falls back to its own
+ * YAML format if the script fails.
+ */
+function checkPlugin(loading: Loading, root: MapNode): void {
+  if (findEntry(root, 'plugin') !== undefined || !root.source.text.startsWith('#!')) return;
+  loading.diagnostics.push(
+    diagnostic(
+      'schema/plugin',
+      lineOf(root.source),
+      'a file with a shebang needs `plugin: inventory-script`',
+      {
+        help: 'add `plugin: inventory-script` below the shebang, so that Ansible does not read this file as its own YAML format',
+      },
+    ),
+  );
+}
+
+/**
+ * Reports a file that belongs to another inventory plugin, and returns true so that other checks
+ * are skipped.
+ */
+function isForeign(loading: Loading, root: Node): boolean {
+  const plugin = foreignPlugin(root);
+  if (plugin === undefined) return false;
+  loading.diagnostics.push(
+    diagnostic('schema/plugin', plugin, `this file belongs to the plugin \`${plugin.value}\``, {
+      help:
+        plugin.value === pluginName
+          ? 'it only points Ansible to the inventory; pass the inventory itself, which has `plugin: inventory-script`'
+          : writeText('inventory-script', {
+              lead: 'plugin: ',
+              suffix: ' if the file is meant for inventory-script',
+            }),
+    }),
+  );
+  return true;
+}
+
+function foreignPlugin(root: Node | undefined): StringNode | undefined {
+  const plugin = root?.kind === 'map' ? findEntry(root, 'plugin')?.value : undefined;
+  return plugin?.kind === 'string' && plugin.value !== 'inventory-script' ? plugin : undefined;
+}
+
+function checkHostsPresent(loading: Loading): void {
+  const entry = loading.files[0];
+  const source = loading.documents[0]?.source;
+  if (!loading.complete || entry === undefined || source === undefined) return;
+  if (loading.files.some((file) => file.hostsKey !== undefined)) return;
+  loading.diagnostics.push(
+    diagnostic(
+      'schema/no-hosts',
+      startOf(source),
+      'missing field `hosts`, here and in all included files',
+      {
+        help: 'add a list of hosts; write `hosts: []` for an inventory without hosts',
+      },
+    ),
+  );
+}
+
+function lineOf(source: Source): Span {
+  const end = source.text.indexOf('\n');
+  return { source, start: 0, end: end < 0 ? source.text.length : end };
+}

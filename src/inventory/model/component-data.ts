@@ -1,0 +1,143 @@
+/**
+ * Converts a service's components to the data that `show` prints and Ansible receives. Fills in
+ * defaults, derives unit and drop-in paths, and makes template paths absolute. Keys are in code
+ * point order. Unset fields without a default are omitted.
+ */
+import { posix } from 'node:path';
+import { byCodePoint } from '../../base/data/order.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { pathFrom } from '../../base/source/path-from.js';
+import { overridePath, unitFilePath } from './claims.js';
+import type {
+  Binary,
+  Components,
+  Config,
+  Name,
+  Process,
+  SpecialFields,
+  Template,
+} from './inventory.js';
+
+/** Plain data with ordered keys; an undefined field is absent. */
+export type Data =
+  | string
+  | number
+  | boolean
+  | readonly Data[]
+  | { readonly [key: string]: Data | undefined }
+  | ReadonlyMap<string, Data>
+  | SpecialData;
+
+/** A value that is not known yet. */
+export interface SpecialData {
+  readonly special: Node;
+}
+
+export function isSpecial(data: Data): data is SpecialData {
+  return typeof data === 'object' && 'special' in data && !(data instanceof Map);
+}
+
+/** Returns `{binaries, configs, processes}`; all three keys are always present. */
+export function componentData(components: Components): Readonly<Record<string, Data>> {
+  return {
+    binaries: byName(components.binaries, binaryData),
+    configs: byName(components.configs, (config) => configData(config, config.path?.value ?? '')),
+    processes: byName(components.processes, (process) => processData(process)),
+  };
+}
+
+/**
+ * Maps names to data in code point order. An object would mishandle `__proto__` and numeric names.
+ */
+export function byName<T extends Name>(
+  named: readonly T[],
+  data: (item: T) => Data,
+): ReadonlyMap<string, Data> {
+  return new Map(
+    [...named].sort((a, b) => byCodePoint(a.name, b.name)).map((item) => [item.name, data(item)]),
+  );
+}
+
+function binaryData({ manager, package: owned, type, version, special }: Binary): Data {
+  return withSpecial(
+    {
+      manager: type === 'rpm' ? manager : undefined,
+      package: owned?.value,
+      type,
+      version: version?.value,
+    },
+    special,
+  );
+}
+
+/** `path` is not a string if it depends on a value that is not known yet. */
+function configData(
+  { group, mode, owner, selinux, sensitive, template, special }: Config,
+  path: string | SpecialData,
+): Data {
+  const derived = typeof path === 'string' ? posix.normalize(path) : path;
+  return withSpecial(
+    {
+      group: group?.value,
+      mode,
+      owner: owner?.value,
+      path: derived,
+      selinux,
+      sensitive,
+      template: templateData(template, special),
+    },
+    special,
+  );
+}
+
+function templateData(template: Template | undefined, special: SpecialFields | undefined): Data {
+  const inline = special?.get('template.inline');
+  return {
+    file: template?.file && pathFrom(template.file.span.source, template.file.value),
+    inline: inline === undefined ? template?.inline?.value : { special: inline },
+    literal: template?.isLiteral,
+  };
+}
+
+function withSpecial(
+  data: Readonly<Record<string, Data | undefined>>,
+  special: SpecialFields | undefined,
+): Data {
+  if (special === undefined) return data;
+  const fields = [...special].filter(([field]) => field in data);
+  return {
+    ...data,
+    ...Object.fromEntries(fields.map(([field, node]) => [field, { special: node }])),
+  };
+}
+
+function processData(process: Process): Data {
+  const unit = process.unit?.value ?? '';
+  const unitNode = process.special?.get('unit');
+  const derived = (path: string): string | SpecialData =>
+    unitNode === undefined
+      ? path
+      : { special: unitNode.kind === 'string' ? { ...unitNode, value: path } : unitNode };
+  const data: Readonly<Record<string, Data | undefined>> = {
+    after: namesOf(process.after),
+    enabled: process.enabled,
+    overrides:
+      process.overrides.length === 0
+        ? undefined
+        : byName(process.overrides, (override) =>
+            configData(override, derived(overridePath(unit, override.name))),
+          ),
+    reload_on: namesOf(process.reloadOn),
+    restart_on: namesOf(process.restartOn),
+    state: process.state,
+    timeout: process.timeout?.value ?? '5s',
+    type: 'systemd',
+    unit,
+    unit_file: process.unitFile && configData(process.unitFile, derived(unitFilePath(unit))),
+  };
+  return withSpecial(data, process.special);
+}
+
+function namesOf(names: readonly Name[]): readonly string[] {
+  return names.map((name) => name.name);
+}

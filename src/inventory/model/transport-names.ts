@@ -1,0 +1,36 @@
+/** Which Ansible variables a transport sets (`docs/format.md`, "Hosts"). */
+import type { Span } from '../../base/source/source.js';
+import type { Transport } from './inventory.js';
+
+/** Field of an ssh transport → the variable it becomes. */
+export const sshVariables: ReadonlyMap<string, string> = new Map([
+  ['host', 'ansible_host'],
+  ['port', 'ansible_port'],
+  ['user', 'ansible_user'],
+  ['identity_file', 'ansible_ssh_private_key_file'],
+  ['proxy_jump', 'ansible_ssh_common_args'],
+  ['extra_args', 'ansible_ssh_extra_args'],
+]);
+
+/** The variables that `transport` sets, each with the span of its field. */
+export function transportNames(transport: Transport): ReadonlyMap<string, Span> {
+  const names = new Map<string, Span>([['ansible_connection', transport]]);
+  if (transport.type === 'ssh') {
+    for (const field of transport.fields) {
+      const name = sshVariables.get(field.key);
+      if (name !== undefined) names.set(name, field);
+    }
+  } else if (transport.type === 'plugin') {
+    for (const entry of transport.options?.entries ?? []) names.set(entry.key, entry);
+  }
+  return names;
+}
+
+/** Says how a host does without the default that sets `variable` in its `transport`. */
+export function disableDefaultHelp(transport: Transport | undefined, variable: string): string {
+  if (variable === 'ansible_connection') return 'write `transport: null` on the host';
+  const [field] = [...sshVariables].find(([, name]) => name === variable) ?? [];
+  if (transport?.type === 'ssh')
+    return `set \`${field ?? variable}: null\` in the host's transport, as in \`transport: {type: ssh, ${field ?? variable}: null}\``;
+  return `give the host a transport with the same \`type\` and \`connection\`, and \`options: {${variable}: null}\``;
+}

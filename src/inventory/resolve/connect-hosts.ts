@@ -1,0 +1,106 @@
+/**
+ * Completes the transports of all hosts before their variables are merged: aliases, the arguments
+ * for jump hosts, and control sockets.
+ * Loads late: only inventories with jump hosts, or with connection variables beside transports, need it.
+ */
+import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
+import type { Host, Inventory } from '../model/inventory.js';
+import { connectionReader, type ReadConnection } from './connection-settings.js';
+import { findEndpoint, separateSockets, type Endpoint } from './control-sockets.js';
+import { hostDescriber } from './host-list.js';
+import { warningCollector, type Warn } from './host-warnings.js';
+import { addJumpArguments } from './jump-hosts.js';
+import type { ResolvedHost } from './resolved-host.js';
+import { hostSelector, type Selection } from './select.js';
+import { tagSetsOf } from './tag-sets.js';
+import {
+  aliasWarning,
+  overrideAliases,
+  reportEarlierOptions,
+  reportLostValues,
+  strongerAliases,
+} from './transport-overrides.js';
+import type { TransportVariable } from './transport.js';
+
+/** Returns the inventory with complete transports. Only the selected hosts get messages. */
+export function connectHosts(inventory: Inventory, selection: Selection): Outcome<Inventory> {
+  const { read, warn, diagnostics } = prepare(inventory, selection);
+  const composed = new Set(inventory.ansible.compose.map(({ name }) => name));
+  const withAliases = inventory.hosts.map((host) => {
+    if (host.definition.transport === undefined) return host;
+    const connection = read(host);
+    reportLostValues(host, connection, warn);
+    return imply(host, overrideAliases(host, connection, warn));
+  });
+  const withJumps = addJumpArguments(withAliases, read, composed, warn);
+  const endpoints: Endpoint[] = [];
+  for (const host of withJumps) {
+    const connection = read(host);
+    reportEarlierOptions(host, connection, warn);
+    const endpoint = findEndpoint(host, connection, composed);
+    if (endpoint !== undefined) endpoints.push(endpoint);
+  }
+  const sockets = separateSockets(endpoints, warn);
+  const hosts = withJumps.map((host) => {
+    const value = sockets.get(host);
+    return value === undefined || composed.has('ansible_control_path')
+      ? host
+      : imply(host, [{ name: 'ansible_control_path', value }]);
+  });
+  return { value: { ...inventory, hosts }, diagnostics: diagnostics() };
+}
+
+/** Gives the value of the transport to aliases that `compose` has set. */
+export function overrideComposedAliases(
+  inventory: Inventory,
+  hosts: readonly ResolvedHost[],
+  selection: Selection,
+): Outcome<readonly ResolvedHost[]> {
+  const { read, warn, diagnostics } = prepare(inventory, selection);
+  const value = hosts.map((resolved) => {
+    const { host, composed } = resolved;
+    // An alias that a layer sets too has the value of the transport already.
+    const aliases = strongerAliases(read({ ...host, implied: undefined })).filter((alias) =>
+      composed.some(({ name }) => name === alias.name),
+    );
+    for (const alias of aliases)
+      for (const expression of inventory.ansible.compose)
+        if (expression.name === alias.name)
+          warn(host, aliasWarning(host, alias, expression, '`compose`'));
+    return {
+      ...resolved,
+      host: imply(
+        host,
+        aliases.map(({ name, of }) => ({ name, value: of.value })),
+      ),
+      composed: composed.filter(({ name }) => !aliases.some((alias) => alias.name === name)),
+    };
+  });
+  return { value, diagnostics: diagnostics() };
+}
+
+function prepare(
+  inventory: Inventory,
+  selection: Selection,
+): {
+  readonly read: ReadConnection;
+  readonly warn: Warn;
+  readonly diagnostics: () => Diagnostic[];
+} {
+  const setOf = tagSetsOf(inventory);
+  const isSelected = hostSelector(selection);
+  const { warn, diagnostics } = warningCollector((host) =>
+    isSelected(host, setOf(host.definition)),
+  );
+  return {
+    read: connectionReader(inventory, (host) => setOf(host.definition).tags),
+    warn,
+    diagnostics: () => diagnostics(hostDescriber(inventory.hosts)),
+  };
+}
+
+function imply(host: Host, variables: readonly TransportVariable[]): Host {
+  return variables.length === 0
+    ? host
+    : { ...host, implied: [...(host.implied ?? []), ...variables] };
+}

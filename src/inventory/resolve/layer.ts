@@ -1,0 +1,37 @@
+import type { VarsKind } from './host-files.js';
+import type { MapNode } from '../../formats/yaml/node.js';
+
+/** The source of a value. Of two layers with the same `order`, neither wins. */
+export interface Layer {
+  readonly kind:
+    | 'inventory'
+    | 'tag'
+    | 'host'
+    | 'host_defaults'
+    | 'transport'
+    | 'compose'
+    | 'groups'
+    | 'keyed_groups'
+    | 'tool'
+    | 'group'
+    | 'unattributed'
+    | VarsKind;
+  /** The name of a tag, or of the group that sets the values inline or in `group_vars`. */
+  readonly name: string | undefined;
+  /** The tag's order, for a tag. */
+  readonly order: number | undefined;
+  readonly vars: MapNode;
+  /**
+   * Set if Ansible combines the layer with its neighbours, to its `hash_behaviour`. Such a layer has
+   * no peers. With `replace`, its variables replace lower ones whole, and are replaced whole.
+   */
+  readonly combines?: 'replace' | 'merge';
+  /** True for a file that cannot be read, and may therefore set any variable. */
+  readonly isUnread?: boolean;
+  /** Set in an ordinary Ansible inventory. `group` is undefined for the values of a host. */
+  readonly standing?: {
+    readonly group:
+      | { readonly name: string; readonly depth: number; readonly priority: number }
+      | undefined;
+  };
+}

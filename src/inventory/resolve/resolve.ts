@@ -1,0 +1,281 @@
+/**
+ * Resolves the tags, merged variables and services of each selected host. Takes a checked inventory
+ * and reads no files. All errors on the selected hosts are reported in one run, once per cause.
+ * Hosts with the same tags share everything derived from those tags.
+ */
+import { isConnectionVariable } from '../model/connection.js';
+import { ownJump } from '../model/default-jumps.js';
+import {
+  diagnostic,
+  hasErrors,
+  type Diagnostic,
+  type Outcome,
+} from '../../base/diagnostics/diagnostic.js';
+import type { Host, HostDefinition, Inventory } from '../model/inventory.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { pushAll } from '../../base/data/arrays.js';
+import { memo } from '../../base/data/memo.js';
+import type { DeclaredVariable } from '../types/declared-variables.js';
+import type { ReferenceTypeOf } from '../upstream/as-references.js';
+import type { LacksLayer } from './broken-layers.js';
+import { findConflicts, findVarsConflicts } from './conflicts.js';
+import { construct, type Construction, type ConstructOptions } from './construct.js';
+import { checkDeclaredVariables } from './declared-variables.js';
+import { hostDescriber } from './host-list.js';
+import { membershipsOf, type Membership } from './constructed-groups.js';
+import { connectHosts, overrideComposedAliases } from './connect-hosts.js';
+import type { Path } from './overlay.js';
+import { variablePath } from './path-text.js';
+import type { ComposedVariable, ResolvedHost, ResolvedInventory } from './resolved-host.js';
+import { checkSelection, hostSelector, type Selection } from './select.js';
+import { assignServices, checkAssignments, type Members } from './services.js';
+import { tagSetsOf, type TagSet } from './tag-sets.js';
+import { createMerger, type Variable, type VariableMerger } from './variables.js';
+import type { AnyInventory } from './ordinary.js';
+
+export type { ResolvedHost, ResolvedInventory } from './resolved-host.js';
+
+export interface ResolveOptions {
+  readonly selection: Selection;
+  /** False if no file contains a merge marker. */
+  readonly usesMarkers: boolean;
+  /** False if a missing file may define more names. */
+  readonly complete: boolean;
+  /** False if the definitions have errors, which makes the results of expressions unreliable. */
+  readonly sound: boolean;
+  /** Which hosts lack a layer that could not be built. */
+  readonly lacksLayer: LacksLayer;
+  /** The variables that the inventory declares. */
+  readonly declared: readonly DeclaredVariable[];
+  /**
+   * Looks up the type of a value that came from a reference; undefined if there are no references.
+   */
+  readonly referenceTypeOf: ReferenceTypeOf | undefined;
+  /** True if the states of upstreams were not read. */
+  readonly isStatic: boolean;
+}
+
+/** Resolves the selected hosts of `inventory`. */
+export function resolveInventory(
+  original: AnyInventory,
+  options: ResolveOptions,
+): Outcome<ResolvedInventory> {
+  const { selection, usesMarkers } = options;
+  const isComplete = options.complete || original.ordinary !== undefined;
+  const diagnostics: Diagnostic[] = isComplete ? checkSelection(selection, original) : [];
+  const effective = new Set<Node>();
+  const twins = new Map<Node, Set<Node>>();
+  const merger = createMerger(original, usesMarkers, {
+    marked: (node) => void effective.add(node),
+    twin: (survivor, dropped) => void memo(twins, survivor, () => new Set<Node>()).add(dropped),
+    badAppend: badAppendReporter(diagnostics),
+  });
+  const collect = <T>(outcome: Outcome<T>): T => {
+    pushAll(diagnostics, outcome.diagnostics);
+    return outcome.value;
+  };
+  const inventory = needsConnecting(original, merger.names)
+    ? collect(connectHosts(original, selection))
+    : original;
+  const members = selectHosts(inventory, selection);
+  const hosts = resolveHosts(members, selection, merger);
+  if (usesMarkers) for (const host of hosts) host.variables();
+  // A marker that was dropped as a duplicate of an effective marker counts as effective too. The
+  // loop also visits the markers that it adds.
+  for (const node of effective) for (const dropped of twins.get(node) ?? []) effective.add(dropped);
+  const describeHosts = hostDescriber(inventory.hosts);
+  pushAll(diagnostics, findVarsConflicts(inventory));
+  pushAll(diagnostics, findConflicts(inventory, members, describeHosts));
+  pushAll(diagnostics, checkAssignments(members, inventory, describeHosts));
+  const construction = constructIfNeeded({
+    inventory,
+    names: merger.names,
+    hosts,
+    describeHosts,
+    mayFollow: !options.sound || hasErrors(diagnostics),
+    isStatic: options.isStatic,
+  });
+  for (const diagnostic of construction.diagnostics) diagnostics.push(diagnostic);
+  const constructed = withConstructed(hosts, construction);
+  const complete = inventory.ansible.compose.some(({ name }) => isConnectionVariable(name))
+    ? collect(overrideComposedAliases(inventory, constructed, selection))
+    : constructed;
+  if (options.declared.length > 0)
+    for (const diagnostic of checkDeclaredVariables(complete, { ...options, describeHosts }))
+      diagnostics.push(diagnostic);
+  const { groups } = construction;
+  const resolved = { inventory, hosts: complete, names: merger.names, groups, effective };
+  return { value: original.ordinary?.addValues(resolved) ?? resolved, diagnostics };
+}
+
+/** Whether any host may have a jump host, or a transport that meets one of the variables `names`. */
+function needsConnecting({ hosts }: Inventory, names: readonly string[]): boolean {
+  const written = names.filter((name) => name.startsWith('ansible_'));
+  const settings = written.filter(isConnectionVariable);
+  return (
+    settings.some((name) => name.endsWith('_args')) ||
+    hosts.some(
+      ({ definition }) =>
+        definition.transport !== undefined &&
+        ((definition.transport.type === 'plugin' ? written : settings).length > 0 ||
+          ownJump(definition) !== undefined),
+    )
+  );
+}
+
+const emptyConstruction: Construction = { composed: new Map(), groups: new Map(), diagnostics: [] };
+
+/** Evaluates the expressions. The engine is loaded only if there are any. */
+function constructIfNeeded(options: ConstructOptions): Construction {
+  const { compose, groups, keyedGroups } = options.inventory.ansible;
+  return compose.length + groups.length + keyedGroups.length === 0
+    ? emptyConstruction
+    : construct(options);
+}
+
+interface SelectedHosts extends Members {
+  readonly names: string[];
+  readonly hosts: Host[];
+  /** The index of each host among all selected hosts. */
+  readonly positions: number[];
+}
+
+/** The selected hosts by tag set, in file order. */
+function selectHosts(
+  inventory: Inventory,
+  selection: Selection,
+): ReadonlyMap<TagSet, SelectedHosts> {
+  const setOf = tagSetsOf(inventory);
+  const isSelected = hostSelector(selection);
+  const members = new Map<TagSet, SelectedHosts>();
+  let count = 0;
+  for (const host of inventory.hosts) {
+    const set = setOf(host.definition);
+    if (!isSelected(host, set)) continue;
+    const selected = members.get(set);
+    if (selected === undefined) {
+      members.set(set, {
+        names: [host.name],
+        hosts: [host],
+        positions: [count++],
+        listed: host.definition.tags.names,
+        assigned: assignServices(set, inventory.services),
+      });
+    } else {
+      selected.names.push(host.name);
+      selected.hosts.push(host);
+      selected.positions.push(count++);
+    }
+  }
+  return members;
+}
+
+/** Resolves the hosts in file order. Shared data is computed once per tag set. */
+function resolveHosts(
+  members: ReadonlyMap<TagSet, SelectedHosts>,
+  selection: Selection,
+  merger: VariableMerger,
+): ResolvedHost[] {
+  const selectedServices = new Set(selection.services);
+  const resolved: ResolvedHost[] = [];
+  for (const [set, { hosts, positions, assigned }] of members) {
+    const services =
+      selectedServices.size === 0
+        ? assigned
+        : assigned.filter((assignment) => selectedServices.has(assignment.service.name));
+    const isAlone = hosts.length === 1;
+    const variablesOf = variablesOfSet(set, isAlone, merger);
+    for (const [index, host] of hosts.entries()) {
+      resolved[positions[index] ?? 0] = {
+        host,
+        tags: set.tags,
+        services,
+        isAlone,
+        variables: variablesOf(host),
+        composed: noVariables,
+        constructedGroups: noGroups,
+        madeGroups: noGroups,
+      };
+    }
+  }
+  return resolved;
+}
+
+/**
+ * Creates the `variables` function for each host of a tag set. Results shared by the whole set or
+ * by a range are cached. For a single host, the variables are merged again on every call.
+ */
+function variablesOfSet(
+  set: TagSet,
+  isAlone: boolean,
+  merger: VariableMerger,
+): (host: Host) => () => readonly Variable[] {
+  const tagVariables = cacheIf(!isAlone, () => merger.ofTags(set.tags));
+  const shared = cacheIf(!isAlone, () => merger.settled(tagVariables()));
+  // Defined here and not for each host, so that a host retains only one closure.
+  const mergeWith = (definition: HostDefinition) => (): readonly Variable[] =>
+    merger.settled(merger.withOwn(tagVariables(), definition.vars));
+  const cachedMergeWith = (definition: HostDefinition): (() => readonly Variable[]) =>
+    cacheIf(true, mergeWith(definition));
+  let variablesByDefinition: Map<HostDefinition, () => readonly Variable[]> | undefined;
+  return ({ name, definition }) => {
+    if (definition.vars === undefined) return shared;
+    if (definition.name.name === name) return mergeWith(definition);
+    variablesByDefinition ??= new Map();
+    return memo(variablesByDefinition, definition, cachedMergeWith);
+  };
+}
+
+const noVariables: readonly ComposedVariable[] = [];
+
+function noGroups(): readonly Membership[] {
+  return [];
+}
+
+/** Adds composed variables and constructed groups to the hosts. */
+function withConstructed(
+  hosts: readonly ResolvedHost[],
+  { composed, groups }: Construction,
+): readonly ResolvedHost[] {
+  if (composed.size + groups.size === 0) return hosts;
+  return hosts.map((resolvedHost) => {
+    const { name } = resolvedHost.host;
+    const constructedGroups: ResolvedHost['constructedGroups'] = () => membershipsOf(groups, name);
+    return {
+      ...resolvedHost,
+      composed: composed.get(name) ?? [],
+      constructedGroups,
+      madeGroups: constructedGroups,
+    };
+  });
+}
+
+/**
+ * Caches the result of `make` only if it is shared, so that nothing is retained for a single host.
+ */
+function cacheIf<T>(isShared: boolean, make: () => T): () => T {
+  if (!isShared) return make;
+  let value: T | undefined;
+  return () => (value ??= make());
+}
+
+function badAppendReporter(
+  diagnostics: Diagnostic[],
+): (lower: Node, higher: Node, path: Path) => void {
+  const reported = new Set<Node>();
+  return (lower, higher, path) => {
+    if (reported.has(higher)) return;
+    reported.add(higher);
+    diagnostics.push(
+      diagnostic(
+        'resolve/append-to-non-list',
+        higher,
+        `\`!append\` at \`${variablePath(path)}\` needs a list to append to`,
+        {
+          related: [{ span: lower, message: 'the inherited value is set here' }],
+          help: 'remove `!append` to replace the value, or make the inherited value a list',
+        },
+      ),
+    );
+  };
+}

@@ -1,0 +1,56 @@
+/** The result of resolution: each selected host with its tags, services and variables. */
+import type { Host, Inventory, Tag } from '../model/inventory.js';
+import type { Node } from '../../formats/yaml/node.js';
+import type { ConstructedGroups, Membership } from './constructed-groups.js';
+import type { HostFiles } from './host-files.js';
+import type { Assignment } from './services.js';
+import type { Variable } from './variables.js';
+
+/** A variable that `compose` created. */
+export interface ComposedVariable {
+  readonly name: string;
+  readonly value: Node;
+}
+
+/** One selected host. */
+export interface ResolvedHost {
+  readonly host: Host;
+  /** All its tags, by order, then name. */
+  readonly tags: readonly Tag[];
+  /** Its selected services, sorted by order. Hosts may share the list. */
+  readonly services: readonly Assignment[];
+  /** True if no other selected host has the same tags, so its lists are not shared. */
+  readonly isAlone: boolean;
+  /**
+   * Returns its merged variables sorted by name, excluding transport variables. They are merged on
+   * demand, and cached only if hosts share them.
+   */
+  variables(): readonly Variable[];
+  /** Its composed variables, sorted by name. They override merged variables. */
+  readonly composed: readonly ComposedVariable[];
+  /** The groups that expressions put it into. */
+  constructedGroups(): readonly Membership[];
+  /**
+   * Set by `ansible/vars-files/` if the host has `group_vars` or `host_vars`. Its values then include theirs,
+   * and `listed` is the host as `--list` prints it.
+   */
+  readonly files?: HostFiles & { readonly listed: ResolvedHost };
+  /** @deprecated Use `constructedGroups`. */
+  madeGroups(): readonly Membership[];
+}
+
+export interface ResolvedInventory {
+  readonly inventory: Inventory;
+  /** The selected hosts in file order. */
+  readonly hosts: readonly ResolvedHost[];
+  /**
+   * All variable names as Ansible receives them, in code point order. `Variable.rank` indexes this.
+   */
+  readonly names: readonly string[];
+  /** The groups that expressions created, including tag groups that are their parents. */
+  readonly groups: ConstructedGroups;
+  /** The marked values (`!append` …) that had a lower value to act on for at least one host. */
+  readonly effective: ReadonlySet<Node>;
+  /** Set if the hosts include `group_vars` and `host_vars`: the inventory as `--list` prints it. */
+  readonly listed?: ResolvedInventory;
+}

@@ -1,0 +1,51 @@
+/**
+ * Selects hosts and services (`docs/format.md`, "Selection"). A host is selected if it matches any
+ * `--host` or `--tag`; `--service` then restricts its services.
+ */
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { Host, Inventory } from '../model/inventory.js';
+import { nowhere } from '../../base/source/source.js';
+import { suggestion } from '../../base/text/suggest.js';
+import type { TagSet } from './tag-sets.js';
+
+/** The names passed to `--host`, `--tag` and `--service`. Without names, nothing is filtered. */
+export interface Selection {
+  readonly hosts: readonly string[];
+  readonly tags: readonly string[];
+  readonly services: readonly string[];
+}
+
+export const everything: Selection = { hosts: [], tags: [], services: [] };
+
+/** Reports each selected name that the inventory does not define. */
+export function checkSelection(selection: Selection, inventory: Inventory): Diagnostic[] {
+  const unknown = (
+    kind: string,
+    names: readonly string[],
+    knownNames: ReadonlySet<string>,
+  ): Diagnostic[] =>
+    [...new Set(names)]
+      .filter((name) => !knownNames.has(name))
+      .map((name) =>
+        diagnostic('resolve/unknown-selection', nowhere, `unknown ${kind} \`${name}\``, {
+          help: suggestion(name, knownNames),
+        }),
+      );
+  const hosts =
+    selection.hosts.length === 0
+      ? new Set<string>()
+      : new Set(inventory.hosts.map((host) => host.name));
+  return [
+    ...unknown('host', selection.hosts, hosts),
+    ...unknown('tag', selection.tags, new Set(inventory.tags.keys())),
+    ...unknown('service', selection.services, new Set(inventory.services.keys())),
+  ];
+}
+
+/** Checks whether a host is selected, given its tags. */
+export function hostSelector(selection: Selection): (host: Host, set: TagSet) => boolean {
+  if (selection.hosts.length === 0 && selection.tags.length === 0) return () => true;
+  const hosts = new Set(selection.hosts);
+  const tags = new Set(selection.tags);
+  return (host, set) => hosts.has(host.name) || set.tags.some((tag) => tags.has(tag.name));
+}

@@ -1,0 +1,137 @@
+/** The variables that a host's transport sets. Each value has the span of its transport field. */
+import type { Host } from '../model/inventory.js';
+import { sshVariables } from '../model/transport-names.js';
+import type { Node, StringNode, UnsafeNode } from '../../formats/yaml/node.js';
+import type { Span } from '../../base/source/source.js';
+import { byCodePoint } from '../../base/data/order.js';
+import {
+  holdsTemplate,
+  mayBecomeTemplate,
+  templateMarkers,
+} from '@inventory-script/jinja/template-markers';
+import { pathFrom } from '../../base/source/path-from.js';
+
+/** A variable that a transport sets. */
+export interface TransportVariable {
+  readonly name: string;
+  readonly value: Node;
+}
+
+/**
+ * Returns a host's transport variables, sorted by name; empty if it has no transport
+ * (`docs/format.md`, "Hosts").
+ */
+export function transportVariables(host: Host): readonly TransportVariable[] {
+  const variables = writtenVariables(host);
+  if (host.implied === undefined) return variables;
+  const byName = new Map([...host.implied, ...variables].map((entry) => [entry.name, entry]));
+  return sorted([...byName.values()]);
+}
+
+function writtenVariables({ definition, address, jump }: Host): readonly TransportVariable[] {
+  const { transport } = definition;
+  if (transport === undefined) return [];
+  const connection = (name: string, span: Span): TransportVariable => ({
+    name: 'ansible_connection',
+    value: text(name, span),
+  });
+  switch (transport.type) {
+    case 'local':
+      return [connection('local', transport)];
+    case 'plugin':
+      return sorted([
+        ...(transport.connection === undefined
+          ? []
+          : [{ name: 'ansible_connection', value: transport.connection }]),
+        ...(transport.options?.entries ?? []).map((entry) => ({
+          name: entry.key,
+          value: entry.value,
+        })),
+      ]);
+    case 'ssh': {
+      const variables = [connection('ssh', transport)];
+      for (const { key, value } of transport.fields) {
+        const name = sshVariables.get(key);
+        const emittedValue = value.kind === 'map' ? jump : emitted(key, value, address);
+        if (name !== undefined && emittedValue !== undefined)
+          variables.push({ name, value: emittedValue });
+      }
+      return sorted(variables);
+    }
+  }
+}
+
+/**
+ * Returns a host's transport fields as `show` prints them, with `type` first and absolute paths.
+ * Returns undefined if the host has no transport.
+ */
+export function transportFields({
+  definition,
+  address,
+}: Host): readonly TransportVariable[] | undefined {
+  const { transport } = definition;
+  if (transport === undefined) return undefined;
+  const type = { name: 'type', value: text(transport.type, transport) };
+  switch (transport.type) {
+    case 'local':
+      return [type];
+    case 'ssh':
+      return [
+        type,
+        ...transport.fields.map(({ key, value }) => ({
+          name: key,
+          value: key === 'proxy_jump' ? value : emitted(key, value, address),
+        })),
+      ];
+    case 'plugin':
+      return [
+        type,
+        ...(transport.connection === undefined
+          ? []
+          : [{ name: 'connection', value: transport.connection }]),
+        ...(transport.options === undefined ? [] : [{ name: 'options', value: transport.options }]),
+      ];
+  }
+}
+
+function emitted(key: string, value: Node, address: string | undefined): Node {
+  if (value.kind !== 'string' && value.kind !== 'unsafe') return value;
+  switch (key) {
+    case 'host':
+      return address === undefined ? value : withText(value, address);
+    case 'identity_file':
+      return value.value.startsWith('~')
+        ? value
+        : withText(value, pathFrom(value.source, value.value));
+    case 'proxy_jump':
+      return withText(value, `-J ${value.value}`);
+    default:
+      return value;
+  }
+}
+
+/** Replaces a string with one derived from it, marked as unsafe if it could form a new template. */
+function withText(value: StringNode | UnsafeNode, newText: string): Node {
+  const isSameTemplate =
+    holdsTemplate(value.value) && markersOf(newText) === markersOf(value.value);
+  const isUnsafe = value.kind === 'unsafe' || (!isSameTemplate && mayBecomeTemplate(newText));
+  return { ...value, kind: isUnsafe ? 'unsafe' : 'string', value: newText };
+}
+
+function markersOf(text: string): string {
+  return templateMarkers(text)
+    .map((marker) => marker.text)
+    .join();
+}
+
+function text(value: string, { source, start, end }: Span): Node {
+  return { kind: 'string', value, source, start, end };
+}
+
+/** Sorts by name. The fields are usually in that order already. */
+function sorted(variables: TransportVariable[]): readonly TransportVariable[] {
+  const isSorted = variables.every(
+    ({ name }, index) => byCodePoint(variables[index - 1]?.name ?? '', name) <= 0,
+  );
+  return isSorted ? variables : variables.sort((a, b) => byCodePoint(a.name, b.name));
+}

@@ -1,0 +1,151 @@
+/**
+ * Filters hosts by the condition of `hosts --where`. It has the same scope as a condition in
+ * `ansible.groups`, including composed variables, and `group_names` also lists constructed groups.
+ * If it cannot be evaluated on a host, that host is excluded; with `strict` this is an error.
+ */
+import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
+import { helpText } from '../../base/diagnostics/suggestion.js';
+import {
+  conditionAt,
+  evaluateCondition,
+  helpOfError,
+  type ExpressionError,
+  type Raw,
+} from '../expr/expressions.js';
+import { rawOfData } from '../expr/convert.js';
+import { byCodePoint } from '../../base/data/order.js';
+import { spanWithin } from '../../base/source/span-within.js';
+import type { Spanned } from '../../base/source/source.js';
+import { faultCollector, helpForFailure, isFurther, withoutValues } from './expression-faults.js';
+import { hostDescriber } from './host-list.js';
+import { composedOf, groupNames, scopeMaker, type HostScope } from './host-scope.js';
+import type { ResolvedHost, ResolvedInventory } from './resolve.js';
+
+/** Returns the hosts for which the condition is true, in order; none if it does not parse. */
+export function hostsWhere(
+  { inventory, names, hosts }: ResolvedInventory,
+  condition: Spanned<string>,
+  strict: boolean,
+): Outcome<readonly ResolvedHost[]> {
+  const parsed = conditionAt(condition);
+  if (!parsed.ok) return { value: [], diagnostics: [invalidCondition(condition, parsed.error)] };
+  const faults = faultCollector(strict, false, false);
+  const describeHosts = hostDescriber(inventory.hosts);
+  const scopeOf = scopeMaker(inventory, names);
+  const undecidedHosts: string[] = [];
+  const failures: ConditionFailure[] = [];
+  const value = hosts.filter((host) => {
+    const scope = withAllGroups(scopeOf(host, composedOf(host)), host, inventory);
+    const result = evaluateCondition(parsed.value, scope);
+    if (result.kind === 'condition') return result.isTrue;
+    if (result.kind === 'unknown') undecidedHosts.push(host.host.name);
+    if ('error' in result && failsInAnsible(result.error))
+      failures.push({
+        host: host.host.name,
+        error: scope.holdsSecret ? withoutValues(result.error) : result.error,
+        cause: result.kind === 'neither' ? result.actualType : '',
+      });
+    faults.failed({ subject: 'the condition', text: condition }, result, host.host.name, scope);
+    return false;
+  });
+  // Drop the collector's warnings: the code below reports skipped hosts itself.
+  const diagnostics: Diagnostic[] = faults
+    .diagnostics(describeHosts, hosts.length)
+    .filter((fault) => fault.severity === 'error');
+  if (!strict)
+    for (const skipped of skippedByCause(failures, hosts.length)) {
+      const { error } = skipped.reduce((blamed, failure) =>
+        isFurther(failure.error, blamed.error) ? failure : blamed,
+      );
+      const hostText =
+        skipped.length === hosts.length
+          ? 'every host'
+          : describeHosts(skipped.map(({ host }) => host));
+      diagnostics.push(
+        diagnostic(
+          'resolve/condition-skipped',
+          spanWithin(condition, error),
+          `the condition fails on ${hostText}: ${error.message}`,
+          { help: helpForFailure(condition.value, error) ?? 'with `--strict` this is an error' },
+        ),
+      );
+    }
+  if (!strict && undecidedHosts.length > 0)
+    diagnostics.push(
+      diagnostic(
+        'resolve/condition-not-known',
+        condition.span,
+        `the result of the condition is not known yet on ${describeHosts(undecidedHosts)}`,
+        { help: 'apply the upstream first; until then such hosts are excluded' },
+      ),
+    );
+  return { value, diagnostics };
+}
+
+function invalidCondition(condition: Spanned<string>, error: ExpressionError): Diagnostic {
+  const problem = error.kind === 'unsupported' ? 'cannot be used' : 'is invalid';
+  return diagnostic(
+    'check/expression',
+    spanWithin(condition, error),
+    `the condition ${problem}: ${error.message}`,
+    { help: helpText(helpOfError(error)) },
+  );
+}
+
+/**
+ * A host on which the condition failed. All evaluation errors share one `cause`, while non-boolean
+ * results get a separate `cause` for each type.
+ */
+interface ConditionFailure {
+  readonly host: string;
+  readonly error: ExpressionError;
+  readonly cause: string;
+}
+
+/** Groups failures by cause. Undefined variables are reported only if they affect every host. */
+function skippedByCause(
+  failures: readonly ConditionFailure[],
+  hostCount: number,
+): readonly (readonly [ConditionFailure, ...ConditionFailure[]])[] {
+  const defined = failures.filter(({ error }) => error.kind !== 'undefined');
+  const reported = defined.length === 0 && failures.length === hostCount ? failures : defined;
+  const causes = new Map<string, [ConditionFailure, ...ConditionFailure[]]>();
+  for (const failure of reported) {
+    const sameCause = causes.get(failure.cause);
+    if (sameCause === undefined) causes.set(failure.cause, [failure]);
+    else sameCause.push(failure);
+  }
+  return [...causes.values()];
+}
+
+/**
+ * Whether Ansible would fail too. Limitations of this tool are always reported as errors instead.
+ */
+function failsInAnsible({ kind }: ExpressionError): boolean {
+  return kind !== 'unsupported' && kind !== 'limit';
+}
+
+/** Wraps a scope so that `group_names` includes the constructed groups. */
+function withAllGroups(
+  scope: HostScope,
+  host: ResolvedHost,
+  inventory: ResolvedInventory['inventory'],
+): HostScope {
+  const constructedGroups = host.constructedGroups().map(({ group }) => group);
+  if (constructedGroups.length === 0) return scope;
+  const groups: Raw = rawOfData(
+    [
+      ...new Set([
+        ...groupNames(host, inventory.ansible).filter((name) => name !== 'ungrouped'),
+        ...constructedGroups,
+      ]),
+    ].sort(byCodePoint),
+  );
+  return {
+    lookup: (name) => (name === 'group_names' ? groups : scope.lookup(name)),
+    work: scope.work,
+    get holdsSecret() {
+      return scope.holdsSecret;
+    },
+  };
+}

@@ -1,0 +1,140 @@
+/**
+ * A state in a local file. The new text is written completely to a temporary file, which then replaces the old one, so
+ * that readers and crashes see either the old or the new text. The owner and links of the file are kept
+ * (`base/platform/replace-file.ts`). Only the holder of the lock writes. A symbolic link is followed, not replaced.
+ */
+import { basename, dirname, join, resolve } from 'node:path';
+import { fail, ok } from '../../base/data/result.js';
+import { isReadOnly, replaceFile } from '../../base/platform/replace-file.js';
+import type { System, WriteFailure } from '../../base/platform/system.js';
+import { decodeState, maxStateBytes } from './decode-state.js';
+import { fileHistory } from './file-history.js';
+import { fileLock, tidyLock } from './file-lock.js';
+import { shellWord } from '../../base/text/shell-word.js';
+import type { Backend, StateFault, Slot, SlotRead, SlotWrite } from './slot.js';
+
+/** The suffix of temporary files with a new state: `<state>.<random>.new`. */
+const scratchEnd = '.new';
+
+/** The backend of the state file at `path` (absolute). */
+export function fileBackend(system: System, path: string): Backend {
+  return {
+    location: path,
+    maxBytes: maxStateBytes,
+    state: (isPrivate) => stateFile(system, path, isPrivate),
+    lock: fileLock(system, lockPath(system, path)),
+    history: fileHistory(system, finalPath(system, path)),
+  };
+}
+
+/** The lock is next to the real file, so that all links to a state share one lock. */
+export function lockPath(system: System, path: string): string {
+  return `${finalPath(system, path)}.lock`;
+}
+
+/** Follows all links in a path, even if the final target does not exist yet. */
+function finalPath(system: System, path: string): string {
+  let final = path;
+  for (let links = 0; links < 40; links++) {
+    const target = system.machine().linkTarget(final);
+    if (target === undefined) break;
+    final = resolve(dirname(final), target);
+  }
+  return join(system.realPath(dirname(final)), basename(final));
+}
+
+function stateFile(system: System, path: string, isPrivate: boolean): Slot {
+  const put = async (expected: string | undefined, text: string): Promise<SlotWrite> => {
+    const current = readStateFile(system, path);
+    if (current.kind === 'failed') return fail(current.fault);
+    if ((current.kind === 'present' ? current.version : undefined) !== expected)
+      return ok('overtaken');
+    return await write(system, finalPath(system, path), text, isPrivate);
+  };
+  return {
+    read: () => Promise.resolve(readStateFile(system, path)),
+    create: (text) => put(undefined, text),
+    replace: put,
+    remove: () => Promise.reject(new Error('a state is never removed')),
+  };
+}
+
+export function readStateFile(system: System, path: string): SlotRead {
+  const file = system.readFile(path);
+  if ('failure' in file) {
+    if (file.failure === 'missing') return { kind: 'absent' };
+    return {
+      kind: 'failed',
+      fault: {
+        code: 'state/unreadable',
+        message: `the state \`${path}\` cannot be read: ${file.detail}`,
+      },
+    };
+  }
+  return decodeState(path, file.bytes);
+}
+
+async function write(
+  system: System,
+  path: string,
+  text: string,
+  isPrivate: boolean,
+): Promise<SlotWrite> {
+  const machine = system.machine();
+  const folder = dirname(path);
+  removeLeftovers(system, path);
+  tidyLock(system, `${path}.lock`);
+  const scratch = `${path}.${machine.randomId()}${scratchEnd}`;
+  const failure =
+    machine.metadataOf(path) === undefined
+      ? create(system, path, text, { scratch, mode: isPrivate ? 0o600 : 0o644 })
+      : await replaceFile(system, { path, text, scratch, isPrivate });
+  if (failure !== undefined) return fail(cannotWrite(system, path, failure));
+  machine.syncFolder(folder);
+  return ok('done');
+}
+
+function create(
+  system: System,
+  path: string,
+  text: string,
+  { scratch, mode }: { readonly scratch: string; readonly mode: number },
+): WriteFailure | undefined {
+  const machine = system.machine();
+  const failure = machine.createDurably(scratch, text, mode) ?? machine.rename(scratch, path);
+  if (failure !== undefined) machine.remove(scratch);
+  return failure;
+}
+
+/**
+ * Removes temporary files of processes that were killed while writing. No other process writes, since we hold the lock.
+ */
+function removeLeftovers(system: System, path: string): void {
+  const folder = dirname(path);
+  const start = `${basename(path)}.`;
+  for (const name of system.listFolder(folder) ?? []) {
+    const isScratch =
+      name.startsWith(start) &&
+      name.endsWith(scratchEnd) &&
+      /^[0-9a-f-]{36}$/.test(name.slice(start.length, -scratchEnd.length));
+    if (isScratch) system.machine().remove(join(folder, name));
+  }
+}
+
+function cannotWrite(
+  system: System,
+  path: string,
+  { failure, detail, isTorn = false }: WriteFailure,
+): StateFault {
+  const remedy = isReadOnly(system, path)
+    ? `run \`chmod u+w ${shellWord(path)}\``
+    : `make \`${dirname(path)}\` writable`;
+  return {
+    code: 'state/unwritable',
+    message: `the state \`${path}\` cannot be written: ${detail}${isTorn ? '' : '; the state is unchanged'}`,
+    help:
+      failure === 'forbidden'
+        ? `${remedy}, or move the state with \`state: {type: file, file: …}\``
+        : undefined,
+  };
+}

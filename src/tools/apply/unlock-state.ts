@@ -1,0 +1,41 @@
+/** `state unlock`: removes a stale lock. */
+import { fail, ok, type Failure, type Result } from '../../base/data/result.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { lockTime } from '../../inventory/state/backend.js';
+import { describeHolder, staleness } from '../../inventory/state/lock-record.js';
+import { reportFault, type StateFault } from '../../inventory/state/slot.js';
+import { openBackend, type StateContext } from './state-context.js';
+
+export interface Unlocked {
+  readonly location: string;
+  /** Who held the lock; undefined if there was none. */
+  readonly holder: string | undefined;
+}
+
+/** Removes a stale lock; with `force`, any lock. */
+export async function unlockState(context: StateContext): Promise<Result<Unlocked, Diagnostic>> {
+  const { system, declaration, command } = context;
+  const { force, isDryRun } = context.options;
+  const opened = openBackend(context);
+  if (!opened.ok) return opened;
+  const { lock, location } = opened.value;
+  const refuse = (fault: StateFault): Failure<Diagnostic> => fail(reportFault(declaration, fault));
+  const lockRead = await lock.read();
+  if (lockRead.kind === 'failed') return refuse(lockRead.fault);
+  if (lockRead.kind === 'absent') return ok({ location, holder: undefined });
+  const holder = describeHolder(lockRead.text);
+  if (!force && staleness(system, lockRead.text, lockTime(system, declaration)?.()) === undefined)
+    return refuse({
+      code: 'state/locked',
+      message: `state \`${location}\` is locked: ${holder}`,
+      help: `wait until the lock is released; if no other run is active, run \`${command('state unlock --force')}\``,
+    });
+  const removed = isDryRun ? ok('done') : await lock.remove(lockRead.version);
+  if (!removed.ok) return refuse(removed.error);
+  if (removed.value === 'done') return ok({ location, holder });
+  return refuse({
+    code: 'state/locked',
+    message: `the lock on \`${location}\` has changed in the meantime and was not removed`,
+    help: `check it with \`${command('state show')}\``,
+  });
+}

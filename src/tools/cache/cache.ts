@@ -1,0 +1,290 @@
+/**
+ * Caches the output of `--list`. The cache is off unless the inventory or the user enables it. On a
+ * hit, the entry is printed without loading the resolver; `--host` extracts its host from the entry
+ * for the whole list.
+ *
+ * Correctness. The output of a successful run depends on only two things:
+ *
+ * 1. The digest of the built program, the Node version, the inventory's path and the options. These
+ * form the entry's key, which is compared in full.
+ *
+ * 2. The results of the `System` calls made while the inventory was loaded. All I/O goes through
+ * `System`, which an architecture test enforces. `observe` records every call with its result,
+ * including missing files, and disables caching if a call cannot be repeated. The working directory
+ * is not recorded: it only affects file names in messages, and a successful run prints none.
+ *
+ * If the key matches and every call still has the same result, a new run would therefore print the
+ * same bytes.
+ *
+ * Files are compared by their stamp rather than their content: the device, inode, size, mtime and
+ * ctime (in nanoseconds) of the descriptor that was read. A write updates the ctime, which programs
+ * cannot set, and replacing the file changes the inode. Only two changes within one clock tick can
+ * have the same time, so a file that changed less than 2 s before it was read is also compared by a
+ * hash of its content. The stamp is taken before reading, so a change during the read invalidates
+ * the entry. Writes through a shared memory mapping may not update the stamp immediately, but
+ * editors do not write that way.
+ *
+ * A hit does not read the inventory, so the entry itself records its timeout and who enabled the
+ * cache. Changing these settings changes an inventory file, which invalidates the entry.
+ *
+ * Integrity. An entry is written to a temporary file, trailer last, and then renamed atomically.
+ * The trailer, the header, the body and each host have checksums, which are verified on reading. To
+ * avoid reading a large body twice, its checksum is skipped while the file's seal (`seal.ts`) is
+ * intact: the seal shows that the file was neither modified nor cut short by a crash.
+ */
+import { dirname, join } from 'node:path';
+import { cacheFolder } from '../../base/platform/cache-folder.js';
+import type { System } from '../../base/platform/system.js';
+import { build } from './build.js';
+import { shortDigest } from './checksum.js';
+import { isUsableFolder, type Disk } from './disk.js';
+import type { Header, ListOptions } from './layout.js';
+import { revalidate, type Observation } from './observe.js';
+import { closeEntry, openEntry, readBody, readHost, type CacheEntry } from './read-entry.js';
+import { entryFile } from './tidy.js';
+import {
+  recordEntry,
+  renewEntry,
+  type Chunk,
+  type Delivery,
+  type EntryLocation,
+} from './write-entry.js';
+
+/**
+ * The option on the command line: `--no-cache`, `--refresh-cache`, `--renew`, or none. Unlike
+ * `refresh`, `renew` does not enable the cache.
+ */
+export type CacheFlag = 'avoid' | 'refresh' | 'renew' | undefined;
+
+/** How a run may use the cache. */
+export interface CachePlan {
+  readonly folder: string;
+  readonly reads: boolean;
+  /** True if the user enabled the cache, regardless of the inventory. */
+  readonly isEnabledByUser: boolean;
+}
+
+/**
+ * The cache setting of an inventory. An object enables the cache, with `timeout` in seconds. `none`
+ * means that the inventory has no setting. `never` forbids caching, even if the user enables it.
+ */
+export type CacheSetting = { readonly timeout: number | undefined } | 'none' | 'never';
+
+export { cacheFolder };
+
+/** The subfolder of the cache that contains compiled code. */
+export const codeFolderName = 'v8';
+
+const switchVariable = 'INVENTORY_SCRIPT_CACHE';
+
+/**
+ * Decides how a run uses the cache. The flag overrides the environment, which overrides the
+ * inventory (checked later). Returns undefined if the cache must not be used.
+ */
+export function planCache(system: System, flag: CacheFlag): CachePlan | undefined {
+  const isEnabled = parseSwitch(system.env[switchVariable]);
+  if (flag === 'avoid' || (flag !== 'refresh' && isEnabled === false)) return undefined;
+  const folder = cacheFolder(system);
+  if (folder === undefined) return undefined;
+  return {
+    folder,
+    reads: flag === undefined,
+    isEnabledByUser: flag === 'refresh' || isEnabled === true,
+  };
+}
+
+/** The plan and the disk that a run uses to cache its output. */
+export interface CacheAccess {
+  readonly disk: Disk;
+  readonly plan: CachePlan;
+}
+
+/** The cached output of `--list`; undefined if it must be computed. */
+export function storedList(
+  system: System,
+  { disk, plan }: CacheAccess,
+  options: ListOptions,
+): Delivery | undefined {
+  const cached = findEntry(system, disk, plan, options);
+  if (cached === undefined) return undefined;
+  const output = readBody(disk, cached.entry);
+  if (output !== undefined) return { output, finish: cached.renew };
+  closeEntry(disk, cached.entry);
+  return undefined;
+}
+
+/** The output of `--host` from the cached list; undefined if it must be computed. */
+export function storedHost(
+  system: System,
+  { disk, plan }: CacheAccess,
+  options: Omit<ListOptions, 'tags' | 'services'>,
+  name: string,
+): Delivery | undefined {
+  const cached = findEntry(system, disk, plan, { ...options, tags: [], services: [] });
+  if (cached === undefined) return undefined;
+  const host = readHost(disk, cached.entry, name);
+  closeEntry(disk, cached.entry);
+  return (
+    host && {
+      output: [asDocument(host, options.compact ? 0 : hostIndentation)],
+      finish: cached.renew,
+    }
+  );
+}
+
+/**
+ * Caches the output of `--list` as it is computed. Returns undefined if caching is disabled or
+ * impossible.
+ */
+export function recordList(
+  system: System,
+  { disk, plan }: CacheAccess,
+  options: ListOptions,
+  run: {
+    readonly setting: CacheSetting;
+    readonly observations: readonly Observation[] | undefined;
+    readonly chunks: Iterable<Chunk>;
+    /** When the output becomes too old, whatever the settings say. */
+    readonly expiresAt?: number | undefined;
+  },
+): Delivery | undefined {
+  const { setting, observations, chunks, expiresAt = Infinity } = run;
+  const createdAt = system.now();
+  const lifetime = Math.floor((expiresAt - createdAt) / 1000);
+  if (
+    lifetime < 1 ||
+    observations === undefined ||
+    setting === 'never' ||
+    (setting === 'none' && !isEnabledByUser(plan, options))
+  )
+    return undefined;
+  if (!ensureFolder(disk, plan.folder)) return undefined;
+  const key = entryKey(options);
+  const ofSettings = shorterTimeout(setting === 'none' ? undefined : setting.timeout, options);
+  const header: Omit<Header, 'hosts'> = {
+    key,
+    options,
+    createdAt,
+    timeout: lifetime < (ofSettings ?? Infinity) ? lifetime : ofSettings,
+    enabledBy: setting === 'none' ? 'environment' : 'inventory',
+    observations,
+  };
+  return recordEntry(disk, entryLocation(plan, key), chunks, header);
+}
+
+function isEnabledByUser(plan: CachePlan, { plugin }: ListOptions): boolean {
+  return plan.isEnabledByUser || plugin?.cacheTimeout !== undefined;
+}
+
+/** The timeout of the inventory or that of Ansible, whichever ends first. */
+function shorterTimeout(own: number | undefined, { plugin }: ListOptions): number | null {
+  const ofAnsible = plugin?.cacheTimeout ?? 0;
+  return ofAnsible === 0 ? (own ?? null) : Math.min(own ?? ofAnsible, ofAnsible);
+}
+
+/** Checks whether an entry is still up to date; `foreign` means that another version wrote it. */
+export function entryStatus(
+  system: System,
+  { key, options, observations, timeout, createdAt }: Header,
+): 'current' | 'outdated' | 'foreign' {
+  if (key !== entryKey(options)) return 'foreign';
+  return isUnexpired(timeout, createdAt, system.now()) &&
+    revalidate(system, observations) !== undefined
+    ? 'current'
+    : 'outdated';
+}
+
+/**
+ * The folder for Node's compile cache, which contains no user data. Unless the user enabled the
+ * cache, it is created only inside a folder of the user, so that `sudo` leaves nothing in another home.
+ */
+export function codeFolder(disk: Disk, plan: CachePlan | undefined): string | undefined {
+  if (plan === undefined) return undefined;
+  const isUsable =
+    plan.isEnabledByUser || disk.ownsFolder(dirname(plan.folder))
+      ? ensureFolder(disk, plan.folder)
+      : isUsableFolder(disk, plan.folder);
+  return isUsable ? join(plan.folder, codeFolderName) : undefined;
+}
+
+/** Creates the folder if it is missing, and returns whether it is usable. */
+function ensureFolder(disk: Disk, folder: string): boolean {
+  const status = disk.folderStatus(folder);
+  if (status.ok && status.value === 'missing') disk.makeFolder(folder);
+  return isUsableFolder(disk, folder);
+}
+
+/** A valid, open entry. Call `renew` after using it, so that later runs have less to check. */
+interface CacheHit {
+  readonly entry: CacheEntry;
+  readonly renew: () => void;
+}
+
+function findEntry(
+  system: System,
+  disk: Disk,
+  plan: CachePlan,
+  options: ListOptions,
+): CacheHit | undefined {
+  if (!plan.reads || !isUsableFolder(disk, plan.folder)) return undefined;
+  const key = entryKey(options);
+  const location = entryLocation(plan, key);
+  const entry = openEntry(disk, location.path, system.now());
+  if (entry === undefined) return undefined;
+  const { header } = entry;
+  const observations =
+    header.key === key && mayBeUsed(header, plan, system.now())
+      ? revalidate(system, header.observations)
+      : undefined;
+  if (observations === undefined) {
+    closeEntry(disk, entry);
+    return undefined;
+  }
+  const renew = (): void => {
+    if (observations !== header.observations)
+      renewEntry(disk, location, { createdAt: header.createdAt, observations }, system.now());
+  };
+  return { entry, renew };
+}
+
+function mayBeUsed(
+  { enabledBy, timeout, createdAt, options }: Header,
+  plan: CachePlan,
+  currentTime: number,
+): boolean {
+  if (enabledBy === 'environment' && !isEnabledByUser(plan, options)) return false;
+  return isUnexpired(timeout, createdAt, currentTime);
+}
+
+function isUnexpired(timeout: number | null, createdAt: number, currentTime: number): boolean {
+  return (
+    timeout === null || (currentTime >= createdAt && currentTime - createdAt <= timeout * 1000)
+  );
+}
+
+/** Serializes everything that the output depends on, except for the results of `System` calls. */
+function entryKey({ path, compact, tags, services, plugin }: ListOptions): string {
+  return JSON.stringify([build, process.version, path, compact, tags, services, plugin]);
+}
+
+function entryLocation({ folder }: CachePlan, key: string): EntryLocation {
+  return { folder, path: join(folder, entryFile(shortDigest(key))) };
+}
+
+/** The indentation of a host's variables in a list, in spaces. */
+const hostIndentation = 12;
+
+/** Turns a part of a document into a separate document: removes its indentation and adds a final newline. */
+function asDocument(part: Buffer, indentation: number): Uint8Array {
+  // In Latin-1, every byte is one character, and a line break is never part of a longer UTF-8 sequence.
+  return Buffer.from(
+    `${part.toString('latin1').replaceAll(`\n${' '.repeat(indentation)}`, '\n')}\n`,
+    'latin1',
+  );
+}
+
+function parseSwitch(value = ''): boolean | undefined {
+  const word = value.toLowerCase();
+  if (['1', 'true', 'yes', 'on'].includes(word)) return true;
+  return ['0', 'false', 'no', 'off'].includes(word) ? false : undefined;
+}

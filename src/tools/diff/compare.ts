@@ -1,0 +1,122 @@
+/**
+ * Compares two inventories and returns every change that affects Ansible or the consumers of
+ * exports. It ignores comments, layout, key order, the order of a host's tags, and which file or
+ * layer defines a value. It does no I/O: both sides are already resolved.
+ */
+import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
+import { compareExports, type ExportUse } from './exports.js';
+import { exposedSides } from './exposed-sides.js';
+import { compareChildOrder, compareGroupVariables } from './group-settings.js';
+import { compareGroups, compareOptions } from './groups.js';
+import { hidePlainText } from './hide-plain-text.js';
+import { matchHosts, movedHosts, type HostMatches } from './match-hosts.js';
+import { findTagRenames } from './match-tags.js';
+import type { Change, Diff, Side, SideKey } from './model.js';
+import { compareSecretSources, compareServices } from './services.js';
+import { displayText } from './display.js';
+import { compareTags } from './tags.js';
+import { compareUnreadFiles } from './unread-files.js';
+import { compareUpstreams } from './upstreams.js';
+import { compareVariables } from './variables.js';
+import { withRecordPlaces } from './record-places.js';
+
+/** `uses` are the references from other inventories to the exports, if they were looked up. */
+export function compareInventories(old: Side, current: Side, uses?: readonly ExportUse[]): Diff {
+  const matches = matchHosts(old.resolved, current.resolved);
+  const renames = findTagRenames(old.resolved, current.resolved);
+  const { pairs } = matches;
+  const variables = compareVariables(old, current, pairs, renames);
+  const tags = compareTags(old, current, pairs, renames);
+  const isOrdinary = [old, current].some(({ resolved }) => 'ordinary' in resolved.inventory);
+  let changes: readonly Change[] = [
+    ...compareOptions(old, current),
+    ...compareHosts(matches, old),
+    ...(isOrdinary ? tags.flatMap(asGroupChange) : tags),
+    ...compareGroups(old, current, pairs, renames),
+    ...compareChildOrder(old, current, renames),
+    ...compareGroupVariables(old, current, renames, variables.changes),
+    ...compareServices(old, current, pairs, renames),
+    ...compareSecretSources(old, current),
+    ...compareExports(old, current, uses),
+    ...compareUpstreams(old, current),
+    ...compareUnreadFiles(old, current),
+    ...variables.changes,
+  ];
+  const hiddenSides: SideKey[] = [];
+  for (const key of changes.length === 0 ? [] : exposedSides(old, current, variables.differences)) {
+    const hidden = hidePlainText(changes, key === 'old' ? old : current, key);
+    if (changes.some((change, index) => change !== hidden[index])) hiddenSides.push(key);
+    changes = hidden;
+  }
+  const touched = new Set(changes.flatMap(({ hosts }) => hosts ?? []));
+  return {
+    changes: withRecordPlaces(changes, old, current),
+    hiddenSides,
+    ...(isOrdinary && { isOrdinary }),
+    hosts: {
+      touched: touched.size,
+      old: old.resolved.hosts.length,
+      new: current.resolved.hosts.length,
+    },
+  };
+}
+
+/** A play does not notice whether a group lists a host, or only contains it. */
+function asGroupChange({ keys: [key], tags, ...change }: Change): readonly Change[] {
+  if (key === 'listed') return [];
+  const keys = key === undefined ? [] : [key === 'order' ? 'depth' : 'parents'];
+  return [{ ...change, subject: 'group', keys, ...(tags && { tags: tags.slice(0, 1) }) }];
+}
+
+function compareHosts({ pairs, added, removed, renamed }: HostMatches, old: Side): Change[] {
+  const base = { subject: 'host' as const, keys: [], cause: undefined };
+  const moved = movedHosts(pairs, old.resolved);
+  return [
+    ...added.map((resolvedHost): Change => ({
+      ...base,
+      action: 'added',
+      name: resolvedHost.host.name,
+      old: undefined,
+      new: { span: resolvedHost.host.definition.name },
+      hosts: [resolvedHost.host.name],
+      tags: tagsOf(resolvedHost),
+    })),
+    ...removed.map((resolvedHost): Change => ({
+      ...base,
+      action: 'removed',
+      name: resolvedHost.host.name,
+      old: { span: resolvedHost.host.definition.name },
+      new: undefined,
+      hosts: undefined,
+      tags: tagsOf(resolvedHost),
+    })),
+    ...renamed.map(({ old: oldHost, new: newHost, address }): Change => ({
+      ...base,
+      action: 'renamed',
+      name: newHost.host.name,
+      old: {
+        name: oldHost.host.name,
+        value: displayText(address),
+        span: oldHost.host.definition.name,
+      },
+      new: { value: displayText(address), span: newHost.host.definition.name },
+      hosts: [newHost.host.name],
+    })),
+    ...(moved.length === 0
+      ? []
+      : [
+          {
+            ...base,
+            action: 'moved' as const,
+            name: '',
+            old: undefined,
+            new: { span: moved[0]?.new.host.definition.name },
+            hosts: moved.map(({ new: newHost }) => newHost.host.name),
+          },
+        ]),
+  ];
+}
+
+function tagsOf({ tags }: ResolvedHost): readonly string[] {
+  return tags.map(({ name }) => name);
+}

@@ -1,0 +1,77 @@
+/**
+ * Groups variable changes for display. Changes with the same hosts and the same cause are shown
+ * together. If many hosts have the same changes with different values, one of them is shown as an
+ * example.
+ */
+import type { Cause, Change } from './model.js';
+import { causeKey } from './variables.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+
+export interface HostGroup {
+  readonly hosts: readonly string[];
+  readonly cause: Cause | undefined;
+  readonly changes: readonly Change[];
+  /**
+   * How the other hosts differ from the first one, whose `changes` are shown: in source positions
+   * only, or in values too.
+   */
+  readonly differ: 'nothing' | 'places' | 'values';
+}
+
+/** If at least this many groups differ only in their values, just one of them is shown. */
+const minGroupsToFold = 4;
+
+export function groupByHosts(changes: readonly Change[]): readonly HostGroup[] {
+  const setOf = hostSets();
+  const groups = groupedBy(
+    changes,
+    ({ hosts = [], cause }) => `${setOf(hosts)} ${causeKey(cause)}`,
+  );
+  const hostGroups = [...groups.values()].map((groupedChanges): HostGroup => ({
+    hosts: groupedChanges[0].hosts ?? [],
+    cause: groupedChanges[0].cause,
+    changes: groupedChanges,
+    differ: 'nothing',
+  }));
+  return fold(fold(hostGroups, 2, 'places', valuesOf), minGroupsToFold, 'values', () => '');
+}
+
+/** Assigns numbers to lists of names: equal lists have the same number. */
+export function hostSets(): (hosts: readonly string[]) => number {
+  const setByHosts = new Map<readonly string[], number>();
+  const byText = new Map<string, number>();
+  return (hosts) => {
+    let set = setByHosts.get(hosts);
+    if (set === undefined) {
+      const text = hosts.join(' ');
+      set = byText.get(text) ?? byText.size;
+      byText.set(text, set);
+      setByHosts.set(hosts, set);
+    }
+    return set;
+  };
+}
+
+function valuesOf({ old, new: current }: Change): string {
+  return `${old?.value?.words ?? ''} → ${current?.value?.words ?? ''}`;
+}
+
+/** Merges groups with the same changes into one, if there are at least `minGroups` of them. */
+function fold(
+  groups: readonly HostGroup[],
+  minGroups: number,
+  differ: HostGroup['differ'],
+  valueOf: (change: Change) => string,
+): readonly HostGroup[] {
+  const groupsByChanges = groupedBy(groups, ({ cause, changes }) =>
+    [
+      causeKey(cause),
+      ...changes.map((change) => `${change.action} ${change.name} ${valueOf(change)}`),
+    ].join('\n'),
+  );
+  return [...groupsByChanges.values()].flatMap((similar) =>
+    similar.length < minGroups
+      ? similar
+      : [{ ...similar[0], hosts: similar.flatMap(({ hosts }) => hosts), differ }],
+  );
+}

@@ -1,0 +1,386 @@
+/**
+ * Formats a diff for terminals and review comments. Lines are grouped into blocks, and blocks into
+ * sections. Each line begins with a sign: `+` and `-` for additions and removals, `~` for changes,
+ * `@` for hosts and the cause, and a space for everything else.
+ */
+import { exportOriginText } from '../query/explain/explain-text.js';
+import { describeLayer } from '../query/explain/layers.js';
+import { namesText } from '../../base/text/fold-ranges.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { formatLocation } from '../../base/source/position.js';
+import { escapeControls } from '../../base/text/terminal.js';
+import { pathText } from '../../base/text/path-text.js';
+import { groupByHosts, type HostGroup } from './host-groups.js';
+import { partDifference, type PartDifference } from './part-differences.js';
+import type { Aspect, Cause, Change, Diff, Subject } from './model.js';
+import { counted } from '../../base/text/counted.js';
+import { shorten } from '../../base/text/shorten.js';
+
+export interface ChangeLine {
+  readonly sign: '+' | '-' | '~' | '@' | ' ';
+  readonly text: string;
+}
+
+/** Lines that belong together. */
+export type Block = readonly ChangeLine[];
+
+export interface DiffSection {
+  readonly title: string;
+  readonly count: number;
+  readonly blocks: readonly Block[];
+}
+
+const titles: Readonly<Record<Subject, string>> = {
+  option: 'Options',
+  host: 'Hosts',
+  tag: 'Tags',
+  group: 'Groups',
+  service: 'Services',
+  secret_source: 'Secret sources',
+  export: 'Exports',
+  upstream: 'Upstreams',
+  file: 'Files that cannot be read',
+  variable: 'Variables',
+};
+
+/** Returns the sections that have changes, in the order of `titles`. */
+export function sectionsOf({ changes, hosts, isOrdinary }: Diff): readonly DiffSection[] {
+  return (Object.keys(titles) as Subject[]).flatMap((subject): DiffSection[] => {
+    const subjectChanges = changes.filter((change) => change.subject === subject);
+    if (subjectChanges.length === 0) return [];
+    if (subject === 'variable') {
+      const groups = groupByHosts(subjectChanges);
+      const count = groups.reduce((sum, group) => sum + group.changes.length, 0);
+      return [
+        {
+          title: titles[subject],
+          count,
+          blocks: groups.map((group) => variableBlock(group, hosts.new)),
+        },
+      ];
+    }
+    return [
+      {
+        title: titles[subject],
+        count: subjectChanges.length,
+        blocks:
+          subject === 'host'
+            ? hostBlocks(subjectChanges, isOrdinary ? 'groups' : 'tags')
+            : subjectChanges.map(blockOf),
+      },
+    ];
+  });
+}
+
+/**
+ * The summary in one sentence, such as "212 of 4000 hosts touched, 3 changes"; a change that
+ * several hosts share counts once.
+ */
+export function summaryOf(
+  { changes, hosts, hiddenSides }: Diff,
+  sections: readonly DiffSection[],
+): string {
+  const count = (action: Change['action']): number =>
+    changes.filter((change) => change.subject === 'host' && change.action === action).length;
+  const parts = [
+    ['added', count('added')],
+    ['removed', count('removed')],
+    ['renamed', count('renamed')],
+  ] as const;
+  const total = sections.reduce((sum, section) => sum + section.count, 0);
+  const notes = hiddenSides.map((side) => hiddenNotes[side]);
+  const hostCounts = parts.flatMap(([verb, number]) => (number === 0 ? [] : [`${number} ${verb}`]));
+  return `${hosts.touched === 0 ? `no ${count('removed') === 0 ? '' : 'remaining '}hosts` : `${hosts.touched} of ${counted(hosts.new, 'host')}`} touched${hostCounts.length === 0 ? '' : ` (${hostCounts.join(', ')})`}, ${counted(total, 'change')}${notes.join('')}`;
+}
+
+const hiddenNotes = {
+  old: '; some old values are hidden because a secret was added',
+  new: '; some new values are hidden because a secret was removed',
+};
+
+const signs: Readonly<Record<Change['action'], ChangeLine['sign']>> = {
+  added: '+',
+  joined: '+',
+  removed: '-',
+  left: '-',
+  changed: '~',
+  renamed: '~',
+  moved: '~',
+};
+
+/** Combines hosts with the same action and the same tags into one line. */
+function hostBlocks(changes: readonly Change[], noun: string): Block[] {
+  const groups = groupedBy(changes, ({ action, name, tags = [] }) =>
+    action === 'renamed' ? `renamed ${name}` : `${action} ${tags.join(' ')}`,
+  );
+  return [...groups.values()].map((similar) => {
+    const [first] = similar;
+    if (first.action === 'renamed')
+      return [
+        line('~', [
+          `${first.old?.name ?? ''} → ${first.name}`,
+          `same address ${first.new?.value?.words ?? ''}`,
+          positionsText(first),
+        ]),
+      ];
+    if (first.action === 'moved')
+      return [
+        line('~', [
+          namesText(first.hosts ?? [], 12),
+          'moved in the host order',
+          positionsText(first),
+        ]),
+      ];
+    const count = similar.length === 1 ? '' : ` (${similar.length} hosts)`;
+    const tags =
+      (first.tags ?? []).length === 0 ? `no ${noun}` : `${noun} ${(first.tags ?? []).join(', ')}`;
+    return [
+      line(signs[first.action], [
+        `${namesText(
+          similar.map(({ name }) => name),
+          12,
+        )}${count}`,
+        tags,
+        positionsText(first) + (similar.length === 1 ? '' : ' …'),
+      ]),
+    ];
+  });
+}
+
+function blockOf(change: Change): Block {
+  const { subject, action, name, keys, hosts } = change;
+  const prefix = subject === 'variable' ? '' : `${subject.replace('_', ' ')} `;
+  const subjectName = `${prefix}${[name, ...(keys.length === 0 ? [] : [pathText(keys)])].join(' ')}`;
+  if (action === 'joined' || action === 'left') return memberBlock(change, subjectName);
+  if (keys[0] === 'listed') return [listedLine(change)];
+  const title = action === 'renamed' ? `${prefix}${change.old?.name ?? ''} → ${name}` : subjectName;
+  const hostsText = hosts === undefined ? '' : affectedHostsText(subject, hosts);
+  return [
+    ...valueLines(change, title, hostsText),
+    ...effectLines(change),
+    ...originLines(change),
+    ...consumerLines(change),
+  ];
+}
+
+function affectedHostsText(subject: Change['subject'], hosts: readonly string[]): string {
+  if (hosts.length > 0) return `on ${counted(hosts.length, 'host')}: ${namesText(hosts, 3)}`;
+  return subject === 'group' ? '' : 'on no host';
+}
+
+function memberBlock(
+  { action, hosts = [], tags, cause, old, new: current, subject }: Change,
+  title: string,
+): Block {
+  const through = tags === undefined ? '' : `through ${tags.join(', which includes ')}`;
+  const state =
+    subject === 'service' && (current ?? old)?.value?.words === 'absent' ? ' (absent)' : '';
+  const reason = cause === undefined ? through : `because of ${causeText(cause, 'gives')}`;
+  return [
+    line(signs[action], [
+      `${title}${state}`,
+      `on ${counted(hosts.length, 'host')}: ${namesText(hosts)}`,
+      reason,
+      positionText(current ?? old) + (hosts.length > 1 && subject === 'tag' ? ' …' : ''),
+    ]),
+  ];
+}
+
+/** Describes hosts that have the tag on both sides, but list it directly on only one side. */
+function listedLine({ name, hosts = [], tags, new: current }: Change): ChangeLine {
+  const description =
+    tags === undefined
+      ? 'now listed by the hosts themselves, not only included by other tags'
+      : `no longer listed by the hosts themselves, but still included through ${tags.join(', which includes ')}`;
+  return line('~', [
+    `tag ${name}`,
+    description,
+    `on ${counted(hosts.length, 'host')}: ${namesText(hosts)}`,
+    positionText(current),
+  ]);
+}
+
+/** One line if the values are short, otherwise one for each side. */
+function valueLines(
+  { action, old, new: current }: Change,
+  title: string,
+  hostsText: string,
+): Block {
+  const sign = signs[action];
+  if (action !== 'changed' || old === undefined || current === undefined) {
+    return [
+      line(sign, [
+        title,
+        shorten(valueText(current ?? old), maxValueLength),
+        hostsText,
+        positionsText({ old, new: current }),
+      ]),
+    ];
+  }
+  if (
+    old.value?.isSecret === true &&
+    current.value?.isSecret === true &&
+    old.value.words === current.value.words
+  ) {
+    return [
+      line(sign, [
+        title,
+        'different value (not shown)',
+        hostsText,
+        positionsText({ old, new: current }),
+      ]),
+    ];
+  }
+  if (old.value !== undefined && old.value.words === current.value?.words) {
+    return [
+      line(sign, [
+        title,
+        `different value, still shown as ${shorten(valueText(current), maxValueLength)}`,
+        hostsText,
+        positionsText({ old, new: current }),
+      ]),
+    ];
+  }
+  const [before, after] = contrast(valueText(old), valueText(current));
+  const isLong = valueText(old).length + valueText(current).length > 60;
+  const parts = isLong ? partDifference(old.value, current.value) : undefined;
+  if (parts !== undefined)
+    return [
+      line(sign, [title, hostsText, positionsText({ old, new: current })]),
+      ...partLines(parts),
+    ];
+  if (before.length + after.length <= 60)
+    return [
+      line(sign, [title, `${before} → ${after}`, hostsText, positionsText({ old, new: current })]),
+    ];
+  return [
+    line(sign, [title, hostsText]),
+    line('-', [`  ${before}`, positionText(old)]),
+    line('+', [`  ${after}`, positionText(current)]),
+  ];
+}
+
+/** The maximum number of items or lines shown for one change. */
+const maxParts = 20;
+
+function partLines({ unit, counts: [before, after], removed, added }: PartDifference): Block {
+  if (removed.length + added.length === 0)
+    return [line(' ', [`  same ${before} ${unit} in a different order`])];
+  const rest = Math.max(0, removed.length - maxParts) + Math.max(0, added.length - maxParts);
+  return [
+    ...removed.slice(0, maxParts).map((text) => line('-', [`  ${shorten(text, maxValueLength)}`])),
+    ...added.slice(0, maxParts).map((text) => line('+', [`  ${shorten(text, maxValueLength)}`])),
+    line(' ', [
+      `  ${rest === 0 ? '' : `and ${rest} more; `}${before === after ? `of ${before} ${unit}` : `${before} → ${after} ${unit}`}`,
+    ]),
+  ];
+}
+
+function effectLines({ effects }: Change): Block {
+  return Object.entries(effects ?? {})
+    .filter(([, units]) => units.length > 0)
+    .map(([verb, units]) => line(' ', [`  ${verb} ${units.join(', ')}`]));
+}
+
+/** Lines that show where the new value of an upstream export comes from. */
+function originLines({ origins = [] }: Change): Block {
+  return origins.map((origin) => line(' ', [`  ${exportOriginText(origin)}`]));
+}
+
+function consumerLines({ consumers }: Change): Block {
+  if (consumers === undefined) return [];
+  if (consumers.length === 0) return [line(' ', ['  no inventory uses it'])];
+  return consumers.map(({ reference, span }) =>
+    line(' ', [`  used as ${reference}`, formatLocation(span)]),
+  );
+}
+
+function variableBlock({ hosts, cause, changes, differ }: HostGroup, hostCount: number): Block {
+  const reason = cause === undefined ? '' : `, because of ${causeText(cause)}`;
+  const example =
+    differ === 'nothing'
+      ? ''
+      : `; ${differ} differ by host, shown for ${changes[0]?.hosts?.[0] ?? ''}`;
+  return [
+    line('@', [`${hosts.length} of ${counted(hostCount, 'host')}${reason}${example}`]),
+    line(' ', [`  ${namesText(hosts)}`]),
+    ...changes.flatMap((change) =>
+      valueLines(
+        change,
+        change.name + (change.old?.name === undefined ? '' : ` (was ${change.old.name})`),
+        '',
+      ),
+    ),
+  ];
+}
+
+/** The reason in words: "tag web (order 20), which they now have". */
+function causeText(
+  { kind, name, order, reason, over }: Cause,
+  sets: 'sets' | 'gives' = 'sets',
+): string {
+  const subject = causeSubject(kind, name, order);
+  switch (reason) {
+    case 'edited':
+      return subject;
+    case 'joined':
+      return `${subject}, which they now have`;
+    case 'left':
+      return `${subject}, which they no longer have`;
+    case 'silent':
+      return `${subject}, which no longer ${['inventory', 'host', 'group_vars', 'host_vars'].includes(kind) ? 'set' : sets} it`;
+    case 'wins':
+      return `${subject}, which now wins over ${over ?? ''}`;
+  }
+}
+
+function causeSubject(
+  kind: Cause['kind'],
+  name: string | undefined,
+  order: number | undefined,
+): string {
+  switch (kind) {
+    case 'host':
+      return "the host's own vars";
+    case 'upstream':
+      return `the upstream value${name?.includes(', ') === true ? 's' : ''} ${name ?? ''}`;
+    case 'groups':
+    case 'keyed_groups':
+      return `${describeLayer({ kind, name, order })}: ${name ?? ''}`;
+    default:
+      return describeLayer({ kind, name, order });
+  }
+}
+
+function valueText(aspect: Aspect | undefined): string {
+  return [aspect?.type?.words, aspect?.value?.words]
+    .filter((words) => words !== undefined)
+    .join(' = ');
+}
+
+const maxValueLength = 120;
+
+/** Returns both strings. Long ones are cut to the part around their first difference. */
+function contrast(old: string, current: string): readonly [string, string] {
+  if (old.length <= maxValueLength && current.length <= maxValueLength) return [old, current];
+  let commonLength = 0;
+  while (commonLength < old.length && old[commonLength] === current[commonLength]) commonLength++;
+  const from = Math.max(0, commonLength - 30);
+  const cut = (text: string): string =>
+    shorten(from === 0 ? text : `…${text.slice(from)}`, maxValueLength);
+  return [cut(old), cut(current)];
+}
+
+function positionsText({ old, new: current }: Pick<Change, 'old' | 'new'>): string {
+  const [before, after] = [positionText(old), positionText(current)];
+  if (before === '' || before === after) return after;
+  return after === '' ? before : `${before} → ${after}`;
+}
+
+function positionText(aspect: Aspect | undefined): string {
+  return aspect?.span === undefined ? '' : formatLocation(aspect.span);
+}
+
+function line(sign: ChangeLine['sign'], parts: readonly string[]): ChangeLine {
+  return { sign, text: escapeControls(parts.filter((part) => part !== '').join('  ')) };
+}

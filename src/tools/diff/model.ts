@@ -1,0 +1,173 @@
+/**
+ * The differences between two inventories as plain data: the inputs (`Side`), and one `Change` for
+ * each difference, which lists all hosts that share it. Values are already formatted for display
+ * and contain no secrets.
+ */
+import type { Layer } from '../query/explain/layers.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
+import type { Document } from '../../formats/yaml/node.js';
+import type { Source, Span } from '../../base/source/source.js';
+import type { ExportOrigin } from '../../inventory/upstream/export-origins.js';
+import type { OwnExport } from '../../inventory/upstream/own-exports.js';
+import type { ReferenceUse } from '../../inventory/upstream/upstreams.js';
+
+/** One of the two inventories. */
+export interface Side {
+  readonly resolved: ResolvedInventory;
+  /** Its files, the entry file first; empty if there is no inventory on this side. */
+  readonly documents: readonly Document[];
+  /** Its exports, including values that only its state contains. */
+  readonly exports: readonly OwnExport[];
+  /** Every reference to an upstream, with its result. */
+  readonly uses: readonly ReferenceUse[];
+  /** The folder of the entry file. Paths are compared relative to it. */
+  readonly folder: string;
+  /** The template files of its services that can be read, by absolute path. */
+  readonly templates?: ReadonlyMap<string, TemplateFile>;
+}
+
+export interface TemplateFile {
+  readonly source: Source;
+  readonly bytes: Uint8Array;
+  /** The templates that it includes at any depth, by name; undefined for one that is missing. */
+  readonly included?: ReadonlyMap<string, TemplateFile | undefined>;
+}
+
+export type SideKey = 'old' | 'new';
+
+export type Subject =
+  | 'host'
+  | 'tag'
+  | 'group'
+  | 'service'
+  | 'secret_source'
+  | 'option'
+  | 'export'
+  | 'upstream'
+  | 'file'
+  | 'variable';
+
+/**
+ * `joined` and `left`: hosts gained or lost the tag, group or service. `moved`: the position of hosts in the order
+ * changed.
+ */
+export type Action = 'added' | 'removed' | 'changed' | 'renamed' | 'joined' | 'left' | 'moved';
+
+/** A value formatted for display. */
+export interface DisplayValue {
+  /** JSON on one line; secrets are `"<redacted>"`. */
+  readonly json: string;
+  /** The value as text for people. */
+  readonly words: string;
+  /** True if a part is redacted, in which case different values may look the same. */
+  readonly isSecret: boolean;
+  /** True if it shows a string or number that could be the plain text of a secret. */
+  readonly holdsPlainText?: boolean;
+  /** The items of a list or the lines of a string, if nothing in it is redacted. */
+  readonly parts?: Parts | undefined;
+}
+
+/** The parts of a value in order, computed on demand. */
+export interface Parts {
+  readonly unit: 'items' | 'lines';
+  readonly texts: () => readonly string[];
+}
+
+/** One side of a change. */
+export interface Aspect {
+  /** The name on this side, if it differs from that on the other side. */
+  readonly name?: string | undefined;
+  /** For an export that was added or removed. */
+  readonly type?: DisplayValue | undefined;
+  readonly value?: DisplayValue | undefined;
+  readonly span: Span | undefined;
+}
+
+/** The reason why a value changed for some hosts. */
+export interface Cause {
+  /** The kind of layer that sets the value. For `upstream`, `name` lists the changed references. */
+  readonly kind: Exclude<Layer['kind'], 'tool'> | 'upstream';
+  readonly name: string | undefined;
+  readonly order: number | undefined;
+  /**
+   * `edited`: the value itself was changed. `joined`, `left`: hosts gained or lost the tag.
+   * `silent`: the layer no longer sets the value. `wins`: the layer now takes precedence over the
+   * previous winner (`over`).
+   */
+  readonly reason: 'edited' | 'joined' | 'left' | 'silent' | 'wins';
+  readonly over: string | undefined;
+}
+
+/** A reference to an export. */
+export interface ConsumerReference {
+  /** The reference, e.g. `network.vpc_id`. */
+  readonly reference: string;
+  readonly span: Span;
+}
+
+/** Classifies a change by the sides on which its subject exists. */
+export function actionOf(old: unknown, current: unknown): 'added' | 'removed' | 'changed' {
+  if (old === undefined) return 'added';
+  return current === undefined ? 'removed' : 'changed';
+}
+
+export interface Change {
+  readonly subject: Subject;
+  readonly action: Action;
+  /**
+   * The name of the host, tag, group, service, export …, or the path of a variable. The newer name if it was renamed.
+   */
+  readonly name: string;
+  /**
+   * The part that changed: keys within a service, an export's `type`, or a variable's full path.
+   */
+  readonly keys: readonly string[];
+  readonly old: Aspect | undefined;
+  readonly new: Aspect | undefined;
+  /** The affected hosts, in the order of the newer side; undefined if the change does not affect hosts directly. */
+  readonly hosts: readonly string[] | undefined;
+  readonly cause: Cause | undefined;
+  /** For a variable: whether the same layer sets it on both sides. */
+  readonly isSameLayer?: boolean;
+  /**
+   * For an added or removed host, its tags. For a tag that hosts get indirectly, the tags that
+   * include it.
+   */
+  readonly tags?: readonly string[] | undefined;
+  /** For a template: the units that restart or reload when its file is rewritten. */
+  readonly effects?: Readonly<Record<'restarts' | 'reloads', readonly string[]>> | undefined;
+  /** For a value of an upstream: where the newer value comes from. */
+  readonly origins?: readonly ExportOrigin[] | undefined;
+  /** For an export that existed before: the references to it, if they were looked up. */
+  readonly consumers?: readonly ConsumerReference[] | undefined;
+}
+
+/** Creates the change for a definition that exists on one side only. */
+export function addedOrRemoved(
+  subject: Change['subject'],
+  name: string,
+  oldSpan: Span | undefined,
+  newSpan: Span | undefined,
+): Change {
+  return {
+    subject,
+    action: actionOf(oldSpan, newSpan),
+    name,
+    keys: [],
+    old: oldSpan && { span: oldSpan },
+    new: newSpan && { span: newSpan },
+    hosts: undefined,
+    cause: undefined,
+  };
+}
+
+/** All changes, in the order in which they are displayed. */
+export interface Diff {
+  readonly changes: readonly Change[];
+  /** True for an inventory in Ansible's own formats, which has groups in place of tags. */
+  readonly isOrdinary?: boolean;
+  /** The sides on which values are hidden because the other side has a secret of its own. */
+  readonly hiddenSides: readonly SideKey[];
+  /** The number of affected hosts on the newer side, and the number of hosts on each side. */
+  readonly hosts: { readonly touched: number; readonly old: number; readonly new: number };
+}

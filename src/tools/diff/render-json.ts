@@ -1,0 +1,153 @@
+/**
+ * Formats a diff as JSON, as documented in `docs/diff.md`. Numbers keep all digits. Secrets are `"<redacted>"` and
+ * marked with `redacted`. Each list of hosts is written once, and changes refer to it by index.
+ */
+import { jsonList, jsonObject, type JsonStyle } from '../../inventory/model/json.js';
+import { positionAt } from '../../base/source/position.js';
+import type { Span } from '../../base/source/source.js';
+import { originData } from '../query/explain/explain-text.js';
+import { hostSets } from './host-groups.js';
+import type { Aspect, Cause, Change, Diff } from './model.js';
+import type { SideName, SideNames } from './render-text.js';
+
+const style: JsonStyle = { unit: '  ', redact: true, markTemplates: false };
+type Pairs = readonly (readonly [string, string])[];
+
+/** The JSON text with a final newline. */
+export function renderDiffJson({ changes, hosts }: Diff, { old, new: current }: SideNames): string {
+  const setOf = hostSets();
+  const sets: (readonly string[])[] = [];
+  const numberOf = (names: readonly string[]): number => {
+    const number = setOf(names);
+    sets[number] ??= names;
+    return number;
+  };
+  const texts = changes.map((change) => changeJson(change, numberOf));
+  const text = jsonObject(
+    [
+      ['format', '1'],
+      ['equal', String(changes.length === 0)],
+      ['old', sideJson(old)],
+      ['new', sideJson(current)],
+      [
+        'hosts',
+        object([
+          ['old', String(hosts.old)],
+          ['new', String(hosts.new)],
+          ['touched', String(hosts.touched)],
+        ]),
+      ],
+      ['changes', jsonList(texts, style, '  ')],
+      [
+        'host_sets',
+        jsonList(
+          sets.map((names) => JSON.stringify(names)),
+          style,
+          '  ',
+        ),
+      ],
+    ],
+    style,
+    '',
+  );
+  return `${text}\n`;
+}
+
+function sideJson({ kind, name, commit, path, exists }: SideName): string {
+  return object([
+    ['kind', string(kind.replace(' ', '_'))],
+    ['name', string(name)],
+    ...(commit === undefined ? [] : [['commit', string(commit)] as const]),
+    ['path', string(path)],
+    ['exists', String(exists)],
+  ]);
+}
+
+/** One change on one line. `numberOf` returns the index of a set of hosts; changes of exports have none. */
+export function changeJson(
+  {
+    subject,
+    action,
+    name,
+    keys,
+    old,
+    new: current,
+    hosts,
+    cause,
+    tags,
+    effects,
+    origins,
+    consumers,
+  }: Change,
+  numberOf: (names: readonly string[]) => number = () => 0,
+): string {
+  return object([
+    ['subject', string(subject)],
+    ['action', string(action)],
+    ['name', string(name)],
+    ...(keys.length === 0 ? [] : [['keys', JSON.stringify(keys)] as const]),
+    ...optional('old', old, aspectJson),
+    ...optional('new', current, aspectJson),
+    ...optional('cause', cause, causeJson),
+    ...optional('tags', tags, JSON.stringify),
+    ...optional('restarts', effects?.restarts, JSON.stringify),
+    ...optional('reloads', effects?.reloads, JSON.stringify),
+    ...optional('upstreams', origins, (items) => JSON.stringify(items.map(originData))),
+    ...optional(
+      'consumers',
+      consumers,
+      (references) =>
+        `[${references
+          .map(({ reference, span }) =>
+            object([
+              ['reference', string(reference)],
+              ['place', positionJson(span)],
+            ]),
+          )
+          .join(', ')}]`,
+    ),
+    ...optional('host_count', hosts, (names) => String(names.length)),
+    ...optional('host_set', hosts, (names) => String(numberOf(names))),
+  ]);
+}
+
+function aspectJson({ name, type, value, span }: Aspect): string {
+  return object([
+    ...optional('name', name, string),
+    ...optional('type', type, ({ json }) => json),
+    ...optional('value', value, ({ json }) => json),
+    ...(value?.isSecret === true ? [['redacted', 'true'] as const] : []),
+    ...optional('place', span, positionJson),
+  ]);
+}
+
+function causeJson({ kind, name, order, reason, over }: Cause): string {
+  return object([
+    ['kind', string(kind)],
+    ...optional('name', name, string),
+    ...optional('order', order, String),
+    ['how', string(reason)],
+    ...optional('over', over, string),
+  ]);
+}
+
+function positionJson({ source, start }: Span): string {
+  const { line, column } = positionAt(source, start);
+  return object([
+    ['file', string(source.path)],
+    ['line', String(line)],
+    ['column', String(column)],
+  ]);
+}
+
+function optional<T>(key: string, value: T | undefined, text: (value: T) => string): Pairs {
+  return value === undefined ? [] : [[key, text(value)]];
+}
+
+function object(pairs: Pairs): string {
+  return jsonObject(pairs, { ...style, unit: '' }, '');
+}
+
+function string(text: string): string {
+  return JSON.stringify(text);
+}

@@ -1,0 +1,156 @@
+/**
+ * Formats the diffs of several inventories as a single text, JSON document or review comment. The
+ * output lists the changed inventories and the files responsible, and includes each inventory's
+ * diff.
+ */
+import { jsonList, jsonObject, type JsonStyle } from '../../inventory/model/json.js';
+import { counted } from '../../base/text/counted.js';
+import { escapeControls } from '../../base/text/terminal.js';
+import { sectionsOf, summaryOf } from './lines.js';
+import type { Diff } from './model.js';
+import { renderDiffJson } from './render-json.js';
+import { codeSpan, maxMarkdownLength, renderDiffMarkdown, sharesOf } from './render-markdown.js';
+import { renderDiffText, type DiffPaint, type SideNames } from './render-text.js';
+
+export interface InventoryDiff {
+  /** The display name of the inventory. */
+  readonly file: string;
+  /** The changed files that the inventory depends on, with their roles. */
+  readonly causes: readonly { readonly file: string; readonly role: string }[];
+  /** Undefined if the change cannot affect it; `errors` if a side has errors. */
+  readonly result: Compared | 'errors' | undefined;
+}
+
+export interface Compared {
+  readonly diff: Diff;
+  readonly names: SideNames;
+}
+
+const maxShownCauses = 3;
+/**
+ * The minimum length of a truncated diff in a review comment. With less room, the diff is omitted.
+ */
+const minDiffLength = 2000;
+
+/** Formats the non-empty diffs, followed by one line per inventory and a total. */
+export function renderSeveralText(inventories: readonly InventoryDiff[], paint: DiffPaint): string {
+  const diffs = withChanges(inventories).map(({ diff, names }) =>
+    renderDiffText(diff, names, paint),
+  );
+  const lines = inventories.map((inventory) =>
+    escapeControls(summaryLine(inventory, (name) => name)),
+  );
+  return `${[...diffs, ...lines, totalOf(inventories)].join('\n')}\n`;
+}
+
+/** `{format, equal, inventories: [{file, status, causes, diff?}]}`; `diff` as for one inventory. */
+export function renderSeveralJson(inventories: readonly InventoryDiff[]): string {
+  const style: JsonStyle = { unit: '  ', redact: true, markTemplates: false };
+  const items = inventories.map((inventory) => {
+    const { file, causes, result } = inventory;
+    const fields = Object.entries({ file, status: statusOf(inventory), causes }).map(
+      ([key, value]) => [key, JSON.stringify(value)] as const,
+    );
+    if (typeof result === 'object')
+      fields.push([
+        'diff',
+        renderDiffJson(result.diff, result.names).trimEnd().replaceAll('\n', '\n      '),
+      ]);
+    return jsonObject(fields, style, '    ');
+  });
+  const fields = {
+    format: '1',
+    equal: String(exitCodeOf(inventories) === 0),
+    inventories: jsonList(items, style, '  '),
+  };
+  return `${jsonObject(Object.entries(fields), style, '')}\n`;
+}
+
+/** One comment of at most `maxMarkdownLength` characters. `command` prints everything. */
+export function renderSeveralMarkdown(
+  inventories: readonly InventoryDiff[],
+  command: string,
+): string {
+  const code = (text: string): string => codeSpan(escapeControls(text));
+  const items = (['errors', 'changed', 'equal'] as const)
+    .flatMap((status) => inventories.filter((inventory) => statusOf(inventory) === status))
+    .map((inventory) => `- ${summaryLine(inventory, code)}\n`);
+  const listed = leadingWithin(items, maxMarkdownLength / 3);
+  const unlisted =
+    listed.length < items.length ? `- … and ${items.length - listed.length} more\n` : '';
+  const head = `**${totalOf(inventories)}**\n\n${listed.join('')}${unlisted}`;
+  const note = (count: number): string =>
+    `\n… and the changes of ${counted(count, 'more inventory', 'more inventories')}. To see all changes, run ${code(command)}.\n`;
+  const changed = withChanges(inventories);
+  const room = maxMarkdownLength - head.length - note(inventories.length).length;
+  const section = ({ diff, names }: Compared, limit: number): string =>
+    `\n${renderDiffMarkdown(diff, names, { limit, command })}`;
+  const fullTexts = changed.map((compared) => section(compared, Infinity));
+  const shares = sharesOf(
+    fullTexts.map(({ length }) => length),
+    room,
+  );
+  const texts = changed.map((compared, index) => {
+    const [fullText = '', share] = [fullTexts[index], Math.max(shares[index] ?? 0, minDiffLength)];
+    return fullText.length <= share ? fullText : section(compared, share - 1);
+  });
+  const sections = leadingWithin(texts, room);
+  return (
+    head +
+    sections.join('') +
+    (sections.length < texts.length ? note(texts.length - sections.length) : '')
+  );
+}
+
+/** 2 if an inventory cannot be compared, otherwise 1 if one has changes. */
+export function exitCodeOf(inventories: readonly InventoryDiff[]): 0 | 1 | 2 {
+  if (inventories.some(({ result }) => result === 'errors')) return 2;
+  return withChanges(inventories).length > 0 ? 1 : 0;
+}
+
+/** Returns the longest prefix of `texts` whose total length is at most `maxLength`. */
+function leadingWithin(texts: readonly string[], maxLength: number): readonly string[] {
+  let length = 0;
+  return texts.filter((text) => (length += text.length) <= maxLength);
+}
+
+function statusOf({ result }: InventoryDiff): 'unaffected' | 'errors' | 'equal' | 'changed' {
+  if (typeof result !== 'object') return result ?? 'unaffected';
+  return result.diff.changes.length === 0 ? 'equal' : 'changed';
+}
+
+function withChanges(inventories: readonly InventoryDiff[]): readonly Compared[] {
+  return inventories.flatMap(({ result }) =>
+    typeof result === 'object' && result.diff.changes.length > 0 ? [result] : [],
+  );
+}
+
+function summaryLine(
+  { file, causes, result }: InventoryDiff,
+  quote: (name: string) => string,
+): string {
+  const causeNames = causes
+    .slice(0, maxShownCauses)
+    .map((cause) =>
+      cause.file === file ? 'the file itself' : `${quote(cause.file)} (${cause.role})`,
+    );
+  const rest =
+    causes.length > causeNames.length ? ` and ${causes.length - causeNames.length} more` : '';
+  return `${quote(file)}: ${resultText(result)}${causeNames.length === 0 ? '' : `; affected by ${causeNames.join(', ')}${rest}`}`;
+}
+
+function resultText(result: InventoryDiff['result']): string {
+  if (result === undefined) return 'not affected';
+  if (result === 'errors') return 'has errors, not compared';
+  const { diff, names } = result;
+  if (!names.old.exists) return `added with ${counted(diff.hosts.new, 'host')}`;
+  if (!names.new.exists) return `removed with ${counted(diff.hosts.old, 'host')}`;
+  return diff.changes.length === 0 ? 'no differences' : summaryOf(diff, sectionsOf(diff));
+}
+
+function totalOf(inventories: readonly InventoryDiff[]): string {
+  const changed = withChanges(inventories).length;
+  const failed = inventories.filter(({ result }) => result === 'errors').length;
+  const counts = `${changed} changed, ${inventories.length - changed - failed} unchanged`;
+  return `${counted(inventories.length, 'inventory', 'inventories')}: ${counts}${failed === 0 ? '' : `, ${failed} with errors`}`;
+}

@@ -1,0 +1,62 @@
+/**
+ * Formats a diff for a terminal: what is compared, a summary, and the sections. Control characters in the user's text
+ * are escaped.
+ */
+import { escapeControls } from '../../base/text/terminal.js';
+import { sectionsOf, summaryOf, type ChangeLine } from './lines.js';
+import type { Diff } from './model.js';
+
+/** The name of a side. */
+export interface SideName {
+  readonly kind: 'revision' | 'working tree' | 'path';
+  /** The revision as the user wrote it, or the path. */
+  readonly name: string;
+  readonly commit: string | undefined;
+  /** The path of the inventory in messages. */
+  readonly path: string;
+  /** False if there is no inventory on this side; everything is then reported as added or removed. */
+  readonly exists: boolean;
+}
+
+export interface SideNames {
+  readonly old: SideName;
+  readonly new: SideName;
+}
+
+/** Colors a line by its sign, or a heading. */
+export type DiffPaint = (style: ChangeLine['sign'] | 'title', text: string) => string;
+
+export function renderDiffText(
+  diff: Diff,
+  { old, new: current }: SideNames,
+  paint: DiffPaint,
+): string {
+  const head = [paint('-', `--- ${sideText(old)}`), paint('+', `+++ ${sideText(current)}`)];
+  if (diff.changes.length === 0) return [...head, 'no differences', ''].join('\n');
+  const sections = sectionsOf(diff);
+  const texts = sections.map(({ title, blocks }) =>
+    [
+      paint('title', title),
+      ...blocks.flatMap((block) =>
+        block.map(({ sign, text }) => paint(sign, lineText(sign, text))),
+      ),
+    ].join('\n'),
+  );
+  return `${[...head, summaryOf(diff, sections), '', texts.join('\n\n')].join('\n')}\n`;
+}
+
+/** The line with its sign. */
+export function lineText(sign: ChangeLine['sign'], text: string): string {
+  return sign === '@' ? `@@ ${text}` : `${sign} ${text}`;
+}
+
+/** "HEAD~1 (3f2a9c1)  fleet/inventory.yaml". */
+export function sideText({ kind, name, commit, path, exists }: SideName): string {
+  const labels = {
+    revision: `${name} (${commit?.slice(0, 10) ?? ''})  ${path}`,
+    'working tree': `working tree  ${path}`,
+    path,
+  };
+  const label = labels[kind];
+  return escapeControls(exists ? label : `${label} (does not exist)`);
+}

@@ -1,0 +1,69 @@
+/**
+ * The sources that Ansible's `inventory` setting lists: which of them are in our format, and which
+ * others Ansible reads together with an inventory.
+ * Loads late: most runs name their inventory, or have it in the working directory.
+ */
+import { dirname, join } from 'node:path';
+import { readAnsibleConfig, readSettingsFile } from '../../formats/ansible-config/read-config.js';
+import { settings } from '../../formats/ansible-config/settings.js';
+import type { System } from '../../base/platform/system.js';
+import { displayName } from '../../base/source/display-name.js';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
+import { inventoryNames } from '../../base/text/inventory-names.js';
+import { recognizeFile } from '../../inventory/load/recognize.js';
+
+/** The absolute paths of the listed inventories in our format, in Ansible's order. */
+export function findConfiguredInventories(system: System): readonly string[] {
+  const sources = readAnsibleConfig(system).get(settings.DEFAULT_HOST_LIST)?.value ?? [];
+  const files = listSourceFiles(system, sources).flatMap((file) =>
+    // A link to this program reads the inventory beside it.
+    /[\\/]inventory-script$/.test(system.realPath(file))
+      ? inventoryNames.map((name) => join(dirname(file), name))
+      : [file],
+  );
+  return [...new Set(files)].filter(
+    (file) => system.kindOf(file) === 'file' && recognizeFile(system, file) === 'marked',
+  );
+}
+
+/**
+ * The display names of the sources that are listed together with the inventory at `path`, by the
+ * settings in use or by the `ansible.cfg` nearest to it.
+ */
+export function findOtherSources(system: System, path: string): readonly string[] {
+  const nearest = findNearestConfig(system, path);
+  const configs = [
+    readAnsibleConfig(system),
+    ...(nearest ? [readSettingsFile(system, nearest)] : []),
+  ];
+  const isOwn = (file: string): boolean =>
+    system.realPath(file) === system.realPath(path) ||
+    (dirname(file) === dirname(path) && /[\\/]inventory-script$/.test(system.realPath(file)));
+  return configs.flatMap((config) => {
+    const files = listSourceFiles(system, config.get(settings.DEFAULT_HOST_LIST)?.value ?? []);
+    const others = files.some(isOwn) ? files.filter((file) => !isOwn(file)) : [];
+    return others.map((file) => displayName(system.cwd, file));
+  });
+}
+
+/** The `ansible.cfg` in the folder of an inventory, or in the nearest folder above it. */
+export function findNearestConfig(system: System, inventory: string): string | undefined {
+  return pathAndParents(dirname(inventory))
+    .map((folder) => join(folder, 'ansible.cfg'))
+    .find((file) => system.kindOf(file) === 'file');
+}
+
+/** What Ansible skips in a folder by default. */
+const ignoredNames =
+  /^(?:\..*|host_vars|group_vars|vars_plugins)$|(?:~|\.(?:pyc|pyo|swp|bak|rpm|md|txt|rst|orig|cfg|retry))$/;
+
+/** Replaces each folder with its entries. */
+function listSourceFiles(system: System, sources: readonly string[]): readonly string[] {
+  return sources.flatMap(
+    (source) =>
+      system
+        .listFolder(source)
+        ?.filter((name) => !ignoredNames.test(name))
+        .map((name) => join(source, name)) ?? [source],
+  );
+}

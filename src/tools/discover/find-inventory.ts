@@ -1,0 +1,105 @@
+/**
+ * Finds the inventory as described in `docs/commands.md`. Takes the name given by the user and the
+ * path by which the program was started. Returns an absolute path, or the reason why there is none,
+ * which `locate.ts` turns into a message. The file may still be unreadable, which the loader
+ * reports.
+ */
+import { dirname, join, resolve } from 'node:path';
+import { readBytes } from '../../base/platform/read-bytes.js';
+import type { System } from '../../base/platform/system.js';
+import { inventoryNames } from '../../base/text/inventory-names.js';
+import { findConfiguredInventories } from './configured-sources.js';
+
+export interface FindRequest {
+  /** FILE or `-i FILE`, if specified. */
+  readonly file?: string | undefined;
+  /** The path by which the program was started, without resolving symbolic links. */
+  readonly scriptPath: string;
+  /** True if the command has `--recursive`, which a message can then suggest. */
+  readonly canRecurse?: boolean;
+  /** True if the command has `--host`. A FILE that does not exist may then be a host name. */
+  readonly takesHosts?: boolean;
+  /** Words to suggest if a file does not exist. */
+  readonly commandNames?: readonly string[] | undefined;
+}
+
+/** Why no inventory was found; `namedBy` is the environment variable that named it, if one did. */
+export type NotFound =
+  | {
+      readonly cause: 'missing';
+      readonly missingPath: string;
+      readonly argument: string;
+      readonly namedBy: string | undefined;
+    }
+  | {
+      readonly cause: 'empty-folder';
+      readonly folder: string;
+      readonly namedBy: string | undefined;
+    }
+  | { readonly cause: 'ambiguous'; readonly folder: string }
+  | { readonly cause: 'several-configured'; readonly paths: readonly string[] }
+  | { readonly cause: 'nothing-named'; readonly folders: ReadonlyMap<string, string> };
+
+/** The environment variable that names the inventory. */
+export const fileVariable = 'INVENTORY_SCRIPT_FILE';
+
+export function findInventory(
+  system: System,
+  request: FindRequest,
+): { readonly path: string } | NotFound {
+  if (request.file !== undefined) return findNamed(system, request.file, undefined);
+  const fromEnvironment = system.env[fileVariable] ?? '';
+  if (fromEnvironment !== '') return findNamed(system, fromEnvironment, fileVariable);
+  const folders = defaultFolders(system, request.scriptPath);
+  for (const folder of folders.keys()) {
+    const located = lookIn(system, folder);
+    if (located !== undefined) return located;
+  }
+  const [path, ...others] = findConfiguredInventories(system);
+  if (path === undefined) return { cause: 'nothing-named', folders };
+  return others.length === 0 ? { path } : { cause: 'several-configured', paths: [path, ...others] };
+}
+
+/** A file, or a folder with an inventory, specified on the command line or by `namedBy`. */
+function findNamed(
+  system: System,
+  argument: string,
+  namedBy: string | undefined,
+): { readonly path: string } | NotFound {
+  const path = resolve(system.cwd, argument);
+  const kind = system.kindOf(path);
+  if (kind === 'folder')
+    return lookIn(system, path) ?? { cause: 'empty-folder', folder: path, namedBy };
+  if (kind !== undefined) return { path };
+  const read = readBytes(system, path);
+  return !read.ok && read.error.failure === 'missing'
+    ? { cause: 'missing', missingPath: path, argument, namedBy }
+    : { path };
+}
+
+/** The folders to search if no inventory is specified, in order, each with a description. */
+function defaultFolders(system: System, scriptPath: string): ReadonlyMap<string, string> {
+  const folders = new Map<string, string>();
+  const add = (folder: string, description: string): void => {
+    if (!folders.has(folder)) folders.set(folder, description);
+  };
+  add(dirname(resolve(system.cwd, scriptPath)), 'next to the script');
+  const real = dirname(system.realPath(resolve(system.cwd, scriptPath)));
+  if (!real.split(/[/\\]/).includes('node_modules'))
+    add(real, 'next to the file that the script links to');
+  add(system.cwd, 'the working directory');
+  return folders;
+}
+
+function lookIn(system: System, folder: string): { readonly path: string } | NotFound | undefined {
+  const [first, second] = inventoryNames
+    .map((name) => join(folder, name))
+    .filter((path) => fileExists(system, path));
+  if (first === undefined) return undefined;
+  return second === undefined ? { path: first } : { cause: 'ambiguous', folder };
+}
+
+function fileExists(system: System, path: string): boolean {
+  const kind = system.kindOf(path);
+  return kind === 'file' || kind === 'other';
+}

@@ -1,0 +1,242 @@
+/**
+ * Finds problems with how Ansible uses an inventory, and returns them with their fixes in the order
+ * of `subjects`. Reads files, but does not change anything.
+ */
+import { resolve } from 'node:path';
+import { carriedVariables } from '../../ansible/output/host-carriers.js';
+import { emitList } from '../../ansible/output/list.js';
+import { cacheFolder, planCache } from '../cache/cache.js';
+import type { Disk } from '../cache/disk.js';
+import { createFileStore, type FileStore } from '../../inventory/load/file-store.js';
+import { tagGroup, variableName } from '../../inventory/model/safe-name.js';
+import { validatePath, type Resolution } from '../../pipeline.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
+import { ownValues } from '../../inventory/resolve/received-values.js';
+import { everything } from '../../inventory/resolve/select.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { displayName } from '../../base/source/display-name.js';
+import type { System } from '../../base/platform/system.js';
+import { memo } from '../../base/data/memo.js';
+import { commandFor } from '../../base/text/own-command.js';
+import { inspectAnsible } from './ansible-settings.js';
+import type { AnsibleView } from './ansible-view.js';
+import { ok, subjects, type CheckResult } from './finding.js';
+import { inspectOwnState } from './own-state.js';
+import { inspectFile } from './source-file.js';
+import { inspectSources } from './shared-hosts.js';
+import { inspectUpstreams } from './upstream-states.js';
+import { inspectVarsFiles } from './vars-files.js';
+import { counted } from '../../base/text/counted.js';
+import { readPlaySettings } from '../../ansible/vars-files/play-settings.js';
+import { inspectHostSources } from './host-sources.js';
+import { inspectConnections } from './connections.js';
+import { readSmallFile } from '../discover/plugin-use.js';
+import { refuseSmallFile } from './plugin.js';
+
+export interface DoctorRequest {
+  /**
+   * The absolute path of the inventory, or a sentence that explains why there is none and what to
+   * do.
+   */
+  readonly inventory:
+    | { readonly path: string }
+    | { readonly missing: string; readonly remedy: string | undefined };
+  /** The inventory path as the user specified it. A folder gets additional checks. */
+  readonly named: string | undefined;
+  /** The values of `--playbook-dir` and `--with-inventory`. */
+  readonly playbookFolder?: string | undefined;
+  readonly otherInventories?: readonly string[];
+  /** The version of the running Node.js. */
+  readonly node: string;
+  readonly disk: Disk;
+}
+
+export async function examine(
+  system: System,
+  request: DoctorRequest,
+): Promise<readonly CheckResult[]> {
+  const { inventory } = request;
+  const findings = [
+    ...('path' in inventory
+      ? await examineInventory(createFileStore(system), inventory.path, request)
+      : [
+          {
+            subject: 'inventory',
+            level: 'error',
+            message: inventory.missing,
+            ...(inventory.remedy === undefined ? {} : { remedy: inventory.remedy }),
+          } as const,
+        ]),
+    ...examineMachine(system, request),
+  ];
+  return bySubject(findings);
+}
+
+/** The findings that are the same for all inventories: Ansible's settings, Node and the cache. */
+export function examineMachine(
+  system: System,
+  { named, node, disk }: Pick<DoctorRequest, 'named' | 'node' | 'disk'>,
+): readonly CheckResult[] {
+  return [
+    ...inspectAnsible(system, commandFor(named)),
+    ok('node', `Node ${node}`),
+    ...inspectCache(system, disk),
+  ];
+}
+
+/** Findings in the order of `subjects`. */
+export function bySubject(findings: readonly CheckResult[]): readonly CheckResult[] {
+  return subjects.flatMap((subject) => findings.filter((finding) => finding.subject === subject));
+}
+
+/** The findings about the inventory at an absolute path and the files around it. */
+export async function examineInventory(
+  store: FileStore,
+  path: string,
+  {
+    named,
+    playbookFolder,
+    otherInventories = [],
+  }: Omit<DoctorRequest, 'inventory' | 'node' | 'disk'>,
+): Promise<readonly CheckResult[]> {
+  const { system } = store;
+  const smallFile = readSmallFile(system, path);
+  if (smallFile !== undefined) {
+    const refusal = refuseSmallFile(system, smallFile);
+    if (refusal !== undefined) return [refusal];
+    const request = { named: undefined, playbookFolder, otherInventories };
+    return examineInventory(store, smallFile.inventory, request);
+  }
+  const settings = readPlaySettings(system, [path], playbookFolder);
+  const source = store.open(path).value?.source;
+  const namedPath = named === undefined ? undefined : resolve(system.cwd, named);
+  const namedFolder =
+    namedPath !== undefined && system.kindOf(namedPath) === 'folder' ? namedPath : undefined;
+  const resolution = validatePath(system, path, everything, { store });
+  return [
+    inspectValidity(
+      displayName(system.cwd, path),
+      resolution,
+      named ?? displayName(system.cwd, path),
+    ),
+    ...(source === undefined
+      ? []
+      : inspectFile(system, {
+          path,
+          name: displayName(system.cwd, path),
+          text: source.text,
+          namedFolder,
+          playbookFolder: settings.playbookFolder,
+        })),
+    ...(resolution.valid ? inspectSources(system, resolution, otherInventories) : []),
+    ...inspectVarsFiles(system, settings, resolution.valid ? viewOf(resolution) : undefined),
+    ...(resolution.valid ? inspectConnections(system, settings, resolution.resolved) : []),
+    ...inspectHostSources(resolution),
+    ...(await inspectUpstreams(store, path)),
+    ...(await inspectOwnState(system, resolution.loaded)),
+  ];
+}
+
+function inspectValidity(name: string, { diagnostics }: Resolution, file: string): CheckResult {
+  const errors = diagnostics.filter((diagnostic) => diagnostic.severity === 'error').length;
+  const warnings = diagnostics.length - errors;
+  const counts = [
+    ...(errors === 0 ? [] : [counted(errors, 'error')]),
+    ...(warnings === 0 ? [] : [counted(warnings, 'warning')]),
+  ].join(' and ');
+  if (diagnostics.length === 0) return ok('inventory', `\`${name}\` is valid`);
+  return {
+    subject: 'inventory',
+    level: errors > 0 ? 'error' : 'warning',
+    message: `\`${name}\` has ${counts}`,
+    remedy: `run \`${commandFor(file)('validate')}\``,
+  };
+}
+
+/** What Ansible receives: the names of each host's variables, and the hosts of each group. */
+function viewOf({ resolved }: Resolution): AnsibleView {
+  const list = JSON.parse([...emitList(withValuesOnHosts(resolved), true)].join('')) as Readonly<
+    Record<string, { readonly hosts?: readonly string[]; readonly children?: readonly string[] }>
+  > & { readonly _meta: { readonly hostvars: Readonly<Record<string, object>> } };
+  const groups = new Map<string, readonly string[]>();
+  const hostsOf = (name: string): readonly string[] => {
+    const cached = groups.get(name);
+    if (cached !== undefined) return cached;
+    const { hosts = [], children = [] } = list[name] ?? {};
+    const members = [...new Set([...hosts, ...children.flatMap(hostsOf)])];
+    groups.set(name, members);
+    return members;
+  };
+  for (const name of Object.keys(list)) if (name !== '_meta') hostsOf(name);
+  const values = valuesOf(resolved);
+  const { vars, tags, ansible } = resolved.inventory;
+  const tagOf = new Map([...tags.values()].map((tag) => [tagGroup(tag.name, ansible), tag]));
+  return {
+    valueOf: (host, name) => values(host)?.get(name),
+    tagValue: (group, name) =>
+      (group === 'all' ? vars : [tagOf.get(group)?.vars])
+        .flatMap((map) => map?.entries ?? [])
+        .find(({ key }) => variableName(key, ansible) === name)?.value,
+    orderOf: (group) => (group === 'all' ? -Infinity : tagOf.get(group)?.order),
+    hostVariables: new Map(
+      Object.entries(list._meta.hostvars).map(([host, variables]) => [
+        host,
+        new Set(Object.keys(variables)),
+      ]),
+    ),
+    groups,
+    carriedBy: carriedVariables(resolved),
+  };
+}
+
+/** The inventory as it would be with `variables: hosts`. */
+function withValuesOnHosts(resolved: ResolvedInventory): ResolvedInventory {
+  const { inventory } = resolved;
+  return {
+    ...resolved,
+    inventory: { ...inventory, ansible: { ...inventory.ansible, variables: 'hosts' } },
+  };
+}
+
+/** The values of each host, by the names that Ansible gets. */
+function valuesOf({
+  hosts,
+  names,
+}: Resolution['resolved']): (host: string) => ReadonlyMap<string, Node> | undefined {
+  const byName = new Map(hosts.map((host) => [host.host.name, host]));
+  const valuesByHost = new Map<string, ReadonlyMap<string, Node>>();
+  return (name) => {
+    const host = byName.get(name);
+    if (host === undefined) return undefined;
+    return memo(
+      valuesByHost,
+      name,
+      () =>
+        new Map([
+          ...host.variables().map(({ rank, value }) => [names[rank] ?? '', value] as const),
+          ...ownValues(host),
+        ]),
+    );
+  };
+}
+
+function inspectCache(system: System, disk: Disk): readonly CheckResult[] {
+  const folder = cacheFolder(system);
+  if (folder === undefined || planCache(system, undefined) === undefined) return [];
+  const state = disk.folderStatus(folder);
+  if (state.ok)
+    return [
+      ok(
+        'cache',
+        `the cache folder \`${folder}\` ${state.value === 'missing' ? 'will be created when the cache is used' : 'is private'}`,
+      ),
+    ];
+  return [
+    {
+      subject: 'cache',
+      level: 'warning',
+      message: `the cache folder \`${folder}\` is not used: ${state.error}`,
+      remedy: 'fix this, or set INVENTORY_SCRIPT_CACHE_DIR to another folder',
+    },
+  ];
+}

@@ -1,0 +1,19 @@
+/** Looks for programs as the system does. */
+import { delimiter, resolve } from 'node:path';
+import type { System } from '../../base/platform/system.js';
+
+/** Finds an executable file, on the PATH if the name does not contain a slash. */
+export function findProgram(system: System, programName: string): string | undefined {
+  return programPaths(system, programName).find(
+    (path) => system.kindOf(path) === 'file' && system.machine().mayExecute(path),
+  );
+}
+
+/** Lists the paths at which the system looks for a program. */
+export function programPaths(system: System, programName: string): readonly string[] {
+  if (programName.includes('/')) return [resolve(system.cwd, programName)];
+  return (system.env.PATH ?? '')
+    .split(delimiter)
+    .filter((folder) => folder !== '')
+    .map((folder) => resolve(system.cwd, folder, programName));
+}

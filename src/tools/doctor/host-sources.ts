@@ -1,0 +1,24 @@
+/** Checks whether each host source has the snapshot that `--list` needs. Fetches nothing. */
+import type { Resolution } from '../../pipeline.js';
+import { counted } from '../../base/text/counted.js';
+import { ok, type CheckResult } from './finding.js';
+
+export function inspectHostSources({ loaded, diagnostics }: Resolution): CheckResult[] {
+  const absent = diagnostics
+    .filter(({ code }) => code === 'source/not-checked' || code === 'source/damaged-snapshot')
+    .map(({ message, help }): CheckResult => ({
+      subject: 'host-sources',
+      level: 'error',
+      message: `${message.replace(/, so its hosts .*/, '')}, so Ansible cannot read the inventory`,
+      ...(help !== undefined && { remedy: help }),
+    }));
+  const present = (loaded.hostSources?.sources ?? []).flatMap(({ hostSource, count, time }) => {
+    if (count === undefined) return [];
+    const origin = time === undefined ? 'its file' : `a snapshot of ${time}`;
+    return ok(
+      'host-sources',
+      `source \`${hostSource.name}\` has ${counted(count, 'record')} from ${origin}`,
+    );
+  });
+  return [...absent, ...present];
+}

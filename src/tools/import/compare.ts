@@ -1,0 +1,153 @@
+/**
+ * Compares the sources with an inventory, both as Ansible reads them. Covers each host's variables
+ * and groups, and each group's children. Ignores only what this format adds or cannot preserve:
+ * - its own `inventory_*` variables and groups;
+ * - the children of `all`, which follow from the other groups;
+ * - the order of hosts and of keys, which `play-proof.ts` compares.
+ */
+import { carrierPrefix } from '../../ansible/output/carriers.js';
+import { textOf } from '../../inventory/model/read.js';
+import { nodeToJson } from '../../inventory/model/json.js';
+import { identical } from '../../inventory/resolve/unify.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { holdsRedacted } from '../../base/secrecy/secrecy.js';
+import { shorten } from '../../base/text/shorten.js';
+import {
+  noVariables,
+  type AnsibleDocument,
+  type AnsibleInventory,
+  type Variables,
+} from '../../ansible/ask/ansible-document.js';
+import { directGroups } from './group-tree.js';
+import type { Owner } from '../../ansible/ask/outline/outline.js';
+
+type ImportSide = 'sources' | 'inventory';
+
+export interface ImportDifference {
+  readonly owner: Owner;
+  readonly variable?: string;
+  /** Set if the owner is a member of this group on one side only. */
+  readonly group?: string;
+  /** The side that has the owner, variable or group; absent if a value differs. */
+  readonly onlyIn?: ImportSide | undefined;
+  /** Describes the difference, without naming the owner. Contains no secrets. */
+  readonly text: string;
+}
+
+/** The variables that this format sets itself. */
+export const ownVariable = /^inventory_(?:tags|services|secret_sources|unknown|service_.*)$/s;
+
+/** Returns every difference, starting with those in groups. Empty if the two sides are equal. */
+export function findDifferences(
+  expected: AnsibleInventory,
+  actual: AnsibleDocument,
+): ImportDifference[] {
+  const isCompared = (name: string): boolean =>
+    expected.groups.has(name) || !name.startsWith(carrierPrefix);
+  const isCommon = (name: string): boolean => expected.groups.has(name) && actual.groups.has(name);
+  const hosts = new Set([...actual.groups.values()].flatMap((group) => group.hosts));
+  const [before, after] = [directGroups(expected), directGroups(actual)];
+  const missing = (
+    kind: Owner['kind'],
+    left: Iterable<string>,
+    right: Iterable<string>,
+  ): ImportDifference[] =>
+    oneSided(left, right).map(([name, side]) => ({
+      owner: { kind, name },
+      text: `only in the ${side}`,
+      onlyIn: side,
+    }));
+  const membership = (owner: Owner, group: string, side: ImportSide): ImportDifference => ({
+    owner,
+    group,
+    text: `a direct member of group \`${group}\` only in the ${side}`,
+    onlyIn: side,
+  });
+  return [
+    ...missing('group', expected.groups.keys(), [...actual.groups.keys()].filter(isCompared)),
+    ...[...expected.groups.values()]
+      .filter(({ name }) => name !== 'all' && isCommon(name))
+      .flatMap((group) =>
+        oneSided(group.children, actual.groups.get(group.name)?.children)
+          .filter(([name]) => isCommon(name))
+          .map(([name, side]) => membership({ kind: 'group', name }, group.name, side)),
+      ),
+    ...missing('host', expected.hosts, hosts),
+    ...expected.hosts
+      .filter((name) => hosts.has(name))
+      .flatMap((name) => [
+        ...oneSided(before.get(name), after.get(name))
+          .filter(([group]) => isCommon(group))
+          .map(([group, side]) => membership({ kind: 'host', name }, group, side)),
+        ...variableDifferences(name, expected.final.get(name), actual.hostvars.get(name)),
+      ]),
+  ];
+}
+
+/** The names that only one side has. */
+function oneSided(
+  expected: Iterable<string> = [],
+  actual: Iterable<string> = [],
+): (readonly [name: string, side: ImportSide])[] {
+  const [before, after] = [new Set(expected), new Set(actual)];
+  return [
+    ...[...before].filter((name) => !after.has(name)).map((name) => [name, 'sources'] as const),
+    ...[...after].filter((name) => !before.has(name)).map((name) => [name, 'inventory'] as const),
+  ];
+}
+
+function variableDifferences(
+  host: string,
+  before: Variables = noVariables,
+  after: Variables = noVariables,
+): ImportDifference[] {
+  const differences: ImportDifference[] = [];
+  const add = (variable: string, text: string, onlyIn?: ImportSide): number =>
+    differences.push({ owner: { kind: 'host', name: host }, variable, text, onlyIn });
+  for (const [name, expected] of before) {
+    const actual = after.get(name);
+    if (actual === undefined) add(name, `\`${name}\` is only set in the sources`, 'sources');
+    else if (!identical(expected, actual)) add(name, valueDifference(name, expected, actual));
+  }
+  for (const name of after.keys())
+    if (!before.has(name) && !ownVariable.test(name) && !isOwnSocket(name, after.get(name)))
+      add(name, `\`${name}\` is only set in the inventory`, 'inventory');
+  return differences;
+}
+
+/** Whether this is the socket that a host gets if another has its address behind other jump hosts. */
+function isOwnSocket(name: string, value: Node | undefined): boolean {
+  return name === 'ansible_control_path' && /^%\(directory\)s\/\w+-?%%/.test(textOf(value) ?? '');
+}
+
+/**
+ * Describes the first difference inside a value. If one side is secret, the other may be the same
+ * secret, so neither is shown.
+ */
+function valueDifference(path: string, expected: Node, actual: Node): string {
+  const [before, after] = [partsOf(expected), partsOf(actual)];
+  if (expected.kind === actual.kind) {
+    for (const [step, part] of before) {
+      const actualPart = after.get(step);
+      if (actualPart !== undefined && !identical(part, actualPart))
+        return valueDifference(path + step, part, actualPart);
+    }
+    const [extra] = oneSided(before.keys(), after.keys());
+    if (extra !== undefined) return `\`${path}${extra[0]}\` is only set in the ${extra[1]}`;
+  }
+  if (holdsRedacted(expected) || holdsRedacted(actual)) return `the secret \`${path}\` differs`;
+  return `\`${path}\` is ${formatValue(expected)} in the sources, but ${formatValue(actual)} in the inventory`;
+}
+
+function partsOf(node: Node): ReadonlyMap<string, Node> {
+  if (node.kind === 'list') return new Map(node.items.map((item, index) => [`[${index}]`, item]));
+  return new Map(
+    node.kind === 'map' ? node.entries.map(({ key, value }) => [`.${key}`, value]) : [],
+  );
+}
+
+/** Formats a value for a message: on one line, redacted, and truncated to 80 characters. */
+function formatValue(value: Node): string {
+  const text = nodeToJson(value, { unit: '', redact: true, markTemplates: false }, '');
+  return `\`${shorten(text, 80)}\``;
+}

@@ -1,0 +1,209 @@
+/**
+ * Converts an existing inventory to this format and verifies that every host keeps its values.
+ * Ansible reads the sources, and the conversion is planned and written as text. The result is then
+ * compared with the sources twice: as this program resolves it, and as Ansible reads it. Does not
+ * write to the user's files.
+ */
+import { hasErrors, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
+import { safeName } from '../../inventory/model/safe-name.js';
+import type { System } from '../../base/platform/system.js';
+import {
+  parsePlayFacts,
+  withVariables,
+  type AnsibleInventory,
+} from '../../ansible/ask/ansible-document.js';
+import { withAnsible, type AnsibleSession } from '../../ansible/ask/session.js';
+import { checkRepresentable } from './check-representable.js';
+import { findDrift } from './drift.js';
+import { encryptValues } from './encrypt-values.js';
+import { findingsOf } from './findings.js';
+import type { ImportOrigin } from './import-origin.js';
+import type { Omission } from '../../ansible/ask/omission.js';
+import { overwrittenValues, printedDifferently } from './overwritten.js';
+import { planImport, type Plan } from './plan.js';
+import { proveEqual, type Proof } from './proof.js';
+import { readSources, type Sources, type SourcesRequest } from './read-sources.js';
+import { writeInventory, type WrittenInventory } from './write/write-inventory.js';
+import type { Inventory } from '../../inventory/model/inventory.js';
+import { loadInventory } from '../../pipeline.js';
+import {
+  findEncryptedAgain,
+  findLostOverrides,
+  findMovedPaths,
+  findUnreadPlaybookVars,
+} from './play-caveats.js';
+
+export interface ImportRequest extends SourcesRequest {
+  /**
+   * The absolute path of an existing inventory. If set, the sources are compared with it instead of
+   * being converted.
+   */
+  readonly check: string | undefined;
+  /** The path that the result will have, if it is known. */
+  readonly output: string | undefined;
+  readonly allowDecrypted: boolean;
+  readonly dropLosing: boolean;
+  readonly split: boolean;
+  /** The command line that starts this program. */
+  readonly program: readonly string[];
+}
+
+export interface ImportResult {
+  /** Absent if there is nothing to write. */
+  readonly inventory?: WrittenInventory | undefined;
+  readonly plan?: Plan;
+  /** The tags for groups that only a play creates. */
+  readonly playGroups?: readonly string[];
+  readonly isEqual: boolean;
+  readonly hosts: number;
+  readonly tags: number;
+  /** The number of strings from encrypted files that became inline vault text. */
+  readonly encrypted: number;
+  readonly omissions: readonly Omission[];
+  readonly diagnostics: readonly Diagnostic[];
+  /** The files and folders that the result was derived from. */
+  readonly origin: ImportOrigin;
+}
+
+/** Counts the warnings about what a play may see differently. */
+export function countCaveats({ diagnostics }: Pick<ImportResult, 'diagnostics'>): number {
+  return diagnostics.filter(
+    ({ code }) => code === 'import/play-differs' || code === 'import/host-order',
+  ).length;
+}
+
+/** The result of an import that stops with these errors. */
+export function failedImport(diagnostics: readonly Diagnostic[]): ImportResult {
+  return {
+    isEqual: false,
+    hosts: 0,
+    tags: 0,
+    encrypted: 0,
+    omissions: [],
+    origin: { files: [] },
+    diagnostics,
+  };
+}
+
+/** Runs an import. Problems in the sources become diagnostics and never reject the promise. */
+export async function importInventory(
+  system: System,
+  request: ImportRequest,
+): Promise<ImportResult> {
+  const result = await withAnsible(system, (session) => importWith(system, session, request));
+  return result.ok ? result.value : failedImport([result.error]);
+}
+
+async function importWith(
+  system: System,
+  session: AnsibleSession,
+  request: ImportRequest,
+): Promise<ImportResult> {
+  const { check, program, renameVariables } = request;
+  const reading = await readWithPlays(system, session, request);
+  if (reading.value === undefined) return failedImport(reading.diagnostics);
+  const encryption = await encryptValues(
+    session,
+    reading.value,
+    request.allowDecrypted || check !== undefined,
+  );
+  const { inventory, count, isDecrypted } = encryption.value;
+  const diagnostics = [
+    ...reading.diagnostics,
+    ...encryption.diagnostics,
+    ...checkRepresentable(reading.value, renameVariables),
+  ];
+  const origin = { ...reading.value.origin, isDecrypted };
+  if (hasErrors(diagnostics)) return { ...failedImport(diagnostics), origin };
+  const sources = {
+    ...reading.value,
+    inventory: renameVariables ? withSafeNames(inventory) : inventory,
+  };
+  const proof = { system, session, sources, program };
+  const facts = {
+    hosts: inventory.hosts.length,
+    tags: inventory.groups.size - ['all', 'ungrouped'].length,
+    origin,
+  };
+  if (check !== undefined) {
+    const drift = [...sources.complaints, ...(await findDrift(proof, check))];
+    const isEqual = sources.complaints.length === 0 && !hasErrors(drift);
+    return { ...failedImport(drift), ...facts, isEqual };
+  }
+  const conversion = await convert(proof, request);
+  return {
+    ...conversion,
+    ...facts,
+    encrypted: count,
+    diagnostics: [...diagnostics, ...conversion.diagnostics],
+  };
+}
+
+/** A check ignores the groups that only a play creates, unless the inventory has them. */
+async function readWithPlays(
+  system: System,
+  session: AnsibleSession,
+  request: ImportRequest,
+): Promise<Outcome<Sources | undefined>> {
+  const { check } = request;
+  const keepsGroup = (name: string): boolean => check === undefined || listTags(check).has(name);
+  let tags: Inventory['tags'] | undefined;
+  const listTags = (path: string): Inventory['tags'] =>
+    (tags ??= loadInventory(system, path).value.inventory.tags);
+  const reading = await readSources(system, session, { ...request, keepsGroup });
+  if (reading.value === undefined) return reading;
+  const plays = parsePlayFacts((await session.readPlays()).result);
+  return {
+    ...reading,
+    value: { ...reading.value, inventory: { ...reading.value.inventory, plays } },
+  };
+}
+
+async function convert(
+  proof: Proof,
+  request: ImportRequest,
+): Promise<Omit<ImportResult, 'hosts' | 'tags' | 'encrypted' | 'origin'>> {
+  const { system, sources } = proof;
+  const { hashBehaviour } = proof.session.settings;
+  const plan = planImport(sources.inventory, hashBehaviour, request.dropLosing);
+  const layout = { sources: request.sources.concat(request.json ?? []), split: request.split };
+  const inventory = writeInventory(plan, sources.outline, layout);
+  const differences = [...sources.complaints, ...(await proveEqual(proof, inventory))];
+  const findings = [findingsOf(plan, sources), overwrittenValues(sources, hashBehaviour)];
+  const isEqual = !hasErrors(differences);
+  const warning = 'NOT verified: the result differs from what Ansible reads from the sources.';
+  const forced =
+    request.force && !isEqual
+      ? writeInventory(plan, sources.outline, { ...layout, warning })
+      : undefined;
+  return {
+    inventory: isEqual ? inventory : forced,
+    plan,
+    playGroups: sources.playGroups,
+    isEqual,
+    omissions: [...findings.flatMap(({ value }) => value), ...sources.omissions],
+    diagnostics: [
+      ...findings.flatMap(({ diagnostics }) => diagnostics),
+      ...printedDifferently(sources),
+      ...differences,
+      ...findLostOverrides(plan, sources),
+      ...findMovedPaths(system, sources, request.output),
+      ...findEncryptedAgain(sources),
+      ...findUnreadPlaybookVars(system, sources, proof.session.settings),
+    ],
+  };
+}
+
+/** Renames variables to names that Ansible can use. Collisions have already been rejected. */
+function withSafeNames(inventory: AnsibleInventory): AnsibleInventory {
+  return withVariables(
+    inventory,
+    (owners) =>
+      new Map(
+        [...owners].map(([owner, vars]) => [
+          owner,
+          new Map([...vars].map(([name, value]) => [safeName(name), value])),
+        ]),
+      ),
+  );
+}

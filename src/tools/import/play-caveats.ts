@@ -1,0 +1,166 @@
+/** Warns about what an imported inventory cannot keep for plays, and what no comparison would show. */
+import { dirname, join, resolve } from 'node:path';
+import { holdsTemplate } from '@inventory-script/jinja/template-markers';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { readSource } from '../../inventory/load/read-source.js';
+import type { System } from '../../base/platform/system.js';
+import { identical } from '../../inventory/resolve/unify.js';
+import { displayName } from '../../base/source/display-name.js';
+import { fileWord } from '../../base/text/shell-word.js';
+import { openVarsFolders } from '../../ansible/vars-files/vars-folder.js';
+import { ownersOf, variablesOf } from '../../ansible/ask/ansible-document.js';
+import type { AnsibleSettings } from '../../ansible/ask/settings.js';
+import type { GroupValue } from './contests.js';
+import type { RankedGroup } from './group-tree.js';
+import { mapLeaves } from './leaves.js';
+import { fileStart } from '../../ansible/ask/log-diagnostics.js';
+import type { Plan } from './plan.js';
+import type { Sources } from './read-sources.js';
+import { agreeing, someNames } from '../../base/text/some-names.js';
+import { spanIn } from './source-spans.js';
+
+/** `output` is the path of the new inventory, if it is known. */
+export function findMovedPaths(
+  system: System,
+  sources: Sources,
+  output: string | undefined,
+): Diagnostic[] {
+  const folder = output && system.realPath(dirname(resolve(system.cwd, output)));
+  const stays =
+    sources.files.length > 0 &&
+    sources.files.every((path) => system.realPath(dirname(path)) === folder);
+  return (stays ? ['inventory_file'] : ['inventory_dir', 'inventory_file']).flatMap((builtIn) => {
+    const pattern = new RegExp(`\\b${builtIn}\\b`);
+    const readers = ownersOf(sources.inventory).flatMap((owner) =>
+      [...variablesOf(sources.inventory, owner)].flatMap(([name, value]) => {
+        const texts: string[] = [];
+        mapLeaves(value, name, (leaf) => {
+          if (leaf.kind === 'string' && holdsTemplate(leaf.value)) texts.push(leaf.value);
+          return leaf;
+        });
+        return texts.some((text) => pattern.test(text)) ? [{ owner, name }] : [];
+      }),
+    );
+    const [first] = readers;
+    if (first === undefined) return [];
+    const names = readers.map(({ name }) => name);
+    return diagnostic(
+      'import/play-differs',
+      spanIn(sources, first.owner, first.name),
+      `${someNames(names)} ${agreeing(names, 'uses', 'use')} \`${builtIn}\`, which will name the new inventory${builtIn === 'inventory_dir' ? "'s folder" : ''}`,
+      {
+        help:
+          builtIn === 'inventory_dir'
+            ? 'write the inventory into the folder of the sources with `-o`, or move the files that these values refer to'
+            : 'check that these values still fit',
+      },
+    );
+  });
+}
+
+/** Inline vault text is decrypted where it is used as a string, but not where a value is written as YAML. */
+export function findEncryptedAgain({ encrypted }: Sources): Diagnostic[] {
+  return encrypted.map(({ span }) =>
+    diagnostic(
+      'import/play-differs',
+      span,
+      `the strings of \`${span.source.name}\` become inline vault text, which \`to_yaml\` and \`to_nice_yaml\` may write encrypted`,
+      {
+        help: 'in such templates, apply `| string` to each secret, or keep these values in the encrypted file',
+      },
+    ),
+  );
+}
+
+/**
+ * Finds the values of groups without hosts that used to override another group's value once
+ * `group_by` had added a listed host. Now the host has that other value itself, and keeps it.
+ */
+export function findLostOverrides({ tree, contests }: Plan, sources: Sources): Diagnostic[] {
+  const inhabited = new Set(tree.memberships.flatMap(({ groups }) => groups));
+  const winners = new Map<string, Set<RankedGroup>>();
+  for (const { variable, outcomes } of contests)
+    for (const { group } of outcomes.flatMap((outcome) => outcome.winners))
+      winners.set(variable, (winners.get(variable) ?? new Set<RankedGroup>()).add(group));
+  const locate = ({ name }: RankedGroup, variable: string) =>
+    spanIn(sources, { kind: 'group', name }, variable);
+  const overrides = (
+    variable: string,
+    { group, value }: GroupValue,
+    rival: RankedGroup,
+  ): boolean => {
+    const [isInFile, isRivalInFile] = [group, rival].map((owner) =>
+      /[\\/]group_vars[\\/]/.test(locate(owner, variable).source.path),
+    );
+    const wins = isInFile === isRivalInFile ? group.rank > rival.rank : isInFile === true;
+    return wins && !identical(value, rival.vars.get(variable) ?? value);
+  };
+  return tree.groups
+    .filter((group) => !inhabited.has(group))
+    .flatMap((group) => {
+      const names = [...group.vars]
+        .filter(([name, value]) =>
+          [...(winners.get(name) ?? [])].some((rival) => overrides(name, { group, value }, rival)),
+        )
+        .map(([name]) => name);
+      const [first] = names;
+      if (first === undefined) return [];
+      return diagnostic(
+        'import/play-differs',
+        locate(group, first),
+        `a listed host that \`group_by\` puts into \`${group.name}\` no longer gets its ${agreeing(names, 'value', 'values')} of ${someNames(names)}, but keeps its own`,
+        { help: 'if a play does that, give the tag to these hosts, or use `set_fact`' },
+      );
+    });
+}
+
+const maxSearchDepth = 3;
+const maxSearchedFolders = 2000;
+const notPlaybookFolders = /^(?:\..*|node_modules|roles|collections|molecule|(?:group|host)_vars)$/;
+
+/** Finds `group_vars` that the import has not read, beside playbooks below the working directory. */
+export function findUnreadPlaybookVars(
+  system: System,
+  { inventory, varsParents }: Sources,
+  { varsExtensions }: AnsibleSettings,
+): Diagnostic[] {
+  const read = new Set(varsParents.map((folder) => system.realPath(folder)));
+  const folders = [{ path: system.cwd, depth: 0 }];
+  for (const { path, depth } of folders)
+    for (const name of depth < maxSearchDepth ? (system.listFolder(path) ?? []) : []) {
+      const inner = join(path, name);
+      const isSkipped = folders.length >= maxSearchedFolders || notPlaybookFolders.test(name);
+      if (!isSkipped && system.kindOf(inner) === 'folder')
+        folders.push({ path: inner, depth: depth + 1 });
+    }
+  const parents = folders
+    .map(({ path }) => path)
+    .filter((path) => !read.has(system.realPath(path)));
+  return openVarsFolders(system, parents, varsExtensions)
+    .filter(
+      (folder) =>
+        folder.kind === 'group_vars' &&
+        folder.entries.some((entry) => inventory.groups.has(folder.findOwner(entry))) &&
+        holdsPlaybook(system, dirname(folder.path)),
+    )
+    .map(({ path }) =>
+      diagnostic(
+        'import/play-differs',
+        fileStart(system, path),
+        `\`${displayName(system.cwd, path)}\` is beside playbooks but was not imported, and will no longer override the inventory`,
+        {
+          help: `import again with \`--playbook-dir ${fileWord(displayName(system.cwd, dirname(path)))}\``,
+        },
+      ),
+    );
+}
+
+function holdsPlaybook(system: System, folder: string): boolean {
+  return (system.listFolder(folder) ?? [])
+    .filter((name) => /\.ya?ml$/.test(name))
+    .map((name) => readSource(system, join(folder, name)).value?.text ?? '')
+    .some(
+      (text) =>
+        /^ {0,2}- /m.test(text) && /^[ -]{2,4}\{?(?:hosts|\S{0,20}import_playbook):/m.test(text),
+    );
+}

@@ -1,0 +1,108 @@
+/**
+ * The part of the proof that only a play would notice: the order of hosts and of keys, and the
+ * variables of `localhost` and of hosts that a play adds. Listed hosts still have the same values,
+ * so each difference is a warning. No message shows a value.
+ */
+import { groupedBy } from '../../base/data/grouped-by.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { identical } from '../../inventory/resolve/unify.js';
+import {
+  implicitHost,
+  noVariables,
+  type AnsibleDocument,
+  type PlayFacts,
+  type Variables,
+} from '../../ansible/ask/ansible-document.js';
+import { buildGroupTree } from './group-tree.js';
+import { isSameInOrder } from './key-order.js';
+import type { Sources } from './read-sources.js';
+import { agreeing, someNames } from '../../base/text/some-names.js';
+import { hostValueSpan, spanIn } from './source-spans.js';
+import { ownVariable } from './compare.js';
+
+/** Compares what Ansible reports for plays on the sources and on the result. */
+export function comparePlays(sources: Sources, actual: PlayFacts): Diagnostic[] {
+  const expected = sources.inventory.plays;
+  if (expected === undefined) return [];
+  // `all` also has hosts that the sources do not list in it directly.
+  const reordered = [...expected.members].filter(([group, hosts]) => {
+    const compared = new Set(hosts);
+    return (
+      actual.members
+        .get(group)
+        ?.filter((host) => compared.has(host))
+        .join() !== hosts.join()
+    );
+  });
+  return [
+    ...reordered.map(([name]) =>
+      diagnostic(
+        'import/host-order',
+        spanIn(sources, { kind: 'group', name }),
+        `the order of the hosts in group \`${name}\` changes: no single order fits all groups`,
+      ),
+    ),
+    ...compareAddedHosts(sources, expected, actual),
+  ];
+}
+
+function compareAddedHosts(sources: Sources, expected: PlayFacts, actual: PlayFacts): Diagnostic[] {
+  const changes = [...expected.added]
+    .map(([group, values]) => ({ group, names: findChanged(values, actual.added.get(group)) }))
+    .filter(({ names }) => names.length > 0);
+  const causes = groupedBy(changes, ({ group, names }) =>
+    JSON.stringify([group === implicitHost, names]),
+  );
+  return [...causes.values()].map((cause) => {
+    const [{ group, names }] = cause;
+    const variables = `${agreeing(names, 'another value', 'other values')} of ${someNames(names)}`;
+    if (group === implicitHost)
+      return diagnostic(
+        'import/play-differs',
+        sources.span,
+        `plays on the implicit \`localhost\` get ${variables}`,
+        { help: 'if the sources have `host_vars` for it, move those beside the new inventory' },
+      );
+    const groups = cause.map((change) => change.group);
+    return diagnostic(
+      'import/play-differs',
+      spanIn(sources, { kind: 'group', name: group }, names[0]),
+      `a host that \`add_host\` puts into ${agreeing(groups, 'group', 'the groups')} ${someNames(groups)} gets ${variables}`,
+      { help: 'if a play does that, pass the values to `add_host`' },
+    );
+  });
+}
+
+/** Ignores this format's own variables, and a priority, which has no effect on a host. */
+function findChanged(expected: Variables, actual: Variables = noVariables): readonly string[] {
+  return [...new Set([...expected.keys(), ...actual.keys()])].filter((name) => {
+    const [before, after] = [expected.get(name), actual.get(name)];
+    const isSame = before !== undefined && after !== undefined && isSameInOrder(before, after);
+    return !isSame && name !== 'ansible_group_priority' && !ownVariable.test(name);
+  });
+}
+
+/** Reports the variables of listed hosts that are equal except for the order of their keys. */
+export function compareKeyOrder(sources: Sources, { hostvars }: AnsibleDocument): Diagnostic[] {
+  const changes: { readonly host: string; readonly name: string }[] = [];
+  for (const [host, variables] of sources.inventory.final)
+    for (const [name, before] of variables) {
+      const after = hostvars.get(host)?.get(name);
+      if (after !== undefined && !isSameInOrder(before, after) && identical(before, after))
+        changes.push({ host, name });
+    }
+  if (changes.length === 0) return [];
+  const tree = buildGroupTree(sources.inventory);
+  return [...groupedBy(changes, ({ name }) => name)].map(([name, cause]) =>
+    diagnostic(
+      'import/play-differs',
+      hostValueSpan(sources, tree, cause[0].host, name),
+      `the keys of \`${name}\` are in another order on ${someNames(cause.map(({ host }) => host))}`,
+      { help: 'this matters if a play loops over them, or writes them to a file' },
+    ),
+  );
+}
+
+export function reportUnknownPlays({ span }: Sources): Diagnostic {
+  return diagnostic('import/mismatch', span, 'Ansible cannot report what plays would see');
+}

@@ -1,0 +1,186 @@
+/**
+ * Reads the sources of an import. Their meaning comes from Ansible, and their outline comes from
+ * scanning their text. A source that Ansible rejects or only partly reads is an error.
+ */
+import { join, resolve } from 'node:path';
+import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
+import type { System } from '../../base/platform/system.js';
+import type { Span } from '../../base/source/source.js';
+import {
+  joinDocuments,
+  ownersOf,
+  parseAnsibleDocument,
+  type AnsibleInventory,
+} from '../../ansible/ask/ansible-document.js';
+import type { AnsibleSession, LogEntry } from '../../ansible/ask/session.js';
+import {
+  failureDiagnostics,
+  foldersOf,
+  startOfSources,
+  type NamedSources,
+} from '../../ansible/ask/failure-diagnostics.js';
+import { originOfImport, type ImportOrigin } from './import-origin.js';
+import {
+  findComplaints,
+  hasUnreadSource,
+  logDiagnostics,
+} from '../../ansible/ask/log-diagnostics.js';
+import type { Omission } from '../../ansible/ask/omission.js';
+import { Outline } from '../../ansible/ask/outline/outline.js';
+import {
+  readOutline,
+  type EncryptedFile,
+  type InputFile,
+} from '../../ansible/ask/outline/read-outline.js';
+import { serveJson } from './serve-json.js';
+import { emptyFolders, skippedFiles, unusedVarsFiles } from '../../ansible/ask/unused-files.js';
+import { findSourceFiles, findVarsFiles, type VarsFiles } from '../../ansible/ask/source-files.js';
+import { openVarsFolders } from '../../ansible/vars-files/vars-folder.js';
+import { addPlayGroups, findMisspeltGroups } from './play-groups.js';
+
+export interface SourcesRequest extends NamedSources {
+  /** Ansible's options for vault passwords. */
+  readonly vault: readonly string[];
+  /** Continue if Ansible skips files, and return a result even if it differs from the sources. */
+  readonly force: boolean;
+  readonly renameVariables: boolean;
+  /** Selects the groups to add among those that have `group_vars`, but are not in the sources. */
+  readonly keepsGroup?: (name: string) => boolean;
+}
+
+export interface Sources {
+  readonly inventory: AnsibleInventory;
+  readonly outline: Outline;
+  readonly encrypted: readonly EncryptedFile[];
+  readonly origin: ImportOrigin;
+  /** The groups that were added because of their `group_vars`. */
+  readonly playGroups: readonly string[];
+  /** The absolute paths of the inventory files. */
+  readonly files: readonly string[];
+  /** The folders that Ansible has searched for `group_vars` and `host_vars`. */
+  readonly varsParents: readonly string[];
+  /** An error for each source whose plugin complained, and may have returned only some hosts. */
+  readonly complaints: readonly Diagnostic[];
+  readonly omissions: readonly Omission[];
+  /** The fallback location for diagnostics: the start of the first source. */
+  readonly span: Span;
+}
+
+/** The value is undefined if Ansible fails. Otherwise, it is usable even if there are errors. */
+export async function readSources(
+  system: System,
+  session: AnsibleSession,
+  request: SourcesRequest,
+): Promise<Outcome<Sources | undefined>> {
+  const { sources, json, playbookDir } = request;
+  const script = join(session.folder, 'script');
+  const served = json === undefined ? undefined : serveJson(system, json, script);
+  if (served !== undefined && served.value === undefined) return { ...served, value: undefined };
+  const { result, log: rawLog } = await session.readSources([
+    ...[...sources, ...(served ? [script] : [])].map((source) => `--inventory=${source}`),
+    ...(playbookDir === undefined ? [] : [`--playbook-dir=${playbookDir}`]),
+    ...request.vault,
+  ]);
+  const log = rawLog.map((entry): LogEntry =>
+    entry.source === script
+      ? { ...entry, source: resolve(system.cwd, json ?? ''), isServed: true }
+      : entry,
+  );
+  const [listed, exported] = [result?.listed, result?.exported].map(parseAnsibleDocument);
+  if (
+    result === undefined ||
+    listed === undefined ||
+    exported === undefined ||
+    hasUnreadSource(system, log)
+  )
+    return { value: undefined, diagnostics: failureDiagnostics(system, session, request, log) };
+  const inventory = joinDocuments(listed, exported, result);
+  const { value, diagnostics } = await readFiles(system, session, request, { inventory, log });
+  return { value, diagnostics: [...(served?.diagnostics ?? []), ...diagnostics] };
+}
+
+async function readFiles(
+  system: System,
+  session: AnsibleSession,
+  request: SourcesRequest,
+  {
+    inventory: original,
+    log,
+  }: { readonly inventory: AnsibleInventory; readonly log: readonly LogEntry[] },
+): Promise<Outcome<Sources>> {
+  const { settings } = session;
+  const folders = foldersOf(system, session, request);
+  const varsFolders = openVarsFolders(system, folders, settings.varsExtensions);
+  const inventory = await addPlayGroups(
+    session,
+    original,
+    varsFolders,
+    request.keepsGroup ?? (() => false),
+  );
+  const vars = findVarsFiles(varsFolders, inventory);
+  const { read, skipped } = findSourceFiles(system, request.sources, settings);
+  const plugins = new Map(log.map(({ source, plugin }) => [source, plugin]));
+  const varsInputs = inputsOf(vars);
+  const { files, encrypted, omissions } = await readOutline(system, session, [
+    ...[...new Set(read)].map((path) => ({ path, content: plugins.get(path) ?? 'unknown' })),
+    ...varsInputs,
+  ]);
+  const outline = new Outline(files, new Set(inventory.groups.keys()), request.renameVariables);
+  const span = startOfSources(system, request);
+  const unused = [
+    ...skippedFiles(system, skipped, request.force),
+    ...unusedVarsFiles(system, vars, inventory),
+  ];
+  const origin = originOfImport(system, request, {
+    read,
+    varsFiles: varsInputs.map(({ path }) => path),
+    varsFolders: folders,
+  });
+  for (const file of unused)
+    omissions.push({ kind: 'file', count: 1, span: file.span, text: file.message });
+  return {
+    value: {
+      inventory,
+      outline,
+      encrypted,
+      origin,
+      omissions,
+      span,
+      playGroups: [...inventory.groups.keys()].filter((name) => !original.groups.has(name)),
+      files: read,
+      varsParents: folders,
+      complaints: findComplaints(system, log),
+    },
+    diagnostics: [
+      ...logDiagnostics(system, log, span, (message) => locateName(message, inventory, outline)),
+      ...emptyFolders(system, request.sources, settings),
+      ...unused,
+      ...findMisspeltGroups(system, original, vars.byGroup),
+    ],
+  };
+}
+
+function inputsOf({ byGroup, byHost }: VarsFiles): InputFile[] {
+  return (['group', 'host'] as const).flatMap((kind) =>
+    [...(kind === 'group' ? byGroup : byHost)].flatMap(([name, paths]) =>
+      paths.map((path) => ({ path, content: { kind, name } })),
+    ),
+  );
+}
+
+/** Locates the group, key or variable named in one of Ansible's common warnings. */
+function locateName(
+  message: string,
+  inventory: AnsibleInventory,
+  outline: Outline,
+): Span | undefined {
+  const variable = /reserved name:? '?(\w+)/.exec(message)?.[1];
+  if (variable !== undefined)
+    return ownersOf(inventory).flatMap((owner) => outline.variableOf(owner, variable) ?? [])[0];
+  const name = message.startsWith('Invalid characters were found in group names')
+    ? [...inventory.groups.keys()].find((group) => /^\d|\W/.test(group))
+    : /(?:same name: |in group \(|^Skipping ')([^')]+)/.exec(message)?.[1];
+  const items = outline.of({ kind: 'group', name: name ?? '' }).mentions.map(({ item }) => item);
+  const key = /key \((.+?)\)/.exec(message)?.[1];
+  return items.flatMap(({ children }) => children).find((child) => child.key === key) ?? items[0];
+}

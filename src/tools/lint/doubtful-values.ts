@@ -1,0 +1,116 @@
+/**
+ * Finds valid values that are probably mistakes: a string that ssh would interpret as an option, a
+ * version that YAML reads as a number, an unencrypted secret. Recognises them by the variable's
+ * name, in every layer.
+ */
+import { holdsTemplate } from '@inventory-script/jinja/template-markers';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { variableLayers } from '../../inventory/model/variable-layers.js';
+import { isSensitive } from '../../base/secrecy/secrecy.js';
+import { quoteValue } from '../../formats/yaml/advice.js';
+import type { Entry, Node } from '../../formats/yaml/node.js';
+import { textAt } from '../../base/source/source.js';
+import { plain, type Finding } from './finding.js';
+import { filesOf, type Linted } from './linted.js';
+import { walkNodes } from '../../formats/yaml/walk.js';
+import { pushAll } from '../../base/data/arrays.js';
+
+export function* findDoubtfulValues(linted: Linted): Generator<Finding | undefined> {
+  const files = filesOf(linted);
+  const options = files
+    .flatMap((file) => [...file.hosts, file.hostDefaults])
+    .flatMap((owner) =>
+      owner?.transport?.type === 'plugin' ? (owner.transport.options ?? []) : [],
+    );
+  const visited = new Set<Node>();
+  for (const layer of [...variableLayers(files), ...options]) {
+    for (const entry of layer.entries) {
+      const option = optionFault(entry);
+      if (option !== undefined) yield plain(option);
+    }
+    for (const hint of checkEntries(layer, visited)) yield plain(hint);
+    yield undefined;
+  }
+}
+
+/**
+ * Reports an `ansible_*` value that starts with a dash, because `ssh` and other programs receive it
+ * as a separate argument. Variables that are meant to contain options are exempt.
+ */
+function optionFault({ key, value }: Entry): Diagnostic | undefined {
+  if (!key.startsWith('ansible_') || /(?:args|flags|options?)$/.test(key)) return undefined;
+  if (value.kind !== 'string' || !value.value.startsWith('-')) return undefined;
+  return diagnostic(
+    'lint/option-like-value',
+    value,
+    `\`${key}\` starts with \`-\`, so programs may interpret it as an option`,
+    { help: 'correct the value; put ssh options in `ansible_ssh_extra_args`' },
+  );
+}
+
+/** The plain secrets in a value. Nodes in `visited` are skipped. */
+export function findPlainSecrets(layer: Node, visited: Set<Node>): Diagnostic[] {
+  return checkEntries(layer, visited).filter(({ code }) => code === 'lint/plain-secret');
+}
+
+/** Checks every entry in a value, recursively. Aliased values are checked only once. */
+function checkEntries(layer: Node, visited: Set<Node>): Diagnostic[] {
+  const hints: Diagnostic[] = [];
+  const check = (_: Node, entry: Entry | undefined): void => {
+    if (entry === undefined) return;
+    pushAll(hints, versionFaults(entry));
+    if (isPlainSecret(entry)) hints.push(plainSecret(entry));
+  };
+  walkNodes(layer, check, visited);
+  return hints;
+}
+
+/**
+ * Reports versions such as `1.10`, which YAML reads as the number 1.1, including those in lists.
+ */
+function versionFaults({ key, value }: Entry): Diagnostic[] {
+  if (!/(?:^|[_-])(?:versions?|releases?|ver)(?:$|[_-])/i.test(key)) return [];
+  return (value.kind === 'list' ? value.items : [value]).flatMap((item) => {
+    const sourceText = textAt(item);
+    if (item.kind !== 'float' || !/^\d+\.\d+0$/.test(sourceText)) return [];
+    return [
+      diagnostic(
+        'lint/version-as-number',
+        item,
+        `\`${key}\` is the number ${item.value}, not the version ${sourceText}`,
+        { help: quoteValue(sourceText) },
+      ),
+    ];
+  });
+}
+
+const secretName = /(?:^|[_-])(?:password|passwd|passphrase|pass|secret|token|api_?key)$/i;
+
+/**
+ * Whether the key suggests a secret and the value is a plain string or integer. Empty strings,
+ * templates, paths and URLs do not count.
+ */
+function isPlainSecret({ key, value }: Entry): boolean {
+  if (!secretName.test(key)) return false;
+  if (value.kind === 'int') return true;
+  return (
+    (value.kind === 'string' || value.kind === 'unsafe') &&
+    !isSensitive(value) &&
+    value.value !== '' &&
+    !holdsTemplate(value.value) &&
+    !/^(?:[~/]|\.\.?\/|https?:)/.test(value.value)
+  );
+}
+
+/** The message does not contain the value, and the source excerpt hides it. */
+function plainSecret({ key, value, source, start, end }: Entry): Diagnostic {
+  const finding = diagnostic(
+    'lint/plain-secret',
+    { source, start, end },
+    `\`${key}\` looks like a secret but is not encrypted`,
+    {
+      help: `run \`ansible-vault encrypt_string --stdin-name ${key}\` and use the \`!vault\` value that it prints`,
+    },
+  );
+  return { ...finding, secrets: [[value]] };
+}

@@ -1,0 +1,53 @@
+/** A lint finding: a diagnostic and, optionally, a fix that does not affect any host. */
+import type { Code } from '../../base/diagnostics/codes.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { Span } from '../../base/source/source.js';
+
+/** A map entry to remove, identified by its key, or a range of text. */
+export type Removal =
+  | { readonly kind: 'key'; readonly key: Span }
+  | { readonly kind: 'text'; readonly span: Span };
+
+export interface Fix {
+  /** The title of the fix, e.g. "Remove the tag `old`". */
+  readonly title: string;
+  readonly removals: readonly Removal[];
+}
+
+export interface Finding {
+  readonly diagnostic: Diagnostic;
+  readonly fix: Fix | undefined;
+}
+
+/** The codes of findings about unused or redundant configuration. */
+const unusedCodes: ReadonlySet<Code> = new Set<Code>([
+  'lint/unused-tag',
+  'lint/unused-service',
+  'lint/unused-secret-source',
+  'lint/unused-type',
+  'lint/unused-export',
+  'lint/unset-variable',
+  'lint/overridden-value',
+  'lint/redundant-value',
+  'lint/empty-section',
+  'lint/empty-group',
+  'lint/unused-ignore',
+  'upstream/unused',
+  'resolve/marker-no-effect',
+]);
+
+export function reportsUnusedConfig(code: Code): boolean {
+  return unusedCodes.has(code);
+}
+
+/** Creates a finding whose fix removes the reported key and its value. */
+export function removable(diagnostic: Diagnostic, title: string): Finding {
+  return {
+    diagnostic,
+    fix: { title, removals: [{ kind: 'key', key: diagnostic.span }] },
+  };
+}
+
+export function plain(diagnostic: Diagnostic): Finding {
+  return { diagnostic, fix: undefined };
+}

@@ -1,0 +1,109 @@
+/**
+ * Lints an inventory resolved by `validate`, taking other known inventories into account. Returns
+ * findings in reading order, at the levels configured in the inventory. Findings silenced by
+ * comments are omitted. An inventory with errors has no findings, because its meaning is unknown.
+ * Works in steps, so that an editor can do other work in between.
+ */
+import { inFileOrder, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { isLintCode } from '../../base/diagnostics/lint-codes.js';
+import { inReadingOrder, type Resolution } from '../../pipeline.js';
+import { withoutSilenced } from '../../formats/yaml/ignore-comments.js';
+import type { Span } from '../../base/source/source.js';
+import { runSteps } from '../../base/data/steps.js';
+import { fixOfAdopted } from './adopted.js';
+import { plain, type Finding } from './finding.js';
+import { elsewhereFinder, lintedOf, sharedFinder, type LintedOptions } from './linted.js';
+import { lintRules } from './rules.js';
+import { withLintLevel, readSettings, type LintSettings } from './settings.js';
+import { checkIgnoreComments } from './silencing.js';
+
+/** Returns all findings of an inventory. */
+export function lint(resolution: Resolution, options: LintedOptions): Finding[] {
+  return runSteps(lintSteps(resolution, options));
+}
+
+/**
+ * Like `lint`, but yields so that the caller can pause. `resolution` must come from `validatePath`,
+ * which has already applied ignore comments to its warnings.
+ */
+export function* lintSteps(
+  resolution: Resolution,
+  options: LintedOptions,
+): Generator<undefined, Finding[]> {
+  const { loaded, valid } = resolution;
+  const settings = readSettings(loaded.workspace);
+  if (!valid) return [];
+  const linted = lintedOf(resolution, options);
+  const findings: Finding[] = settings.diagnostics.map(plain);
+  for (const rule of lintRules) {
+    for (const finding of rule(linted)) {
+      if (finding === undefined) yield undefined;
+      else findings.push(finding);
+    }
+    yield undefined;
+  }
+  const isShared = sharedFinder(options);
+  const comments = resolution.silencing?.comments ?? [];
+  const used = new Set<Span>(resolution.silencing?.used);
+  const reported = withoutSilenced(findings, ({ diagnostic }) => diagnostic, comments, used);
+  const commentFindings = checkIgnoreComments(
+    comments,
+    used,
+    (span) => linted.mayBeUsedElsewhere(span) || isShared(span),
+  );
+  const allFindings = [
+    ...reported,
+    ...withoutSilenced(commentFindings, ({ diagnostic }) => diagnostic, comments),
+  ];
+  return inOrder(resolution, allFindings, settings);
+}
+
+/**
+ * Returns everything that the `lint` command prints: errors, lint findings, and the warnings that
+ * lint adopts from `validate`.
+ */
+export function findingsWithAdopted(resolution: Resolution, options: LintedOptions): Finding[] {
+  const { documents } = resolution.loaded.workspace;
+  const mayBeUsedElsewhere = elsewhereFinder(resolution, options);
+  const findings = [
+    ...adoptedFrom(resolution).map((adopted): Finding => ({
+      diagnostic: adopted,
+      fix: mayBeUsedElsewhere(adopted.span) ? undefined : fixOfAdopted(adopted, documents),
+    })),
+    ...lint(resolution, options),
+  ];
+  const fixes = new Map(findings.map((finding) => [finding.diagnostic, finding]));
+  return inFileOrder(
+    [...fixes.keys()],
+    documents.map(({ source }) => source.path),
+  ).flatMap((diagnostic) => fixes.get(diagnostic) ?? []);
+}
+
+/**
+ * Returns the errors from `validate`, plus the warnings that lint adopts. Applies the levels
+ * configured in the inventory.
+ */
+export function adoptedFrom(resolution: Resolution): Diagnostic[] {
+  const settings = readSettings(resolution.loaded.workspace);
+  return resolution.diagnostics.flatMap((diagnostic) =>
+    diagnostic.severity === 'error' || isLintCode(diagnostic.code)
+      ? (withLintLevel(diagnostic, settings) ?? [])
+      : [],
+  );
+}
+
+function inOrder(
+  { loaded }: Resolution,
+  findings: readonly Finding[],
+  settings: LintSettings,
+): Finding[] {
+  // Sorting copies the diagnostics but keeps their span objects, so those serve as unique keys.
+  const fixes = new Map(findings.map(({ diagnostic, fix }) => [diagnostic.span, fix]));
+  const diagnostics = findings.flatMap(
+    ({ diagnostic }) => withLintLevel(diagnostic, settings) ?? [],
+  );
+  return inReadingOrder(loaded, diagnostics).map((diagnostic) => ({
+    diagnostic,
+    fix: fixes.get(diagnostic.span),
+  }));
+}

@@ -1,0 +1,109 @@
+/** Finds tags that no host has, directly or through other tags, and services that no host gets. */
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { Tag, TagService } from '../../inventory/model/inventory.js';
+import { tagGroup } from '../../inventory/model/safe-name.js';
+import { pathAt } from '../../formats/yaml/path-at.js';
+import { memo } from '../../base/data/memo.js';
+import type { Span } from '../../base/source/source.js';
+import { plain, removable, type Finding } from './finding.js';
+import { hasHosts, inventoryOf, type Linted } from './linted.js';
+import { holdsAnchor } from './removal-edits.js';
+import { isReachedByData } from './data-reach.js';
+
+export function findUnusedTags(linted: Linted): Finding[] {
+  if (!hasHosts(linted)) return [];
+  const { tags, ansible } = inventoryOf(linted);
+  const { groups } = linted.resolution.resolved;
+  const unused = [...tags.values()].filter(
+    (tag) => isUnused(linted, tag) && !groups.has(tagGroup(tag.name, ansible)),
+  );
+  const includersOf = includersByName(unused);
+  const [otherSource] = unused.length === 0 ? [] : linted.findOtherSources();
+  return unused.map((tag) => {
+    const includers = includersOf.get(tag.name) ?? [];
+    const suffix =
+      includers.length === 0
+        ? ''
+        : `, and it is only included by unused tags: ${includers.map(({ name }) => `\`${name}\``).join(', ')}`;
+    const message = `tag \`${tag.name}\` is unused: no host has it${suffix}`;
+    const report = (help: string): Diagnostic =>
+      diagnostic('lint/unused-tag', tag, message, { help });
+    if (otherSource !== undefined)
+      return plain(
+        report(
+          `remove it, unless another source such as \`${otherSource}\` adds hosts to its group`,
+        ),
+      );
+    if (
+      ansible.groupVariables !== undefined &&
+      (tag.vars !== undefined || tag.includes.length + includers.length > 0)
+    )
+      return plain(report('remove it, unless a play adds hosts to its group'));
+    return removable(report('remove it, or add it to a host'), `Remove the tag \`${tag.name}\``);
+  });
+}
+
+export function findUnusedServices(linted: Linted): Finding[] {
+  if (!hasHosts(linted)) return [];
+  const { tags, services } = inventoryOf(linted);
+  const assignmentsByService = new Map<
+    string,
+    { readonly tag: Tag; readonly tagService: TagService }[]
+  >();
+  for (const tag of tags.values())
+    for (const tagService of tag.services)
+      append(assignmentsByService, tagService.name, { tag, tagService });
+  return [...services.values()]
+    .filter((service) => isUnused(linted, service))
+    .map((service) => {
+      const assignments = assignmentsByService.get(service.name) ?? [];
+      const message =
+        assignments.length === 0
+          ? `service \`${service.name}\` is unused: no tag assigns it`
+          : `service \`${service.name}\` is unused: no host has ${nameTags(assignments.map(({ tag }) => tag))}`;
+      const warning = diagnostic('lint/unused-service', service, message, {
+        related: assignments.map(({ tag, tagService }) => ({
+          span: tagService,
+          message: `assigned by tag \`${tag.name}\``,
+        })),
+        help:
+          assignments.length === 0
+            ? 'remove it, or assign it in a tag'
+            : 'remove it together with its assignments',
+      });
+      const finding = removable(warning, `Remove the service \`${service.name}\``);
+      // If unused tags assign the service, they must be removed first, or they would refer to a
+      // missing service.
+      return assignments.length === 0 ? finding : { ...finding, fix: undefined };
+    });
+}
+
+/** Maps each tag name to the tags that include it. */
+function includersByName(tags: readonly Tag[]): ReadonlyMap<string, readonly Tag[]> {
+  const includers = new Map<string, Tag[]>();
+  for (const tag of tags)
+    for (const name of new Set(tag.includes.map((included) => included.name)))
+      append(includers, name, tag);
+  return includers;
+}
+
+function append<T>(lists: Map<string, T[]>, key: string, item: T): void {
+  memo(lists, key, () => []).push(item);
+}
+
+/** A definition also counts as used if an alias refers to a value inside it. */
+function isUnused(linted: Linted, definition: Span): boolean {
+  const { used, locationKey, mayBeUsedElsewhere, resolution } = linted;
+  if (isReachedByData(linted, definition)) return false;
+  if (used.has(locationKey(definition)) || mayBeUsedElsewhere(definition)) return false;
+  const root = resolution.loaded.workspace.documents.find(
+    ({ source }) => source.path === definition.source.path,
+  )?.root;
+  const entry = root && pathAt(root, definition.start).at(-1)?.entry;
+  return entry === undefined || !holdsAnchor(entry);
+}
+
+function nameTags(tags: readonly Tag[]): string {
+  const names = tags.map(({ name }) => `\`${name}\``);
+  return names.length === 1 ? `tag ${names.join('')}` : `any of the tags ${names.join(', ')}`;
+}

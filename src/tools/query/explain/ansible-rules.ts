@@ -1,0 +1,61 @@
+/** Names the rule by which Ansible prefers one layer of an ordinary inventory to another. */
+import type { Layer } from '../../../inventory/resolve/layer.js';
+import { decidingIn, type Contribution, type Leaf } from './explain.js';
+
+export interface AnsibleRule {
+  readonly rule:
+    | 'depth'
+    | 'priority'
+    | 'alphabet'
+    | 'file'
+    | 'host'
+    | 'folder'
+    | 'later'
+    | 'precedence'
+    | 'unknown';
+  /** Why the loser lost. */
+  readonly text: string;
+}
+
+/** Undefined for an inventory in our format, where the orders of the layers say why. */
+export function explainLoss(
+  leaf: Leaf,
+  { layer, node }: Contribution,
+): { readonly rule: AnsibleRule['rule']; readonly why: string } | undefined {
+  const winner = decidingIn(leaf).at(-1)?.layer;
+  if (winner?.standing === undefined) return undefined;
+  const { rule, text } = findAnsibleRule(winner, layer);
+  const isWhole = winner.combines === 'replace' && (node.kind === 'map' || leaf.keys.length > 1);
+  return { rule, why: isWhole ? `${text}, and the map is replaced whole` : text };
+}
+
+export function findAnsibleRule(winner: Layer, loser: Layer): AnsibleRule {
+  const [high, low] = [winner.standing?.group, loser.standing?.group];
+  if (winner.kind === 'unattributed') return { rule: 'unknown', text: 'the reason is not known' };
+  if (high === undefined && low !== undefined)
+    return { rule: 'host', text: "a host's value wins over a group's" };
+  if (winner.kind !== loser.kind)
+    return winner.kind === 'group'
+      ? bySetting
+      : { rule: 'file', text: 'a variables file wins over an inline value' };
+  const isOfAll = low?.name === 'all' && high?.name !== 'all';
+  if (!isOfAll && winner.kind.endsWith('_vars') && findFolder(winner) !== findFolder(loser))
+    return { rule: 'folder', text: `a later ${winner.kind} folder wins` };
+  if (high === undefined || low === undefined || high.name === low.name)
+    return { rule: 'later', text: 'it is set again later' };
+  if (high.depth < low.depth) return bySetting;
+  if (high.depth > low.depth)
+    return { rule: 'depth', text: `${high.name} is deeper (${high.depth} > ${low.depth})` };
+  if (high.priority > low.priority)
+    return {
+      rule: 'priority',
+      text: `${high.name} has a higher priority (${high.priority} > ${low.priority})`,
+    };
+  return { rule: 'alphabet', text: `${high.name} comes after ${low.name} in the alphabet` };
+}
+
+const bySetting: AnsibleRule = { rule: 'precedence', text: "by Ansible's precedence setting" };
+
+function findFolder({ kind, vars: { source } }: Layer): string {
+  return source.path.slice(0, source.path.lastIndexOf(`/${kind}/`));
+}

@@ -1,0 +1,329 @@
+/**
+ * Prints explanations as text or JSON: one line for each leaf and, if a path is given, one for each
+ * overridden value.
+ */
+import { nodeToJson } from '../../../inventory/model/json.js';
+import type { Node } from '../../../formats/yaml/node.js';
+import { positionAt, formatLocation } from '../../../base/source/position.js';
+import { shorten } from '../../../base/text/shorten.js';
+import type { Span } from '../../../base/source/source.js';
+import type { ExportOrigin, StateOrigin } from '../../../inventory/upstream/export-origins.js';
+import { pathText } from '../../../base/text/path-text.js';
+import { escapeControls } from '../../../base/text/terminal.js';
+import {
+  isConflict,
+  type Contribution,
+  type Leaf,
+  type Loser,
+  type LossReason,
+} from './explain.js';
+import { describeLayer, type Layer } from './layers.js';
+import {
+  recordOriginData,
+  recordOriginText,
+  recordText,
+  type RecordOriginsAt,
+} from './record-origins.js';
+import { explainLoss } from './ansible-rules.js';
+
+const reasons: Readonly<Record<LossReason, string>> = {
+  replaced: 'replaced',
+  identical: 'identical',
+  unset: 'unset',
+  conflict: 'CONFLICT',
+};
+
+/** Returns the upstream origins of the references in a scalar. */
+export type OriginsAt = (scalar: Span) => readonly ExportOrigin[];
+
+/**
+ * Returns the group that carries a variable to its hosts, if any. Takes the variable's name as it
+ * appears in the inventory.
+ */
+export type CarrierOf = (variable: string) => string | undefined;
+
+/** Additional information for explanations, if it is known. */
+export interface ExplainContext {
+  readonly originsAt?: OriginsAt | undefined;
+  readonly carrierOf?: CarrierOf | undefined;
+  readonly recordsAt?: RecordOriginsAt | undefined;
+}
+
+/** Prints explanations as text. `withLosers` adds overridden values and upstream origins. */
+export function explainText(
+  leaves: readonly Leaf[],
+  withLosers: boolean,
+  { originsAt = () => [], carrierOf = () => undefined, recordsAt = () => [] }: ExplainContext = {},
+): string {
+  const lines = (withLosers ? leaves : leaves.filter(isListedByDefault)).flatMap((leaf) => {
+    const [first = '', ...rest] = withLosers
+      ? linesWithLosers(leaf, originsAt, recordsAt)
+      : [leafLine(leaf, recordsAt)];
+    const carrier = carrierIn(leaf, carrierOf);
+    return [carrier === undefined ? first : `${first}  on the group ${carrier}`, ...rest];
+  });
+  return lines.map((line) => `${escapeControls(line)}\n`).join('');
+}
+
+/**
+ * Explanations as JSON: `{"host", "leaves": [{"path", "value", "winners": [{place, layer, upstreams?}], "carrier", "losers": […],
+ * "remover"}]}`; for a list of hosts, `"hosts"` replaces `"host"`.
+ */
+export function explainJson(
+  host: string | readonly string[],
+  leaves: readonly Leaf[],
+  withLosers: boolean,
+  context: ExplainContext = {},
+): string {
+  return explanationToJson(explainData(host, leaves, withLosers, context));
+}
+
+/** The data of `explainJson`, for `explanationToJson`. */
+export function explainData(
+  host: string | readonly string[],
+  leaves: readonly Leaf[],
+  withLosers: boolean,
+  { originsAt = () => [], carrierOf = () => undefined, recordsAt = () => [] }: ExplainContext,
+): object {
+  const contributionData = (contribution: Contribution): object => ({
+    ...dataOf(contribution, originsAt(contribution.span)),
+    ...recordOriginData(recordsAt(contribution.span)),
+  });
+  const listedLeaves = withLosers ? leaves : leaves.filter(isListedByDefault);
+  const data = listedLeaves.map((leaf) => ({
+    path: rawJson(JSON.stringify(pathText(leaf.keys))),
+    ...(leaf.outcome === 'value' ? { value: rawJson(valueText(leaf)) } : {}),
+    winners: leaf.winners.map(contributionData),
+    ...(leaf.rivals && { possible_winners: leaf.rivals.map(rivalData) }),
+    ...carrierData(carrierIn(leaf, carrierOf)),
+    ...(leaf.remover === undefined ? {} : { remover: contributionData(leaf.remover) }),
+    ...(withLosers || isConflict(leaf)
+      ? {
+          losers: leaf.losers.map((loser) => ({
+            ...contributionData(loser),
+            ...valueData(loser),
+            reason: loser.reason,
+            ...explainLoss(leaf, loser),
+          })),
+        }
+      : {}),
+  }));
+  return { [typeof host === 'string' ? 'host' : 'hosts']: host, leaves: data };
+}
+
+/** Returns the carrier group of a leaf; undefined if it has no value or no carrier. */
+function carrierIn({ keys, outcome, winners }: Leaf, carrierOf: CarrierOf): string | undefined {
+  const isFromFile = winners.some(({ layer }) => layer.combines !== undefined);
+  return outcome === 'value' && !isFromFile ? carrierOf(keys[0] ?? '') : undefined;
+}
+
+function rivalData(layer: Layer): object {
+  return dataOf({ layer, span: layer.vars }, []);
+}
+
+/** The files that cannot be read and would override a value; empty if there are none. */
+export function rivalsText({ rivals = [] }: Leaf): string {
+  const names = rivals.map(({ vars }) => vars.source.name);
+  return names.length === 0 ? '' : `unless set in ${names.join(' or ')}`;
+}
+
+function carrierData(carrier: string | undefined): object {
+  return carrier === undefined ? {} : { carrier };
+}
+
+/** Whether a leaf is listed when no path is given. Only values and conflicts are. */
+function isListedByDefault(leaf: Leaf): boolean {
+  return leaf.outcome === 'value' || isConflict(leaf);
+}
+
+function leafLine(leaf: Leaf, recordsAt: RecordOriginsAt): string {
+  const records = new Set(
+    leaf.winners.flatMap(({ span }) => recordsAt(span)).map(({ record }) => record),
+  );
+  const conflicts = leaf.losers.filter((loser) => loser.reason === 'conflict');
+  const origin = originText(leaf.remover === undefined ? leaf.winners : [leaf.remover]);
+  return [
+    headText(leaf),
+    origin,
+    ...[...records].map(recordText),
+    ...(leaf.rivals === undefined ? [] : [rivalsText(leaf)]),
+    ...conflicts.map(
+      (conflict) => `CONFLICT with ${displayText(conflict.node)}  ${originText([conflict])}`,
+    ),
+  ].join('  ');
+}
+
+function linesWithLosers(leaf: Leaf, originsAt: OriginsAt, recordsAt: RecordOriginsAt): string[] {
+  const addition = ({ node }: Contribution): string =>
+    node.kind === 'list' ? 'appended' : 'merged';
+  const first = leaf.winners.length > 1 ? 'base' : 'wins';
+  const rows: (readonly [string, Contribution])[] = [
+    ...leaf.winners.map(
+      (winner, index) => [index === 0 ? first : addition(winner), winner] as const,
+    ),
+    ...[...leaf.losers].reverse().map((loser: Loser) => [reasons[loser.reason], loser] as const),
+  ];
+  if (leaf.remover !== undefined) rows.unshift(['wins', leaf.remover]);
+  return [
+    headText(leaf),
+    ...(leaf.rivals ?? []).map(
+      (rival) =>
+        `  may win    (cannot be read)  ${rival.vars.source.name}  ${describeLayer(rival)}`,
+    ),
+    ...rows.flatMap(([label, writer]) => [
+      `  ${label.padEnd(9)}  ${shorten(displayText(writer.node), 120)}  ${originText([writer])}`,
+      ...lossLines(leaf, writer),
+      ...originsAt(writer.span).map((origin) => `${' '.repeat(13)}${exportOriginText(origin)}`),
+      ...recordsAt(writer.span).map((origin) => `${' '.repeat(13)}${recordOriginText(origin)}`),
+    ]),
+  ];
+}
+
+function lossLines(leaf: Leaf, writer: Contribution): readonly string[] {
+  const loss = 'reason' in writer ? explainLoss(leaf, writer) : undefined;
+  return loss === undefined ? [] : [`${' '.repeat(13)}lost: ${loss.why}`];
+}
+
+function headText(leaf: Leaf): string {
+  const values = { nothing: 'is not set', map: '= a map', value: `= ${valueText(leaf, true)}` };
+  return `${pathText(leaf.keys)} ${values[leaf.outcome]}`;
+}
+
+/**
+ * Formats an origin, such as "network.vpc_id network/inventory.yaml:3:3 declared". For an applied
+ * value, the state replaces "declared". Indirect origins are indented.
+ */
+export function exportOriginText({ name, depth, exported, state }: ExportOrigin): string {
+  return `${'  '.repeat(depth)}${name}  ${formatLocation(exported)}  ${state === undefined ? 'declared' : stateText(state)}`;
+}
+
+function stateText({ location, serial, time, user, status }: StateOrigin): string {
+  return [
+    `state ${location}`,
+    ...(serial === undefined ? [] : [`serial ${serial}`]),
+    ...(time === undefined ? [] : [`applied ${time}`]),
+    ...(user === undefined ? [] : [`by ${user}`]),
+    ...(status === 'missing' ? ['not applied yet'] : []),
+    ...(status === 'newer' ? ['changed since the state above was applied'] : []),
+  ].join(', ');
+}
+
+/** The locations of contributions and their layers. */
+export function originText(contributions: readonly Contribution[]): string {
+  return contributions
+    .map((contribution) => `${locationText(contribution)}  ${describeLayer(contribution.layer)}`)
+    .join('  and  ');
+}
+
+/** A script or plugin gives a value no line. */
+function hasNoLine({ span, layer }: Pick<Contribution, 'span' | 'layer'>): boolean {
+  return layer.standing !== undefined && layer.isUnread !== true && span.source.text === '';
+}
+
+function locationText(contribution: Contribution): string {
+  const { span } = contribution;
+  return hasNoLine(contribution) ? `${span.source.name} (no line)` : formatLocation(span);
+}
+
+/** The merged value of a leaf. */
+export function valueText({ value }: Leaf, inWords = false): string {
+  return value === undefined ? 'null' : nodeText(value, inWords);
+}
+
+/**
+ * Formats a source value on one line, without secrets. With `inWords`, unknown values are replaced
+ * by a description.
+ */
+export function nodeText(node: Node, inWords = false): string {
+  if (node.kind === 'unset') return '!unset';
+  return nodeToJson(
+    withUnsetAsString(node),
+    { unit: '', redact: true, inWords, markTemplates: false },
+    '',
+  );
+}
+
+/** Formats a value for text output, with descriptions for unknown values. */
+function displayText(node: Node): string {
+  return nodeText(node, true);
+}
+
+/** A source value may contain `!unset`, which has no equivalent in JSON. */
+function withUnsetAsString(node: Node): Node {
+  if (node.kind === 'unset') return { ...node, kind: 'string', value: '!unset' };
+  return node.kind === 'map'
+    ? {
+        ...node,
+        entries: node.entries.map((entry) => ({ ...entry, value: withUnsetAsString(entry.value) })),
+      }
+    : node;
+}
+
+/** The overridden value; `!unset` has none. */
+function valueData({ node }: Contribution): object {
+  return node.kind === 'unset' ? {} : { value: rawJson(nodeText(node)) };
+}
+
+function dataOf(
+  { span, layer }: Pick<Contribution, 'span' | 'layer'>,
+  origins: readonly ExportOrigin[],
+): object {
+  return {
+    place: hasNoLine({ span, layer })
+      ? { file: span.source.path || null, line: null, column: null }
+      : locationData(span),
+    layer: { kind: layer.kind, name: layer.name, order: layer.order },
+    ...(origins.length === 0 ? {} : { upstreams: origins.map(originData) }),
+  };
+}
+
+/** JSON output, with fixed keys and `null` for unknown values. */
+export function originData({ name, depth, exported, state }: ExportOrigin): object {
+  return {
+    export: name,
+    depth,
+    place: locationData(exported),
+    declared: state === undefined,
+    state:
+      state === undefined
+        ? null
+        : {
+            place: state.location,
+            serial: state.serial ?? null,
+            time: state.time ?? null,
+            user: state.user ?? null,
+            status: state.status,
+          },
+  };
+}
+
+function locationData(span: Span): object {
+  return { file: span.source.path, ...positionAt(span.source, span.start) };
+}
+
+/** JSON text that is embedded unchanged in other JSON, so that numbers keep every digit. */
+interface RawJson {
+  readonly raw: string;
+}
+
+function rawJson(raw: string): RawJson {
+  return { raw };
+}
+
+/** Prints data as JSON with an indentation of 2 and a final newline. Inserts `RawJson` values verbatim. */
+export function explanationToJson(data: object): string {
+  const raws: string[] = [];
+  const mark = '\uE000raw:';
+  const text = JSON.stringify(
+    data,
+    (_key, value: unknown) => {
+      if (typeof value !== 'object' || value === null || !('raw' in value)) return value;
+      return `${mark}${raws.push((value as RawJson).raw) - 1}`;
+    },
+    2,
+  );
+  return `${text}\n`.replace(
+    new RegExp(`"${mark}(\\d+)"`, 'g'),
+    (_match, index: string) => raws[Number(index)] ?? 'null',
+  );
+}

@@ -1,0 +1,224 @@
+/** The layers of a host's variables, lowest first, with the location of every value. `explain` uses them. */
+import { secretVariablesOf } from '../../../ansible/output/secret-variables.js';
+import type { Inventory } from '../../../inventory/model/inventory.js';
+import { definitionVariable } from '../../../inventory/model/definition-variable.js';
+import { tagGroup } from '../../../inventory/model/safe-name.js';
+import type { Membership } from '../../../inventory/resolve/constructed-groups.js';
+import type { ResolvedHost } from '../../../inventory/resolve/resolve.js';
+import type { Assignment } from '../../../inventory/resolve/services.js';
+import {
+  transportVariables,
+  type TransportVariable,
+} from '../../../inventory/resolve/transport.js';
+import { isWrittenBy } from '../../../inventory/model/host-owner.js';
+import type { Entry, MapNode, Node } from '../../../formats/yaml/node.js';
+import { byCodePoint } from '../../../base/data/order.js';
+import { pathFrom } from '../../../base/source/path-from.js';
+import { spanOf, type Span } from '../../../base/source/source.js';
+import { receivedValues } from '../../../inventory/resolve/received-values.js';
+import { interleaveFiles } from '../../../ansible/vars-files/file-layers.js';
+import type { Layer } from '../../../inventory/resolve/layer.js';
+import type { AnyInventory } from '../../../inventory/resolve/ordinary.js';
+
+export type { Layer } from '../../../inventory/resolve/layer.js';
+
+/**
+ * Returns a host's layers: the inventory's `vars`, the tags by order, the host's own `vars`, its
+ * transport, the results of expressions, and the variables that the program adds. Groups created by
+ * expressions appear under `group_names`, as a map from name to expression. If the host has
+ * `group_vars` or `host_vars`, each file is a layer too.
+ */
+export function layersOf(resolved: ResolvedHost, inventory: AnyInventory): readonly Layer[] {
+  const { host, tags, composed, files } = resolved;
+  if (inventory.ordinary !== undefined) return inventory.ordinary.listLayers(host.name);
+  if (files !== undefined) {
+    const { listed } = files;
+    return interleaveFiles(layersOf(listed, inventory), receivedValues(listed), files, inventory);
+  }
+  const { definition } = host;
+  const span = definition.name;
+  const isSetOnHost = ({ value }: TransportVariable): boolean => isWrittenBy(definition, value);
+  const transport = transportVariables(host);
+  const tagGroups = new Set(tags.map((tag) => tagGroup(tag.name, inventory.ansible)));
+  const layers: (Layer | undefined)[] = [
+    ...inventory.vars.map((vars) => layer('inventory', vars)),
+    ...tags.map((tag) =>
+      tag.vars === undefined
+        ? undefined
+        : { kind: 'tag' as const, name: tag.name, order: tag.order, vars: tag.vars },
+    ),
+    layer('host', (definition.amended?.original ?? definition).vars),
+    ...(definition.amended?.by ?? []).map(
+      ({ vars, entry }) =>
+        vars && { kind: 'host' as const, name: entry?.amends?.value, order: 1, vars },
+    ),
+    transportLayer(
+      'host_defaults',
+      span,
+      transport.filter((variable) => !isSetOnHost(variable)),
+    ),
+    transportLayer('transport', span, transport.filter(isSetOnHost)),
+    composed.length === 0
+      ? undefined
+      : layer(
+          'compose',
+          mapNode(
+            span,
+            composed.map(({ name, value }) => entry(name, replacing(value))),
+          ),
+        ),
+    ...groupLayers(
+      span,
+      resolved.constructedGroups().filter(({ group }) => !tagGroups.has(group)),
+    ),
+    layer('tool', toolVariables(resolved, inventory)),
+  ];
+  return layers.filter((layer) => layer !== undefined);
+}
+
+function toolVariables(resolved: ResolvedHost, inventory: Inventory): MapNode {
+  const { host, tags, services } = resolved;
+  const span = host.definition.name;
+  const secrets = inventory.upstreams.length === 0 ? [] : secretVariablesOf(resolved);
+  return mapNode(span, [
+    ...secrets.map(({ name, value }) => entry(name, value)),
+    ...secretSourcesEntries(span, inventory),
+    entry(
+      'inventory_services',
+      listNode(
+        span,
+        services.map((assignment) => serviceNode(assignment, inventory)),
+      ),
+    ),
+    entry(
+      'inventory_tags',
+      listNode(
+        span,
+        tags.map((tag) => textNode(tag.name, span)),
+      ),
+    ),
+  ]);
+}
+
+/** The description of a layer: "tag `home` (order 20)". */
+export function describeLayer({
+  kind,
+  name,
+  order,
+}: Pick<Layer, 'kind' | 'name' | 'order'>): string {
+  switch (kind) {
+    case 'inventory':
+      return "the inventory's vars";
+    case 'tag':
+      return `tag ${name ?? ''} (order ${order ?? 0})`;
+    case 'host':
+      return name === undefined ? "the host's vars" : `an amendment of ${name}`;
+    case 'host_defaults':
+    case 'host_vars':
+      return kind;
+    case 'group_vars':
+      return `group_vars of ${name ?? ''}`;
+    case 'group':
+      return `group ${name ?? ''}`;
+    case 'unattributed':
+      return 'an origin that cannot be determined';
+    case 'transport':
+      return "the host's transport";
+    case 'compose':
+    case 'groups':
+    case 'keyed_groups':
+      return `ansible.${kind}`;
+    case 'tool':
+      return 'inventory-script';
+  }
+}
+
+function transportLayer(
+  kind: 'host_defaults' | 'transport',
+  span: Span,
+  variables: readonly TransportVariable[],
+): Layer | undefined {
+  return variables.length === 0
+    ? undefined
+    : layer(
+        kind,
+        mapNode(
+          span,
+          variables.map(({ name, value }) => entry(name, value)),
+        ),
+      );
+}
+
+/** One layer for `groups`, one for `keyed_groups`. */
+function groupLayers(span: Span, memberships: readonly Membership[]): (Layer | undefined)[] {
+  const sorted = [...memberships].sort((a, b) => byCodePoint(a.group, b.group));
+  return (['groups', 'keyed_groups'] as const).map((section) => {
+    const names = sorted
+      .filter(({ by }) => by.section === section)
+      .map(({ group, by }) => entry(group, textNode(by.text, by.span)));
+    return names.length === 0
+      ? undefined
+      : layer(section, mapNode(span, [entry('group_names', mapNode(span, names))]));
+  });
+}
+
+/** A map from `compose` replaces lower values completely. */
+function replacing(value: Node): Node {
+  return value.kind === 'map' ? { ...value, marker: 'replace' } : value;
+}
+
+function layer(kind: Exclude<Layer['kind'], 'tag'>, vars: MapNode | undefined): Layer | undefined {
+  return vars && { kind, name: undefined, order: undefined, vars };
+}
+
+function serviceNode({ service, tagService }: Assignment, inventory: Inventory): Node {
+  return mapNode(tagService, [
+    ...(inventory.ansible.serviceGroups
+      ? [entry('definition', textNode(definitionVariable(service), tagService))]
+      : []),
+    entry('name', textNode(service.name, tagService)),
+    entry('order', { kind: 'int', value: service.order ?? 0, ...spanOf(tagService) }),
+    entry('state', textNode(tagService.state, tagService)),
+  ]);
+}
+
+function secretSourcesEntries(span: Span, { secretSources }: Inventory): readonly Entry[] {
+  if (secretSources.size === 0) return [];
+  const sources = [...secretSources.values()].sort((a, b) => byCodePoint(a.name, b.name));
+  const node = mapNode(
+    span,
+    sources.map((source) =>
+      entry(
+        source.name,
+        mapNode(source, [
+          ...(source.file === undefined
+            ? []
+            : [
+                entry(
+                  'file',
+                  textNode(pathFrom(source.file.span.source, source.file.value), source.file.span),
+                ),
+              ]),
+          entry('type', textNode('yaml', source)),
+        ]),
+      ),
+    ),
+  );
+  return [entry('inventory_secret_sources', node)];
+}
+
+function mapNode(span: Span, entries: readonly Entry[]): MapNode {
+  return { kind: 'map', entries, ...spanOf(span) };
+}
+
+function listNode(span: Span, items: readonly Node[]): Node {
+  return { kind: 'list', items, ...spanOf(span) };
+}
+
+function textNode(value: string, span: Span): Node {
+  return { kind: 'string', value, ...spanOf(span) };
+}
+
+function entry(key: string, value: Node): Entry {
+  return { key, value, ...spanOf(value) };
+}

@@ -1,0 +1,146 @@
+/**
+ * Explains why a host has its tags and services: where each one is assigned, and the chain of
+ * included tags that leads to it. Prints one line for each, or JSON.
+ */
+import type { Inventory, Name } from '../../../inventory/model/inventory.js';
+import type { ResolvedHost } from '../../../inventory/resolve/resolve.js';
+import { includeChains } from '../../../inventory/resolve/tag-sets.js';
+import { plural } from '../../../base/text/counted.js';
+import { memo } from '../../../base/data/memo.js';
+import { formatLocation, positionAt } from '../../../base/source/position.js';
+import type { Span } from '../../../base/source/source.js';
+import { escapeControls } from '../../../base/text/terminal.js';
+import {
+  recordOriginData,
+  recordOriginFinder,
+  recordOriginText,
+  type RecordOrigin,
+} from './record-origins.js';
+
+export type MembershipKind = 'tags' | 'services';
+
+/** One tag or service of a host. */
+interface ExplainedMembership {
+  readonly name: string;
+  readonly order: number;
+  /** The state of a service; undefined for a tag. */
+  readonly state: string | undefined;
+  /** Where the host, or the last tag of `through`, refers to it. */
+  readonly span: Span;
+  /**
+   * The chain of tags that leads to this tag or service, starting with a tag that the host lists.
+   * Empty for a direct assignment.
+   */
+  readonly through: readonly string[];
+  /** Whether it, or the first tag of `through`, comes from `host_defaults`. */
+  readonly isDefault: boolean;
+  /** The field of a record that selected it, or the first tag of `through`. */
+  readonly records: readonly RecordOrigin[];
+}
+
+export function membershipText(
+  kind: MembershipKind,
+  resolved: ResolvedHost,
+  inventory: Inventory,
+): string {
+  const memberships = membershipsOf(kind, resolved, inventory);
+  const isOrdinary = 'ordinary' in inventory;
+  if (memberships.length === 0) return `no ${isOrdinary && kind === 'tags' ? 'groups' : kind}\n`;
+  return memberships
+    .map(({ name, order, state, span, through, isDefault, records }) => {
+      const source = isOrdinary ? describeListing(through) : describeAssigner(through, isDefault);
+      const line = `${name} (${isOrdinary ? 'depth' : 'order'} ${order}${state === undefined ? '' : `, ${state}`})  ${formatLocation(span)}  ${source}`;
+      const lines = [line, ...records.map((origin) => `  ${recordOriginText(origin)}`)];
+      return lines.map((text) => `${escapeControls(text)}\n`).join('');
+    })
+    .join('');
+}
+
+/** Describes what assigns a tag or service: the host, `host_defaults` or a chain of tags. */
+export function describeAssigner(through: readonly string[], isDefault: boolean): string {
+  if (through.length === 0) return isDefault ? 'host_defaults' : 'the host itself';
+  const tags = `${plural(through.length, 'tag')} ${through.join(', which includes ')}`;
+  return isDefault ? `${tags} of host_defaults` : tags;
+}
+
+/** Describes why a host is in a group of an ordinary inventory. */
+export function describeListing(through: readonly string[]): string {
+  return through.length === 0
+    ? 'listed in the group'
+    : `through group ${through.join(', a child of ')}`;
+}
+
+/** `{"host", "tags": [{"name", "order", "state"?, "place", "through", "default"?}]}`, and the same with `services`. */
+export function membershipJson(
+  kind: MembershipKind,
+  resolved: ResolvedHost,
+  inventory: Inventory,
+): string {
+  const data = membershipsOf(kind, resolved, inventory).map(
+    ({ name, order, state, span, through, isDefault, records }) => ({
+      name,
+      order,
+      ...(state === undefined ? {} : { state }),
+      place: { file: span.source.path, ...positionAt(span.source, span.start) },
+      through,
+      ...(isDefault ? { default: true } : {}),
+      ...recordOriginData(records),
+    }),
+  );
+  return `${JSON.stringify({ host: resolved.host.name, [kind]: data }, null, 2)}\n`;
+}
+
+/** The tags or services of a host, by order. */
+export function membershipsOf(
+  kind: MembershipKind,
+  { host, tags, services }: ResolvedHost,
+  inventory: Inventory,
+): readonly ExplainedMembership[] {
+  const { tags: listed, name: hostName, written, record, amended } = host.definition;
+  const recordsAt = recordOriginFinder(host.definition);
+  const findRecords = (tag: string | undefined): readonly RecordOrigin[] =>
+    record === undefined
+      ? []
+      : listed
+          .withSpans()
+          .filter(({ name }) => name === tag)
+          .flatMap(recordsAt);
+  const chainTo = includeChains(listed.names, inventory.tags);
+  const isDefault = (tag: string | undefined): boolean =>
+    tag !== undefined &&
+    written !== undefined &&
+    ![written, ...(amended?.by ?? [])].some((own) => own.tags.names.includes(tag));
+  if (kind === 'services') {
+    return services.map(({ service, tagService, tag }) => {
+      const through = chainTo(tag);
+      return {
+        name: service.name,
+        order: service.order ?? 0,
+        state: tagService.state,
+        span: tagService,
+        through,
+        isDefault: isDefault(through[0]),
+        records: findRecords(through[0]),
+      };
+    });
+  }
+  const listedNames = listed.withSpans();
+  const indexes = new Map<readonly Name[], ReadonlyMap<string, Name>>();
+  const findName = (names: readonly Name[], name: string): Name | undefined => {
+    const index = memo(indexes, names, () => new Map(names.map((entry) => [entry.name, entry])));
+    return index.get(name);
+  };
+  return tags.map((tag) => {
+    const through = chainTo(tag).slice(0, -1);
+    const names = inventory.tags.get(through.at(-1) ?? '')?.includes ?? listedNames;
+    return {
+      name: tag.name,
+      order: tag.order,
+      state: undefined,
+      span: findName(names, tag.name) ?? hostName,
+      through,
+      isDefault: isDefault(through[0] ?? tag.name),
+      records: findRecords(through[0] ?? tag.name),
+    };
+  });
+}

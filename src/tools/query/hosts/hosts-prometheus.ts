@@ -1,0 +1,60 @@
+/**
+ * Prints hosts as a Prometheus target file (`file_sd_configs`). Each host is one target with the
+ * labels `host` and `tags`. Its address is `ansible_host`, or else the host name. Tags are
+ * surrounded by commas, like lists in other discovery mechanisms.
+ */
+import { jsonList, jsonObject, type JsonStyle } from '../../../inventory/model/json.js';
+import type { HostFacts, HostList, HostOmission } from './host-facts.js';
+
+const style: JsonStyle = { unit: '  ', redact: true, markTemplates: false };
+
+/** `port` is added to every target. */
+export function prometheusTargets(hosts: readonly HostFacts[], port: number | undefined): HostList {
+  const omissions: HostOmission[] = [];
+  const groups = hosts.flatMap((host) => {
+    const address = host.connection('address');
+    if (address.kind === 'withheld') {
+      omissions.push({
+        host: host.resolved,
+        explanation: `omitted: the address cannot be shown: ${address.reason}`,
+      });
+      return [];
+    }
+    if (address.kind === 'text' && /[\s/\p{Cc}]/u.test(address.text)) {
+      omissions.push({
+        host: host.resolved,
+        explanation: 'omitted: `ansible_host` is not a valid address',
+      });
+      return [];
+    }
+    const target = targetOf(address.kind === 'text' ? address.text : host.name, port);
+    const labels = {
+      host: host.name,
+      tags: host.tags.length === 0 ? '' : `,${host.tags.join(',')},`,
+    };
+    return [
+      jsonObject(
+        [
+          ['targets', jsonList([JSON.stringify(target)], { ...style, unit: '' }, '')],
+          [
+            'labels',
+            jsonObject(
+              Object.entries(labels).map(([name, text]) => [name, JSON.stringify(text)]),
+              style,
+              '    ',
+            ),
+          ],
+        ],
+        style,
+        '  ',
+      ),
+    ];
+  });
+  return { text: `${jsonList(groups, style, '')}\n`, omissions };
+}
+
+/** IPv6 addresses are put in brackets, because a port may follow. */
+function targetOf(address: string, port: number | undefined): string {
+  const host = address.includes(':') && !address.startsWith('[') ? `[${address}]` : address;
+  return port === undefined ? host : `${host}:${port}`;
+}

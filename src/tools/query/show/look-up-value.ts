@@ -1,0 +1,137 @@
+/**
+ * Looks up a host's value for `get`, in the form that Ansible receives. Does not evaluate
+ * templates.
+ */
+import type { Inventory } from '../../../inventory/model/inventory.js';
+import { nodeToJson } from '../../../inventory/model/json.js';
+import { variableName } from '../../../inventory/model/safe-name.js';
+import { valuesByAnsibleName } from '../../../inventory/resolve/received-values.js';
+import type { ResolvedHost } from '../../../inventory/resolve/resolve.js';
+import { holdsSensitive, isSensitive } from '../../../base/secrecy/secrecy.js';
+import { findEntry, unknownText, type Node, type UnknownNode } from '../../../formats/yaml/node.js';
+import { parsePath, pathText } from '../../../base/text/path-text.js';
+import { nearest, didYouMean } from '../../../base/text/suggest.js';
+import { layersOf } from '../explain/layers.js';
+import { fail, ok, type Result } from '../../../base/data/result.js';
+import type { Diagnostic } from '../../../base/diagnostics/diagnostic.js';
+
+/** Why there is no value to print. */
+export interface NoValue {
+  readonly message: string;
+  readonly help: string | undefined;
+}
+
+/**
+ * Looks up `path`, which may start with `vars.` and may contain list indexes. Unless `reveals` is
+ * true, the result does not disclose whether a path inside a sensitive value exists.
+ */
+export function lookUpValue(
+  host: ResolvedHost,
+  inventory: Inventory,
+  path: string,
+  reveals: boolean,
+): Result<Node, NoValue> {
+  let children = variablesOf(host, inventory);
+  const keys = keysOf(path) ?? [];
+  if (keys[0] === 'vars' && keys.length > 1 && !children.has('vars')) keys.shift();
+  let value: Node | undefined;
+  for (const [depth, key] of keys.entries()) {
+    value =
+      children.get(key) ??
+      (depth === 0 ? children.get(variableName(key, inventory.ansible)) : undefined);
+    if (value === undefined) {
+      const similar = /^\d+$/.test(key) ? undefined : nearest(key, children.keys());
+      return fail({
+        message: `host \`${host.host.name}\` has no variable \`${path}\``,
+        help: similar && didYouMean(pathText([...keys.slice(0, depth), similar])),
+      });
+    }
+    if (value.kind === 'unknown' || (!reveals && isSensitive(value))) break;
+    children = childrenOf(value);
+  }
+  if (value === undefined)
+    return fail({
+      message: `\`${path}\` is not a valid path`,
+      help: 'join keys with dots, and put keys that contain dots in `["…"]`',
+    });
+  const unknown = findUnknown(value);
+  if (unknown !== undefined)
+    return fail({
+      message: `\`${path}\` has no value yet ${unknownText(unknown)}`,
+      help: 'apply the upstream first',
+    });
+  if (!reveals && holdsSensitive(value))
+    return fail({
+      message: `\`${path}\` contains a sensitive value`,
+      help: 'add `--reveal` to print it',
+    });
+  return ok(value);
+}
+
+/** Drops the warnings about unread files that could not override the variable of `path`. */
+export function dropOutranked(
+  warnings: readonly Diagnostic[],
+  host: ResolvedHost,
+  inventory: Inventory,
+  path: string,
+): readonly Diagnostic[] {
+  if (warnings.length === 0 || host.files?.mergesMaps === true) return warnings;
+  const layers = layersOf(host, inventory);
+  const name = keysOf(path)?.[0] ?? '';
+  const top = layers.findLastIndex(({ vars }) => findEntry(vars, name) !== undefined);
+  const outranked = new Set(layers.slice(0, top + 1).map(({ vars }) => vars.source.path));
+  return warnings.filter(
+    ({ code, span }) => code !== 'ansible/unread-vars-file' || !outranked.has(span.source.path),
+  );
+}
+
+/**
+ * Formats a value as one line of JSON, with a final line break. Strings are printed verbatim unless
+ * `asJson` is true.
+ */
+export function plainText(value: Node, asJson: boolean): string {
+  const plain = withoutUnsafeMarks(value);
+  const text =
+    !asJson && (plain.kind === 'string' || plain.kind === 'vault')
+      ? plain.value
+      : nodeToJson(plain, { unit: '', redact: false, markTemplates: false }, '');
+  return text.endsWith('\n') ? text : `${text}\n`;
+}
+
+/** `servers[0]` is the same as `servers.0`. */
+function keysOf(path: string): string[] | undefined {
+  return parsePath(
+    path.replace(/"(?:[^"\\]|\\.)*"|\[(\d+)\]/g, (match, index?: string) =>
+      index === undefined ? match : `.${index}`,
+    ),
+  );
+}
+
+/** Returns a host's variables under the names that Ansible receives. */
+function variablesOf(host: ResolvedHost, inventory: Inventory): ReadonlyMap<string, Node> {
+  const added = layersOf(host.files?.listed ?? host, inventory)
+    .filter(({ kind }) => kind === 'tool')
+    .flatMap(({ vars }) => [...childrenOf(vars)]);
+  return new Map([...added, ...valuesByAnsibleName(host, inventory.ansible)]);
+}
+
+function childrenOf(node: Node): ReadonlyMap<string, Node> {
+  if (node.kind === 'list') return new Map(node.items.map((item, index) => [String(index), item]));
+  return new Map(node.kind === 'map' ? node.entries.map(({ key, value }) => [key, value]) : []);
+}
+
+function findUnknown(node: Node): UnknownNode | undefined {
+  if (node.kind === 'unknown') return node;
+  return [...childrenOf(node).values()].map(findUnknown).find((unknown) => unknown !== undefined);
+}
+
+/** Removes `!unsafe` marks, which only matter to Ansible. */
+function withoutUnsafeMarks(node: Node): Node {
+  if (node.kind === 'unsafe') return { ...node, kind: 'string' };
+  if (node.kind === 'list') return { ...node, items: node.items.map(withoutUnsafeMarks) };
+  if (node.kind !== 'map') return node;
+  return {
+    ...node,
+    entries: node.entries.map((entry) => ({ ...entry, value: withoutUnsafeMarks(entry.value) })),
+  };
+}

@@ -1,0 +1,112 @@
+/** Fetches one source and prepares its new snapshot. Writes nothing. */
+import { byCodePoint } from '../../base/data/order.js';
+import { hasErrors, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
+import type { Answer, RawRecord, StateVersion } from '../../inventory/host-sources/answer.js';
+import {
+  findChange,
+  locateSnapshot,
+  type RecordContext,
+} from '../../inventory/host-sources/load-records.js';
+import { pickFields } from '../../inventory/host-sources/pick-fields.js';
+import {
+  writeFields,
+  writeSnapshot,
+  type Snapshot,
+} from '../../inventory/host-sources/snapshot.js';
+import { digestDeclaration, digestPluginFile } from '../../inventory/host-sources/source-digest.js';
+import {
+  type HostRecord,
+  type HostSource,
+  type RecordId,
+} from '../../inventory/model/host-source.js';
+import { displayName } from '../../base/source/display-name.js';
+import { spanOf, type Source, type Span } from '../../base/source/source.js';
+import { isolateFetch } from './isolate-fetch.js';
+import { fetchAnswer } from './source-types.js';
+
+export interface SnapshotDraft {
+  /** The file to write. */
+  readonly file: Source;
+  /** False if the earlier snapshot has the same records, and still fits the declaration. */
+  readonly isChanged: boolean;
+  /** The number of its records. */
+  readonly count: number;
+  readonly state: StateVersion | undefined;
+}
+
+/** The value is undefined after an error. */
+export async function fetchSnapshot(
+  context: RecordContext,
+  hostSource: HostSource,
+  earlier: Snapshot | undefined,
+): Promise<Outcome<SnapshotDraft | undefined>> {
+  const { system, inventory } = context;
+  const located = locateSnapshot(context, hostSource);
+  if (!located.ok) return { value: undefined, diagnostics: [located.error] };
+  const pluginDigest = digestPluginFile(system, hostSource);
+  const start = new Date(system.now()).toISOString();
+  const fetched = await fetchAnswer(isolateFetch(system, inventory), hostSource);
+  const picked = fetched.value && pickFields(hostSource, sortedById(fetched.value));
+  const diagnostics = [...fetched.diagnostics, ...(picked?.diagnostics ?? [])].map((fault) =>
+    withoutPlacesIn(fault, ({ path }) => path === '', hostSource),
+  );
+  if (picked === undefined || hasErrors(diagnostics)) return { value: undefined, diagnostics };
+  const state = fetched.value?.state;
+  const time = hostSource.maxAgeMilliseconds === undefined ? start.replace(/\.\d+Z$/, 'Z') : start;
+  const head = { digest: digestDeclaration(hostSource), pluginDigest, time, state };
+  const path = located.value;
+  const text = writeSnapshot(hostSource, head, picked.value);
+  const isChanged =
+    earlier === undefined ||
+    findChange(system, hostSource, earlier) !== undefined ||
+    earlier.state?.lineage !== state?.lineage ||
+    (earlier.state?.serial ?? 0) > (state?.serial ?? 0) ||
+    !haveSameRecords(hostSource, earlier.records, picked.value);
+  const file = { path, name: displayName(system.cwd, path), text };
+  return { value: { file, isChanged, count: picked.value.length, state }, diagnostics };
+}
+
+/** Moves a diagnostic to the declaration if it points into text that the user cannot open. */
+export function withoutPlacesIn(
+  fault: Diagnostic,
+  isHidden: (source: Source) => boolean,
+  declaration: Span,
+): Diagnostic {
+  return {
+    ...fault,
+    span: isHidden(fault.span.source) ? spanOf(declaration) : fault.span,
+    related: fault.related.filter(({ span }) => !isHidden(span.source)),
+  };
+}
+
+function sortedById(answer: Answer): Answer {
+  const keyed = answer.records.map((record) => ({ record, key: sortKey(record.id) }));
+  keyed.sort(
+    (a, b) => byCodePoint(a.key, b.key) || byCodePoint(String(a.record.id), String(b.record.id)),
+  );
+  return { ...answer, records: keyed.map(({ record }) => record) };
+}
+
+/** Numbers count by their value, so that `web[10]` follows `web[9]`. */
+function sortKey(id: RecordId): string {
+  return String(id).replace(/\d+/g, (digits) => digits.padStart(20, '0'));
+}
+
+/** A position does not identify a record, so a list that was only shuffled is not a change. */
+function haveSameRecords(
+  { fields }: HostSource,
+  earlier: readonly RawRecord[],
+  current: readonly HostRecord[],
+): boolean {
+  if (earlier.length !== current.length) return false;
+  const label = (id: RecordId): string => (typeof id === 'string' ? id : '');
+  const before = earlier.map(
+    (record) => label(record.id) + writeFields(fields.map(({ name }) => [name, record.get(name)])),
+  );
+  const after = current.map(
+    ({ id, values }) =>
+      label(id) + writeFields(fields.map(({ name }, index) => [name, values[index]])),
+  );
+  after.sort(byCodePoint);
+  return before.sort(byCodePoint).every((text, index) => text === after[index]);
+}

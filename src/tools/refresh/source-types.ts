@@ -1,0 +1,33 @@
+/**
+ * The types of source. A new one needs a row here and a variant of `host_source` in
+ * `schema/inventory.schema.json`. Fields, guards and snapshots are the same for all of them.
+ */
+import { parseAnswer } from '../../inventory/host-sources/read-file-answer.js';
+import type { HostSource } from '../../inventory/model/host-source.js';
+import type { System } from '../../base/platform/system.js';
+import { fetchAnsible } from './ansible-records.js';
+import { failedFetch, type Fetched, type Fetcher } from './fetcher.js';
+import { fetchNetbox } from './netbox/netbox-records.js';
+import { readInput } from './read-input.js';
+import { fetchTerraform } from './terraform-records.js';
+
+const fetchers: Readonly<Record<string, Fetcher>> = {
+  csv: fetchText,
+  json: fetchText,
+  terraform: fetchTerraform,
+  ansible: fetchAnsible,
+  netbox: fetchNetbox,
+};
+
+export function fetchAnswer(system: System, hostSource: HostSource): Promise<Fetched> {
+  const fetcher = fetchers[hostSource.type];
+  if (fetcher === undefined)
+    throw new Error(`the type of source ${hostSource.type} has no fetcher`);
+  return fetcher(system, hostSource);
+}
+
+async function fetchText(system: System, hostSource: HostSource): Promise<Fetched> {
+  const text = await readInput(system, hostSource);
+  const answer = text.ok ? parseAnswer(hostSource, text.value) : text;
+  return answer.ok ? { value: answer.value, diagnostics: [] } : failedFetch(answer.error);
+}

@@ -1,0 +1,91 @@
+/** Lists the values that the records of an answer have, by path, for `refresh --suggest`. */
+import { memo } from '../../base/data/memo.js';
+import type { RawRecord } from '../../inventory/host-sources/answer.js';
+import { foldColumn } from '../../inventory/host-sources/check-paths.js';
+import {
+  createConverter,
+  findForbidden,
+  withoutMarks,
+} from '../../inventory/host-sources/field-values.js';
+import { writeKeyPath, type KeyPath } from '../../inventory/host-sources/key-path.js';
+import { isSensitive } from '../../base/secrecy/secrecy.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { builtIn, type BuiltInName } from '../../inventory/types/type.js';
+
+/** The values at one path: scalars, and lists of strings. */
+export interface SurveyedKey {
+  readonly path: KeyPath;
+  /** The expression that reads it. */
+  readonly from: string;
+  /** Its last name, in lower case with `_` between the words. */
+  readonly word: string;
+  /** One for each record that has a value. */
+  readonly values: Node[];
+}
+
+export interface Survey {
+  readonly keys: readonly SurveyedKey[];
+  readonly count: number;
+  /** True if the values are the cells of a table. */
+  readonly isText: boolean;
+}
+
+const maxDepth = 4;
+const maxKeys = 2000;
+const maxListItems = 2;
+
+/** Such values are never suggested, and so never printed. */
+const secretName =
+  /pass|pwd|secret|token|credential|private_?key|api_?key|access_?key|user_?data|custom_?data|^key$/;
+
+export function surveyRecords(records: readonly RawRecord[], isText: boolean): Survey {
+  const keys = new Map<string, SurveyedKey>();
+  const sensitive = new Set<string>();
+  const add = (key: Omit<SurveyedKey, 'values'>, value: Node): void => {
+    if (keys.size < maxKeys || keys.has(key.from))
+      memo(keys, key.from, (): SurveyedKey => ({ ...key, values: [] })).values.push(value);
+    // NetBox writes an address with its prefix length.
+    if (key.word !== 'address' || value.kind !== 'string' || sensitive.has(key.from)) return;
+    const [, bare] = /^([\da-f.:]+)\/\d+$/.exec(value.value) ?? [];
+    if (bare) add({ ...key, from: `${key.from}.split('/')[0]` }, { ...value, value: bare });
+  };
+  const visit = (node: Node | undefined, path: KeyPath): void => {
+    // In NetBox, `role.slug` is the role.
+    const name = path.findLast((step) => typeof step === 'string' && step !== 'slug');
+    const word = foldColumn(String(name ?? path[0]));
+    if (
+      node === undefined ||
+      node.kind === 'null' ||
+      path.length > maxDepth ||
+      secretName.test(word)
+    )
+      return;
+    if (node.kind === 'map')
+      for (const { key, value } of node.entries) visit(value, [...path, key]);
+    if (node.kind === 'list')
+      node.items.slice(0, maxListItems).forEach((item, index) => {
+        visit(item, [...path, index]);
+      });
+    const from = writeKeyPath(path);
+    if (isSensitive(node) || findForbidden(node) !== undefined) sensitive.add(from);
+    const value = node.kind === 'map' ? undefined : withoutMarks(node);
+    const isPlain =
+      value?.kind === 'list'
+        ? value.items.every(({ kind }) => kind === 'string')
+        : value !== undefined;
+    if (value === undefined || !isPlain || (value.kind === 'string' && value.value === '')) return;
+    add({ path, from, word }, value);
+  };
+  for (const record of records) for (const key of record.keys()) visit(record.get(key), [key]);
+  return {
+    keys: [...keys.values()].filter(({ from }) => !sensitive.has(from)),
+    count: records.length,
+    isText,
+  };
+}
+
+/** How many values of a key fit a built-in type. */
+export function countFitting({ values }: SurveyedKey, type: BuiltInName, isText: boolean): number {
+  const convert = createConverter(builtIn(type), isText);
+  return values.filter((value) => convert(value) !== undefined).length;
+}

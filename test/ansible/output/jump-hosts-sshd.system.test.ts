@@ -1,0 +1,99 @@
+/**
+ * Plays and `ssh -F` reach a host through two jump hosts, on real servers. Each server accepts only
+ * its own user and key, and ssh accepts each server only with that host's options.
+ */
+import { expect } from 'chai';
+import { execFile } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { promisify } from 'node:util';
+import { ansibleVersions, temporaryFolder, tool, toolPath } from '../../support/ansible.js';
+import { startSshServers } from '../../support/sshd.js';
+import { writeInventory } from '../../support/tool.js';
+
+const execute = promisify(execFile);
+const versions = await ansibleVersions();
+
+describe('two jump hosts on real servers', () => {
+  let network: Awaited<ReturnType<typeof startSshServers<'outer' | 'inner' | 'app'>>>;
+  const folder = temporaryFolder();
+  let inventory = '';
+  const logins = () => Object.values(network.servers).map((server) => server.logins());
+  const loginsSince = (before: number[]) =>
+    logins().map((count, index) => count - (before[index] ?? 0));
+
+  before(async () => {
+    network = await startSshServers(['outer', 'inner', 'app']);
+    const { outer, inner, app } = network.servers;
+    const trust = `-F /dev/null -o BatchMode=yes -o UserKnownHostsFile=${network.knownHosts}`;
+    const target = `type: ssh, host: 127.0.0.1, port: ${app.port}, user: app, identity_file: ${app.key}, extra_args: ${trust} -o HostKeyAlias=app`;
+    inventory = writeInventory(
+      folder,
+      `
+ansible: {compose: {ansible_ssh_port: inner_port}}
+hosts:
+  - name: outer
+    vars:
+      ansible_user: nobody
+      ansible_ssh_user: outer
+      ansible_ssh_host: 127.0.0.1
+      ansible_ssh_port: ${outer.port}
+      ansible_private_key_file: ${network.folder}/%r
+      ansible_ssh_common_args: ${trust} -o "HostKeyAlias outer"
+  - name: inner
+    vars:
+      inner_port: ${inner.port}
+      ansible_host: "{{ '127.0.0.1' }}"
+      ansible_ssh_user: nobody
+    transport:
+      type: ssh
+      user: inner
+      identity_file: ${inner.key}
+      proxy_jump: {host: outer}
+      extra_args: >
+        ${trust} -o "HostKeyAlias {{ inventory_hostname }}"
+        -o "SetEnv A=\\"$(exit 1); 'b'\\"" -o SendEnv=C;D
+  - {name: app, transport: {${target}, proxy_jump: {host: inner}}}
+  - {name: twin, transport: {${target}, proxy_jump: {host: outer}}}
+`,
+    );
+    writeFileSync(
+      join(folder, 'play.yml'),
+      '- {hosts: "app,twin", gather_facts: false, serial: 1, tasks: [{raw: \'test "$USER" = app\'}]}\n',
+    );
+  });
+  after(() => {
+    network.stop();
+  });
+
+  for (const ansible of versions)
+    it(`carry a play of ${ansible.label}, with a connection for each route`, async () => {
+      const before = logins();
+      const { code, stdout, stderr } = await ansible.run(
+        'ansible-playbook',
+        ['-i', inventory, 'play.yml'],
+        {
+          cwd: folder,
+          env: {
+            PATH: [network.clients, toolPath()].join(delimiter),
+            ANSIBLE_SSH_ARGS: '-o ControlMaster=auto -o ControlPersist=3s',
+            ANSIBLE_SSH_CONTROL_PATH_DIR: join(network.folder, ansible.version),
+            ANSIBLE_TIMEOUT: '60',
+          },
+        },
+      );
+      expect(code, stdout + stderr).to.equal(0);
+      expect(loginsSince(before)).to.deep.equal([2, 1, 2]);
+    });
+
+  it('carry ssh with the configuration that `hosts` prints', async () => {
+    const config = join(folder, 'ssh_config');
+    const env = { PATH: [network.clients, toolPath()].join(delimiter) };
+    const options = ['--host', 'app', '--format', 'ssh-config', '-o', config];
+    await execute(tool, ['hosts', '-i', inventory, ...options], { env });
+    const before = logins();
+    const { stdout } = await execute('ssh', ['-F', config, 'app', 'echo $USER'], { env });
+    expect(stdout).to.equal('app\n');
+    expect(loginsSince(before)).to.deep.equal([1, 1, 1]);
+  });
+});

@@ -1,0 +1,62 @@
+/** How the output cache serves the inventory plugin. */
+import { writeFileSync } from 'node:fs';
+import { expect } from 'chai';
+import type { ListRequest } from '../../../src/cli/ansible/hot-arguments.js';
+import { createSandbox, filesOf, list, run, type Sandbox } from '../../support/cached.js';
+
+function sandboxWith(settings = ''): Sandbox {
+  const sandbox = createSandbox({ 'inventory.yaml': `${settings}hosts: [{name: gena}]\n` });
+  delete sandbox.env.INVENTORY_SCRIPT_CACHE;
+  return sandbox;
+}
+
+function ask(cacheTimeout?: number, cache?: 'renew'): ListRequest {
+  return { ...list, cache, plugin: { cacheTimeout } };
+}
+
+describe('the output for the plugin', () => {
+  it('is not cached unless a setting asks for it, even if it is renewed', () => {
+    const sandbox = sandboxWith();
+    for (const request of [ask(), ask(undefined, 'renew')]) run(sandbox, request);
+    expect(filesOf(sandbox)).to.deep.equal([]);
+  });
+
+  it('is cached apart from that of the script', () => {
+    const sandbox = sandboxWith('ansible: {cache: true}\n');
+    const first = [list, ask()].map((request) => run(sandbox, request));
+    expect(first[1]?.text).to.match(/^\{"format": 1\}\n/);
+    expect([list, ask()].map((request) => run(sandbox, request))).to.deep.equal(
+      first.map((answer) => ({ ...answer, from: 'cache' })),
+    );
+  });
+
+  for (const [settings, timeout, lifetime] of [
+    ['', 60, 60],
+    ['ansible: {cache: {timeout: 600}}\n', 60, 60],
+    ['ansible: {cache: {timeout: 60}}\n', 600, 60],
+    ['ansible: {cache: {timeout: 60}}\n', 0, 60],
+  ] as const)
+    it(`lasts ${lifetime} s with a cache_timeout of ${timeout} and ${settings.trim() || 'no setting'}`, () => {
+      const sandbox = sandboxWith(settings);
+      const sources = [0, lifetime - 20, lifetime + 1].map(
+        (seconds) => run(sandbox, ask(timeout), { later: seconds * 1000 }).from,
+      );
+      expect(sources).to.deep.equal(['computed', 'cache', 'computed']);
+    });
+
+  it('starts a new lifetime when it is renewed, and follows an edit at once', () => {
+    const sandbox = sandboxWith();
+    run(sandbox, ask(60));
+    expect(run(sandbox, ask(60, 'renew'), { later: 50_000 }).from).to.equal('computed');
+    expect(run(sandbox, ask(60), { later: 90_000 }).from).to.equal('cache');
+    writeFileSync(sandbox.pathOf('inventory.yaml'), 'hosts: [{name: lanst}]\n');
+    expect(run(sandbox, ask(60), { later: 90_000 }).text).to.include('lanst');
+  });
+
+  it('is not cached if the environment turns the cache off', () => {
+    const sandbox = sandboxWith();
+    sandbox.env.INVENTORY_SCRIPT_CACHE = '0';
+    for (const request of [ask(60), ask(60, 'renew')]) run(sandbox, request);
+    expect(filesOf(sandbox)).to.deep.equal([]);
+  });
+});

@@ -1,0 +1,177 @@
+/**
+ * Through the plugin and through the script, Ansible has the same inventory. Both outputs are
+ * computed once in this process, and each core reads them from small programs that only print them.
+ * `PLUGIN_CASES` is the number of random inventories.
+ */
+import { readdirSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { expect } from 'chai';
+import fc from 'fast-check';
+import { nodeSystem, overlay } from '../../../src/base/platform/system.js';
+import { ansibleVersions, moreAnsibleVersions, projectRoot } from '../../support/ansible.js';
+import { draft, draftText } from '../../support/arbitrary-inventories.js';
+import { runCommandLine } from '../../support/command-line.js';
+import { readInventories, smallFile, writeFolder, type ReadRequest } from '../../support/plugin.js';
+
+interface Case {
+  readonly title: string;
+  readonly folder: string;
+  /** The sources; `OURS` stands for the script or the small file. */
+  readonly sources: readonly string[];
+  readonly hashBehaviour: 'replace' | 'merge';
+}
+
+const isRelease = process.env.ALL_CORES === '1';
+const randomCount = Number(process.env.PLUGIN_CASES ?? (isRelease ? 300 : 10));
+/** The script plugin needs many seconds for each of the few fixtures with a larger output. */
+const maxOutputLength = isRelease ? Infinity : 500_000;
+const seed = fc.readConfigureGlobal().seed ?? Date.now();
+
+/** Other sources that meet the names of the random inventories. */
+const neighbours = {
+  'static.yml': `
+all:
+  vars: {from_all: 1}
+  hosts:
+    host0: {a: {other: 1}, shared: {of_static: 1}, ports: [1], only_static: "{{ x }}"}
+    stranger: {}
+  children:
+    outer: {children: {home: {hosts: {stranger: {}, host2: {}}, vars: {shared: {of_group: 1}}}}}
+    host1: {vars: {shared: {of_namesake: 1}}}
+`,
+  'constructed.yml': `
+plugin: constructed
+compose: {copy: shared, count: ports | length}
+groups: {with_ports: ports is defined}
+keyed_groups: [{key: inventory_tags, prefix: has}]
+`,
+  'group_vars/home.yml': 'shared: {of_file: 1}\n',
+  'host_vars/host0.yml': 'a: {of_file: 1}\n',
+};
+
+const stacks = [
+  ['OURS'],
+  ['static.yml', 'OURS'],
+  ['OURS', 'static.yml', 'constructed.yml'],
+  ['host3,localhost,', 'OURS', 'OURS', 'constructed.yml'],
+];
+
+const handWritten = `
+vars: {deep: {a: [{b: [1, 1.0, true, "1", !unsafe "1", [], {}]}], "1": {b: [1]}, "0": [1]}}
+tags: {home: {vars: {shared: {a: 1}, words: [a, b]}}, net: {order: 1, includes: [home]}}
+hosts:
+  - {name: host1, tags: [net], vars: {inventory_note: "a\\u2028b\\nc"}}
+  - {name: localhost, tags: [home], transport: {type: local}}
+  - {name: "web[001:260]", tags: [net], vars: {deep: {c: [a, b]}}}
+  - {name: "42", vars: {words: [[a, b]]}}
+  - {name: "7"}
+`;
+
+/** Runs no program and asks no server, whatever a fixture declares. */
+const offline = overlay(nodeSystem, {
+  env: {},
+  run: () => Promise.resolve({ failure: 'missing', detail: 'no such program' }),
+  machine: () => ({
+    ...nodeSystem.machine(),
+    fetch: () => Promise.reject(new RangeError('offline')),
+  }),
+});
+
+const outputs = new Set<string>();
+
+/** A folder with both outputs of an inventory; undefined if it is not valid, or adds nothing new. */
+async function writeOutputs(path: string): Promise<string | undefined> {
+  const system = overlay(offline, { cwd: dirname(path) });
+  const list = await runCommandLine(system, [path, '--list']).catch((error: unknown) => {
+    if (error instanceof RangeError && error.message === 'offline') return undefined;
+    throw error;
+  });
+  if (list?.exitCode !== 0 || list.stdout.length > maxOutputLength || outputs.has(list.stdout))
+    return undefined;
+  outputs.add(list.stdout);
+  const { stdout } = await runCommandLine(system, [path, '--list', '--plugin-format=1']);
+  const printer = '#!/bin/sh\nexec cat "$0.txt"\n';
+  return writeFolder({
+    ...neighbours,
+    'script*': printer,
+    'script.txt': list.stdout,
+    'program*': printer,
+    'program.txt': stdout,
+    'inventory.yaml': '',
+    'small.yml': `${smallFile}executable: ./program\n`,
+  });
+}
+
+async function listFixtures(): Promise<Case[]> {
+  const cases: Case[] = [];
+  for (const root of ['test/fixtures', 'examples'])
+    for (const name of readdirSync(join(projectRoot, root), {
+      recursive: true,
+      encoding: 'utf8',
+    })) {
+      if (!/^(?:inventory\.ya?ml|richt\.yaml)$/.test(basename(name))) continue;
+      const folder = await writeOutputs(join(projectRoot, root, name));
+      if (folder !== undefined)
+        cases.push({ title: name, folder, sources: ['OURS'], hashBehaviour: 'replace' });
+    }
+  return cases;
+}
+
+async function listStacked(): Promise<Case[]> {
+  const settings = ['', 'ansible: {variables: groups}\n'];
+  const texts = fc
+    .sample(draft, { numRuns: randomCount, seed })
+    .map((each, index) => draftText(each) + (settings[index % settings.length] ?? ''));
+  const cases: Case[] = [];
+  for (const text of [handWritten, ...texts]) {
+    const folder = await writeOutputs(join(writeFolder({ 'a.yaml': text }), 'a.yaml'));
+    if (text === handWritten) expect(folder).to.be.a('string');
+    if (folder === undefined) continue;
+    for (const [index, sources] of stacks.entries())
+      for (const hashBehaviour of ['replace', 'merge'] as const) {
+        // Merging a source with itself makes Ansible decrypt vault values, to compare them.
+        const isPointless = hashBehaviour === 'merge' && !sources.includes('static.yml');
+        if (isPointless || (text === handWritten && index > 1)) continue;
+        const title = `SEED=${seed} -i ${sources.join(' -i ')}, ${hashBehaviour}\n${text}`;
+        cases.push({ title, folder, sources, hashBehaviour });
+      }
+  }
+  return cases;
+}
+
+function toRequest({ folder, sources, hashBehaviour }: Case, ours: string): ReadRequest {
+  return {
+    sources: sources.map((name) =>
+      name.includes(',') ? name : join(folder, name.replace('OURS', ours)),
+    ),
+    settings: { DEFAULT_HASH_BEHAVIOUR: hashBehaviour },
+  };
+}
+
+const versions = [...(await ansibleVersions()), ...(await moreAnsibleVersions(['2.16', '2.18']))];
+
+describe('the plugin and the script give the same inventory', function () {
+  this.timeout(1_200_000);
+
+  for (const [kind, listCases, minCount] of [
+    ['every valid fixture', listFixtures, 100],
+    ['random inventories among other sources', listStacked, randomCount],
+  ] as const) {
+    let cases: Promise<Case[]> | undefined;
+    for (const ansible of versions)
+      it(`for ${kind}, on ${ansible.label}`, async () => {
+        const all = await (cases ??= listCases());
+        expect(all.length).to.be.greaterThan(minCount);
+        const read = await readInventories(
+          ansible,
+          all.flatMap((each) => [toRequest(each, 'script'), toRequest(each, 'small.yml')]),
+        );
+        for (const [index, { title }] of all.entries()) {
+          const [script, plugin] = read.slice(index * 2, index * 2 + 2);
+          expect(script?.messages, title).to.not.match(/Unable to parse/);
+          expect({ ...plugin, messages: '' }, title).to.deep.equal({ ...script, messages: '' });
+          if (script?.messages === '') expect(plugin?.messages, title).to.equal('');
+        }
+      });
+  }
+});

@@ -1,0 +1,136 @@
+/** The collection in Ansible's own programs: plays, the export that AWX reads, Galaxy and the manual. */
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect } from 'chai';
+import { version } from '../../../src/base/platform/version.js';
+import { pluginName } from '../../../src/base/text/collection-names.js';
+import {
+  ansibleVersions,
+  projectRoot,
+  quietly,
+  temporaryFolder,
+  tool,
+} from '../../support/ansible.js';
+import { hostileTexts } from '../../support/hostile-texts.js';
+import { smallFile, withCollection, writeFolder } from '../../support/plugin.js';
+import { runTool } from '../../support/tool.js';
+import { vaultText } from '../../support/vault.js';
+
+const head = '#!/usr/bin/env inventory-script\nplugin: inventory-script\n';
+
+/** Values of every kind, among them hostile texts of an upstream, which would create files in `ran`. */
+async function writeFleet(ran: string): Promise<string> {
+  const tasks = [
+    { set_fact: { longer: '{{ ports.append(inventory_hostname) or ports }}' } },
+    { debug: { msg: '{{ [greeting, literal, secret, huge, ports, longer, nested, theirs] }}' } },
+    { debug: { msg: '{{ [inventory_dir, group_names, of_group, hostvars.two.ports] }}' } },
+    { debug: { msg: '{{ later | default("unknown") }}' } },
+  ];
+  const folder = writeFolder({
+    'inventory.yaml*': `${head}upstreams: {network: {source: network}}
+tags:
+  web:
+    vars:
+      greeting: "hello {{ inventory_hostname }}"
+      literal: !unsafe "{{ 6 * 7 }}"
+      secret: !vault ${JSON.stringify(vaultText('plain {{ 6 * 7 }}', 'password'))}
+      huge: 123456789012345678901234567890
+      ports: [22]
+      nested: {z: [{b: 1.0, a: "{{ huge }}"}], a: null}
+      theirs: "\${network.texts}"
+      later: "\${network.later}"
+hosts: [{name: two, tags: [web]}, {name: one, tags: [web], vars: {nested: {own: 1}}}]
+`,
+    'network/inventory.yaml': 'exports: {texts: {type: any}}\nhosts: []\n',
+    'texts.json': JSON.stringify({ texts: [...hostileTexts(ran).values()] }),
+    'small.yml': smallFile,
+    'group_vars/web.yml': 'of_group: 1\nhuge: 0\n',
+    'host_vars/one.yml': 'ports: [80]\n',
+    password: 'password\n',
+    'play.json': JSON.stringify([{ hosts: 'all', gather_facts: false, serial: 1, tasks }]),
+  });
+  const applied = await runTool(['-i', 'network', 'apply', '--set-file', 'texts.json'], folder);
+  expect(applied.code, applied.stderr).to.equal(0);
+  writeFileSync(
+    join(folder, 'network/inventory.yaml'),
+    'exports: {texts: {type: any}, later: {type: string}}\nhosts: []\n',
+  );
+  return folder;
+}
+
+const versions = await ansibleVersions();
+
+for (const ansible of versions)
+  describe(`the collection on ${ansible.label}`, () => {
+    it('gives a play and the export the same bytes as the script, and runs no text of others', async () => {
+      const ran = temporaryFolder('ran');
+      const options = { cwd: await writeFleet(ran), env: withCollection };
+      const runBoth = async (program: string, ...args: string[]): Promise<string> => {
+        const script = await quietly(ansible, program, ['-i', 'inventory.yaml', ...args], options);
+        expect(await quietly(ansible, program, ['-i', 'small.yml', ...args], options)).to.equal(
+          script,
+        );
+        return script;
+      };
+      const play = await runBoth('ansible-playbook', '--vault-password-file=password', 'play.json');
+      expect(play).to.include('hello two').and.include('"{{ 6 * 7 }}"').and.include('"unknown"');
+      expect(await runBoth('ansible-inventory', '--list', '--export')).to.include(
+        '__ansible_vault',
+      );
+      expect(readdirSync(ran)).to.deep.equal([]);
+    });
+
+    it('is set up by one command, and renews its cache when Ansible asks', async () => {
+      const tasks = [{ meta: 'refresh_inventory' }];
+      const cwd = writeFolder({
+        'program*': `#!/bin/sh\necho "$1 $2" >> calls\nexec '${tool}' "$@"\n`,
+        'ansible.cfg':
+          '[defaults]\ncollections_path = here\n[inventory]\ncache = true\n[inventory_script]\nexecutable = ./program\n',
+        'play.json': JSON.stringify([{ hosts: 'gena', gather_facts: false, tasks }]),
+      });
+      expect((await runTool(['init', '--plugin'], cwd)).code).to.equal(0);
+      const options = { cwd, env: { INVENTORY_SCRIPT_CACHE_DIR: join(cwd, 'cache') } };
+      for (const flags of [[], ['--flush-cache']])
+        await quietly(
+          ansible,
+          'ansible-playbook',
+          ['-i', 'inventory.yaml', 'play.json', ...flags],
+          options,
+        );
+      const calls = readFileSync(join(cwd, 'calls'), 'utf8').trim().split('\n');
+      expect(calls.map((call) => call.replace(cwd, '.'))).to.deep.equal([
+        '--plugin-cache=3600 ./inventory.yaml',
+        ...Array.from({ length: 3 }, () => '--plugin-cache=3600 --renew'),
+      ]);
+      expect(
+        readdirSync(join(cwd, 'cache')).filter((name) => name.endsWith('.entry')),
+      ).to.have.length(1);
+    });
+
+    it('is built and installed by ansible-galaxy, and shown by ansible-doc', async () => {
+      const cwd = temporaryFolder('galaxy');
+      const options = { cwd, env: { ANSIBLE_COLLECTIONS_PATH: cwd } };
+      const archive = `inventory_script-core-${version}.tar.gz`;
+      const source = join(projectRoot, 'packages', 'collection');
+      await quietly(ansible, 'ansible-galaxy', ['collection', 'build', source], options);
+      await quietly(
+        ansible,
+        'ansible-galaxy',
+        ['collection', 'install', '--offline', archive],
+        options,
+      );
+      expect(
+        existsSync(join(cwd, 'ansible_collections/inventory_script/core/MANIFEST.json')),
+      ).to.equal(true);
+      expect((await runTool(['collection', 'install', cwd])).stdout).to.include(
+        'already installed',
+      );
+      const manual = await quietly(
+        ansible,
+        'ansible-doc',
+        ['-t', 'inventory', pluginName],
+        options,
+      );
+      expect(manual).to.match(/cache_timeout[^]*executable[^]*EXAMPLES[^]*tags: \[web\]/);
+    });
+  });

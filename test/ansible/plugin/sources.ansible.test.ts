@@ -1,0 +1,168 @@
+/** Which files the plugin claims, how it starts the program, and what it reports if that fails. */
+import { join } from 'node:path';
+import { expect } from 'chai';
+import { ansibleVersions, tool } from '../../support/ansible.js';
+import {
+  enabledPlugins,
+  readInventories,
+  smallFile,
+  writeFolder,
+  type ReadInventory,
+} from '../../support/plugin.js';
+
+interface Row {
+  readonly files: Readonly<Record<string, string>>;
+  readonly hosts: string;
+  /** What Ansible prints; nothing by default. */
+  readonly prints?: RegExp;
+  readonly env?: Readonly<Record<string, string>>;
+}
+
+const key = 'plugin: inventory-script\n';
+const body =
+  'tags: {a: {}, b: {}}\nhosts: [{name: one, tags: [a]}, {name: two, tags: [b]}, {name: three}]\n';
+const all = 'one three two';
+const shebang = '#!/usr/bin/env inventory-script\n';
+
+/** A program that gives its arguments as the names of hosts, without folders. */
+const echoing = `#!/bin/sh
+names=$(for word; do printf '"%s",' "\${word##*/}"; done)
+printf '{"format": 1}\\n{"groups": {"all": {"hosts": [%s]}}}\\n' "\${names%,}"
+`;
+const passed = (...flags: string[]): string =>
+  [...flags, '--list', '--plugin-format=1', 'inventory.yaml'].sort().join(' ');
+
+function withProgram(program: string, options = ''): Row['files'] {
+  return {
+    'small.yml': `${smallFile}executable: ./program\n${options}`,
+    'inventory.yaml': key + body,
+    'program*': program,
+  };
+}
+
+const misfit =
+  /does not fit the collection inventory_script.core; update inventory-script, then run `\S+ collection install`/;
+
+/** The first file of each row is the source. */
+const rows: Readonly<Record<string, Row>> = {
+  'reads an inventory that is not executable, with the key anywhere': {
+    files: { fleet: `vars: {plugin: x, l: [plugin, {a: b}]}\n${body}"plugin": 'inventory-script'` },
+    hosts: all,
+  },
+  'reads one in JSON': {
+    files: { 'a.json': '{"plugin": "inventory-script", "hosts": [{"name": "one"}]}' },
+    hosts: 'one',
+  },
+  'leaves a static inventory that only mentions the key': {
+    files: { 'a.yml': 'all:\n  hosts:\n    static:\n      plugin: inventory-script\n' },
+    hosts: 'static',
+  },
+  'leaves an INI inventory that only mentions the program': {
+    files: { hosts: '# not for inventory-script\n[web]\nstatic\n' },
+    hosts: 'static',
+  },
+  'honours the selection of the shebang, even if its program is elsewhere': {
+    files: { 'a.yaml': `#!/usr/bin/env -S /missing/inventory-script --tag a\n${key}${body}` },
+    hosts: 'one',
+  },
+  'runs the program of the shebang': {
+    files: { 'a.yaml': `#!${tool} --tag=b\n${key}${body}` },
+    env: { PATH: `${join(process.execPath, '..')}:/usr/bin:/bin` },
+    hosts: 'two',
+  },
+  'finds inventory.yml from the small file, and selects its tags': {
+    files: { 'small.yml': `${smallFile}tags: [b]\n`, 'inventory.yml': key + body },
+    hosts: 'two',
+  },
+  'lets the small file replace only the same kind of selection': {
+    files: {
+      ...withProgram(echoing, 'tags: [c]\n'),
+      'inventory.yaml': '#!/usr/bin/env -S inventory-script --tag a --service=s --tag=b\n',
+    },
+    hosts: passed('--service=s', '--tag=c'),
+  },
+  'passes the cache settings of Ansible': {
+    files: withProgram(echoing),
+    env: { ANSIBLE_INVENTORY_CACHE: 'true', ANSIBLE_INVENTORY_CACHE_TIMEOUT: '5' },
+    hosts: passed('--plugin-cache=5'),
+  },
+  'shows what a successful run prints': {
+    files: withProgram(`${echoing}echo 'an old answer' >&2\n`),
+    hosts: passed(),
+    prints: /WARNING.*an old answer/,
+  },
+  'reports the diagnostics of a broken inventory': {
+    files: { 'a.yaml': `${key}hosts: [{name: one}, {name: two, tags: [nope]}]\n` },
+    hosts: '',
+    prints: /a\.yaml:2:\d+: error: .*`nope`.*\[check\//,
+  },
+  'reports a syntax error before the key': {
+    files: { 'a.yaml': `hosts: [{name: "one}]\n${key}` },
+    hosts: '',
+    prints: /a\.yaml:\d+:\d+: error: .*\[syntax\//,
+  },
+  'adds no host if the program fails after its output': {
+    files: withProgram(`${echoing}printf '{"parts": ['; exit 3\n`),
+    hosts: '',
+    prints: /ended with exit code 3 and no message/,
+  },
+  'says once what to do about a missing program, although the script takes over': {
+    files: { 'a.yaml*': shebang + key + body },
+    env: { INVENTORY_SCRIPT_EXECUTABLE: '/missing/program' },
+    hosts: all,
+    prints:
+      /^\[WARNING\]: cannot run `\/missing\/program` \(No such file or directory\); install inventory-script on the PATH, or set INVENTORY_SCRIPT_EXECUTABLE to its path$/,
+  },
+  'recognizes a program that does not know the plugin': {
+    files: withProgram(
+      '#!/bin/sh\necho "inventory-script: unknown flags --renew, --plugin-format (see inventory-script --help)" >&2; exit 2\n',
+    ),
+    hosts: '',
+    prints: misfit,
+  },
+  'recognizes a program with another format': {
+    files: withProgram(`#!/bin/sh\nexec '${tool}' "$1" --list --plugin-format=0\n`),
+    hosts: '',
+    prints: misfit,
+  },
+  'recognizes a wrapper that drops the flags': {
+    files: withProgram(`#!/bin/sh\nexec '${tool}' "$1" --list\n`),
+    hosts: '',
+    prints: misfit,
+  },
+  'rejects an inventory that names the plugin of the small file': {
+    files: { 'inventory.yaml': smallFile + body },
+    hosts: '',
+    prints: /unknown key `hosts`.*write `plugin: inventory-script`/,
+  },
+  'rejects a small file without an inventory': {
+    files: { 'inventory.yaml': smallFile },
+    hosts: '',
+    prints: /there is no inventory/,
+  },
+  'rejects a small file in another folder': {
+    files: { 'a/small.yml': `${smallFile}inventory: ../b.yaml\n`, 'b.yaml': key + body },
+    hosts: '',
+    prints: /small\.yml is not in the folder of/,
+  },
+};
+
+for (const ansible of await ansibleVersions())
+  describe(`the inventory plugin on ${ansible.label}`, () => {
+    let results: readonly ReadInventory[] = [];
+    before(async () => {
+      const requests = Object.values(rows).map(({ files, env = {} }) => ({
+        sources: [join(writeFolder(files), Object.keys(files)[0]?.replace('*', '') ?? '')],
+        env,
+        settings: { INVENTORY_ENABLED: enabledPlugins },
+      }));
+      results = await readInventories(ansible, requests);
+    });
+
+    for (const [index, [title, { hosts, prints = /^$/ }]] of Object.entries(rows).entries())
+      it(title, () => {
+        expect(results[index]?.messages).to.match(prints);
+        const names = results[index]?.hosts.map(({ name }) => name);
+        expect(names?.sort().join(' ')).to.equal(hosts);
+      });
+  });

@@ -1,0 +1,76 @@
+/** `get` and `explain` against real plays on random projects. `PLAY_PROJECTS` sets their number. */
+import { chmodSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect } from 'chai';
+import fc from 'fast-check';
+import { nodeSystem } from '../../../src/base/platform/system.js';
+import { ansibleVersions, projectRoot, temporaryFolder } from '../../support/ansible.js';
+import { runCommandLine } from '../../support/command-line.js';
+import { hostNames, playProject, variableNames } from '../../support/play-projects.js';
+import { writeFiles } from '../../support/repository.js';
+
+const count = Number(process.env.PLAY_PROJECTS ?? 8);
+const runner = join(projectRoot, 'test/support/run-plays.py');
+const where = ['-i', 'inventory', '--playbook-dir', 'playbooks'];
+
+type Values = Record<string, unknown>;
+
+async function predict(cwd: string, env: Record<string, string>, host: string): Promise<Values> {
+  const system = { ...nodeSystem, cwd, env };
+  const { stdout } = await runCommandLine(system, ['explain', host, '--json', ...where]);
+  const { leaves } = JSON.parse(stdout) as { leaves: { path: string; value: unknown }[] };
+  const explained: Values = {};
+  for (const { path, value } of leaves) {
+    const keys = path.replace('api-token', 'api_token').split('.');
+    const parent = keys.slice(0, -1).reduce((map, key) => (map[key] ??= {}) as Values, explained);
+    parent[keys.at(-1) ?? ''] = value;
+  }
+  const values: Values = {};
+  for (const name of variableNames) {
+    const got = await runCommandLine(system, ['get', host, name, '--json', ...where]);
+    values[name] = got.stderr.includes('has no variable') ? 'UNSET' : JSON.parse(got.stdout);
+    const label = `explain ${host} ${name} in ${cwd}`;
+    expect(name in explained ? explained[name] : 'UNSET', label).to.deep.equal(values[name]);
+  }
+  return values;
+}
+
+describe('get and explain give the values of a real play', function () {
+  this.timeout(30_000 + count * 10_000);
+  const projects = fc.sample(playProject, count);
+
+  for (const [behaviour, share] of [
+    ['replace', projects.filter((_, index) => index % 4 > 0)],
+    ['merge', projects.filter((_, index) => index % 4 === 0)],
+  ] as const)
+    it(`with hash_behaviour = ${behaviour}`, async () => {
+      const env = { ANSIBLE_HASH_BEHAVIOUR: behaviour };
+      const predicted = new Map<string, { hosts: Values; files: Values }>();
+      for (const files of share) {
+        const folder = temporaryFolder('project');
+        writeFiles(folder, files);
+        chmodSync(join(folder, 'inventory/inventory.yaml'), 0o755);
+        const hosts: Values = {};
+        for (const host of hostNames) hosts[host] = await predict(folder, env, host);
+        predicted.set(folder, { hosts, files });
+      }
+      const args = ['-i', 'inventory/inventory.yaml', 'playbooks/site.yml'];
+      const input = JSON.stringify([...predicted.keys()].map((folder) => [folder, args]));
+      const versions = await ansibleVersions();
+      expect(versions).to.not.be.empty;
+      for (const ansible of versions) {
+        const { stdout, stderr } = await ansible.run('python', [runner], { env, input });
+        const outputs = stdout.split(/^PROJECT /m).slice(1);
+        expect(outputs, stderr).to.have.length(share.length);
+        for (const output of outputs) {
+          const { hosts, files } = predicted.get(output.slice(0, output.indexOf('\n'))) ?? {};
+          const seen = [...output.matchAll(/SAW (\S+) ([\w+/=]+)"/g)].map(([, host, text = '']) => [
+            host,
+            JSON.parse(atob(text)) as unknown,
+          ]);
+          const label = `${ansible.label}\n${JSON.stringify(files, null, 1)}\n${output}`;
+          expect(hosts, label).to.deep.equal(Object.fromEntries(seen));
+        }
+      }
+    });
+});

@@ -1,0 +1,54 @@
+/** Every code is covered by a fixture or a test table, and is listed in the reference. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { expect } from 'chai';
+import * as catalogue from '../../../src/base/diagnostics/catalogue.js';
+import { codes } from '../../../src/base/diagnostics/codes.js';
+import { codesPage } from '../../../scripts/build/codes-page.mjs';
+import { fixtureFolder } from '../../support/golden.js';
+
+/** Returns the expected output of all fixtures of one kind. */
+function printed(kind: string, file = 'expected.txt'): string {
+  return readdirSync(fixtureFolder(kind))
+    .map((name) => readFileSync(join(fixtureFolder(kind, name), file), 'utf8'))
+    .join('\n');
+}
+
+/** Matches a code in either form: `code: `, or `[code]` at the end of a line, also in a regular expression. */
+function normalizeCodes(text: string): string {
+  return text.replace(/([\w-]+)\\?\/([\w-]+)(?:: |\\?\])/g, ' $1/$2: ');
+}
+
+const tests = fileURLToPath(new URL('../..', import.meta.url));
+
+const covered = [
+  printed('diagnostics'),
+  printed('lint'),
+  normalizeCodes(printed('state')),
+  normalizeCodes(printed('import', 'report.txt')),
+  normalizeCodes(
+    readFileSync(join(fixtureFolder('import', 'printed-differently'), 'report.oldest.txt'), 'utf8'),
+  ),
+  normalizeCodes(printed('upstreams')),
+  normalizeCodes(printed('hosts')),
+  // Test tables cover the codes that need a network, a broken disk or a conflicting file.
+  ...readdirSync(tests, { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.test.ts') || name.startsWith('fixtures/transcripts/'))
+    .map((name) => normalizeCodes(readFileSync(join(tests, name), 'utf8'))),
+].join('\n');
+
+describe('codes', () => {
+  for (const code of Object.keys(codes)) {
+    it(`${code} has a fixture`, () => {
+      expect(covered).to.include(` ${code}: `);
+    });
+  }
+  it('are listed in the reference with their severities', () => {
+    const page = readFileSync(
+      fileURLToPath(new URL('../../../docs/codes.md', import.meta.url)),
+      'utf8',
+    );
+    expect(page).to.equal(codesPage(codes, catalogue), 'run `npm run docs`');
+  });
+});

@@ -1,0 +1,119 @@
+/** Which similar variable names count as typos, and which are intentional pairs. */
+import { expect } from 'chai';
+import { validatePath } from '../../../src/pipeline.js';
+import { memorySystem } from '../../support/memory-system.js';
+
+const warnings = (yaml: string): string[] =>
+  validatePath(memorySystem({ '/inventory.yaml': yaml }), '/inventory.yaml')
+    .diagnostics.filter((diagnostic) => diagnostic.code === 'check/similar-variable')
+    .map(({ span }) => span.source.text.slice(span.start, span.end));
+
+/** Two tags that set one variable each. */
+const pair = (first: string, second: string): string =>
+  `tags:\n  home: {vars: {${first}: 1}}\n  net: {vars: {${second}: 2}}\nhosts: []\n`;
+
+describe('the check for similar variable names', () => {
+  const typos: readonly (readonly [string, string])[] = [
+    ['cloud_name', 'cluod_name'],
+    ['cluod_name', 'cloud_name'],
+    ['replicas', 'repilcas'],
+    ['database_host', 'databse_host'],
+    ['listen_address', 'listen_adddress'],
+    ['listen_addresses', 'listen_adresses'],
+    ['cloudName', 'cloud_name'],
+    ['timeout_seconds', 'time_out_seconds'],
+    ['environment', 'enviroment'],
+  ];
+  const intentionalPairs: readonly (readonly [string, string])[] = [
+    ['web1', 'web2'],
+    ['port', 'ports'],
+    ['replica', 'replicas'],
+    ['enable', 'enabled'],
+    ['min_size', 'max_size'],
+    ['host_a', 'host_b'],
+    ['ipv4_address', 'ipv6_address'],
+    ['form_id', 'from_id'],
+    ['cert', 'cart'],
+    ['region_a_zone', 'region_b_zone'],
+    ['input', 'output'],
+    ['read_timeout', 'dead_timeout'],
+    ['stone_size', 'store_size'],
+    ['upstream', 'stream'],
+    ['a1', '1a'],
+    ['x_y', 'xy'],
+    ['interface10', 'interface01'],
+    ['rack', 'track'],
+    ['cloud_name', 'crowd_name'],
+  ];
+  for (const [first, second] of typos)
+    it(`reports one of ${first} and ${second}`, () =>
+      void expect(warnings(pair(first, second))).to.deep.equal([second]));
+  for (const [first, second] of intentionalPairs)
+    it(`accepts ${first} and ${second}`, () =>
+      void expect(warnings(pair(first, second))).to.deep.equal([]));
+
+  it('reports the rarer name, wherever it is', () => {
+    expect(
+      warnings(
+        'vars: {cluod_name: 1}\ntags:\n  a: {vars: {cloud_name: 1}}\n  b: {vars: {cloud_name: 2}}\nhosts: []\n',
+      ),
+    ).to.deep.equal(['cluod_name']);
+    expect(
+      warnings(
+        'tags: {a: {vars: {cloud_name: 1}}}\nhosts:\n  - {name: gena, vars: {cluod_name: 2}}\n',
+      ),
+    ).to.deep.equal(['cluod_name']);
+  });
+  it('accepts names that are set together, set often, or have different kinds of values', () => {
+    expect(
+      warnings(
+        'tags:\n  a: {vars: {cloud_name: 1, cluod_name: 2}}\n  b: {vars: {cluod_name: 2}}\nhosts: []\n',
+      ),
+    ).to.deep.equal([]);
+    expect(
+      warnings(
+        'tags:\n  a: {vars: {cloud_name: 1}}\n  b: {vars: {cloud_name: 1}}\n  c: {vars: {cluod_name: 1}}\n  d: {vars: {cluod_name: 1}}\nhosts: []\n',
+      ),
+    ).to.deep.equal([]);
+    expect(
+      warnings(
+        'tags:\n  a: {vars: {contract: {id: 1}}}\n  b: {vars: {contact: admin}}\nhosts: []\n',
+      ),
+    ).to.deep.equal([]);
+  });
+  it('only compares keys of the same map, and treats large maps as data', () => {
+    expect(
+      warnings(
+        'tags:\n  a: {vars: {x: {cloud_name: 1}}}\n  b: {vars: {y: {cluod_name: 1}}}\nhosts: []\n',
+      ),
+    ).to.deep.equal([]);
+    expect(
+      warnings(
+        'tags:\n  a: {vars: {x: {deep: {cloud_name: 1}}}}\n  b: {vars: {x: {deep: {cluod_name: 1}}}}\nhosts: []\n',
+      ),
+    ).to.deep.equal(['cluod_name']);
+    const users = Array.from({ length: 400 }, (_, index) => `user${index}: 1`).join(', ');
+    expect(
+      warnings(
+        `tags:\n  a: {vars: {users: {${users}, johnson: 1}}}\n  b: {vars: {users: {jhonson: 1}}}\nhosts: []\n`,
+      ),
+    ).to.deep.equal([]);
+  });
+  it('accepts declared names, and compares undeclared names with them', () => {
+    expect(
+      warnings(
+        `variables: {cloud_name: integer, cluod_name: integer}\n${pair('cloud_name', 'cluod_name')}`,
+      ),
+    ).to.deep.equal([]);
+    expect(
+      warnings(
+        'variables: {cloud_name: integer}\ntags:\n  a: {vars: {cluod_name: 1}}\n  b: {vars: {cluod_name: 1}}\nhosts: []\n',
+      ),
+    ).to.deep.equal(['cluod_name']);
+    expect(
+      warnings(
+        'variables: {vmango.cloud_name: integer}\nvars: {vmango: {cluod_name: 1}}\nhosts: []\n',
+      ),
+    ).to.deep.equal(['cluod_name']);
+  });
+});

@@ -1,0 +1,126 @@
+/** Hosts from states that real versions of Terraform and OpenTofu have written. */
+import { readFileSync } from 'node:fs';
+import { expect } from 'chai';
+import { fixtureFolder } from '../../support/golden.js';
+import { sourceProject } from '../../support/sources.js';
+
+describe('a Terraform source', () => {
+  const saved = (name: string) =>
+    readFileSync(fixtureFolder('sources', `state-${name}.json`), 'utf8');
+  const withState = (state: string, options: string) =>
+    sourceProject({
+      state,
+      'inventory.yaml': `host_sources:\n  tf: {type: terraform, file: state, ${options}}\nhosts: [{each: tf, name: "\${tf.name}"}]\n`,
+    });
+  const instances =
+    'resource: terraform_data, fields: {name: {type: hostname, from: input.name}, ip: {type: ip, from: input.ip}, big: {type: integer | null, from: input.big}}';
+
+  for (const name of ['tofu-1.11.5', 'terraform-1.15.5'])
+    it(`gives one host for each current instance of ${name}`, async () => {
+      const project = withState(saved(name), instances);
+      const { exitCode, stderr } = await project.run('refresh');
+      expect(exitCode, stderr).to.equal(0);
+      expect(await project.hosts()).to.deep.equal([
+        'edge-eu',
+        'edge-us',
+        'db-a',
+        'db-b.eu',
+        'cache1',
+        'bastion',
+        'web1',
+        'web2',
+      ]);
+      expect(project.read('.inventory.hosts/tf.json')).to.include('"big": 9007199254740993');
+    });
+
+  it('keeps a tainted instance with a warning, and skips the deposed one', async () => {
+    const project = withState(saved('tofu-1.11.5'), instances);
+    expect((await project.run('refresh')).stderr).to.include('[source/tainted]');
+    expect(project.read('.inventory.hosts/tf.json'))
+      .to.include('192.0.2.42')
+      .and.not.include('192.0.2.41');
+  });
+
+  it('does not warn about a tainted instance that `where` excludes', async () => {
+    const project = withState(
+      saved('tofu-1.11.5'),
+      `${instances}, where: "false", expect: {min: 0}`,
+    );
+    const { exitCode, stderr } = await project.run('refresh');
+    expect(exitCode, stderr).to.equal(0);
+    expect(stderr).to.not.include('tainted');
+  });
+
+  it('reads an output', async () => {
+    const project = withState(saved('tofu-1.11.5'), 'output: hosts, fields: {name: hostname}');
+    await project.run('refresh');
+    expect(await project.hosts()).to.deep.equal(['web1', 'web2']);
+  });
+
+  it('suggests an inventory that works, and passes on nothing else', async () => {
+    const project = withState(saved('aws'), 'resource: aws_instance');
+    const { stdout } = await project.run('refresh', '--suggest');
+    project.write('inventory.yaml', stdout);
+    expect((await project.run('refresh')).exitCode).to.equal(0);
+    const listed = await project.run('--list');
+    expect(JSON.parse(listed.stdout)).to.deep.nested.include({
+      'web.hosts': ['web1', 'web2'],
+      '_meta.hostvars.web1.ansible_host': '10.69.184.29',
+    });
+    expect(stdout + listed.stdout + project.read('.inventory.hosts/tf.json')).to.not.match(
+      /user.data/,
+    );
+  });
+
+  for (const from of [
+    'input.password',
+    'output.password',
+    'input',
+    'output.password | default(0) | upper',
+    'record | to_json',
+  ])
+    it(`refuses to read the sensitive ${from}`, async () => {
+      const project = withState(
+        saved('tofu-1.11.5'),
+        `resource: terraform_data, fields: {name: {type: any, from: "${from}"}}`,
+      );
+      const { stdout, stderr } = await project.run('refresh');
+      expect(stderr).to.include('[source/sensitive]');
+      expect(stdout + stderr).to.not.match(/dummy-password/i);
+    });
+
+  const faults: [state: string, options: string, message: string][] = [
+    ['', instances, 'there is no state'],
+    ['{"encrypted_data": "x"}', instances, 'the state is encrypted'],
+    ['{"version": 3}', instances, 'only version 4'],
+    [
+      saved('aws'),
+      instances.replace('terraform_data', 'aws_instnace'),
+      'did you mean `aws_instance`?',
+    ],
+    [
+      saved('tofu-1.11.5'),
+      'output: password, fields: {name: string}',
+      'the output `password` is sensitive',
+    ],
+  ];
+  for (const [state, options, message] of faults)
+    it(`reports: ${message}`, async () => {
+      expect((await withState(state, options).run('refresh')).stderr).to.include(message);
+    });
+
+  it('refuses another lineage and a lower serial, unless they are accepted', async () => {
+    const state = saved('tofu-1.11.5');
+    for (const other of [
+      state.replace('"serial":2', '"serial":1'),
+      state.replace('893f', '0000'),
+    ]) {
+      const project = withState(state, instances);
+      await project.run('refresh');
+      project.write('state', other);
+      expect((await project.run('refresh')).stderr).to.include('[source/other-state]');
+      expect((await project.run('refresh', '--accept-loss')).exitCode).to.equal(0);
+      expect((await project.run('refresh', '--check')).exitCode).to.equal(0);
+    }
+  });
+});
