@@ -6,7 +6,7 @@ DOCUMENTATION = r"""
 name: inventory
 short_description: Read an inventory of inventory-script
 version_added: 0.1.0
-author: The inventory-script authors
+author: The inventory-script authors (!UNKNOWN)
 description:
   - Gives Ansible the same groups, hosts and variables as running inventory-script as an inventory
     script. Hosts share equal values, so plays on large inventories start much sooner.

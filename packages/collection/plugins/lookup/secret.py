@@ -9,7 +9,7 @@ description:
   - Reads a YAML file that the host's inventory declares in C(secret_sources), on the controller.
   - The file can be plain, be encrypted with Ansible Vault, or hold C(!vault) values.
   - Values are never evaluated as templates, and errors never show one.
-author: The inventory-script authors
+author: The inventory-script authors (!UNKNOWN)
 options:
   _terms:
     description: Top-level keys of the file.

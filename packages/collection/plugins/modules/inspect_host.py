@@ -4,7 +4,7 @@ DOCUMENTATION = """
 module: inspect_host
 short_description: Read the state of packages, files, accounts and units
 description: Private to the role C(inventory_script.core.services). Changes nothing.
-author: The inventory-script authors
+author: The inventory-script authors (!UNKNOWN)
 options:
   files: {description: Paths of files., type: list, elements: str, default: []}
   users: {description: Names of users., type: list, elements: str, default: []}
@@ -14,6 +14,13 @@ options:
   units: {description: Names of systemd units., type: list, elements: str, default: []}
   records: {description: Paths of JSON files., type: list, elements: path, default: []}
   needs_systemd: {description: Fail unless systemd runs., type: bool, default: false}
+"""
+
+EXAMPLES = """
+- name: Read the state of a file and of a unit
+  inventory_script.core.inspect_host:
+    files: [/etc/nginx/nginx.conf]
+    units: [nginx.service]
 """
 
 import grp

@@ -6,10 +6,18 @@ short_description: Store what units have yet to pick up
 description:
   - Private to the role C(inventory_script.core.services).
   - The records are on the disk when the module returns, so they survive a power failure.
-author: The inventory-script authors
+author: The inventory-script authors (!UNKNOWN)
 options:
   folder: {description: The folder of the records., type: path, required: true}
   records: {description: Records by name. An empty one is deleted., type: dict, required: true}
+"""
+
+EXAMPLES = """
+- name: Delete the record of a unit
+  inventory_script.core.write_records:
+    folder: /var/lib/inventory-script
+    records:
+      nginx.service: {}
 """
 
 import json
