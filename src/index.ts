@@ -44,9 +44,9 @@ export {
   type Leaf,
   type Loser,
   type LossReason,
-} from './tools/query/explain/explain.js';
+} from './ansible/layers/fold.js';
 export { explainJson, explainText } from './tools/query/explain/explain-text.js';
-export { layersOf, type Layer } from './tools/query/explain/layers.js';
+export { layersOf, type Layer } from './ansible/layers/host-layers.js';
 export { showJson } from './tools/query/show/show.js';
 export { parsePath, pathText } from './base/text/path-text.js';
 export type { ResolvedHost, ResolvedInventory } from './inventory/resolve/resolve.js';

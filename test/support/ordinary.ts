@@ -9,8 +9,8 @@ import { findOrdinarySources } from '../../src/tools/discover/ordinary-sources.j
 import { nodeToJson } from '../../src/inventory/model/json.js';
 import { loadOrdinary } from '../../src/ansible/ordinary/load-ordinary.js';
 import type { System } from '../../src/base/platform/system.js';
-import { explainLeaves } from '../../src/tools/query/explain/explain.js';
-import { layersOf } from '../../src/tools/query/explain/layers.js';
+import { explainLeaves } from '../../src/ansible/layers/fold.js';
+import { layersOf } from '../../src/ansible/layers/host-layers.js';
 import { listAllFiles } from '../../src/inventory/resolve/host-files.js';
 import type { ResolvedHost, ResolvedInventory } from '../../src/inventory/resolve/resolve.js';
 import { textAt } from '../../src/base/source/source.js';

@@ -6,7 +6,7 @@ import { memo } from '../../base/data/memo.js';
 import { entriesOf, nowhere, printed, readExactJson, valueAt } from '../ask/exact-json.js';
 import { fileStart } from '../ask/log-diagnostics.js';
 import type { System } from '../../base/platform/system.js';
-import { toFileLayer } from '../vars-files/file-layers.js';
+import { toFileLayer } from '../layers/split-layers.js';
 import type { VarsFile } from '../../inventory/resolve/host-files.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import { mergeAsAnsible } from '../../inventory/resolve/overlay.js';

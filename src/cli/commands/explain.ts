@@ -9,7 +9,7 @@ import { codes } from '../../base/diagnostics/codes.js';
 import { diagnostic, hasErrors, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { safeName } from '../../inventory/model/safe-name.js';
 import { inReadingOrder, resolveHosts, type LoadedInventory } from '../../pipeline.js';
-import { explainLeaves, spelledKeys } from '../../tools/query/explain/explain.js';
+import { explainLeaves, spelledKeys } from '../../ansible/layers/fold.js';
 import {
   explainJson,
   explainText,
@@ -20,7 +20,7 @@ import {
   membershipText,
   type MembershipKind,
 } from '../../tools/query/explain/membership.js';
-import { layersOf, type Layer } from '../../tools/query/explain/layers.js';
+import { layersOf, type Layer } from '../../ansible/layers/host-layers.js';
 import { parsePath, pathText } from '../../base/text/path-text.js';
 import { everything } from '../../inventory/resolve/select.js';
 import type { System } from '../../base/platform/system.js';
@@ -37,7 +37,7 @@ import { runExplainAt } from '../explain/explain-at.js';
 import { looksLikeCode, runExplainCode } from '../explain/explain-code.js';
 import { withLoadedInventory } from '../inventory/with-inventory.js';
 import { readPlayFlags } from '../inventory/play-flags.js';
-import { viewSelection, type PlayOptions } from '../../ansible/vars-files/play-view.js';
+import { viewSelection, type PlayOptions } from '../../ansible/layers/play-view.js';
 import { recordOriginFinder } from '../../tools/query/explain/record-origins.js';
 import { detectOrdinary, narrowToHost, ordinaryFlags } from '../inventory/ordinary-flags.js';
 

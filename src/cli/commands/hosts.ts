@@ -38,7 +38,7 @@ import { flags, formatFlag, printsByFormat, selected, selection } from '../flags
 import { originOf } from '../files/derived-file.js';
 import { withLoadedInventory } from '../inventory/with-inventory.js';
 import { readPlayFlags } from '../inventory/play-flags.js';
-import { viewSelection, type PlayOptions } from '../../ansible/vars-files/play-view.js';
+import { viewSelection, type PlayOptions } from '../../ansible/layers/play-view.js';
 import { detectOrdinary, ordinaryFlags } from '../inventory/ordinary-flags.js';
 
 export const hostsCommand = defineCommand({

@@ -37,8 +37,8 @@ import { originOf, type FileOrigin } from '../files/derived-file.js';
 import { counted } from '../../base/text/counted.js';
 import { withInventoryPath, withResolvedInventory } from '../inventory/with-inventory.js';
 import { readPlayFlags } from '../inventory/play-flags.js';
-import { withFileWarnings } from '../../ansible/vars-files/check-types.js';
-import { viewSelection, type PlayOptions } from '../../ansible/vars-files/play-view.js';
+import { withFileWarnings } from '../../ansible/layers/check-types.js';
+import { viewSelection, type PlayOptions } from '../../ansible/layers/play-view.js';
 import { detectOrdinary, ordinaryFlags } from '../inventory/ordinary-flags.js';
 
 export const reportCommand = defineCommand({

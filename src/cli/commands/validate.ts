@@ -24,7 +24,7 @@ import {
 import { runFix } from '../validate/run-fix.js';
 import { watchedOrOnce } from '../watch/watched-or-once.js';
 import { playbookFlag, readPlayFlags } from '../inventory/play-flags.js';
-import { withFileWarnings } from '../../ansible/vars-files/check-types.js';
+import { withFileWarnings } from '../../ansible/layers/check-types.js';
 
 export const validateCommand = defineCommand({
   name: 'validate',

@@ -9,7 +9,7 @@ import { escapeControls } from '../../base/text/terminal.js';
 import { diagnosticsText, notAppliedText } from '../terminal/report-failure.js';
 import { findUses } from '../../tools/diff/consumers.js';
 import { findEntry, loadSide, type LoadedSide, type SideOrigin } from '../../tools/diff/side.js';
-import type { PlayOptions } from '../../ansible/vars-files/play-view.js';
+import type { PlayOptions } from '../../ansible/layers/play-view.js';
 import { ok, type Result } from '../../base/data/result.js';
 
 export interface Origins {

@@ -52,7 +52,7 @@ import { locateInventory } from '../inventory/locate.js';
 import type { CommandResult } from '../terminal/output.js';
 import { painter } from '../terminal/painter.js';
 import { diagnosticsText } from '../terminal/report-failure.js';
-import type { PlayOptions } from '../../ansible/vars-files/play-view.js';
+import type { PlayOptions } from '../../ansible/layers/play-view.js';
 import type { OrdinarySides } from './ordinary-sides.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 

@@ -12,8 +12,8 @@ import {
   alikeHostsText,
   explainHosts,
 } from '../../tools/query/explain/explain-hosts.js';
-import { spelledKeys } from '../../tools/query/explain/explain.js';
-import { layersOf } from '../../tools/query/explain/layers.js';
+import { spelledKeys } from '../../ansible/layers/fold.js';
+import { layersOf } from '../../ansible/layers/host-layers.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { parsePath, pathText } from '../../base/text/path-text.js';
 import { nowhere } from '../../base/source/source.js';
@@ -24,7 +24,7 @@ import type { CommandResult } from '../terminal/output.js';
 import { diagnosticsText, failure, notAppliedText } from '../terminal/report-failure.js';
 import { withResolvedInventory } from '../inventory/with-inventory.js';
 import { everything } from '../../inventory/resolve/select.js';
-import { viewSelection, type PlayOptions } from '../../ansible/vars-files/play-view.js';
+import { viewSelection, type PlayOptions } from '../../ansible/layers/play-view.js';
 
 /** `explain PATH --all`. Throws a `Misuse` if `path` is not a path. */
 export function runExplainAll(

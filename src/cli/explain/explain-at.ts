@@ -31,7 +31,7 @@ import { failure, notAppliedText } from '../terminal/report-failure.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { counted } from '../../base/text/counted.js';
 import { withLoadedInventory } from '../inventory/with-inventory.js';
-import { viewSelection, type PlayOptions } from '../../ansible/vars-files/play-view.js';
+import { viewSelection, type PlayOptions } from '../../ansible/layers/play-view.js';
 
 interface FilePosition {
   readonly file: string;

@@ -1,7 +1,7 @@
 /** The flags of commands that show what a play sees. */
 import { resolve } from 'node:path';
 import type { System } from '../../base/platform/system.js';
-import type { PlayOptions } from '../../ansible/vars-files/play-view.js';
+import type { PlayOptions } from '../../ansible/layers/play-view.js';
 import { openKeyring, type Keyring } from '../../formats/vault/keyring.js';
 import type { Flags } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';

@@ -10,7 +10,7 @@ import {
   rivalsText,
   valueText,
 } from '../../tools/query/explain/explain-text.js';
-import { decidingIn, type Leaf } from '../../tools/query/explain/explain.js';
+import { decidingIn, type Leaf } from '../../ansible/layers/fold.js';
 import {
   servicesIn,
   usesOf,

@@ -28,7 +28,7 @@ import { mentionsIn, type Mention } from '../navigate/mentions.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { findNearestConfig } from '../../tools/discover/configured-sources.js';
 import { readPlaySettings } from '../../ansible/vars-files/play-settings.js';
-import { viewAsPlay } from '../../ansible/vars-files/play-view.js';
+import { viewAsPlay } from '../../ansible/layers/play-view.js';
 
 /** One file of an inventory. */
 export type Draft = Member;

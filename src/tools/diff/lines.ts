@@ -4,7 +4,7 @@
  * `@` for hosts and the cause, and a space for everything else.
  */
 import { exportOriginText } from '../query/explain/explain-text.js';
-import { describeLayer } from '../query/explain/layers.js';
+import { describeLayer } from '../../ansible/layers/host-layers.js';
 import { namesText } from '../../base/text/fold-ranges.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { formatLocation } from '../../base/source/position.js';

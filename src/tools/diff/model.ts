@@ -3,7 +3,7 @@
  * each difference, which lists all hosts that share it. Values are already formatted for display
  * and contain no secrets.
  */
-import type { Layer } from '../query/explain/layers.js';
+import type { Layer } from '../../ansible/layers/host-layers.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import type { Document } from '../../formats/yaml/node.js';
 import type { Source, Span } from '../../base/source/source.js';

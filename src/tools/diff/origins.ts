@@ -4,8 +4,8 @@
  */
 import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
 import { identical } from '../../inventory/resolve/unify.js';
-import { explainLeaves, type Contribution, type Leaf } from '../query/explain/explain.js';
-import { layersOf, type Layer } from '../query/explain/layers.js';
+import { explainLeaves, type Contribution, type Leaf } from '../../ansible/layers/fold.js';
+import { layersOf, type Layer } from '../../ansible/layers/host-layers.js';
 import { memo } from '../../base/data/memo.js';
 import { textAt, spanOf, type Span } from '../../base/source/source.js';
 import type { ReferenceUse } from '../../inventory/upstream/upstreams.js';

@@ -23,7 +23,7 @@ import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import { markSecrets } from '../../inventory/types/sensitive-fields.js';
 import type { OwnExport } from '../../inventory/upstream/own-exports.js';
 import { readPlaySettings } from '../../ansible/vars-files/play-settings.js';
-import { viewAsPlayDecrypted, type PlayOptions } from '../../ansible/vars-files/play-view.js';
+import { viewAsPlayDecrypted, type PlayOptions } from '../../ansible/layers/play-view.js';
 import { createEmptyInventory } from '../../inventory/model/empty-inventory.js';
 import { readTemplates } from './templates.js';
 import type { GitFailure } from '../../base/git/repository.js';

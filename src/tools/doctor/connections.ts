@@ -20,7 +20,7 @@ import { identical } from '../../inventory/resolve/unify.js';
 import { positionAt } from '../../base/source/position.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { PlaySettings } from '../../ansible/vars-files/play-settings.js';
-import { viewAsPlay } from '../../ansible/vars-files/play-view.js';
+import { viewAsPlay } from '../../ansible/layers/play-view.js';
 import type { CheckResult } from './finding.js';
 
 interface Variable {

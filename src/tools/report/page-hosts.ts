@@ -8,8 +8,8 @@ import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/re
 import { findEntry, type MapNode } from '../../formats/yaml/node.js';
 import { memo } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
-import { explainLeaves } from '../query/explain/explain.js';
-import { layersOf, type Layer } from '../query/explain/layers.js';
+import { explainLeaves } from '../../ansible/layers/fold.js';
+import { layersOf, type Layer } from '../../ansible/layers/host-layers.js';
 import type { Ledger } from './page-ledger.js';
 import type { PageHost, PageKind } from '@inventory-script/report-page/shape';
 

@@ -14,9 +14,9 @@ import {
   type Contribution,
   type Leaf,
   type LossReason,
-} from '../query/explain/explain.js';
+} from '../../ansible/layers/fold.js';
 import { nodeText, valueText } from '../query/explain/explain-text.js';
-import type { Layer } from '../query/explain/layers.js';
+import type { Layer } from '../../ansible/layers/host-layers.js';
 import type { PageData, PageLayer } from '@inventory-script/report-page/shape';
 
 export interface Ledger {

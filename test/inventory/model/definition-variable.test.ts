@@ -5,7 +5,7 @@ import { componentData } from '../../../src/inventory/model/component-data.js';
 import { definitionVariable } from '../../../src/inventory/model/definition-variable.js';
 import { dataToJson } from '../../../src/inventory/model/json.js';
 import { resolvePath, type Resolution } from '../../../src/pipeline.js';
-import { layersOf } from '../../../src/tools/query/explain/layers.js';
+import { layersOf } from '../../../src/ansible/layers/host-layers.js';
 import { shortHash } from '../../../src/base/data/short-hash.js';
 import { diffOf, linesOf } from '../../support/diff-sides.js';
 import { memorySystem } from '../../support/memory-system.js';

@@ -3,8 +3,8 @@
  */
 import { expect } from 'chai';
 import fc from 'fast-check';
-import { explainLeaves } from '../../../src/tools/query/explain/explain.js';
-import type { Layer } from '../../../src/tools/query/explain/layers.js';
+import { explainLeaves } from '../../../src/ansible/layers/fold.js';
+import type { Layer } from '../../../src/ansible/layers/host-layers.js';
 import { overlayAlone, settle } from '../../../src/inventory/resolve/overlay.js';
 import {
   trace,

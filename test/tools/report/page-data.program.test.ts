@@ -9,9 +9,9 @@ import {
   explainLeaves,
   type Contribution,
   type Leaf as Explained,
-} from '../../../src/tools/query/explain/explain.js';
+} from '../../../src/ansible/layers/fold.js';
 import { nodeText, valueText } from '../../../src/tools/query/explain/explain-text.js';
-import { layersOf } from '../../../src/tools/query/explain/layers.js';
+import { layersOf } from '../../../src/ansible/layers/host-layers.js';
 import type { PageData } from '@inventory-script/report-page/shape';
 import { everything } from '../../../src/inventory/resolve/select.js';
 import { nodeSystem } from '../../../src/base/platform/system.js';

@@ -10,8 +10,8 @@ import {
   explanationToJson,
   type ExplainContext,
 } from './explain-text.js';
-import { explainLeaves, type Leaf } from './explain.js';
-import { layersOf } from './layers.js';
+import { explainLeaves, type Leaf } from '../../../ansible/layers/fold.js';
+import { layersOf } from '../../../ansible/layers/host-layers.js';
 
 export interface AlikeHosts {
   /** In file order. */

@@ -16,15 +16,15 @@ import {
   type Leaf,
   type Loser,
   type LossReason,
-} from './explain.js';
-import { describeLayer, type Layer } from './layers.js';
+} from '../../../ansible/layers/fold.js';
+import { describeLayer, type Layer } from '../../../ansible/layers/host-layers.js';
 import {
   recordOriginData,
   recordOriginText,
   recordText,
   type RecordOriginsAt,
 } from './record-origins.js';
-import { explainLoss } from './ansible-rules.js';
+import { explainLoss } from '../../../ansible/layers/loss-rules.js';
 
 const reasons: Readonly<Record<LossReason, string>> = {
   replaced: 'replaced',

@@ -13,8 +13,13 @@ import type { ResolvedHost, ResolvedInventory } from '../../../inventory/resolve
 import { findEntry, type MapNode, type Node } from '../../../formats/yaml/node.js';
 import type { PathStep } from '../../../formats/yaml/path-at.js';
 import { textAt, type Span } from '../../../base/source/source.js';
-import { decidingIn, explainLeaves, type Contribution, type Leaf } from './explain.js';
-import { layersOf, type Layer } from './layers.js';
+import {
+  decidingIn,
+  explainLeaves,
+  type Contribution,
+  type Leaf,
+} from '../../../ansible/layers/fold.js';
+import { layersOf, type Layer } from '../../../ansible/layers/host-layers.js';
 import { maySet } from '../../../inventory/resolve/host-files.js';
 
 /** A definition at a source location that affects hosts. */

@@ -11,7 +11,7 @@ import { holdsSensitive, isSensitive } from '../../../base/secrecy/secrecy.js';
 import { findEntry, unknownText, type Node, type UnknownNode } from '../../../formats/yaml/node.js';
 import { parsePath, pathText } from '../../../base/text/path-text.js';
 import { nearest, didYouMean } from '../../../base/text/suggest.js';
-import { layersOf } from '../explain/layers.js';
+import { layersOf } from '../../../ansible/layers/host-layers.js';
 import { fail, ok, type Result } from '../../../base/data/result.js';
 import type { Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 

@@ -1,26 +1,23 @@
 /** The layers of a host's variables, lowest first, with the location of every value. `explain` uses them. */
-import { secretVariablesOf } from '../../../ansible/output/secret-variables.js';
-import type { Inventory } from '../../../inventory/model/inventory.js';
-import { definitionVariable } from '../../../inventory/model/definition-variable.js';
-import { tagGroup } from '../../../inventory/model/safe-name.js';
-import type { Membership } from '../../../inventory/resolve/constructed-groups.js';
-import type { ResolvedHost } from '../../../inventory/resolve/resolve.js';
-import type { Assignment } from '../../../inventory/resolve/services.js';
-import {
-  transportVariables,
-  type TransportVariable,
-} from '../../../inventory/resolve/transport.js';
-import { isWrittenBy } from '../../../inventory/model/host-owner.js';
-import type { Entry, MapNode, Node } from '../../../formats/yaml/node.js';
-import { byCodePoint } from '../../../base/data/order.js';
-import { pathFrom } from '../../../base/source/path-from.js';
-import { spanOf, type Span } from '../../../base/source/source.js';
-import { receivedValues } from '../../../inventory/resolve/received-values.js';
-import { interleaveFiles } from '../../../ansible/vars-files/file-layers.js';
-import type { Layer } from '../../../inventory/resolve/layer.js';
-import type { AnyInventory } from '../../../inventory/resolve/ordinary.js';
+import { secretVariablesOf } from '../output/secret-variables.js';
+import type { Inventory } from '../../inventory/model/inventory.js';
+import { definitionVariable } from '../../inventory/model/definition-variable.js';
+import { tagGroup } from '../../inventory/model/safe-name.js';
+import type { Membership } from '../../inventory/resolve/constructed-groups.js';
+import type { ResolvedHost } from '../../inventory/resolve/resolve.js';
+import type { Assignment } from '../../inventory/resolve/services.js';
+import { transportVariables, type TransportVariable } from '../../inventory/resolve/transport.js';
+import { isWrittenBy } from '../../inventory/model/host-owner.js';
+import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
+import { byCodePoint } from '../../base/data/order.js';
+import { pathFrom } from '../../base/source/path-from.js';
+import { spanOf, type Span } from '../../base/source/source.js';
+import { receivedValues } from '../../inventory/resolve/received-values.js';
+import { interleaveFiles } from './split-layers.js';
+import type { Layer } from '../../inventory/resolve/layer.js';
+import type { AnyInventory } from '../../inventory/resolve/ordinary.js';
 
-export type { Layer } from '../../../inventory/resolve/layer.js';
+export type { Layer } from '../../inventory/resolve/layer.js';
 
 /**
  * Returns a host's layers: the inventory's `vars`, the tags by order, the host's own `vars`, its

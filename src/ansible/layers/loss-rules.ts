@@ -1,6 +1,6 @@
 /** Names the rule by which Ansible prefers one layer of an ordinary inventory to another. */
-import type { Layer } from '../../../inventory/resolve/layer.js';
-import { decidingIn, type Contribution, type Leaf } from './explain.js';
+import type { Layer } from '../../inventory/resolve/layer.js';
+import { decidingIn, type Contribution, type Leaf } from './fold.js';
 
 export interface AnsibleRule {
   readonly rule:

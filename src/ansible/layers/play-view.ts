@@ -23,12 +23,17 @@ import { displayName } from '../../base/source/display-name.js';
 import { startOf } from '../../base/source/source.js';
 import type { ParseText } from '../../formats/yaml/read/parse.js';
 import type { Keyring } from '../../formats/vault/keyring.js';
-import { addFiles } from './add-files.js';
-import { readPlaySettings, type PlaySettings } from './play-settings.js';
-import { openPlayFolders, rankGroups, type PlannedSource, type PlayFolders } from './precedence.js';
-import { decryptVarsFile, readVarsFile, type VarsPath } from './read-vars-file.js';
+import { addFiles } from './host-values.js';
+import { readPlaySettings, type PlaySettings } from '../vars-files/play-settings.js';
+import {
+  openPlayFolders,
+  rankGroups,
+  type PlannedSource,
+  type PlayFolders,
+} from '../vars-files/precedence.js';
+import { decryptVarsFile, readVarsFile, type VarsPath } from '../vars-files/read-vars-file.js';
 import type { AnyInventory } from '../../inventory/resolve/ordinary.js';
-import { settleFolders } from './settle-folders.js';
+import { settleFolders } from './reduce-layers.js';
 
 /** What users say about their plays. */
 export interface PlayOptions {

@@ -4,7 +4,7 @@
  * value that contains a sensitive map is treated as one leaf: only keys that some layer sets
  * explicitly are explained.
  */
-import type { Effect } from '../../../inventory/resolve/overlay.js';
+import type { Effect } from '../../inventory/resolve/overlay.js';
 import {
   fold,
   shallowValue,
@@ -12,13 +12,13 @@ import {
   type Algebra,
   type Trace,
   type Writer,
-} from '../../../inventory/resolve/trace.js';
-import { isSensitive } from '../../../base/secrecy/secrecy.js';
-import type { Node } from '../../../formats/yaml/node.js';
-import { memo } from '../../../base/data/memo.js';
-import { byCodePoint } from '../../../base/data/order.js';
-import type { Span } from '../../../base/source/source.js';
-import type { Layer } from './layers.js';
+} from '../../inventory/resolve/trace.js';
+import { isSensitive } from '../../base/secrecy/secrecy.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { memo } from '../../base/data/memo.js';
+import { byCodePoint } from '../../base/data/order.js';
+import type { Span } from '../../base/source/source.js';
+import type { Layer } from './host-layers.js';
 
 /** The reason why a contribution is not among the winners. */
 export type LossReason = 'replaced' | 'identical' | 'unset' | 'conflict';
