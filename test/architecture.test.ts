@@ -34,7 +34,7 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   '@inventory-script/jinja': ['inventory/expr'],
   '@inventory-script/jinja/open-templates': ['inventory/upstream/template-danger.ts'],
   '@inventory-script/jinja/values': ['inventory/expr'],
-  ajv: ['inventory/schema', 'inventory/types/schema-check.ts'],
+  ajv: ['inventory/schema'],
   yargs: ['cli/arguments/yargs-parse.ts'],
   'ansible-vault': ['formats/vault/cipher.ts'],
   '@aws-sdk/client-s3': ['inventory/state/s3/sdk-exports.ts'],

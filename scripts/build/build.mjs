@@ -61,11 +61,15 @@ function writeDist(files) {
 
 /** Replaces `buildMark` in the parts with the version and a digest, which identify this build in the cache. */
 function nameBuild(files) {
-  const { version } = JSON.parse(readFileSync(fromRoot('package.json'), 'utf8'));
+  const { version } = manifest();
   const digest = createHash('sha256');
   for (const { text } of files) digest.update(text);
   const name = `${version} ${digest.digest('hex')}`;
   return files.map(({ path, text }) => ({ path, text: text.replaceAll(buildMark, name) }));
+}
+
+function manifest() {
+  return JSON.parse(readFileSync(fromRoot('package.json'), 'utf8'));
 }
 
 function buildLibrary(build) {
@@ -74,17 +78,8 @@ function buildLibrary(build) {
     entryPoints: [fromRoot('src/index.ts')],
     outfile: fromRoot('dist/index.js'),
     format: 'esm',
-    external: dependencies(),
+    external: Object.keys(manifest().dependencies),
   });
-}
-
-/**
- * The packages that the library imports at run time. ajv is bundled, because the validator needs
- * its internal files.
- */
-function dependencies() {
-  const { dependencies: all } = JSON.parse(readFileSync(fromRoot('package.json'), 'utf8'));
-  return Object.keys(all).filter((name) => name !== 'ajv');
 }
 
 /** The types of the library as one file, which includes those of packages in this repository. */

@@ -6,7 +6,7 @@ import { didYouMean, nearest } from '../../base/text/suggest.js';
 import { expectation } from '../types/phrases.js';
 import { enumTexts, typeText, type Type } from '../types/type.js';
 import type { Misfit } from './answer.js';
-import { alternativesOf, createConverter, splitCell } from './field-values.js';
+import { alternativesOf, splitCell, convertValue } from './field-values.js';
 
 export function describeMismatch(field: SourceField, value: Node, isText: boolean): Misfit {
   const { type, node } = narrow(field.type, value, isText);
@@ -27,8 +27,9 @@ function narrow(type: Type, node: Node, isText: boolean): { type: Type; node: No
   }
   if (type.kind !== 'list') return { type, node };
   const cells = isText && node.kind === 'string' ? splitCell(node.value) : [];
-  const convert = createConverter(type.item, isText);
-  const item = (node.kind === 'list' ? node.items : cells).find((part) => !convert(part));
+  const item = (node.kind === 'list' ? node.items : cells).find(
+    (part) => !convertValue(part, type.item, isText),
+  );
   return item === undefined ? { type, node } : narrow(type.item, item, isText);
 }
 
@@ -44,7 +45,7 @@ function adviseOn(field: SourceField, type: Type, node: Node): string | undefine
   );
   const near = nearest(node.value, choices);
   if (near !== undefined) return didYouMean(near);
-  const filter = createConverter(type, true)(node)?.kind;
+  const filter = convertValue(node, type, true)?.kind;
   return filter === 'int' || filter === 'float' || filter === 'bool'
     ? `convert it: \`from: ${from} | ${filter}\``
     : undefined;

@@ -6,13 +6,8 @@ import { carriesTemplate } from '@inventory-script/jinja/template-markers';
 import { nowhere } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { isReservedKey } from '../../base/text/reserved-keys.js';
-import { checkValue } from '../types/check-value.js';
-import { formats } from '../types/formats.js';
-import { plainType, type BuiltInName, type Literal, type Type } from '../types/type.js';
-import { copyToSpan } from '../upstream/reference-result.js';
-
-/** Returns the value as the type has it, or undefined if it does not fit. */
-export type Convert = (node: Node) => Node | undefined;
+import { plainType, type Type, enumTexts } from '../types/type.js';
+import { passes } from '../types/find-mismatches.js';
 
 const { source, start, end } = nowhere;
 
@@ -22,77 +17,36 @@ export function textNode(value: string): Node {
   return { kind: 'string', value, source, start, end };
 }
 
-/** Common types are checked here, because loading ajv takes longer than reading most sources. */
-export function createConverter(type: Type, isText: boolean): Convert {
-  switch (type.kind) {
-    case 'named':
-      return createConverter(type.type, isText);
-    case 'built-in':
-      return builtInConverter(type.name, isText);
-    case 'enum':
-      return enumConverter(type.values, isText);
-    case 'union': {
-      const members = type.members.map((member) => createConverter(member, isText));
-      return (node) => {
-        for (const convert of members) {
-          const value = convert(node);
-          if (value !== undefined) return value;
-        }
-        return undefined;
-      };
-    }
-    case 'list':
-      return listConverter(createConverter(type.item, isText), isText);
-    case 'refined': {
-      const { enum: values } = type.constraints;
-      const base = values ? enumConverter(values, isText) : createConverter(type.base, isText);
-      return (node) => ifValid(base(node), type);
-    }
-    case 'map':
-    case 'object':
-      return (node) => ifValid(node, type);
-    case 'unknown-type':
-      return (node) => node;
-  }
+/** Returns the value as the type has it, or undefined if it does not fit. `isText` is true for a cell. */
+export function convertValue(node: Node, type: Type, isText: boolean): Node | undefined {
+  const readings = isText ? listReadings(node, type) : [node];
+  return readings.find((reading) => reading !== undefined && passes(reading, type));
 }
 
-/** The copy marks templates as unsafe, since a template would fit every type. */
-function ifValid(node: Node | undefined, type: Type): Node | undefined {
-  return node && checkValue(copyToSpan(node, nowhere, false), type).length === 0 ? node : undefined;
-}
-
-function builtInConverter(name: BuiltInName, isText: boolean): Convert {
-  const read = (node: Node, parse: (text: string) => Node | undefined): Node | undefined =>
-    isText && node.kind === 'string' ? parse(node.value) : node;
-  const only =
-    (kinds: readonly Node['kind'][], parse: (text: string) => Node | undefined): Convert =>
-    (node) => {
-      const value = read(node, parse);
-      return value !== undefined && kinds.includes(value.kind) ? value : undefined;
-    };
-  switch (name) {
-    case 'any':
-      return (node) => node;
-    case 'null':
-      return (node) => (node.kind === 'null' ? node : undefined);
-    case 'boolean':
-      return only(['bool'], parseBoolean);
-    case 'integer':
-      return only(['int'], parseWhole);
-    case 'number':
-      return only(['int', 'float'], parseNumber);
-    case 'port':
-      return (node) => {
-        const value = read(node, parseWhole);
-        return value?.kind === 'int' && value.value >= 1 && value.value <= 65_535
-          ? value
-          : undefined;
-      };
-    default: {
-      const accepts = formats.get(name)?.accepts ?? (() => true);
-      return (node) => (node.kind === 'string' && accepts(node.value) ? node : undefined);
-    }
+/** The values that a cell can stand for in a type, the preferred one first. */
+function listReadings(node: Node, type: Type): readonly (Node | undefined)[] {
+  if (type.kind === 'named') return listReadings(node, type.type);
+  if (type.kind === 'union') return type.members.map((member) => convertValue(node, member, true));
+  if (type.kind === 'refined') {
+    const { enum: values } = type.constraints;
+    return listReadings(node, values ? { kind: 'enum', values } : type.base);
   }
+  if (type.kind === 'list') {
+    const parts =
+      node.kind === 'string' ? splitCell(node.value) : node.kind === 'list' && node.items;
+    const items = parts && parts.map((part) => convertValue(part, type.item, true));
+    return items && items.every((item) => item !== undefined)
+      ? [{ kind: 'list', items, source, start, end }]
+      : [];
+  }
+  if (node.kind !== 'string' || passes(node, type)) return [node];
+  const text = node.value;
+  // `Db` stands for `db`, unless two values differ only in case.
+  const [word, rival] = (type.kind === 'enum' ? enumTexts(type) : []).filter(
+    (choice) => choice.toLowerCase() === text.toLowerCase(),
+  );
+  const folded = word === undefined || rival !== undefined ? undefined : textNode(word);
+  return [folded, parseNumber(text), parseWhole(text), parseBoolean(text)];
 }
 
 function parseBoolean(text: string): Node | undefined {
@@ -117,58 +71,12 @@ function parseNumber(text: string): Node | undefined {
   return Number.isFinite(value) ? { kind: 'float', value, source, start, end } : undefined;
 }
 
-/** In a table, `Db` stands for `db`, unless two values differ only in case. */
-function enumConverter(values: readonly Literal[], isText: boolean): Convert {
-  const exact = new Map<unknown, Node>();
-  const folded = new Map<string, Node | undefined>();
-  const others: Literal[] = [];
-  for (const literal of values) {
-    if (literal.kind !== 'string') others.push(literal);
-    else {
-      const key = literal.value.toLowerCase();
-      exact.set(literal.value, textNode(literal.value));
-      folded.set(key, folded.has(key) ? undefined : exact.get(literal.value));
-    }
-  }
-  const isOther = (node: Node | undefined): boolean =>
-    others.some(
-      (literal) =>
-        literal.kind === node?.kind &&
-        (literal.kind === 'null' || ('value' in node && literal.value === node.value)),
-    );
-  return (node) => {
-    if (node.kind !== 'string') return isOther(node) ? node : undefined;
-    const { value } = node;
-    if (!isText) return exact.get(value);
-    return (
-      exact.get(value) ??
-      folded.get(value.toLowerCase()) ??
-      [parseWhole(value), parseNumber(value), parseBoolean(value)].find(isOther)
-    );
-  };
-}
-
 /** The items of a list in a cell. */
 export function splitCell(text: string): Node[] {
   return text
     .split(/[\s,;]+/)
     .filter((word) => word !== '')
     .map(textNode);
-}
-
-function listConverter(convertItem: Convert, isText: boolean): Convert {
-  return (node) => {
-    const written = isText && node.kind === 'string' ? splitCell(node.value) : undefined;
-    const parts = node.kind === 'list' ? node.items : written;
-    if (parts === undefined) return undefined;
-    const items: Node[] = [];
-    for (const part of parts) {
-      const item = convertItem(part);
-      if (item === undefined) return undefined;
-      items.push(item);
-    }
-    return { kind: 'list', items, source, start, end };
-  };
 }
 
 /** The alternatives of a type, without names and constraints. */

@@ -18,13 +18,14 @@ import type { Node } from '../../formats/yaml/node.js';
 import { reportMisfit, type Answer, type Misfit, type RawRecord } from './answer.js';
 import { checkPaths } from './check-paths.js';
 import { describeMismatch, describeValue } from './describe-mismatch.js';
-import { createConverter, findForbidden, nullNode, withoutMarks } from './field-values.js';
+import { findForbidden, nullNode, withoutMarks, convertValue } from './field-values.js';
 import { followKeys, parseKeyPath, type KeyPath } from './key-path.js';
 import {
   compileRecordExpression,
   type ReadFault,
   type RecordReader,
 } from './record-expressions.js';
+import { passes } from '../types/find-mismatches.js';
 
 /** A fault of one record, or of the declaration, which no other record is read after. */
 type Fault = Misfit | Diagnostic;
@@ -77,7 +78,7 @@ export function pickFields(
         reader,
         isRequired:
           (field.from === undefined || parseKeyPath(field.from.value) !== undefined) &&
-          createConverter(field.type, false)(nullNode) === undefined,
+          !passes(nullNode, field.type),
       }),
     ),
   ];
@@ -181,7 +182,7 @@ function fieldPicker(
   { columns, isBlankNull = false }: Answer,
 ): Picker<Node> {
   const isText = columns !== undefined;
-  const convert = createConverter(field.type, isText);
+  const convert = (node: Node): Node | undefined => convertValue(node, field.type, isText);
   const emptyList: Node = { kind: 'list', items: [], ...nowhere };
   const asNull = convert(nullNode) ?? (isText ? convert(emptyList) : undefined);
   const fit = (node: Node): Result<Node, Fault> => {

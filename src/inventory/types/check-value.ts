@@ -3,18 +3,25 @@
  * innermost wrong value and to the declaration of its type.
  * Loads late: only inventories with declared types or exports need it.
  */
+import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { diagnostic, type Diagnostic, type Related } from '../../base/diagnostics/diagnostic.js';
 import type { Help } from '../../base/diagnostics/suggestion.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { nearestName, quoteValue, unknownNameHelp, writeText } from '../../formats/yaml/advice.js';
 import { describeNode } from '../../formats/yaml/describe-node.js';
-import { findEntry, type Node } from '../../formats/yaml/node.js';
+import { findEntry, type Node, type UnknownNode } from '../../formats/yaml/node.js';
 import { parsePath, pathText } from '../../base/text/path-text.js';
 import { textAt, type Span } from '../../base/source/source.js';
 import { repeatedItem } from './exact-values.js';
 import { fits } from './fits.js';
 import { expectation, typeExpectation } from './phrases.js';
-import { findFaults, passes, type DeclarationSite, type SchemaFault } from './schema-check.js';
+import {
+  findMismatches,
+  passes,
+  type DeclarationSite,
+  type TypeMismatch,
+} from './find-mismatches.js';
+import { takesText } from './takes-text.js';
 import { visibleSteps } from './visible-steps.js';
 import {
   enumTexts,
@@ -59,7 +66,7 @@ export function findViolations(
   type: Type,
   context: ValueContext = {},
 ): TypeViolation[] {
-  return findFaults(node, type, fits).flatMap((fault) => {
+  return findMismatches(node, type, judgeUnknown).flatMap((fault) => {
     const isSecret = context.redact === true;
     const steps =
       isSecret || isSensitive(fault.node)
@@ -68,6 +75,20 @@ export function findViolations(
     const isPart = context.isPart === true || steps.length < fault.steps.length;
     return describeFault({ ...fault, steps }, { ...context, isPart });
   });
+}
+
+/**
+ * Ansible evaluates a template later, and decrypts a vault value to a string. The value of a
+ * reference that is not applied yet has only a type.
+ */
+function judgeUnknown(node: Node, type: Type): boolean | undefined {
+  if (node.kind === 'unknown')
+    return node.isFailed || (node.isText ? takesText(type) : fits(node.type as Type, type));
+  const isAccepted =
+    node.kind === 'unset' ||
+    (node.kind === 'string' && holdsTemplate(node.value)) ||
+    (node.kind === 'vault' && takesText(type));
+  return isAccepted || undefined;
 }
 
 const unnamed = 'the value';
@@ -81,14 +102,16 @@ const collectionKeywords: ReadonlySet<string> = new Set([
   'uniqueItems',
 ]);
 
-function describeFault(fault: SchemaFault, context: ValueContext): TypeViolation[] {
-  const { node, type, keyword, params } = fault;
+function describeFault(fault: TypeMismatch, context: ValueContext): TypeViolation[] {
+  const { node, type, keyword, field = '' } = fault;
   const name = nameOf(fault, context);
+  if (node.kind === 'unknown') {
+    const message = `${leadOf(name)}expected ${typeExpectation(type)}, ${describeUnknown(node)}`;
+    return [violationOf(fault, context, { span: node, message, help: undefined })];
+  }
+  if (type.kind === 'union') return describeUnion(fault, type, context);
   switch (keyword) {
-    case 'anyOf':
-      return type.kind === 'union' ? describeUnion(fault, type, context) : [];
     case 'required': {
-      const field = String(params.missingProperty);
       return [
         violationOf(fault, context, {
           span: errorSpan(fault, context),
@@ -98,7 +121,6 @@ function describeFault(fault: SchemaFault, context: ValueContext): TypeViolation
       ];
     }
     case 'additionalProperties': {
-      const field = String(params.additionalProperty);
       const isHidden = context.redact === true || isSensitive(node);
       const allowedFields = type.kind === 'object' ? fieldNames(type) : [];
       return [
@@ -119,21 +141,13 @@ function describeFault(fault: SchemaFault, context: ValueContext): TypeViolation
         }),
       ];
     }
-    case 'mayHold':
-      return [
-        violationOf(fault, context, {
-          span: node,
-          message: `${leadOf(name)}expected ${typeExpectation(type)}, ${describeUnknown(node)}`,
-          help: undefined,
-        }),
-      ];
     default:
       return [mismatch(fault, context, expectation(type, keyword))];
   }
 }
 
 /** Builds an "expected …, got …" error. */
-function mismatch(fault: SchemaFault, context: ValueContext, expected: string): TypeViolation {
+function mismatch(fault: TypeMismatch, context: ValueContext, expected: string): TypeViolation {
   const { node } = fault;
   const actual =
     context.redact === true
@@ -152,8 +166,7 @@ function countOf(node: Node): string {
   return count === 0 ? 'none' : String(count);
 }
 
-function describeUnknown(node: Node): string {
-  if (node.kind !== 'unknown') return `got ${describeNode(node)}`;
+function describeUnknown(node: UnknownNode): string {
   const names = node.references.map((reference) => `\`${reference.name}\``).join(' and ');
   if (node.isText) return `got a string that contains ${names}`;
   return node.references.length === 1
@@ -166,7 +179,7 @@ function describeUnknown(node: Node): string {
  * the closest match, reports the errors for that member. Otherwise reports a single mismatch.
  */
 function describeUnion(
-  fault: SchemaFault,
+  fault: TypeMismatch,
   type: UnionType,
   context: ValueContext,
 ): TypeViolation[] {
@@ -186,7 +199,7 @@ function describeUnion(
     const [best, second] = tries;
     if (best !== undefined && (second === undefined || best.length < second.length)) return best;
   }
-  return [mismatch(fault, context, expectation(type, 'anyOf'))];
+  return [mismatch(fault, context, expectation(type, 'type'))];
 }
 
 type ValueShape = 'map' | 'list' | 'scalar';
@@ -221,7 +234,7 @@ const unquotedKinds: ReadonlySet<Node['kind']> = new Set(['int', 'float', 'bool'
 
 /** Suggests adding or removing quotes, or the nearest enum value. */
 function helpFor(
-  { node, type, steps }: SchemaFault,
+  { node, type, steps }: TypeMismatch,
   { name = '', field }: ValueContext,
 ): Help | undefined {
   const sourceText = textAt(node);
@@ -260,7 +273,7 @@ interface Wording {
 }
 
 function violationOf(
-  fault: SchemaFault,
+  fault: TypeMismatch,
   context: ValueContext,
   { span, message, help }: Wording,
 ): TypeViolation {
@@ -274,12 +287,12 @@ function violationOf(
 }
 
 /** The span of the value, or of its key if the value is empty. */
-function errorSpan({ node, key, steps }: SchemaFault, context: ValueContext): Span {
+function errorSpan({ node, key, steps }: TypeMismatch, context: ValueContext): Span {
   const isEmpty = node.start === node.end;
   return isEmpty ? (key ?? (steps.length === 0 ? context.key : undefined) ?? node) : node;
 }
 
-function nameOf(fault: SchemaFault, context: ValueContext): string {
+function nameOf(fault: TypeMismatch, context: ValueContext): string {
   const name = nameText(fault, context);
   const label = name === '' ? unnamed : `\`${name}\``;
   return context.isPart === true ? `a part of ${label}` : label;
@@ -290,7 +303,7 @@ function leadOf(name: string): string {
   return name === unnamed ? '' : `${name}: `;
 }
 
-function nameText({ steps }: SchemaFault, { name = '' }: ValueContext): string {
+function nameText({ steps }: TypeMismatch, { name = '' }: ValueContext): string {
   return steps.reduce<string>((text, step) => {
     if (typeof step === 'number') return `${text}[${step}]`;
     const key = pathText([step]);

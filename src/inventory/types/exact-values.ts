@@ -50,8 +50,3 @@ function scalarKey(literal: Literal): string {
     ? literal.kind
     : `${literal.kind} ${JSON.stringify(String(literal.value))}`;
 }
-
-/** The numeric value of a node, or NaN if it is not a number. */
-export function numberOf(node: Node): number | bigint {
-  return node.kind === 'int' || node.kind === 'float' ? node.value : NaN;
-}

@@ -14,7 +14,7 @@ import {
   type ConstraintName,
 } from './constraints.js';
 import { typeKey } from './data.js';
-import { passes } from './schema-check.js';
+import { passes } from './find-mismatches.js';
 import {
   builtIn,
   isAny,

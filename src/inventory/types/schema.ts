@@ -9,53 +9,32 @@ export type JsonSchema = Readonly<Record<string, unknown>>;
 
 /** Returns the JSON Schema of `type`. Integers outside the safe range are rounded. */
 export function typeToSchema(type: Type): JsonSchema {
-  return schemaWith(type, typeToSchema, { number: Number, literal: plainLiteral });
-}
-
-/** Converts numbers and literals for a schema, either exactly or with rounding. */
-export interface SchemaParts {
-  readonly number: (value: number | bigint) => unknown;
-  readonly literal: (value: Literal) => unknown;
-}
-
-/**
- * Builds one level of a schema. `inner` is called to build the schema of each nested type. If that
- * type belongs to a field, `inner` also receives the field.
- */
-export function schemaWith(
-  type: Type,
-  inner: (type: Type, field?: Field) => JsonSchema,
-  parts: SchemaParts,
-): JsonSchema {
   switch (type.kind) {
     case 'built-in':
       return builtInSchema(type.name);
     case 'list':
-      return { type: 'array', items: inner(type.item) };
+      return { type: 'array', items: typeToSchema(type.item) };
     case 'map':
-      return { type: 'object', additionalProperties: inner(type.value) };
+      return { type: 'object', additionalProperties: typeToSchema(type.value) };
     case 'object':
-      return objectSchema(type.fields, inner);
+      return objectSchema(type.fields);
     case 'union':
-      return { anyOf: type.members.map((member) => inner(member)) };
+      return { anyOf: type.members.map(typeToSchema) };
     case 'enum':
-      return { enum: type.values.map(parts.literal) };
+      return { enum: type.values.map(plainLiteral) };
     case 'refined':
-      return { allOf: [inner(type.base)], ...constraintsSchema(type.constraints, parts) };
+      return { allOf: [typeToSchema(type.base)], ...constraintsSchema(type.constraints) };
     case 'named':
-      return { title: type.name, allOf: [inner(type.type)] };
+      return { title: type.name, allOf: [typeToSchema(type.type)] };
     case 'unknown-type':
       return {};
   }
 }
 
-function objectSchema(
-  fields: readonly Field[],
-  inner: (type: Type, field: Field) => JsonSchema,
-): JsonSchema {
+function objectSchema(fields: readonly Field[]): JsonSchema {
   return {
     type: 'object',
-    properties: Object.fromEntries(fields.map((field) => [field.name, inner(field.type, field)])),
+    properties: Object.fromEntries(fields.map((field) => [field.name, typeToSchema(field.type)])),
     required: fields.filter((field) => field.required).map((field) => field.name),
     additionalProperties: false,
   };
@@ -73,17 +52,14 @@ function builtInSchema(name: BuiltInName): JsonSchema {
   }
 }
 
-function constraintsSchema(
-  { enum: values, ...constraints }: Constraints,
-  { number, literal }: SchemaParts,
-): JsonSchema {
+function constraintsSchema({ enum: values, ...constraints }: Constraints): JsonSchema {
   const rest = Object.entries(constraints).map(([name, value]): [string, unknown] => [
     name,
-    typeof value === 'bigint' || typeof value === 'number' ? number(value) : value,
+    typeof value === 'bigint' ? Number(value) : value,
   ]);
   return {
     ...Object.fromEntries(rest),
-    ...(values === undefined ? {} : { enum: values.map(literal) }),
+    ...(values === undefined ? {} : { enum: values.map(plainLiteral) }),
   };
 }
 

@@ -3,9 +3,9 @@ import { memo } from '../../base/data/memo.js';
 import type { RawRecord } from '../../inventory/host-sources/answer.js';
 import { foldColumn } from '../../inventory/host-sources/check-paths.js';
 import {
-  createConverter,
   findForbidden,
   withoutMarks,
+  convertValue,
 } from '../../inventory/host-sources/field-values.js';
 import { writeKeyPath, type KeyPath } from '../../inventory/host-sources/key-path.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
@@ -86,6 +86,5 @@ export function surveyRecords(records: readonly RawRecord[], isText: boolean): S
 
 /** How many values of a key fit a built-in type. */
 export function countFitting({ values }: SurveyedKey, type: BuiltInName, isText: boolean): number {
-  const convert = createConverter(builtIn(type), isText);
-  return values.filter((value) => convert(value) !== undefined).length;
+  return values.filter((value) => convertValue(value, builtIn(type), isText) !== undefined).length;
 }

@@ -1,7 +1,7 @@
 /** Which types are assignable to which: a table, and laws. */
 import { expect } from 'chai';
 import fc from 'fast-check';
-import { passes } from '../../../src/inventory/types/schema-check.js';
+import { passes } from '../../../src/inventory/types/find-mismatches.js';
 import { typeFromData, typeToData } from '../../../src/inventory/types/data.js';
 import { throughUpstream } from '../../../src/inventory/types/declare.js';
 import { fits, sameType } from '../../../src/inventory/types/fits.js';

@@ -5,7 +5,7 @@
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { checkValue } from '../../../src/inventory/types/check-value.js';
-import { passes } from '../../../src/inventory/types/schema-check.js';
+import { passes } from '../../../src/inventory/types/find-mismatches.js';
 import { summarizeDiagnostic, valueOfA } from '../../support/syntax.js';
 import { typeOf } from '../../support/types.js';
 

@@ -7,12 +7,9 @@ import { makeAutomaton, type Automaton } from './automaton.js';
 import { countStates, parsePattern, type PatternFault, type PatternNode } from './syntax.js';
 import { fail, type Failure, type Result } from '../../../base/data/result.js';
 
-/** A compiled pattern, with the part of `RegExp`'s interface that ajv needs. */
 export interface Pattern {
   /** True if the pattern matches somewhere in `text`. */
   test(text: string): boolean;
-  /** The pattern as a literal, which identifies it uniquely. */
-  toString(): string;
 }
 
 /** The maximum number of characters in a pattern. */
@@ -30,7 +27,7 @@ export function patternFault(text: string): PatternFault | undefined {
 
 /** Compiles a pattern lazily, on its first test. An unusable pattern matches nothing. */
 export function compilePattern(text: string): Pattern {
-  return { test: (value) => automatonOf(text).matches(value), toString: () => `/${text}/u` };
+  return { test: (value) => automatonOf(text).matches(value) };
 }
 
 function readPattern(text: string): Result<PatternNode, PatternFault> {
