@@ -1,8 +1,8 @@
 /**
- * Runs the phases in order (load → check → resolve) and combines their diagnostics. After an error,
- * only the parts that could not be built are skipped, so that one run reports all independent
- * errors. Everything that needs hosts or diagnostics goes through this module. Completion needs
- * only names, and reads them from the loaded files.
+ * Runs the phases in order (load → host sources → check → resolve) and combines their diagnostics.
+ * Only the first two read files. After an error, only the parts that could not be built are
+ * skipped, so that one run reports all independent errors. Everything that needs hosts or
+ * diagnostics goes through this module. Completion reads its names from the loaded files.
  */
 import { withoutSecrets } from './base/diagnostics/conceal.js';
 import {
@@ -12,9 +12,9 @@ import {
   type Outcome,
 } from './base/diagnostics/diagnostic.js';
 import { checkVaultValues } from './inventory/check/vault-values.js';
-import { checkWorkspace } from './inventory/check/rules.js';
+import { checkInventory } from './inventory/check/rules.js';
 import { findSimilarVariables } from './inventory/check/similar-variables.js';
-import type { Declarations } from './inventory/check/types.js';
+import { checkTypes, type Declarations } from './inventory/check/types.js';
 import {
   loadWorkspace,
   startLoading,
@@ -41,9 +41,15 @@ import type { StateSources } from './inventory/upstream/state-sources.js';
 import { oncePerObject } from './base/data/memo.js';
 import type { Span } from './base/source/source.js';
 import { runSteps, type Steps } from './base/data/steps.js';
-import { addSourceHosts } from './inventory/host-sources/add-source-hosts.js';
+import {
+  addSourceHosts,
+  amendHosts,
+  type SourcedDefinitions,
+} from './inventory/host-sources/add-source-hosts.js';
 import type { HostSources, SnapshotOptions } from './inventory/model/host-source.js';
 import { findOmittedFromGroups } from './ansible/output/group-variables.js';
+import { combineDefinitions } from './inventory/model/combine-definitions.js';
+import { addHostDefaults } from './inventory/model/host-defaults.js';
 
 /** An inventory that was loaded and checked. */
 export interface LoadedInventory {
@@ -70,7 +76,7 @@ export function loadInventory(
   path: string,
   options: LoadOptions = {},
 ): Outcome<LoadedInventory> {
-  return check(system, loadWorkspace(system, path, options), options.snapshots);
+  return check(readHostSources(system, loadWorkspace(system, path, options), options.snapshots));
 }
 
 /**
@@ -86,10 +92,10 @@ export function loadApplied(
 ): Outcome<LoadedInventory> | Promise<Outcome<LoadedInventory>> {
   const { upstreams, resume } = startLoading(system, path, options);
   return upstreams === undefined
-    ? check(system, resume(), options.snapshots)
+    ? check(readHostSources(system, resume(), options.snapshots))
     : upstreams
         .readStates(outside, { files, drafts })
-        .then((states) => check(system, resume(states), options.snapshots));
+        .then((states) => check(readHostSources(system, resume(states), options.snapshots)));
 }
 
 /** Overrides how files are parsed and stored, and where states are read from. */
@@ -123,20 +129,62 @@ export interface UpstreamState {
   readonly remedy: string;
 }
 
-function check(
+/** Everything that was read for an inventory. */
+interface Definitions {
+  readonly workspace: Workspace;
+  readonly declarations: Declarations | undefined;
+  readonly sourced: SourcedDefinitions | undefined;
+}
+
+/** Reads the records of host sources. Their fields can have declared types, so those come first. */
+function readHostSources(
   system: System,
-  { value: workspace, diagnostics }: Outcome<Workspace>,
+  loaded: Outcome<Workspace>,
   snapshots: SnapshotOptions | undefined,
-): Outcome<LoadedInventory> {
-  const { upstreams, path } = workspace;
-  const checked = checkWorkspace({
-    ...workspace,
-    upstreamTypes: upstreams?.types,
-    addSourceHosts: workspace.files.some(usesHostSources)
-      ? (types) => addSourceHosts(workspace, { system, inventory: path, ...snapshots }, types)
-      : undefined,
-  });
-  const { inventory, declarations } = checked.value;
+): Outcome<Definitions> {
+  const workspace = loaded.value;
+  const { path, files, complete, upstreams } = workspace;
+  const declared = files.some((file) => file.types.length + file.variables.length > 0)
+    ? checkTypes(files, complete, upstreams?.types)
+    : undefined;
+  const types = declared?.value.types ?? upstreams?.types;
+  const sourced = files.some(usesHostSources)
+    ? addSourceHosts(workspace, { system, inventory: path, ...snapshots }, types)
+    : undefined;
+  return {
+    value: { workspace, declarations: declared?.value, sourced: sourced?.value },
+    diagnostics: [loaded, sourced, declared].flatMap((step) => step?.diagnostics ?? []),
+  };
+}
+
+/** Joins the files, applies `host_defaults` and then the amendments, and runs the rules on the result. */
+function assemble({ workspace, sourced }: Definitions): Outcome<Inventory> {
+  const { files } = sourced ?? workspace;
+  const completed = files.some((file) => file.hostDefaults !== undefined)
+    ? addHostDefaults(files, workspace.inclusions)
+    : { value: files, diagnostics: [] };
+  const combined = combineDefinitions(workspace.path, completed.value);
+  const amended =
+    sourced && amendHosts(combined.value.hosts, sourced.amendments, sourced.completeSources);
+  const inventory = amended ? { ...combined.value, hosts: amended.value } : combined.value;
+  const hasAllHosts = workspace.complete && sourced?.hostSources.isComplete !== false;
+  const diagnostics = checkInventory(inventory, completed.value, workspace, hasAllHosts);
+  return {
+    value: inventory,
+    diagnostics: [combined, completed, amended, { diagnostics }].flatMap(
+      (step) => step?.diagnostics ?? [],
+    ),
+  };
+}
+
+function check({
+  value: definitions,
+  diagnostics,
+}: Outcome<Definitions>): Outcome<LoadedInventory> {
+  const { workspace, declarations, sourced } = definitions;
+  const { upstreams } = workspace;
+  const checked = assemble(definitions);
+  const inventory = checked.value;
   const exports =
     inventory.exports.length === 0
       ? noExports
@@ -154,7 +202,9 @@ function check(
   return {
     value: {
       workspace,
-      ...checked.value,
+      inventory,
+      declarations,
+      ...(sourced && { hostSources: sourced.hostSources }),
       exports: exports.value,
       sound: !hasErrors(allDiagnostics),
       lacksLayer: layersLackedBy(documents, allDiagnostics, complete),
@@ -297,7 +347,9 @@ export function* validateSteps(
 ): Steps<Resolution> {
   const workspace = loadWorkspace(system, path, options);
   yield;
-  const loaded = check(system, workspace, { areOptional: true, ...options.snapshots });
+  const loaded = check(
+    readHostSources(system, workspace, { areOptional: true, ...options.snapshots }),
+  );
   yield;
   const resolution = resolve(loaded, selection);
   yield;

@@ -5,7 +5,6 @@
  */
 import { listGroupNames } from '../check/groups.js';
 import { unknownTags } from '../check/hosts.js';
-import type { SourcedDefinitions } from '../check/rules.js';
 import { pushAll } from '../../base/data/arrays.js';
 import {
   diagnostic,
@@ -15,11 +14,10 @@ import {
 } from '../../base/diagnostics/diagnostic.js';
 import type { Workspace } from '../load/load.js';
 import { combineDefinitions } from '../model/combine-definitions.js';
-import type { HostRecord, HostSource, LoadedSource } from '../model/host-source.js';
-import type { HostDefinition, Inventory, Name } from '../model/inventory.js';
+import type { HostRecord, HostSource, LoadedSource, HostSources } from '../model/host-source.js';
+import type { HostDefinition, Inventory, Name, FileDefinitions } from '../model/inventory.js';
 import { counted } from '../../base/text/counted.js';
 import { noTypes, type TypeScope } from '../types/parse-text.js';
-import { amendHosts } from './amend-hosts.js';
 import { reportMisfit, type Misfit } from './answer.js';
 import { checkEntries } from './check-entries.js';
 import { compileEntry } from './compile-entry.js';
@@ -31,6 +29,18 @@ import {
   type NameOwner,
   type RecordDefinition,
 } from './unique-names.js';
+
+/** The definitions of an inventory with the hosts of its sources. */
+export interface SourcedDefinitions {
+  /** Each `each` entry is followed by the definitions for its records, which are already checked. */
+  readonly files: readonly FileDefinitions[];
+  readonly amendments: readonly HostDefinition[];
+  /** The names of the sources whose hosts are all known. */
+  readonly completeSources: ReadonlySet<string>;
+  readonly hostSources: HostSources;
+}
+
+export { amendHosts } from './amend-hosts.js';
 
 interface Expansion {
   readonly workspace: Workspace;
@@ -90,8 +100,8 @@ export function addSourceHosts(
         host.entry === undefined ? host : [host, ...expand(host)],
       ),
     })),
-    amend: (hosts) =>
-      amendHosts(hosts, amendments, (name) => sources.has(name) && !broken.has(name)),
+    amendments,
+    completeSources: new Set([...sources.keys()].filter((name) => !broken.has(name))),
     hostSources: {
       sources: loadedSources,
       selectableTags: expansion.selectableTags,

@@ -19,11 +19,11 @@ import { didYouMean, nearest } from '../../base/text/suggest.js';
 import { nameList } from '../model/read.js';
 import { pathText } from '../../base/text/path-text.js';
 
-/** `isRead` is false for a source whose records are not all known, so that no host can be missed. */
+/** A host is only reported as gone if its source is one of `completeSources`. */
 export function amendHosts(
   hosts: readonly Host[],
   amendments: readonly HostDefinition[],
-  isRead: (sourceName: string) => boolean,
+  completeSources: ReadonlySet<string>,
 ): Outcome<readonly Host[]> {
   if (amendments.length === 0) return { value: hosts, diagnostics: [] };
   const byName = new Map(hosts.map((host) => [host.name, host]));
@@ -38,7 +38,7 @@ export function amendHosts(
         if (host?.definition.record?.hostSource.name !== sourceName) missing.push(name);
         else memo(byHost, host, () => []).push(amendment);
       }
-    if (missing.length > 0 && isRead(sourceName))
+    if (missing.length > 0 && completeSources.has(sourceName))
       diagnostics.push(reportGone(definitions[0].name, sourceName, missing, byName));
   }
   const value = hosts.map((host) => {
