@@ -18,7 +18,7 @@ import type { HostRecord, HostSource, LoadedSource, HostSources } from '../model
 import type { HostDefinition, Inventory, Name, FileDefinitions } from '../model/inventory.js';
 import { counted } from '../../base/text/counted.js';
 import { noTypes, type TypeScope } from '../types/parse-text.js';
-import { reportMisfit, type Misfit } from './answer.js';
+import { reportInvalidRecord, type RecordError } from './answer.js';
 import { checkEntries } from './check-entries.js';
 import { compileEntry } from './compile-entry.js';
 import { declareSources } from './declare-sources.js';
@@ -176,13 +176,13 @@ function fillEntry(expansion: Expansion, definition: HostDefinition): RecordDefi
     return [];
   }
   const definitions: RecordDefinition[] = [];
-  const misfits: Misfit[] = [];
+  const errors: RecordError[] = [];
   for (const record of records) {
-    const filled = fill(record, misfits);
-    if (misfits.length === 0) definitions.push(filled);
+    const filled = fill(record, errors);
+    if (errors.length === 0) definitions.push(filled);
     else {
       lose(expansion, record);
-      for (const misfit of misfits.splice(0)) diagnostics.push(reportMisfit(record, misfit));
+      for (const error of errors.splice(0)) diagnostics.push(reportInvalidRecord(record, error));
     }
   }
   return definitions;

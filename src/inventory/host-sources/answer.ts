@@ -61,7 +61,7 @@ export interface TextFault {
 }
 
 /** Why a record cannot become a host. */
-export interface Misfit {
+export interface RecordError {
   /** Follows the name of the record, with its own separator: ": `ip`: expected …", " is not a map". */
   readonly message: string;
   readonly help?: string | undefined;
@@ -69,9 +69,9 @@ export interface Misfit {
 }
 
 /** An error, or a warning if the source skips invalid records. */
-export function reportMisfit(
+export function reportInvalidRecord(
   record: Omit<HostRecord, 'values'>,
-  { message, help, related = [] }: Misfit,
+  { message, help, related = [] }: RecordError,
   code: 'source/invalid-record' | 'source/duplicate-name' = 'source/invalid-record',
 ): Diagnostic {
   const subject = describeRecord(record);

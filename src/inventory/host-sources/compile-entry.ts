@@ -29,11 +29,11 @@ export function compileEntry(
   const vars = definition.vars && compileMap(context, definition.vars, true);
   return {
     selectableTags: tags.selectable,
-    fill: (record, misfits) => ({
-      name: name(record, misfits),
+    fill: (record, errors) => ({
+      name: name(record, errors),
       tags: tags.fill(record),
-      transport: transport(record, misfits),
-      vars: vars === undefined ? definition.vars : vars(record, misfits),
+      transport: transport(record, errors),
+      vars: vars === undefined ? definition.vars : vars(record, errors),
       optOut: definition.optOut,
       written: undefined,
       entry,
@@ -54,15 +54,15 @@ function compileName(context: EntryContext, entry: MapNode): Fill<Name> {
       }),
     );
   }
-  return (record, misfits) => {
-    const name = text && scalarText(text.fill(record, misfits));
+  return (record, errors) => {
+    const name = text && scalarText(text.fill(record, errors));
     if (name === undefined)
-      misfits.push({
+      errors.push({
         message: ' has no host name',
         related: [{ span: node, message: 'the name is taken from here' }],
       });
     else if (!isHostName(name))
-      misfits.push({
+      errors.push({
         message: `: \`${shorten(name, 60)}\` is not a host name`,
         help: 'a name has only letters, digits, `-`, `_` and single dots; change it in the source, or with `from`',
       });
@@ -78,8 +78,8 @@ function compileValue(context: EntryContext, node: Node, setting = ''): Fill | u
   const fills = node.items.map((item) => compileValue(context, item, setting));
   if (!fills.some(Boolean)) return undefined;
   const { marker, source, start, end } = node;
-  return (record, misfits) => {
-    const items = node.items.map((item, index) => fills[index]?.(record, misfits) ?? item);
+  return (record, errors) => {
+    const items = node.items.map((item, index) => fills[index]?.(record, errors) ?? item);
     return { kind: 'list', items, marker, source, start, end };
   };
 }
@@ -101,10 +101,10 @@ function compileMap(
   }));
   if (parts.every(({ fill }) => fill === undefined)) return undefined;
   const { marker, source, start, end } = node;
-  return (record, misfits) => {
+  return (record, errors) => {
     const entries: Entry[] = [];
     for (const { entry, fill, omitsNull } of parts) {
-      const value = fill?.(record, misfits);
+      const value = fill?.(record, errors);
       if (value === undefined) entries.push(entry);
       else if (!omitsNull || value.kind !== 'null') entries.push(withValue(entry, value));
     }
@@ -141,12 +141,12 @@ function compileTransport(
     transport.connection && compileSetting(context, 'connection', transport.connection);
   const { options } = transport;
   const fillOptions = options && compileMap(context, options, true);
-  return (record, misfits) => {
-    const value = connection?.(record, misfits) ?? transport.connection;
+  return (record, errors) => {
+    const value = connection?.(record, errors) ?? transport.connection;
     return {
       ...transport,
       connection: settingOf(value),
-      options: fillOptions?.(record, misfits) ?? options,
+      options: fillOptions?.(record, errors) ?? options,
     };
   };
 }
@@ -160,10 +160,10 @@ function compileSsh(
     fill: compileSetting(context, field.key, field.value),
   }));
   const { source, start, end } = transport;
-  return (record, misfits) => {
+  return (record, errors) => {
     const fields: TransportField[] = [];
     for (const { field, fill } of parts) {
-      const value = fill?.(record, misfits);
+      const value = fill?.(record, errors);
       if (value === undefined) fields.push(field);
       else if (!isAbsent(value)) fields.push(withValue(field, value));
     }
@@ -194,12 +194,12 @@ function compileSetting(context: EntryContext, key: string, node: Node): Fill | 
       ),
     );
   const fill = guardSetting(key, text);
-  return (record, misfits) => {
-    const count = misfits.length;
-    const value = fill(record, misfits);
-    const isChecked = value.kind !== 'null' && misfits.length === count;
-    const misfit = isChecked ? checkTransportField(key, value) : undefined;
-    if (misfit !== undefined) misfits.push(misfit);
+  return (record, errors) => {
+    const count = errors.length;
+    const value = fill(record, errors);
+    const isChecked = value.kind !== 'null' && errors.length === count;
+    const error = isChecked ? checkTransportField(key, value) : undefined;
+    if (error !== undefined) errors.push(error);
     return value;
   };
 }

@@ -4,7 +4,7 @@ import { safeName } from '../model/safe-name.js';
 import { noNames, textOf } from '../model/read.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { shorten } from '../../base/text/shorten.js';
-import type { Misfit } from './answer.js';
+import type { RecordError } from './answer.js';
 import { describeValue } from './describe-mismatch.js';
 import { scalarText, type CompiledText, type Fill } from './field-references.js';
 import { alternativesOf } from './field-values.js';
@@ -58,23 +58,23 @@ export function guardSetting(name: string, text: CompiledText): Fill {
     ),
   );
   if (rule === undefined || untrusted.length === 0) return text.fill;
-  return (record, misfits) => {
+  return (record, errors) => {
     for (const { read, name: reference, span } of untrusted) {
       const value = read(record);
       const inserted = scalarText(value);
       if (value.kind === 'null' || (inserted !== undefined && rule.allowed.test(inserted)))
         continue;
-      misfits.push({
+      errors.push({
         message: `: \`${reference}\` is ${describeValue(value)}, which cannot be used in \`${name}\`: ${rule.reason}`,
         related: [{ span, message: 'used here' }],
       });
     }
-    return text.fill(record, misfits);
+    return text.fill(record, errors);
   };
 }
 
 /** Checks the finished value of a field of an ssh transport, which is not null. */
-export function checkTransportField(key: string, value: Node): Misfit | undefined {
+export function checkTransportField(key: string, value: Node): RecordError | undefined {
   if (value.kind === 'unknown') return undefined;
   const text = textOf(value);
   const fits =

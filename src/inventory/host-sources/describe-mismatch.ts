@@ -5,10 +5,10 @@ import { shorten } from '../../base/text/shorten.js';
 import { didYouMean, nearest } from '../../base/text/suggest.js';
 import { expectation } from '../types/phrases.js';
 import { enumTexts, typeText, type Type } from '../types/type.js';
-import type { Misfit } from './answer.js';
+import type { RecordError } from './answer.js';
 import { alternativesOf, splitCell, convertValue } from './field-values.js';
 
-export function describeMismatch(field: SourceField, value: Node, isText: boolean): Misfit {
+export function describeMismatch(field: SourceField, value: Node, isText: boolean): RecordError {
   const { type, node } = narrow(field.type, value, isText);
   const expected = type.kind === 'refined' ? `type \`${typeText(type)}\`` : expectation(type, '');
   return {

@@ -19,7 +19,7 @@ import {
 import { spanInScalar } from '../upstream/span-in-scalar.js';
 import { substituteText, type Substitution } from '../upstream/substitute.js';
 import { isOwnTemplate } from '../upstream/template-danger.js';
-import type { Misfit } from './answer.js';
+import type { RecordError } from './answer.js';
 import { alternativesOf, nullNode } from './field-values.js';
 import { followKeys } from './key-path.js';
 
@@ -31,8 +31,8 @@ export interface EntryContext {
   readonly diagnostics: Diagnostic[];
 }
 
-/** Computes a value for a record. If the record does not fit, adds the reason to `misfits`. */
-export type Fill<T = Node> = (record: HostRecord, misfits: Misfit[]) => T;
+/** Computes a value for a record. If the record does not fit, adds the reason to `errors`. */
+export type Fill<T = Node> = (record: HostRecord, errors: RecordError[]) => T;
 
 export interface FieldReference {
   readonly name: string;
@@ -111,7 +111,7 @@ function joiner(
   references: ReadonlyMap<Piece, FieldReference>,
 ): Fill {
   const parts = pieces.map((piece) => (piece.kind === 'text' ? piece.text : references.get(piece)));
-  return (record, misfits) => {
+  return (record, errors) => {
     let text = '';
     for (const part of parts) {
       if (typeof part !== 'object') {
@@ -122,7 +122,7 @@ function joiner(
       const inserted = scalarText(value);
       if (inserted === undefined) {
         if (value.kind !== 'null')
-          misfits.push({
+          errors.push({
             message: `: \`${part.name}\` is a ${value.kind}, which cannot be used inside other text`,
           });
         return placeValue(nullNode, node);
@@ -177,13 +177,13 @@ function substituter(
     () => ({ ...nullNode, kind: 'int', value: 1 }),
     (fault) => void diagnostics.push(fault),
   );
-  return (record, misfits) =>
+  return (record, errors) =>
     [...byName.values()].some(({ read }) => read(record).kind === 'null')
       ? placeValue(nullNode, node)
       : substitute(
           ({ read }) => read(record),
           ({ message, help, span }) =>
-            void misfits.push({
+            void errors.push({
               message: `: ${message}`,
               help,
               related: [{ span, message: 'used here' }],

@@ -15,7 +15,7 @@ import {
 import { holdsSensitive } from '../../base/secrecy/secrecy.js';
 import { nowhere, type Span, type Spanned } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { reportMisfit, type Answer, type Misfit, type RawRecord } from './answer.js';
+import { reportInvalidRecord, type Answer, type RecordError, type RawRecord } from './answer.js';
 import { checkPaths } from './check-paths.js';
 import { describeMismatch, describeValue } from './describe-mismatch.js';
 import { findForbidden, nullNode, withoutMarks, convertValue } from './field-values.js';
@@ -28,7 +28,7 @@ import {
 import { passes } from '../types/find-mismatches.js';
 
 /** A fault of one record, or of the declaration, which no other record is read after. */
-type Fault = Misfit | Diagnostic;
+type Fault = RecordError | Diagnostic;
 
 type Picker<T> = (record: RawRecord) => Result<T, Fault>;
 
@@ -97,7 +97,7 @@ export function pickFields(
     }
     for (const fault of picked.error) {
       if ('code' in fault) return { value: [], diagnostics: [...diagnostics, fault] };
-      diagnostics.push(reportMisfit({ hostSource, id, source, start, end }, fault));
+      diagnostics.push(reportInvalidRecord({ hostSource, id, source, start, end }, fault));
     }
   }
   return { value: records, diagnostics };

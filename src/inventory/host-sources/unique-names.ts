@@ -8,7 +8,7 @@ import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import { describeRecord, type HostRecord } from '../model/host-source.js';
 import type { HostDefinition } from '../model/inventory.js';
 import type { Span } from '../../base/source/source.js';
-import { reportMisfit } from './answer.js';
+import { reportInvalidRecord } from './answer.js';
 
 export type RecordDefinition = HostDefinition & { readonly record: HostRecord };
 
@@ -56,7 +56,7 @@ export function findTakenNames(
 }
 
 function reportOwned({ name, record }: RecordDefinition, { label, span }: NameOwner): Diagnostic {
-  return reportMisfit(
+  return reportInvalidRecord(
     record,
     {
       message: ` is named \`${name.name}\`, which is the name of ${label}`,
@@ -70,7 +70,7 @@ function reportOwned({ name, record }: RecordDefinition, { label, span }: NameOw
 }
 
 function reportDuplicate({ name, record }: RecordDefinition, other: RecordDefinition): Diagnostic {
-  return reportMisfit(
+  return reportInvalidRecord(
     record,
     {
       message: ` is named \`${name.name}\`, and so is ${describeRecord(other.record)}`,
