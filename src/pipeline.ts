@@ -32,7 +32,7 @@ import {
   withoutSilenced,
   type IgnoreComment,
 } from './formats/yaml/ignore-comments.js';
-import { findOddBlanks, warnOfOddBlank, type OddBlank } from './formats/yaml/errors/odd-blanks.js';
+import { findOddBlanks, warnOfOddBlank } from './formats/yaml/errors/odd-blanks.js';
 import { findDifferentReadings } from './formats/yaml/readings.js';
 import type { System } from './base/platform/system.js';
 import type { StateRead } from './inventory/state/state.js';
@@ -50,6 +50,7 @@ import type { HostSources, SnapshotOptions } from './inventory/model/host-source
 import { findOmittedFromGroups } from './ansible/output/group-variables.js';
 import { combineDefinitions } from './inventory/model/combine-definitions.js';
 import { addHostDefaults } from './inventory/model/host-defaults.js';
+import { withoutFollowUps, withoutOddSpaceNames } from './inventory/check/follow-ups.js';
 
 /** An inventory that was loaded and checked. */
 export interface LoadedInventory {
@@ -405,46 +406,4 @@ function* withWarnings(resolution: Resolution, selection: Selection): Steps<Reso
     diagnostics: withoutSilenced(allDiagnostics, (diagnostic) => diagnostic, comments, used),
     silencing: { comments, used },
   };
-}
-
-/**
- * Drops warnings about variable names that contain an unusual space, since the space itself is
- * reported.
- */
-function withoutOddSpaceNames(
-  diagnostics: readonly Diagnostic[],
-  blanks: readonly OddBlank[],
-): readonly Diagnostic[] {
-  if (blanks.length === 0) return diagnostics;
-  const scalars = new Set(blanks.map(({ scalar }) => positionKey(scalar)));
-  return diagnostics.filter(
-    ({ code, span }) => code !== 'check/variable-name' || !scalars.has(positionKey(span)),
-  );
-}
-
-function positionKey({ source, start }: Span): string {
-  return `${start} ${source.path}`;
-}
-
-/**
- * Drops warnings at positions that already have an error. A warning about an unusual space is kept,
- * because it may explain the error.
- */
-function withoutFollowUps(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
-  const errors = diagnostics.filter((diagnostic) => diagnostic.severity === 'error');
-  const errorPositions = new Set(errors.map(({ span }) => positionKey(span)));
-  const spaceErrorPositions = new Set(
-    errors
-      .filter(({ code }) => code === 'syntax/invalid-space')
-      .map(({ span }) => positionKey(span)),
-  );
-  return errorPositions.size === 0
-    ? diagnostics
-    : diagnostics.filter(
-        ({ severity, code, span }) =>
-          severity === 'error' ||
-          !(code === 'syntax/odd-space' ? spaceErrorPositions : errorPositions).has(
-            positionKey(span),
-          ),
-      );
 }

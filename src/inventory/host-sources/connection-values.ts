@@ -11,7 +11,7 @@ import { alternativesOf } from './field-values.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { spanOf } from '../../base/source/source.js';
 
-/** What a record may insert into a setting, and how a message says so. */
+/** What a record may insert into a setting, and the reason that a message gives. */
 interface Rule {
   readonly settings: RegExp;
   readonly allowed: RegExp;

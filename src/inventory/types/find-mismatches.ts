@@ -50,8 +50,9 @@ export function findMismatches(node: Node, type: Type, judge?: JudgeUnknown): Mi
     holds ? none : [{ node, type, keyword: 'type', steps: [] }];
   const verdict = judge?.(node, type);
   if (type.kind === 'named') {
-    const found = verdict === undefined ? findMismatches(node, type.type, judge) : unless(verdict);
-    return found.length === 0 ? none : declaredAt(found, `\`${type.shown}\``, type.span);
+    const mismatches =
+      verdict === undefined ? findMismatches(node, type.type, judge) : unless(verdict);
+    return mismatches.length === 0 ? none : declaredAt(mismatches, `\`${type.shown}\``, type.span);
   }
   if (verdict !== undefined) return unless(verdict);
   switch (type.kind) {
@@ -92,8 +93,10 @@ function findInFields(node: MapNode, type: ObjectType, judge?: JudgeUnknown): Mi
     others.delete(name);
     if (!entry && required)
       missing.push({ node, type, keyword: 'required', field: name, steps: [] });
-    const found = entry ? below(name, findMismatches(entry.value, fieldType, judge), entry) : none;
-    return declaredAt(found, `the field \`${name}\``, span);
+    const mismatches = entry
+      ? below(name, findMismatches(entry.value, fieldType, judge), entry)
+      : none;
+    return declaredAt(mismatches, `the field \`${name}\``, span);
   });
   const keyword = 'additionalProperties';
   const unknown = [...others.keys()].map(
@@ -102,16 +105,18 @@ function findInFields(node: MapNode, type: ObjectType, judge?: JudgeUnknown): Mi
   return [...missing, ...unknown, ...wrong];
 }
 
-function below(step: string | number, found: Mismatches, key?: Span): Mismatches {
-  return found.map((mismatch) => ({
+function below(step: string | number, mismatches: Mismatches, key?: Span): Mismatches {
+  return mismatches.map((mismatch) => ({
     ...mismatch,
     steps: [step, ...mismatch.steps],
     key: mismatch.steps.length === 0 ? key : mismatch.key,
   }));
 }
 
-function declaredAt(found: Mismatches, label: string, span: Span | undefined): Mismatches {
-  return span === undefined ? found : found.map((each) => ({ declared: { label, span }, ...each }));
+function declaredAt(mismatches: Mismatches, label: string, span: Span | undefined): Mismatches {
+  return span === undefined
+    ? mismatches
+    : mismatches.map((each) => ({ declared: { label, span }, ...each }));
 }
 
 function isOfBuiltIn(node: Node, name: BuiltInName): boolean {

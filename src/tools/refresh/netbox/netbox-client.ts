@@ -1,6 +1,6 @@
 /**
  * Reads lists from NetBox's REST API, within the timeout of a source. The token goes only to the
- * origin of `url`, and is removed from everything that the server says.
+ * origin of `url`, and is removed from every message of the server.
  */
 import { fail, ok, type Result } from '../../../base/data/result.js';
 import type { Diagnostic } from '../../../base/diagnostics/diagnostic.js';
@@ -104,7 +104,7 @@ async function listObjects(client: Client, query: Query): Promise<Result<Page, R
   }
 }
 
-/** Repeats a request after a lost connection or an overload, and waits as `Retry-After` says. */
+/** Repeats a request after a lost connection or an overload, and waits for `Retry-After`. */
 async function requestPatiently(client: Client, url: URL): Promise<HttpResponse | HttpFailure> {
   const { system, token, route, deadline } = client;
   const machine = system.machine();
