@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { parse, parseAllDocuments } from 'yaml';
 import type * as Library from '../../src/index.js';
 import { run } from '../../scripts/tools/ansible-core.mjs';
 
@@ -11,6 +12,7 @@ export async function listPublicNames(checkout: string, project: string): Promis
     ...(await listLibraryNames(checkout, project)),
     ...(await listHelpNames(checkout, project)),
     ...(await listOutputNames(checkout, project)),
+    ...listIntegrationNames(checkout),
   ];
   return [...new Set(names)].sort();
 }
@@ -72,6 +74,36 @@ async function listHelpNames(checkout: string, project: string): Promise<string[
     names.push(...flags.map((flag) => `help ${command || 'program'} ${flag}`));
   }
   return names;
+}
+
+/** What users write in their workflows, pipelines, hooks and plays. */
+function listIntegrationNames(checkout: string): string[] {
+  const read = (path: string): string => readFileSync(join(checkout, path), 'utf8');
+  const action = parse(read('action.yml')) as { inputs: object; outputs: object };
+  const [header, jobs] = parseAllDocuments(read('templates/gitlab.yml')).map(
+    (document) => document.toJS() as object,
+  ) as [{ spec: { inputs: object } }, object];
+  const hooks = parse(read('.pre-commit-hooks.yaml')) as { id: string }[];
+  const readOptions = (plugin: string): object => {
+    const source = read(`packages/collection/plugins/${plugin}.py`);
+    const [, text = ''] = /^DOCUMENTATION = r?"""(.*?)"""/ms.exec(source) ?? [];
+    return (parse(text) as { options: object }).options;
+  };
+  const owners = {
+    'action input': action.inputs,
+    'action output': action.outputs,
+    'gitlab input': header.spec.inputs,
+    'gitlab job': jobs,
+    'plugin option': readOptions('inventory/inventory'),
+    'lookup option': readOptions('lookup/secret'),
+    'role variable': parse(read('packages/collection/roles/services/defaults/main.yml')) as object,
+  };
+  return [
+    ...Object.entries(owners).flatMap(([owner, names]) =>
+      Object.keys(names).map((name) => `${owner} ${name}`),
+    ),
+    ...hooks.map(({ id }) => `pre-commit hook ${id}`),
+  ];
 }
 
 async function listOutputNames(checkout: string, project: string): Promise<string[]> {

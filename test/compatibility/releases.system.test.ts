@@ -10,13 +10,21 @@ import {
   mkdirSync,
   readdirSync,
   readFileSync,
+  rmSync,
   statSync,
   symlinkSync,
 } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { run } from '../../scripts/tools/ansible-core.mjs';
-import { ansibleVersions, projectRoot, temporaryFolder, tool } from '../support/ansible.js';
+import {
+  ansibleVersions,
+  projectRoot,
+  quietly,
+  temporaryFolder,
+  tool,
+} from '../support/ansible.js';
+import { withCollection } from '../support/plugin.js';
 import { listPublicNames, runCheckout } from './public-names.js';
 
 const releases = join(projectRoot, 'test/fixtures/releases');
@@ -25,6 +33,7 @@ const releases = join(projectRoot, 'test/fixtures/releases');
 const digests = {
   e76b492: 'c09226beed3670c810215ce741333fb7',
   '09c6eed1': '9e36e8dfdf5dbc15c3cd939db57e8b61',
+  '2c15739f': '70f9aa0ffd8e9c3f3a5d8dd45b08551f',
 };
 
 /**
@@ -102,6 +111,22 @@ for (const [name, digest] of Object.entries(digests)) {
         expect(stdout.match(/^web\d +: ok=1 /gm)).to.have.length(2);
       }
     });
+
+    if (existsSync(join(releases, name, 'deploy.yml'))) {
+      it('its play reads a snapshot through the plugin, and applies services with the role', async () => {
+        for (const ansible of await ansibleVersions()) {
+          const cwd = copyRelease(name);
+          // Without the source, the hosts can only come from the snapshot.
+          rmSync(join(cwd, 'cloud/machines.json'));
+          const args = ['-i', 'cloud/plugin.yml', 'deploy.yml', '-e', 'ansible_connection=local'];
+          const output = await quietly(ansible, 'ansible-playbook', args, {
+            cwd,
+            env: withCollection,
+          });
+          expect(output).to.match(/^web1 +: ok=\d+ +changed=[1-9]/m);
+        }
+      });
+    }
 
     it('its state keeps every value through a write', async () => {
       const project = copyRelease(name);
