@@ -1,10 +1,8 @@
 /**
- * Reads one file of `group_vars` or `host_vars` as Ansible does: as JSON if it is that, otherwise as
- * YAML in which the last of two equal keys wins. No message quotes the file, which may hold secrets.
+ * Reads one file of `group_vars` or `host_vars` as Ansible does. No message quotes the file, which may
+ * hold secrets.
  */
-import { memo } from '../../base/data/memo.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
-import type { Code } from '../../base/diagnostics/codes.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { readSource } from '../../inventory/load/read-source.js';
 import type { System } from '../../base/platform/system.js';
@@ -14,10 +12,10 @@ import { asSensitive } from '../../base/secrecy/secrecy.js';
 import { displayName } from '../../base/source/display-name.js';
 import { positionAt } from '../../base/source/position.js';
 import { startOf, type Source } from '../../base/source/source.js';
-import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
-import { readJson } from '../../formats/yaml/read/json.js';
+import type { MapNode, Node } from '../../formats/yaml/node.js';
 import { parseDocument, type ParseText } from '../../formats/yaml/read/parse.js';
 import type { VaultFault } from '../../formats/vault/identities.js';
+import { parseAnsibleYaml } from '../../formats/yaml/read/ansible-yaml.js';
 
 /** A file, and the group or host that it is for. */
 export interface VarsPath extends Pick<VarsFile, 'kind' | 'owner'> {
@@ -86,45 +84,18 @@ function emptyMap(source: Source): MapNode {
   return { kind: 'map', entries: [], ...startOf(source) };
 }
 
-/** Errors in an inventory that Ansible accepts in a file of its own. */
-const tolerated: ReadonlySet<Code> = new Set([
-  'syntax/empty',
-  'syntax/duplicate-key',
-  'syntax/key-not-string',
-]);
-
 function parseVars(source: Source, parse: ParseText): Result<MapNode> {
-  const json = /^\s*\{/.test(source.text) ? readJson(source) : undefined;
-  if (json?.ok === true && json.value.kind === 'map') return ok(json.value);
-  const { value: document, diagnostics } = parse(source);
-  const error = diagnostics.find(
-    ({ severity, code }) => severity === 'error' && !tolerated.has(code),
-  );
-  if (error !== undefined)
-    return fail(
-      `has an error in line ${positionAt(source, error.span.start).line} (${error.code})`,
-    );
-  if (document.usesMarkers) return fail('has a merge marker, which only an inventory may have');
-  const { root, repeats } = document;
-  if (root === undefined || isEmpty(root)) return ok(emptyMap(source));
-  const vars = repeats === undefined || repeats.size === 0 ? root : keepLastKeys(root, repeats);
-  return vars.kind === 'map' ? ok(vars) : fail('is not a map of variables');
+  const root = parseAnsibleYaml(source, parse);
+  if (!root.ok) {
+    const { span, code } = root.error;
+    return fail(`has an error in line ${positionAt(source, span.start).line} (${code})`);
+  }
+  if (isEmpty(root.value)) return ok(emptyMap(source));
+  return root.value.kind === 'map' ? ok(root.value) : fail('is not a map of variables');
 }
 
 /** Ansible skips a file whose value is false to Python. */
 function isEmpty(root: Node): boolean {
   if (root.kind === 'list') return root.items.length === 0;
   return root.kind === 'null' || ('value' in root && !root.value);
-}
-
-function keepLastKeys(root: Node, repeats: ReadonlyMap<number, Entry>): Node {
-  const results = new Map<Node, Node>();
-  const rebuild = (node: Node): Node =>
-    memo(results, node, () => {
-      if (node.kind === 'list') return { ...node, items: node.items.map(rebuild) };
-      if (node.kind !== 'map') return node;
-      const entries = node.entries.map((first) => repeats.get(first.start) ?? first);
-      return { ...node, entries: entries.map((entry) => withValue(entry, rebuild(entry.value))) };
-    });
-  return rebuild(root);
 }

@@ -47,7 +47,7 @@ export interface IntNode extends NodeBase {
   readonly value: number | bigint;
 }
 
-/** A finite float; `1.0` is a float, `1` is not. */
+/** A float, which is finite except in Ansible's own files; `1.0` is a float, `1` is not. */
 export interface FloatNode extends NodeBase {
   readonly kind: 'float';
   readonly value: number;
@@ -162,8 +162,6 @@ export interface Document {
   readonly usesMarkers: boolean;
   /** Every map with one merge key, inner ones first. */
   readonly merges?: readonly MergedMap[] | undefined;
-  /** For each key that a map repeats, by its first offset: the last entry, which Ansible would use. */
-  readonly repeats?: ReadonlyMap<number, Entry> | undefined;
 }
 
 /** A map is indexed once it exceeds both of these limits. */

@@ -1,22 +1,16 @@
 /**
  * Parses a file that Ansible loads itself, such as variables, a playbook or the tasks of a role: as
  * JSON if it is that, otherwise as YAML. The stricter rules of our own format do not apply, so the
- * last of two equal keys wins, for example.
+ * last of two equal keys wins, `.inf` is a float, and a key such as `443` or `yes` is spelled as in
+ * JSON. The limits on nesting and on aliases do apply.
  */
-import { memo } from '../../../base/data/memo.js';
 import { fail, ok, type Result } from '../../../base/data/result.js';
-import type { Code } from '../../../base/diagnostics/codes.js';
-import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
+import type { Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { startOf, type Source } from '../../../base/source/source.js';
-import type { Entry, Node } from '../node.js';
-import { readJson } from './json.js';
+import type { Node } from '../node.js';
+import { readText } from './full-parse.js';
+import { readLenientJson } from './json.js';
 import { parseDocument, type ParseText } from './parse.js';
-
-const tolerated: ReadonlySet<Code> = new Set([
-  'syntax/empty',
-  'syntax/duplicate-key',
-  'syntax/key-not-string',
-]);
 
 /**
  * Returns the root, which is a null for an empty file, or the first reason why Ansible cannot read
@@ -26,30 +20,19 @@ export function parseAnsibleYaml(
   source: Source,
   parse: ParseText = parseDocument,
 ): Result<Node, Diagnostic> {
-  const json = /^\s*[{[]/.test(source.text) ? readJson(source) : undefined;
+  const json = /^\s*[{[]/.test(source.text) ? readLenientJson(source) : undefined;
   if (json?.ok === true) return json;
-  const { value: document, diagnostics } = parse(source);
-  const error = diagnostics.find(
-    ({ severity, code }) => severity === 'error' && !tolerated.has(code),
-  );
-  if (error !== undefined) return fail(error);
-  if (document.usesMarkers)
-    return fail(diagnostic('syntax/unknown-tag', startOf(source), 'the file has a merge marker'));
-  const { root = { kind: 'null', ...startOf(source) }, repeats } = document;
-  return ok(repeats === undefined ? root : keepLastKeys(root, repeats));
-}
-
-function keepLastKeys(root: Node, repeats: ReadonlyMap<number, Entry>): Node {
-  const results = new Map<Node, Node>();
-  const rebuild = (node: Node): Node =>
-    memo(results, node, () => {
-      if (node.kind === 'list') return { ...node, items: node.items.map(rebuild) };
-      if (node.kind !== 'map') return node;
-      const entries = node.entries.map((first) => repeats.get(first.start) ?? first);
-      return {
-        ...node,
-        entries: entries.map((entry) => ({ ...entry, value: rebuild(entry.value) })),
-      };
-    });
-  return rebuild(root);
+  const strict = parse(source);
+  const [first] = strict.diagnostics;
+  if (first?.code === 'syntax/control-character' || first?.code === 'syntax/whole-file-vault')
+    return fail(first);
+  // What our own format accepts means the same to Ansible, and has the quicker readers.
+  const { value: document, diagnostics } =
+    first === undefined && !strict.value.usesMarkers
+      ? strict
+      : readText(source, source.text.replace(/[\x85\u2028\u2029]/g, '\n'), true);
+  const error = diagnostics.find(({ code }) => code !== 'syntax/empty');
+  return error === undefined
+    ? ok(document.root ?? { kind: 'null', ...startOf(source) })
+    : fail(error);
 }

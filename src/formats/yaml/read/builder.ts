@@ -7,7 +7,7 @@ import type { Source, Span } from '../../../base/source/source.js';
 import type { Code } from '../../../base/diagnostics/codes.js';
 import { diagnostic, type Diagnostic, type Related } from '../../../base/diagnostics/diagnostic.js';
 import type { Event } from './events.js';
-import type { Entry, MergedMap, Node } from '../node.js';
+import type { MergedMap, Node } from '../node.js';
 import { endOfLine } from '../../../base/yaml-tokens/characters.js';
 import { hasOldLineBreak } from './quoted-text.js';
 import type { TagHandles } from './tags.js';
@@ -33,13 +33,14 @@ export interface Builder {
   readonly reported: Set<Node>;
   /** True if flow collections were unfolded onto one line before parsing. */
   readonly unfolded: boolean;
+  /** True to accept all that Ansible accepts, without the stricter rules of our own format. */
+  readonly isLenient: boolean;
   /** True if the text contains a character that only PyYAML treats as a line break. */
   readonly oldLineBreaks: boolean;
   /** Strings that PyYAML reads as dates, which `!unsafe` does not affect. */
   readonly dates: Set<Node>;
   /** Maps with one merge key. */
   readonly merges: MergedMap[];
-  readonly repeats: Map<number, Entry>;
   readonly budget: number;
   handles: TagHandles;
   /** Index of the next event. */
@@ -73,12 +74,14 @@ export interface Builder {
   hasReportedDepth: boolean;
 }
 
+export type BuildOptions = Partial<Pick<Builder, 'unfolded' | 'isLenient'>>;
+
 /** Starts a build at the first event. */
 export function newBuilder(
   source: Source,
   text: string,
   events: readonly Event[],
-  unfolded: boolean,
+  { unfolded = false, isLenient = false }: BuildOptions,
 ): Builder {
   return {
     source,
@@ -88,10 +91,10 @@ export function newBuilder(
     anchors: new Map(),
     reported: new Set(),
     unfolded,
-    oldLineBreaks: hasOldLineBreak(text),
+    isLenient,
+    oldLineBreaks: hasOldLineBreak(isLenient ? source.text : text),
     dates: new Set(),
     merges: [],
-    repeats: new Map(),
     budget: Math.max(100_000, 50 * events.length),
     handles: new Map(),
     eventIndex: 0,

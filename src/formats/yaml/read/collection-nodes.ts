@@ -1,6 +1,7 @@
 /**
  * Builds map and list nodes from events, checking keys and expanding merge keys. Recursion is
- * bounded by the format's depth limit. A duplicate key keeps its first value.
+ * bounded by the format's depth limit. A duplicate key keeps its first value, or in a lenient build
+ * its last.
  */
 import { quoteValue } from '../advice.js';
 import { buildAlias, maxDepth, openAnchor, reportTooDeep } from './anchors.js';
@@ -24,7 +25,8 @@ import { withMarker } from '../markers.js';
 import { mergedEntries, type Merge } from './merge-keys.js';
 import type { Entry, Node } from '../node.js';
 import { buildScalar } from './scalar-nodes.js';
-import { tagMeaning, tagMismatch, unknownTag } from './tags.js';
+import { asPythonValue } from './python-tags.js';
+import { fullTag, tagMeaning, tagMismatch, unknownTag } from './tags.js';
 import { unsafeValue } from './unsafe-values.js';
 import { spanOf } from '../../../base/source/source.js';
 
@@ -100,7 +102,7 @@ function buildMap(builder: Builder, event: MappingEvent): Node {
   const braces = hasBraces(builder, event);
   builder.end = braces ? event.start + 1 : event.start;
   const entries: Entry[] = [];
-  let table: Map<string, Entry> | undefined;
+  let table: Map<string, number> | undefined;
   const merges: Merge[] = [];
   let start = braces ? event.start : -1;
   let template = false;
@@ -120,17 +122,18 @@ function buildMap(builder: Builder, event: MappingEvent): Node {
       continue;
     }
     if (key === undefined) continue;
-    const first = table === undefined ? entryOf(entries, key) : table.get(key);
+    const index = indexOfKey(entries, table, key);
+    const first = index < 0 ? undefined : entries[index];
     const entry: Entry = { source, start: keyStart, end: keyEnd, key, value };
     if (first !== undefined) {
-      reportDuplicate(builder, first, keyStart, keyEnd);
-      builder.repeats.set(first.start, entry);
+      if (builder.isLenient) entries[index] = entry;
+      else reportDuplicate(builder, first, keyStart, keyEnd);
       continue;
     }
     entries.push(entry);
-    if (table !== undefined) table.set(key, entry);
+    if (table !== undefined) table.set(key, entries.length - 1);
     else if (entries.length === maxScannedKeys)
-      table = new Map(entries.map((entry) => [entry.key, entry]));
+      table = new Map(entries.map((entry, at) => [entry.key, at]));
   }
   builder.eventIndex++;
   builder.height = height;
@@ -167,9 +170,15 @@ function buildMerged(builder: Builder): Node {
   return value;
 }
 
-function entryOf(entries: readonly Entry[], key: string): Entry | undefined {
-  for (const entry of entries) if (entry.key === key) return entry;
-  return undefined;
+function indexOfKey(
+  entries: readonly Entry[],
+  table: ReadonlyMap<string, number> | undefined,
+  key: string,
+): number {
+  if (table !== undefined) return table.get(key) ?? -1;
+  for (let index = 0; index < entries.length; index++)
+    if (entries[index]?.key === key) return index;
+  return -1;
 }
 
 function atPop(builder: Builder): boolean {
@@ -236,8 +245,12 @@ function reportDuplicate(builder: Builder, first: Entry, start: number, end: num
 
 function tagged(builder: Builder, event: MappingEvent | SequenceEvent, node: Node): Node {
   const raw = builder.text.slice(event.tagStart, event.tagEnd);
-  const meaning = tagMeaning(raw, builder.handles);
+  const meaning = tagMeaning(raw, builder.handles, builder.isLenient);
   if (meaning === undefined) {
+    const value = builder.isLenient
+      ? asPythonValue(node, fullTag(raw, builder.handles))
+      : undefined;
+    if (value !== undefined) return value;
     builder.diagnostics.push(unknownTag(tagSpan(builder, event)));
     return node;
   }

@@ -1,7 +1,7 @@
 /**
  * Normalizes layout that PyYAML accepts but stricter parsers reject: arbitrary indentation in flow
  * collections, and comments with no space before them. Line breaks, tabs and comments inside
- * brackets become spaces, so offsets are preserved. Quoted and block scalars are unchanged. Also
+ * brackets become spaces, so offsets are preserved. Block scalars are unchanged. Also
  * locates unclosed quotes and brackets for error messages. Never fails, even on invalid input.
  */
 import { isFlowIndicator, isSpace, skipBlanks } from '../../../base/yaml-tokens/characters.js';
@@ -23,8 +23,8 @@ export interface FlowLayout {
 /** Replaces the `-` in `[-]`, which is a string in PyYAML but invalid in YAML 1.2. */
 const loneDash = 'x';
 
-/** Rewrites each flow collection onto a single line. */
-export function unfoldFlow(text: string): FlowLayout {
+/** Rewrites each flow collection onto a single line, and with `isLenient` each quoted scalar. */
+export function unfoldFlow(text: string, isLenient = false): FlowLayout {
   const brackets: Brackets = { open: [], stray: undefined, mismatch: undefined };
   const pieces: string[] = [];
   let copied = 0;
@@ -41,7 +41,7 @@ export function unfoldFlow(text: string): FlowLayout {
   };
   for (const token of streamTokens(text, { isStrict: true })) {
     blankGap(token.start);
-    replace(token.start, replacementOf(text, token));
+    replace(token.start, replacementOf(text, token, isLenient));
     matchBracket(brackets, text, token);
     last = token;
   }
@@ -64,7 +64,16 @@ export function quoteAround(text: string, offset: number): number {
 }
 
 /** The text to write over a token; empty if it stays as it is. */
-function replacementOf(text: string, { kind, start, end, depth }: Token): string {
+function replacementOf(
+  text: string,
+  { kind, start, end, depth }: Token,
+  isLenient: boolean,
+): string {
+  // PyYAML reads `*name:` as an alias and a colon. `readKey` recognises it behind this plain key.
+  if (kind === 'alias' && isLenient && text[end - 1] === ':') return 'x';
+  // A document marker ends even a quoted scalar.
+  if (kind === 'quoted' && isLenient)
+    return text.slice(start, end).replace(/[\r\n](?!(?:---|\.\.\.)\s)/g, ' ');
   if (kind === 'comment' && (depth > 0 || !isSpace(text, start - 1)))
     return ' '.repeat(end - start);
   if (kind !== 'plain' || depth === 0) return '';

@@ -20,20 +20,21 @@ import { errorContextOf } from '../errors/error-context.js';
 const maxYamlLength = 512 * 1024;
 
 /** Parses `text`, which has the offsets of `source`. */
-export function readText(source: Source, text: string): Outcome<Document> {
+export function readText(source: Source, text: string, isLenient = false): Outcome<Document> {
   const events = readEvents(text);
-  if (!isRefusal(events)) return buildDocument(source, text, events);
+  if (!isRefusal(events)) return buildDocument(source, text, events, { isLenient });
   // Unfolding does not reduce the nesting depth.
   if (events.reason === tooDeep)
     return failedDocument(source, [
       explainRefusal(source, errorContextOf(text, events, unfoldFlow(''))),
     ]);
-  const layout = unfoldFlow(text);
+  const layout = unfoldFlow(text, isLenient);
   const unfolded = layout.text === text ? events : readEvents(layout.text);
-  if (!isRefusal(unfolded)) return buildDocument(source, text, unfolded, true);
+  if (!isRefusal(unfolded))
+    return buildDocument(source, text, unfolded, { unfolded: true, isLenient });
   const yamlRefusal = shouldTryYaml(text, unfolded) ? readYamlEvents(text, loadYaml()) : undefined;
   if (yamlRefusal !== undefined && !isYamlRefusal(yamlRefusal))
-    return buildDocument(source, text, yamlRefusal);
+    return buildDocument(source, text, yamlRefusal, { isLenient });
   return failedDocument(source, [
     explainRefusal(source, errorContextOf(text, unfolded, layout, yamlRefusal)),
   ]);

@@ -76,6 +76,11 @@ export function readJson(source: Source): JsonRead {
   return read({ source, dialect: strict, sharedSpan: undefined, leaves: new Map(), offset: 0 });
 }
 
+/** Parses a file as Python's `json` module does, and records each node's span. */
+export function readLenientJson(source: Source): JsonRead {
+  return read({ source, dialect: python, sharedSpan: undefined, leaves: new Map(), offset: 0 });
+}
+
 /**
  * Parses JSON printed by Python: the last duplicate key wins, and `NaN` and `Infinity` are floats.
  * Every node gets `span`, so that values repeated across hosts can share a node.

@@ -32,11 +32,17 @@ export function readKey(
   switch (event?.type) {
     case EVENT_ID.SCALAR:
       builder.eventIndex++;
-      readScalarKey(builder, event);
+      if (
+        event.style === SCALAR_STYLE.PLAIN &&
+        builder.unfolded &&
+        builder.text[event.valueStart] === '*'
+      )
+        readAliasKey(builder, event.valueStart + 1, event.valueEnd);
+      else readScalarKey(builder, event);
       return false;
     case EVENT_ID.ALIAS:
       builder.eventIndex++;
-      noteKey(builder, event.anchorStart - 1, event.anchorEnd, buildAlias(builder, event));
+      readAliasKey(builder, event.anchorStart, event.anchorEnd);
       return false;
     case EVENT_ID.MAPPING:
     case EVENT_ID.SEQUENCE:
@@ -46,6 +52,11 @@ export function readKey(
     case undefined:
       throw new Error('expected a key in the event stream');
   }
+}
+
+function readAliasKey(builder: Builder, anchorStart: number, anchorEnd: number): void {
+  const node = buildAlias(builder, { type: EVENT_ID.ALIAS, anchorStart, anchorEnd });
+  noteKey(builder, anchorStart - 1, anchorEnd, node);
 }
 
 function readScalarKey(builder: Builder, event: ScalarEvent): void {
@@ -190,6 +201,12 @@ function noteKey(builder: Builder, start: number, end: number, node: Node): void
     return;
   }
   const text = builder.text.slice(node.start, node.end);
+  if (builder.isLenient && node.kind !== 'map' && node.kind !== 'list') {
+    // As in JSON, `yes` becomes `true` and `0x10` becomes `16`.
+    const value = 'value' in node && node.kind !== 'float' ? String(node.value) : text;
+    builder.keyText = node.kind === 'null' ? 'null' : value;
+    return;
+  }
   builder.keyText = text === '' ? undefined : text;
   if (builder.reported.has(node)) return;
   report(

@@ -2,7 +2,7 @@
  * Expands merge keys (`<<`) as Ansible does. Merged entries come first, and a list of maps is
  * applied in reverse. Each key keeps its first position and its last value, so earlier maps in the
  * list override later ones, and the map's own keys override them all. A second `<<` in one map is
- * an error here; in Ansible it overrides the first.
+ * an error in our format; in Ansible it overrides the first.
  */
 import type { Span } from '../../../base/source/source.js';
 import { report, type Builder } from './builder.js';
@@ -22,7 +22,7 @@ export function mergedEntries(
 ): readonly Entry[] {
   const sources = merges.map((merge) => mergeSources(builder, merge.value));
   const [first, ...otherMerges] = merges;
-  if (first !== undefined && otherMerges.length > 0)
+  if (first !== undefined && otherMerges.length > 0 && !builder.isLenient)
     reportRepeatedMerge(builder, first, otherMerges);
   const entries: Entry[] = [];
   const indexByKey = new Map<string, number>();

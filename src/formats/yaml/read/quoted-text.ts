@@ -40,17 +40,29 @@ export function foldedAsPyYaml(rawText: string, event: ScalarEvent): string {
   });
 }
 
-/** Reports the first U+0085, U+2028 or U+2029 outside quotes. */
-export function findOldLineBreak(
-  source: Source,
-  text: string,
-  events: readonly Event[],
-): Diagnostic | undefined {
-  const quoted = events.filter((event) => event.type === EVENT_ID.SCALAR).filter(isQuoted);
-  let quotedIndex = 0;
-  for (const match of text.matchAll(/[\x85\u2028\u2029]/g)) {
-    while ((quoted[quotedIndex]?.valueEnd ?? Infinity) <= match.index) quotedIndex++;
-    if (match.index >= (quoted[quotedIndex]?.valueStart ?? Infinity)) continue;
+/**
+ * Reports the first U+0085, U+2028 or U+2029 outside quotes. A lenient build has parsed them as line
+ * feeds, which only changes the value if one of the last two is inside a scalar.
+ */
+export function findOldLineBreak({
+  source,
+  text,
+  events,
+  isLenient,
+}: {
+  readonly source: Source;
+  readonly text: string;
+  readonly events: readonly Event[];
+  readonly isLenient: boolean;
+}): Diagnostic | undefined {
+  const scalars = events.filter((event) => event.type === EVENT_ID.SCALAR);
+  let index = 0;
+  for (const match of (isLenient ? source.text : text).matchAll(/[\x85\u2028\u2029]/g)) {
+    while ((scalars[index]?.valueEnd ?? Infinity) <= match.index) index++;
+    const next = scalars[index];
+    const scalar = next !== undefined && next.valueStart <= match.index ? next : undefined;
+    if (scalar !== undefined && isQuoted(scalar)) continue;
+    if (isLenient && (scalar === undefined || match[0] === '\x85')) continue;
     const name = `U+${match[0].charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`;
     return diagnostic(
       'syntax/invalid',

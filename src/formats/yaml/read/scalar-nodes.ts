@@ -9,7 +9,8 @@ import type { Node } from '../node.js';
 import { parseFloatingPoint, parseInteger } from './numbers.js';
 import { boolValue, plainType } from './plain-scalars.js';
 import { scalarEnd, scalarStart, scalarText } from './scalar-text.js';
-import { tagMeaning, tagMismatch, unknownTag, type TagMeaning } from './tags.js';
+import { asPythonValue } from './python-tags.js';
+import { fullTag, tagMeaning, tagMismatch, unknownTag, type TagMeaning } from './tags.js';
 import { isTimestamp } from './timestamps.js';
 import {
   dateNode,
@@ -66,8 +67,8 @@ function plain(builder: Builder, event: ScalarEvent): Node {
 
 function tagged(builder: Builder, event: ScalarEvent): Node {
   const raw = builder.text.slice(event.tagStart, event.tagEnd);
-  const meaning = tagMeaning(raw, builder.handles);
-  if (meaning === undefined) {
+  const meaning = tagMeaning(raw, builder.handles, builder.isLenient);
+  if (meaning === undefined && !builder.isLenient) {
     builder.diagnostics.push(unknownTag(tagSpan(builder, event)));
     return untagged(builder, event);
   }
@@ -75,6 +76,12 @@ function tagged(builder: Builder, event: ScalarEvent): Node {
   const isEmpty = event.valueStart < 0;
   const scalar = isEmpty ? emptyText(builder, event) : readScalar(builder, event);
   builder.end = scalar.end;
+  if (meaning === undefined) {
+    const text = stringNode(builder, scalar.start, scalar.end, scalar.text);
+    const value = asPythonValue(text, fullTag(raw, builder.handles));
+    if (value === undefined) builder.diagnostics.push(unknownTag(tagSpan(builder, event)));
+    return value ?? text;
+  }
   const node = asTagged(builder, meaning, scalar);
   if (node !== undefined) return node;
   builder.diagnostics.push(
@@ -108,7 +115,9 @@ function asTagged(builder: Builder, meaning: TagMeaning, scalar: ScalarText): No
     case 'unsafe':
       return { source, start, end, kind: 'unsafe', value: text };
     case 'vault':
-      return text === '' ? undefined : { source, start, end, kind: 'vault', value: text };
+      return text === '' && !builder.isLenient
+        ? undefined
+        : { source, start, end, kind: 'vault', value: text };
     case 'bool': {
       const value = boolValue(text);
       return value === undefined ? undefined : { source, start, end, kind: 'bool', value };

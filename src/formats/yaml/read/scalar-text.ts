@@ -82,11 +82,12 @@ function blockText(text: string, event: ScalarEvent): string {
 }
 
 function quotedText(builder: Builder, event: ScalarEvent): string {
-  const { text } = builder;
+  const { text } = builder.isLenient ? builder.source : builder;
   const rawText = text.slice(event.valueStart, event.valueEnd);
   if (event.style === SCALAR_STYLE.DOUBLE_QUOTED && !event.fast)
     checkEscapes(builder, event.valueStart, rawText);
   if (builder.oldLineBreaks && hasOldLineBreak(rawText)) return foldedAsPyYaml(rawText, event);
+  if (builder.isLenient && lineBreak.test(rawText)) return foldedAsPyYaml(rawText, event);
   if (event.fast) return rawText;
   const escapedBreak = event.style === SCALAR_STYLE.DOUBLE_QUOTED && hasEscapedLineBreak(rawText);
   return escapedBreak ? foldedAsPyYaml(rawText, event) : getScalarValue(text, event);

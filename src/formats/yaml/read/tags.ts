@@ -96,9 +96,15 @@ export function tagHandles(document: DocumentEvent): TagHandles {
   return handles;
 }
 
-/** Resolves a tag's source text; undefined if the tag is not supported. */
-export function tagMeaning(raw: string, handles: TagHandles): TagMeaning | undefined {
-  return meanings.get(fullTag(raw, handles));
+/** Resolves a tag's source text; undefined if the tag is not supported. Ansible has no markers. */
+export function tagMeaning(
+  raw: string,
+  handles: TagHandles,
+  isAnsibles = false,
+): TagMeaning | undefined {
+  const meaning = meanings.get(fullTag(raw, handles));
+  const isOurs = meaning !== undefined && (meaning === 'unset' || isMarker(meaning));
+  return isAnsibles && isOurs ? undefined : meaning;
 }
 
 /** Returns the error for an unsupported tag, with a suggestion or the list of supported tags. */
@@ -127,7 +133,8 @@ export function tagMismatch(span: Span, meaning: TagMeaning, actualKind: string)
   );
 }
 
-function fullTag(raw: string, handles: TagHandles): string {
+/** A tag with its handle expanded. */
+export function fullTag(raw: string, handles: TagHandles): string {
   if (raw.startsWith('!<')) return raw.slice(2, -1);
   const handle = /^!(?:[\w-]*!)?/.exec(raw)?.[0] ?? '!';
   return (handles.get(handle) ?? handle) + percentDecoded(raw.slice(handle.length));

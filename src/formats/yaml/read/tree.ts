@@ -5,27 +5,24 @@
 import type { Source } from '../../../base/source/source.js';
 import { startOf } from '../../../base/source/source.js';
 import { diagnostic, type Diagnostic, type Outcome } from '../../../base/diagnostics/diagnostic.js';
-import { newBuilder, report, skipBlanks, type Builder } from './builder.js';
+import { newBuilder, report, skipBlanks, type Builder, type BuildOptions } from './builder.js';
 import { buildNode } from './collection-nodes.js';
 import { EVENT_ID, type DocumentEvent, type Event } from './events.js';
 import { failedDocument, type Document, type Node } from '../node.js';
 import { findOldLineBreak } from './quoted-text.js';
 import { tagHandles } from './tags.js';
 
-/**
- * Builds the tree from the events of `text`, whose offsets match `source`. `unfolded` is true if
- * flow collections were rewritten onto one line before parsing.
- */
+/** Builds the tree from the events of `text`, whose offsets match `source`. */
 export function buildDocument(
   source: Source,
   text: string,
   events: readonly Event[],
-  unfolded = false,
+  options: BuildOptions = {},
 ): Outcome<Document> {
   const first = events[0];
   if (first?.type !== EVENT_ID.DOCUMENT) return failedDocument(source, [emptyFile(source)]);
-  const builder = newBuilder(source, text, events, unfolded);
-  const oldLineBreak = builder.oldLineBreaks ? findOldLineBreak(source, text, events) : undefined;
+  const builder = newBuilder(source, text, events, options);
+  const oldLineBreak = builder.oldLineBreaks ? findOldLineBreak(builder) : undefined;
   if (oldLineBreak !== undefined) return failedDocument(source, [oldLineBreak]);
   const root = buildRoot(builder, first);
   const hasMoreDocuments = events.length > builder.eventIndex;
@@ -39,7 +36,6 @@ export function buildDocument(
       root: usable ? root : undefined,
       usesMarkers: builder.usesMarkers,
       merges: builder.merges,
-      ...(builder.repeats.size > 0 && { repeats: builder.repeats }),
     },
     diagnostics: builder.diagnostics,
   };

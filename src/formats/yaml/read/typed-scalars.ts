@@ -76,7 +76,9 @@ export function numberNode(builder: Builder, scalar: ScalarText, kind: 'int' | '
   }
   const value = parseFloatingPoint(text);
   if (typeof value !== 'string') return { source, start, end, kind, value };
-  return badNumber(builder, scalar, kind, value);
+  if (value === 'malformed' || !builder.isLenient) return badNumber(builder, scalar, kind, value);
+  const infinity = text.trim().startsWith('-') ? -Infinity : Infinity;
+  return { source, start, end, kind, value: /nan/i.test(text) ? NaN : infinity };
 }
 
 function badNumber(
