@@ -49,6 +49,20 @@ def describe_variables(variables: dict[str, Any]) -> list[Any]:
     ]
 
 
+def count_shared(values: list[Any]) -> int:
+    """How often a map, list or vault value appears again. From 2.19, a play cannot see that."""
+    if hasattr(ansible.template, "trust_as_template"):
+        return 0
+    objects = []
+    while values:
+        value = values.pop()
+        if not isinstance(value, (str, int, float, type(None))):
+            objects.append(value)
+        if isinstance(value, (dict, list)):
+            values.extend(value.values() if isinstance(value, dict) else value)
+    return len(objects) - len(set(map(id, objects)))
+
+
 def describe_inventory(manager: InventoryManager) -> dict[str, Any]:
     groups = [
         {
@@ -69,7 +83,10 @@ def describe_inventory(manager: InventoryManager) -> dict[str, Any]:
         }
         for name, host in manager.hosts.items()
     ]
-    return {"groups": groups, "hosts": hosts, "localhost": manager.localhost.name}
+    shared = count_shared(
+        [each.vars for each in [*manager.groups.values(), *manager.hosts.values()]]
+    )
+    return {"groups": groups, "hosts": hosts, "localhost": manager.localhost.name, "shared": shared}
 
 
 def read(request: dict[str, Any]) -> dict[str, Any]:

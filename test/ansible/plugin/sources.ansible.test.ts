@@ -61,9 +61,56 @@ const rows: Readonly<Record<string, Row>> = {
     files: { hosts: '# not for inventory-script\n[web]\nstatic\n' },
     hosts: 'static',
   },
-  'honours the selection of the shebang, even if its program is elsewhere': {
+  'honours the selection of the shebang, if `executable` replaces its program': {
     files: { 'a.yaml': `#!/usr/bin/env -S /missing/inventory-script --tag a\n${key}${body}` },
+    env: { INVENTORY_SCRIPT_EXECUTABLE: tool },
     hosts: 'one',
+  },
+  'keeps the environment and the wrapper of the shebang, as `env -S` reads them': {
+    files: {
+      ...withProgram(`#!/bin/sh\nset -- "$A" "$B" "$C" "\${D-unset}" "$5"\n${echoing}`),
+      'inventory.yaml': `#!/usr/bin/env -S -u D A=x#\${D} B='$D'\\_C="/inventory-script" nice inventory-script a \${NONE} b c d e # f\n`,
+    },
+    env: { D: 'd' },
+    hosts: '$D e inventory-script unset x#d',
+  },
+  ...Object.fromEntries(
+    [
+      './node_modules/.bin/inventory-script',
+      'with-login inventory-script',
+      'A=${SECRET} ./bin/inventory-script',
+      './wrapper',
+    ].map((command): [string, Row] => [
+      `runs no other program for the missing \`${command}\``,
+      {
+        files: { 'a.yaml*': `#!/usr/bin/env -S ${command}\n${key}${body}` },
+        env: { SECRET: 'hunter2' },
+        hosts: '',
+        prints: /^(?!.*hunter2).*cannot run `[^`]*(?:node_modules|with-login|bin|wrapper)/,
+      },
+    ]),
+  ),
+  'refuses the wrapper of an inventory that is not executable': {
+    files: { 'a.yaml': `#!/bin/true\n${key}${body}` },
+    hosts: '',
+    prints: /names `\/bin\/true`, which is only run for an executable inventory/,
+  },
+  'lets the script take over if the program does not fit': {
+    files: { 'a.yaml*': shebang + key + body },
+    env: { INVENTORY_SCRIPT_EXECUTABLE: '/bin/true' },
+    hosts: all,
+    prints: misfit,
+  },
+  'does not let the script hide a failure': {
+    files: { 'a.yaml*': shebang + key + body },
+    env: { INVENTORY_SCRIPT_EXECUTABLE: '/bin/false' },
+    hosts: '',
+    prints: /ended with exit code 1.*plugin has just failed/,
+  },
+  'does not let `auto` try a small file again': {
+    files: withProgram(`#!/bin/sh\nif mkdir "$0.ran" 2>/dev/null; then exit 3; fi\n${echoing}`),
+    hosts: '',
+    prints: /ended with exit code 3.*plugin has just failed/,
   },
   'runs the program of the shebang': {
     files: { 'a.yaml': `#!${tool} --tag=b\n${key}${body}` },
@@ -111,7 +158,7 @@ const rows: Readonly<Record<string, Row>> = {
     env: { INVENTORY_SCRIPT_EXECUTABLE: '/missing/program' },
     hosts: all,
     prints:
-      /^\[WARNING\]: cannot run `\/missing\/program` \(No such file or directory\); install inventory-script on the PATH, or set INVENTORY_SCRIPT_EXECUTABLE to its path$/,
+      /^\[WARNING\]: cannot run `\/missing\/program` \(No such file or directory\); install what is missing, or set INVENTORY_SCRIPT_EXECUTABLE to the path of the program$/,
   },
   'recognizes a program that does not know the plugin': {
     files: withProgram(

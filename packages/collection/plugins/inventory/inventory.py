@@ -31,7 +31,9 @@ options:
     description:
       - The program, as a path or as a name on the E(PATH). A path in the small file is relative to
         that file.
-      - The default is the program in the shebang of the inventory, or else C(inventory-script).
+      - It replaces only the word that names the program in the shebang of the inventory.
+      - The default is that word, or else C(inventory-script). This bare name stands for the program
+        that pip installed with the collection, or else for the one on the E(PATH).
     type: str
     env:
       - name: INVENTORY_SCRIPT_EXECUTABLE
@@ -102,9 +104,12 @@ from ansible.inventory.data import InventoryData
 from ansible.parsing.dataloader import DataLoader
 from ansible.plugins.inventory import BaseInventoryPlugin
 
+from ..plugin_utils.choose_program import choose_program
+from ..plugin_utils.failure import last_failure
 from ..plugin_utils.fill import fill_inventory
-from ..plugin_utils.inventory_file import read_plugin_key, read_shebang, replace_flag
-from ..plugin_utils.program import PROGRAM, UnusableProgram, run_program
+from ..plugin_utils.inventory_file import read_plugin_key
+from ..plugin_utils.program import MissingProgram, UnusableProgram, run_program
+from ..plugin_utils.shebang import PROGRAM, read_shebang, replace_flag
 
 SMALL_FILE_KEYS = "plugin", "inventory", "executable", "tags", "services", "cache", "cache_timeout"
 
@@ -119,25 +124,33 @@ class InventoryModule(BaseInventoryPlugin):
         self, inventory: InventoryData, loader: DataLoader, path: str, cache: bool = True
     ) -> None:
         super().parse(inventory, loader, path, cache)
+        last_failure.refuse_repetition(inventory, path)
+        try:
+            self._read(inventory, loader, path, renew=not cache)
+        except UnusableProgram as problem:
+            # Ansible drops the exception if the script takes over, which cannot see `--flush-cache`.
+            self.display.warning(f"{problem}; {problem.remedy}")
+            if isinstance(problem, MissingProgram) and not cache:
+                last_failure.remember(inventory, path)
+            raise
+        except Exception:
+            last_failure.remember(inventory, path)
+            raise
+
+    def _read(self, inventory: InventoryData, loader: DataLoader, path: str, renew: bool) -> None:
         if read_plugin_key(path) == PROGRAM:
             self.set_options(direct={"plugin": self.NAME})
         else:
             self.set_options(direct=read_small_file(loader, path))
             path = find_inventory(path, self.get_option("inventory"))
-        try:
-            with collector_paused():
-                listing = run_program(*self._build_command(path, renew=not cache), loader)
-                fill_inventory(inventory, listing)
-        except UnusableProgram as problem:
-            # Ansible drops the exception if one of its other plugins can read the file.
-            self.display.warning(f"{problem}; {problem.remedy}")
-            raise
+        with collector_paused():
+            fill_inventory(inventory, run_program(*self._build_command(path, renew), loader))
 
     def _build_command(self, path: str, renew: bool) -> tuple[list[str], list[str]]:
         """Returns the words that start the program, and its arguments."""
-        program, flags = read_shebang(path)
-        if executable := self.get_option("executable"):
-            program = [os.path.expanduser(executable)]
+        shebang = read_shebang(path)
+        program = choose_program(path, shebang, self.get_option("executable"))
+        flags = list(shebang.flags)
         for option, flag in ("tags", "--tag"), ("services", "--service"):
             if (names := self.get_option(option)) is not None:
                 flags = replace_flag(flags, flag, names)

@@ -1,6 +1,7 @@
 """
 Decodes the output of the program, whose format `src/ansible/output/plugin-output.ts` describes. Values
-become what Ansible's script plugin makes of them, but each is built once, and hosts share it.
+become what Ansible's script plugin makes of them, but each is built once. Hosts share it from
+ansible-core 2.19, and get a copy before.
 """
 
 from __future__ import annotations
@@ -11,6 +12,8 @@ from typing import Any, NamedTuple
 
 import ansible.template
 from ansible.parsing.dataloader import DataLoader
+
+from .unshare import copier_finder
 
 FORMAT = 1
 
@@ -56,7 +59,18 @@ def decode_listing(lines: Iterator[bytes], loader: DataLoader) -> Listing:
         ]
         for name, numbers in batch["hosts"].items():
             hosts[name] = list(map(entries.__getitem__, numbers))
+    if as_template is None:
+        unshare_values(hosts)
     return Listing(groups, hosts)
+
+
+def unshare_values(hosts: dict[str, list[Entry]]) -> None:
+    find_copier = copier_finder()
+    for host, entries in dict(hosts).items():
+        hosts[host] = [
+            (entry[0], copier()) if (copier := find_copier(entry[1])) else entry
+            for entry in entries
+        ]
 
 
 def value_builder(parts: list[Any], loader: DataLoader) -> Callable[[Any], Any]:

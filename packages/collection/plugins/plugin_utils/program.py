@@ -13,11 +13,11 @@ from ansible.parsing.dataloader import DataLoader
 from ansible.utils.display import Display
 
 from .listing import FORMAT, Listing, decode_listing
-
-PROGRAM = "inventory-script"
+from .shebang import PROGRAM
 
 # How the program refuses the flag, or this value of it.
 FORMAT_REFUSED = re.compile(r"inventory-script: (?:unknown flags? [^;(]*)?--plugin-format\b")
+ASSIGNMENT = re.compile(r"^(\w+=).*", re.DOTALL)
 EXIT_MISUSE = 2
 EXIT_NOT_FOUND = 127
 
@@ -30,29 +30,40 @@ class UnusableProgram(AnsibleParserError):
         self.remedy = remedy
 
 
+class MissingProgram(UnusableProgram):
+    def __init__(self, name: str, reason: str) -> None:
+        step = f"install {PROGRAM} on the PATH" if name == PROGRAM else "install what is missing"
+        super().__init__(
+            f"cannot run `{name}` ({reason})",
+            f"{step}, or set INVENTORY_SCRIPT_EXECUTABLE to the path of the program",
+        )
+
+
 def run_program(program: list[str], arguments: list[str], loader: DataLoader) -> Listing:
     """Returns the whole inventory, or raises an `AnsibleParserError`."""
-    name = " ".join(program)
+    # The assignments of a shebang can hold values from the environment.
+    name = " ".join(ASSIGNMENT.sub(r"\1…", word) for word in program)
     command = [*program, *arguments, "--list", f"--plugin-format={FORMAT}"]
     with tempfile.TemporaryFile() as errors:
         try:
             process = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=errors)
         except OSError as error:
-            raise explain_missing(name, error.strerror or str(error)) from None
+            raise MissingProgram(name, error.strerror or str(error)) from None
         with process:
             listing = read_output(process.stdout, loader) if process.stdout else None
         errors.seek(0)
         messages = errors.read().decode(errors="replace").strip()
     code = process.returncode
     if code == EXIT_NOT_FOUND:
-        raise explain_missing(name, " ".join(messages.split()))
+        raise MissingProgram(name, " ".join(messages.split()))
     if code != 0 and not (code == EXIT_MISUSE and FORMAT_REFUSED.match(messages)):
         ending = f"exit code {code}" if code > 0 else f"signal {-code}"
         raise AnsibleParserError(messages or f"`{name}` ended with {ending} and no message")
     if listing is None:
+        own = program[-1] if program[0] == "env" else name
         raise UnusableProgram(
             f"the version of `{name}` does not fit the collection inventory_script.core",
-            f"update {PROGRAM}, then run `{name} collection install`",
+            f"update {PROGRAM}, then run `{own} collection install`",
         )
     if messages:
         Display().warning(messages)
@@ -68,10 +79,3 @@ def read_output(output: IO[bytes], loader: DataLoader) -> Listing | None:
         pass  # The output is empty, or the program ended in the middle of a line.
     output.read()
     return None
-
-
-def explain_missing(name: str, reason: str) -> UnusableProgram:
-    return UnusableProgram(
-        f"cannot run `{name}` ({reason})",
-        f"install {PROGRAM} on the PATH, or set INVENTORY_SCRIPT_EXECUTABLE to its path",
-    )
