@@ -41,6 +41,22 @@ for count, tags in json.load(sys.stdin):
         print(instance['InstanceId'])
 `;
 
+/** moto creates an account when a role in it is assumed. */
+const accounts = `
+import boto3, sys
+with open(sys.argv[1], 'w') as file:
+    for number, profile in enumerate(sys.argv[2:], 1):
+        role = f'arn:aws:iam::{str(number) * 12}:role/test'
+        login = boto3.client('sts').assume_role(RoleArn=role, RoleSessionName='test')['Credentials']
+        keys = dict(aws_access_key_id=login['AccessKeyId'], aws_secret_access_key=login['SecretAccessKey'],
+                    aws_session_token=login['SessionToken'])
+        print(f'[{profile}]', *(f'{key} = {value}' for key, value in keys.items()), sep='\\n', file=file)
+        labels = [{'ResourceType': 'instance', 'Tags': [{'Key': 'Role', 'Value': 'web'}]}]
+        answer = boto3.client('ec2', **keys).run_instances(ImageId='ami-12c6146b', MinCount=1, MaxCount=1,
+                                                           TagSpecifications=labels)
+        print(answer['Instances'][0]['InstanceId'])
+`;
+
 /**
  * Starts an empty EC2. With `env`, boto3 knows no other endpoint and no real credentials. moto
  * invents addresses that look public: nothing may connect to them.
@@ -59,14 +75,20 @@ export async function startEc2() {
     AWS_SHARED_CREDENTIALS_FILE: '/dev/null',
     LC_ALL: 'C.UTF-8',
   };
-  /** Takes pairs of a count and labels, and returns the IDs of the new instances. */
-  const launchInstances = async (groups) => {
-    const input = JSON.stringify(groups);
-    const result = await run(join(install.programs, 'python'), ['-c', launch], { env, input });
+  const runLaunch = async (args, input) => {
+    const result = await run(join(install.programs, 'python'), ['-c', ...args], { env, input });
     if (result.code !== 0) throw new Error(`cannot launch instances in moto: ${result.stderr}`);
     return result.stdout.trim().split('\n');
   };
-  return { url, env, launchInstances, stop };
+  return {
+    url,
+    env,
+    stop,
+    /** Takes pairs of a count and labels, and returns the IDs of the new instances. */
+    launchInstances: (groups) => runLaunch([launch], JSON.stringify(groups)),
+    /** Writes a file of credentials, and returns the ID of one web server in each profile's account. */
+    createAccounts: (file, profiles) => runLaunch([accounts, file, ...profiles]),
+  };
 }
 
 /** The path of `tofu`: from the PATH, or installed from conda-forge. Rejects if neither works. */

@@ -16,13 +16,13 @@ export async function answerLive(
   renewal: Omit<Renewal, 'liveFolder'>,
   answer: (liveFolder: string) => CommandResult | Promise<CommandResult>,
 ): Promise<CommandResult> {
-  const fetchInto = async (liveFolder: string, notes: Diagnostic[]): Promise<CommandResult> => {
-    const diagnostics = await renewSnapshots(system, { ...renewal, liveFolder });
-    if (hasErrors(diagnostics)) return failure(system, diagnostics);
-    const result = await answer(liveFolder);
-    const warnings = diagnosticsText(system, [...notes, ...diagnostics]);
-    return { ...result, stderr: warnings + result.stderr };
-  };
+  const fetchInto = (liveFolder: string, notes: Diagnostic[]): Promise<CommandResult> =>
+    renewSnapshots(system, { ...renewal, liveFolder }, async (diagnostics) => {
+      if (hasErrors(diagnostics)) return failure(system, diagnostics);
+      const result = await answer(liveFolder);
+      const warnings = diagnosticsText(system, [...notes, ...diagnostics]);
+      return { ...result, stderr: warnings + result.stderr };
+    });
   const kept = makeLiveFolder(system, renewal.inventory);
   if (kept.ok) return await fetchInto(kept.value, []);
   const message = `the snapshots of live sources cannot be kept: ${kept.error}`;

@@ -23,6 +23,8 @@ import { locateInventory } from '../inventory/locate.js';
 import type { CommandResult } from '../terminal/output.js';
 import { failure } from '../terminal/report-failure.js';
 import { escapeControls } from '../../base/text/terminal.js';
+import { isFromOtherEnvironment } from '../../inventory/host-sources/load-records.js';
+import { failureVariable } from './stored.js';
 
 /** Another run may have begun a fetch while this one was reading, in milliseconds after its start. */
 const clockTolerance = 60_000;
@@ -40,18 +42,43 @@ export function answerAnsible(
   const { file, commandNames } = request;
   const located = locateInventory(system, { file, scriptPath, commandNames });
   if (!located.ok) return failure(system, [located.error]);
+  if (hasPluginFailed(system, located.value)) return afterPluginFailure;
   const call: Call = { system, request, path: located.value, disk };
   const startedAt = system.now();
   const isForced = request.cache !== undefined;
   return load(call, undefined, (loaded, observer) => {
-    const stale = listStale(loaded.value, startedAt, isForced);
-    return stale.length === 0
-      ? answer(call, loaded, observer)
-      : answerLive(system, { inventory: call.path, stale, startedAt, isForced }, (liveFolder) =>
-          load(call, liveFolder, (renewed, newObserver) => answer(call, renewed, newObserver)),
-        );
+    const live = listLive(loaded.value);
+    const stale = live.filter((source) => isForced || !isFresh(system, source, startedAt));
+    if (stale.length === 0) return answer(call, loaded, observer);
+    const renewal = { inventory: call.path, live, stale, startedAt, isForced };
+    return answerLive(system, renewal, (liveFolder) =>
+      load(call, liveFolder, (renewed, newObserver) =>
+        listLive(renewed.value).some((source) => isForeign(system, source))
+          ? afterReplacement
+          : answer(call, renewed, newObserver),
+      ),
+    );
   });
 }
+
+function hasPluginFailed(system: System, path: string): boolean {
+  const failed = system.env[failureVariable];
+  return failed !== undefined && system.realPath(failed) === system.realPath(path);
+}
+
+const afterPluginFailure: CommandResult = {
+  exitCode: 1,
+  stdout: '',
+  stderr:
+    'inventory-script: the inventory plugin has just failed to read this inventory; its error shows the cause\n',
+};
+
+const afterReplacement: CommandResult = {
+  exitCode: 1,
+  stdout: '',
+  stderr:
+    'inventory-script: a `refresh` in another environment has just replaced the snapshot of a live source; try again\n',
+};
 
 interface Call {
   readonly system: System;
@@ -77,24 +104,32 @@ function load(
     : use(loaded, observer);
 }
 
-/** The live sources that must be fetched first. A snapshot from the future has no known age. */
-function listStale(
-  { hostSources }: LoadedInventory,
-  now: number,
-  isForced: boolean,
-): readonly LoadedSource[] {
-  return (hostSources?.sources ?? []).filter(({ hostSource: { maxAgeMilliseconds }, time }) => {
-    const age = now - Date.parse(time ?? '');
-    const isYoung = age > -clockTolerance && Math.max(age, 0) < (maxAgeMilliseconds ?? 0);
-    return maxAgeMilliseconds !== undefined && (isForced || !isYoung);
-  });
+function listLive({ hostSources }: LoadedInventory): readonly LoadedSource[] {
+  return (hostSources?.sources ?? []).filter(
+    ({ hostSource }) => hostSource.maxAgeMilliseconds !== undefined,
+  );
+}
+
+/** Whether a snapshot spares a fetch. One from the future has no known age. */
+function isFresh(system: System, source: LoadedSource, now: number): boolean {
+  const age = now - Date.parse(source.time ?? '');
+  const { maxAgeMilliseconds = 0 } = source.hostSource;
+  return (
+    age > -clockTolerance && Math.max(age, 0) < maxAgeMilliseconds && !isForeign(system, source)
+  );
+}
+
+/** Whether the snapshot is that of another environment. */
+function isForeign(system: System, source: LoadedSource): boolean {
+  return source.time !== undefined && isFromOtherEnvironment(system, source.hostSource, source);
 }
 
 /** When the first snapshot of a live source becomes too old. */
-function findExpiry({ hostSources }: LoadedInventory): number {
+function findExpiry(loaded: LoadedInventory): number {
   return minOf(
-    (hostSources?.sources ?? []).flatMap(({ hostSource: { maxAgeMilliseconds }, time = '' }) =>
-      maxAgeMilliseconds === undefined ? [] : Date.parse(time) + maxAgeMilliseconds,
+    listLive(loaded).map(
+      ({ hostSource: { maxAgeMilliseconds = 0 }, time = '' }) =>
+        Date.parse(time) + maxAgeMilliseconds,
     ),
   );
 }
@@ -120,6 +155,11 @@ function answer(
     observations: observer?.observations(),
     chunks,
     expiresAt: findExpiry(loaded.value),
+    environments: listLive(loaded.value).map(({ hostSource: { type, source }, environment }) => ({
+      type,
+      source: { path: source.path },
+      digest: environment,
+    })),
   };
   const plan = planCache(system, cache);
   const recording =

@@ -11,6 +11,12 @@ import { findInventory } from '../../tools/discover/find-inventory.js';
 import type { CommandResult } from '../terminal/output.js';
 
 /**
+ * The inventory plugin sets this to the path of an inventory that it could not read. Ansible then
+ * runs that file as a script, which must not hide the failure, nor repeat a slow fetch.
+ */
+export const failureVariable = 'INVENTORY_SCRIPT_PLUGIN_FAILED';
+
+/**
  * The cached output for Ansible; undefined if it must be computed, or if there are errors to
  * report.
  */
@@ -21,7 +27,7 @@ export function answerFromCache(
   disk: Disk = nodeDisk,
 ): CommandResult | undefined {
   const plan = planCache(system, request.cache);
-  if (plan?.reads !== true) return undefined;
+  if (plan?.reads !== true || system.env[failureVariable] !== undefined) return undefined;
   const located = findInventory(system, { file: request.file, scriptPath });
   if (!('path' in located)) return undefined;
   const { compact } = request;

@@ -218,5 +218,5 @@ function finishSource(
       ),
     );
   }
-  return { hostSource, count, time: snapshot?.time };
+  return { hostSource, count, time: snapshot?.time, environment: snapshot?.environment };
 }

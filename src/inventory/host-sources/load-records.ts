@@ -26,6 +26,7 @@ import { pickFields } from './pick-fields.js';
 import { readFileAnswer } from './read-file-answer.js';
 import { readSnapshot, type Snapshot } from './snapshot.js';
 import { digestDeclaration, digestPluginFile } from './source-digest.js';
+import { digestEnvironment } from './fetch-environment.js';
 
 export interface RecordContext extends SnapshotOptions {
   readonly system: System;
@@ -88,8 +89,12 @@ function loadSnapshot(context: RecordContext, hostSource: HostSource): Outcome<L
     return { value: { records: unchecked, snapshot }, diagnostics: [] };
   }
   if (hostSource.maxAgeMilliseconds !== undefined) {
-    const age = describeAge(context.outside ?? context.system, snapshot.time);
-    notify(context.system, `the hosts of \`${hostSource.name}\` were fetched ${age} ago`);
+    const { system, outside = system } = context;
+    const age = describeAge(outside, snapshot.time);
+    const origin = isFromOtherEnvironment(outside, hostSource, snapshot)
+      ? ' in another environment, which may select other hosts'
+      : '';
+    notify(system, `the hosts of \`${hostSource.name}\` were fetched ${age} ago${origin}`);
   }
   const fields = hostSource.fields.map((field) => ({ ...field, from: undefined }));
   const picked = pickFields(hostSource, { records }, { fields, where: undefined });
@@ -153,6 +158,18 @@ export function findChange(
   if (digest !== digestDeclaration(hostSource)) return 'its declaration';
   const current = digestPluginFile(system, hostSource);
   return current === undefined || current === pluginDigest ? undefined : "the plugin's file";
+}
+
+/** True for the snapshot of a live source, unless it is known to come from this environment. */
+export function isFromOtherEnvironment(
+  system: System,
+  hostSource: HostSource,
+  { environment }: Pick<Snapshot, 'environment'>,
+): boolean {
+  return (
+    hostSource.maxAgeMilliseconds !== undefined &&
+    environment !== digestEnvironment(system, hostSource)
+  );
 }
 
 function reportAbsent(context: RecordContext, hostSource: HostSource, problem: string): Diagnostic {

@@ -22,6 +22,8 @@ export interface SnapshotHead {
   /** When the records were fetched, in ISO 8601. */
   readonly time: string;
   readonly state: StateVersion | undefined;
+  /** For a live source, the digest of the environment of the fetch. */
+  readonly environment?: string | undefined;
 }
 
 export interface Snapshot extends SnapshotHead {
@@ -41,7 +43,7 @@ export function writeFields(entries: readonly (readonly [string, Node | undefine
 
 export function writeSnapshot(
   { name, fields }: HostSource,
-  { digest, pluginDigest, time, state }: SnapshotHead,
+  { digest, pluginDigest, time, state, environment }: SnapshotHead,
   records: readonly HostRecord[],
 ): string {
   const head = {
@@ -49,6 +51,7 @@ export function writeSnapshot(
     source: name,
     digest,
     plugin_digest: pluginDigest,
+    environment,
     time,
     ...state,
     count: records.length,
@@ -109,7 +112,7 @@ function readHead(root: MapNode): SnapshotHead | undefined {
   const state = lineage === undefined || serial === undefined ? undefined : { lineage, serial };
   return digest === undefined || time === undefined
     ? undefined
-    : { digest, pluginDigest, time, state };
+    : { digest, pluginDigest, time, state, environment: textAt(root, 'environment')?.value };
 }
 
 function readRecords(items: readonly Node[]): Result<RawRecord[], TextFault> {

@@ -50,6 +50,8 @@ export interface LoadedSource {
   readonly count: number | undefined;
   /** When the snapshot was fetched; undefined if none was read. */
   readonly time: string | undefined;
+  /** The digest of the environment in which a live snapshot was fetched. */
+  readonly environment?: string | undefined;
 }
 
 /** The host sources of an inventory. */

@@ -13,6 +13,8 @@
  * including missing files, and disables caching if a call cannot be repeated. The working directory
  * is not recorded: it only affects file names in messages, and a successful run prints none.
  *
+ * Live sources add a third: the environment, because it decides whether their snapshots may be used.
+ *
  * If the key matches and every call still has the same result, a new run would therefore print the
  * same bytes.
  *
@@ -49,6 +51,7 @@ import {
   type Delivery,
   type EntryLocation,
 } from './write-entry.js';
+import { digestEnvironment } from '../../inventory/host-sources/fetch-environment.js';
 
 /**
  * The option on the command line: `--no-cache`, `--refresh-cache`, `--renew`, or none. Unlike
@@ -146,9 +149,10 @@ export function recordList(
     readonly chunks: Iterable<Chunk>;
     /** When the output becomes too old, whatever the settings say. */
     readonly expiresAt?: number | undefined;
+    readonly environments?: Header['environments'];
   },
 ): Delivery | undefined {
-  const { setting, observations, chunks, expiresAt = Infinity } = run;
+  const { setting, observations, chunks, environments, expiresAt = Infinity } = run;
   const createdAt = system.now();
   const lifetime = Math.floor((expiresAt - createdAt) / 1000);
   if (
@@ -168,6 +172,7 @@ export function recordList(
     timeout: lifetime < (ofSettings ?? Infinity) ? lifetime : ofSettings,
     enabledBy: setting === 'none' ? 'environment' : 'inventory',
     observations,
+    environments,
   };
   return recordEntry(disk, entryLocation(plan, key), chunks, header);
 }
@@ -233,7 +238,7 @@ function findEntry(
   if (entry === undefined) return undefined;
   const { header } = entry;
   const observations =
-    header.key === key && mayBeUsed(header, plan, system.now())
+    header.key === key && mayBeUsed(header, plan, system.now()) && fitsEnvironment(system, header)
       ? revalidate(system, header.observations)
       : undefined;
   if (observations === undefined) {
@@ -254,6 +259,10 @@ function mayBeUsed(
 ): boolean {
   if (enabledBy === 'environment' && !isEnabledByUser(plan, options)) return false;
   return isUnexpired(timeout, createdAt, currentTime);
+}
+
+function fitsEnvironment(system: System, { environments = [] }: Header): boolean {
+  return environments.every((each) => each.digest === digestEnvironment(system, each));
 }
 
 function isUnexpired(timeout: number | null, createdAt: number, currentTime: number): boolean {

@@ -8,6 +8,7 @@
  */
 import { crc32 } from './checksum.js';
 import type { Observation } from './observe.js';
+import type { FetchPlace } from '../../inventory/host-sources/fetch-environment.js';
 
 /** The options that the output of `--list` depends on. */
 export interface ListOptions {
@@ -45,6 +46,12 @@ export interface Header {
   readonly enabledBy: 'inventory' | 'environment';
   readonly hosts: number;
   readonly observations: readonly Observation[];
+  /** One for each live source. The entry is used only where a fetch would have the same digest. */
+  readonly environments?: readonly FetchEnvironment[] | undefined;
+}
+
+export interface FetchEnvironment extends FetchPlace {
+  readonly digest: string | undefined;
 }
 
 export interface Trailer {

@@ -2,7 +2,7 @@
  * The records of any inventory that Ansible can read: one for each host. Plugins often only warn
  * when they have lost hosts, so a warning is a failure unless the source allows it.
  */
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { readFetchChain } from '../discover/fetch-chain.js';
@@ -21,6 +21,7 @@ import { shorten } from '../../base/text/shorten.js';
 import { writeSourceDriver } from './ansible-driver.js';
 import { failedFetch, type Fetched } from './fetcher.js';
 import { lastLines, listLimits, reportExceeded, reportFailedFetch } from './read-input.js';
+import { chooseFetchFolder } from '../../inventory/host-sources/fetch-environment.js';
 
 /** What the driver answers. */
 interface Reading {
@@ -96,7 +97,7 @@ async function askDriver(
   hostSource: HostSource,
   script: string,
 ): Promise<Result<Reading, Diagnostic>> {
-  const settings = { cwd: chooseFolder(system, hostSource), limits: listLimits(hostSource) };
+  const settings = { cwd: chooseFetchFolder(system, hostSource), limits: listLimits(hostSource) };
   let lastRun: Promise<ProgramRun> | undefined;
   const limited = overlay(system, {
     run: (program, args, options) =>
@@ -113,14 +114,6 @@ async function askDriver(
     if (run === undefined || 'failure' in run || run.exceeded === undefined) throw error;
     return fail(reportExceeded(hostSource, run.exceeded));
   }
-}
-
-/** Ansible reads the `ansible.cfg` of its working directory, which may say where the plugin is. */
-function chooseFolder(system: System, { source }: HostSource): string {
-  const hasConfig = (folder: string): boolean =>
-    system.kindOf(join(folder, 'ansible.cfg')) === 'file';
-  const own = dirname(source.path);
-  return !hasConfig(own) && hasConfig(system.cwd) ? system.cwd : own;
 }
 
 function reportNoAnswer(hostSource: HostSource, run: ProgramRun): Diagnostic {

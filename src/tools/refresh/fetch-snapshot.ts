@@ -23,6 +23,7 @@ import { displayName } from '../../base/source/display-name.js';
 import { spanOf, type Source, type Span } from '../../base/source/source.js';
 import { isolateFetch } from './isolate-fetch.js';
 import { fetchAnswer } from './source-types.js';
+import { digestEnvironment } from '../../inventory/host-sources/fetch-environment.js';
 
 export interface SnapshotDraft {
   /** The file to write. */
@@ -52,8 +53,10 @@ export async function fetchSnapshot(
   );
   if (picked === undefined || hasErrors(diagnostics)) return { value: undefined, diagnostics };
   const state = fetched.value?.state;
-  const time = hostSource.maxAgeMilliseconds === undefined ? start.replace(/\.\d+Z$/, 'Z') : start;
-  const head = { digest: digestDeclaration(hostSource), pluginDigest, time, state };
+  const isLive = hostSource.maxAgeMilliseconds !== undefined;
+  const time = isLive ? start : start.replace(/\.\d+Z$/, 'Z');
+  const environment = isLive ? digestEnvironment(system, hostSource) : undefined;
+  const head = { digest: digestDeclaration(hostSource), pluginDigest, time, state, environment };
   const path = located.value;
   const text = writeSnapshot(hostSource, head, picked.value);
   const isChanged =

@@ -1,8 +1,8 @@
 /** Gives the programs of a source an environment without the inventory of the run that started them. */
-import { delimiter, resolve } from 'node:path';
 import { chainVariable, readFetchChain } from '../discover/fetch-chain.js';
 import { fileVariable } from '../discover/find-inventory.js';
 import { overlay, type System } from '../../base/platform/system.js';
+import { anchorPaths } from '../../inventory/host-sources/fetch-environment.js';
 
 export function isolateFetch(system: System, inventory: string): System {
   const env = {
@@ -18,17 +18,4 @@ export function isolateFetch(system: System, inventory: string): System {
     env,
     run: (program, args, options) => system.run(program, args, { env, ...options }),
   });
-}
-
-const pathVariables =
-  /^ANSIBLE_(?:CONFIG|HOME|VAULT_PASSWORD_FILE|COLLECTIONS_PATHS?|(?:INVENTORY|FILTER|TEST|LOOKUP)_PLUGINS)$/;
-
-/** Makes the paths in Ansible's variables absolute, since the program runs in another folder. */
-function anchorPaths({ env, cwd }: System): System['env'] {
-  const anchor = (path: string): string => (/^[^~${]/.test(path) ? resolve(cwd, path) : path);
-  return Object.fromEntries(
-    Object.entries(env)
-      .filter(([name]) => pathVariables.test(name))
-      .map(([name, value]) => [name, value?.split(delimiter).map(anchor).join(delimiter)]),
-  );
 }

@@ -16,6 +16,7 @@ import {
   openSnapshot,
   refreshCommand,
   type RecordContext,
+  isFromOtherEnvironment,
 } from '../../inventory/host-sources/load-records.js';
 import type { Snapshot } from '../../inventory/host-sources/snapshot.js';
 import { createFileStore } from '../../inventory/load/file-store.js';
@@ -211,12 +212,18 @@ function checkGuards(
   const { name } = hostSource;
   const help = `if this is intended, run \`${refreshCommand(context, name)} --accept-loss\``;
   const hosts = listSourceHosts(before.resolved, name);
-  return [
+  const refusals = [
     ...checkStateVersion(hostSource, earlier?.state, draft.state, help),
     ...(hosts.size === 0
       ? checkRecordLoss(hostSource, earlier?.records.length ?? 0, draft.count, help)
       : checkLoss(hostSource, hosts, listSourceHosts(after.resolved, name), help)),
   ];
+  if (earlier === undefined || !isFromOtherEnvironment(context.system, hostSource, earlier))
+    return refusals;
+  return refusals.map((refusal) => ({
+    ...refusal,
+    message: `${refusal.message}; its snapshot was fetched in another environment, perhaps for another account`,
+  }));
 }
 
 function describeAttempt(

@@ -105,10 +105,56 @@ describe('a live source', function () {
     });
   }
 
+  it('reaches the hosts of the account that the environment selects, or fails', async () => {
+    const { cwd, env } = await createProject(fleet, {
+      'fleet.aws_ec2.yml': ec2Plugin,
+      'play.yaml': reachAll,
+    });
+    const ec2 = await startEc2();
+    const PATH = [ec2.env.PATH?.split(delimiter)[0], toolPath()].join(delimiter);
+    const play = async (route: string, profile: string, ...flags: string[]): Promise<string> => {
+      const { code, stdout, stderr } = await run('ansible-playbook', ['play.yaml', ...flags], {
+        cwd,
+        env: {
+          ...env,
+          ...ec2.env,
+          PATH,
+          AWS_ACCESS_KEY_ID: undefined,
+          AWS_SECRET_ACCESS_KEY: undefined,
+          AWS_SHARED_CREDENTIALS_FILE: join(cwd, 'credentials'),
+          AWS_MAX_ATTEMPTS: '1',
+          AWS_PROFILE: profile,
+          ANSIBLE_INVENTORY_ENABLED: route,
+          INVENTORY_SCRIPT_CACHE: '1',
+        },
+      });
+      return code === 0 ? (stdout.match(/(?<=reached )[\w-]+/g) ?? []).join() : stderr;
+    };
+    const [script, plugin] = ['script,auto', 'inventory_script.core.inventory,script,auto'];
+    try {
+      const [prod, staging] = await ec2.createAccounts(join(cwd, 'credentials'), [
+        'prod',
+        'staging',
+      ]);
+      expect(prod).to.match(/^i-/).and.not.equal(staging);
+      for (const route of [script, plugin]) {
+        expect(await play(route, 'prod')).to.equal(prod);
+        expect(await play(route, 'staging')).to.equal(staging);
+      }
+      await ec2.stop();
+      expect(await play(plugin, 'staging'), 'from the snapshot').to.equal(staging);
+      expect(await play(plugin, 'staging', '--flush-cache')).to.match(
+        /fetch-failed|has just failed/,
+      );
+      expect(await play(script, 'prod')).to.include('fetch-failed');
+    } finally {
+      await ec2.stop();
+    }
+  });
+
   it('shows a play the instance that it has started in EC2', async () => {
     const { cwd, env } = await createProject(fleet, {
-      'fleet.aws_ec2.yml':
-        'plugin: amazon.aws.aws_ec2\nregions: [us-east-1]\nhostnames: [instance-id]\n',
+      'fleet.aws_ec2.yml': ec2Plugin,
       'play.yaml': play,
     });
     const ec2 = await startEc2();
@@ -126,6 +172,14 @@ describe('a live source', function () {
     }
   });
 });
+
+const ec2Plugin = 'plugin: amazon.aws.aws_ec2\nregions: [us-east-1]\nhostnames: [instance-id]\n';
+
+const reachAll = `- hosts: all
+  gather_facts: false
+  tasks:
+    - ansible.builtin.debug: {msg: "reached {{ inventory_hostname }}"}
+`;
 
 const fleet = `host_sources:
   ec2:

@@ -1,9 +1,24 @@
 /** Sources with `max_age`, against a command and a clock that the test controls. */
-import { chmodSync, existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from 'chai';
-import type { ProgramRun, RunOptions } from '../../../src/base/platform/system.js';
+import {
+  nodeSystem,
+  overlay,
+  type ProgramRun,
+  type RunOptions,
+} from '../../../src/base/platform/system.js';
+import { runCommandLine } from '../../support/command-line.js';
 import { createFleet, listedHosts } from '../../support/live-fleet.js';
 
 function declare(options: string, fields = '{name: hostname}'): string {
@@ -21,6 +36,7 @@ function createPool(options = 'max_age: 5m') {
     fetches: 0,
     minutes: 0,
     env: {} as RunOptions['env'],
+    folder: '' as RunOptions['cwd'],
     meanwhile: (): Promise<unknown> => sleep(5),
   };
   const fleet = createFleet(declare(options), {
@@ -29,6 +45,7 @@ function createPool(options = 'max_age: 5m') {
       const stdout = JSON.stringify(pool.names.map((name) => ({ name })));
       pool.fetches++;
       pool.env = runOptions?.env;
+      pool.folder = runOptions?.cwd;
       await pool.meanwhile();
       return { exitCode: 0, stdout, stderr: '', ...pool.ending };
     },
@@ -145,6 +162,72 @@ describe('a live source', function () {
     const result = await fleet.run('--list');
     expect(listedHosts(result)).to.deep.equal(['a']);
     expect(result.stderr).to.include('source/skipped-record');
+  });
+
+  for (const cache of ['0', '1'])
+    it(`serves only the environment that fetched it, with INVENTORY_SCRIPT_CACHE=${cache}`, async () => {
+      const { pool, fleet, list } = createPool();
+      Object.assign(fleet.env, { INVENTORY_SCRIPT_CACHE: cache, CLOUD_KEY: 'hunter2' });
+      await list();
+      pool.names = ['c'];
+      Object.assign(fleet.env, { SHLVL: '9', PWD: '/', TERM: 'vt100', SSH_TTY: '/dev/pts/7' });
+      expect(await list()).to.deep.equal(['a', 'b']);
+      expect((await fleet.run('hosts')).stderr).to.not.include('another environment');
+      fleet.env.INVENTORY_SCRIPT_ACCOUNT = 'staging';
+      expect((await fleet.run('hosts')).stderr).to.include('in another environment');
+      expect((await fleet.run('--host a')).stdout).to.equal('{}\n');
+      expect(await list()).to.deep.equal(['c']);
+      expect(pool.fetches).to.equal(2);
+      for (const file of readdirSync(fleet.cache, { recursive: true, withFileTypes: true }))
+        if (file.isFile())
+          expect(readFileSync(join(file.parentPath, file.name), 'utf8')).to.not.include('hunter2');
+    });
+
+  it('shares neither hosts nor a failure with runs for other accounts', async () => {
+    const { folder, env } = createFleet(declare('max_age: 5m'));
+    const list = async (account: string) => {
+      const run = async (): Promise<ProgramRun> => {
+        await sleep(20);
+        const stdout = JSON.stringify([{ name: account }]);
+        return { exitCode: account === 'locked' ? 1 : 0, stdout, stderr: '' };
+      };
+      const system = overlay(nodeSystem, { cwd: folder, env: { ...env, ACCOUNT: account }, run });
+      const result = await runCommandLine(system, ['--list']);
+      return result.exitCode === 0 ? listedHosts(result).join() : 'locked';
+    };
+    const accounts = ['locked', 'prod', 'staging', 'prod', 'locked', 'staging', 'test', 'prod'];
+    expect(await Promise.all(accounts.map(list))).to.deep.equal(accounts);
+  });
+
+  it('is fetched again for a link to the inventory whose command runs in another folder', async () => {
+    const { pool, fleet, list } = createPool();
+    mkdirSync(join(fleet.folder, 'staging'));
+    symlinkSync('../inventory.yaml', join(fleet.folder, 'staging/inventory.yaml'));
+    await list();
+    await list('-i staging');
+    expect([pool.fetches, pool.folder]).to.deep.equal([2, join(fleet.folder, 'staging')]);
+  });
+
+  it('names another environment as a possible cause of a loss', async () => {
+    const { pool, fleet, list } = createPool('max_age: 5m, expect: {max_loss: 30%}');
+    pool.names = ['a', 'b', 'c'];
+    await list();
+    pool.names = ['d'];
+    expect((await fleet.run('--list --no-cache')).stderr).to.not.include('environment');
+    fleet.env.AWS_PROFILE = 'staging';
+    expect((await fleet.run('--list')).stderr).to.match(/lost 3 .* in another environment/);
+  });
+
+  it('fails at once, without a fetch or a cached output, after the plugin has failed', async () => {
+    const { pool, fleet, list } = createPool();
+    fleet.env.INVENTORY_SCRIPT_CACHE = '1';
+    await list();
+    fleet.env.INVENTORY_SCRIPT_PLUGIN_FAILED = join(fleet.folder, 'other.yaml');
+    expect(await list()).to.deep.equal(['a', 'b']);
+    fleet.env.INVENTORY_SCRIPT_PLUGIN_FAILED = join(fleet.folder, 'inventory.yaml');
+    for (const line of ['--list', '--host a', '--list --no-cache'])
+      expect(await fleet.run(line)).to.include({ exitCode: 1, stdout: '' });
+    expect(pool.fetches).to.equal(1);
   });
 
   it('is never fetched by other commands, which print the age of the snapshot', async () => {

@@ -1,0 +1,65 @@
+/**
+ * The environment in which a source is fetched: its variables and its working directory. Either
+ * can select other hosts, as `AWS_PROFILE` does, so a live snapshot stores a digest of both.
+ * Loads late: only fetches and live sources need it.
+ */
+import { delimiter, dirname, join, resolve } from 'node:path';
+import { byCodePoint } from '../../base/data/order.js';
+import type { System } from '../../base/platform/system.js';
+
+/** What decides the working directory of a fetch. */
+export interface FetchPlace {
+  readonly type: string;
+  /** The file that declares the source. */
+  readonly source: { readonly path: string };
+}
+
+/**
+ * The variables that cannot select hosts. All others count, because any program can invent one.
+ * `SSH_AUTH_SOCK` and `DBUS_SESSION_BUS_ADDRESS` count too: they lead to keys and passwords.
+ */
+const harmlessVariables = [
+  // The shell.
+  /^(?:_|SHLVL|PWD|OLDPWD|PS[0-4]|PROMPT_COMMAND|HIST(?:CONTROL|FILE|FILESIZE|SIZE))$/,
+  // The terminal.
+  /^(?:TERM|TERM_PROGRAM|TERM_PROGRAM_VERSION|TERM_SESSION_ID|COLUMNS|LINES|TTY|GPG_TTY|LC_CTYPE)$/,
+  /^(?:COLORTERM|COLORFGBG|NO_COLOR|FORCE_COLOR|CLICOLOR|LS_COLORS|ANSIBLE_(?:FORCE_|NO)COLOR)$/,
+  /^(?:TMUX|TMUX_PANE|STY|WINDOW|WINDOWID|VTE_VERSION|WT_SESSION|WT_PROFILE_ID|LC_TERMINAL\w*)$/,
+  /^(?:ALACRITTY|GHOSTTY|GNOME_TERMINAL|ITERM|KITTY|KONSOLE|WEZTERM|ZELLIJ)_/,
+  // The login.
+  /^(?:SSH_(?:CLIENT|CONNECTION|TTY)|XDG_(?:SESSION_\w+|SEAT|VTNR)|(?:WAYLAND_)?DISPLAY|MAIL|MOTD_SHOWN)$/,
+  // Our own, and the inventory of the running Ansible, which a source does not see.
+  /^INVENTORY_SCRIPT_(?:CACHE|CACHE_DIR|CALLED_AS|DEBUG|EXECUTABLE|FETCHING|FILE|PLUGIN_FAILED)$/,
+  /^ANSIBLE_INVENTORY$/,
+];
+
+const pathVariables =
+  /^ANSIBLE_(?:CONFIG|HOME|VAULT_PASSWORD_FILE|COLLECTIONS_PATHS?|(?:INVENTORY|FILTER|TEST|LOOKUP)_PLUGINS)$/;
+
+/** Equal digests mean that two fetches of a source start with the same conditions. */
+export function digestEnvironment(system: System, place: FetchPlace): string {
+  const variables = Object.entries({ ...system.env, ...anchorPaths(system) })
+    .filter(([, value]) => value !== undefined)
+    .filter(([name]) => !harmlessVariables.some((pattern) => pattern.test(name)))
+    .sort(([a], [b]) => byCodePoint(a, b));
+  const folder = system.realPath(chooseFetchFolder(system, place));
+  return `sha256:${system.machine().sha256(JSON.stringify([folder, variables]))}`;
+}
+
+/** Ansible reads the `ansible.cfg` of its working directory, which may say where the plugin is. */
+export function chooseFetchFolder(system: System, { type, source }: FetchPlace): string {
+  const hasConfig = (folder: string): boolean =>
+    system.kindOf(join(folder, 'ansible.cfg')) === 'file';
+  const own = dirname(source.path);
+  return type === 'ansible' && !hasConfig(own) && hasConfig(system.cwd) ? system.cwd : own;
+}
+
+/** Makes the paths in Ansible's variables absolute, since the program runs in another folder. */
+export function anchorPaths({ env, cwd }: System): System['env'] {
+  const anchor = (path: string): string => (/^[^~${]/.test(path) ? resolve(cwd, path) : path);
+  return Object.fromEntries(
+    Object.entries(env)
+      .filter(([name]) => pathVariables.test(name))
+      .map(([name, value]) => [name, value?.split(delimiter).map(anchor).join(delimiter)]),
+  );
+}
