@@ -1,4 +1,5 @@
 /** Loads both sides of one inventory, compares them, and reports their errors. */
+import { join } from 'node:path';
 import { compareInventories } from '../../tools/diff/compare.js';
 import type { Compared } from '../../tools/diff/render-several.js';
 import type { GitFailure } from '../../base/git/repository.js';
@@ -11,6 +12,10 @@ import { findUses } from '../../tools/diff/consumers.js';
 import { findEntry, loadSide, type LoadedSide, type SideOrigin } from '../../tools/diff/side.js';
 import type { PlayOptions } from '../../ansible/layers/play-view.js';
 import { ok, type Result } from '../../base/data/result.js';
+import { memo } from '../../base/data/memo.js';
+import type { RevisionTree } from '../../base/git/revision-tree.js';
+import { openUnignored } from '../../base/git/unignored-tree.js';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
 
 export interface Origins {
   readonly old: SideOrigin;
@@ -22,6 +27,8 @@ export interface CompareSettings {
   /** Folders of inventories that may use the exports; undefined if not requested. */
   readonly consumers: readonly string[] | undefined;
   readonly play: PlayOptions;
+  /** The work trees that were opened in this run, by their roots. */
+  readonly workTrees: Map<string, Promise<RevisionTree | undefined>>;
   /** Loads a side of an inventory that is not in our format. */
   readonly load?: ((origin: SideOrigin) => Promise<LoadedSide>) | undefined;
 }
@@ -40,7 +47,7 @@ export async function compareOrigins(
   origins: Origins,
   settings: CompareSettings,
 ): Promise<Result<ComparedSides, GitFailure> | undefined> {
-  const loaded = await loadSides(system, origins, settings);
+  const loaded = await loadSides(system, await withoutIgnored(system, origins, settings), settings);
   if (!loaded.ok) return loaded;
   const [before, after] = loaded.value;
   const path = after.path ?? before.path;
@@ -58,6 +65,29 @@ export async function compareOrigins(
   if (uses?.ok === false) return uses;
   const diff = compareInventories(before.side, after.side, uses?.value);
   return ok({ result: { diff, names: { old: before.name, new: after.name } }, sides });
+}
+
+/**
+ * Beside a revision, the working tree lacks the files that Git ignores, so that a clean one has no
+ * differences. An ignored inventory is only read if the revision's side names another path.
+ */
+async function withoutIgnored(
+  system: System,
+  origins: Origins,
+  { workTrees }: CompareSettings,
+): Promise<Origins> {
+  const hide = async (origin: SideOrigin, other: SideOrigin): Promise<SideOrigin> => {
+    if (origin.kind !== 'working tree' || other.kind !== 'revision') return origin;
+    const root = pathAndParents(origin.target).find(
+      (folder) => system.kindOf(join(folder, '.git')) !== undefined,
+    );
+    if (root === undefined) return origin;
+    const tree = await memo(workTrees, root, () => openUnignored(system, root));
+    const isNamed =
+      origin.target !== other.target && tree?.system.kindOf(origin.target) === undefined;
+    return isNamed ? origin : { ...origin, tree };
+  };
+  return { old: await hide(origins.old, origins.new), new: await hide(origins.new, origins.old) };
 }
 
 async function loadSides(

@@ -55,6 +55,7 @@ import { diagnosticsText } from '../terminal/report-failure.js';
 import type { PlayOptions } from '../../ansible/layers/play-view.js';
 import type { OrdinarySides } from './ordinary-sides.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
+import { displayName } from '../../base/source/display-name.js';
 
 export interface DiffOptions extends PairOptions {
   readonly format: 'text' | 'json' | 'markdown';
@@ -78,6 +79,7 @@ export async function runDiff(
     play: options.play,
     colour: request.colour,
     load: ordinary?.load,
+    workTrees: new Map(),
   };
   const pairs = ordinary ? undefined : await pairInventories(system, options, parse);
   if (pairs !== undefined)
@@ -326,6 +328,14 @@ function notFoundResult(
 ): CommandResult {
   const path = [comparison.old, comparison.new].find((side) => side.kind === 'path')?.argument;
   const located = locateInventory(system, { ...request, file: request.file ?? path });
+  if (
+    newOrigin.kind === 'working tree' &&
+    (located.ok || system.kindOf(newOrigin.target) === 'file')
+  )
+    return failureResult({
+      problem: `Git ignores the inventory \`${displayName(system.cwd, located.ok ? located.value : newOrigin.target)}\`, so no revision has it`,
+      help: 'commit it, or compare two files or folders: `diff OLD NEW`',
+    });
   if (request.file === undefined && !located.ok && old.target === newOrigin.target)
     return {
       exitCode: 2,

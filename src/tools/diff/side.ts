@@ -36,7 +36,7 @@ export interface SideOrigin {
   readonly commit: string | undefined;
   /** The inventory, or the folder in which to look for it. */
   readonly target: string;
-  /** Undefined for files on this machine. */
+  /** Undefined to read all files on this machine. */
   readonly tree: RevisionTree | undefined;
 }
 
@@ -132,7 +132,7 @@ export async function loadSide(
       ),
     },
     diagnostics:
-      tree === undefined
+      tree === undefined || kind !== 'revision'
         ? allDiagnostics
         : allDiagnostics.map((diagnostic) => withRevision(diagnostic, name, tree)),
     valid: allDiagnostics.every(({ severity }) => severity !== 'error'),
