@@ -16,6 +16,7 @@ import type { LogEntry } from './session.js';
 import { findEncodingFault, findMarkInIni } from './encoding-fault.js';
 import { entriesOf, printed, readExactJson, valueAt } from './exact-json.js';
 import { shorten } from '../../base/text/shorten.js';
+import { withoutWrittenSecrets } from '../../base/diagnostics/conceal-plain.js';
 
 /** Finds the name that a message is about. */
 export type Locate = (message: string) => Span | undefined;
@@ -73,7 +74,7 @@ export function findComplaints(system: System, log: readonly LogEntry[]): Diagno
     return diagnostic(
       'import/skipped-part',
       fileStart(system, source),
-      `the plugin \`${plugin}\` may have returned only some hosts, because it printed: ${shorten(text, 200)}`,
+      `the plugin \`${plugin}\` may have returned only some hosts, because it printed: ${shorten(withoutWrittenSecrets(text), 200)}`,
       { help: 'fix the cause; if the message is harmless, pass `--force` to write the result' },
     );
   });

@@ -1,7 +1,8 @@
 /**
  * Splits Ansible's standard error output into messages. Newer versions of ansible-core add an
- * origin and an excerpt to each message.
+ * origin and an excerpt to each message. Unencrypted secrets that a message quotes are hidden.
  */
+import { withoutWrittenSecrets } from '../../base/diagnostics/conceal-plain.js';
 
 /** A warning or error printed by Ansible. */
 export interface AnsibleMessage {
@@ -53,7 +54,7 @@ export function readMessages(
     : [
         {
           kind: fallbackKind,
-          text: oneLine(rest.split('\n').slice(-20)),
+          text: oneLine(withoutWrittenSecrets(rest).split('\n').slice(-20)),
           origin: undefined,
           count: 1,
         },
@@ -89,7 +90,7 @@ function messageOf(kind: AnsibleMessage['kind'], block: readonly string[]): Ansi
   const printed = block.indexOf('Standard error from inventory script:');
   return {
     kind,
-    text: printed < 0 ? text : oneLine([text, ...block.slice(printed)]),
+    text: withoutWrittenSecrets(printed < 0 ? text : oneLine([text, ...block.slice(printed)])),
     origin: path === undefined ? undefined : { path, line: Number(line ?? 1) },
     count: 1,
   };

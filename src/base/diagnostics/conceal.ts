@@ -8,6 +8,7 @@ import { spanConcealer } from '../secrecy/secret-sources.js';
 import { overlapTest } from '../source/ranges.js';
 import { type Span, textAt } from '../source/source.js';
 import type { Diagnostic } from './diagnostic.js';
+import { withoutPlainSecrets } from './conceal-plain.js';
 
 export interface Secrets {
   /** The parts of files that no excerpt may show. */
@@ -83,9 +84,10 @@ function withoutReadings(diagnostic: Diagnostic, isSecret: (span: Span) => boole
 
 /**
  * Makes the spans of diagnostics safe for `excerptOf`. The secrets of each diagnostic are hidden in
- * all excerpts.
+ * all excerpts, and unencrypted secrets in the messages too.
  */
-export function forExcerpts(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
+export function forExcerpts(reported: readonly Diagnostic[]): readonly Diagnostic[] {
+  const diagnostics = reported.length === 0 ? reported : withoutPlainSecrets(reported);
   const spans = secretsOf(diagnostics);
   if (spans.length === 0) return diagnostics;
   const conceal = spanConcealer(spans);

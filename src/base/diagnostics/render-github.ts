@@ -8,6 +8,7 @@ import { isNowhere, type Source, type Span } from '../source/source.js';
 import { escapeControls } from '../text/terminal.js';
 import type { Diagnostic } from './diagnostic.js';
 import { titleOf } from './suggestion.js';
+import { withoutPlainSecrets } from './conceal-plain.js';
 
 /**
  * Formats all diagnostics in the given order; '' if there are none. `nameOf` returns the name of a file (default: as in
@@ -17,7 +18,9 @@ export function renderGithub(
   diagnostics: readonly Diagnostic[],
   nameOf: (source: Source) => string = ({ name }) => name,
 ): string {
-  return diagnostics.map((diagnostic) => `${describe(diagnostic, nameOf)}\n`).join('');
+  return withoutPlainSecrets(diagnostics)
+    .map((diagnostic) => `${describe(diagnostic, nameOf)}\n`)
+    .join('');
 }
 
 /** GitHub shows this many annotations of each severity for a step, and drops the locations of the rest. */

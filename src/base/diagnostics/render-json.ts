@@ -14,6 +14,7 @@ import { escapeJson } from '../text/terminal.js';
 import type { Severity } from './codes.js';
 import type { Diagnostic } from './diagnostic.js';
 import type { Suggestion } from './suggestion.js';
+import { withoutPlainSecrets } from './conceal-plain.js';
 
 /**
  * Formats all diagnostics in the given order, indented by 2 spaces, with a final line break. `fields` adds top-level
@@ -23,7 +24,7 @@ export function renderJson(diagnostics: readonly Diagnostic[], fields: object = 
   const count = (severity: Severity): number =>
     diagnostics.filter((diagnostic) => diagnostic.severity === severity).length;
   const document = {
-    diagnostics: diagnostics.map(describe),
+    diagnostics: withoutPlainSecrets(diagnostics).map(describe),
     errors: count('error'),
     warnings: count('warning'),
     ...fields,

@@ -14,6 +14,7 @@ import type { Diagnostic, Related } from './diagnostic.js';
 import { jsonForTerminals } from './render-json.js';
 import { limitForSarif, maxLocations } from './sarif-limits.js';
 import { titleOf, type Suggestion } from './suggestion.js';
+import { withoutPlainSecrets } from './conceal-plain.js';
 
 export interface SarifOptions {
   /** The version of this tool. */
@@ -29,7 +30,7 @@ export function renderSarif(
   diagnostics: readonly Diagnostic[],
   { version, nameOf = nameInMessages }: SarifOptions,
 ): string {
-  const { results, note } = limitForSarif(diagnostics);
+  const { results, note } = limitForSarif(withoutPlainSecrets(diagnostics));
   const rules = [...new Set(results.map(({ code }) => code))];
   const ruleIndices = new Map(rules.map((code, index) => [code, index]));
   const run = {

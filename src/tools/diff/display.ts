@@ -15,6 +15,7 @@ import {
 import type { Node } from '../../formats/yaml/node.js';
 import { mirrorSecrets } from './mirror-secrets.js';
 import type { Parts, DisplayValue } from './model.js';
+import { hidePlainSecrets } from '../../base/secrecy/plain-secrets.js';
 
 const json: JsonStyle = { unit: '', redact: true, markTemplates: false };
 const words: JsonStyle = { ...json, inWords: true };
@@ -26,26 +27,31 @@ export const redactedDisplay: DisplayValue = {
   isSecret: true,
 };
 
-/** Formats a merged value. */
-export function displayNode(node: Node): DisplayValue {
+/** Formats a merged value, whose key is `key`. Only its words hide unencrypted secrets. */
+export function displayNode(node: Node, key?: string): DisplayValue {
   const isSecret = holdsRedacted(node);
+  const hidden = hidePlainSecrets(node, key);
   return {
     json: nodeToJson(node, json, ''),
-    words: wordsOf(node),
+    words: wordsOf(hidden),
     isSecret,
     holdsPlainText: holdsPlainText(node),
-    parts: isSecret ? undefined : partsOf(node),
+    parts: isSecret || hidden !== node ? undefined : partsOf(node),
   };
 }
 
 /** Formats one side of a change. A value that is encrypted or sensitive on the other side is redacted here too. */
-export function displaySide(node: Node, counterpart: Node | undefined): DisplayValue {
+export function displaySide(
+  node: Node,
+  counterpart: Node | undefined,
+  key: string | undefined,
+): DisplayValue {
   const mayBeSecret =
     counterpart !== undefined &&
     holdsSensitive(counterpart) &&
     node.kind !== 'unknown' &&
     !holdsRedacted(node);
-  return mayBeSecret ? redactedDisplay : displayNode(mirrorSecrets(node, counterpart));
+  return mayBeSecret ? redactedDisplay : displayNode(mirrorSecrets(node, counterpart), key);
 }
 
 function holdsPlainText(node: Node): boolean {

@@ -63,10 +63,10 @@ export function compareExports(
 
 /** An export that exists on one side only. */
 function wholeExport(exported: OwnExport): Aspect {
-  const { type, value, sensitive } = exported;
+  const { name, type, value, sensitive } = exported;
   return {
     type: displayText(typeText(type)),
-    value: value && displayValue(value, sensitive),
+    value: value && displayValue(name, value, sensitive),
     span: exported,
   };
 }
@@ -97,6 +97,7 @@ function compareOne(
     // Anything that is secret on either side is redacted on both.
     const show = (value: Node, counterpart: Node | undefined): DisplayValue =>
       displayValue(
+        newExport.name,
         markSecrets(markSecrets(mirrorSecrets(value, counterpart), oldExport), newExport),
         oldExport.sensitive || newExport.sensitive,
       );
@@ -125,6 +126,6 @@ function displayType({ type }: OwnExport, otherExport: OwnExport): DisplayValue 
   );
 }
 
-function displayValue(value: Node, isSecret: boolean): DisplayValue {
-  return isSecret ? redactedDisplay : displayNode(value);
+function displayValue(name: string, value: Node, isSecret: boolean): DisplayValue {
+  return isSecret ? redactedDisplay : displayNode(value, name);
 }

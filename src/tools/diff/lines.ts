@@ -12,9 +12,10 @@ import { escapeControls } from '../../base/text/terminal.js';
 import { pathText } from '../../base/text/path-text.js';
 import { groupByHosts, type HostGroup } from './host-groups.js';
 import { partDifference, type PartDifference } from './part-differences.js';
-import type { Aspect, Cause, Change, Diff, Subject } from './model.js';
+import type { Aspect, Cause, Change, Diff, Subject, DisplayValue } from './model.js';
 import { counted } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
+import { redacted } from '../../base/secrecy/secrecy.js';
 
 export interface ChangeLine {
   readonly sign: '+' | '-' | '~' | '@' | ' ';
@@ -217,11 +218,9 @@ function valueLines(
       ]),
     ];
   }
-  if (
-    old.value?.isSecret === true &&
-    current.value?.isSecret === true &&
-    old.value.words === current.value.words
-  ) {
+  const isHidden = (value: DisplayValue | undefined): boolean =>
+    value?.isSecret === true || value?.words === redacted;
+  if (isHidden(old.value) && isHidden(current.value) && old.value?.words === current.value?.words) {
     return [
       line(sign, [
         title,

@@ -146,5 +146,9 @@ function displayResult(
   }
   return result.sensitive
     ? redactedDisplay
-    : displaySide(result.value, 'value' in counterpart ? counterpart.value : undefined);
+    : displaySide(
+        result.value,
+        'value' in counterpart ? counterpart.value : undefined,
+        name.split('.').at(-1),
+      );
 }

@@ -86,10 +86,10 @@ function changeOf({ difference, origin, hosts }: SharedDifference): Change {
     keys,
     old: old && {
       ...(before === name ? {} : { name: before }),
-      value: displaySide(old, current),
+      value: displaySide(old, current, oldKeys.at(-1)),
       span: origin.old,
     },
-    new: current && { value: displaySide(current, old), span: origin.new },
+    new: current && { value: displaySide(current, old, keys.at(-1)), span: origin.new },
     hosts: namesOf(hosts),
     cause: origin.cause,
     isSameLayer: origin.isSameLayer,

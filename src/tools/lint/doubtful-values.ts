@@ -3,10 +3,8 @@
  * version that YAML reads as a number, an unencrypted secret. Recognises them by the variable's
  * name, in every layer.
  */
-import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { variableLayers } from '../../inventory/model/variable-layers.js';
-import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { quoteValue } from '../../formats/yaml/advice.js';
 import type { Entry, Node } from '../../formats/yaml/node.js';
 import { textAt } from '../../base/source/source.js';
@@ -14,6 +12,7 @@ import { plain, type Finding } from './finding.js';
 import { filesOf, type Linted } from './linted.js';
 import { walkNodes } from '../../formats/yaml/walk.js';
 import { pushAll } from '../../base/data/arrays.js';
+import { isPlainSecret } from '../../base/secrecy/plain-secrets.js';
 
 export function* findDoubtfulValues(linted: Linted): Generator<Finding | undefined> {
   const files = filesOf(linted);
@@ -59,7 +58,7 @@ function checkEntries(layer: Node, visited: Set<Node>): Diagnostic[] {
   const check = (_: Node, entry: Entry | undefined): void => {
     if (entry === undefined) return;
     pushAll(hints, versionFaults(entry));
-    if (isPlainSecret(entry)) hints.push(plainSecret(entry));
+    if (isPlainSecret(entry.key, entry.value)) hints.push(plainSecret(entry));
   };
   walkNodes(layer, check, visited);
   return hints;
@@ -82,24 +81,6 @@ function versionFaults({ key, value }: Entry): Diagnostic[] {
       ),
     ];
   });
-}
-
-const secretName = /(?:^|[_-])(?:password|passwd|passphrase|pass|secret|token|api_?key)$/i;
-
-/**
- * Whether the key suggests a secret and the value is a plain string or integer. Empty strings,
- * templates, paths and URLs do not count.
- */
-function isPlainSecret({ key, value }: Entry): boolean {
-  if (!secretName.test(key)) return false;
-  if (value.kind === 'int') return true;
-  return (
-    (value.kind === 'string' || value.kind === 'unsafe') &&
-    !isSensitive(value) &&
-    value.value !== '' &&
-    !holdsTemplate(value.value) &&
-    !/^(?:[~/]|\.\.?\/|https?:)/.test(value.value)
-  );
 }
 
 /** The message does not contain the value, and the source excerpt hides it. */

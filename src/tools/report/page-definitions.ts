@@ -27,6 +27,7 @@ import type {
   PageSetting,
   PageTag,
 } from '@inventory-script/report-page/shape';
+import { hidePlainSecrets } from '../../base/secrecy/plain-secrets.js';
 
 /** The context needed to convert definitions. */
 export interface DefinitionContext {
@@ -90,7 +91,7 @@ export function settingsOf(vars: MapNode | undefined, ledger: Ledger): PageSetti
         ]);
     }
   };
-  if (vars !== undefined) walk(vars, []);
+  if (vars !== undefined) walk(hidePlainSecrets(vars), []);
   return settings;
 }
 

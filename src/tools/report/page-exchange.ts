@@ -23,6 +23,7 @@ import type {
   PageValue,
 } from '@inventory-script/report-page/shape';
 import { walkNodes } from '../../formats/yaml/walk.js';
+import { hidePlainSecrets } from '../../base/secrecy/plain-secrets.js';
 
 /** The state of the inventory itself, if it exports anything. */
 export interface AppliedState {
@@ -85,7 +86,12 @@ export function pageExports(
       const sensitive = ownExport.sensitive || applied?.sensitive === true;
       const declared = pageValue(ownExport.name, ownExport.type, sensitive, ownExport.value);
       const before =
-        applied === undefined ? null : valueText(markSecrets(applied.value, ownExport), sensitive);
+        applied === undefined
+          ? null
+          : valueText(
+              hidePlainSecrets(markSecrets(applied.value, ownExport), ownExport.name),
+              sensitive,
+            );
       const value = declared.value ?? before;
       return {
         ...declared,
@@ -129,7 +135,10 @@ function pageValue(
     name: escapeControls(name),
     type: escapeControls(typeText(type)),
     sensitive,
-    value: value === undefined || !isKnown(value) ? null : valueText(value, sensitive),
+    value:
+      value === undefined || !isKnown(value)
+        ? null
+        : valueText(hidePlainSecrets(value, name), sensitive),
   };
 }
 

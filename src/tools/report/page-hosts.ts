@@ -12,6 +12,7 @@ import { explainLeaves } from '../../ansible/layers/fold.js';
 import { layersOf, type Layer } from '../../ansible/layers/host-layers.js';
 import type { Ledger } from './page-ledger.js';
 import type { PageHost, PageKind } from '@inventory-script/report-page/shape';
+import { hidePlainSecrets } from '../../base/secrecy/plain-secrets.js';
 
 /** The indexes that the page uses for names. */
 export interface NameIndexes {
@@ -103,7 +104,8 @@ function explainer(ledger: Ledger): (name: string, layers: readonly Layer[]) => 
   const ids = new Map<MapNode, number>();
   const idOf = ({ vars }: Layer): number => memo(ids, vars, () => ids.size);
   const explain = (name: string, layers: readonly Layer[]): readonly number[] => {
-    const leaves = explainLeaves(layers, [name]).map((leaf) => ledger.leaf(leaf));
+    const shown = layers.map((layer) => ({ ...layer, vars: hidePlainSecrets(layer.vars) }));
+    const leaves = explainLeaves(shown, [name]).map((leaf) => ledger.leaf(leaf));
     return leaves.length === 0 ? [] : [ledger.variable(name, leaves)];
   };
   const singleLayerCache = new Map<MapNode, Map<string, readonly number[]>>();
