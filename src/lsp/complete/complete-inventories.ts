@@ -4,7 +4,7 @@
  */
 import { basename, dirname, relative, resolve, sep } from 'node:path';
 import { isInventoryName, readForSearch, recognize } from '../../inventory/load/recognize.js';
-import { walkFolders } from '../../tools/discover/walk-folders.js';
+import { walkFolders } from '../../base/platform/walk-folders.js';
 import { workTreeOf } from '../../base/git/work-tree.js';
 import { isPlainText, quoted } from '../../formats/yaml/format/scalar-style.js';
 import type { System } from '../../base/platform/system.js';

@@ -4,7 +4,7 @@
  */
 import { dirname, join } from 'node:path';
 import { isInventoryName, mayBeInventory, recognizeFile } from '../../inventory/load/recognize.js';
-import { walkFolders } from '../../tools/discover/walk-folders.js';
+import { walkFolders } from '../../base/platform/walk-folders.js';
 import type { System } from '../../base/platform/system.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { inventoryNames } from '../../base/text/inventory-names.js';

@@ -11,7 +11,7 @@ import {
   recognizeFile,
   type Likelihood,
 } from '../../inventory/load/recognize.js';
-import { walkFolders, type WalkOptions } from './walk-folders.js';
+import { walkFolders, type WalkOptions } from '../../base/platform/walk-folders.js';
 
 export interface SearchResult {
   /** Absolute paths, sorted by code point. */

@@ -1,10 +1,12 @@
-/** The one walk over folders in search of inventories: which entries it enters, and when it stops. */
+/** The one walk over folders in search of inventories or playbooks: which entries it enters, and when it stops. */
 import { join } from 'node:path';
-import type { System } from '../../base/platform/system.js';
+import type { System } from './system.js';
 
 export interface WalkOptions {
   /** Absolute paths of files and folders to skip. */
   readonly ignored?: ReadonlySet<string>;
+  /** Decides whether to skip a folder below a root. */
+  readonly skipsFolder?: (path: string) => boolean;
   /** True to enter linked folders too. Each folder is still entered only once. */
   readonly followsLinks?: boolean;
   /** The number of files and folders after which the walk stops; by default there is no limit. */
@@ -31,7 +33,7 @@ const skippedNames: ReadonlySet<string> = new Set([
 export function walkFolders(
   system: System,
   roots: readonly string[],
-  { ignored, followsLinks = false, maxEntries = Infinity }: WalkOptions = {},
+  { ignored, skipsFolder, followsLinks = false, maxEntries = Infinity }: WalkOptions = {},
 ): Walk {
   const files: string[] = [];
   const repositories: string[] = [];
@@ -47,8 +49,7 @@ export function walkFolders(
       const realFolder = system.realPath(folder);
       if (visited.has(realFolder)) continue;
       visited.add(realFolder);
-      const names = system.listFolder(folder) ?? [];
-      if (folder !== root && names.includes('pyvenv.cfg')) continue;
+      const names = listSearched(system, folder, folder === root, skipsFolder);
       if (names.includes('.git')) repositories.push(folder);
       for (const name of names.filter(isSearched)) {
         const path = join(folder, name);
@@ -61,6 +62,18 @@ export function walkFolders(
     }
   }
   return { files, repositories, isComplete: true };
+}
+
+/** A virtual environment of Python has installed packages too. */
+function listSearched(
+  system: System,
+  folder: string,
+  isRoot: boolean,
+  skipsFolder: WalkOptions['skipsFolder'],
+): readonly string[] {
+  if (!isRoot && skipsFolder?.(folder) === true) return [];
+  const names = system.listFolder(folder) ?? [];
+  return !isRoot && names.includes('pyvenv.cfg') ? [] : names;
 }
 
 function isSearched(name: string): boolean {

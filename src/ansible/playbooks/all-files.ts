@@ -1,0 +1,77 @@
+/** All roles and files of a project, for questions about the whole of it. This reads every file. */
+import { basename, dirname, join } from 'node:path';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { walkFolders } from '../../base/platform/walk-folders.js';
+import type { Entry } from '../../formats/yaml/node.js';
+import { mapsOf } from './fields.js';
+import { listRoleFolders } from './locations.js';
+import type { Project, Role } from './model.js';
+import { maxEntries } from './project-files.js';
+import { findRoleFiles } from './roles.js';
+import { contentsOf } from './scopes.js';
+
+export interface ProjectRoles {
+  /** The roles that a play uses, and the others in the project's folders of roles. */
+  readonly installed: readonly Role[];
+  /** The names of the roles that a play names but that cannot be read, and of empty folders. */
+  readonly missing: readonly string[];
+}
+
+export const listRoles = oncePerObject((project: Project): ProjectRoles => {
+  const { files, plays } = project;
+  const installed = new Map<string, Role>();
+  const missing = new Set<string>();
+  const add = (role: Role): Role => memo(installed, files.system.realPath(role.path), () => role);
+  for (const play of plays) {
+    const { scopes, gaps } = contentsOf(project, play);
+    for (const { use } of scopes) if (use !== undefined) add(use.role);
+    for (const { kind, name, message } of gaps)
+      if (kind === 'missing-role' || (kind === 'outside' && message.startsWith('the role')))
+        missing.add(name);
+  }
+  const parents = new Set(plays.flatMap(({ folder }) => listRoleFolders(files.system, folder)));
+  for (const parent of [...parents].filter((folder) => files.admits(folder)))
+    for (const name of files.listNames(parent)) {
+      const path = join(parent, name);
+      if (files.system.kindOf(path) !== 'folder' || !files.admits(path)) continue;
+      if (files.listNames(path).length === 0) missing.add(name);
+      else add({ name, path, collection: undefined });
+    }
+  return { installed: [...installed.values()], missing: [...missing] };
+});
+
+/** The variables in `defaults/main` of a role. */
+export function readDefaults({ files }: Project, role: Role): readonly Entry[] {
+  return findRoleFiles(files, role, 'defaults')
+    .flatMap((path) => mapsOf(files.parseIf(path).root))
+    .flatMap(({ entries }) => entries);
+}
+
+const binary =
+  /\.(?:png|jpe?g|gif|ico|svg|pdf|gz|xz|bz2|zip|tgz|tar|rpm|deb|iso|img|jar|so|pyc|woff2?|ttf)$/i;
+
+/** The files of the project, with its variables folders, and those of the installed roles that it uses. */
+export const listProjectFiles = oncePerObject((project: Project): readonly string[] => {
+  const { files, root, inventoryFolders, plays } = project;
+  const roots = [
+    root,
+    ...new Set([...inventoryFolders, ...plays.map(({ folder }) => folder.path)]),
+  ];
+  const walked = walkFolders(
+    files.system,
+    roots.filter((folder) => files.admits(folder)),
+    { maxEntries },
+  ).files;
+  const parents = new Set([...roots, ...walked.map((path) => dirname(path))]);
+  const inVarsFolders = [...parents]
+    .flatMap((parent) => [join(parent, 'group_vars'), join(parent, 'host_vars')])
+    .filter(
+      (folder) =>
+        files.listNames(dirname(folder)).includes(basename(folder)) && files.admits(folder),
+    )
+    .flatMap((folder) => files.listFiles(folder));
+  const inRoles = listRoles(project).installed.flatMap(({ path }) => files.listFiles(path));
+  return [...new Set([...walked, ...inVarsFolders, ...inRoles])].filter(
+    (path) => !binary.test(path),
+  );
+});

@@ -1,0 +1,41 @@
+/** Lenient access to the fields of plays and tasks: a value of the wrong kind counts as absent. */
+import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
+import { collectFromNodes } from '../../formats/yaml/walk.js';
+
+export function fieldOf(node: Node | undefined, key: string): Node | undefined {
+  return node?.kind === 'map' ? findEntry(node, key)?.value : undefined;
+}
+
+export function textOf(node: Node | undefined): string | undefined {
+  if (node?.kind === 'string' || node?.kind === 'unsafe') return node.value;
+  return node?.kind === 'int' ? String(node.value) : undefined;
+}
+
+/** Ansible accepts a single value in place of a list. */
+export function itemsOf(node: Node | undefined): readonly Node[] {
+  if (node === undefined || node.kind === 'null') return [];
+  return node.kind === 'list' ? node.items : [node];
+}
+
+/** A map of variables, or the list of such maps that older versions accept too. */
+export function mapsOf(node: Node | undefined): readonly MapNode[] {
+  return itemsOf(node).filter((item) => item.kind === 'map');
+}
+
+export function flagOf(node: Node | undefined): boolean | undefined {
+  if (node?.kind === 'bool') return node.value;
+  const text = textOf(node);
+  return text === undefined ? undefined : !/^(?:n|no|off|0|f|false)$/i.test(text);
+}
+
+/** All strings in the values, and with `withKeys` the keys of their maps. */
+export function stringsIn(nodes: readonly Node[], withKeys = false): readonly string[] {
+  return collectFromNodes(nodes, (node, entry) =>
+    [withKeys ? entry?.key : undefined, textOf(node)].filter((text) => text !== undefined),
+  ).flat();
+}
+
+/** Drops `ansible.builtin.` and `ansible.legacy.`. */
+export function shortName(action: string): string {
+  return action.replace(/^ansible\.(?:builtin|legacy)\./, '');
+}

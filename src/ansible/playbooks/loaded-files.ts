@@ -1,0 +1,128 @@
+/** The variables files that plays load by name: with `vars_files`, `include_vars` or a lookup. */
+
+import type { Span } from '../../base/source/source.js';
+import { scanJinja, type JinjaToken } from '../../inventory/expr/scan-jinja.js';
+import { listProjectFiles } from './all-files.js';
+import { fieldOf, itemsOf, textOf } from './fields.js';
+import { listSpellings, locate, locateForTask, type Located, type Place } from './locate-files.js';
+import type { Project, Scope } from './model.js';
+import { listDistinctScopes, listTasks, type PlacedTask } from './scope-files.js';
+
+export interface FileReference extends Located {
+  readonly how: 'vars_files' | 'include_vars' | 'lookup';
+  readonly span: Span;
+  /** The name as it is written. In a lookup, each part that is not a string is `{{ … }}`. */
+  readonly text: string;
+}
+
+/** The paths are real paths of files. Lookups are listed only if they name a variables folder. */
+export function listLoadedFiles(project: Project): readonly FileReference[] {
+  const { files } = project;
+  const reference = (
+    how: FileReference['how'],
+    span: Span,
+    text: string,
+    located: Located,
+  ): FileReference => ({
+    how,
+    span,
+    text,
+    isTemplated: located.isTemplated,
+    paths: enterFolders(project, located.paths).map((path) => files.system.realPath(path)),
+  });
+  const named = project.plays.flatMap(({ node, folder }) =>
+    itemsOf(fieldOf(node, 'vars_files'))
+      .flatMap(itemsOf)
+      .map((item) => {
+        const text = textOf(item) ?? '';
+        return reference(
+          'vars_files',
+          item,
+          text,
+          locate({ project, folder, file: node.source.path }, 'vars', text),
+        );
+      }),
+  );
+  const included = listDistinctScopes(project)
+    .flatMap((scope) => listIncludeTasks(project, scope))
+    .flatMap((task) =>
+      listSpellings(includedName(task), task).map((text) =>
+        reference('include_vars', task.node, text, locate(task.place, 'vars', text)),
+      ),
+    );
+  const lookedUp = listLookups(project).map(({ span, text }) => {
+    const places = [...new Set(project.plays.map(({ folder }) => folder))].map((folder): Place => ({
+      project,
+      folder,
+      file: span.source.path,
+    }));
+    const paths = [...new Set(places.flatMap((place) => locate(place, 'files', text).paths))];
+    return reference('lookup', span, text, { paths, isTemplated: text.includes('{{') });
+  });
+  return [...named, ...included, ...lookedUp];
+}
+
+export function listIncludeTasks(project: Project, scope: Scope): readonly PlacedTask[] {
+  return listTasks(project, scope, (text) => text.includes('include_vars')).filter(
+    ({ action }) => action === 'include_vars',
+  );
+}
+
+export function includedName({ operand, args }: PlacedTask): string {
+  return operand ?? textOf(fieldOf(args, 'file') ?? fieldOf(args, 'dir')) ?? '';
+}
+
+/** The files that an `include_vars` task can load, also those outside the project. */
+export function locateIncluded(task: PlacedTask): Located {
+  const located = locateForTask(task.place, 'vars', includedName(task), task);
+  const hasFolders = fieldOf(task.args, 'dir') !== undefined;
+  const { project } = task.place;
+  const paths = hasFolders
+    ? enterFolders(project, located.paths)
+    : located.paths.filter((path) => project.files.system.kindOf(path) === 'file');
+  return { ...located, paths };
+}
+
+function enterFolders({ files }: Project, paths: readonly string[]): readonly string[] {
+  return paths.flatMap((path) =>
+    files.system.kindOf(path) === 'folder' && files.admits(path) ? files.listFiles(path) : path,
+  );
+}
+
+function listLookups(project: Project): readonly { span: Span; text: string }[] {
+  const namesFolder = (text: string): boolean => /(?:group|host)_vars/.test(text);
+  return listProjectFiles(project).flatMap((path) => {
+    const source = project.files.readIf(
+      path,
+      (text) => namesFolder(text) && /\b(?:lookup|query|q) *\(/.test(text),
+    );
+    if (source === undefined) return [];
+    const tokens = scanJinja(source.text, 'template');
+    return tokens.flatMap(({ kind, text, start, end }, index) =>
+      kind === 'function' && /^(?:lookup|query|q)$/.test(text)
+        ? readArguments(tokens.slice(index + 2, index + 200))
+            .filter(namesFolder)
+            .map((name) => ({
+              span: { source, start, end },
+              text: name.replaceAll(/[*?]/g, '{{ … }}'),
+            }))
+        : [],
+    );
+  });
+}
+
+/** The arguments of a call, as templates: `playbook_dir ~ '/a.yml'` is `{{ playbook_dir }}/a.yml`. */
+function readArguments(tokens: readonly JinjaToken[]): readonly string[] {
+  const texts: string[] = [];
+  let [current, depth] = ['', 0];
+  for (const { kind, text } of tokens) {
+    if (text === '(') depth++;
+    if (text === ')' && depth-- === 0) break;
+    if (depth > 0) continue;
+    if (text === ',') texts.push(current);
+    if (text === ',') current = '';
+    else if (kind === 'string') current += text.slice(1, -1);
+    else if (kind === 'variable' || kind === 'function') current += `{{ ${text} }}`;
+  }
+  return [...texts, current];
+}

@@ -1,0 +1,92 @@
+/**
+ * Finds the files that a play or task names. A template in a name matches any text within one segment
+ * of the path, so a templated name has candidates.
+ */
+import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
+import { stringsIn } from './fields.js';
+import type { PlaybookFolder, Project, Role } from './model.js';
+import { fitsPattern, isTemplated, replaceTemplates, wildcard } from './name-pattern.js';
+import { inputsOf, type Task } from './tasks.js';
+import type { ProjectFiles } from './project-files.js';
+
+/** Where a name is written. */
+export interface Place {
+  readonly project: Project;
+  readonly folder: PlaybookFolder;
+  readonly role?: Role | undefined;
+  /** The path of the file that has the name. */
+  readonly file: string;
+}
+
+export interface Located {
+  /** The existing files or folders, also outside the project. At most one, unless `isTemplated`. */
+  readonly paths: readonly string[];
+  readonly isTemplated: boolean;
+}
+
+const maxCandidates = 1000;
+
+/** `subfolder` is the folder that Ansible tries first, such as `vars` or `templates`. */
+export function locate(place: Place, subfolder: string, name: string): Located {
+  const { project, folder, role, file } = place;
+  const folders = new Map([
+    ['playbook_dir', folder.path],
+    ['role_path', role?.path],
+    ['inventory_dir', project.inventoryFolders[0]],
+  ]);
+  const path = replaceTemplates(name, (code) => folders.get(code) ?? wildcard);
+  const parents = [...new Set([role?.path ?? [], dirname(file), folder.path].flat())];
+  const bases = parents.flatMap((parent) =>
+    path.startsWith(`${subfolder}/`) ? [parent] : [join(parent, subfolder), parent],
+  );
+  if (!path.includes(wildcard)) {
+    const existing = bases
+      .map((base) => resolve(base, path))
+      .find((candidate) => project.files.system.kindOf(candidate) !== undefined);
+    return { paths: existing === undefined ? [] : [existing], isTemplated: false };
+  }
+  // A name without fixed text would match every playbook and task file beside it.
+  const isOpen = /^(?:\.ya?ml)?$/.test(path.replaceAll(wildcard, ''));
+  const starts = bases.filter((base) => !isOpen || basename(base) === subfolder);
+  const paths = (isAbsolute(path) ? ['/'] : starts).flatMap((base) =>
+    expandPattern(project.files, base, path),
+  );
+  if (path.startsWith(`${wildcard}/`))
+    for (const base of [...bases, project.root, ...project.inventoryFolders])
+      paths.push(...expandPattern(project.files, base, path.slice(2)));
+  return { paths: [...new Set(paths)], isTemplated: true };
+}
+
+/** Like `locate`, but a name such as `{{ item }}` stands for the names in the task's loop and `vars`. */
+export function locateForTask(place: Place, subfolder: string, name: string, task: Task): Located {
+  const located = listSpellings(name, task).map((text) => locate(place, subfolder, text));
+  return {
+    paths: [...new Set(located.flatMap(({ paths }) => paths))],
+    isTemplated:
+      located.some((result) => result.isTemplated) || listSpellings(name, task)[0] !== name,
+  };
+}
+
+/** The names that a task's loop or `vars` give for a name without fixed text, or else the name itself. */
+export function listSpellings(name: string, task: Task): readonly string[] {
+  if (!isTemplated(name) || replaceTemplates(name, () => '').trim() !== '') return [name];
+  const inputs = stringsIn(inputsOf(task)).filter(
+    (text) => replaceTemplates(text, () => '').trim() !== '',
+  );
+  return inputs.length === 0 ? [name] : inputs;
+}
+
+/** The existing paths below `base` that fit a path with wildcards. */
+export function expandPattern(files: ProjectFiles, base: string, path: string): readonly string[] {
+  let paths = [base];
+  for (const segment of path.split('/')) {
+    const pattern = segment.split(wildcard);
+    const enter = (folder: string): readonly string[] => {
+      if (pattern.length === 1) return [join(folder, segment)];
+      const names = files.admits(folder) ? files.listNames(folder) : [];
+      return names.filter((name) => fitsPattern(pattern, name)).map((name) => join(folder, name));
+    };
+    paths = [...new Set(paths.flatMap(enter))].slice(0, maxCandidates);
+  }
+  return paths.filter((candidate) => files.system.kindOf(candidate) !== undefined);
+}

@@ -1,0 +1,83 @@
+/** Projects, playbooks, plays and roles, as far as they can be read without running them. */
+import { positionAt } from '../../base/source/position.js';
+import type { Span } from '../../base/source/source.js';
+import type { AnsibleConfig } from '../../formats/ansible-config/read-config.js';
+import type { MapNode, Node } from '../../formats/yaml/node.js';
+import type { ProjectFiles } from './project-files.js';
+
+export interface Project {
+  /** The real path of the folder that is searched. */
+  readonly root: string;
+  readonly files: ProjectFiles;
+  readonly inventoryFolders: readonly string[];
+  readonly playbooks: readonly Playbook[];
+  /** The plays of all playbooks, each once. */
+  readonly plays: readonly Play[];
+  /** True if the user has named the playbooks. */
+  readonly isNamed: boolean;
+}
+
+export interface Playbook {
+  readonly path: string;
+  /** In the order in which they run, with those of imported playbooks. */
+  readonly plays: readonly Play[];
+}
+
+/** The folder of a playbook, with the settings that decide where its roles are. */
+export interface PlaybookFolder {
+  /** The real path. Its `group_vars` and `host_vars` apply to the plays. */
+  readonly path: string;
+  readonly config: AnsibleConfig;
+  /** The folders in which `ansible-playbook` may be started. */
+  readonly workingFolders: readonly string[];
+}
+
+/** A play that is imported with different `vars` is a different play each time. */
+export interface Play {
+  readonly name: string | undefined;
+  readonly node: MapNode;
+  readonly folder: PlaybookFolder;
+  /** The `vars` of the imports that lead to the play, innermost first. */
+  readonly importVars: readonly MapNode[];
+}
+
+export interface Role {
+  readonly name: string;
+  readonly path: string;
+  /** Such as `acme.web`, for a role of a collection. */
+  readonly collection: string | undefined;
+}
+
+/** One place that names a role. */
+export interface RoleUse {
+  readonly role: Role;
+  readonly how: 'roles' | 'dependency' | 'import_role' | 'include_role';
+  /** The entry or the task. */
+  readonly node: Node;
+  readonly params: MapNode | undefined;
+  readonly vars: readonly MapNode[];
+  /** The arguments of the task, such as `public` and `vars_from`. */
+  readonly args: MapNode | undefined;
+}
+
+/** The tasks of a play outside its roles, or those of one use of a role. */
+export interface Scope {
+  readonly play: Play;
+  readonly use: RoleUse | undefined;
+  /** The uses through which the play reaches `use`, outermost first. */
+  readonly parents: readonly RoleUse[];
+  /** The task files that it includes from outside its role. */
+  readonly taskFiles: readonly string[];
+}
+
+/** Such as `site.yml:1`. */
+export function lineOf({ source, start }: Span): string {
+  return `${source.name}:${positionAt(source, start).line}`;
+}
+
+/** Such as `the play "Deploy" (site.yml:1)`. */
+export function describePlay({ name, node }: Play): string {
+  return name === undefined
+    ? `the play at ${lineOf(node)}`
+    : `the play ${JSON.stringify(name)} (${lineOf(node)})`;
+}

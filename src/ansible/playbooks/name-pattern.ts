@@ -1,0 +1,48 @@
+/** What the fixed text of a templated name says about its result, without evaluating it. */
+import { codeRanges } from '../../inventory/expr/scan-jinja.js';
+
+/** The fixed parts of a name. Any text may stand between two parts, so a plain name has one. */
+export type NamePattern = readonly string[];
+
+export function isTemplated(text: string): boolean {
+  return text.includes('{{') || text.includes('{%');
+}
+
+/** Replaces each expression with the result of `replace`, and statements with that for empty code. */
+export function replaceTemplates(text: string, replace: (code: string) => string): string {
+  const [open, close] = [text.indexOf('{%'), text.lastIndexOf('%}')];
+  const plain =
+    open < 0 ? text : `${text.slice(0, open)}{{}}${text.slice(Math.max(open, close) + 2)}`;
+  let [result, offset] = ['', 0];
+  for (const { start, end } of codeRanges(plain, 'template')) {
+    result += plain.slice(offset, plain.lastIndexOf('{{', start - 2));
+    result += replace(plain.slice(start, end).trim());
+    const closing = plain.indexOf('}}', end);
+    offset = closing < 0 ? plain.length : closing + 2;
+  }
+  return result + plain.slice(offset);
+}
+
+/** Stands for a template in a name. No name contains it. */
+export const wildcard = '\0';
+
+export function toPattern(text: string): NamePattern {
+  return replaceTemplates(text, () => wildcard).split(wildcard);
+}
+
+export function hasFixedText(pattern: NamePattern): boolean {
+  return pattern.some((part) => /[\p{L}\p{N}]/u.test(part));
+}
+
+export function fitsPattern(pattern: NamePattern, name: string): boolean {
+  const [first = '', last = ''] = [pattern[0], pattern.at(-1)];
+  if (pattern.length === 1) return name === first;
+  if (!name.startsWith(first)) return false;
+  let offset = first.length;
+  for (const part of pattern.slice(1, -1)) {
+    const index = name.indexOf(part, offset);
+    if (index < 0) return false;
+    offset = index + part.length;
+  }
+  return name.length - last.length >= offset && name.endsWith(last);
+}

@@ -1,0 +1,130 @@
+/**
+ * The variables that a play adds to those of the inventory, in Ansible's order: role defaults below
+ * them; play `vars`, `vars_files`, role variables and parameters above them.
+ */
+import { memo } from '../../base/data/memo.js';
+import { startOf } from '../../base/source/source.js';
+import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
+import { fieldOf, mapsOf } from './fields.js';
+import type { Play, Project, Scope } from './model.js';
+import type { Gap, ProjectFiles, TextTest } from './project-files.js';
+import {
+  dropRepeats,
+  listExposed,
+  listInside,
+  type RoleSources,
+  type VarsSource,
+} from './role-order.js';
+import { resolveVarsFiles, type PlayHost } from './vars-file-names.js';
+
+export interface PlayVars extends Omit<VarsSource, 'from'> {
+  /** Empty if there is a gap. */
+  readonly vars: MapNode;
+  /** Set for a file that cannot be read, and may therefore set any variable. */
+  readonly gap?: Gap | undefined;
+}
+
+/** Each list has its lowest source first. */
+export interface ScopeVars {
+  readonly below: readonly PlayVars[];
+  readonly above: readonly PlayVars[];
+}
+
+/** Whether a text can hold one of the names, also written with escapes. Without names, any text can. */
+export function mentions(names: readonly string[] | undefined): TextTest | undefined {
+  return (
+    names && ((text) => names.some((name) => text.includes(name)) || /\\[xuU]\w+["'] *:/.test(text))
+  );
+}
+
+/**
+ * Returns a function that lists the variables of a scope. With `names`, it lists and parses only the
+ * files that can set one of them. Equal sources are the same object.
+ */
+export function playVarsReader(
+  project: Project,
+  names?: readonly string[],
+): (scope: Scope, host: PlayHost) => ScopeVars {
+  const load = sourceLoader(project.files, names);
+  const plays = new Map<Play, { exposed: RoleSources; own: readonly VarsSource[] } & ScopeVars>();
+  return (scope, host) => {
+    const { play } = scope;
+    const { exposed, own, below, above } = memo(plays, play, () => {
+      const sources = listExposed(project, play);
+      return {
+        exposed: sources,
+        own: ownSources(play),
+        below: load(sources.defaults),
+        above: load(sources.vars),
+      };
+    });
+    const varsFiles = resolveVarsFiles(project, play, host, (name, earlier) => {
+      const find = (sources: readonly VarsSource[]): Node | 'uncertain' | undefined =>
+        findValue(sourceLoader(project.files, [name])(sources), name);
+      return find([...own, ...earlier]) ?? host.lookUp(name) ?? find(exposed.defaults);
+    });
+    const inside = listInside(project, scope);
+    const unread = varsFiles.gaps.map((gap) => unreadVars({ kind: 'vars_files' }, gap));
+    return {
+      below: addSources(below, load(dropRepeats(inside.defaults))),
+      above: addSources(
+        [...load(own), ...load(dropRepeats(varsFiles.sources)), ...unread, ...above],
+        load(dropRepeats(inside.vars)),
+      ),
+    };
+  };
+}
+
+function addSources(lower: readonly PlayVars[], higher: readonly PlayVars[]): readonly PlayVars[] {
+  if (higher.length === 0) return lower;
+  const certain = new Set(
+    higher.filter(({ condition }) => condition === undefined).map(({ vars }) => vars),
+  );
+  return [...lower.filter(({ vars }) => !certain.has(vars)), ...higher];
+}
+
+function ownSources({ node, importVars }: Play): readonly VarsSource[] {
+  return [
+    ...mapsOf(fieldOf(node, 'vars')).map((from) => ({ kind: 'play_vars' as const, from })),
+    ...importVars.map((from) => ({ kind: 'import_vars' as const, from })),
+  ];
+}
+
+function findValue(sources: readonly PlayVars[], name: string): Node | 'uncertain' | undefined {
+  const top = sources.findLast(({ vars }) => findEntry(vars, name) !== undefined);
+  return top?.condition === undefined ? top && findEntry(top.vars, name)?.value : 'uncertain';
+}
+
+function sourceLoader(
+  files: ProjectFiles,
+  names: readonly string[] | undefined,
+): (sources: readonly VarsSource[]) => readonly PlayVars[] {
+  const test = mentions(names);
+  const loaded = new Map<VarsSource['from'], Map<string, readonly PlayVars[]>>();
+  const load = ({ from, ...source }: VarsSource): readonly PlayVars[] => {
+    const { root, gap } = typeof from === 'string' ? files.parseIf(from, test) : { root: from };
+    if (gap !== undefined) return [unreadVars(source, gap)];
+    return mapsOf(root)
+      .filter((vars) => names?.some((name) => findEntry(vars, name)) ?? vars.entries.length > 0)
+      .map((vars) => ({ ...source, vars }));
+  };
+  return (sources) =>
+    sources.flatMap((source) =>
+      memo(
+        memo(loaded, source.from, () => new Map<string, readonly PlayVars[]>()),
+        [source.kind, source.role, source.condition].join('\n'),
+        () => load(source),
+      ),
+    );
+}
+
+const emptyMaps = new WeakMap<Gap, MapNode>();
+
+function unreadVars(source: Omit<VarsSource, 'from'>, gap: Gap): PlayVars {
+  const vars = memo(emptyMaps, gap, () => ({
+    kind: 'map' as const,
+    entries: [],
+    ...startOf({ path: gap.span.source.path, name: gap.name, text: '' }),
+  }));
+  return { ...source, vars, gap };
+}

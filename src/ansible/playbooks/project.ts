@@ -1,0 +1,137 @@
+/**
+ * Opens a project: finds its playbooks, and reads their plays and imports. Roles and other files are
+ * read only when a question needs them. Nothing of the project runs.
+ */
+import { dirname, join, resolve } from 'node:path';
+import { memo } from '../../base/data/memo.js';
+import { workTreeOf } from '../../base/git/work-tree.js';
+import type { System } from '../../base/platform/system.js';
+import { displayName } from '../../base/source/display-name.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
+import type { MapNode, Node } from '../../formats/yaml/node.js';
+import { findSourceFolders } from '../vars-files/play-settings.js';
+import { fieldOf, mapsOf, shortName, textOf } from './fields.js';
+import { findPlaybookFiles, findRoot } from './find-playbooks.js';
+import { findCollection, listRolesPaths, openPlaybookFolder } from './locations.js';
+import type { Play, PlaybookFolder, Project } from './model.js';
+import { isTemplated, replaceTemplates } from './name-pattern.js';
+import { openProjectFiles, type ProjectFiles } from './project-files.js';
+
+export interface ProjectRequest {
+  /** The sources of the inventory, as after `-i`. */
+  readonly inventories: readonly string[];
+  /** The values of `--playbook`. Without any, the project is searched. */
+  readonly playbooks?: readonly string[] | undefined;
+  /** The folder of the project, if it is not to be found by the usual rules. */
+  readonly root?: string | undefined;
+}
+
+export function openProject(system: System, request: ProjectRequest): Project {
+  const config = readAnsibleConfig(system);
+  const inventoryFolders = findSourceFolders(system, request.inventories);
+  const root = request.root ?? findRoot(system, inventoryFolders[0] ?? system.cwd, config);
+  const named = (request.playbooks ?? []).map((path) => resolve(system.cwd, path));
+  const otherRoots = named
+    .map((path) => dirname(system.realPath(path)))
+    .filter((folder) => !isWithin(root, folder))
+    .map((folder) => workTreeOf(system, folder) ?? folder);
+  const files = openProjectFiles(system, [root, ...otherRoots]);
+  const ownFolders = [...inventoryFolders, ...(config.file ? [dirname(config.file.path)] : [])];
+  const paths =
+    named.length > 0
+      ? named
+      : findPlaybookFiles(files, {
+          root,
+          ownFolders: ownFolders.map((folder) => system.realPath(folder)),
+          roleFolders: listRolesPaths(system, config),
+        });
+  const folders = new Map<string, PlaybookFolder>();
+  const readPlays = playReader(files, (path) =>
+    memo(folders, system.realPath(dirname(path)), (folder) =>
+      openPlaybookFolder(system, folder, root, config),
+    ),
+  );
+  const playbooks = paths
+    .map((path) => ({ path, plays: readPlays(path) }))
+    .filter(({ plays }) => plays.length > 0);
+  const plays = [...new Set(playbooks.flatMap((playbook) => playbook.plays))];
+  return { root, files, inventoryFolders, playbooks, plays, isNamed: named.length > 0 };
+}
+
+/** How deeply playbooks, task files and roles may include each other. */
+export const maxDepth = 64;
+const maxImports = 10_000;
+
+/** Returns a function that lists the plays of a playbook, each once. */
+function playReader(
+  files: ProjectFiles,
+  folderOf: (path: string) => PlaybookFolder,
+): (path: string) => readonly Play[] {
+  const { system } = files;
+  const results = new Map<string, readonly Play[]>();
+  const open = new Set<string>();
+  let importsWithVars = 0;
+  const read = (path: string, importVars: readonly MapNode[]): readonly Play[] => {
+    const folder = folderOf(path);
+    const key = [folder.path, system.realPath(path)];
+    const varsKey = importVars.map(({ source, start }) => `${source.path}:${start}`);
+    return memo(results, [...key, ...varsKey].join('\n'), () => {
+      open.add(system.realPath(path));
+      const { root } = files.parseIf(path);
+      const plays = (root?.kind === 'list' ? mapsOf(root) : []).flatMap((node): readonly Play[] => {
+        const target = node.entries.find((entry) => shortName(entry.key) === 'import_playbook');
+        if (target !== undefined)
+          return follow(target.value, folder, [...mapsOf(fieldOf(node, 'vars')), ...importVars]);
+        const name = textOf(fieldOf(node, 'name'));
+        return fieldOf(node, 'hosts') === undefined ? [] : [{ name, node, folder, importVars }];
+      });
+      open.delete(system.realPath(path));
+      return [...new Set(plays)];
+    });
+  };
+  const follow = (
+    target: Node,
+    folder: PlaybookFolder,
+    vars: readonly MapNode[],
+  ): readonly Play[] => {
+    const path = locatePlaybook(files, target, folder);
+    if (path === undefined) return [];
+    const name = displayName(system.cwd, path);
+    if (open.has(system.realPath(path)))
+      files.note('cycle', name, target, `the playbook \`${name}\` imports itself`);
+    else if (open.size >= maxDepth || (vars.length > 0 && ++importsWithVars > maxImports))
+      files.note('limit', 'imports', target, `there are too many imports to follow \`${name}\``);
+    else return read(path, vars);
+    return [];
+  };
+  return (path) => read(path, []);
+}
+
+function locatePlaybook(
+  files: ProjectFiles,
+  target: Node,
+  folder: PlaybookFolder,
+): string | undefined {
+  // Older versions accept parameters after the name.
+  const written =
+    textOf(target)
+      ?.trim()
+      .replace(/(\.ya?ml) .*$/s, '$1') ?? '';
+  const name = replaceTemplates(written, (code) => (code === 'playbook_dir' ? folder.path : '{{'));
+  const [, collection, rest = ''] = /^(\w+\.\w+)\.([\w.]+)$/.exec(name) ?? [];
+  const home = collection && findCollection(files, folder, collection);
+  const stem = home && join(home, 'playbooks', ...rest.replace(/\.ya?ml$/, '').split('.'));
+  const path = [...(stem ? [`${stem}.yml`, `${stem}.yaml`] : []), resolve(folder.path, name)].find(
+    (candidate) => files.system.kindOf(candidate) === 'file',
+  );
+  const note = (kind: 'templated' | 'missing-playbook' | 'outside', reason: string): void => {
+    files.note(kind, written, target, `the playbook \`${written}\` ${reason}`);
+  };
+  if (isTemplated(name)) note('templated', 'has a name that only a run decides');
+  else if (path === undefined)
+    note('missing-playbook', /\.ya?ml$/.test(name) ? 'does not exist' : 'is not installed');
+  else if (!files.admits(path)) note('outside', 'is outside the project');
+  else return path;
+  return undefined;
+}

@@ -1,0 +1,222 @@
+/**
+ * The order in which Ansible applies the defaults, variables and parameters of roles. Where its
+ * versions differ, or a task decides, a source has a condition. Opens no variables file.
+ */
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import type { MapNode } from '../../formats/yaml/node.js';
+import { fieldOf, flagOf, textOf } from './fields.js';
+import { locate } from './locate-files.js';
+import { privateRoleVars } from './locations.js';
+import { lineOf, type Play, type Project, type RoleUse, type Scope } from './model.js';
+import { isTemplated } from './name-pattern.js';
+import { maxDepth } from './project.js';
+import { findRoleFiles } from './roles.js';
+import { keepLast, linksOf, type Links, type RoleCall } from './scopes.js';
+
+export type PlayVarsKind =
+  | 'role_defaults'
+  | 'play_vars'
+  | 'import_vars'
+  | 'vars_files'
+  | 'role_vars'
+  | 'role_entry_vars'
+  | 'role_params';
+
+export interface VarsSource {
+  readonly kind: PlayVarsKind;
+  readonly role?: string | undefined;
+  /** The path of a file, or a map in a playbook. */
+  readonly from: string | MapNode;
+  /** Set if the source only may apply. It completes "may apply …". */
+  readonly condition?: string | undefined;
+}
+
+/** Each list has its lowest source first. */
+export interface RoleSources {
+  readonly defaults: readonly VarsSource[];
+  readonly vars: readonly VarsSource[];
+}
+
+const byVersion = 'depending on the version of Ansible';
+
+/** What the roles of a play expose to all its tasks. */
+export function listExposed(project: Project, play: Play): RoleSources {
+  const isPrivate = play.folder.config.get(privateRoleVars)?.value;
+  const { entries } = linksOf(project, play, undefined);
+  const calls = listNestedCalls(project, play);
+  const expose = ({ use, isStatic }: RoleCall): RoleSources => {
+    const isPublic = flagOf(fieldOf(use.args, 'public'));
+    const { defaults, vars } = sourcesOf(project, play, use);
+    const isIncluded = use.how === 'include_role';
+    if (isIncluded && !(isPublic ?? isPrivate === false)) return { defaults: [], vars: [] };
+    const isHidden = isPublic === false || isPrivate === true;
+    const inSomeVersions = isHidden ? byVersion : undefined;
+    const condition = isStatic ? inSomeVersions : `after the task at ${lineOf(use.node)}`;
+    return {
+      defaults: onCondition(defaults, condition),
+      vars: isPrivate === true && isPublic !== true ? [] : onCondition(vars, condition),
+    };
+  };
+  const exposed = [
+    ...entries.map((use) => ({ use, isStatic: true })),
+    ...calls.filter(({ isStatic }) => isStatic),
+    ...calls.filter(({ isStatic }) => !isStatic),
+  ].map(expose);
+  return {
+    defaults: dropRepeats(exposed.flatMap(({ defaults }) => defaults)),
+    vars: dropRepeats(exposed.flatMap(({ vars }) => vars)),
+  };
+}
+
+/** What the tasks of a role see on top of what is exposed. Its parameters end `vars`. */
+export function listInside(project: Project, { play, use, parents }: Scope): RoleSources {
+  if (use === undefined) return { defaults: [], vars: [] };
+  const own = (part: 'defaults' | 'vars', user: RoleUse): readonly VarsSource[] =>
+    ownSources(project, play, user, part);
+  const chain = [...parents, use];
+  const inherited = dependencySources(project, play, use, 0);
+  const varsOf = (how: RoleUse['how'], kind: PlayVarsKind): readonly VarsSource[] =>
+    chain.flatMap((user) => (user.how === how ? entrySources(user, kind, user.vars) : []));
+  return {
+    defaults: [...inherited.defaults, ...chain.flatMap((user) => own('defaults', user))],
+    vars: [
+      ...parents.flatMap((user) => [...entryVars(user), ...own('vars', user)]),
+      ...inherited.vars,
+      ...entryVars(use),
+      ...own('vars', use),
+      ...onCondition(entryVars(use), byVersion),
+      ...varsOf('import_role', 'role_entry_vars'),
+      ...chain.flatMap((user) =>
+        entrySources(user, 'role_params', user.params ? [user.params] : []),
+      ),
+      ...varsOf('include_role', 'role_params'),
+    ],
+  };
+}
+
+/** A role that a role imports is added to the play before the role that imports it. */
+function listNestedCalls(project: Project, play: Play): readonly RoleCall[] {
+  const results = new Map<Links, readonly RoleCall[]>();
+  const asDynamic = oncePerObject((use: RoleUse): RoleCall => ({ use, isStatic: false }));
+  const collect = (use: RoleUse | undefined, depth: number): readonly RoleCall[] => {
+    const links = linksOf(project, play, use);
+    if (depth > maxDepth) return [];
+    return memo(results, links, () => {
+      results.set(links, []);
+      return keepLast([
+        ...links.entries.flatMap((entry) => collect(entry, depth + 1)),
+        ...links.calls.flatMap((call) => [
+          ...collect(call.use, depth + 1).map((inner) =>
+            call.isStatic ? inner : asDynamic(inner.use),
+          ),
+          call,
+        ]),
+      ]);
+    });
+  };
+  return collect(undefined, 0);
+}
+
+const none: RoleSources = { defaults: [], vars: [] };
+const sourcesByUse = new WeakMap<RoleUse, RoleSources>();
+
+/** The sources of a role with those of its dependencies, as the whole play gets them. */
+function sourcesOf(project: Project, play: Play, use: RoleUse, depth = 0): RoleSources {
+  if (depth > maxDepth) return none;
+  return memo(sourcesByUse, use, () => {
+    sourcesByUse.set(use, none);
+    const { defaults, vars } = dependencySources(project, play, use, depth);
+    return {
+      defaults: dropRepeats([...defaults, ...ownSources(project, play, use, 'defaults')]),
+      vars: dropRepeats([
+        ...vars,
+        ...onCondition(entryVars(use), byVersion),
+        ...ownSources(project, play, use, 'vars'),
+      ]),
+    };
+  });
+}
+
+/** Newer versions apply the `vars` of a dependency only the first time that it is named. */
+function dependencySources(project: Project, play: Play, use: RoleUse, depth: number): RoleSources {
+  const applied = new Set<string>();
+  const parts = linksOf(project, play, use).entries.map((dependency) => {
+    const { defaults, vars } = sourcesOf(project, play, dependency, depth + 1);
+    const isRepeated = applied.has(dependency.role.path);
+    for (const path of listDependencies(project, play, dependency)) applied.add(path);
+    return { defaults, vars: isRepeated ? onCondition(vars, byVersion) : vars };
+  });
+  return {
+    defaults: parts.flatMap(({ defaults }) => defaults),
+    vars: parts.flatMap(({ vars }) => vars),
+  };
+}
+
+/** The paths of a role and of all that it depends on. */
+function listDependencies(project: Project, play: Play, start: RoleUse): Iterable<string> {
+  const uses = new Map([[start.role.path, start]]);
+  for (const use of uses.values())
+    for (const next of linksOf(project, play, use).entries) memo(uses, next.role.path, () => next);
+  return uses.keys();
+}
+
+function ownSources(
+  project: Project,
+  { folder }: Play,
+  { role, args }: RoleUse,
+  part: 'defaults' | 'vars',
+): readonly VarsSource[] {
+  const kind = part === 'defaults' ? 'role_defaults' : 'role_vars';
+  const name = textOf(fieldOf(args, `${part}_from`)) ?? '';
+  if (!isTemplated(name))
+    return findRoleFiles(project.files, role, part, args).map((from) => ({
+      kind,
+      role: role.name,
+      from,
+    }));
+  const { paths } = locate(
+    { project, folder, role, file: `${role.path}/${part}/main` },
+    part,
+    name,
+  );
+  return paths.map((from) => ({
+    kind,
+    role: role.name,
+    from,
+    condition: `if \`${part}_from\` names it`,
+  }));
+}
+
+function entryVars(use: RoleUse): readonly VarsSource[] {
+  return entrySources(use, 'role_entry_vars', use.vars);
+}
+
+function entrySources(
+  { role }: RoleUse,
+  kind: PlayVarsKind,
+  maps: readonly MapNode[],
+): readonly VarsSource[] {
+  return maps.map((from) => ({ kind, role: role.name, from }));
+}
+
+function onCondition(
+  sources: readonly VarsSource[],
+  condition: string | undefined,
+): readonly VarsSource[] {
+  if (condition === undefined) return sources;
+  return sources.map((source) => ({ ...source, condition: source.condition ?? condition }));
+}
+
+/** Drops each source that is applied again later, unless that only may happen. */
+export function dropRepeats(sources: readonly VarsSource[]): readonly VarsSource[] {
+  const [certain, possible] = [new Set<VarsSource['from']>(), new Set<VarsSource['from']>()];
+  return sources
+    .toReversed()
+    .filter(({ from, condition }) => {
+      const later = condition === undefined ? certain : possible;
+      const isRepeated = certain.has(from) || later.has(from);
+      later.add(from);
+      return !isRepeated;
+    })
+    .reverse();
+}

@@ -1,0 +1,177 @@
+/** Reads a role: the places that name it, its dependencies, and the paths of its files. */
+import { extname, join, sep } from 'node:path';
+import type { MapNode, Node } from '../../formats/yaml/node.js';
+import { fieldOf, itemsOf, mapsOf, stringsIn, textOf } from './fields.js';
+import { listSpellings, expandPattern } from './locate-files.js';
+import { findRole, type RoleSearch, listRoleFolders } from './locations.js';
+import type { Role, RoleUse } from './model.js';
+import {
+  isTemplated,
+  replaceTemplates,
+  hasFixedText,
+  toPattern,
+  wildcard,
+} from './name-pattern.js';
+import type { Gap, ProjectFiles } from './project-files.js';
+import type { Task } from './tasks.js';
+import { relativePath } from '../../base/source/relative-path.js';
+
+/** The keys of an entry in `roles` that are not parameters. */
+const keywords: ReadonlySet<string> = new Set(
+  `role name vars when tags collections connection port remote_user module_defaults environment no_log
+  run_once ignore_errors ignore_unreachable check_mode diff any_errors_fatal throttle timeout debugger
+  become become_method become_user become_flags become_exe delegate_to delegate_facts`.split(/\s+/),
+);
+
+/** Reads the list `roles` of a play, or with `search.parent` the dependencies of a role. */
+export function readRoleEntries(
+  files: ProjectFiles,
+  list: Node | undefined,
+  search: RoleSearch,
+): readonly (RoleUse | Gap)[] {
+  return itemsOf(list).flatMap((node): RoleUse | Gap | [] => {
+    const name = textOf(
+      fieldOf(node, 'role') ?? fieldOf(node, 'name') ?? fieldOf(node, 'src') ?? node,
+    );
+    if (name === undefined) return [];
+    const role = locateRole(files, name, node, search);
+    if ('message' in role) return role;
+    const entries = node.kind === 'map' ? node.entries.filter(({ key }) => !keywords.has(key)) : [];
+    return {
+      role,
+      how: search.parent === undefined ? 'roles' : 'dependency',
+      node,
+      params: node.kind === 'map' && entries.length > 0 ? { ...node, entries } : undefined,
+      vars: mapsOf(fieldOf(node, 'vars')),
+      args: undefined,
+    };
+  });
+}
+
+/** Reads `import_role` or `include_role`. A loop can name several roles. */
+export function readRoleTask(
+  files: ProjectFiles,
+  task: Task,
+  search: RoleSearch,
+): readonly (RoleUse | Gap)[] {
+  const { node, args, vars } = task;
+  const how = task.action === 'import_role' ? 'import_role' : 'include_role';
+  const written = textOf(fieldOf(args, 'name') ?? fieldOf(args, 'role')) ?? '';
+  const use = (role: Role): RoleUse => ({ role, how, node, params: undefined, vars, args });
+  const candidates =
+    how === 'include_role' && isTemplated(written) ? guessRoles(files, written, task, search) : [];
+  if (candidates.length > 0) return candidates.map(use);
+  const role = locateRole(files, written, node, search);
+  return ['message' in role ? role : use(role)];
+}
+
+/** The roles that fit the fixed text of a name, or those in the task's loop if it has all of them. */
+function guessRoles(
+  files: ProjectFiles,
+  written: string,
+  task: Task,
+  search: RoleSearch,
+): readonly Role[] {
+  const names = hasFixedText(toPattern(written))
+    ? listRoleFolders(files.system, search.folder).flatMap((parent) =>
+        expandPattern(files, parent, toPattern(written).join(wildcard)).map((path) =>
+          relativePath(parent, path),
+        ),
+      )
+    : listSpellings(written, task);
+  const roles = names
+    .flatMap((name) => findRole(files, name, search) ?? [])
+    .filter(({ path }) => files.admits(path));
+  return roles.length === names.length || hasFixedText(toPattern(written)) ? roles : [];
+}
+
+function locateRole(
+  files: ProjectFiles,
+  written: string,
+  node: Node,
+  search: RoleSearch,
+): Role | Gap {
+  const name = replaceTemplates(written, (code) =>
+    code === 'playbook_dir' ? search.folder.path : '{{',
+  );
+  const note = (kind: Gap['kind'], reason: string): Gap =>
+    files.note(kind, written, node, `the role \`${written}\` ${reason}`);
+  if (isTemplated(name)) return note('templated', 'has a name that only a run decides');
+  const role = name === '' ? undefined : findRole(files, name, search);
+  if (role === undefined) return note('missing-role', 'is not installed');
+  return files.admits(role.path) ? role : note('outside', 'is outside the project');
+}
+
+/** Most roles have no dependencies, which their text shows without parsing it. */
+function namesOthers(text: string): boolean {
+  return /dependencies["']?\s*:(?! *\[\s*\])|collections["']?\s*:/.test(text);
+}
+
+export interface RoleMeta {
+  readonly dependencies: Node | undefined;
+  readonly collections: readonly string[];
+  readonly gap: Gap | undefined;
+}
+
+export function readMeta(files: ProjectFiles, role: Role): RoleMeta {
+  const [path] = findRoleFiles(files, role, 'meta');
+  const { root, gap } = path === undefined ? {} : files.parseIf(path, namesOthers);
+  const collections = stringsIn(itemsOf(fieldOf(root, 'collections')));
+  return {
+    dependencies: fieldOf(root, 'dependencies'),
+    collections: role.collection === undefined ? collections : [role.collection, ...collections],
+    gap,
+  };
+}
+
+export type RolePart = 'defaults' | 'vars' | 'tasks' | 'handlers' | 'meta' | 'templates';
+
+const extensions = ['.yml', '.yaml', '.json'];
+
+/**
+ * The files that Ansible loads from a part of a role: `main`, or the one that `args` name, as with
+ * `vars_from`. For variables, that may be a folder.
+ */
+export function findRoleFiles(
+  files: ProjectFiles,
+  role: Role,
+  part: RolePart,
+  args?: MapNode,
+): readonly string[] {
+  const all = listPart(files, role, part);
+  const from = textOf(fieldOf(args, `${part}_from`));
+  const stem =
+    from === undefined ? [role.path, part, 'main'].join(sep) : join(role.path, part, from);
+  for (const end of from === undefined ? [...extensions, ''] : ['', ...extensions]) {
+    if (all.includes(stem + end)) return [stem + end];
+    const below = all.filter((path) => path.startsWith(stem + end + sep));
+    if (below.length > 0 && (part === 'defaults' || part === 'vars'))
+      return inLoadOrder(below, stem + end);
+  }
+  return [];
+}
+
+/** Ansible sorts the names of each folder, and skips backups and folders with an extension. */
+function inLoadOrder(paths: readonly string[], folder: string): readonly string[] {
+  return paths
+    .map((path) => path.slice(folder.length + 1).split(sep))
+    .filter((names) =>
+      names.every(
+        (name, index) =>
+          !name.endsWith('~') &&
+          (extname(name) === '' ||
+            (index === names.length - 1 && extensions.includes(extname(name)))),
+      ),
+    )
+    .map((names) => names.join('\0'))
+    .sort()
+    .map((names) => [folder, ...names.split('\0')].join(sep));
+}
+
+/** All files in these folders of a role. */
+export function listPart(files: ProjectFiles, role: Role, ...parts: RolePart[]): readonly string[] {
+  const names = files.listNames(role.path);
+  return parts.flatMap((part) =>
+    names.includes(part) ? files.listFiles(role.path + sep + part) : [],
+  );
+}

@@ -1,0 +1,213 @@
+/** What only a run decides: the groups and hosts that tasks create, and the variables that they set. */
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import type { Span } from '../../base/source/source.js';
+import { findEntry, type Node } from '../../formats/yaml/node.js';
+import { fieldOf, flagOf, itemsOf, mapsOf, stringsIn, textOf } from './fields.js';
+import { includedName, listIncludeTasks, locateIncluded } from './loaded-files.js';
+import type { Play, Project, Scope } from './model.js';
+import {
+  fitsPattern,
+  hasFixedText,
+  isTemplated,
+  toPattern,
+  type NamePattern,
+} from './name-pattern.js';
+import { mentions } from './play-vars.js';
+import type { Gap } from './project-files.js';
+import { keyOfFiles, listDistinctScopes, listTasks, type PlacedTask } from './scope-files.js';
+import { inputsOf, type Task } from './tasks.js';
+
+/** A group or host that `group_by` or `add_host` creates. */
+export interface Created {
+  readonly kind: 'group' | 'host';
+  readonly how: 'group_by' | 'add_host';
+  readonly play: Play;
+  readonly span: Span;
+  /** The name if it has fixed text, and otherwise the names in the task's loop and `vars`. */
+  readonly patterns: readonly NamePattern[];
+  /** True if the name has no fixed text, and may therefore be any other too. */
+  readonly isOpen: boolean;
+}
+
+export function canCreate({ patterns }: Created, name: string): boolean {
+  return patterns.some((pattern) => fitsPattern(pattern, name));
+}
+
+const createdByPlay = new WeakMap<Play, readonly Created[]>();
+
+export function listCreated(project: Project, plays = project.plays): readonly Created[] {
+  return plays.flatMap((play) =>
+    memo(createdByPlay, play, () =>
+      listDistinctScopes(project, [play])
+        .flatMap((scope) => creatingTasks(project, scope))
+        .flatMap((task) => readCreated(task).map((created) => ({ ...created, play }))),
+    ),
+  );
+}
+
+/** Returns a function that computes something once for all scopes with the same files. */
+function oncePerFiles<T>(
+  compute: (project: Project, scope: Scope) => T,
+): (project: Project, scope: Scope) => T {
+  const results = oncePerObject((_project: Project) => new Map<unknown, T>());
+  return (project, scope) =>
+    memo(results(project), keyOfFiles(scope), () => compute(project, scope));
+}
+
+const creatingTasks = oncePerFiles((project, scope) =>
+  listTasks(
+    project,
+    scope,
+    (text) => text.includes('group_by') || text.includes('add_host'),
+  ).filter(({ action }) => action === 'group_by' || action === 'add_host'),
+);
+
+function readCreated(task: Task): readonly Omit<Created, 'play'>[] {
+  const how = task.action === 'group_by' ? 'group_by' : 'add_host';
+  const read = (kind: Created['kind'], keys: readonly string[]): readonly Omit<Created, 'play'>[] =>
+    keys
+      .flatMap((key) => stringsIn(itemsOf(fieldOf(task.args, key))))
+      .flatMap((text) => (isTemplated(text) ? text : text.split(',').map((name) => name.trim())))
+      .map((text) => {
+        const isOpen = !hasFixedText(toPattern(text));
+        const literals = Array.from(text.matchAll(/["']([\w.-]+)["']/g), ([, word = '']) => word);
+        const names = isOpen ? [...stringsIn(inputsOf(task), true), ...literals] : [text];
+        const patterns = names.map(toPattern).filter(hasFixedText);
+        // Ansible replaces spaces in the key of `group_by`.
+        const spelled = patterns.map((parts) => parts.map((part) => part.replaceAll(' ', '-')));
+        return { kind, how, span: task.node, patterns: spelled, isOpen };
+      });
+  return how === 'group_by'
+    ? read('group', ['key', 'parents'])
+    : [
+        ...read('host', ['name', 'host', 'hostname']),
+        ...read('group', ['groups', 'group', 'groupname']),
+      ];
+}
+
+/** A task or prompt that may set a variable. */
+export interface Setter {
+  readonly how: 'set_fact' | 'register' | 'include_vars' | 'vars_prompt' | 'add_host' | 'task vars';
+  readonly span: Span;
+  /** Undefined if it is not written down. */
+  readonly value?: Node | undefined;
+  /** True if the task can set it for other hosts than those of its play. */
+  readonly isDelegated?: boolean;
+  /** Set for a file of `include_vars` that cannot be read. */
+  readonly gap?: Gap | undefined;
+}
+
+/** What the play and its roles may set while they run. All but `vars_prompt` last into later plays. */
+export function findSetters(project: Project, play: Play, name: string): readonly Setter[] {
+  const prompts = mapsOf(fieldOf(play.node, 'vars_prompt'))
+    .filter((prompt) => textOf(fieldOf(prompt, 'name')) === name)
+    .map((span): Setter => ({ how: 'vars_prompt', span }));
+  const inScopes = listDistinctScopes(project, [play]).flatMap((scope) => [
+    ...memo(settersByName(project, scope), name, () =>
+      listTasks(project, scope, maySet(name)).flatMap((task) => readSetters(task, name)),
+    ),
+    ...includedFiles(project, scope).flatMap((included) => findIncluded(project, included, name)),
+  ]);
+  return [...prompts, ...inScopes];
+}
+
+/** The `vars` of blocks and tasks in a scope, which apply only to those tasks. */
+export function findTaskVars(project: Project, scope: Scope, name: string): readonly Setter[] {
+  const maps = listTasks(project, scope, (text) => text.includes(`${name}:`))
+    .filter(({ action }) => !action.endsWith('_role'))
+    .flatMap(({ vars }) => vars);
+  return [...new Set(maps)].flatMap((vars) => {
+    const value = findEntry(vars, name)?.value;
+    return value === undefined ? [] : { how: 'task vars', span: value, value };
+  });
+}
+
+const settersByName = oncePerFiles(() => new Map<string, readonly Setter[]>());
+
+function maySet(name: string): (text: string) => boolean {
+  return (text) =>
+    text.includes(name)
+      ? /set_fact|register|add_host/.test(text)
+      : text.includes('set_fact') && /\}\}\w*["']? *[:=]/.test(text);
+}
+
+function readSetters({ node, action, args }: Task, name: string): readonly Setter[] {
+  const registered = fieldOf(node, 'register');
+  if (registered !== undefined && textOf(registered) === name)
+    return [{ how: 'register', span: registered }];
+  if (action !== 'set_fact' && action !== 'add_host') return [];
+  const isDelegated = action === 'add_host' || flagOf(fieldOf(node, 'delegate_facts')) === true;
+  return args.entries
+    .filter(
+      ({ key }) =>
+        !/^(?:cacheable|name|host|hostname|groups?|groupname)$/.test(key) ||
+        (action === 'set_fact' && key !== 'cacheable'),
+    )
+    .filter(({ key }) => fitsPattern(toPattern(key), name))
+    .map(({ key, value }) => ({
+      how: action,
+      span: value,
+      value: key === name ? value : undefined,
+      isDelegated,
+    }));
+}
+
+interface Included {
+  readonly task: PlacedTask;
+  readonly paths: readonly string[];
+  readonly gap: Gap | undefined;
+}
+
+const includedFiles = oncePerFiles((project, scope) =>
+  listIncludeTasks(project, scope).map((task): Included => {
+    const { files } = project;
+    const located = locateIncluded(task);
+    const paths = located.paths.filter((path) => files.admits(path));
+    const name = includedName(task);
+    const note = (kind: Gap['kind'], reason: string): Included => ({
+      task,
+      paths,
+      gap: files.note(kind, name, task.node, `\`${name}\` ${reason}`),
+    });
+    if (paths.length > 0) return { task, paths, gap: undefined };
+    if (located.isTemplated) return note('templated', 'is a name that only a run decides');
+    return located.paths.length > 0
+      ? note('outside', 'is outside the project')
+      : note('missing-file', 'does not exist');
+  }),
+);
+
+function findIncluded(
+  { files }: Project,
+  { task, paths, gap }: Included,
+  name: string,
+): readonly Setter[] {
+  const [how, span] = ['include_vars' as const, task.node];
+  const holder = textOf(fieldOf(task.args, 'name'));
+  if (holder !== undefined) return fitsPattern(toPattern(holder), name) ? [{ how, span }] : [];
+  if (gap !== undefined) return [{ how, span, gap }];
+  return paths.flatMap((path): Setter | [] => {
+    const parsed = files.parseIf(path, mentions([name]));
+    if (parsed.gap !== undefined) return { how, span, gap: parsed.gap };
+    const value = fieldOf(parsed.root, name);
+    return value === undefined ? [] : { how, span: value, value };
+  });
+}
+
+const earlierPlays = oncePerObject(({ playbooks, isNamed }: Project) => {
+  const runs = isNamed
+    ? [playbooks.flatMap(({ plays }) => plays)]
+    : playbooks.map(({ plays }) => plays);
+  const places = new Map<Play, (readonly [readonly Play[], number])[]>();
+  for (const run of runs)
+    for (const [index, play] of run.entries()) memo(places, play, () => []).push([run, index]);
+  return places;
+});
+
+/** The plays that can run before a play. Named playbooks run one after the other. */
+export function listEarlierPlays(project: Project, play: Play): readonly Play[] {
+  const places = earlierPlays(project).get(play) ?? [];
+  return [...new Set(places.flatMap(([run, index]) => run.slice(0, index)))].filter(
+    (other) => other !== play,
+  );
+}

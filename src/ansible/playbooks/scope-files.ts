@@ -1,0 +1,63 @@
+/** The files and tasks that belong to a scope. All files of a role count, whichever of them run. */
+import { memo } from '../../base/data/memo.js';
+import { fieldOf, itemsOf, stringsIn, textOf } from './fields.js';
+import { locate, locateForTask, type Place } from './locate-files.js';
+import type { Project, Scope } from './model.js';
+import type { TextTest } from './project-files.js';
+import { listPart } from './roles.js';
+import { contentsOf } from './scopes.js';
+import { readTasks, tasksOfPlay, type Task } from './tasks.js';
+
+export interface PlacedTask extends Task {
+  readonly place: Place;
+}
+
+export function listTaskFiles({ files }: Project, { use, taskFiles }: Scope): readonly string[] {
+  return use === undefined
+    ? taskFiles
+    : [...listPart(files, use.role, 'tasks', 'handlers'), ...taskFiles];
+}
+
+/** The tasks of a scope, from the files whose text passes the test. */
+export function listTasks(project: Project, scope: Scope, test: TextTest): readonly PlacedTask[] {
+  const { play, use } = scope;
+  const isInPlay = use === undefined && test(play.node.source.text);
+  const inFiles = listTaskFiles(project, scope).flatMap((path) => {
+    const isYaml = !/\.(?:j2|md|py|sh|txt)$/.test(path);
+    const { root } = isYaml && project.files.readIf(path, test) ? project.files.parseIf(path) : {};
+    return root === undefined ? [] : readTasks(root);
+  });
+  return [...(isInPlay ? tasksOfPlay(play) : []), ...inFiles].map((task) => ({
+    ...task,
+    place: { project, folder: play.folder, role: use?.role, file: task.node.source.path },
+  }));
+}
+
+/** The scopes of the plays, without those that have the same files as an earlier one. */
+export function listDistinctScopes(project: Project, plays = project.plays): readonly Scope[] {
+  const scopes = new Map<unknown, Scope>();
+  for (const play of plays)
+    for (const scope of contentsOf(project, play).scopes)
+      memo(scopes, keyOfFiles(scope), () => scope);
+  return [...scopes.values()];
+}
+
+/** Equal for scopes with the same files. */
+export function keyOfFiles({ play, use, taskFiles }: Scope): unknown {
+  return use === undefined ? play.node : [play.folder.path, use.role.path, ...taskFiles].join('\n');
+}
+
+/** The templates that the tasks outside roles render, and the files of the play's `vars_files`. */
+export function listPlayFiles(project: Project, scope: Scope): readonly string[] {
+  const { node, folder } = scope.play;
+  const templates = listTasks(project, scope, (text) => text.includes('template'))
+    .filter(({ action }) => action === 'template')
+    .flatMap(
+      (task) =>
+        locateForTask(task.place, 'templates', textOf(fieldOf(task.args, 'src')) ?? '', task).paths,
+    );
+  const varsFiles = stringsIn(itemsOf(fieldOf(node, 'vars_files'))).flatMap(
+    (name) => locate({ project, folder, file: node.source.path }, 'vars', name).paths,
+  );
+  return [...new Set([...templates, ...varsFiles])].filter((path) => project.files.admits(path));
+}

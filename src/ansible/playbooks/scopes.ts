@@ -1,0 +1,251 @@
+/**
+ * Follows a play to the roles and task files that it uses. Conditions are not evaluated, and a task
+ * file is parsed only if its text can lead to another role or to a file outside its own.
+ */
+import { basename, sep } from 'node:path';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { displayName } from '../../base/source/display-name.js';
+import { fieldOf, itemsOf, stringsIn, textOf } from './fields.js';
+import { locate, locateForTask, type Place } from './locate-files.js';
+import type { Play, PlaybookFolder, Project, Role, RoleUse, Scope } from './model.js';
+import { isTemplated } from './name-pattern.js';
+import type { Gap } from './project-files.js';
+import { maxDepth } from './project.js';
+import { findRoleFiles, listPart, readMeta, readRoleEntries, readRoleTask } from './roles.js';
+import { readTasks, tasksOfPlay, type Task } from './tasks.js';
+
+/** A role that a task imports or includes. */
+export interface RoleCall {
+  readonly use: RoleUse;
+  /** True if Ansible loads it with the tasks around it, whatever their conditions. */
+  readonly isStatic: boolean;
+}
+
+/** What a play or a role names directly, or through its task files. */
+export interface Links {
+  /** The `roles` of a play, or the dependencies of a role. */
+  readonly entries: readonly RoleUse[];
+  /** In the order in which Ansible loads them. */
+  readonly calls: readonly RoleCall[];
+  readonly taskFiles: readonly string[];
+  readonly gaps: readonly Gap[];
+}
+
+export interface PlayContents {
+  /** The tasks outside roles come first. */
+  readonly scopes: readonly Scope[];
+  readonly gaps: readonly Gap[];
+}
+
+const contents = new WeakMap<Play, PlayContents>();
+
+export function contentsOf(project: Project, play: Play): PlayContents {
+  return memo(contents, play, () => {
+    const scopes: Scope[] = [];
+    const gaps = new Set<Gap>();
+    const entered = new Set<RoleUse>();
+    const enter = (use: RoleUse | undefined, parents: readonly RoleUse[]): void => {
+      const links = linksOf(project, play, use);
+      scopes.push({ play, use, parents, taskFiles: links.taskFiles });
+      for (const gap of links.gaps) gaps.add(gap);
+      const chain = use === undefined ? [] : [...parents, use];
+      for (const next of [...links.entries, ...links.calls.map((call) => call.use)]) {
+        const gap = checkChain(project, chain, next);
+        if (gap !== undefined) gaps.add(gap);
+        if (gap !== undefined || entered.has(next)) continue;
+        entered.add(next);
+        enter(next, chain);
+      }
+    };
+    enter(undefined, []);
+    return { scopes, gaps: [...gaps] };
+  });
+}
+
+/** A role may include itself, since a condition can end that, but it cannot depend on itself. */
+function checkChain({ files }: Project, chain: readonly RoleUse[], next: RoleUse): Gap | undefined {
+  const { name, path } = next.role;
+  if (chain.length >= maxDepth)
+    return files.note(
+      'limit',
+      'roles',
+      next.node,
+      `roles are nested too deeply to follow \`${name}\``,
+    );
+  const start = chain.findLastIndex(({ role }) => role.path === path);
+  return start >= 0 && [...chain.slice(start + 1), next].every(({ how }) => how === 'dependency')
+    ? files.note('cycle', name, next.node, `the role \`${name}\` depends on itself`)
+    : undefined;
+}
+
+const linksOfPlays = new WeakMap<Play, Links>();
+const linksOfRoles = oncePerObject((_folder: PlaybookFolder) => new Map<string, Links>());
+
+/** The links of a use of a role, or without one those of the play itself. */
+export function linksOf(project: Project, play: Play, use: RoleUse | undefined): Links {
+  const { folder, node } = play;
+  if (use !== undefined) {
+    const from = ['tasks_from', 'handlers_from'].map((key) => textOf(fieldOf(use.args, key)));
+    const key = [use.role.path, ...from].join('\n');
+    return memo(linksOfRoles(folder), key, () => readRoleLinks(project, folder, use));
+  }
+  return memo(linksOfPlays, play, () => {
+    const collections = stringsIn(itemsOf(fieldOf(node, 'collections')));
+    const place = { project, folder, file: node.source.path };
+    const walk = startWalk(place, collections);
+    const entries = walk.keep(
+      readRoleEntries(project.files, fieldOf(node, 'roles'), { folder, collections }),
+    );
+    walk.followTasks(tasksOfPlay(play), place.file);
+    return { entries, ...walk.finish() };
+  });
+}
+
+function readRoleLinks(project: Project, folder: PlaybookFolder, { role, args }: RoleUse): Links {
+  const { files } = project;
+  const { dependencies, collections, gap } = readMeta(files, role);
+  const place = { project, folder, role, file: [role.path, 'tasks', 'main.yml'].join(sep) };
+  const walk = startWalk(place, collections);
+  const entries = walk.keep([
+    ...(gap === undefined ? [] : [gap]),
+    ...readRoleEntries(files, dependencies, { folder, collections, parent: role }),
+  ]);
+  if (mayLeaveRole(project, role))
+    for (const part of ['tasks', 'handlers'] as const) {
+      const from = textOf(fieldOf(args, `${part}_from`)) ?? '';
+      const paths = isTemplated(from)
+        ? locate(place, part, from).paths
+        : findRoleFiles(files, role, part, args);
+      for (const path of paths) walk.followFile(path, !isTemplated(from));
+    }
+  return { entries, ...walk.finish() };
+}
+
+const namesRole = /(?:import|include)_role\b/;
+const namesTasks = /(?:import|include)_tasks\b|\binclude["']? *:/;
+const namesOtherFolder = /\.\.\/|_(?:dir|path) *\}\}\/|roles\/|tasks\//;
+
+function mayLeaveRole({ files }: Project, role: Role): boolean {
+  const leaves = (text: string): boolean =>
+    namesRole.test(text) || (namesTasks.test(text) && namesOtherFolder.test(text));
+  return listPart(files, role, 'tasks', 'handlers').some((path) => files.readIf(path, leaves));
+}
+
+interface Walk {
+  /** Records the gaps among the items, and returns the others. */
+  keep(items: readonly (RoleUse | Gap)[]): readonly RoleUse[];
+  followTasks(tasks: readonly Task[], file: string): void;
+  followFile(path: string, isStatic: boolean): void;
+  finish(): Omit<Links, 'entries'>;
+}
+
+function startWalk(place: Place, collections: readonly string[]): Walk {
+  const { project, folder, role } = place;
+  const { files } = project;
+  const gaps = new Set<Gap>();
+  const callsByFile = new Map<string, readonly RoleCall[]>();
+  const taskFiles = new Set<string>();
+  const open = new Map<string, boolean>();
+  let calls: readonly RoleCall[] = [];
+  const keep: Walk['keep'] = (items) => {
+    for (const item of items) if ('message' in item) gaps.add(item);
+    return items.filter((item) => 'role' in item);
+  };
+  const callsIn = (tasks: readonly Task[], file: string): readonly RoleCall[] =>
+    keepLast(
+      tasks.flatMap((task) => {
+        const isImport = task.action.startsWith('import_');
+        if (task.action.endsWith('_role'))
+          return keep(readRoleTask(files, task, { folder, collections })).map((use) => ({
+            use,
+            isStatic: isImport,
+          }));
+        if (!/^(?:include|\w+_tasks)$/.test(task.action)) return [];
+        const { paths, isTemplated: isGuess, gap } = locateTasks({ ...place, file }, task);
+        if (gap !== undefined) gaps.add(gap);
+        return paths.flatMap((path) => callsOfFile(path, isImport && !isGuess));
+      }),
+    );
+  const callsOfFile = (path: string, isStatic: boolean): readonly RoleCall[] => {
+    const gap = checkNesting(project, open, path, isStatic);
+    if (gap !== undefined) gaps.add(gap);
+    if (gap !== undefined || open.has(path)) return [];
+    taskFiles.add(path);
+    const own = memo(callsByFile, path, () => {
+      const parsed = files.parseIf(path, (text) => namesRole.test(text) || namesTasks.test(text));
+      if (parsed.gap !== undefined) gaps.add(parsed.gap);
+      open.set(path, isStatic);
+      const inner = parsed.root === undefined ? [] : callsIn(readTasks(parsed.root), path);
+      open.delete(path);
+      return inner;
+    });
+    return isStatic ? own : own.map(asDynamic);
+  };
+  return {
+    keep,
+    followTasks: (tasks, file) => void (calls = keepLast([...calls, ...callsIn(tasks, file)])),
+    followFile: (path, isStatic) =>
+      void (calls = keepLast([...calls, ...callsOfFile(path, isStatic)])),
+    finish: () => ({
+      calls,
+      taskFiles: [...taskFiles].filter(
+        (path) => role === undefined || !path.startsWith(role.path + sep),
+      ),
+      gaps: [...gaps],
+    }),
+  };
+}
+
+/** `open` has the files that lead to `path`, each with whether it is imported. */
+function checkNesting(
+  { files }: Project,
+  open: ReadonlyMap<string, boolean>,
+  path: string,
+  isImport: boolean,
+): Gap | undefined {
+  const chain = [...open];
+  const start = chain.findIndex(([other]) => other === path);
+  const isCycle =
+    start >= 0 && isImport && chain.slice(start + 1).every(([, isStatic]) => isStatic);
+  if (!isCycle && open.size < maxDepth) return undefined;
+  const name = displayName(files.system.cwd, path);
+  const span = { source: { path, name, text: '' }, start: 0, end: 0 };
+  return isCycle
+    ? files.note('cycle', name, span, `\`${name}\` imports itself`)
+    : files.note('limit', 'tasks', span, `task files are nested too deeply to follow \`${name}\``);
+}
+
+function locateTasks(
+  place: Place,
+  task: Task,
+): { paths: readonly string[]; isTemplated: boolean; gap?: Gap } {
+  const { files } = place.project;
+  const name = task.operand ?? textOf(fieldOf(task.args, 'file')) ?? '';
+  const part = place.file.includes(`${sep}handlers${sep}`) ? 'handlers' : 'tasks';
+  const located = locateForTask(place, part, name, task);
+  const existing = located.paths.filter((path) => files.system.kindOf(path) === 'file');
+  const paths = existing.filter(
+    (path) => files.admits(path) && (!located.isTemplated || /\.ya?ml$/.test(basename(path))),
+  );
+  if (paths.length > 0) return { ...located, paths };
+  const note = (kind: Gap['kind'], reason: string): Gap =>
+    files.note(kind, name, task.node, `the task file \`${name}\` ${reason}`);
+  if (located.isTemplated)
+    return { ...located, paths, gap: note('templated', 'has a name that only a run decides') };
+  const gap =
+    existing.length > 0
+      ? note('outside', 'is outside the project')
+      : note('missing-file', 'does not exist');
+  return { ...located, paths, gap };
+}
+
+const dynamicCall = oncePerObject((use: RoleUse): RoleCall => ({ use, isStatic: false }));
+
+function asDynamic(call: RoleCall): RoleCall {
+  return call.isStatic ? dynamicCall(call.use) : call;
+}
+
+/** Of equal items, only the last has an effect. */
+export function keepLast<T>(items: readonly T[]): readonly T[] {
+  return [...new Set(items.toReversed())].reverse();
+}

@@ -1,0 +1,107 @@
+/** Reads lists of tasks: their blocks are flattened, and each way to write an action is accepted. */
+import { oncePerObject } from '../../base/data/memo.js';
+import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
+import { fieldOf, mapsOf, shortName, textOf } from './fields.js';
+import type { Play } from './model.js';
+import { replaceTemplates } from './name-pattern.js';
+
+export interface Task {
+  readonly node: MapNode;
+  /** Without `ansible.builtin.`. Empty for an action that has no effect on variables and files. */
+  readonly action: string;
+  /** The arguments, also those written as `key=value`. */
+  readonly args: MapNode;
+  /** The argument that has no key, such as the file of `include_tasks`. */
+  readonly operand: string | undefined;
+  /** The `vars` of its blocks and of the task itself, outermost first. */
+  readonly vars: readonly MapNode[];
+}
+
+const actions: ReadonlySet<string> = new Set([
+  'add_host',
+  'group_by',
+  'import_role',
+  'import_tasks',
+  'include',
+  'include_role',
+  'include_tasks',
+  'include_vars',
+  'set_fact',
+  'template',
+]);
+
+/** The tasks of a list, in order. A block that has aliases counts once. */
+export const readTasks = oncePerObject((list: Node): readonly Task[] => {
+  const tasks: Task[] = [];
+  const entered = new Set<Node>();
+  const enter = (items: Node | undefined, outer: readonly MapNode[]): void => {
+    if (items?.kind !== 'list' || entered.has(items)) return;
+    entered.add(items);
+    for (const node of mapsOf(items)) {
+      const vars = [...outer, ...mapsOf(fieldOf(node, 'vars'))];
+      if (fieldOf(node, 'block') === undefined) tasks.push({ node, vars, ...readAction(node) });
+      else for (const key of ['block', 'rescue', 'always']) enter(fieldOf(node, key), vars);
+    }
+  };
+  enter(list, []);
+  return tasks;
+});
+
+/** In the order in which Ansible loads them, which decides between two imported roles. */
+export function tasksOfPlay({ node }: Play): readonly Task[] {
+  return ['handlers', 'pre_tasks', 'post_tasks', 'tasks'].flatMap((key) => {
+    const list = fieldOf(node, key);
+    return list === undefined ? [] : readTasks(list);
+  });
+}
+
+/** The values of `loop`, `with_items` and so on, and the task's `vars`. */
+export function inputsOf({ node, vars }: Task): readonly Node[] {
+  const loops = node.entries.filter(({ key }) => key === 'loop' || key.startsWith('with_'));
+  return [...loops.map(({ value }) => value), ...vars];
+}
+
+function readAction(node: MapNode): Pick<Task, 'action' | 'args' | 'operand'> {
+  const own = node.entries.find(({ key }) => actions.has(shortName(key)));
+  const given = own?.value ?? fieldOf(node, 'action') ?? fieldOf(node, 'local_action');
+  const line = own === undefined ? (fieldOf(given, 'module') ?? given) : given;
+  const { words, entries } = splitLine(line);
+  const action = shortName(own?.key ?? words.shift() ?? '');
+  const maps = [...mapsOf(given), ...mapsOf(fieldOf(node, 'args'))];
+  const written = maps
+    .flatMap((map) => map.entries)
+    .filter(({ key }) => own !== undefined || key !== 'module');
+  return {
+    action: actions.has(action) ? action : '',
+    args: { ...node, entries: [...entries, ...written] },
+    operand: words.length === 0 ? undefined : words.join(' '),
+  };
+}
+
+/** Splits `a.yml name="{{ b }}"` into words without a key, and the others. */
+function splitLine(node: Node | undefined): { words: string[]; entries: Entry[] } {
+  const [words, entries]: [string[], Entry[]] = [[], []];
+  if (node === undefined) return { words, entries };
+  const { source, start, end } = node;
+  const codes: string[] = [];
+  const masked = replaceTemplates(textOf(node) ?? '', (code) => `\0${codes.push(code) - 1}\0`);
+  const unmask = (text: string): string =>
+    text
+      .split('\0')
+      .map((part, index) => (index % 2 === 0 ? part : `{{ ${codes[Number(part)] ?? ''} }}`))
+      .join('')
+      .replace(/^(["'])(.*)\1$/s, '$2');
+  for (const word of masked.match(/(?:"[^"]*"?|'[^']*'?|[^\s"'])+/g) ?? []) {
+    const equals = word.indexOf('=');
+    const value = {
+      source,
+      start,
+      end,
+      kind: 'string' as const,
+      value: unmask(word.slice(equals + 1)),
+    };
+    if (equals < 0) words.push(value.value);
+    else entries.push({ source, start, end, key: unmask(word.slice(0, equals)), value });
+  }
+  return { words, entries };
+}
