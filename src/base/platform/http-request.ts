@@ -79,9 +79,18 @@ export function requestOverHttp({
       fail(error);
       return;
     }
+    // The proxy's library would present a refusal as the response of the server.
+    outgoing.on('proxyConnect', ({ statusCode }: { readonly statusCode: number }) => {
+      if (statusCode !== 200) fail(new Error(describeProxyRefusal(statusCode, url)));
+    });
     outgoing.on('error', fail);
     outgoing.end(body);
   });
+}
+
+function describeProxyRefusal(status: number, url: string): string {
+  const action = status === 407 ? 'requires a login for' : 'did not open';
+  return `the proxy ${action} a connection to ${new URL(url).host} (${status})`;
 }
 
 async function readResponse(response: IncomingMessage): Promise<HttpResponse | HttpFailure> {
@@ -143,5 +152,6 @@ function describeError(error: unknown): string {
   if (code === 'ERR_SSL_WRONG_VERSION_NUMBER' || message.includes('wrong version number'))
     return 'the server does not speak HTTPS';
   if (code.startsWith('Z_')) return 'the response cannot be decompressed';
-  return message === '' ? code : message;
+  // Node.js 24 recommends an option of its own, which users of this program cannot pass.
+  return message === '' ? code : message.replace(/; if the root CA is installed locally.*/s, '');
 }

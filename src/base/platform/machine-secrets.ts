@@ -3,7 +3,7 @@
  * prompt, a file or pipe, or the output of a program. Failures are returned, not thrown, and never
  * contain what was read.
  */
-import { closeSync, openSync, readSync, writeSync } from 'node:fs';
+import { closeSync, openSync, readSync, writeFileSync, writeSync } from 'node:fs';
 import { attempt, writeFailureOf } from './machine-files.js';
 import { rawPath } from './raw-path.js';
 
@@ -16,6 +16,8 @@ export interface SecretProgram {
   readonly args: readonly string[];
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly maxSeconds: number;
+  /** True to give the standard error of a failed program as the reason, unless a terminal has shown it. */
+  readonly reportsErrors?: boolean;
 }
 
 export interface SecretInput {
@@ -98,18 +100,29 @@ function readFile(path: string): SecretRead {
     : { bytes: bytes.subarray(0, length) };
 }
 
-function run({ path, args, env, maxSeconds }: SecretProgram): Promise<SecretRead> {
+function run({ path, args, env, maxSeconds, reportsErrors }: SecretProgram): Promise<SecretRead> {
   const { isatty } = process.getBuiltinModule('node:tty');
   const { spawn } = process.getBuiltinModule('node:child_process');
+  const offTerminal = reportsErrors === true ? 'pipe' : 'ignore';
   const child = spawn(path, args, {
     env: { ...env },
-    stdio: [isatty(0) ? 'inherit' : 'ignore', 'pipe', isatty(2) ? 'inherit' : 'ignore'],
+    stdio: [isatty(0) ? 'inherit' : 'ignore', 'pipe', isatty(2) ? 'inherit' : offTerminal],
+  });
+  let errors = '';
+  child.stderr?.on('data', (chunk: Buffer) => {
+    errors = (errors + chunk.toString()).slice(-maxBytes);
+    // Under Ansible, the program can read the terminal, so its question must appear there.
+    if (isatty(0))
+      attempt(() => {
+        writeFileSync('/dev/tty', chunk, { flag: 'r+' });
+      });
   });
   return new Promise((resolve) => {
     const finish = (result: SecretRead): void => {
       clearTimeout(timer);
       // A child of the program may keep the pipe open after the program is gone.
-      child.stdout.destroy();
+      child.stdout?.destroy();
+      child.stderr?.destroy();
       child.kill('SIGKILL');
       resolve(result);
     };
@@ -117,7 +130,7 @@ function run({ path, args, env, maxSeconds }: SecretProgram): Promise<SecretRead
       finish({ reason: `it did not finish within ${maxSeconds} seconds` });
     }, maxSeconds * 1000);
     let bytes = Buffer.alloc(0);
-    child.stdout.on('data', (chunk: Buffer) => {
+    child.stdout?.on('data', (chunk: Buffer) => {
       bytes = Buffer.concat([bytes, chunk]);
       if (bytes.length > maxBytes) finish({ reason: `it printed more than ${maxBytesText}` });
     });
@@ -127,7 +140,8 @@ function run({ path, args, env, maxSeconds }: SecretProgram): Promise<SecretRead
     });
     child.on('close', (code, signal) => {
       if (signal !== null) finish({ reason: `it was terminated by ${signal}` });
-      else finish(code === 0 ? { bytes } : { reason: `it exited with code ${String(code)}` });
+      else if (code === 0) finish({ bytes });
+      else finish({ reason: errors.trim() || `it exited with code ${String(code)}` });
     });
   });
 }

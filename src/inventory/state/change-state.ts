@@ -7,7 +7,6 @@ import { hasErrors, type Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import { backendOf } from './backend.js';
 import { changesBetween, type ExportChange } from './changes.js';
-import type { StateDeclaration } from './declaration.js';
 import { envelopeText, type ExportContent, type StateContent } from './envelope.js';
 import { isStillHeld, type Lock } from './lock.js';
 import { timeText } from './lock-record.js';
@@ -75,8 +74,8 @@ export async function changeState<T>(
   return await underLock(system, request, backend, async (lock) => {
     const second = await draft(system, backend, request);
     if (second.value?.content === undefined || hasErrors(second.diagnostics)) return second;
-    const { declaration } = request;
-    const fault = await write(system, { declaration, backend, lock }, second.value);
+    const { declaration, command } = request;
+    const fault = await write(system, { declaration, command, backend, lock }, second.value);
     return fault === undefined ? second : failed(request, fault);
   });
 }
@@ -198,15 +197,14 @@ function nextContent(
   };
 }
 
-interface Target {
-  readonly declaration: StateDeclaration;
+interface Target extends Pick<LockedWork, 'declaration' | 'command'> {
   readonly backend: Backend;
   readonly lock: Lock;
 }
 
 async function write(
   system: System,
-  { declaration, backend, lock }: Target,
+  { declaration, command, backend, lock }: Target,
   { content, replaced }: StateDraft<unknown>,
 ): Promise<StateFault | undefined> {
   if (content === undefined) return undefined;
@@ -219,6 +217,9 @@ async function write(
       : await backend.history.keep(replaced.serial, replaced.text);
   if (historyFault !== undefined) return historyFault;
   if (!(await isStillHeld(system, lock))) {
+    const read = await lock.slot.read();
+    if (read.kind === 'failed')
+      return { ...read.fault, message: `${read.fault.message}; nothing was changed` };
     return {
       code: 'state/locked',
       message: `the lock on \`${backend.location}\` was lost before the state was written; nothing was changed`,
@@ -228,6 +229,12 @@ async function write(
   const text = envelopeText(content);
   const result =
     replaced === undefined ? await slot.create(text) : await slot.replace(replaced.version, text);
+  if (!result.ok && result.error.isUncertain === true)
+    return {
+      code: result.error.code,
+      message: `it is not known whether the new state was written: ${result.error.message}`,
+      help: `run \`${command('state show')}\`: the new state has the serial ${content.serial} and the time ${content.time}`,
+    };
   if (!result.ok) return result.error;
   if (result.value === 'done') {
     await removeOldest(backend, content.serial, maxKept);

@@ -1,6 +1,6 @@
 /**
- * Keeps one password for each vault ID of a state. A play has one password for an ID, so a second
- * one, whether mistyped or retired, makes some secrets unreadable.
+ * Adds no further password to a vault ID of a state. A mistyped or retired one would make some
+ * secrets unreadable for plays that have only the right one.
  */
 import { pushAll } from '../../base/data/arrays.js';
 import {
@@ -42,7 +42,8 @@ export async function checkNewSecrets(
   exports: Exports,
   check: PasswordCheck,
 ): Promise<readonly Diagnostic[]> {
-  const storedTexts = new Set(listSecrets(check.stored, check).map(({ text }) => text));
+  const stored = listSecrets(check.stored, check);
+  const storedTexts = new Set(stored.map(({ text }) => text));
   const secrets = listSecrets(exports, check);
   const isNew = ({ text, isForeign }: Secret): boolean => !isForeign && !storedTexts.has(text);
   const accepted = secrets.filter((secret) => !isNew(secret));
@@ -50,7 +51,15 @@ export async function checkNewSecrets(
   for (const secret of secrets.filter(isNew)) {
     const peers = accepted.filter(({ label }) => label === secret.label);
     const own = peers.filter(({ isForeign }) => !isForeign);
-    const problem = await compare(check.keyring, secret, own.length > 0 ? own : peers);
+    const rivals = own.length > 0 ? own : peers;
+    // A state can already have several passwords for a vault ID, and each secret may keep its own.
+    const replaced = stored.filter(
+      ({ name, label }) => name === secret.name && label === secret.label,
+    );
+    const problem =
+      rivals.length === 0
+        ? undefined
+        : await compare(check.keyring, secret, [...rivals, ...replaced]);
     if (problem !== undefined) diagnostics.push(problem);
     if (problem?.severity === 'error') break;
     accepted.push(secret);
@@ -100,6 +109,9 @@ export async function rekeyRestored(
       current.find(({ name }) => name === secret.name) ??
       current.find(({ label }) => label === secret.label);
     if (successor === undefined) continue;
+    const peers = current.filter(({ label }) => label === secret.label);
+    if (successor.name !== secret.name && (await sharesPassword(check.keyring, secret, peers)))
+      continue;
     const rekeyed = await rekeyLike(check.keyring, secret, successor);
     replacements.set(secret.text, rekeyed.value);
     pushAll(diagnostics, rekeyed.diagnostics);
@@ -114,6 +126,15 @@ export async function rekeyRestored(
     value: new Map([...exports].map(([name, content]) => [name, replace(content)])),
     diagnostics,
   };
+}
+
+async function sharesPassword(
+  keyring: Keyring,
+  { text }: Secret,
+  peers: readonly Secret[],
+): Promise<boolean> {
+  const opened = await keyring.decrypt(text);
+  return opened.ok && peers.some((peer) => opened.value.opens(peer.text));
 }
 
 async function rekeyLike(

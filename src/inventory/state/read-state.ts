@@ -29,12 +29,10 @@ export async function readState(system: System, declaration: StateDeclaration): 
       await system.machine().sleep(writingMilliseconds);
       return readTerraform(system, declaration);
     }
-    case 's3':
-      return interpret(
-        system,
-        declaration,
-        await s3Backend(system, declaration).state(false).read(),
-      );
+    case 's3': {
+      const current = await s3Backend(system, declaration).state(false).read();
+      return { ...interpret(system, declaration, current), remote: declaration };
+    }
   }
 }
 

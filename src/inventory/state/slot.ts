@@ -28,6 +28,8 @@ export type SlotRead =
 /** A failed write. `cleanupFault` is set if it created something that could not be removed. */
 export interface WriteFault extends StateFault {
   readonly cleanupFault?: StateFault | undefined;
+  /** True if the text may have been written all the same. */
+  readonly isUncertain?: boolean;
 }
 
 /** `overtaken`: another process has changed the text, and nothing was written. */

@@ -4,6 +4,7 @@ import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { startOf, type Source, type Span } from '../../base/source/source.js';
 import { builtIn, plainType, type Type } from '../types/type.js';
+import type { StateDeclaration } from './declaration.js';
 
 /** An applied export. The span is that of its name in the state. */
 export interface AppliedExport extends Span {
@@ -42,10 +43,14 @@ export interface State {
  * that the state is unreadable or invalid; never treat this as absent. `location` names the state
  * in messages.
  */
-export type StateRead =
+export type StateRead = {
+  /** Set for a state in S3. */
+  readonly remote?: StateDeclaration;
+} & (
   | { readonly kind: 'absent'; readonly location: string }
   | { readonly kind: 'present'; readonly location: string; readonly state: State }
-  | { readonly kind: 'broken'; readonly location: string; readonly diagnostic: Diagnostic };
+  | { readonly kind: 'broken'; readonly location: string; readonly diagnostic: Diagnostic }
+);
 
 /**
  * Returns the values in a state, or undefined if it could not be read. Any of them may be secret.

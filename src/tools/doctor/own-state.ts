@@ -6,10 +6,11 @@ import { readState } from '../../inventory/state/read-state.js';
 import type { System } from '../../base/platform/system.js';
 import { startOf } from '../../base/source/source.js';
 import { ok, type CheckResult } from './finding.js';
+import { inspectLogins } from './s3-login.js';
 
 /**
- * Warns if a state file with unencrypted sensitive values could be committed. Other backends are
- * not checked.
+ * Warns if a state file with unencrypted sensitive values could be committed. For a state in S3,
+ * checks the login.
  */
 export async function inspectOwnState(
   system: System,
@@ -18,7 +19,7 @@ export async function inspectOwnState(
   const [file] = workspace.files;
   const source = workspace.documents[0]?.source;
   const declaration = file && source && stateDeclarationOf(file, startOf(source));
-  if (declaration?.type !== 'file') return [];
+  if (declaration?.type !== 'file') return inspectLogins(system, 'state', [declaration]);
   const read = await readState(system, declaration);
   if (read.kind !== 'present') return [];
   const exports = [...read.state.exports.values()];

@@ -2,13 +2,16 @@
 import type { FileStore } from '../../inventory/load/file-store.js';
 import { readUpstreamStates, type UpstreamState } from '../../pipeline.js';
 import { ok, type CheckResult } from './finding.js';
+import { inspectLogins } from './s3-login.js';
 
 /** Checks the upstreams whose values come from a state; no findings if there are none. */
 export async function inspectUpstreams(
   store: FileStore,
   inventory: string,
 ): Promise<readonly CheckResult[]> {
-  return (await readUpstreamStates(store.system, inventory, { store })).map(inspectState);
+  const states = await readUpstreamStates(store.system, inventory, { store });
+  const remote = states.map(({ read }) => read.remote);
+  return [...states.map(inspectState), ...inspectLogins(store.system, 'upstreams', remote)];
 }
 
 function inspectState({ name, read, remedy }: UpstreamState): CheckResult {

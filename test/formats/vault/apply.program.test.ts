@@ -6,11 +6,13 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { temporaryFolder, tool } from '../../support/ansible.js';
+import { runCommandLine } from '../../support/command-line.js';
 import { memorySystem, type MemorySystem } from '../../support/memory-system.js';
 import { printed } from '../../support/secret-fleet.js';
 import { startOnTerminal } from '../../support/terminal.js';
 import { runTool } from '../../support/tool.js';
 import { damagedTexts, plaintextOf, vaultText } from '../../support/vault.js';
+import { nodeSystem } from '../../../src/base/platform/system.js';
 
 const files = {
   'inventory.yaml':
@@ -41,6 +43,29 @@ function storedText(folder: string, name: string): string {
 }
 
 describe('apply with secrets', () => {
+  it('lets each secret keep its password in a state that has two for one vault ID', async () => {
+    const cwd = onDisk();
+    const apply = async (name: string, password: string): Promise<number | null> =>
+      (
+        await runCommandLine({ ...nodeSystem, cwd }, [
+          'apply',
+          '--set',
+          `${name}=${password}`,
+          '--vault-password-file',
+          password,
+        ])
+      ).exitCode;
+    await apply('a', 'dev');
+    await apply('b', 'dev');
+    const path = join(cwd, '.inventory.state.json');
+    const [from, to] = [storedText(cwd, 'b'), vaultText('old', 'prod-password')].map((text) =>
+      JSON.stringify(text),
+    );
+    writeFileSync(path, readFileSync(path, 'utf8').replace(from ?? '', to ?? ''));
+    expect([await apply('b', 'prod'), await apply('a', 'prod')]).to.deep.equal([0, 1]);
+    expect(plaintextOf(storedText(cwd, 'b'), 'prod-password')).to.equal('prod');
+  });
+
   it('prompts for the password with --ask-vault-pass', async () => {
     const cwd = onDisk();
     const terminal = startOnTerminal(tool, ['apply', '--set', 'a=hush', '--ask-vault-pass'], {

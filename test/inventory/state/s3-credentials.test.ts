@@ -35,6 +35,7 @@ function answer(request: IncomingMessage, body: string): string | undefined {
         expiration: Date.parse(Expiration),
       },
     });
+  if (pathname === '/token') return JSON.stringify({ accessToken: 'renewed', expiresIn: 3600 });
   if (pathname === '/container') return keysOf(`CONTAINER-${request.headers.authorization ?? ''}`);
   if (pathname.startsWith('/latest/'))
     return pathname.endsWith('/role') ? keysOf('INSTANCE') : 'role';
@@ -135,6 +136,29 @@ describe('a state in S3 is read', () => {
       'state/settings: the AWS profile `default` gives no credentials: `credential_process` failed: locked',
     ],
     [
+      'with a `credential_process` that reads its input, and has `#` in an argument',
+      {},
+      {
+        ...config('credential_process = sh HOME/login #ops "a ;b" # comment\n'),
+        login: `read code; printf '${keysOf('%s')}' "$(echo "$#$1$2" | tr -d ' ')"`,
+      },
+      'present 2#opsa;b',
+    ],
+    [
+      'not through the instance’s role if the metadata service is disabled',
+      {},
+      config(
+        `${role}source_profile = base\n[profile base]\n${role}credential_source = Ec2InstanceMetadata\n`,
+      ),
+      'state/settings: the AWS profile `base` needs the instance metadata, but `AWS_EC2_METADATA_DISABLED` is set',
+    ],
+    [
+      'as an assumed role at a custom endpoint, despite the setting for FIPS',
+      { AWS_USE_FIPS_ENDPOINT: 'true' },
+      config(`${role}source_profile = default\n${base}`),
+      'present deploy-via-BASE',
+    ],
+    [
       'with the credentials of a container',
       {
         AWS_CONTAINER_CREDENTIALS_FULL_URI: 'URL/container',
@@ -171,7 +195,48 @@ describe('a state in S3 is read', () => {
         AWS_METADATA_SERVICE_TIMEOUT: '0.05',
       }),
     ).to.equal(
-      'state/settings: no S3 credentials found in the environment, the profile `default` of `~/.aws/credentials` and `~/.aws/config`, a web identity token, container credentials, or the instance metadata',
+      'state/settings: no S3 credentials found in the environment, the profile `default` of `~/.aws/credentials` and `~/.aws/config`, a web identity token, container credentials, or the instance metadata (no response within 0.05 s)',
+    );
+  });
+
+  it('not at all if the endpoint of a container is silent, and the message names the time', async () => {
+    const port = await listen(createServer(() => undefined));
+    expect(
+      await read({
+        AWS_CONTAINER_CREDENTIALS_FULL_URI: `http://127.0.0.1:${port}`,
+        AWS_METADATA_SERVICE_TIMEOUT: '0.05',
+      }),
+    ).to.equal(
+      'state/unreachable: the endpoint for container credentials failed: no response within 0.05 s',
+    );
+  });
+
+  it('with a renewed token of SSO, and without a warning', async () => {
+    const token = {
+      accessToken: 'a',
+      expiresAt: '2020-01-01T00:00:00Z',
+      refreshToken: 'r',
+      clientId: 'c',
+      clientSecret: 's',
+    };
+    const warnings: unknown[] = [];
+    const { warn } = console;
+    console.warn = (text) => warnings.push(text);
+    const result = await read({}, { ...sso, [ssoCache]: JSON.stringify(token) }).finally(
+      () => (console.warn = warn),
+    );
+    expect([result, ...warnings]).to.deep.equal(['present SSO-renewed']);
+  });
+
+  it('not at all if the proxy refuses a tunnel, and the message names the proxy', async () => {
+    const proxy = createServer().on('connect', (_, socket) =>
+      socket.end('HTTP/1.1 403 Forbidden\r\n\r\n'),
+    );
+    const HTTPS_PROXY = `127.0.0.1:${await listen(proxy)}`;
+    expect(
+      await read({ ...keys, AWS_ENDPOINT_URL: url.replace('http', 'https'), HTTPS_PROXY }),
+    ).to.match(
+      /^state\/unreachable: .* the proxy did not open a connection to 127.0.0.1:\d+ \(403\)$/,
     );
   });
 

@@ -173,13 +173,17 @@ describe('a state in S3, on a service that', () => {
       ]);
     });
 
-  it('loses the response to a write after another process has written: overtaken', async () => {
+  it('loses the response to a write after another process has written: only a lock is surely not ours', async () => {
     const { backend } = await serve((request, response, count) => {
       if (request.method === 'GET') response.writeHead(200, { etag: '"1"' }).end('theirs');
-      else if (count === 1) request.socket.destroy();
+      else if (count % 3 === 1) request.socket.destroy();
       else error(response, 412, 'PreconditionFailed');
     });
-    expect(await backend.state(false).create('mine')).to.deep.equal(ok('overtaken'));
+    expect(await backend.state(false).create('mine')).to.have.nested.property(
+      'error.isUncertain',
+      true,
+    );
+    expect(await backend.lock.create('mine')).to.deep.equal(ok('overtaken'));
   });
 
   it('ignores conditions: the lock is not taken, and nothing is left', async () => {

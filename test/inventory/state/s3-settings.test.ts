@@ -4,38 +4,9 @@
  */
 import { expect } from 'chai';
 import type { S3State } from '../../../src/inventory/state/declaration.js';
-import { s3Backend } from '../../../src/inventory/state/s3/s3.js';
-import type { System } from '../../../src/base/platform/system.js';
-import { memorySystem } from '../../support/memory-system.js';
-import { declare } from '../../support/s3-state.js';
+import { declare, firstRequest } from '../../support/s3-state.js';
 
 describe('a state in S3 requests', () => {
-  /** The URL of the first request, and its headers. */
-  async function firstRequest(
-    env: Readonly<Record<string, string>>,
-    declaration: S3State,
-    files: Readonly<Record<string, string>> = {},
-  ): Promise<string> {
-    const memory = memorySystem(
-      { '/home/anna/.bashrc': '', ...files },
-      { env: { HOME: '/home/anna', AWS_EC2_METADATA_DISABLED: 'true', ...env } },
-    );
-    let seen = '';
-    const machine = {
-      ...memory.machine(),
-      fetch: ({ url, headers }: Parameters<ReturnType<System['machine']>['fetch']>[0]) => {
-        const credential = /Credential=([^/]+)\/\d+\/([^/]+)/.exec(headers.authorization ?? '');
-        seen = `${url} as ${credential?.[1] ?? ''} in ${credential?.[2] ?? ''}${headers['x-amz-security-token'] === undefined ? '' : ' with token'}`;
-        return Promise.resolve({ failure: 'too-large', detail: '' } as const);
-      },
-    };
-    const read = await s3Backend({ ...memory, machine: () => machine }, declaration)
-      .state(false)
-      .read();
-    return seen === '' && read.kind === 'failed'
-      ? `${read.fault.code}: ${read.fault.message}`
-      : seen;
-  }
   const environment = { AWS_ACCESS_KEY_ID: 'ENV', AWS_SECRET_ACCESS_KEY: 's' };
   const credentials =
     '[default]\naws_access_key_id = FILE\naws_secret_access_key = s\n\n# other\n[ops]\naws_access_key_id=OPS\naws_secret_access_key=s=1\naws_session_token=t\n[half]\naws_access_key_id = HALF\n';
@@ -78,6 +49,23 @@ describe('a state in S3 requests', () => {
       environment,
       { pathStyle: true },
       'https://s3.eu-central-1.amazonaws.com/states/net/state.json as ENV in eu-central-1',
+    ],
+    [
+      'a custom endpoint despite settings for AWS’s own endpoints, and a proxy for other programs',
+      {
+        ...environment,
+        AWS_USE_FIPS_ENDPOINT: 'true',
+        AWS_USE_DUALSTACK_ENDPOINT: 'true',
+        ALL_PROXY: 'socks5://proxy',
+      },
+      { endpoint: 'https://minio:9000' },
+      'https://minio:9000/states/net/state.json as ENV in eu-central-1',
+    ],
+    [
+      'nothing with half of a web identity',
+      { HOME: '/nowhere', AWS_WEB_IDENTITY_TOKEN_FILE: '/token' },
+      {},
+      'state/settings: `AWS_WEB_IDENTITY_TOKEN_FILE` is set, but `AWS_ROLE_ARN` is not',
     ],
     [
       'with the session token',

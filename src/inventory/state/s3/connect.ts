@@ -5,7 +5,7 @@ import type { System } from '../../../base/platform/system.js';
 import { isHttpUrl } from '../../../base/text/http-url.js';
 import type { S3State } from '../declaration.js';
 import type { StateFault } from '../slot.js';
-import { chooseCredentials, explainCredentials } from './credentials.js';
+import { chooseCredentials, explainCredentials, withoutVariants } from './credentials.js';
 import type { HttpRequest, S3Client } from './sdk-exports.js';
 import { openSession, type AwsSession, type Sdk } from './session.js';
 import { openTransport } from './transport.js';
@@ -28,7 +28,7 @@ export async function connect(
   declaration: S3State,
 ): Promise<Result<Connection, StateFault>> {
   try {
-    return await createClient(await openSession(system, declaration.profile), declaration);
+    return await createClient(openSession(system, declaration.profile), declaration);
   } catch (error) {
     if (!(error instanceof Error)) throw error;
     return fail({ code: 'state/settings', message: `invalid AWS settings: ${error.message}` });
@@ -65,7 +65,7 @@ async function createClient(
     // The mode `auto` would ask the metadata service, only to choose timeouts that are ours anyway.
     defaultsMode: 'standard',
     expectContinueHeader: false,
-    ...(endpoint !== undefined && { endpoint, ...omitNewChecksums(session) }),
+    ...(endpoint !== undefined && { endpoint, ...withoutVariants, ...omitNewChecksums(session) }),
   });
   // `x-id` only names the operation, and some S3-compatible services do not expect it.
   client.middlewareStack.add(

@@ -6,17 +6,15 @@ import { fail, ok, type Result } from '../../../base/data/result.js';
 import { shellWord } from '../../../base/text/shell-word.js';
 import { shorten } from '../../../base/text/shorten.js';
 import type { StateFault } from '../slot.js';
+import { findLogin, findLoginFlaw, isInContainer, isMetadataDisabled } from './find-login.js';
 import type { S3ClientConfig } from './sdk-exports.js';
 import type { AwsSession } from './session.js';
 import { NoResponseError, type Transport } from './transport.js';
 
 export type Credentials = NonNullable<S3ClientConfig['credentials']>;
 
-/** Two requests to a metadata service that does not answer must end well within three seconds. */
-const metadataMilliseconds = 750;
-const roleSources = ['source_profile', 'credential_source', 'web_identity_token_file'];
-const loginSettings =
-  /^(?:aws_access_key_id|aws_secret_access_key|role_arn|credential_process|login_session|sso_\w+)$/;
+/** A custom endpoint has no variants for FIPS or IPv6. The AWS CLI ignores these settings then, but the SDK fails. */
+export const withoutVariants = { useFipsEndpoint: false, useDualstackEndpoint: false };
 
 const ignore = (): undefined => undefined;
 const logger = { debug: ignore, info: ignore, warn: ignore, error: ignore };
@@ -25,7 +23,7 @@ export function chooseCredentials(
   session: AwsSession,
   requestHandler: Transport,
 ): Result<Credentials, StateFault> {
-  const { sdk, env, profile } = session;
+  const { env, profile } = session;
   const {
     AWS_ACCESS_KEY_ID: accessKeyId,
     AWS_SECRET_ACCESS_KEY: secretAccessKey,
@@ -42,42 +40,51 @@ export function chooseCredentials(
     const [present = '', missing = ''] = accessKeyId === undefined ? names.reverse() : names;
     return fail({ code: 'state/settings', message: `${present} is set, but ${missing} is not` });
   }
-  const flaw = findProfileFlaw(session);
+  const flaw = findLoginFlaw(session);
   if (flaw !== undefined)
     return fail({ code: 'state/settings', message: flaw, help: adviseOnProfile(session) });
-  const options = { logger, clientConfig: { requestHandler, defaultsMode: 'standard' } as const };
-  if (hasLogin(session))
-    return ok(
-      sdk.fromIni({ ...options, mfaCodeProvider: (device) => askForCode(session, device) }),
-    );
-  const seconds = Number(env.AWS_METADATA_SERVICE_TIMEOUT);
-  const limits = { timeout: seconds > 0 ? seconds * 1000 : metadataMilliseconds, maxRetries: 0 };
-  return ok(sdk.defaultProvider({ ...options, ...(!isInContainer(session) && limits) }));
+  return ok(createProvider(session, requestHandler));
 }
 
-function hasLogin({ profile }: AwsSession): boolean {
-  return Object.keys(profile.settings ?? {}).some((key) => loginSettings.test(key));
+function createProvider(session: AwsSession, requestHandler: Transport): Credentials {
+  const { sdk, env, profile } = session;
+  const endpoint =
+    env.AWS_ENDPOINT_URL_STS ?? env.AWS_ENDPOINT_URL ?? profile.settings?.endpoint_url;
+  const options = {
+    logger,
+    clientConfig: {
+      requestHandler,
+      defaultsMode: 'standard' as const,
+      ...(endpoint !== undefined && withoutVariants),
+    },
+    ...findPatience(session),
+  };
+  switch (findLogin(session)) {
+    case 'profile':
+      return sdk.fromIni({ ...options, mfaCodeProvider: (device) => askForCode(session, device) });
+    case 'web-identity':
+      return sdk.fromTokenFile(options);
+    case 'container':
+      return sdk.fromHttp(options);
+    case 'instance':
+      return isMetadataDisabled(session)
+        ? () => Promise.reject(new Error('disabled'))
+        : sdk.fromInstanceMetadata(options);
+  }
 }
 
-function isInContainer({ env }: AwsSession): boolean {
-  return (
-    (env.AWS_CONTAINER_CREDENTIALS_FULL_URI ?? env.AWS_CONTAINER_CREDENTIALS_RELATIVE_URI) !==
-    undefined
-  );
-}
-
-/** The mistakes after which the SDK would act as another user. */
-function findProfileFlaw({
-  profile: { name, namedBy, settings },
-  files,
-}: AwsSession): string | undefined {
-  if (settings === undefined)
-    return namedBy === undefined || name === 'default'
-      ? undefined
-      : `unknown AWS profile \`${name}\`: it is not in \`${files.join('` or `')}\``;
-  if (settings.role_arn === undefined || roleSources.filter((key) => key in settings).length === 1)
-    return undefined;
-  return `the AWS profile \`${name}\` has \`role_arn\`, so it needs exactly one of \`${roleSources.join('`, `')}\``;
+/** The limits of the AWS CLI for the container's endpoint, and for a metadata service that may not exist at all. */
+function findPatience(session: AwsSession): { timeout: number; maxRetries: number } {
+  const { env, profile } = session;
+  const read = (key: string): number | undefined => {
+    const value = Number(env[`AWS_${key.toUpperCase()}`] ?? profile.settings?.[key]);
+    return value > 0 ? value : undefined;
+  };
+  const [seconds, attempts] = isInContainer(session) ? [2, 3] : [1, 1];
+  return {
+    timeout: (read('metadata_service_timeout') ?? seconds) * 1000,
+    maxRetries: Math.ceil(read('metadata_service_num_attempts') ?? attempts) - 1,
+  };
 }
 
 async function askForCode({ system }: AwsSession, device: string): Promise<string> {
@@ -89,50 +96,59 @@ async function askForCode({ system }: AwsSession, device: string): Promise<strin
 /** Explains why the provider gave no credentials. */
 export function explainCredentials(session: AwsSession, error: Error): StateFault {
   const { env, profile } = session;
-  // The SDK stumbles over a missing section, such as the `sso-session` that a profile names.
-  const message = error instanceof TypeError ? 'its settings are incomplete' : error.message;
-  // The command line of a `credential_process` may contain a secret.
-  const detail = shorten(
-    message
-      .replace(/^Command failed: .*/, '`credential_process` failed')
-      .replace(/\s*\n\s*(?=\S)/g, ': ')
-      .trim(),
-    500,
-  );
+  const isSlow = String(error).includes('TimeoutError');
+  const detail = isSlow
+    ? `no response within ${findPatience(session).timeout / 1000} s`
+    : describeError(error);
   const code = error instanceof NoResponseError ? 'state/unreachable' : 'state/settings';
-  if (hasLogin(session))
-    return {
-      code,
-      message: `the AWS profile \`${profile.name}\` gives no credentials: ${detail}`,
-      help: adviseOnProfile(session),
-    };
-  if (env.AWS_WEB_IDENTITY_TOKEN_FILE !== undefined && env.AWS_ROLE_ARN !== undefined)
-    return {
-      code,
-      message: `the role \`${env.AWS_ROLE_ARN}\` cannot be assumed: ${detail}`,
-      help: 'check `AWS_WEB_IDENTITY_TOKEN_FILE`, and the trust policy of the role',
-    };
-  return {
-    code,
-    message: `no S3 credentials found in ${listPlaces(session)}`,
-    help:
-      profile.namedBy === 'state'
-        ? adviseOnProfile(session)
-        : 'set `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY`, or add `profile` to `state`',
-  };
+  const waitLonger = 'set `AWS_METADATA_SERVICE_TIMEOUT` to more seconds';
+  switch (findLogin(session)) {
+    case 'profile':
+      return {
+        code,
+        message: `the AWS profile \`${profile.name}\` gives no credentials: ${detail}`,
+        help: isSlow ? waitLonger : adviseOnProfile(session),
+      };
+    case 'web-identity':
+      return {
+        code,
+        message: `the role \`${env.AWS_ROLE_ARN ?? ''}\` cannot be assumed: ${detail}`,
+        help: 'check `AWS_WEB_IDENTITY_TOKEN_FILE`, and the trust policy of the role',
+      };
+    case 'container':
+      return {
+        code: isSlow ? 'state/unreachable' : code,
+        message: `the endpoint for container credentials failed: ${detail}`,
+        help: isSlow
+          ? waitLonger
+          : 'check the role of the container, and the variables `AWS_CONTAINER_…`',
+      };
+    case 'instance': {
+      const advice =
+        profile.namedBy === 'state'
+          ? adviseOnProfile(session)
+          : 'set `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY`, or add `profile` to `state`';
+      return {
+        code,
+        message: `no S3 credentials found in ${listPlaces(session)} (${detail})`,
+        help: isSlow ? `${advice}; on an EC2 instance, ${waitLonger}` : advice,
+      };
+    }
+  }
 }
 
-function listPlaces(session: AwsSession): string {
-  const { env, profile, files } = session;
-  const isDisabled = !['false', '', undefined].includes(env.AWS_EC2_METADATA_DISABLED);
-  const metadata = `the instance metadata${isDisabled ? ' (disabled)' : ''}`;
+function describeError(error: Error): string {
+  // The SDK stumbles over a missing section, such as the `sso-session` that a profile names.
+  if (error instanceof TypeError) return 'its settings are incomplete';
+  const lines = error.message.split('\n').map((line) => line.trim());
+  return shorten(lines.filter((line) => line !== '').join(': '), 500);
+}
+
+function listPlaces({ profile, credentialsFile, configFile }: AwsSession): string {
   return [
     ...(profile.namedBy === 'state' ? [] : ['the environment']),
-    `the profile \`${profile.name}\` of \`${files.join('` and `')}\``,
-    'a web identity token',
-    isInContainer(session)
-      ? 'or the endpoint for container credentials, which failed'
-      : `container credentials, or ${metadata}`,
+    `the profile \`${profile.name}\` of \`${credentialsFile.path}\` and \`${configFile.path}\``,
+    'a web identity token, container credentials, or the instance metadata',
   ].join(', ');
 }
 

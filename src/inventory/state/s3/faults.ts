@@ -64,7 +64,7 @@ export function explainError(request: S3Request, connection: Connection, error: 
 }
 
 function explainSilence(
-  { declaration, operation }: S3Request,
+  { declaration }: S3Request,
   { endpoint, region }: Connection,
   error: Error,
 ): StateFault {
@@ -73,21 +73,21 @@ function explainSilence(
     message: `the state ${locationOfState(declaration)} cannot be reached: ${firstLine(error)}`,
   } as const;
   if (!(error instanceof NoResponseError) || error.reason.failure === 'too-large') return fault;
-  if (error.reason.failure === 'timeout' && operation === 'write')
-    return {
-      ...fault,
-      help: 'run the same command again; it detects whether this write succeeded',
-    };
   if (error.message.includes('certificate'))
-    return {
-      ...fault,
-      help: 'set `AWS_CA_BUNDLE` to a file with the certificate of the authority that signed it',
-    };
+    return { ...fault, help: adviseOnCertificate(error.message) };
   const target = endpoint === undefined ? `region \`${region}\`` : `endpoint \`${endpoint}\``;
   return {
     ...fault,
     help: `check the ${error.isProxied ? 'proxy' : 'network connection'} and the ${target}`,
   };
+}
+
+function adviseOnCertificate(message: string): string {
+  if (/has expired|not yet valid/.test(message))
+    return 'renew the certificate of the service, or correct the clock of this machine';
+  return message.includes('does not match')
+    ? 'use a name of the certificate in `endpoint`, with `path_style: true`'
+    : 'set `AWS_CA_BUNDLE` to a file with the certificate of the authority that signed it';
 }
 
 function findWrongRegion(
@@ -132,11 +132,29 @@ function explainRefusal(request: S3Request, connection: Connection, refusal: Ref
       help: 'create the bucket, or fix `bucket`, `endpoint` or the account',
     };
   const { code, message, help } =
-    findAccessProblem(request, refusal) ?? findServiceProblem(request, connection, status);
+    findIntermediary(refusal) ??
+    findAccessProblem(request, refusal) ??
+    findServiceProblem(request, connection, status);
   return {
     code,
     message: `${subject} ${name} cannot be ${participles[operation]}: ${message} ${answer}`,
     help,
+  };
+}
+
+/** S3 gives a code with every refusal. */
+function findIntermediary({ status, errorCode }: Refusal): StateFault | undefined {
+  if (status === 407)
+    return {
+      code: 'state/unreachable',
+      message: 'the proxy requires a login',
+      help: 'write it in `HTTP_PROXY`, as `http://USER:PASSWORD@HOST:PORT`',
+    };
+  if (errorCode !== undefined || (status !== 401 && status !== 403)) return undefined;
+  return {
+    code: 'state/forbidden',
+    message: 'access denied, without an error code of S3',
+    help: 'check whether a proxy or a firewall in front of the service refuses the request',
   };
 }
 
@@ -145,7 +163,7 @@ function findAccessProblem(
   { status, errorCode = '', error }: Refusal,
 ): StateFault | undefined {
   const code = 'state/forbidden';
-  const isDenied = status === 403 && (errorCode === '' || errorCode === 'AccessDenied');
+  const isDenied = status === 403 && errorCode === 'AccessDenied';
   if (errorCode.startsWith('KMS.') || (isDenied && /\bkms:[A-Z]/.test(error.message)))
     return {
       code,

@@ -8,7 +8,7 @@ import type { System } from '../../../base/platform/system.js';
 import { locationOfState, type S3State } from '../declaration.js';
 import type { Backend, StateFault, Slot, SlotWrite } from '../slot.js';
 import {
-  isMissing,
+  describeObject,
   listKeys,
   openSlot,
   removeObject,
@@ -17,13 +17,15 @@ import {
 } from './objects.js';
 import { maxResponseBytes } from '../../../base/platform/http-limits.js';
 
+const maxBaselessRefusals = 8;
+
 /** Invalid settings are reported by the first request. */
 export function s3Backend(system: System, declaration: S3State): Backend {
   const { key } = declaration;
   const bucket: Bucket = { system, declaration };
   const name = locationOfState(declaration);
   const state = openSlot({ bucket, key, subject: 'the state' });
-  const lock = openSlot({ bucket, key: `${key}.lock`, subject: 'the lock on' });
+  const lock = openSlot({ bucket, key: `${key}.lock`, subject: 'the lock on', isLock: true });
   const versions: S3Object = { bucket, key: `${key}.history/`, subject: 'the earlier versions of' };
   const version = (serial: number): S3Object => ({
     bucket,
@@ -39,12 +41,9 @@ export function s3Backend(system: System, declaration: S3State): Backend {
       location: `${name} (below \`${versions.key}\`)`,
       list: () => listVersions(versions),
       read: (serial) => openSlot(version(serial)).read(),
-      keep: (serial, text) => keep(openSlot(version(serial)), text),
+      keep: (serial, text) => keep(version(serial), text),
       tidy: () => undefined,
-      async remove(serial) {
-        const removed = await removeObject(version(serial), undefined);
-        return removed.ok || isMissing(removed.error) ? undefined : removed.error;
-      },
+      remove: (serial) => removeObject(version(serial)),
       async keepsCopies() {
         await state.read();
         return bucket.isVersioned === true;
@@ -54,7 +53,8 @@ export function s3Backend(system: System, declaration: S3State): Backend {
 }
 
 /** Writes a version, replacing one with the same serial. */
-async function keep(version: Slot, text: string): Promise<StateFault | undefined> {
+async function keep(object: S3Object, text: string): Promise<StateFault | undefined> {
+  const version = openSlot(object);
   let result = await version.create(text);
   if (result.ok && result.value === 'overtaken') {
     const versionRead = await version.read();
@@ -65,7 +65,13 @@ async function keep(version: Slot, text: string): Promise<StateFault | undefined
         ? await version.replace(versionRead.version, text)
         : await version.create(text);
   }
-  return result.ok ? undefined : result.error;
+  if (!result.ok) return result.error;
+  if (result.value === 'done') return undefined;
+  return {
+    code: 'state/unwritable',
+    message: `${describeObject(object)} cannot be written: the service reports a conflict; the state is unchanged`,
+    help: 'run the same command again, or set `history: 0` in `state` to keep no earlier versions',
+  };
 }
 
 async function listVersions(versions: S3Object): Promise<Result<readonly number[], StateFault>> {
@@ -79,7 +85,11 @@ async function listVersions(versions: S3Object): Promise<Result<readonly number[
 
 /** Creates the lock, then tries to create it again, which must fail. This detects services that ignore conditions. */
 async function createVerifiedLock(lock: Slot, text: string, name: string): Promise<SlotWrite> {
-  const creation = await lock.create(text);
+  const creation = await createLock(lock, text, name);
+  if (!creation.ok && creation.error.isUncertain === true) {
+    const message = `the lock on ${name} may have been created`;
+    return fail({ ...creation.error, cleanupFault: { code: 'state/unreachable', message } });
+  }
   if (!creation.ok || creation.value !== 'done') return creation;
   // Use different content: after a lost response, equal content would make this attempt look
   // successful.
@@ -92,6 +102,20 @@ async function createVerifiedLock(lock: Slot, text: string, name: string): Promi
     message: `the S3 server for ${name} ignores \`If-None-Match\`, so concurrent runs could overwrite each other`,
     help: 'use a service that supports conditional writes, or keep the state in a file',
     cleanupFault,
+  });
+}
+
+/** A refusal without a lock means that its owner has just released it, unless that happens every time. */
+async function createLock(lock: Slot, text: string, name: string): Promise<SlotWrite> {
+  for (let attempt = 0; attempt < maxBaselessRefusals; attempt++) {
+    const creation = await lock.create(text);
+    if (!creation.ok || creation.value === 'done' || (await lock.read()).kind !== 'absent')
+      return creation;
+  }
+  return fail({
+    code: 'state/settings',
+    message: `there is no lock on ${name}, but the service refuses to create one with \`If-None-Match\``,
+    help: 'use a service that supports conditional writes, or keep the state in a file',
   });
 }
 

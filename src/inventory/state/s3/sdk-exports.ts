@@ -7,7 +7,9 @@ export {
   S3Client,
   type S3ClientConfig,
 } from '@aws-sdk/client-s3';
+export { fromHttp } from '@aws-sdk/credential-provider-http';
 export { fromIni } from '@aws-sdk/credential-provider-ini';
-export { defaultProvider } from '@aws-sdk/credential-provider-node';
-export { externalDataInterceptor, parseKnownFiles } from '@smithy/core/config';
+export { fromTokenFile } from '@aws-sdk/credential-provider-web-identity';
+export { externalDataInterceptor } from '@smithy/core/config';
 export { HttpResponse, buildQueryString, type HttpRequest } from '@smithy/core/protocols';
+export { fromInstanceMetadata } from '@smithy/credential-provider-imds';

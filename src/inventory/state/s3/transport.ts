@@ -54,7 +54,8 @@ async function send(session: AwsSession, request: SdkRequest): Promise<{ respons
   const url = `${protocol}//${hostname}${port === undefined ? '' : `:${port}`}${path}${query === '' ? '' : `?${query}`}`;
   const bundle = env.AWS_CA_BUNDLE ?? profile.settings?.ca_bundle;
   const route = findRoute(
-    overlay(system, { env: { ...env, AWS_CA_BUNDLE: bundle } }),
+    // The AWS CLI does not use `ALL_PROXY`.
+    overlay(system, { env: { ...env, AWS_CA_BUNDLE: bundle, ALL_PROXY: '', all_proxy: '' } }),
     new URL(url),
     ['AWS_CA_BUNDLE', 'REQUESTS_CA_BUNDLE'],
   );
@@ -64,7 +65,9 @@ async function send(session: AwsSession, request: SdkRequest): Promise<{ respons
     method: request.method as HttpRequest['method'],
     url,
     headers,
-    ...(body !== undefined && { body: Buffer.from(body).toString() }),
+    ...(body !== undefined && {
+      body: typeof body === 'string' ? body : new TextDecoder().decode(body),
+    }),
     timeoutMilliseconds,
     route: route.value,
   });
