@@ -23,11 +23,11 @@ interface Permissions {
 }
 
 /**
- * Lists an inventory's files, the upstream files and states with any exports that it uses, and the
- * `group_vars` and `host_vars` of `hosts`.
+ * Lists an inventory's files, the upstream files and states with any exports that it uses, the files
+ * and snapshots of its host sources, and the `group_vars` and `host_vars` of `hosts`.
  */
 export function originOf(
-  { workspace }: Pick<LoadedInventory, 'workspace'>,
+  { workspace, inventory }: Pick<LoadedInventory, 'workspace' | 'inventory'>,
   hosts: readonly ResolvedHost[] = [],
 ): FileOrigin {
   const { documents, upstreams } = workspace;
@@ -42,7 +42,12 @@ export function originOf(
   const varsPaths = listAllFiles(hosts)
     .filter(({ unread }) => unread === undefined)
     .map(({ vars }) => vars.source.path);
-  return { files: [...new Set([...ownPaths, ...upstreamPaths, ...statePaths, ...varsPaths])] };
+  const recordPaths = inventory.hosts
+    .flatMap(({ definition }) => [definition, ...(definition.amended?.by ?? [])])
+    .flatMap(({ record }) => record?.source.path ?? []);
+  return {
+    files: [...new Set([ownPaths, upstreamPaths, statePaths, recordPaths, varsPaths].flat())],
+  };
 }
 
 const groupBits = 0o070;
