@@ -100,6 +100,19 @@ hosts:
     expect(listedHosts(await fleetAt(url).run('--list'))).to.deep.equal(['box1']);
   });
 
+  for (const stored of ['true', undefined])
+    for (const value of ['0', '1', '"TRUE"', '"yes"', 'true', '"True"'])
+      it(`checks the value ${value} of a switch that is ${stored ?? 'not set'} on the first object`, async () => {
+        const { url } = await serve((response) => {
+          const wanted = /[?&]cf_retired=([Tt]rue|[Ff]alse)\b/.exec(response.req.url ?? '')?.[1];
+          const isShown = wanted === undefined || wanted.toLowerCase() === stored;
+          const results = isShown ? [{ id: 1, name: 'box1' }] : [];
+          response.end(JSON.stringify({ next: null, results }));
+        });
+        const { stderr } = await fleetAt(url, `20s, filter: {cf_retired: ${value}}`).run('--list');
+        expect(stderr.includes('ignores the filter')).to.equal(!/[Tt]rue/.test(value));
+      });
+
   const failures: readonly (readonly [string, Answer[], string])[] = [
     ['stays overloaded', [status(503, { 'retry-after': '0' })], 'status 503'],
     ['asks for a pause beyond the timeout', [status(429, { 'retry-after': '999' })], 'status 429'],

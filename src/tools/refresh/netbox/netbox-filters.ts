@@ -49,10 +49,10 @@ export async function checkFilters(
   const proven = (probe.ok ? undefined : probe.error.rejected) ?? [];
   const faults: Diagnostic[] = [];
   for (const filter of filters.filter(({ key }) => !proven.includes(key))) {
-    const kind = await tryFilter(hostSource, list, filter.key);
+    const kind = await tryFilter(hostSource, list, filter);
     if (!kind.ok) return [kind.error.fault];
     if (kind.value === 'ignored') faults.push(reportUnknown(filter));
-    if (kind.value === 'switch' && !/^(?:true|false|0|1)$/i.test(listValues(filter.value).join()))
+    if (kind.value === 'switch' && !isSwitchValue(filter))
       faults.push(
         diagnostic(
           'source/declaration',
@@ -64,13 +64,18 @@ export async function checkFilters(
   return faults;
 }
 
+function isSwitchValue({ value }: Entry): boolean {
+  return /^(?:[Tt]rue|[Ff]alse)$/.test(listValues(value).join());
+}
+
 /** A filter exists if it rejects `true` or `false`, or hides an object for one of them. */
 async function tryFilter(
   hostSource: HostSource,
   list: ListObjects,
-  name: string,
+  filter: Entry,
   attempts = 3,
 ): Promise<Result<'ignored' | 'switch' | 'other', Refusal>> {
+  const name = filter.key;
   const any = await list(onlyOneId);
   if (!any.ok) return any;
   const id = readId(any.value.results[0]);
@@ -83,11 +88,16 @@ async function tryFilter(
     matches += page.value.results.length;
   }
   if (matches === 2) return ok('ignored');
+  if (matches === 0 && !isSwitchValue(filter)) {
+    // A switch without a value on this object hides it for both, but ignores any other word.
+    const page = await list([...sample, [name, 'neither-true-nor-false']]);
+    if (page.ok && page.value.results.length > 0) return ok('switch');
+  }
   // The object may have been hidden by its deletion.
   const again = await list(sample);
   if (!again.ok) return again;
   if (again.value.results.length > 0) return ok(matches === 1 ? 'switch' : 'other');
-  if (attempts > 1) return await tryFilter(hostSource, list, name, attempts - 1);
+  if (attempts > 1) return await tryFilter(hostSource, list, filter, attempts - 1);
   const reason = `objects kept disappearing while the filter \`${name}\` was checked`;
   return fail({ fault: reportFailedFetch(hostSource, reason) });
 }
