@@ -10,7 +10,6 @@ import {
   type TextFault,
 } from '../../inventory/host-sources/answer.js';
 import { nullNode, textNode } from '../../inventory/host-sources/field-values.js';
-import { followKeys } from '../../inventory/host-sources/key-path.js';
 import { reportUnreadable } from '../../inventory/host-sources/read-file-answer.js';
 import { listKeyedRecords } from '../../inventory/host-sources/read-json-records.js';
 import type { HostSource } from '../../inventory/model/host-source.js';
@@ -23,7 +22,6 @@ import {
   textOf,
 } from '../../inventory/model/read.js';
 import type { System } from '../../base/platform/system.js';
-import { asSensitive } from '../../base/secrecy/secrecy.js';
 import { whollySecret } from '../../base/secrecy/secret-sources.js';
 import {
   nowhere,
@@ -37,6 +35,7 @@ import { readJson } from '../../formats/yaml/read/json.js';
 import { suggestion } from '../../base/text/suggest.js';
 import { failedFetch, type Fetched } from './fetcher.js';
 import { readInput } from './read-input.js';
+import { findSecrets, markSecrets, readAttributes, type HoldsSecret } from './state-secrets.js';
 
 export async function fetchTerraform(system: System, hostSource: HostSource): Promise<Fetched> {
   const text = await readInput(system, hostSource);
@@ -45,7 +44,10 @@ export async function fetchTerraform(system: System, hostSource: HostSource): Pr
   if (!state.ok) return failedFetch(reportUnreadable(hostSource, state.error));
   const { root, ...version } = state.value;
   const output = textAt(hostSource.options, 'output');
-  const records = output ? listOutput(root, output) : listInstances(root, hostSource);
+  const holdsSecret = findSecrets(root);
+  const records = output
+    ? listOutput(root, output, holdsSecret)
+    : listInstances(root, hostSource, holdsSecret);
   if (!records.ok) return failedFetch(reportUnreadable(hostSource, records.error));
   return { value: { records: records.value, isBlankNull: true, state: version }, diagnostics: [] };
 }
@@ -101,7 +103,11 @@ function place({ source, start }: Span): Span {
   return { source, start, end: start };
 }
 
-function listOutput(root: MapNode, { value: name, span }: Spanned<string>): Records {
+function listOutput(
+  root: MapNode,
+  { value: name, span }: Spanned<string>,
+  holdsSecret: HoldsSecret,
+): Records {
   const outputs = childMap(root, 'outputs');
   const output = outputs && childMap(outputs, name);
   if (output === undefined) {
@@ -118,14 +124,14 @@ function listOutput(root: MapNode, { value: name, span }: Spanned<string>): Reco
       message: `the output \`${name}\` is sensitive`,
       help: 'add an output without the secrets; a snapshot is not encrypted',
     });
-  const value = findEntry(output, 'value')?.value;
-  if (value?.kind === 'map') return ok(listKeyedRecords(value, place));
-  if (value?.kind !== 'list')
+  const value = markSecrets(findEntry(output, 'value')?.value ?? nullNode, holdsSecret);
+  if (value.kind === 'map') return ok(listKeyedRecords(value, place));
+  if (value.kind !== 'list')
     return fail({ span, message: `the output \`${name}\` is not a list or a map of objects` });
   return ok(value.items.map((item, index) => createRecord(index, item, place(item))));
 }
 
-function listInstances(root: MapNode, hostSource: HostSource): Records {
+function listInstances(root: MapNode, hostSource: HostSource, holdsSecret: HoldsSecret): Records {
   const wanted = textAt(hostSource.options, 'resource');
   const managed = itemsOf(root, 'resources')
     .filter((resource) => resource.kind === 'map')
@@ -142,7 +148,7 @@ function listInstances(root: MapNode, hostSource: HostSource): Records {
   for (const resource of resources)
     for (const instance of itemsOf(resource, 'instances')) {
       if (instance.kind !== 'map' || findEntry(instance, 'deposed') !== undefined) continue;
-      const record = readInstance(resource, instance);
+      const record = readInstance(resource, instance, holdsSecret);
       const isTainted = textAt(instance, 'status')?.value === 'tainted';
       records.push(isTainted ? { ...record, warning: warnOfTaint(hostSource, record) } : record);
     }
@@ -154,7 +160,7 @@ function warnOfTaint(hostSource: HostSource, { id }: RawRecord): Diagnostic {
   return diagnostic('source/tainted', hostSource, message);
 }
 
-function readInstance(resource: MapNode, instance: MapNode): RawRecord {
+function readInstance(resource: MapNode, instance: MapNode, holdsSecret: HoldsSecret): RawRecord {
   const [module, type = '', name = ''] = ['module', 'type', 'name'].map(
     (key) => textAt(resource, key)?.value,
   );
@@ -167,10 +173,7 @@ function readInstance(resource: MapNode, instance: MapNode): RawRecord {
     ['name', textNode(name)],
     ['index', index ?? nullNode],
   ]);
-  const attributes = markSensitive(
-    unwrap(childMap(instance, 'attributes') ?? nullNode, true),
-    instance,
-  );
+  const attributes = readAttributes(instance, holdsSecret);
   const own =
     attributes.kind === 'map' ? attributes.entries.filter((entry) => entry.key !== 'resource') : [];
   const record = createMap([
@@ -183,56 +186,4 @@ function readInstance(resource: MapNode, instance: MapNode): RawRecord {
 function createMap(pairs: readonly (readonly [string, Node])[]): MapNode {
   const entries = pairs.map(([key, value]): Entry => ({ key, value, ...nowhere }));
   return { kind: 'map', entries, ...nowhere };
-}
-
-/** An attribute without a fixed type is stored as `{value, type}`. What is inside is not wrapped again. */
-function unwrap(node: Node, isInstance = false): Node {
-  if (node.kind === 'list') return { ...node, items: node.items.map((item) => unwrap(item)) };
-  if (node.kind !== 'map') return node;
-  const [value, type] = ['value', 'type'].map((key) => findEntry(node, key)?.value);
-  const isType = /^(?:string|number|bool|list|set|map|object|tuple)$/.test(
-    textOf(type?.kind === 'list' ? type.items[0] : type) ?? '',
-  );
-  if (!isInstance && node.entries.length === 2 && value !== undefined && isType) return value;
-  return {
-    ...node,
-    entries: node.entries.map((entry) => ({ ...entry, value: unwrap(entry.value) })),
-  };
-}
-
-/** Terraform does not mark every copy of a secret, so equal strings in the instance are marked too. */
-function markSensitive(attributes: Node, instance: MapNode): Node {
-  const marked = new Set(
-    itemsOf(instance, 'sensitive_attributes').flatMap((path) => findMarked(attributes, path) ?? []),
-  );
-  if (marked.size === 0) return attributes;
-  const texts = new Set([...marked].flatMap(listTexts));
-  const mark = (node: Node): Node => {
-    if (node.kind === 'null') return node;
-    if (marked.has(node) || (node.kind === 'string' && texts.has(node.value)))
-      return asSensitive(node);
-    if (node.kind === 'list') return { ...node, items: node.items.map(mark) };
-    return node.kind === 'map'
-      ? { ...node, entries: node.entries.map((entry) => ({ ...entry, value: mark(entry.value) })) }
-      : node;
-  };
-  return mark(attributes);
-}
-
-/** Follows a path of `sensitive_attributes`. A step into a set has no key, so the whole set counts. */
-function findMarked(attributes: Node, path: Node): Node | undefined {
-  let node: Node | undefined = attributes;
-  for (const step of path.kind === 'list' ? path.items : []) {
-    const written = followKeys(step, ['value']);
-    const key = written?.kind === 'map' ? followKeys(written, ['value']) : written;
-    if (key?.kind !== 'int' && (key?.kind !== 'string' || node?.kind === 'list')) return node;
-    node = followKeys(node, [String(key.value)]);
-  }
-  return node;
-}
-
-function listTexts(node: Node): string[] {
-  if (node.kind === 'list') return node.items.flatMap(listTexts);
-  if (node.kind === 'map') return node.entries.flatMap(({ value }) => listTexts(value));
-  return node.kind === 'string' && node.value !== '' ? [node.value] : [];
 }

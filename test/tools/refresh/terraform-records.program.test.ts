@@ -89,6 +89,47 @@ describe('a Terraform source', () => {
       expect(stdout + stderr).to.not.match(/dummy-password/i);
     });
 
+  const secret = 'example-secret';
+  const marking = (mode: string) => ({
+    resources: [
+      {
+        mode,
+        type: 'other',
+        instances: [
+          {
+            attributes: { result: secret },
+            sensitive_attributes: [[{ type: 'get_attr', value: 'result' }]],
+          },
+        ],
+      },
+    ],
+  });
+  const copies: [title: string, copy: string, marks: { resources?: object[]; secrets?: unknown }][] = [
+    ['a resource', secret, marking('managed')],
+    ['a data source, inside other text', `app ${secret}`, marking('data')],
+    ['an output', secret, { secrets: secret }],
+    ['an output with names and addresses', secret, { secrets: [{ name: 'web1', ip: '192.0.2.1', code: secret }] }],
+  ];
+  for (const [title, copy, { resources = [], secrets = '' }] of copies)
+    for (const origin of ['output: servers', 'resource: server'])
+      it(`neither suggests nor stores from the ${origin} what is sensitive in ${title}`, async () => {
+        const attributes = { name: 'web1', ip: '192.0.2.1', rack: copy };
+        const state = JSON.stringify({
+          version: 4,
+          serial: 1,
+          lineage: 'one',
+          outputs: { servers: { value: [attributes] }, secrets: { value: secrets, sensitive: true } },
+          resources: [{ mode: 'managed', type: 'server', instances: [{ attributes }] }, ...resources],
+        });
+        const project = withState(state, `${origin}, fields: {name: hostname, rack: string}`);
+        expect((await project.run('refresh')).stderr).to.include('[source/sensitive]');
+        const { stdout } = await project.run('refresh', '--suggest');
+        expect(stdout).to.include('from: ip').and.not.include('rack');
+        project.write('inventory.yaml', stdout);
+        await project.run('refresh');
+        expect(await project.hosts()).to.deep.equal(['web1']);
+      });
+
   const faults: [state: string, options: string, message: string][] = [
     ['', instances, 'there is no state'],
     ['{"encrypted_data": "x"}', instances, 'the state is encrypted'],

@@ -1,0 +1,131 @@
+/**
+ * Marks the sensitive values of a Terraform state. Terraform does not mark every copy of a secret, so
+ * each string is also compared with the marked strings of all resources and outputs.
+ */
+import { memo } from '../../base/data/memo.js';
+import { asSensitive } from '../../base/secrecy/secrecy.js';
+import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
+import { nullNode } from '../../inventory/host-sources/field-values.js';
+import { followKeys } from '../../inventory/host-sources/key-path.js';
+import { boolOf, childMap, entriesOf, itemsOf, textOf } from '../../inventory/model/read.js';
+import { formats } from '../../inventory/types/formats.js';
+
+/** Whether a string is a secret of the state, or contains one. */
+export type HoldsSecret = (text: string) => boolean;
+
+/** Strings that are shorter, or one of these words, are equal by chance. */
+const minSecretLength = 4;
+const commonWords = /^(?:true|false|none|null)$/i;
+
+/** A secret is searched inside other text from this length on, unless it is a short plain word. */
+const minPartLength = 6;
+
+/** One password makes a whole output sensitive, but the names and addresses in it are not secrets. */
+const labelKeys =
+  /(?:^|_)(?:(?:host)?name|fqdn|host|id|dns|role|group|env|environment|region|zone|site|location|type|size|os|status|user(?:name)?|port)s?$/i;
+
+export function findSecrets(root: MapNode): HoldsSecret {
+  const instances = itemsOf(root, 'resources')
+    .flatMap((resource) => (resource.kind === 'map' ? itemsOf(resource, 'instances') : []))
+    .filter((instance) => instance.kind === 'map');
+  const outputs = entriesOf(root, 'outputs').flatMap(({ value: output }) =>
+    boolOf(followKeys(output, ['sensitive'])) === true ? (followKeys(output, ['value']) ?? []) : [],
+  );
+  const marked = [
+    ...instances.flatMap((each) => listMarked(unwrapAttributes(each), each)),
+    ...outputs,
+  ];
+  const isLabel = (text: string, key: string): boolean =>
+    formats.get('ip')?.accepts(text) === true ||
+    (labelKeys.test(key) && formats.get('hostname')?.accepts(text) === true);
+  const secrets = new Set(
+    marked
+      .flatMap((node) => listTexts(node, '', node.kind === 'string' ? undefined : isLabel))
+      .filter((text) => text.length >= minSecretLength && !commonWords.test(text)),
+  );
+  const lengthsByStart = new Map<string, Set<number>>();
+  for (const secret of secrets)
+    if (secret.length >= minPartLength && !/^[a-z]{1,7}$/.test(secret))
+      memo(lengthsByStart, secret.slice(0, minPartLength), () => new Set<number>()).add(
+        secret.length,
+      );
+  return (text) => {
+    for (let at = 0; lengthsByStart.size > 0 && at + minPartLength <= text.length; at++)
+      for (const length of lengthsByStart.get(text.slice(at, at + minPartLength)) ?? [])
+        if (secrets.has(text.slice(at, at + length))) return true;
+    return secrets.has(text);
+  };
+}
+
+/** The attributes of an instance. Within it, even a short copy of a marked string is marked. */
+export function readAttributes(instance: MapNode, holdsSecret: HoldsSecret): Node {
+  const attributes = unwrapAttributes(instance);
+  const marked = listMarked(attributes, instance);
+  const own = new Set(marked.flatMap((node) => listTexts(node, '')));
+  return markSecrets(attributes, (text) => own.has(text) || holdsSecret(text), new Set(marked));
+}
+
+export function markSecrets(
+  node: Node,
+  holdsSecret: HoldsSecret,
+  marked?: ReadonlySet<Node>,
+): Node {
+  const mark = (part: Node): Node => markSecrets(part, holdsSecret, marked);
+  if (node.kind === 'null') return node;
+  if (marked?.has(node) === true || (node.kind === 'string' && holdsSecret(node.value)))
+    return asSensitive(node);
+  if (node.kind === 'list') return { ...node, items: node.items.map(mark) };
+  return node.kind === 'map'
+    ? { ...node, entries: node.entries.map((entry) => ({ ...entry, value: mark(entry.value) })) }
+    : node;
+}
+
+function unwrapAttributes(instance: MapNode): Node {
+  return unwrap(childMap(instance, 'attributes') ?? nullNode, true);
+}
+
+function listMarked(attributes: Node, instance: MapNode): Node[] {
+  return itemsOf(instance, 'sensitive_attributes').flatMap(
+    (path) => findMarked(attributes, path) ?? [],
+  );
+}
+
+function listTexts(
+  node: Node,
+  key: string,
+  skips?: (text: string, key: string) => boolean,
+): string[] {
+  if (node.kind === 'list') return node.items.flatMap((item) => listTexts(item, key, skips));
+  if (node.kind === 'map')
+    return node.entries.flatMap((entry) => listTexts(entry.value, entry.key, skips));
+  return node.kind === 'string' && node.value !== '' && skips?.(node.value, key) !== true
+    ? [node.value]
+    : [];
+}
+
+/** An attribute without a fixed type is stored as `{value, type}`. What is inside is not wrapped again. */
+function unwrap(node: Node, isInstance = false): Node {
+  if (node.kind === 'list') return { ...node, items: node.items.map((item) => unwrap(item)) };
+  if (node.kind !== 'map') return node;
+  const [value, type] = ['value', 'type'].map((key) => findEntry(node, key)?.value);
+  const isType = /^(?:string|number|bool|list|set|map|object|tuple)$/.test(
+    textOf(type?.kind === 'list' ? type.items[0] : type) ?? '',
+  );
+  if (!isInstance && node.entries.length === 2 && value !== undefined && isType) return value;
+  return {
+    ...node,
+    entries: node.entries.map((entry) => ({ ...entry, value: unwrap(entry.value) })),
+  };
+}
+
+/** Follows a path of `sensitive_attributes`. A step into a set has no key, so the whole set counts. */
+function findMarked(attributes: Node, path: Node): Node | undefined {
+  let node: Node | undefined = attributes;
+  for (const step of path.kind === 'list' ? path.items : []) {
+    const written = followKeys(step, ['value']);
+    const key = written?.kind === 'map' ? followKeys(written, ['value']) : written;
+    if (key?.kind !== 'int' && (key?.kind !== 'string' || node?.kind === 'list')) return node;
+    node = followKeys(node, [String(key.value)]);
+  }
+  return node;
+}
