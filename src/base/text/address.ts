@@ -21,6 +21,24 @@ export function isNumericAddress(text: string): boolean {
   return numbers.every((number) => number < 256) && last < 256 ** (4 - numbers.length);
 }
 
+const octet = '(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])';
+const paddedOctet = '(?:25[0-5]|2[0-4][0-9]|[01][0-9][0-9])';
+const dottedQuad = new RegExp(`^${octet}(?:\\.${octet}){3}$`);
+const quadWithoutDots = new RegExp(`^${octet}${paddedOctet}{3}$`);
+
+/** Unlike `isAddress`, loads nothing. */
+export function isIPv4(text: string): boolean {
+  return dottedQuad.test(text);
+}
+
+/**
+ * Whether a string is what a spreadsheet makes of an IPv4 address that it takes for a number:
+ * `198051100200`, `198.051.100.200`, `198,051,100,200` or `1.98051E+11`.
+ */
+export function isDamagedAddress(text: string): boolean {
+  return quadWithoutDots.test(text) || (/^\d+[.,][\d.,]+(?:E\+\d+)?$/i.test(text) && !isIPv4(text));
+}
+
 /** A number as C reads it: hexadecimal, octal or decimal. */
 const numberForm = /^(?:0x[0-9a-f]+|0[0-7]*|[1-9][0-9]*)$/i;
 

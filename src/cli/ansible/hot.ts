@@ -1,6 +1,6 @@
 /**
  * Computes the output of `--list` and `--host` for Ansible. A successful run prints only the
- * warnings of a fetch to standard error, a failed run prints nothing to standard output (see
+ * warnings of host sources to standard error, a failed run prints nothing to standard output (see
  * `docs/commands.md`). Does not load a command-line library.
  */
 import { emitHost, emitListChunks } from '../../ansible/output/list.js';
@@ -21,13 +21,17 @@ import { answerLive } from './answer-live.js';
 import type { HostRequest, HotRequest, ListRequest } from './hot-arguments.js';
 import { locateInventory } from '../inventory/locate.js';
 import type { CommandResult } from '../terminal/output.js';
-import { failure } from '../terminal/report-failure.js';
+import { listSourceWarnings } from '../../inventory/host-sources/add-source-hosts.js';
+import { diagnosticsText, failure } from '../terminal/report-failure.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { isFromOtherEnvironment } from '../../inventory/host-sources/load-records.js';
 import { failureVariable } from './stored.js';
 
 /** Another run may have begun a fetch while this one was reading, in milliseconds after its start. */
 const clockTolerance = 60_000;
+
+/** Every play shows the warnings, so most of them are only counted. */
+const maxWarnings = 5;
 
 /**
  * Computes the output for Ansible, synchronously unless states or live sources must be read.
@@ -161,10 +165,20 @@ function answer(
       digest: environment,
     })),
   };
-  const plan = planCache(system, cache);
+  const { hostSources, workspace } = loaded.value;
+  const warnings = hostSources
+    ? listSourceWarnings(hostSources, workspace.documents, combined)
+    : [];
+  // A cached output would lose the warnings.
+  const plan = warnings.length === 0 ? planCache(system, cache) : undefined;
   const recording =
     plan && recordList(system, { disk, plan }, { path, compact, tags, services, plugin }, run);
-  if (recording === undefined) return { exitCode: 0, stdout: textsOf(chunks), stderr: '' };
+  if (recording === undefined)
+    return {
+      exitCode: 0,
+      stdout: textsOf(chunks),
+      stderr: diagnosticsText(system, warnings, undefined, maxWarnings),
+    };
   return { exitCode: 0, stdout: recording.output, stderr: '', onDelivered: recording.finish };
 }
 

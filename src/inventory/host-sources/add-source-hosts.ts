@@ -41,6 +41,7 @@ export interface SourcedDefinitions {
 }
 
 export { amendHosts } from './amend-hosts.js';
+export { listSourceWarnings } from './source-warnings.js';
 
 interface Expansion {
   readonly workspace: Workspace;

@@ -5,11 +5,12 @@ import { noNames, textOf } from '../model/read.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { shorten } from '../../base/text/shorten.js';
 import type { RecordError } from './answer.js';
-import { describeValue } from './describe-mismatch.js';
+import { describeValue, describeDamagedAddress } from './describe-mismatch.js';
 import { scalarText, type CompiledText, type Fill } from './field-references.js';
 import { alternativesOf } from './field-values.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { spanOf } from '../../base/source/source.js';
+import { isDamagedAddress } from '../../base/text/address.js';
 
 /** What a record may insert into a setting, and the reason that a message gives. */
 interface Rule {
@@ -18,10 +19,12 @@ interface Rule {
   readonly reason: string;
 }
 
+const addressSettings = /^(?:host|proxy_jump|ansible_(?:ssh_|paramiko_)?host)$/;
+
 /** Settings are the fields of an ssh transport, and the variables that mean the same. */
 const rules: readonly Rule[] = [
   {
-    settings: /^(?:host|proxy_jump|ansible_(?:ssh_|paramiko_)?host)$/,
+    settings: addressSettings,
     allowed: /^(?!-)[\p{L}\p{M}\p{N}_.:@,%/[\]-]*$/u,
     reason: 'it is not a plain address',
   },
@@ -59,6 +62,7 @@ export function guardSetting(name: string, text: CompiledText): Fill {
   );
   if (rule === undefined || untrusted.length === 0) return text.fill;
   return (record, errors) => {
+    const count = errors.length;
     for (const { read, name: reference, span } of untrusted) {
       const value = read(record);
       const inserted = scalarText(value);
@@ -69,7 +73,11 @@ export function guardSetting(name: string, text: CompiledText): Fill {
         related: [{ span, message: 'used here' }],
       });
     }
-    return text.fill(record, errors);
+    const value = text.fill(record, errors);
+    const address = rule.settings === addressSettings ? scalarText(value) : undefined;
+    if (address !== undefined && errors.length === count && isDamagedAddress(address))
+      errors.push(describeDamagedAddress(name, address));
+    return value;
   };
 }
 

@@ -90,6 +90,7 @@ function declareSource(entry: Entry, types: TypeScope): Outcome<HostSource | und
     ...timeout.diagnostics,
     ...maxAge.diagnostics,
     ...guards.diagnostics,
+    ...(directFile === undefined ? [] : warnOfLossLimit(options, directFile.value)),
   ];
   if (hasErrors(diagnostics)) return { value: undefined, diagnostics };
   const value: HostSource = {
@@ -192,6 +193,14 @@ function readMaxAge(
     value,
     diagnostics: isValid ? [] : [diagnostic('source/declaration', text.span, message)],
   };
+}
+
+function warnOfLossLimit(options: MapNode, file: string): Diagnostic[] {
+  const limit = textAt(childMap(options, 'expect'), 'max_loss');
+  const message =
+    '`max_loss` has no effect: this `file` is read directly, so there is no snapshot to compare it with';
+  const help = `use \`expect.min\` instead, or replace \`file\` by \`command: [cat, ${JSON.stringify(file)}]\` and run \`refresh\``;
+  return limit === undefined ? [] : [diagnostic('source/no-effect', limit.span, message, { help })];
 }
 
 function checkUrl(url: Spanned<string> | undefined): Diagnostic[] {

@@ -49,7 +49,7 @@ function listReadings(node: Node, type: Type): readonly (Node | undefined)[] {
   return [folded, parseNumber(text), parseWhole(text), parseBoolean(text)];
 }
 
-function parseBoolean(text: string): Node | undefined {
+export function parseBoolean(text: string): Node | undefined {
   const value = /^(?:true|yes|on|1)$/i.test(text);
   return value || /^(?:false|no|off|0)$/i.test(text)
     ? { kind: 'bool', value, source, start, end }

@@ -24,7 +24,7 @@ import { nullNode } from './field-values.js';
 import { describeAge, findLiveFolder } from './live-snapshots.js';
 import { pickFields } from './pick-fields.js';
 import { readFileAnswer } from './read-file-answer.js';
-import { readSnapshot, type Snapshot } from './snapshot.js';
+import { readSnapshot, type Snapshot, salvageSnapshot } from './snapshot.js';
 import { digestDeclaration, digestPluginFile } from './source-digest.js';
 import { digestEnvironment } from './fetch-environment.js';
 
@@ -116,7 +116,7 @@ export function locateSnapshot(
   return fail(diagnostic('source/no-snapshot', hostSource, message, { help }));
 }
 
-/** Reads the snapshot of a source; undefined if it does not exist. */
+/** Reads the snapshot of a source; undefined if it does not exist. `acceptsOutdated` also accepts most damage. */
 export function openSnapshot(
   context: RecordContext,
   hostSource: HostSource,
@@ -135,6 +135,9 @@ export function openSnapshot(
       : readSnapshot(file.value);
   if (snapshot.ok) return snapshot;
   const { span, message, help } = snapshot.error;
+  const isSalvaged = context.acceptsOutdated === true && help === undefined;
+  const salvaged = isSalvaged && file.value ? salvageSnapshot(file.value) : undefined;
+  if (salvaged !== undefined) return ok(salvaged);
   const restore =
     hostSource.maxAgeMilliseconds === undefined ? 'restore it from version control, or ' : '';
   return fail(

@@ -17,8 +17,14 @@ import { nowhere, type Span, type Spanned } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { reportInvalidRecord, type Answer, type RecordError, type RawRecord } from './answer.js';
 import { checkPaths } from './check-paths.js';
-import { describeMismatch, describeValue } from './describe-mismatch.js';
-import { findForbidden, nullNode, withoutMarks, convertValue } from './field-values.js';
+import { describeMismatch, describeValue, describeDamagedAddress } from './describe-mismatch.js';
+import {
+  findForbidden,
+  nullNode,
+  withoutMarks,
+  convertValue,
+  alternativesOf,
+} from './field-values.js';
 import { followKeys, parseKeyPath, type KeyPath } from './key-path.js';
 import {
   compileRecordExpression,
@@ -26,6 +32,9 @@ import {
   type RecordReader,
 } from './record-expressions.js';
 import { passes } from '../types/find-mismatches.js';
+import { isDamagedAddress } from '../../base/text/address.js';
+import { textOf } from '../model/read.js';
+import { type Type, builtIn } from '../types/type.js';
 
 /** A fault of one record, or of the declaration, which no other record is read after. */
 type Fault = RecordError | Diagnostic;
@@ -81,6 +90,7 @@ export function pickFields(
           !passes(nullNode, field.type),
       }),
     ),
+    ...[condition, ...fields].flatMap((each) => each?.reader.check?.(answer) ?? []),
   ];
   if (hasErrors(diagnostics)) return { value: [], diagnostics };
   const selects = condition ? selector(hostSource, condition) : () => ok(true);
@@ -142,7 +152,9 @@ function selector(
         span,
         `\`where\` gives ${actual} for ${subject}, not true or false`,
         {
-          help: 'compare it, or append `| bool` or `is truthy`',
+          help: isCollection(value)
+            ? 'to select the records in which it is not empty, append `| length > 0`'
+            : 'compare it; append `| bool` if it is a word such as `TRUE` or `no`, or `is not none` if any value counts',
         },
       ),
     );
@@ -159,7 +171,7 @@ function describeFault(
     return diagnostic(
       'source/sensitive',
       span,
-      `\`${name}\` reads a value that is marked as sensitive, in ${describeRecord({ hostSource, id })}`,
+      `\`${name}\` reads a value that is marked as sensitive, or a copy of one, in ${describeRecord({ hostSource, id })}`,
       { help: 'read only the other values; a snapshot is not encrypted' },
     );
   return {
@@ -170,6 +182,17 @@ function describeFault(
         : undefined,
     related: [{ span, message: 'the expression is here' }],
   };
+}
+
+function mentionsHostname(type: Type): boolean {
+  return alternativesOf(type).some((member) =>
+    member.kind === 'list' ? mentionsHostname(member.item) : member === builtIn('hostname'),
+  );
+}
+
+function findDamagedAddress(node: Node): string | undefined {
+  const texts = node.kind === 'list' ? node.items.map(textOf) : [textOf(node)];
+  return texts.find((text) => text !== undefined && isDamagedAddress(text));
 }
 
 /** Results are remembered for this many different cells of a column. */
@@ -185,10 +208,13 @@ function fieldPicker(
   const convert = (node: Node): Node | undefined => convertValue(node, field.type, isText);
   const emptyList: Node = { kind: 'list', items: [], ...nowhere };
   const asNull = convert(nullNode) ?? (isText ? convert(emptyList) : undefined);
+  const takesHostname = mentionsHostname(field.type);
   const fit = (node: Node): Result<Node, Fault> => {
     const forbidden = findForbidden(node);
     if (forbidden !== undefined) return fail({ message: `: \`${field.name}\` ${forbidden}` });
     const plain = withoutMarks(node);
+    const damaged = takesHostname ? findDamagedAddress(plain) : undefined;
+    if (damaged !== undefined) return fail(describeDamagedAddress(field.name, damaged));
     const isBlank = plain.kind === 'string' && plain.value === '';
     const converted = isBlank && isBlankNull ? (asNull ?? convert(plain)) : convert(plain);
     const value = converted ?? (isBlank || plain.kind === 'null' ? asNull : undefined);

@@ -19,9 +19,10 @@ import { isSensitive } from '../../base/secrecy/secrecy.js';
 import { nowhere, spanOf, type Spanned } from '../../base/source/source.js';
 import { spanWithin } from '../../base/source/span-within.js';
 import type { Node } from '../../formats/yaml/node.js';
-import type { RawRecord } from './answer.js';
+import type { Answer, RawRecord } from './answer.js';
 import { nullNode } from './field-values.js';
 import { wholeRecord, type KeyPath } from './key-path.js';
+import { checkComparisons } from './check-comparisons.js';
 
 /** Why an expression has no value for a record. */
 export type ReadFault =
@@ -31,6 +32,8 @@ export type ReadFault =
 export interface RecordReader {
   /** The paths that it can read. */
   readonly paths: readonly KeyPath[];
+  /** Reports the comparisons that miss the records that they seem to mean. */
+  readonly check?: (answer: Answer) => Diagnostic[];
   readonly read: (record: RawRecord) => Result<Node, ReadFault>;
 }
 
@@ -61,7 +64,11 @@ export function compileRecordExpression(text: Spanned<string>): RecordReader {
   const rewritten = expressionAt({ value, span: spanOf(text.span) });
   const expression = 'value' in rewritten ? rewritten.value : written;
   const keys = paths.map(([key]) => key);
-  return { paths, read: (record) => evaluateOn(expression, record, keys) };
+  return {
+    paths,
+    check: (answer) => checkComparisons(text, written.node, answer),
+    read: (record) => evaluateOn(expression, record, keys),
+  };
 }
 
 function parse(text: Spanned<string>): Expression {

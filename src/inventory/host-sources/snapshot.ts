@@ -12,6 +12,7 @@ import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
 import { readJson } from '../../formats/yaml/read/json.js';
 import { createRecord, type RawRecord, type StateVersion, type TextFault } from './answer.js';
 import { readSnapshotLines } from './snapshot-lines.js';
+import { maxOf } from '../../base/data/arrays.js';
 
 const format = 1;
 
@@ -102,6 +103,42 @@ export function readSnapshot(file: Source): Result<Snapshot, TextFault> {
   return readCount(root, 'count') === records.value.length
     ? ok({ ...head, records: records.value })
     : damaged('`count` is not the number of its records');
+}
+
+/**
+ * Reads the records that are whole in a damaged snapshot, from both sides of a merge conflict, so that
+ * the guards can compare with them. Undefined if some are missing.
+ */
+export function salvageSnapshot(file: Source): Snapshot | undefined {
+  const source = whollySecret(file);
+  const readAll = (key: string): string[] =>
+    Array.from(
+      source.text.matchAll(new RegExp(`^  "${key}": "?([^",\\r\\n]+)`, 'gm')),
+      ([, value = '']) => value,
+    );
+  const records = new Map<string, RawRecord>();
+  for (const [line] of source.text.matchAll(/^ {4}\{"id": .*\}/gm)) {
+    const read = readJson({ ...source, text: line });
+    const stored = read.ok ? readRecords([read.value]) : read;
+    for (const record of stored.ok ? stored.value : [])
+      records.set(typeof record.id === 'string' ? record.id : line.slice(line.indexOf(',')), {
+        ...record,
+        ...startOf(source),
+      });
+  }
+  if (!readAll('count').some((count) => Number(count) <= records.size)) return undefined;
+  const [lineage] = readAll('lineage');
+  const state =
+    lineage === undefined ? undefined : { lineage, serial: maxOf(readAll('serial').map(Number)) };
+  const [environment] = readAll('environment');
+  return {
+    digest: '',
+    pluginDigest: undefined,
+    time: '',
+    state,
+    environment,
+    records: [...records.values()],
+  };
 }
 
 function readHead(root: MapNode): SnapshotHead | undefined {

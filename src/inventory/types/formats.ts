@@ -4,6 +4,7 @@
  */
 import { nanosecondsOf } from '../../base/text/duration.js';
 import type { BuiltInName } from './type.js';
+import { isIPv4 } from '../../base/text/address.js';
 
 /** A built-in type whose values are strings of some form. */
 export interface Format {
@@ -14,8 +15,6 @@ export interface Format {
 
 const label = '[A-Za-z0-9](?:[A-Za-z0-9-]{0,61}[A-Za-z0-9])?';
 const dnsName = new RegExp(`^${label}(?:\\.${label})*$`);
-const octet = '(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])';
-const dottedQuad = new RegExp(`^${octet}(?:\\.${octet}){3}$`);
 const semver =
   /^(?:0|[1-9][0-9]*)(?:\.(?:0|[1-9][0-9]*)){2}(?:-(?:0|[1-9][0-9]*|[0-9]*[A-Za-z-][0-9A-Za-z-]*)(?:\.(?:0|[1-9][0-9]*|[0-9]*[A-Za-z-][0-9A-Za-z-]*))*)?(?:\+[0-9A-Za-z-]+(?:\.[0-9A-Za-z-]+)*)?$/;
 const localPart = /^[A-Za-z0-9!#$%&'*+/=?^_`{|}~-]+(?:\.[A-Za-z0-9!#$%&'*+/=?^_`{|}~-]+)*$/;
@@ -27,11 +26,11 @@ export const formats: ReadonlyMap<BuiltInName, Format> = new Map<BuiltInName, Fo
   [
     'ip',
     {
-      accepts: (text) => isIpv4(text) || isIpv6(text),
+      accepts: (text) => isIPv4(text) || isIpv6(text),
       phrase: 'an IP address such as `192.0.2.1` or `2001:db8::1`',
     },
   ],
-  ['ipv4', { accepts: isIpv4, phrase: 'an IPv4 address such as `192.0.2.1`' }],
+  ['ipv4', { accepts: isIPv4, phrase: 'an IPv4 address such as `192.0.2.1`' }],
   ['ipv6', { accepts: isIpv6, phrase: 'an IPv6 address such as `2001:db8::1`' }],
   [
     'cidr',
@@ -82,10 +81,6 @@ export const formats: ReadonlyMap<BuiltInName, Format> = new Map<BuiltInName, Fo
   ],
 ]);
 
-function isIpv4(text: string): boolean {
-  return dottedQuad.test(text);
-}
-
 /** RFC 4291, without a zone: that is not part of an address. */
 function isIpv6(text: string): boolean {
   if (text.length > 45 || !/^[0-9A-Fa-f:.]+$/.test(text)) return false;
@@ -94,7 +89,7 @@ function isIpv6(text: string): boolean {
   const groups = halves.flatMap((half) => (half === '' ? [] : half.split(':')));
   const last = groups.at(-1) ?? '';
   const hasQuad = last.includes('.') && halves.at(-1) !== '';
-  if (hasQuad && !isIpv4(last)) return false;
+  if (hasQuad && !isIPv4(last)) return false;
   if (!(hasQuad ? groups.slice(0, -1) : groups).every((group) => /^[0-9A-Fa-f]{1,4}$/.test(group)))
     return false;
   const count = groups.length + (hasQuad ? 1 : 0);
@@ -105,7 +100,7 @@ function isIpv6(text: string): boolean {
 function isCidr(text: string): boolean {
   const [address = '', prefix = '', ...rest] = text.split('/');
   if (rest.length > 0 || !/^(?:0|[1-9][0-9]{0,2})$/.test(prefix)) return false;
-  return (isIpv4(address) && Number(prefix) <= 32) || (isIpv6(address) && Number(prefix) <= 128);
+  return (isIPv4(address) && Number(prefix) <= 32) || (isIpv6(address) && Number(prefix) <= 128);
 }
 
 /** RFC 1123; the last label of a dotted name is not all digits, or it would read as an address. */

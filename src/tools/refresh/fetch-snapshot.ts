@@ -24,6 +24,7 @@ import { spanOf, type Source, type Span } from '../../base/source/source.js';
 import { isolateFetch } from './isolate-fetch.js';
 import { fetchAnswer } from './source-types.js';
 import { digestEnvironment } from '../../inventory/host-sources/fetch-environment.js';
+import { withStableIds } from './record-ids.js';
 
 export interface SnapshotDraft {
   /** The file to write. */
@@ -58,7 +59,7 @@ export async function fetchSnapshot(
   const environment = isLive ? digestEnvironment(system, hostSource) : undefined;
   const head = { digest: digestDeclaration(hostSource), pluginDigest, time, state, environment };
   const path = located.value;
-  const text = writeSnapshot(hostSource, head, picked.value);
+  const text = writeSnapshot(hostSource, head, withStableIds(hostSource, picked.value));
   const isChanged =
     earlier === undefined ||
     findChange(system, hostSource, earlier) !== undefined ||
@@ -102,7 +103,8 @@ function haveSameRecords(
   current: readonly HostRecord[],
 ): boolean {
   if (earlier.length !== current.length) return false;
-  const label = (id: RecordId): string => (typeof id === 'string' ? id : '');
+  const hasIds = current.some(({ id }) => typeof id === 'string');
+  const label = (id: RecordId): string => (hasIds ? String(id) : '');
   const before = earlier.map(
     (record) => label(record.id) + writeFields(fields.map(({ name }) => [name, record.get(name)])),
   );

@@ -21,7 +21,10 @@ export function listSourceHosts({ hosts }: ResolvedInventory, sourceName: string
   return new Map(own.map(({ host, tags }) => [host.name, tags]));
 }
 
-/** Checks the loss in total, or else for each tag. A host that lost a tag is lost to that tag. */
+/**
+ * Checks the loss in total, or else for each tag. A host that lost a tag is lost to that tag.
+ * A tag that loses its only one or two hosts is a warning.
+ */
 export function checkLoss(
   hostSource: HostSource,
   before: SourceHosts,
@@ -34,11 +37,23 @@ export function checkLoss(
     kind: string,
   ): Diagnostic[] => {
     const lost = names.filter((name) => !remains(name));
-    if (isTolerated(hostSource, lost.length, names.length)) return [];
+    const isRefused = !isTolerated(hostSource, lost.length, names.length);
+    if (!isRefused && (lost.length < names.length || hostSource.maxLossPercent === 100)) return [];
     const examples = lost
       .slice(0, 5)
       .map((name) => `\`${name}\``)
       .join(', ');
+    if (!isRefused)
+      return [
+        diagnostic(
+          'source/all-lost',
+          hostSource,
+          `the source \`${hostSource.name}\` has lost all its ${kind}: ${examples}`,
+          {
+            help: 'check the source before you commit the snapshot',
+          },
+        ),
+      ];
     const message = `the source \`${hostSource.name}\` has lost ${lost.length} of its ${names.length} ${kind}, more than ${hostSource.maxLossPercent}%: ${examples}${lost.length > 5 ? ', …' : ''}`;
     return [diagnostic('source/loss', hostSource, message, { help: acceptHelp })];
   };

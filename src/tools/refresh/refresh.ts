@@ -63,6 +63,8 @@ export interface Refreshed {
 interface Attempt {
   readonly hostSource: HostSource;
   readonly earlier: Snapshot | undefined;
+  /** Why the earlier snapshot cannot be compared, if there is one. */
+  readonly damage?: string | undefined;
   readonly draft: SnapshotDraft | undefined;
 }
 
@@ -115,7 +117,7 @@ export async function refreshSources(
     after.valid && options.skipsDiff !== true
       ? compareInventories(asSide(before), asSide(after))
       : undefined;
-  const shouldWrite = after.valid && refusals.length === 0 && !isDryRun && drafts.size > 0;
+  const shouldWrite = after.valid && !hasErrors(refusals) && !isDryRun && drafts.size > 0;
   const unwritten = shouldWrite ? writeSnapshots(system, changed) : undefined;
   return {
     value: { sources: summarize(after), diff, isWritten: shouldWrite && unwritten === undefined },
@@ -180,17 +182,17 @@ export function chooseSources(
   );
 }
 
-/** A damaged snapshot is replaced, but one of a later format is not. */
+/** A damaged snapshot can be replaced, but one of a later format is not. */
 async function attempt(context: RecordContext, hostSource: HostSource): Promise<Outcome<Attempt>> {
   const nothing = { hostSource, earlier: undefined, draft: undefined };
   if (hostSource.directFile !== undefined) return { value: nothing, diagnostics: [] };
-  const opened = openSnapshot(context, hostSource);
+  const opened = openSnapshot({ ...context, acceptsOutdated: true }, hostSource);
   if (!opened.ok && opened.error.code !== 'source/damaged-snapshot')
     return { value: nothing, diagnostics: [opened.error] };
   const earlier = opened.ok ? opened.value : undefined;
   const { value: draft, diagnostics } = await fetchSnapshot(context, hostSource, earlier);
   const notes =
-    opened.ok || draft === undefined
+    opened.ok || draft === undefined || hostSource.maxLossPercent < 100
       ? []
       : [
           diagnostic(
@@ -199,18 +201,25 @@ async function attempt(context: RecordContext, hostSource: HostSource): Promise<
             `${opened.error.message}; lost hosts are therefore not noticed`,
           ),
         ];
-  return { value: { hostSource, earlier, draft }, diagnostics: [...notes, ...diagnostics] };
+  const damage = opened.ok ? undefined : opened.error.message;
+  return { value: { hostSource, earlier, damage, draft }, diagnostics: [...notes, ...diagnostics] };
 }
 
 function checkGuards(
   context: RecordContext,
-  { hostSource, earlier, draft }: Attempt,
+  { hostSource, earlier, damage, draft }: Attempt,
   before: Resolution,
   after: Resolution,
 ): Diagnostic[] {
   if (draft === undefined) return [];
   const { name } = hostSource;
   const help = `if this is intended, run \`${refreshCommand(context, name)} --accept-loss\``;
+  if (damage !== undefined && hostSource.maxLossPercent < 100)
+    return [
+      diagnostic('source/loss', hostSource, `${damage}, so lost hosts cannot be noticed`, {
+        help: `restore it, or review the new hosts with \`--dry-run\` and run \`${refreshCommand(context, name)} --accept-loss\``,
+      }),
+    ];
   const hosts = listSourceHosts(before.resolved, name);
   const refusals = [
     ...checkStateVersion(hostSource, earlier?.state, draft.state, help),

@@ -1,7 +1,7 @@
 /** `refresh` with real commands: snapshots, guards, and failures that keep the old snapshot. */
-import { execFileSync, spawn } from 'node:child_process';
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readdirSync, statSync } from 'node:fs';
+import { chmodSync, existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from 'chai';
@@ -47,7 +47,9 @@ describe('refresh', function () {
 
   it('stores only the fields, and writes nothing if the records were only shuffled', async () => {
     const project = await refreshed();
-    expect(project.stored).to.include('{"id": 0, "fields": {"name": "web0", "role": "web"}},\n');
+    expect(project.stored).to.include(
+      '{"id": "web0", "fields": {"name": "web0", "role": "web"}},\n',
+    );
     expect(project.stored).to.not.include('hunter2');
     const { ino } = statSync(join(project.cwd, snapshot));
     project.answer(fleet(20, 4).reverse());
@@ -180,12 +182,56 @@ echo "$ANSIBLE_VAULT_PASSWORD_FILE $ANSIBLE_COLLECTIONS_PATH <$ANSIBLE_INVENTORY
     expect((await project.run('refresh')).stderr).to.include('lost 20 of its 24 hosts');
   });
 
-  it('replaces a damaged snapshot, but not one of a later format', async () => {
+  it('changes one line of the snapshot for a new record at the front, and keeps the order', async () => {
     const project = await refreshed();
-    project.write(snapshot, `<<<<<<< ours\n${project.stored}`);
-    expect((await project.run('refresh')).stderr).to.match(
-      /merge conflict.*\[source\/not-compared\]/,
+    project.answer([{ name: 'zebra' }, ...fleet(20, 4)]);
+    await project.run('refresh');
+    const lines = (text: string) => text.split('\n').filter((line) => line.includes('"id"'));
+    expect(lines(project.read(snapshot)).slice(1)).to.deep.equal(lines(project.stored));
+    expect((await project.hosts()).slice(0, 2)).to.deep.equal(['zebra', 'web0']);
+  });
+
+  it('sees no drift in a snapshot whose IDs are positions', async () => {
+    const project = await refreshed();
+    let position = 0;
+    project.write(
+      snapshot,
+      project.stored.replace(/"id": "\w+"/g, () => `"id": ${position++}`),
     );
+    expect(await project.run('refresh', '--check')).to.include({ exitCode: 0 });
+  });
+
+  it('warns if a tag loses its only hosts', async () => {
+    const project = await refreshed();
+    project.answer(fleet(20, 2));
+    expect(await project.run('refresh')).to.include({ exitCode: 0, stderr: '' });
+    project.answer(fleet(20, 0));
+    const { exitCode, stderr } = await project.run('refresh');
+    expect(exitCode).to.equal(0);
+    expect(stderr).to.include('has lost all its hosts with the tag `db`: `db0`, `db1`');
+    expect(await project.hosts()).to.have.length(20);
+  });
+
+  it('guards the hosts on both sides of a merge conflict, and then replaces the snapshot', async () => {
+    const project = await refreshed();
+    const conflict = project.stored.replace(
+      /^.*"db3".*$/m,
+      (line) => `<<<<<<< ours\n${line}\n=======\n${line.replaceAll('db3', 'db4')}\n>>>>>>> theirs`,
+    );
+    project.write(snapshot, conflict);
+    project.answer(fleet(20, 2));
+    expect((await project.run('refresh')).stderr).to.include('lost 3 of its 5 hosts with the tag');
+    expect(project.read(snapshot)).to.equal(conflict);
+    project.answer(fleet(20, 5));
+    expect(await project.run('refresh')).to.include({ exitCode: 0, stderr: '' });
+    expect(await project.hosts()).to.have.length(25);
+  });
+
+  it('replaces a snapshot that is cut off only on request, and never one of a later format', async () => {
+    const project = await refreshed();
+    project.write(snapshot, project.stored.slice(0, 400));
+    expect((await project.run('refresh')).stderr).to.match(/is damaged.*\[source\/loss\]/);
+    expect((await project.run('refresh', '--accept-loss')).exitCode).to.equal(0);
     expect(await project.hosts()).to.have.length(24);
     project.write(snapshot, '{"format": 2}');
     expect((await project.run('refresh', '--check')).exitCode).to.equal(2);
@@ -283,7 +329,28 @@ echo "$ANSIBLE_VAULT_PASSWORD_FILE $ANSIBLE_COLLECTIONS_PATH <$ANSIBLE_INVENTORY
     expect(list()).to.not.include('db5');
     project.answer(fleet(20, 6));
     expect(list()).to.include('db5');
+    const skipping = inventory(', invalid: skip').replace(
+      'command: [./fetch]',
+      'file: answer.json',
+    );
+    project.write('inventory.yaml', skipping);
+    project.answer([...fleet(1, 0), { name: 'a b' }]);
+    for (const run of ['first', 'second']) {
+      const { stderr } = spawnSync(process.execPath, [tool, '--list'], { cwd: project.cwd, env });
+      expect(String(stderr), run).to.include('[source/skipped-record]');
+    }
   });
+
+  for (const input of ['command: [./fetch]', 'file: answer.json'])
+    it(`writes no file that is more readable than the records of ${input}`, async () => {
+      const project = await refreshed();
+      project.write('inventory.yaml', inventory().replace('command: [./fetch]', input));
+      chmodSync(join(project.cwd, input.startsWith('file') ? 'answer.json' : snapshot), 0o600);
+      for (const command of ['report', 'hosts', 'graph']) {
+        await project.run(command, '-o', `${command}.out`);
+        expect(statSync(join(project.cwd, `${command}.out`)).mode & 0o077, command).to.equal(0);
+      }
+    });
 
   it('keeps a folder called refresh working as an operand', async () => {
     const project = sourceProject({

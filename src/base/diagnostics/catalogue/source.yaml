@@ -2,8 +2,8 @@
 
 source/declaration:
   cause: >-
-    A host source lacks an option that its type needs, has options that exclude each other, or has no usable
-    `fields`.
+    A host source lacks an option that its type needs, has options that exclude each other, has no usable
+    `fields`, or has a condition that cannot work.
   example:
     inventory.yaml: |
       host_sources:
@@ -256,6 +256,67 @@ source/similar-key:
   fix: >-
     Correct the name of the key.
 
+source/comparison:
+  cause: >-
+    A comparison in `where` or `from` misses records that it seems to mean. Their value has another letter case or
+    another type, or it is a text such as `FALSE`, which counts as true.
+  example:
+    inventory.yaml: |
+      host_sources:
+        racks:
+          type: csv
+          file: hosts.csv
+          where: env == 'prod'
+          fields: {name: hostname}
+      hosts:
+        - {each: racks, name: "${racks.name}"}
+    hosts.csv: |
+      name,env
+      web1,prod
+      web2,Prod
+  fix: >-
+    Correct the records, or convert the value with a filter such as `lower` or `bool`.
+  corrected:
+    inventory.yaml: |
+      host_sources:
+        racks:
+          type: csv
+          file: hosts.csv
+          where: env | default('') | lower == 'prod'
+          fields: {name: hostname}
+      hosts:
+        - {each: racks, name: "${racks.name}"}
+
+source/no-effect:
+  cause: >-
+    `max_loss` is set for a CSV or JSON `file`. Such a file is read directly, so there is no snapshot to compare it with.
+  example:
+    inventory.yaml: |
+      host_sources:
+        racks:
+          type: csv
+          file: hosts.csv
+          expect: {max_loss: 10%}
+          fields: {name: hostname}
+      hosts:
+        - {each: racks, name: "${racks.name}"}
+    hosts.csv: |
+      name
+      web1
+      web2
+  fix: >-
+    Use `expect.min`, or read the file with a `command`, which gives it a snapshot.
+  corrected:
+    inventory.yaml: |
+      host_sources:
+        racks:
+          type: csv
+          file: hosts.csv
+          expect: {min: 2}
+          fields: {name: hostname}
+      hosts:
+        - {each: racks, name: "${racks.name}"}
+
 source/invalid-record:
   cause: >-
     A record does not fit the type of a field, or cannot be used as a host's name or connection.
@@ -475,7 +536,7 @@ source/plugin-warning:
 
 source/sensitive:
   cause: >-
-    A field or `where` reads a value that Terraform marks as sensitive. A snapshot is not encrypted.
+    A field or `where` reads a value that Terraform marks as sensitive, or a copy of one. A snapshot is not encrypted.
   situation: >-
     A field reads the attribute `password` of a resource.
   fix: >-
@@ -491,12 +552,20 @@ source/tainted:
 
 source/loss:
   cause: >-
-    A refresh would lose at least three hosts, and a larger share than `expect.max_loss`, in total or of one tag.
-    The old snapshot stays.
+    A refresh would lose at least three hosts, and a larger share than `expect.max_loss`, in total or of one tag,
+    or the snapshot is too damaged to compare. The old snapshot stays.
   situation: >-
     A token may no longer read one of two regions.
   fix: >-
     If the hosts have really gone, run `inventory-script refresh --accept-loss`.
+
+source/all-lost:
+  cause: >-
+    A source has lost all its hosts with a tag. They are only one or two, so `max_loss` does not refuse the snapshot.
+  situation: >-
+    The label of the only database server was removed.
+  fix: >-
+    Check the source before you commit the snapshot.
 
 source/other-state:
   cause: >-
@@ -511,7 +580,7 @@ source/not-compared:
   cause: >-
     `refresh` replaces a damaged snapshot, so it cannot notice lost hosts.
   situation: >-
-    A snapshot has a merge conflict.
+    The snapshot of a source without a limit on losses was cut off.
   fix: >-
     Review the change of the snapshot before you commit it.
 
