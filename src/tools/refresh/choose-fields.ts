@@ -1,38 +1,39 @@
 /** Chooses the fields that `refresh --suggest` proposes: a name, a connection, tags and variables. */
 import { byCodePoint } from '../../base/data/order.js';
 import { splitCell } from '../../inventory/host-sources/field-values.js';
-import { controllerNames } from '../../inventory/host-sources/unique-names.js';
-import { isHostName } from '../../inventory/model/build-hosts.js';
 import { textOf } from '../../inventory/model/read.js';
 import { safeName } from '../../inventory/model/safe-name.js';
 import { counted } from '../../base/text/counted.js';
 import type { BuiltInName } from '../../inventory/types/type.js';
-import { countFitting, type Survey, type SurveyedKey } from './survey-records.js';
+import { countFitting, listKeys, type Survey, type SurveyedKey } from './survey-records.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { chooseName, chooseAddress } from './choose-identity.js';
 
 export interface ChosenField {
-  readonly use: 'name' | 'host' | 'port' | 'user' | 'tag' | 'variable';
+  /** `text` is free text, which is only suggested in a comment because it could hold secrets. */
+  readonly use: 'name' | 'host' | 'port' | 'user' | 'connection' | 'tag' | 'variable' | 'text';
   readonly key: SurveyedKey;
-  /** A built-in type; for a tag, the type of its items is the enum of `choices`. */
+  /** A built-in type, or `enum` or `list` for the enum of `choices`. */
   readonly type: string;
   readonly choices?: readonly string[];
   readonly isOptional: boolean;
-  readonly note?: string | undefined;
+  /** The filter that gives the values their type. */
+  readonly filter?: 'int' | undefined;
+  readonly notes?: readonly string[];
 }
 
-/** Patterns for the expression in lower case with `_` between the words, the most likely first. */
-const likelyNames = [
-  /^(?:ec2_)?(?:tags|labels)_name$/,
-  /^(?:record_)?(?:input_)?(?:host_?name|name|fqdn|host|server(?:_name)?|device(?:_name)?|vm(?:_name)?)$/,
-  /^(?:inventory_hostname|record_key)$/,
-  /^(?:instance_)?id$/,
-];
-const likelyAddresses = [
-  /(?:^|_)ansible_host$/,
-  /^private_ip(?:_address)?$/,
-  /^(?:record_|input_)?(?:ip|ip_?address|address|ipv4(?:_address)?|default_ip_address|access_ip_v4)$/,
-  /network_ip$|^ipv4_addresses_1_0$/,
-];
+export interface ChosenFields {
+  readonly fields: readonly ChosenField[];
+  /** The keys with addresses, if none of them is convincing. */
+  readonly otherAddresses: readonly SurveyedKey[];
+}
+
+/** Keys whose text describes a machine. They are only trusted while their values are a few plain words. */
+const harmlessKey =
+  /(?:^|_)(?:rack|row|room|building|city|country|region|zone|datacenter|dc|cluster|os|platform|distribution|arch|architecture|vendor|manufacturer|model|type|size|flavou?r|image|version|status|state|owner|department|tenant|project|domain|fqdn|hostname|mac|vlan|role|env|environment|site|location|team)$/;
+const plainWords = /^(?!-)[\p{L}\p{N} ._/~()+-]{1,64}$|^[\da-f]{2}(?::[\da-f]{2}){5}$/iu;
+const settingKey = /^ansible_(?!(?:ssh_)?(?:host|port|user)$|connection$|facts$)/;
 const likelyTag =
   /^(?:roles?|env|environment|stage|tier|groups?|group_names|tags|site|location|function|team)$/;
 const validTag = /^[A-Za-z0-9][A-Za-z0-9_-]*$/;
@@ -42,15 +43,22 @@ const maxChoices = 40;
 /** With more keys than this, a source is an API whose keys are mostly of no interest. */
 const maxVariables = 16;
 
-export function chooseFields(survey: Survey): ChosenField[] {
-  const name = chooseName(survey);
-  const hostNames = new Set(name?.key.values.map(textOf));
-  const rest = { ...survey, keys: survey.keys.filter((key) => key !== name?.key) };
+/** `declared` has the keys that the author has named for `name` and `address`. Undefined without a name. */
+export function chooseFields(
+  survey: Survey,
+  declared: (field: string) => SurveyedKey | undefined,
+): ChosenFields | undefined {
+  const name = chooseName(survey, declared('name'));
+  if (name === undefined) return undefined;
+  const hostNames = new Set(name.key.values.map(textOf));
+  const rest = { ...survey, keys: survey.keys.filter((key) => key !== name.key) };
+  const { choice: address, seen } = chooseAddress(rest, declared('address'));
   const settings = [
-    name,
-    chooseAddress(rest),
-    chooseSetting(rest, 'port', /^(?:ansible_|ssh_)?port$/),
-    chooseSetting(rest, 'user', /^(?:ansible_|ssh_)?user(?:_?name)?$|^login$/),
+    { ...name, use: 'name', isOptional: false } as const,
+    address && { ...describe(survey, address.key, 'host', address.type), notes: address.notes },
+    chooseSetting(rest, 'port', /^(?:ansible_)?(?:ssh_)?port$/),
+    chooseSetting(rest, 'user', /^(?:ansible_)?(?:ssh_)?user(?:_?name)?$|^login$/),
+    chooseConnection(rest),
   ].filter((field) => field !== undefined);
   const labels = rest.keys
     .filter(
@@ -62,20 +70,38 @@ export function chooseFields(survey: Survey): ChosenField[] {
   const tags = [...groupedBy(labels, ({ key }) => key.word).values()].map(([first]) => first);
   const used = new Set([...settings, ...tags].map(({ key }) => key));
   const topLevel = survey.keys.filter(({ path }) => path.length === 1);
-  const variables =
-    topLevel.length > maxVariables
-      ? []
-      : topLevel.filter(
-          (key) =>
-            !used.has(key) &&
-            /^[a-z]\w*$/.test(key.word) &&
-            !/^(?:inventory_|ansible_|group_names$|record_key$|id$)/.test(key.word),
-        );
-  return [
-    ...settings,
-    ...tags,
-    ...variables.map((key) => describe(survey, key, 'variable', inferType(survey, key))),
-  ];
+  const variables = [
+    ...survey.keys.filter(
+      ({ word, path }) => settingKey.test(word) && typeof path.at(-1) === 'string',
+    ),
+    ...(topLevel.length > maxVariables ? [] : topLevel).filter(
+      ({ word }) => !/^(?:inventory_|ansible_|group_names$|record_key$|id$)/.test(word),
+    ),
+  ].filter((key) => !used.has(key) && /^[a-z]\w*$/.test(key.word));
+  return {
+    fields: [
+      ...settings,
+      ...tags,
+      ...[...groupedBy(variables, ({ word }) => word).values()].map(([key]) =>
+        chooseVariable(survey, key),
+      ),
+    ],
+    otherAddresses: address === undefined ? seen : [],
+  };
+}
+
+function chooseVariable(survey: Survey, key: SurveyedKey): ChosenField {
+  const type = inferType(survey, key);
+  const isSetting = settingKey.test(key.word);
+  const isPlain = (value: Node): boolean => {
+    if (value.kind === 'list') return value.items.every(isPlain);
+    const text = textOf(value);
+    return text === undefined || (plainWords.test(text) && !(isSetting && /[ ()]/.test(text)));
+  };
+  const isHarmless =
+    !/string|any/.test(type) ||
+    ((isSetting || harmlessKey.test(key.words)) && key.values.every(isPlain));
+  return describe(survey, key, isHarmless ? 'variable' : 'text', type);
 }
 
 function describe(
@@ -87,75 +113,53 @@ function describe(
   return { use, key, type, isOptional: key.values.length < count };
 }
 
-function rank(keys: readonly SurveyedKey[], patterns: readonly RegExp[]): SurveyedKey[] {
-  const fold = ({ from }: SurveyedKey): string =>
-    from.toLowerCase().replace(/\W+/g, '_').replace(/_$/, '');
-  return patterns.flatMap((pattern) => keys.filter((key) => pattern.test(fold(key))));
-}
-
-/** Prefers a label that names every record once, then an ID, and explains what was passed over. */
-function chooseName(survey: Survey): ChosenField | undefined {
-  const ranked = rank(survey.keys, likelyNames);
-  const candidates =
-    ranked.length > 0 ? ranked : survey.keys.filter(({ path }) => path.length === 1);
-  const key =
-    candidates.find((candidate) => findNameFault(survey, candidate) === undefined) ?? candidates[0];
-  const [best] = ranked;
-  if (key === undefined) return undefined;
-  const fault = findNameFault(survey, best ?? key);
-  const isHostname = countFitting(key, 'hostname', false) === key.values.length;
-  return {
-    ...describe(survey, key, 'name', isHostname ? 'hostname' : 'string'),
-    isOptional: false,
-    note:
-      fault &&
-      (key === (best ?? key)
-        ? `${fault}: fix the source`
-        : `not ${best?.from ?? ''}, since ${fault}`),
-  };
-}
-
-function findNameFault({ count }: Survey, { values }: SurveyedKey): string | undefined {
-  const names = values.map((value) => textOf(value) ?? '');
-  const invalid =
-    count - names.filter((name) => isHostName(name) && !controllerNames.includes(name)).length;
-  if (invalid > 0) return `it is missing or not a host name in ${counted(invalid, 'record')}`;
-  return new Set(names).size < count ? 'several records have the same one' : undefined;
-}
-
-function chooseAddress(survey: Survey): ChosenField | undefined {
-  const { keys, isText } = survey;
-  const isMostly = (key: SurveyedKey, type: BuiltInName): boolean =>
-    countFitting(key, type, isText) * 2 > key.values.length;
-  const ranked = rank(keys, likelyAddresses);
-  const key =
-    ranked.find((each) => isMostly(each, 'ip') || isMostly(each, 'hostname')) ??
-    keys.find((each) => isMostly(each, 'ip'));
-  if (key === undefined) return undefined;
-  const [ips, names] = [countFitting(key, 'ip', isText), countFitting(key, 'hostname', isText)];
-  const invalid = key.values.length - ips - names;
-  return {
-    ...describe(survey, key, 'host', names === 0 ? 'ip' : 'hostname | ip'),
-    note:
-      invalid > 0
-        ? `it is not an address in ${counted(invalid, 'record')}: fix the source`
-        : undefined,
-  };
-}
-
+/** Ansible's own variable wins over a column that is only called `port`. */
 function chooseSetting(
   survey: Survey,
   use: 'port' | 'user',
   word: RegExp,
 ): ChosenField | undefined {
   const type = use === 'port' ? 'port' : 'string';
-  const key = survey.keys.find(
-    (each) =>
-      word.test(each.word) &&
-      (each.path.length === 1 || each.word.startsWith('ansible_')) &&
-      countFitting(each, type, survey.isText) === each.values.length,
-  );
-  return key && describe(survey, key, use, type);
+  const named = survey.keys.filter((each) => word.test(each.word));
+  const [key, ...rivals] = [
+    ...named.filter((each) => each.word.startsWith('ansible_')),
+    ...named.filter((each) => each.word.startsWith('ssh_')),
+    ...named.filter(
+      (each) =>
+        each.path.length === 1 &&
+        !/^(?:ansible|ssh)_/.test(each.word) &&
+        countFitting(each, type, true) * 2 > each.values.length,
+    ),
+  ];
+  if (key === undefined) return undefined;
+  const invalid = key.values.length - countFitting(key, type, true);
+  const hasText =
+    use === 'port' && !survey.isText && key.values.some(({ kind }) => kind === 'string');
+  return {
+    ...describe(survey, key, use, type),
+    filter: hasText ? 'int' : undefined,
+    notes: [
+      ...(invalid > 0
+        ? [`it is not a ${use} in ${counted(invalid, 'record')}: fix the source`]
+        : []),
+      ...(rivals.length > 0 ? [`could also be ${listKeys(rivals, 5)}`] : []),
+    ],
+  };
+}
+
+/** Undefined if all hosts use ssh. */
+function chooseConnection(survey: Survey): ChosenField | undefined {
+  const key = survey.keys.find(({ word }) => word === 'ansible_connection');
+  const choices = [...new Set(key?.values.map((value) => textOf(value) ?? ''))].sort(byCodePoint);
+  return key === undefined || choices.every((choice) => choice === 'ssh')
+    ? undefined
+    : {
+        ...describe(survey, key, 'connection', 'enum'),
+        choices: choices.filter((choice) => /^[\w.]+$/.test(choice)),
+        notes: choices.includes('local')
+          ? ['with `local`, the source can run tasks on the controller']
+          : [],
+      };
 }
 
 function chooseTag(

@@ -1,8 +1,8 @@
 /**
  * Writes the sections that turn the real records of a source into hosts. The text is a complete
- * inventory. Of the values of records, it shows only those that it proposes as tags.
+ * inventory. Of the values of records, it shows only those that it proposes as tags or connections.
  */
-import { diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
+import { diagnostic, type Outcome, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { foldColumn } from '../../inventory/host-sources/check-paths.js';
 import { compileReader } from '../../inventory/host-sources/pick-fields.js';
 import type { HostSource } from '../../inventory/model/host-source.js';
@@ -12,9 +12,16 @@ import { textAt } from '../../base/source/source.js';
 import type { Entry } from '../../formats/yaml/node.js';
 import { counted } from '../../base/text/counted.js';
 import { literalText } from '../../inventory/types/type.js';
-import { chooseFields, type ChosenField } from './choose-fields.js';
+import { chooseFields, type ChosenField, type ChosenFields } from './choose-fields.js';
 import { fetchAnswer } from './source-types.js';
-import { surveyRecords, type Survey } from './survey-records.js';
+import {
+  listKeys,
+  surveyRecords,
+  type Survey,
+  type SurveyedKey,
+  withSingleQuotes,
+} from './survey-records.js';
+import { parseKeyPath, writeKeyPath } from '../../inventory/host-sources/key-path.js';
 
 /** The lines below each top-level key. */
 export interface SuggestedSections {
@@ -33,12 +40,12 @@ export interface DefinedNames {
 /** Variables that Ansible reserves, or that would hide a keyword. */
 const reservedWords =
   /^(?:name|tags|port|environment|connection|role|roles|groups|hosts|vars|order|serial|timeout|action|args|delay|strategy|type)$/;
-const maxOtherKeys = 60;
 const fieldNames: Readonly<Partial<Record<ChosenField['use'], string>>> = {
   name: 'name',
   host: 'address',
   port: 'port',
   user: 'user',
+  connection: 'connection',
 };
 
 export async function suggestSource(
@@ -58,15 +65,50 @@ export async function suggestSource(
     );
   });
   const survey = surveyRecords(records, answer.columns !== undefined);
-  const fields = chooseFields(survey);
-  if (fields.some(({ use }) => use === 'name'))
-    return { value: writeSections(hostSource, survey, fields, defined), diagnostics };
-  const message = `the source \`${hostSource.name}\` has no records with a name, so there is nothing to suggest`;
-  const help = `check the source${where ? ' and its `where`' : ''}`;
-  return {
-    value: undefined,
-    diagnostics: [...diagnostics, diagnostic('source/too-few', hostSource, message, { help })],
-  };
+  const chosen = chooseFields(survey, (name) => findDeclaredKey(hostSource, survey, name));
+  return chosen === undefined
+    ? { value: undefined, diagnostics: [...diagnostics, reportNameless(hostSource, survey)] }
+    : { value: writeSections(hostSource, survey, chosen, defined), diagnostics };
+}
+
+/** The key that a field of the draft reads. */
+function findDeclaredKey(
+  { fields }: HostSource,
+  { keys, isText }: Survey,
+  name: string,
+): SurveyedKey | undefined {
+  const from = fields.find((field) => field.name === name)?.from?.value;
+  const path = from === undefined ? undefined : parseKeyPath(from);
+  return keys.find((key) => {
+    if (path === undefined) return withSingleQuotes(key.from) === from;
+    return isText ? key.word === foldColumn(path[0]) : key.from === writeKeyPath(path);
+  });
+}
+
+function reportNameless(hostSource: HostSource, { keys, count, isText }: Survey): Diagnostic {
+  const { name, where } = hostSource;
+  if (count === 0)
+    return diagnostic(
+      'source/too-few',
+      hostSource,
+      `the source \`${name}\` has no records, so there is nothing to suggest`,
+      {
+        help: `check the source${where ? ' and its `where`' : ''}`,
+      },
+    );
+  // Without a header, the first row would be listed, and it may hold a password.
+  const isRow = isText && keys.some(({ path }) => /^[\d.:]+$/.test(path[0]));
+  const listed = isRow ? '' : `; its keys are ${listKeys(sortedByDepth(keys))}`;
+  return diagnostic(
+    'source/missing-key',
+    hostSource,
+    `no key of the source \`${name}\` clearly names its hosts${listed}`,
+    {
+      help: isRow
+        ? 'the columns must be named in a row above the hosts'
+        : 'add `fields: {name: {type: string, from: KEY}}` to the source, and run this command again',
+    },
+  );
 }
 
 export function joinSuggestions(suggestions: readonly SuggestedSections[]): string {
@@ -78,10 +120,13 @@ export function joinSuggestions(suggestions: readonly SuggestedSections[]): stri
     .join('\n');
 }
 
+/** A chosen field with its name in the suggestion, and that of its enum. */
+type NamedField = ChosenField & { readonly name: string; readonly enumName: string | undefined };
+
 function writeSections(
   { name, options }: HostSource,
   survey: Survey,
-  chosen: readonly ChosenField[],
+  { fields: chosen, otherAddresses }: ChosenFields,
   defined: DefinedNames,
 ): SuggestedSections {
   const names = new Set<string>();
@@ -90,20 +135,24 @@ function writeSections(
     name: claimName(fieldNames[field.use] ?? field.key.word, names),
     enumName: field.choices && claimName(capitalize(field.key.word), defined.types),
   }));
-  const refer = (field: { readonly name: string }): string => `"\${${name}.${field.name}}"`;
-  const withUse = (...uses: readonly string[]): typeof fields =>
-    fields.filter(({ use }) => uses.includes(use));
-  const tags = [...new Set(fields.flatMap(({ choices }) => choices ?? []))].filter(
-    (tag) => !defined.tags.has(tag),
-  );
+  const tags = [
+    ...new Set(fields.flatMap(({ use, choices = [] }) => (use === 'tag' ? choices : []))),
+  ].filter((tag) => !defined.tags.has(tag));
   for (const tag of tags) defined.tags.add(tag);
-  const settings = withUse('host', 'port', 'user').map(
-    (field) => `, ${field.use}: ${refer(field)}`,
-  );
-  const variables = withUse('variable').map(
-    (field) =>
-      `    ${reservedWords.test(field.name) ? `host_${field.name}` : field.name}: ${refer(field)}`,
-  );
+  const texts = fields.filter(({ use }) => use === 'text');
+  const used = new Set(chosen.map(({ key }) => key));
+  const others = sortedByDepth(survey.keys.filter((key) => !used.has(key)));
+  const comments = [
+    ...(texts.length === 0
+      ? []
+      : ['free text could hold secrets; check these before you use them:']),
+    ...texts.map((field) => writeField(field, survey.isText)),
+    ...wrapKeys(
+      'no address was chosen, so Ansible connects to the name; addresses are in',
+      otherAddresses,
+    ),
+    ...wrapKeys('other keys:', others),
+  ];
   return {
     types: fields.flatMap(({ enumName, choices = [] }) =>
       enumName ? `${enumName}: {enum: [${choices.map(quote).join(', ')}]}` : [],
@@ -114,18 +163,37 @@ function writeSections(
         .filter(({ key }) => key !== 'fields')
         .map((entry) => `  ${writeOption(entry)}`),
       `  fields:  # from ${counted(survey.count, 'record')}`,
-      ...fields.map((field) => `    ${writeField(field, survey.isText)}`),
-      ...listOtherKeys(survey, chosen).map((line) => `    # ${line}`),
+      ...fields.flatMap((field) =>
+        field.use === 'text' ? [] : `    ${writeField(field, survey.isText)}`,
+      ),
+      ...comments.map((line) => `    # ${line}`),
     ],
     tags: tags.map((tag) => `${quote(tag)}: {}`),
-    hosts: [
-      `- each: ${name}`,
-      ...withUse('name').map((field) => `  name: ${refer(field)}`),
-      ...(withUse('tag').length === 0 ? [] : [`  tags: [${withUse('tag').map(refer).join(', ')}]`]),
-      ...(settings.length === 0 ? [] : [`  transport: {type: ssh${settings.join('')}}`]),
-      ...(variables.length === 0 ? [] : ['  vars:', ...variables]),
-    ],
+    hosts: writeEntry(name, fields),
   };
+}
+
+function writeEntry(sourceName: string, fields: readonly NamedField[]): string[] {
+  const refer = ({ name }: NamedField): string => `"\${${sourceName}.${name}}"`;
+  const withUse = (...uses: readonly ChosenField['use'][]): NamedField[] =>
+    fields.filter(({ use }) => uses.includes(use));
+  const settings = withUse('host', 'port', 'user', 'connection');
+  // A transport has one type, so records with their own connections need Ansible's variables.
+  const isSsh = withUse('connection').length === 0;
+  const variables = [
+    ...(isSsh ? [] : settings.map((field) => `ansible_${field.use}: ${refer(field)}`)),
+    ...withUse('variable').map(
+      (field) => `${reservedWords.test(field.name) ? 'host_' : ''}${field.name}: ${refer(field)}`,
+    ),
+  ];
+  const transport = settings.map((field) => `, ${field.use}: ${refer(field)}`).join('');
+  return [
+    `- each: ${sourceName}`,
+    ...withUse('name').map((field) => `  name: ${refer(field)}`),
+    ...(withUse('tag').length === 0 ? [] : [`  tags: [${withUse('tag').map(refer).join(', ')}]`]),
+    ...(isSsh && transport !== '' ? [`  transport: {type: ssh${transport}}`] : []),
+    ...(variables.length === 0 ? [] : ['  vars:', ...variables.map((line) => `    ${line}`)]),
+  ];
 }
 
 function claimName(wanted: string, taken: Set<string>): string {
@@ -151,14 +219,7 @@ function writeOption({ key, value }: Entry): string {
 }
 
 function writeField(
-  {
-    name,
-    enumName,
-    key,
-    type,
-    isOptional,
-    note,
-  }: ChosenField & { readonly name: string; readonly enumName: string | undefined },
+  { name, enumName, key, type, isOptional, filter, notes = [] }: NamedField,
   isText: boolean,
 ): string {
   const item = type === 'list' ? `list<${enumName ?? ''}>` : (enumName ?? type);
@@ -167,26 +228,24 @@ function writeField(
     isText && /^[a-z]\w*$/.test(foldColumn(key.path[0])) && key.word !== 'record'
       ? key.word
       : key.from;
-  const from = /^[\w.]+$/.test(column)
-    ? quote(column)
-    : JSON.stringify(column.replace(/\["([^"'\\]*)"\]/g, "['$1']"));
-  const declaration = column === name ? written : `{type: ${written}, from: ${from}}`;
-  return `${quote(name)}: ${declaration}${note === undefined ? '' : `  # ${note}`}`;
+  const filtered = filter && `${column} | ${filter}${isOptional ? ` if ${column} else none` : ''}`;
+  const expression = filtered ?? column;
+  const from = /^[\w.]+$/.test(expression)
+    ? quote(expression)
+    : JSON.stringify(withSingleQuotes(expression));
+  const declaration = expression === name ? written : `{type: ${written}, from: ${from}}`;
+  return `${quote(name)}: ${declaration}${notes.length === 0 ? '' : `  # ${notes.join('; ')}`}`;
 }
 
-/** The names of the keys that were not chosen, in lines of a comment. */
-function listOtherKeys({ keys }: Survey, chosen: readonly ChosenField[]): string[] {
-  const used = new Set(chosen.map(({ key }) => key));
-  const others = keys
-    .filter((key) => !used.has(key) && key.path.every((step) => typeof step === 'string'))
-    .sort((a, b) => a.path.length - b.path.length)
-    .map(({ from }) => from)
-    .filter((from) => /^[\w.]+$/.test(from));
-  if (others.length === 0) return [];
-  const rest = others.length > maxOtherKeys ? ` and ${others.length - maxOtherKeys} more` : '';
-  return (
-    `other keys: ${others.slice(0, maxOtherKeys).join(', ')}${rest}`.match(
-      /\S.{0,94}(?= |$)|\S+/g,
-    ) ?? []
-  );
+/** The first item of a list of maps stands for all of them. */
+function sortedByDepth(keys: readonly SurveyedKey[]): SurveyedKey[] {
+  return keys
+    .filter(({ path }) => typeof path.at(-1) === 'string' && path.every((step) => step !== 1))
+    .sort((a, b) => a.path.length - b.path.length);
+}
+
+/** Lists keys in lines that end after a comma. */
+function wrapKeys(lead: string, keys: readonly SurveyedKey[]): string[] {
+  if (keys.length === 0) return [];
+  return `${lead} ${listKeys(keys)}`.match(/\S.{0,93}(?:,(?= )|$)|\S.*?(?:,(?= )|$)/g) ?? [];
 }

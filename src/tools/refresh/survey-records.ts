@@ -19,6 +19,8 @@ export interface SurveyedKey {
   readonly from: string;
   /** Its last name, in lower case with `_` between the words. */
   readonly word: string;
+  /** The same for its whole path: `primary_ip_address` for `primaryIp.address`. */
+  readonly words: string;
   /** One for each record that has a value. */
   readonly values: Node[];
 }
@@ -36,7 +38,7 @@ const maxListItems = 2;
 
 /** Such values are never suggested, and so never printed. */
 const secretName =
-  /pass|pwd|secret|token|credential|private_?key|api_?key|access_?key|user_?data|custom_?data|^key$/;
+  /pass|pwd|secret|token|credential|private_?key(?!_file$)|api_?key|access_?key|user_?data|custom_?data|^key$|(?:^|_)(?:pin|pw)$/;
 
 export function surveyRecords(records: readonly RawRecord[], isText: boolean): Survey {
   const keys = new Map<string, SurveyedKey>();
@@ -74,7 +76,7 @@ export function surveyRecords(records: readonly RawRecord[], isText: boolean): S
         ? value.items.every(({ kind }) => kind === 'string')
         : value !== undefined;
     if (value === undefined || !isPlain || (value.kind === 'string' && value.value === '')) return;
-    add({ path, from, word }, value);
+    add({ path, from, word, words: keys.get(from)?.words ?? splitWords(path) }, value);
   };
   for (const record of records) for (const key of record.keys()) visit(record.get(key), [key]);
   return {
@@ -84,7 +86,24 @@ export function surveyRecords(records: readonly RawRecord[], isText: boolean): S
   };
 }
 
+function splitWords(path: KeyPath): string {
+  return foldColumn(
+    path.join(' ').replace(/([a-z\d]{2})([A-Z])|(IP|DNS|VM)([A-Z][a-z])/g, '$1$3 $2$4'),
+  );
+}
+
+/** The expressions that read keys, as a list that is safe in a comment. */
+export function listKeys(keys: readonly SurveyedKey[], limit = 60): string {
+  const names = keys.slice(0, limit).map(({ from }) => withSingleQuotes(from));
+  const rest = keys.length > limit ? ` and ${keys.length - limit} more` : '';
+  return names.join(', ').replace(/[\p{C}\p{Zl}\p{Zp}]/gu, '?') + rest;
+}
+
+export function withSingleQuotes(expression: string): string {
+  return expression.replace(/\["([^"'\\]*)"\]/g, "['$1']");
+}
+
 /** How many values of a key fit a built-in type. */
-export function countFitting({ values }: SurveyedKey, type: BuiltInName, isText: boolean): number {
+export function countFitting({ values }: SurveyedKey, type: BuiltInName, isText = false): number {
   return values.filter((value) => convertValue(value, builtIn(type), isText) !== undefined).length;
 }

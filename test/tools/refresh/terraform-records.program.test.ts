@@ -104,11 +104,19 @@ describe('a Terraform source', () => {
       },
     ],
   });
-  const copies: [title: string, copy: string, marks: { resources?: object[]; secrets?: unknown }][] = [
+  const copies: [
+    title: string,
+    copy: string,
+    marks: { resources?: object[]; secrets?: unknown },
+  ][] = [
     ['a resource', secret, marking('managed')],
     ['a data source, inside other text', `app ${secret}`, marking('data')],
     ['an output', secret, { secrets: secret }],
-    ['an output with names and addresses', secret, { secrets: [{ name: 'web1', ip: '192.0.2.1', code: secret }] }],
+    [
+      'an output with names and addresses',
+      secret,
+      { secrets: [{ name: 'web1', ip: '192.0.2.1', code: secret }] },
+    ],
   ];
   for (const [title, copy, { resources = [], secrets = '' }] of copies)
     for (const origin of ['output: servers', 'resource: server'])
@@ -118,8 +126,14 @@ describe('a Terraform source', () => {
           version: 4,
           serial: 1,
           lineage: 'one',
-          outputs: { servers: { value: [attributes] }, secrets: { value: secrets, sensitive: true } },
-          resources: [{ mode: 'managed', type: 'server', instances: [{ attributes }] }, ...resources],
+          outputs: {
+            servers: { value: [attributes] },
+            secrets: { value: secrets, sensitive: true },
+          },
+          resources: [
+            { mode: 'managed', type: 'server', instances: [{ attributes }] },
+            ...resources,
+          ],
         });
         const project = withState(state, `${origin}, fields: {name: hostname, rack: string}`);
         expect((await project.run('refresh')).stderr).to.include('[source/sensitive]');
