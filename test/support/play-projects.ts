@@ -1,4 +1,4 @@
-/** Random projects with `group_vars` and `host_vars` beside the inventory and beside the playbook. */
+/** Random projects with `group_vars` and `host_vars` beside the inventory, beside a second source and beside the playbook. */
 import fc from 'fast-check';
 
 export const hostNames = ['h1', 'h2.example.org', 'h3', 'h4'];
@@ -77,7 +77,7 @@ const inventory = fc
 
 const varsFile = fc
   .record({
-    parent: fc.constantFrom('inventory', 'playbooks'),
+    parent: fc.constantFrom('inventory', 'more', 'playbooks'),
     owner: fc.oneof(
       { weight: 3, arbitrary: fc.constantFrom(...groupNames.map((name) => `group_vars/${name}`)) },
       fc.constantFrom('group_vars/all', ...hostNames.map((name) => `host_vars/${name}`)),
@@ -117,9 +117,10 @@ const playbook = `- hosts: all
 
 /** Path → text. The play prints `SAW HOST BASE64` with each variable as JSON, or `UNSET`. */
 export const playProject = fc
-  .tuple(inventory, fc.array(varsFile, { minLength: 4, maxLength: 14 }))
+  .tuple(inventory, fc.array(varsFile, { minLength: 8, maxLength: 24, size: 'max' }))
   .map(([text, files]): Record<string, string> => ({
     ...Object.fromEntries(files),
     'inventory/inventory.yaml': text,
+    'more/hosts': '[ungrouped]\n',
     'playbooks/site.yml': playbook,
   }));

@@ -5,7 +5,8 @@ import type { System } from '../../base/platform/system.js';
 import { checkDeclaredVariables } from '../../inventory/resolve/declared-variables.js';
 import { hostDescriber } from '../../inventory/resolve/host-list.js';
 import { withoutSilenced } from '../../formats/yaml/ignore-comments.js';
-import { requestSelection, viewAsPlay } from './play-view.js';
+import { viewAsPlay } from './play-view.js';
+import { openTyped } from './open-inventory.js';
 
 /**
  * Adds a warning for each violation. Only a valid inventory is checked, so every violation is due to
@@ -19,8 +20,8 @@ export function withFileWarnings(
   const { loaded, valid, diagnostics, silencing } = resolution;
   const declared = loaded.declarations?.variables.variables ?? [];
   if (!valid || declared.length === 0) return resolution;
-  const request = requestSelection(system, resolution, playbookDir);
-  const hosts = viewAsPlay(system, request).value.hosts.filter(({ files }) => files !== undefined);
+  const view = viewAsPlay(openTyped(system, loaded), resolution.resolved, { playbookDir });
+  const hosts = view.value.hosts.filter(({ files }) => files !== undefined);
   const violations = checkDeclaredVariables(hosts, {
     declared,
     describeHosts: hostDescriber(loaded.inventory.hosts),

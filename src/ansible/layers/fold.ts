@@ -1,8 +1,8 @@
 /**
- * Explains where each of a host's values comes from and what it overrides (see `docs/commands.md`).
- * Reduces the merge trace (`inventory/resolve/trace.ts`) to winners and losers, and runs only on demand. A
- * value that contains a sensitive map is treated as one leaf: only keys that some layer sets
- * explicitly are explained.
+ * The fold over the layers of a host: its values, where each comes from, and why each other value
+ * lost (see `docs/commands.md`). Reduces the merge trace (`inventory/resolve/trace.ts`) to winners and
+ * losers, and runs only on demand. A value that contains a sensitive map is treated as one leaf: only
+ * keys that some layer sets explicitly are explained.
  */
 import type { Effect } from '../../inventory/resolve/overlay.js';
 import {
@@ -12,9 +12,10 @@ import {
   type Algebra,
   type Trace,
   type Writer,
+  tracedValue,
 } from '../../inventory/resolve/trace.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
-import type { Node } from '../../formats/yaml/node.js';
+import { type Node, type Entry, findEntry } from '../../formats/yaml/node.js';
 import { memo } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
 import type { Span } from '../../base/source/source.js';
@@ -134,20 +135,69 @@ function variablesOf(layers: readonly Layer[]): ReadonlyMap<string, WritersByOrd
   return memo(variablesByLayers, layers, () => {
     const variables = new Map<string, WritersByOrder>();
     for (const layer of layers) {
-      for (const entry of layer.vars.entries) {
-        const orders = memo(variables, entry.key, () => []);
-        const peers = orders.at(-1);
-        const peer = peers?.[0]?.layer;
-        const combines = layer.combines ?? peer?.combines;
-        if (combines !== undefined)
-          orders.push([{ layer, entry, isWhole: combines === 'replace' }]);
-        else if (peer?.kind === layer.kind && peer.order === layer.order)
-          peers?.push({ layer, entry });
-        else orders.push([{ layer, entry }]);
-      }
+      for (const entry of layer.vars.entries)
+        addWriter(
+          memo(variables, entry.key, () => []),
+          layer,
+          entry,
+        );
     }
     return variables;
   });
+}
+
+function addWriter(orders: WritersByOrder, layer: Layer, entry: Entry): void {
+  const peers = orders.at(-1);
+  const peer = peers?.[0]?.layer;
+  const combines = layer.combines ?? peer?.combines;
+  if (combines !== undefined) orders.push([{ layer, entry, isWhole: combines === 'replace' }]);
+  else if (peer?.kind === layer.kind && peer.order === layer.order) peers?.push({ layer, entry });
+  else orders.push([{ layer, entry }]);
+}
+
+/** The value that these layers give a variable; undefined if it is not set. */
+export function foldValue(layers: readonly Layer[], name: string): Node | undefined {
+  const top = layers.findLast(({ vars }) => findEntry(vars, name) !== undefined);
+  const value = top && findEntry(top.vars, name)?.value;
+  // Most values replace everything below them, which then needs no trace.
+  if (top?.combines === 'replace' || (top?.combines === 'merge' && value?.kind !== 'map'))
+    return value?.kind === 'unset' ? undefined : value;
+  const orders: WritersByOrder = [];
+  for (const layer of layers) {
+    const entry = findEntry(layer.vars, name);
+    if (entry !== undefined) addWriter(orders, layer, entry);
+  }
+  return tracedValue(trace(orders));
+}
+
+/** A value that a higher layer overrides. */
+export interface LostValue {
+  /** The variable, and the keys below it if Ansible merges the maps that hold the two values. */
+  readonly keys: readonly string[];
+  readonly winner: Contribution;
+  readonly loser: Loser;
+}
+
+/** Every value that loses, at the outermost path at which it does. */
+export function findLostValues(layers: readonly Layer[]): LostValue[] {
+  const visit = (
+    path: Trace<Layer>,
+    keys: readonly string[],
+    lost: readonly Layer[],
+  ): LostValue[] => {
+    const { winners, losers, remover } = fold(path, contest);
+    const winner = winners.at(-1) ?? remover;
+    const own = losers.filter(({ layer }) => !lost.includes(layer));
+    const lostHere = [...lost, ...own.map(({ layer }) => layer)];
+    const children = winners.length > 1 ? [...path.children] : [];
+    return [
+      ...(winner === undefined ? [] : own.map((loser) => ({ keys, winner, loser }))),
+      ...children.flatMap(([key, child]) => visit(child, [...keys, key], lostHere)),
+    ];
+  };
+  return [...variablesOf(layers)].flatMap(([name, orders]) =>
+    orders.flat().length > 1 ? visit(trace(orders), [name], []) : [],
+  );
 }
 
 function variableNames(layers: readonly Layer[]): string[] {
@@ -216,36 +266,36 @@ function leafOf(path: Trace<Layer>, keys: readonly string[]): Leaf {
 }
 
 /** The winners and losers at one path so far. */
-interface Standing {
+interface Ranking {
   winners: Contribution[];
   readonly losers: Loser[];
   remover: Contribution | undefined;
 }
 
-const contest: Algebra<Layer, Standing> = {
+const contest: Algebra<Layer, Ranking> = {
   initial: () => ({ winners: [], losers: [], remover: undefined }),
-  write(standing, { writers, twins, effect, keepsLower }) {
-    if (!keepsLower) defeatWinners(standing, effect);
-    if (effect === 'unset') standing.remover = contributionOf(writers[0]);
-    else for (const writer of writers) standing.winners.push(contributionOf(writer));
-    for (const twin of twins) standing.losers.push(loserOf(contributionOf(twin), 'identical'));
-    return standing;
+  write(ranking, { writers, twins, effect, keepsLower }) {
+    if (!keepsLower) overrideWinners(ranking, effect);
+    if (effect === 'unset') ranking.remover = contributionOf(writers[0]);
+    else for (const writer of writers) ranking.winners.push(contributionOf(writer));
+    for (const twin of twins) ranking.losers.push(loserOf(contributionOf(twin), 'identical'));
+    return ranking;
   },
-  drop(standing, { writer, reason }) {
-    standing.losers.push(loserOf(contributionOf(writer), reason));
-    return standing;
+  drop(ranking, { writer, reason }) {
+    ranking.losers.push(loserOf(contributionOf(writer), reason));
+    return ranking;
   },
-  cover(standing, { writer, effect }) {
-    defeatWinners(standing, effect);
-    standing.remover = { ...contributionOf(writer), isSpelled: false };
-    return standing;
+  cover(ranking, { writer, effect }) {
+    overrideWinners(ranking, effect);
+    ranking.remover = { ...contributionOf(writer), isSpelled: false };
+    return ranking;
   },
 };
 
-function defeatWinners(standing: Standing, effect: Effect): void {
-  for (const winner of standing.winners)
-    standing.losers.push(loserOf(winner, effect === 'unset' ? 'unset' : 'replaced'));
-  standing.winners = [];
+function overrideWinners(ranking: Ranking, effect: Effect): void {
+  for (const winner of ranking.winners)
+    ranking.losers.push(loserOf(winner, effect === 'unset' ? 'unset' : 'replaced'));
+  ranking.winners = [];
 }
 
 function loserOf({ layer, node, span, isSpelled }: Contribution, reason: LossReason): Loser {

@@ -1,6 +1,6 @@
 /** The layers of a host's variables, lowest first, with the location of every value. `explain` uses them. */
 import { secretVariablesOf } from '../output/secret-variables.js';
-import type { Inventory } from '../../inventory/model/inventory.js';
+import type { Inventory, Tag } from '../../inventory/model/inventory.js';
 import { definitionVariable } from '../../inventory/model/definition-variable.js';
 import { tagGroup } from '../../inventory/model/safe-name.js';
 import type { Membership } from '../../inventory/resolve/constructed-groups.js';
@@ -12,10 +12,7 @@ import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { pathFrom } from '../../base/source/path-from.js';
 import { spanOf, type Span } from '../../base/source/source.js';
-import { receivedValues } from '../../inventory/resolve/received-values.js';
-import { interleaveFiles } from './split-layers.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
-import type { AnyInventory } from '../../inventory/resolve/ordinary.js';
 
 export type { Layer } from '../../inventory/resolve/layer.js';
 
@@ -23,27 +20,18 @@ export type { Layer } from '../../inventory/resolve/layer.js';
  * Returns a host's layers: the inventory's `vars`, the tags by order, the host's own `vars`, its
  * transport, the results of expressions, and the variables that the program adds. Groups created by
  * expressions appear under `group_names`, as a map from name to expression. If the host has
- * `group_vars` or `host_vars`, each file is a layer too.
+ * been through `play-view.ts`, its files and the layers of its play are among them.
  */
-export function layersOf(resolved: ResolvedHost, inventory: AnyInventory): readonly Layer[] {
+export function layersOf(resolved: ResolvedHost, inventory: Inventory): readonly Layer[] {
   const { host, tags, composed, files } = resolved;
-  if (inventory.ordinary !== undefined) return inventory.ordinary.listLayers(host.name);
-  if (files !== undefined) {
-    const { listed } = files;
-    return interleaveFiles(layersOf(listed, inventory), receivedValues(listed), files, inventory);
-  }
+  if (files !== undefined) return files.listLayers();
   const { definition } = host;
   const span = definition.name;
   const isSetOnHost = ({ value }: TransportVariable): boolean => isWrittenBy(definition, value);
   const transport = transportVariables(host);
   const tagGroups = new Set(tags.map((tag) => tagGroup(tag.name, inventory.ansible)));
   const layers: (Layer | undefined)[] = [
-    ...inventory.vars.map((vars) => layer('inventory', vars)),
-    ...tags.map((tag) =>
-      tag.vars === undefined
-        ? undefined
-        : { kind: 'tag' as const, name: tag.name, order: tag.order, vars: tag.vars },
-    ),
+    ...listSharedLayers(inventory, tags),
     layer('host', (definition.amended?.original ?? definition).vars),
     ...(definition.amended?.by ?? []).map(
       ({ vars, entry }) =>
@@ -71,6 +59,16 @@ export function layersOf(resolved: ResolvedHost, inventory: AnyInventory): reado
     layer('tool', toolVariables(resolved, inventory)),
   ];
   return layers.filter((layer) => layer !== undefined);
+}
+
+/** The inventory's `vars`, and those of these tags. */
+export function listSharedLayers({ vars }: Inventory, tags: readonly Tag[]): readonly Layer[] {
+  return [
+    ...vars.flatMap((map) => layer('inventory', map) ?? []),
+    ...tags.flatMap(({ name, order, vars: map }): Layer[] =>
+      map === undefined ? [] : [{ kind: 'tag', name, order, vars: map }],
+    ),
+  ];
 }
 
 function toolVariables(resolved: ResolvedHost, inventory: Inventory): MapNode {

@@ -1,102 +1,101 @@
 /**
- * Gives resolved hosts the values that a play sees: `variables()` and `composed` hold the winners
- * among the inventory and the files, and `files` says where they come from. The result is for
- * showing values. It must not be printed for Ansible, which reads the files itself.
+ * Gives resolved hosts the values that a play sees: `variables()` and `composed` hold the result of
+ * their layers, and `files` says where it comes from. The result is for showing values. It must not
+ * be printed for Ansible, which reads the files itself.
  */
-import { memo, oncePerObject } from '../../base/data/memo.js';
+import { oncePerObject, memo } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
-import type { Inventory } from '../../inventory/model/inventory.js';
-import { variableName } from '../../inventory/model/safe-name.js';
-import { listFiles, type HostFiles, type ValueSource } from '../../inventory/resolve/host-files.js';
-import { mergeAsAnsible } from '../../inventory/resolve/overlay.js';
+import { type Node, findEntry } from '../../formats/yaml/node.js';
+import { type HostFiles, listFiles } from '../../inventory/resolve/host-files.js';
+import type { Layer } from '../../inventory/resolve/layer.js';
 import { ownValues } from '../../inventory/resolve/received-values.js';
-import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import type { ResolvedInventory, ResolvedHost } from '../../inventory/resolve/resolved-host.js';
 import type { Variable } from '../../inventory/resolve/variables.js';
-import { findEntry, type Node } from '../../formats/yaml/node.js';
+import { foldValue } from './fold.js';
+import type { OpenInventory } from './open-inventory.js';
 
-/** `findFiles` returns undefined for a host without files, and one object for hosts with the same. */
-export function addFiles(
+/** `findFiles` returns undefined for a host without other layers, and one object for hosts with the same. */
+export function addValues(
+  inventory: OpenInventory,
   resolved: ResolvedInventory,
   findFiles: (host: string) => HostFiles | undefined,
 ): ResolvedInventory {
   const filesByHost = resolved.hosts.map(({ host }) => findFiles(host.name));
   const allNames = new Set(resolved.names);
-  for (const files of new Set(filesByHost))
-    for (const name of files?.names.values() ?? []) allNames.add(name);
+  for (const names of new Set(filesByHost.map((files) => files?.names)))
+    for (const name of names?.values() ?? []) allNames.add(name);
   const names = [...allNames].sort(byCodePoint);
-  const combine = variableCombiner(resolved, names);
-  const hosts = resolved.hosts.map((listed, index): ResolvedHost => {
-    const files = filesByHost[index];
-    const variables = (): readonly Variable[] => combine(listed.variables(), files);
-    if (files === undefined) return { ...listed, variables };
-    const composed = overrideOwnValues(listed, files, resolved.inventory);
-    return { ...listed, variables, composed, files: { ...files, listed } };
-  });
-  return { ...resolved, hosts, names, listed: resolved };
-}
-
-/** The inventory generates these for every host. */
-const generated = /^inventory_(?:tags|services)$/;
-
-/** The value that wins among all sources. `listed` is that of the inventory. */
-function findWinner(
-  { sources, mergesMaps, carried, names }: HostFiles,
-  name: string,
-  listed: Node | undefined,
-): Node | undefined {
-  const stage: ValueSource = carried.has(names.get(name) ?? name) ? 'groups' : 'host';
-  let winner: Node | undefined;
-  for (const source of sources) {
-    if (source === stage && generated.test(name)) winner = undefined;
-    const inFile = typeof source === 'string' ? undefined : findEntry(source.vars, name)?.value;
-    const value = source === stage ? listed : inFile;
-    if (value === undefined) continue;
-    winner = mergesMaps ? mergeAsAnsible(winner, value) : value;
-  }
-  return winner;
-}
-
-/** Returns a function that adds the values of files to merged variables. Shared lists stay shared. */
-function variableCombiner(
-  resolved: ResolvedInventory,
-  names: readonly string[],
-): (variables: readonly Variable[], files: HostFiles | undefined) => readonly Variable[] {
   const ranks = new Map(names.map((name, rank) => [name, rank]));
   const rerank = oncePerObject((variable: Variable): Variable => ({
     ...variable,
     rank: ranks.get(resolved.names[variable.rank] ?? '') ?? -1,
   }));
-  const compute = (variables: readonly Variable[], files?: HostFiles): readonly Variable[] => {
-    const byName = new Map(variables.map((variable) => [variable.name, rerank(variable)]));
-    for (const [name, ansibleName] of files?.names ?? []) {
-      const listed = byName.get(name)?.value;
-      const value = files && findWinner(files, name, listed);
-      if (value === undefined || value === listed) continue;
-      byName.set(name, { name, value, rank: ranks.get(ansibleName) ?? -1, scope: 'set', id: -1 });
+  const combine = (own: readonly Variable[], files?: ShownFiles): readonly Variable[] => {
+    const byName = new Map(own.map((variable) => [variable.name, rerank(variable)]));
+    for (const [name, value] of files ? foldContested(files.listLayers()) : []) {
+      const rank = ranks.get(files?.names.get(name) ?? name) ?? -1;
+      byName.set(name, { name, value, rank, scope: 'set', id: -1 });
     }
     return [...byName.values()].sort((a, b) => a.rank - b.rank);
   };
   const lists = new WeakMap<object, Map<HostFiles | undefined, readonly Variable[]>>();
-  return (variables, files) => {
+  const hosts = resolved.hosts.map((listed, index): ResolvedHost => {
+    const shared = filesByHost[index];
+    const files = shared && showFiles(inventory, listed, shared);
+    const composed = files ? overrideOwnValues(files) : listed.composed;
     // A list for one host is not kept, so that memory does not grow with hosts times variables.
-    if (listFiles(files).some(({ kind }) => kind === 'host_vars')) return compute(variables, files);
-    const byFiles = memo(lists, variables, () => new Map<HostFiles, readonly Variable[]>());
-    return memo(byFiles, files, () => compute(variables, files));
+    const isAlone =
+      listed.isAlone ||
+      composed !== listed.composed ||
+      listFiles(files).some(({ kind }) => kind === 'host_vars');
+    const variables = (): readonly Variable[] => {
+      const own = listed.variables();
+      if (isAlone) return combine(own, files);
+      const byFiles = memo(lists, own, () => new Map<HostFiles, readonly Variable[]>());
+      return memo(byFiles, shared, () => combine(own, files));
+    };
+    return { ...listed, isAlone, variables, composed, ...(files && { files }) };
+  });
+  return { ...resolved, hosts, names, listed: resolved };
+}
+
+type ShownFiles = NonNullable<ResolvedHost['files']>;
+
+function showFiles(inventory: OpenInventory, listed: ResolvedHost, files: HostFiles): ShownFiles {
+  const listLayers = (): readonly Layer[] => {
+    const stages = inventory.listHostLayers(listed, files);
+    return files.sources.flatMap((source) =>
+      typeof source === 'string' ? (stages[source] ?? []) : source,
+    );
   };
+  return { ...files, listed, listLayers };
+}
+
+/** The values that are not simply those of a typed inventory, because Ansible combines a layer into them. */
+function foldContested(layers: readonly Layer[]): ReadonlyMap<string, Node> {
+  const values = new Map<string, Node>();
+  const seen = new Set<string>();
+  for (const { vars, combines } of layers)
+    for (const { key } of combines === undefined ? [] : vars.entries) {
+      if (seen.has(key)) continue;
+      seen.add(key);
+      const top = layers.findLast((layer) => findEntry(layer.vars, key) !== undefined);
+      const isMerged =
+        combines === 'merge' && findEntry(top?.vars ?? vars, key)?.value.kind === 'map';
+      const value = top?.combines !== undefined || isMerged ? foldValue(layers, key) : undefined;
+      if (value !== undefined) values.set(key, value);
+    }
+  return values;
 }
 
 /** Composed variables override the transport, so they hold the winner wherever a file competes with either. */
-function overrideOwnValues(
-  host: ResolvedHost,
-  files: HostFiles,
-  { ansible }: Inventory,
-): ResolvedHost['composed'] {
-  const contested = [...ownValues(host)].filter(([name]) =>
-    files.names.has(variableName(name, ansible)),
-  );
-  if (contested.length === 0) return host.composed;
-  const values = new Map(host.composed.map(({ name, value }) => [name, value]));
-  for (const [name, value] of contested) values.set(name, findWinner(files, name, value) ?? value);
+function overrideOwnValues(files: ShownFiles): ResolvedHost['composed'] {
+  const { listed, names } = files;
+  const contested = [...ownValues(listed)].filter(([name]) => names.has(name));
+  if (contested.length === 0) return listed.composed;
+  const winners = foldContested(files.listLayers());
+  const values = new Map(listed.composed.map(({ name, value }) => [name, value]));
+  for (const [name, value] of contested) values.set(name, winners.get(name) ?? value);
   return [...values]
     .map(([name, value]) => ({ name, value }))
     .sort((a, b) => byCodePoint(a.name, b.name));

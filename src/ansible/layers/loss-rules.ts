@@ -23,14 +23,14 @@ export function explainLoss(
   { layer, node }: Contribution,
 ): { readonly rule: AnsibleRule['rule']; readonly why: string } | undefined {
   const winner = decidingIn(leaf).at(-1)?.layer;
-  if (winner?.standing === undefined) return undefined;
+  if (winner?.rank === undefined) return undefined;
   const { rule, text } = findAnsibleRule(winner, layer);
   const isWhole = winner.combines === 'replace' && (node.kind === 'map' || leaf.keys.length > 1);
   return { rule, why: isWhole ? `${text}, and the map is replaced whole` : text };
 }
 
 export function findAnsibleRule(winner: Layer, loser: Layer): AnsibleRule {
-  const [high, low] = [winner.standing?.group, loser.standing?.group];
+  const [high, low] = [winner.rank?.group, loser.rank?.group];
   if (winner.kind === 'unattributed') return { rule: 'unknown', text: 'the reason is not known' };
   if (high === undefined && low !== undefined)
     return { rule: 'host', text: "a host's value wins over a group's" };

@@ -1,137 +1,118 @@
 /**
- * What a play sees: a resolved inventory with the `group_vars` and `host_vars` beside it and beside
- * the playbooks. Only the files of the selected hosts are read. Without such folders, the inventory
- * is returned as it is. The diagnostics are warnings about files that cannot be read.
+ * What a play sees: the hosts of an inventory, each with its layers in Ansible's order. They are the
+ * inventory's own, the `group_vars` and `host_vars` beside it and beside the playbook, and those of
+ * the play itself. Only the files of the given hosts are read. If there is nothing to add, the hosts
+ * are returned as they are. The diagnostics are warnings about what cannot be read.
  */
-import { buildGroups } from '../output/groups.js';
-import { carriedVariables, type CarriedVariables } from '../output/host-carriers.js';
 import { memo } from '../../base/data/memo.js';
-import {
-  diagnostic,
-  hasErrors,
-  type Diagnostic,
-  type Outcome,
-} from '../../base/diagnostics/diagnostic.js';
-import type { Inventory } from '../../inventory/model/inventory.js';
-import { variableName } from '../../inventory/model/safe-name.js';
-import { resolveHosts, type Resolution } from '../../pipeline.js';
+import { type Outcome, type Diagnostic, diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
-import { listFiles, type HostFiles, type VarsFile } from '../../inventory/resolve/host-files.js';
-import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
-import { everything } from '../../inventory/resolve/select.js';
 import { displayName } from '../../base/source/display-name.js';
 import { startOf } from '../../base/source/source.js';
-import type { ParseText } from '../../formats/yaml/read/parse.js';
 import type { Keyring } from '../../formats/vault/keyring.js';
-import { addFiles } from './host-values.js';
-import { readPlaySettings, type PlaySettings } from '../vars-files/play-settings.js';
+import type {
+  VarsFile,
+  HostFiles,
+  ValueSource,
+  FileLayer,
+} from '../../inventory/resolve/host-files.js';
+import type { Layer, RankedGroup } from '../../inventory/resolve/layer.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import type { PlaySettings } from '../vars-files/play-settings.js';
 import {
+  type HostPlan,
   openPlayFolders,
   rankGroups,
-  type PlannedSource,
+  listPlannedFiles,
   type PlayFolders,
+  rankOfAll,
 } from '../vars-files/precedence.js';
-import { decryptVarsFile, readVarsFile, type VarsPath } from '../vars-files/read-vars-file.js';
-import type { AnyInventory } from '../../inventory/resolve/ordinary.js';
-import { settleFolders } from './reduce-layers.js';
+import { decryptVarsFile, type VarsPath, readVarsFile } from '../vars-files/read-vars-file.js';
+import { addValues } from './host-values.js';
+import type { OpenInventory } from './open-inventory.js';
+import { reduceLayers } from './reduce-layers.js';
+import { findSpellings } from './spellings.js';
+
+export interface PlayRequest {
+  /** The folder of the playbook. By default, it is guessed. */
+  readonly playbookDir?: string | undefined;
+  /** The groups that a host has joined through `group_by` or `add_host`. */
+  readonly addedGroups?: (host: string) => readonly string[];
+  /** The layers of a play and its roles. Hosts with the same layers should get the same object. */
+  readonly playLayers?: (host: string) => PlayLayers | undefined;
+}
+
+/** Lowest first, below and above all that the inventory and its variables folders set. */
+export interface PlayLayers {
+  readonly below: readonly Layer[];
+  readonly above: readonly Layer[];
+}
 
 /** What users say about their plays. */
-export interface PlayOptions {
+export interface PlayOptions extends PlayRequest {
   readonly playbookDir: string | undefined;
   readonly openKeyring: () => Keyring;
 }
 
-export interface PlayRequest {
-  readonly settings: PlaySettings;
-  readonly resolved: ResolvedInventory;
-  /** Resolves all hosts and services, which groups depend on. Omitted if `resolved` has them all. */
-  readonly resolveAll?: (() => Outcome<ResolvedInventory>) | undefined;
-  readonly parse?: ParseText | undefined;
-}
-
-/** Encrypted files stay unread. */
-export function viewAsPlay(system: System, request: PlayRequest): Outcome<ResolvedInventory> {
-  const plan = planPlay(system, request);
-  return plan === undefined ? { value: request.resolved, diagnostics: [] } : finish(request, plan);
+/** Encrypted files stay unread. `resolved` has some or all hosts of the inventory. */
+export function viewAsPlay(
+  inventory: OpenInventory,
+  resolved: ResolvedInventory,
+  request: PlayRequest = {},
+): Outcome<ResolvedInventory> {
+  return finish(inventory, planPlay(inventory, resolved, request), request);
 }
 
 /** Like `viewAsPlay`, but decrypts what it can. The keyring is opened only for an encrypted file. */
 export async function viewAsPlayDecrypted(
-  system: System,
-  request: PlayRequest,
-  openKeyring: () => Keyring,
+  inventory: OpenInventory,
+  resolved: ResolvedInventory,
+  options: PlayOptions,
 ): Promise<Outcome<ResolvedInventory>> {
-  const { ordinary }: AnyInventory = request.resolved.inventory;
-  if (ordinary !== undefined)
-    return { value: request.resolved, diagnostics: ordinary.listUnread(request.resolved) };
-  const plan = planPlay(system, request);
-  if (plan === undefined) return { value: request.resolved, diagnostics: [] };
-  let keyring: Keyring | undefined;
-  for (const [path, file] of plan.files)
-    if (file.isEncrypted)
-      plan.files.set(path, await decryptVarsFile(file, (keyring ??= openKeyring())));
-  return finish(request, plan);
-}
-
-/** Adds the files to some or all hosts of a loaded inventory. */
-export function viewSelection(
-  system: System,
-  resolution: Pick<Resolution, 'loaded' | 'resolved'>,
-  { playbookDir, openKeyring }: PlayOptions,
-): Promise<Outcome<ResolvedInventory>> {
-  const request = requestSelection(system, resolution, playbookDir);
-  return viewAsPlayDecrypted(system, request, openKeyring);
-}
-
-export function requestSelection(
-  system: System,
-  { loaded, resolved }: Pick<Resolution, 'loaded' | 'resolved'>,
-  playbookDir: string | undefined,
-): PlayRequest {
-  return {
-    settings: readPlaySettings(system, [loaded.inventory.path], playbookDir),
-    resolved,
-    resolveAll: () => resolveHosts(loaded, everything),
-  };
+  const plan = planPlay(inventory, resolved, options);
+  for (const [planned, file] of plan.files) {
+    if (!file.isEncrypted || inventory.varsFiles.has(planned.path)) continue;
+    const decrypted = await decryptVarsFile(file, options.openKeyring());
+    inventory.varsFiles.set(planned.path, decrypted);
+    plan.files.set(planned, decrypted);
+  }
+  return finish(inventory, plan, options);
 }
 
 interface PlayPlan {
-  /** For each selected host. Hosts without files of their own share a list if their groups are equal. */
-  readonly sources: ReadonlyMap<string, readonly PlannedSource[]>;
+  readonly resolved: ResolvedInventory;
+  readonly settings: PlaySettings;
+  readonly hosts: ReadonlyMap<string, HostPlan>;
   readonly files: Map<VarsPath, VarsFile>;
-  readonly carriedBy: CarriedVariables;
   readonly unlisted: readonly Diagnostic[];
 }
 
 function planPlay(
-  system: System,
-  { settings, resolved, resolveAll, parse }: PlayRequest,
-): PlayPlan | undefined {
+  inventory: OpenInventory,
+  shown: ResolvedInventory,
+  { playbookDir, addedGroups, playLayers }: PlayRequest,
+): PlayPlan {
+  const { system, varsFiles, parse, format, loaded } = inventory;
+  const listed = shown.hosts.map((host) => host.files?.listed ?? host);
+  const resolved = shown.listed === undefined ? shown : { ...shown.listed, hosts: listed };
+  const settings = inventory.readSettings(playbookDir);
   const folders = openPlayFolders(system, settings);
-  if (folders.all.length === 0) return undefined;
-  const whole = resolveAll?.() ?? { value: resolved, diagnostics: [] };
-  const groupsOfHost = rankGroups(buildGroups(whole.value));
-  const shared = new Map<object, readonly PlannedSource[]>();
-  const sources = new Map<string, readonly PlannedSource[]>();
-  for (const { host } of resolved.hosts) {
-    const groups = groupsOfHost(host.name);
-    const common = memo(shared, groups, () => [...folders.planGroups(groups), 'host' as const]);
-    const own = folders.planHost(host.name);
-    sources.set(host.name, own.length === 1 ? common : [...common.slice(0, -1), ...own]);
-  }
+  const hasLayers =
+    folders.all.length > 0 ||
+    format === 'ansible' ||
+    playLayers !== undefined ||
+    (settings.mergesMaps && loaded.inventory.ansible.groupVariables !== undefined);
+  const names = listed.map(({ host }) => host.name);
+  const hosts = hasLayers
+    ? folders.planHosts(names, rankGroups(inventory.listGroups(), addedGroups))
+    : new Map<string, HostPlan>();
   const files = new Map<VarsPath, VarsFile>();
-  for (const list of new Set(sources.values()))
-    for (const source of list)
-      if (typeof source !== 'string')
-        memo(files, source, () => readVarsFile(system, source, parse));
-  const mayCompete =
-    !hasErrors(whole.diagnostics) && [...files.keys()].some(({ kind }) => kind === 'group_vars');
-  return {
-    sources,
-    files,
-    carriedBy: mayCompete ? carriedVariables(whole.value) : () => new Map(),
-    unlisted: reportUnlisted(system, folders),
-  };
+  for (const planned of listPlannedFiles(hosts)) {
+    const file = varsFiles.get(planned.path) ?? readVarsFile(system, planned, parse);
+    if (file.unread === undefined) varsFiles.set(planned.path, file);
+    files.set(planned, file);
+  }
+  return { resolved, settings, hosts, files, unlisted: reportUnlisted(system, folders) };
 }
 
 function reportUnlisted(system: System, { all }: PlayFolders): readonly Diagnostic[] {
@@ -144,59 +125,83 @@ function reportUnlisted(system: System, { all }: PlayFolders): readonly Diagnost
     });
 }
 
-function finish({ resolved, settings }: PlayRequest, plan: PlayPlan): Outcome<ResolvedInventory> {
-  const spelling = findSpellings(resolved.inventory);
-  const files = new Map([...plan.files].map(([path, file]) => [path, respell(file, spelling)]));
-  const describe = (planned: readonly PlannedSource[], carried: Iterable<string>): HostFiles => {
-    const sources = planned
-      .filter((source) => source !== 'all')
-      .flatMap((source) => (typeof source === 'string' ? source : (files.get(source) ?? [])));
-    const keys = listFiles({ sources }).flatMap(({ vars }) => vars.entries.map(({ key }) => key));
-    return {
-      sources: settings.mergesMaps ? settleFolders(sources) : sources,
-      mergesMaps: settings.mergesMaps,
-      names: new Map(keys.map((key) => [key, spelling.inAnsible.get(key) ?? key])),
-      carried: new Set(carried),
-    };
-  };
-  const described = new Map<readonly PlannedSource[], Map<string, HostFiles>>();
-  const value = addFiles(resolved, (host) => {
-    const planned = plan.sources.get(host) ?? [];
-    if (planned.every((source) => typeof source === 'string')) return undefined;
-    const carried = plan.carriedBy(host);
-    const byCarriers = memo(described, planned, () => new Map<string, HostFiles>());
-    const carriers = [...new Set(carried.values())].join();
-    return memo(byCarriers, carriers, () => describe(planned, carried.keys()));
-  });
+function finish(
+  inventory: OpenInventory,
+  plan: PlayPlan,
+  { playLayers }: PlayRequest,
+): Outcome<ResolvedInventory> {
+  const { resolved, hosts, files, settings } = plan;
   const unread = [...files.values()].flatMap((file) => file.unread ?? []);
-  return { value, diagnostics: [...plan.unlisted, ...unread] };
+  const diagnostics = [...inventory.warnings, ...plan.unlisted, ...unread];
+  if (hosts.size === 0) return { value: resolved, diagnostics };
+  const arrange = createArranger(inventory, settings, files);
+  const { respell, nameInAnsible } = findSpellings(resolved.inventory);
+  const isTyped = inventory.format === 'typed';
+  // Any host of an ordinary inventory may set any variable itself, so they share one list of names.
+  const allNames = new Map(isTyped ? [] : resolved.names.map((name) => [name, name]));
+  const describe = (host: string, planned: HostPlan, play?: PlayLayers): HostFiles | undefined => {
+    const sources = [
+      'unset' as const,
+      ...(play?.below ?? []),
+      ...arrange(planned),
+      ...(play?.above ?? []),
+    ].map((source) => (typeof source === 'string' ? source : respell(source)));
+    const layers = sources.filter((source) => typeof source !== 'string');
+    if (isTyped && layers.length === 0) return undefined;
+    const names = isTyped ? new Map<string, string>() : allNames;
+    for (const { vars } of layers)
+      for (const { key } of vars.entries) names.set(key, nameInAnsible(key));
+    const carried = new Set(inventory.findCarried(host).keys());
+    return { sources, mergesMaps: settings.mergesMaps, names, carried };
+  };
+  const described = new Map<string, HostFiles | undefined>();
+  const numbers = new Map<unknown, number>();
+  const number = (item: unknown): number => memo(numbers, item, () => numbers.size);
+  const value = addValues(inventory, resolved, (host) => {
+    const [planned, play] = [hosts.get(host), playLayers?.(host)];
+    const carriers = new Set(inventory.findCarried(host).values());
+    const key = [number(planned), number(play), ...carriers].join();
+    return planned && memo(described, key, () => describe(host, planned, play));
+  });
+  return { value, diagnostics };
 }
 
-/** The variables that Ansible receives under another name, such as `api-token` as `api_token`. */
-interface Spellings {
-  readonly inAnsible: ReadonlyMap<string, string>;
-  readonly inInventory: ReadonlyMap<string, string>;
-}
-
-function findSpellings({ vars, tags, hosts, ansible }: Inventory): Spellings {
-  const inAnsible = new Map<string, string>();
-  const owners = [...tags.values(), ...new Set(hosts.map(({ definition }) => definition))];
-  for (const layer of [...vars, ...owners.map((owner) => owner.vars)])
-    for (const { key } of layer?.entries ?? []) {
-      const name = variableName(key, ansible);
-      if (name !== key) inAnsible.set(key, name);
-    }
-  return { inAnsible, inInventory: new Map([...inAnsible].map(([key, name]) => [name, key])) };
-}
-
-/**
- * Spells the variables of a file as the inventory does. `api-token` in a file does not override the
- * inventory's `api-token`, and no template can name it, so it is dropped.
- */
-function respell(file: VarsFile, { inAnsible, inInventory }: Spellings): VarsFile {
-  if (inAnsible.size === 0) return file;
-  const entries = file.vars.entries
-    .filter(({ key }) => !inAnsible.has(key))
-    .map((entry) => ({ ...entry, key: inInventory.get(entry.key) ?? entry.key }));
-  return { ...file, vars: { ...file.vars, entries } };
+/** Returns a function that replaces a plan by its layers, and keeps the stages that depend on the host. */
+function createArranger(
+  inventory: OpenInventory,
+  settings: PlaySettings,
+  files: ReadonlyMap<VarsPath, VarsFile>,
+): (plan: HostPlan) => readonly ValueSource[] {
+  const { mergesMaps } = settings;
+  const fileLayers = new Map<VarsPath, FileLayer | undefined>();
+  const toLayer = (planned: VarsPath, groups: readonly RankedGroup[]): FileLayer | undefined => {
+    const file = files.get(planned);
+    const name = planned.kind === 'group_vars' ? planned.owner : undefined;
+    const group = [rankOfAll, ...groups].find((candidate) => candidate.name === name);
+    return (
+      file && {
+        ...file,
+        name,
+        order: undefined,
+        combines: mergesMaps ? 'merge' : 'replace',
+        isUnread: file.unread !== undefined,
+        ...(inventory.format === 'ansible' && { rank: { group } }),
+      }
+    );
+  };
+  const reduce = (layers: readonly Layer[]): readonly Layer[] =>
+    mergesMaps && layers.length > 1 ? reduceLayers(layers) : layers;
+  const listInline = (groups: readonly RankedGroup[]): readonly Layer[] =>
+    reduce(groups.flatMap((group) => inventory.listGroupLayers(group, settings)));
+  return ({ groups, stages }) => [
+    ...stages.flatMap((stage): readonly ValueSource[] => {
+      if (stage === 'all') return listInline([rankOfAll]);
+      if (stage === 'groups') return [...listInline(groups), 'groups'];
+      if (stage === 'host') return ['host'];
+      const listFolder = (folder: readonly VarsPath[]): readonly Layer[] =>
+        reduce(folder.flatMap((file) => memo(fileLayers, file, () => toLayer(file, groups)) ?? []));
+      return reduce(stage.flatMap(listFolder));
+    }),
+    'last',
+  ];
 }

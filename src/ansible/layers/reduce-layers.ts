@@ -1,46 +1,54 @@
 /**
- * With `hash_behaviour = merge`, Ansible first merges the files of a folder, and then merges that
- * result into the lower values. This differs from merging file by file only where a map replaces
- * another kind of value. Such a variable is reduced to its result, in the last file that sets it.
+ * With `hash_behaviour = merge`, some layers are combined with each other before Ansible merges
+ * their result into lower values: the files of a folder, the folders of a stage, and the layers of a
+ * typed inventory. That differs from merging layer by layer only where a map replaces another kind
+ * of value, or a merge marker acts. Such a variable is reduced to its result, in the last layer that
+ * sets it, so that one fold over all layers gives Ansible's value.
  */
-import { groupedBy } from '../../base/data/grouped-by.js';
-import { listFiles, type ValueSource, type VarsFile } from '../../inventory/resolve/host-files.js';
-import { mergeAsAnsible, withValue, yieldsToMap } from '../../inventory/resolve/overlay.js';
-import type { Node } from '../../formats/yaml/node.js';
+import { memo } from '../../base/data/memo.js';
+import { type Node, markerOf, findEntry } from '../../formats/yaml/node.js';
+import type { Layer } from '../../inventory/resolve/layer.js';
+import { withValue } from '../../inventory/resolve/overlay.js';
+import { foldValue } from './fold.js';
 
-export function settleFolders(sources: readonly ValueSource[]): readonly ValueSource[] {
-  const folders = groupedBy(listFiles({ sources }), nameStage);
-  const settled = new Map<ValueSource, VarsFile>([...folders.values()].flatMap(settleFiles));
-  return sources.map((source) => settled.get(source) ?? source);
-}
-
-/** The files of `all` are merged apart from those of other groups. */
-function nameStage({ kind, owner, vars }: VarsFile): string {
-  const { path } = vars.source;
-  return [kind, owner === 'all', path.slice(0, path.lastIndexOf(`/${kind}/`))].join();
-}
-
-/** Pairs each file with its replacement; empty if merging file by file gives the same result. */
-function settleFiles(files: readonly VarsFile[]): (readonly [VarsFile, VarsFile])[] {
-  const results = new Map<string, { readonly value: Node; readonly file: VarsFile }>();
-  for (const file of files)
-    for (const { key, value } of file.vars.entries) {
-      const lower = results.get(key)?.value;
-      results.set(key, { value: mergeAsAnsible(lower, value), file });
-    }
+/** Returns the layers in the same order. Only the variables for which `counts` is true can change. */
+export function reduceLayers<T extends Layer>(
+  layers: readonly T[],
+  counts: (name: string) => boolean = () => true,
+): readonly T[] {
+  const results = new Map<string, Node | undefined>();
+  const resultOf = (name: string): Node | undefined =>
+    memo(results, name, () => foldValue(layers, name));
   const reduced = new Set(
-    files
+    layers
       .flatMap(({ vars }) => vars.entries)
-      .filter(({ key, value }) => yieldsToMap(value, results.get(key)?.value))
+      .filter(({ key }) => counts(key) && resultOf(key) !== undefined)
+      .filter(({ key, value }) => holdsMarker(value) || yieldsToMap(value, resultOf(key)))
       .map(({ key }) => key),
   );
-  if (reduced.size === 0) return [];
-  return files.map((file) => {
-    const entries = file.vars.entries.flatMap((entry) => {
+  if (reduced.size === 0) return layers;
+  return layers.map((layer) => {
+    const entries = layer.vars.entries.flatMap((entry) => {
       if (!reduced.has(entry.key)) return entry;
-      const result = results.get(entry.key);
-      return result?.file === file ? withValue(entry, result.value) : [];
+      const last = layers.findLast(({ vars }) => findEntry(vars, entry.key) !== undefined);
+      return layer === last ? withValue(entry, resultOf(entry.key) ?? entry.value) : [];
     });
-    return [file, { ...file, vars: { ...file.vars, entries } }];
+    return { ...layer, vars: { ...layer.vars, entries } };
   });
+}
+
+function holdsMarker(node: Node): boolean {
+  return (
+    markerOf(node) !== undefined ||
+    (node.kind === 'map' && node.entries.some(({ value }) => holdsMarker(value)))
+  );
+}
+
+/** Whether `node` has something other than a map in a place where `result` has a map. */
+function yieldsToMap(node: Node, result: Node | undefined): boolean {
+  if (result?.kind !== 'map') return false;
+  return (
+    node.kind !== 'map' ||
+    node.entries.some(({ key, value }) => yieldsToMap(value, findEntry(result, key)?.value))
+  );
 }

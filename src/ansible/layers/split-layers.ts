@@ -1,49 +1,40 @@
-/** Puts the layers of the inventory and a host's `group_vars` and `host_vars` in Ansible's order. */
+/** Sorts the layers of a typed inventory into the stages at which their variables reach Ansible. */
+import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo } from '../../base/data/memo.js';
+import type { MapNode, Entry } from '../../formats/yaml/node.js';
 import type { Inventory } from '../../inventory/model/inventory.js';
 import { variableName } from '../../inventory/model/safe-name.js';
-import { listFiles, type HostFiles, type VarsFile } from '../../inventory/resolve/host-files.js';
-import { settle, withValue, yieldsToMap } from '../../inventory/resolve/overlay.js';
-import {
-  findEntry,
-  markerOf,
-  type Entry,
-  type MapNode,
-  type Node,
-} from '../../formats/yaml/node.js';
+import type { HostFiles, HostStage, HostStages } from '../../inventory/resolve/host-files.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
+import { receivedValues } from '../../inventory/resolve/received-values.js';
+import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
+import { layersOf } from './host-layers.js';
+import { reduceLayers } from './reduce-layers.js';
 
-export function toFileLayer({ kind, owner, vars, unread }: VarsFile, mergesMaps: boolean): Layer {
-  return {
-    kind,
-    name: kind === 'group_vars' ? owner : undefined,
-    order: undefined,
-    vars,
-    combines: mergesMaps ? 'merge' : 'replace',
-    isUnread: unread !== undefined,
+export function splitLayers(
+  host: ResolvedHost,
+  { sources, mergesMaps, names, carried }: HostFiles,
+  inventory: Inventory,
+): HostStages {
+  const own = layersOf(host, inventory);
+  const values = receivedValues(host);
+  const hasUnread = sources.some((source) => typeof source !== 'string' && source.isUnread);
+  const findStage = (name: string, { kind }: Layer): HostStage => {
+    if (!hasUnread && !names.has(name)) return 'host';
+    // A variable that the inventory unsets does not reach Ansible, so everything overrides it.
+    if (!values.has(name) && !isGenerated(kind)) return 'unset';
+    return carried.has(variableName(name, inventory.ansible)) ? 'groups' : 'host';
   };
-}
-
-/** `values` are the results of `layers`, before any file is applied. */
-export function interleaveFiles(
-  layers: readonly Layer[],
-  values: ReadonlyMap<string, Node>,
-  files: HostFiles,
-  { ansible }: Inventory,
-): readonly Layer[] {
-  const { sources, mergesMaps, names, carried } = files;
-  const hasUnread = listFiles(files).some(({ unread }) => unread !== undefined);
-  // A variable that the inventory unsets does not reach Ansible, so every file overrides it.
-  const isOffHost = (name: string, { kind }: Layer): boolean =>
-    (hasUnread || names.has(name)) &&
-    (carried.has(variableName(name, ansible)) || (!values.has(name) && !isGenerated(kind)));
-  const own = mergesMaps ? settleMarked(layers, values, names) : layers;
-  const parts = own.map((layer) => splitLayer(layer, (name) => isOffHost(name, layer)));
-  return sources.flatMap((source) =>
-    typeof source === 'string'
-      ? parts.flatMap((part) => part[source] ?? [])
-      : [toFileLayer(source, mergesMaps)],
-  );
+  const stages: Partial<Record<HostStage, Layer[]>> = {};
+  for (const layer of mergesMaps ? reduceLayers(own, (name) => names.has(name)) : own) {
+    const { entries } = layer.vars;
+    const isWhole = entries.every(({ key }) => findStage(key, layer) === 'host');
+    if (isWhole) (stages.host ??= []).push(layer);
+    else
+      for (const [stage, part] of groupedBy(entries, ({ key }) => findStage(key, layer)))
+        (stages[stage] ??= []).push({ ...layer, vars: takePart(layer.vars, part) });
+  }
+  return stages;
 }
 
 function isGenerated(kind: Layer['kind']): boolean {
@@ -51,56 +42,9 @@ function isGenerated(kind: Layer['kind']): boolean {
 }
 
 /** Hosts that split a layer in the same way share the parts. */
-const splits = new WeakMap<MapNode, Map<string, readonly [MapNode, MapNode]>>();
+const parts = new WeakMap<MapNode, Map<string, MapNode>>();
 
-function splitLayer(
-  layer: Layer,
-  isOffHost: (name: string) => boolean,
-): { readonly groups?: Layer; readonly host: Layer } {
-  const { vars } = layer;
-  const moved = vars.entries.filter(({ key }) => isOffHost(key));
-  if (moved.length === 0) return { host: layer };
-  const byMoved = memo(splits, vars, () => new Map<string, readonly [MapNode, MapNode]>());
-  const [below, above] = memo(byMoved, moved.map(({ key }) => key).join('\n'), () => [
-    { ...vars, entries: moved },
-    { ...vars, entries: vars.entries.filter(({ key }) => !isOffHost(key)) },
-  ]);
-  return { groups: { ...layer, vars: below }, host: { ...layer, vars: above } };
-}
-
-/**
- * Merge markers do not act on the values of files, nor does a value that a later map replaces. Where
- * maps merge, such a variable is therefore reduced to its result, in the last layer that sets it.
- */
-function settleMarked(
-  layers: readonly Layer[],
-  values: ReadonlyMap<string, Node>,
-  names: HostFiles['names'],
-): readonly Layer[] {
-  const marked = new Set(
-    layers
-      .flatMap(({ vars }) => vars.entries)
-      .filter(({ key }) => names.has(key) && values.has(key))
-      .filter(({ key, value }) => holdsMarker(value) || yieldsToMap(value, values.get(key)))
-      .map(({ key }) => key),
-  );
-  if (marked.size === 0) return layers;
-  const settleEntry = (entry: Entry, layer: Layer): Entry[] => {
-    if (!marked.has(entry.key)) return [entry];
-    const last = layers.findLast(({ vars }) => findEntry(vars, entry.key) !== undefined);
-    return layer === last
-      ? [withValue(entry, settle(values.get(entry.key) ?? entry.value) ?? entry.value)]
-      : [];
-  };
-  return layers.map((layer) => {
-    const entries = layer.vars.entries.flatMap((entry) => settleEntry(entry, layer));
-    return { ...layer, vars: { ...layer.vars, entries } };
-  });
-}
-
-function holdsMarker(node: Node): boolean {
-  return (
-    markerOf(node) !== undefined ||
-    (node.kind === 'map' && node.entries.some(({ value }) => holdsMarker(value)))
-  );
+function takePart(vars: MapNode, entries: readonly Entry[]): MapNode {
+  const byKeys = memo(parts, vars, () => new Map<string, MapNode>());
+  return memo(byKeys, entries.map(({ key }) => key).join('\n'), () => ({ ...vars, entries }));
 }

@@ -1,78 +1,38 @@
 /**
- * Puts the inline values and the variables files of a host in Ansible's order. Ansible's final value
- * is the truth: wherever these layers produce another, a last layer holds it as unattributed.
+ * The layers that an ordinary inventory sets inline. Ansible's final value is the truth: wherever all
+ * layers together produce another, a last layer holds it as unattributed.
  */
-import { memo } from '../../base/data/memo.js';
+import { memo, once } from '../../base/data/memo.js';
 import { entriesOf, nowhere, printed, readExactJson, valueAt } from '../ask/exact-json.js';
 import { fileStart } from '../ask/log-diagnostics.js';
 import type { System } from '../../base/platform/system.js';
-import { toFileLayer } from '../layers/split-layers.js';
-import type { VarsFile } from '../../inventory/resolve/host-files.js';
-import type { Layer } from '../../inventory/resolve/layer.js';
-import { mergeAsAnsible } from '../../inventory/resolve/overlay.js';
+import { listFiles } from '../../inventory/resolve/host-files.js';
+import type { Layer, RankedGroup } from '../../inventory/resolve/layer.js';
 import { asSensitive, holdsSensitive } from '../../base/secrecy/secrecy.js';
 import type { Span } from '../../base/source/source.js';
 import { findEntry, type Entry, type Node } from '../../formats/yaml/node.js';
-import type { PlannedSource, RankedGroup } from '../vars-files/precedence.js';
 import type { AnsibleAnswer } from './ask-ansible.js';
-import type { Positions, Written } from './positions.js';
+import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
+import { spelledKeys, foldValue } from '../layers/fold.js';
+import { place } from './used-files.js';
 
-export interface HostValues {
-  readonly layers: readonly Layer[];
-  readonly values: ReadonlyMap<string, Node>;
-}
-
-const all: RankedGroup = { name: 'all', depth: 0, priority: 1 };
-
-/** Returns a function that describes a host. It does its work only when it is asked. */
-export function createHostReader(
+/** Returns a function that lists what a group sets inline, or else a host. */
+export function createInlineLister(
   system: System,
   answer: AnsibleAnswer,
-): (host: string) => HostValues {
-  const { plans, varsFiles, play, reading, positions } = answer;
-  const combines = play.mergesMaps ? 'merge' : 'replace';
-  const inline = collectInline(system, answer);
-  const finals = new Map(reading.hosts);
-  const layersByOwner = new Map<unknown, readonly Layer[]>();
-  const listInline = (
-    kind: 'group' | 'host',
-    name: string,
-    group?: RankedGroup,
-  ): readonly Layer[] =>
-    memo(layersByOwner, `${kind} ${name}`, () =>
-      splitAtRepeats(inline.get(`${kind} ${name}`) ?? []).map((entries): Layer => {
+): (name: string, group?: RankedGroup) => readonly Layer[] {
+  const combines = answer.play.mergesMaps ? 'merge' : 'replace';
+  const inline = once(() => collectInline(system, answer));
+  const layersByOwner = new Map<string, readonly Layer[]>();
+  return (name, group) => {
+    const kind = group === undefined ? 'host' : 'group';
+    return memo(layersByOwner, `${kind} ${name}`, () =>
+      splitAtRepeats(inline().get(`${kind} ${name}`) ?? []).map((entries): Layer => {
         const vars = { ...(entries[0] ?? nowhere), kind: 'map', entries } as const;
-        return { kind, name: group?.name, order: undefined, vars, combines, standing: { group } };
+        return { kind, name: group?.name, order: undefined, vars, combines, rank: { group } };
       }),
     );
-  const listFile = (file: VarsFile, groups: readonly RankedGroup[]): readonly Layer[] =>
-    memo(layersByOwner, file, () => {
-      const isShared = file.kind === 'group_vars';
-      const group = isShared ? (groups.find(({ name }) => name === file.owner) ?? all) : undefined;
-      const layer = { ...toFileLayer(file, play.mergesMaps), standing: { group } };
-      if (!file.isEncrypted) return [layer];
-      positions.conceal(file.vars.source.path);
-      const entries = file.vars.entries.map((entry) => place(entry.value, entry, positions));
-      return [{ ...layer, vars: { ...file.vars, ...positions.publish(file.vars), entries } }];
-    });
-  const described = new Map<string, HostValues>();
-  return (host) =>
-    memo(described, host, () => {
-      const { groups = [], sources = [] } = plans.get(host) ?? {};
-      const files = sources.flatMap((source) =>
-        typeof source === 'string' ? [] : (varsFiles.get(source) ?? []),
-      );
-      const expand = (source: PlannedSource): readonly Layer[] => {
-        if (source === 'all') return listInline('group', 'all', all);
-        if (source === 'groups')
-          return groups.flatMap((group) => listInline('group', group.name, group));
-        if (source === 'host') return listInline('host', host);
-        const file = varsFiles.get(source);
-        return file === undefined ? [] : listFile(file, groups);
-      };
-      const mayBeSecret = files.some(({ isEncrypted }) => isEncrypted);
-      return reconcile(sources.flatMap(expand), parse(finals.get(host) ?? '{}'), mayBeSecret);
-    });
+  };
 }
 
 function parse(json: string): Node | undefined {
@@ -104,21 +64,6 @@ function collectInline(
   return byOwner;
 }
 
-/** Gives a value and its parts the positions where they are written. */
-function place(value: Node, written: Written, positions: Positions): Entry {
-  const text = written.value;
-  const placeInner = ({ key, value: inner }: Entry): Entry => {
-    const own = 'kind' in text && text.kind === 'map' ? findEntry(text, key) : undefined;
-    return place(inner, own ?? { ...written, key }, positions);
-  };
-  const parts = value.kind === 'map' ? { ...value, entries: value.entries.map(placeInner) } : value;
-  return {
-    ...positions.publish(written),
-    key: written.key,
-    value: { ...parts, ...positions.publish(text) },
-  };
-}
-
 /** A layer is from one file, and sets each variable once. */
 function splitAtRepeats(entries: readonly Entry[]): readonly (readonly Entry[])[] {
   const parts: Entry[][] = [];
@@ -134,33 +79,22 @@ function splitAtRepeats(entries: readonly Entry[]): readonly (readonly Entry[])[
   return parts;
 }
 
-/** With `mayBeSecret`, an unattributed value may come from an encrypted file. */
-function reconcile(
-  layers: readonly Layer[],
-  final: Node | undefined,
-  mayBeSecret: boolean,
-): HostValues {
-  const values = new Map<string, Node>();
-  for (const { vars, combines } of layers)
-    for (const { key, value } of vars.entries) {
-      const lower = combines === 'merge' ? values.get(key) : undefined;
-      values.set(key, mergeAsAnsible(lower, value));
-    }
-  const truth = new Map(entriesOf(final).map(({ key, value }) => [key, value]));
+/** The layer that turns the values of `host` into those of Ansible's `json`; none if they are equal. */
+export function findUnattributed({ files }: ResolvedHost, json: string): readonly Layer[] {
+  const layers = files?.listLayers() ?? [];
+  const final = new Map(entriesOf(parse(json)).map(({ key, value }) => [key, value]));
+  const mayBeSecret = listFiles(files).some(({ isEncrypted }) => isEncrypted);
   const entries: Entry[] = [];
-  for (const key of new Set([...truth.keys(), ...values.keys()])) {
-    const [own, actual] = [values.get(key), truth.get(key)];
-    if (own !== undefined && actual !== undefined && isSameData(own, actual)) continue;
+  for (const key of new Set([...final.keys(), ...spelledKeys(layers, [])])) {
+    const [actual, expected] = [final.get(key), foldValue(layers, key)];
+    if (actual === undefined ? expected === undefined : isSameData(actual, expected)) continue;
     const sets = ({ vars }: Layer): boolean => holdsSensitive(findEntry(vars, key)?.value ?? unset);
     const value = actual && (mayBeSecret || layers.some(sets) ? asSensitive(actual) : actual);
     entries.push({ ...nowhere, key, value: value ?? unset });
-    if (value === undefined) values.delete(key);
-    else values.set(key, value);
   }
-  if (entries.length === 0) return { layers, values };
   const vars = { ...nowhere, kind: 'map', entries } as const;
-  const last = { name: undefined, order: undefined, vars, standing: { group: undefined } };
-  return { layers: [...layers, { ...last, kind: 'unattributed', combines: 'replace' }], values };
+  const last = { name: undefined, order: undefined, vars, rank: { group: undefined } };
+  return entries.length === 0 ? [] : [{ ...last, kind: 'unattributed', combines: 'replace' }];
 }
 
 const unset: Node = { ...nowhere, kind: 'unset' };

@@ -1,37 +1,38 @@
 /**
- * Presents an inventory in Ansible's own formats as a loaded inventory, so that the existing views
- * can show it. Groups become tags whose order is their depth.
+ * Opens an inventory in Ansible's own formats for the commands. Its groups become tags whose order is
+ * their depth; neither they nor the hosts have `vars`, because all values are layers.
  * Loads late: only ordinary inventories need it.
  */
-import { memo } from '../../base/data/memo.js';
+import { memo, once } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
-import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
+import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import { fileStart } from '../ask/log-diagnostics.js';
-import { unusedVarsFiles } from '../ask/unused-files.js';
-import { findVarsFiles } from '../ask/source-files.js';
 import { createEmptyInventory } from '../../inventory/model/empty-inventory.js';
 import type { Host, Inventory, Name, Tag } from '../../inventory/model/inventory.js';
 import type { LoadedInventory } from '../../pipeline.js';
 import type { System } from '../../base/platform/system.js';
-import { listAllFiles } from '../../inventory/resolve/host-files.js';
-import type { AnyInventory, OrdinaryReading } from '../../inventory/resolve/ordinary.js';
-import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
-import type { Variable } from '../../inventory/resolve/variables.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import type { Span } from '../../base/source/source.js';
 import { askAnsible, type AnsibleAnswer, type OrdinaryRequest } from './ask-ansible.js';
-import { createHostReader } from './host-layers.js';
+import { createInlineLister, findUnattributed } from './host-layers.js';
+import type { Layer } from '../../inventory/resolve/layer.js';
+import { resolveInventory, type ResolveOptions } from '../../inventory/resolve/resolve.js';
+import { type Selection, everything } from '../../inventory/resolve/select.js';
+import { type OpenInventory, openTyped } from '../layers/open-inventory.js';
+import { viewAsPlay } from '../layers/play-view.js';
+import { withPlaybookFolder } from '../vars-files/play-settings.js';
 
 /** Without sources, or after an error, the inventory is empty. */
 export async function loadOrdinary(
   system: System,
   request: OrdinaryRequest,
-): Promise<Outcome<LoadedInventory>> {
+): Promise<Outcome<OpenInventory>> {
   const [first] = request.sources;
   const start = fileStart(system, first ?? '');
   const { value: answer, diagnostics } =
     first === undefined ? { value: undefined, diagnostics: [] } : await askAnsible(system, request);
   const empty = createEmptyInventory(start.source.path);
-  const inventory: AnyInventory = {
+  const inventory: Inventory = {
     ...empty,
     ansible: {
       ...empty.ansible,
@@ -39,7 +40,7 @@ export async function loadOrdinary(
       groupNames: 'verbatim',
       variableNames: 'verbatim',
     },
-    ...(answer && { ...defineMembers(answer, start), ordinary: createReading(system, answer) }),
+    ...(answer && defineMembers(answer, start)),
   };
   const sources = answer?.inventoryFiles ?? [];
   const workspace = {
@@ -54,20 +55,9 @@ export async function loadOrdinary(
   };
   const sound = answer !== undefined || first === undefined;
   const rest = { declarations: undefined, exports: [], sound, lacksLayer: () => false };
-  return { value: { workspace, inventory, ...rest }, diagnostics };
-}
-
-function findUnusedFiles(
-  system: System,
-  { reading, varsFolders }: AnsibleAnswer,
-): readonly Diagnostic[] {
-  const owners = {
-    groups: new Map(reading.groups.map((group) => [group.name, group])),
-    hosts: reading.hosts.map(([name]) => name),
-  };
-  const files = findVarsFiles(varsFolders, owners);
-  const unread = files.unread.filter(({ of, name }) => of !== 'host' || name !== 'localhost');
-  return unusedVarsFiles(system, { ...files, unread }, owners);
+  const [files, loaded] = [request.tree?.system ?? system, { workspace, inventory, ...rest }];
+  const value = answer === undefined ? openTyped(files, loaded) : open(files, loaded, answer);
+  return { value, diagnostics };
 }
 
 function defineMembers(
@@ -110,35 +100,61 @@ function defineMembers(
   return { hosts, tags: new Map(tags.map((tag) => [tag.name, tag])) };
 }
 
-function createReading(system: System, answer: AnsibleAnswer): OrdinaryReading {
-  const { reading, plans, varsFiles, play, doubts } = answer;
-  const readHost = createHostReader(system, answer);
+function open(system: System, loaded: LoadedInventory, answer: AnsibleAnswer): OpenInventory {
+  const { reading, play } = answer;
+  const listInline = createInlineLister(system, answer);
   const names = reading.names.toSorted(byCodePoint);
-  const ranks = new Map(names.map((name, rank) => [name, rank]));
-  const allNames = new Map(names.map((name) => [name, name]));
-  const addValues = (listed: ResolvedHost): ResolvedHost => {
-    const { name: host } = listed.host;
-    const variables = (): readonly Variable[] =>
-      [...readHost(host).values]
-        .map(([name, value]): Variable => {
-          return { name, value, rank: ranks.get(name) ?? -1, scope: 'set', id: -1 };
-        })
-        .sort((a, b) => a.rank - b.rank);
-    const sources = (plans.get(host)?.sources ?? []).flatMap((source) =>
-      typeof source === 'string' ? [] : (varsFiles.get(source) ?? []),
-    );
-    const { mergesMaps } = play;
-    const files = { sources, mergesMaps, names: allNames, carried: new Set<string>(), listed };
-    return { ...listed, isAlone: true, variables, files };
+  const list = (selection: Selection): Outcome<ResolvedInventory> => {
+    const { value, diagnostics } = resolveInventory(loaded.inventory, { ...asComplete, selection });
+    const hosts = value.hosts.map((host) => ({ ...host, isAlone: true }));
+    return { value: { ...value, hosts, names, ordinaryGroups: reading.groups }, diagnostics };
   };
-  return {
-    groups: reading.groups,
-    addValues: (resolved) => ({ ...resolved, names, hosts: resolved.hosts.map(addValues) }),
-    listLayers: (host) => readHost(host).layers,
-    listUnusedFiles: () => findUnusedFiles(system, answer),
-    listUnread: ({ hosts }) => [
-      ...doubts,
-      ...listAllFiles(hosts).flatMap(({ unread }) => unread ?? []),
-    ],
+  const written: OpenInventory = {
+    format: 'ansible',
+    system,
+    loaded,
+    warnings: answer.doubts,
+    varsFiles: new Map(answer.varsFiles),
+    select: list,
+    listGroups: () => reading.groups,
+    readSettings: (playbookDir) => withPlaybookFolder(system, play, playbookDir),
+    listGroupLayers: (group) => listInline(group.name, group),
+    findCarried: () => new Map(),
+    listHostLayers: ({ host }) => ({ host: listInline(host.name) }),
   };
+  const finals = new Map(reading.hosts.filter(([, json]) => json !== null));
+  const predicted = once(() => {
+    const { value } = list(everything);
+    const hosts = value.hosts.filter(({ host }) => finals.has(host.name));
+    const view = viewAsPlay(written, { ...value, hosts }).value;
+    return new Map(view.hosts.map((host) => [host.host.name, host]));
+  });
+  const unattributed = new Map<string, readonly Layer[]>();
+  const findLast = (name: string): readonly Layer[] => {
+    const host = predicted().get(name);
+    return host === undefined ? [] : findUnattributed(host, finals.get(name) ?? '{}');
+  };
+  const inventory: OpenInventory = {
+    ...written,
+    select(selection) {
+      const { value, diagnostics } = list(selection);
+      return { value: viewAsPlay(inventory, value).value, diagnostics };
+    },
+    listHostLayers: ({ host: { name } }) => ({
+      host: listInline(name),
+      last: memo(unattributed, name, () => findLast(name)),
+    }),
+  };
+  return inventory;
 }
+
+/** Ansible has read everything, and nothing of our own format applies. */
+const asComplete: Omit<ResolveOptions, 'selection'> = {
+  usesMarkers: false,
+  complete: true,
+  sound: true,
+  lacksLayer: () => false,
+  declared: [],
+  referenceTypeOf: undefined,
+  isStatic: false,
+};

@@ -1,5 +1,4 @@
 /** Reads the inventory files and the variables files that Ansible has used, for their positions. */
-import { memo } from '../../base/data/memo.js';
 import { fail, ok } from '../../base/data/result.js';
 import type { AnsibleSession } from '../ask/session.js';
 import { scanIni } from '../../formats/inventory-text/scan-ini.js';
@@ -8,12 +7,7 @@ import type { System } from '../../base/platform/system.js';
 import type { VarsFile } from '../../inventory/resolve/host-files.js';
 import type { Source } from '../../base/source/source.js';
 import type { PlaySettings } from '../vars-files/play-settings.js';
-import {
-  openPlayFolders,
-  rankGroups,
-  type PlannedSource,
-  type RankedGroup,
-} from '../vars-files/precedence.js';
+import { openPlayFolders, rankGroups, listPlannedFiles } from '../vars-files/precedence.js';
 import {
   decryptVarsFile,
   passwordHelp,
@@ -21,20 +15,13 @@ import {
   type Decrypter,
   type VarsPath,
 } from '../vars-files/read-vars-file.js';
-import type { VarsFolder } from '../vars-files/vars-folder.js';
 import type { DriverReading } from './driver.js';
-import { Positions } from './positions.js';
-
-export interface HostPlan {
-  readonly groups: readonly RankedGroup[];
-  /** Lowest precedence first. */
-  readonly sources: readonly PlannedSource[];
-}
+import { Positions, type Written } from './positions.js';
+import { type Node, type Entry, findEntry } from '../../formats/yaml/node.js';
 
 export interface UsedFiles {
-  readonly plans: ReadonlyMap<string, HostPlan>;
-  readonly varsFolders: readonly VarsFolder[];
-  readonly varsFiles: ReadonlyMap<VarsPath, VarsFile>;
+  /** By path. */
+  readonly varsFiles: ReadonlyMap<string, VarsFile>;
   readonly positions: Positions;
   readonly inventoryFiles: readonly Source[];
 }
@@ -57,22 +44,12 @@ export async function readUsedFiles(
   const keyring = borrowKeyring(decrypt, hasPassword);
   const readFile = (path: VarsPath): Promise<VarsFile> =>
     decryptVarsFile(readVarsFile(system, path), keyring);
-  const folders = openPlayFolders(system, play);
-  const rankGroupsOf = rankGroups(reading.groups);
-  const shared = new Map<object, readonly PlannedSource[]>();
-  const plans = new Map<string, HostPlan>();
-  const varsFiles = new Map<VarsPath, VarsFile>();
-  for (const [host, json] of reading.hosts) {
-    if (json === null) continue;
-    const groups = rankGroupsOf(host);
-    const common = memo(shared, groups, () => folders.planGroups(groups));
-    const sources = [...common, ...folders.planHost(host)];
-    plans.set(host, { groups, sources });
-    for (const source of sources)
-      if (typeof source !== 'string' && !varsFiles.has(source))
-        varsFiles.set(source, await readFile(source));
-  }
   const positions = new Positions(new Set(reading.groups.map(({ name }) => name)));
+  const hosts = reading.hosts.filter(([, json]) => json !== null).map(([name]) => name);
+  const plans = openPlayFolders(system, play).planHosts(hosts, rankGroups(reading.groups));
+  const varsFiles = new Map<string, VarsFile>();
+  for (const planned of listPlannedFiles(plans))
+    varsFiles.set(planned.path, withoutText(await readFile(planned), positions));
   const inventoryFiles: Source[] = [];
   for (const [path, plugin] of inventories) {
     const source = readSource(system, path).value;
@@ -86,7 +63,30 @@ export async function readUsedFiles(
     const text = isEncrypted ? await decrypt(source.text) : source.text;
     positions.addIni(scanIni({ ...source, text: text ?? '' }).root);
   }
-  return { plans, varsFolders: folders.all, varsFiles, positions, inventoryFiles };
+  return { varsFiles, positions, inventoryFiles };
+}
+
+/** Keeps the decrypted text of a file out of excerpts. */
+function withoutText(file: VarsFile, positions: Positions): VarsFile {
+  if (!file.isEncrypted || file.unread !== undefined) return file;
+  positions.conceal(file.vars.source.path);
+  const entries = file.vars.entries.map((entry) => place(entry.value, entry, positions));
+  return { ...file, vars: { ...file.vars, ...positions.publish(file.vars), entries } };
+}
+
+/** Gives a value and its parts the positions where they are written. */
+export function place(value: Node, written: Written, positions: Positions): Entry {
+  const text = written.value;
+  const placeInner = ({ key, value: inner }: Entry): Entry => {
+    const own = 'kind' in text && text.kind === 'map' ? findEntry(text, key) : undefined;
+    return place(inner, own ?? { ...written, key }, positions);
+  };
+  const parts = value.kind === 'map' ? { ...value, entries: value.entries.map(placeInner) } : value;
+  return {
+    ...positions.publish(written),
+    key: written.key,
+    value: { ...parts, ...positions.publish(text) },
+  };
 }
 
 /** Only Ansible has the passwords, so that each is asked for once. */

@@ -8,7 +8,7 @@ import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { memo } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { buildGroups, groupOfAll } from './groups.js';
-import type { AnyInventory, OrdinaryGroup } from '../../inventory/resolve/ordinary.js';
+import type { OrdinaryGroup } from '../../inventory/resolve/ordinary.js';
 
 /** A group with its direct hosts and child groups. */
 export interface ReadGroup {
@@ -32,8 +32,7 @@ export function readBack(
   resolved: ResolvedInventory,
   carriers: readonly Pick<ReadGroup, 'name' | 'hosts'>[] = [],
 ): ReadInventory {
-  const { ordinary }: AnyInventory = resolved.inventory;
-  if (ordinary !== undefined) return selectGroups(ordinary.groups, resolved);
+  if (resolved.ordinaryGroups) return selectGroups(resolved.ordinaryGroups, resolved);
   const outputGroups = [
     ...buildGroups(resolved),
     ...carriers.map(({ name, hosts }) => ({

@@ -11,6 +11,8 @@ export interface PlaySettings {
   readonly playbookFolder: string | undefined;
   /** True with `hash_behaviour = merge`. */
   readonly mergesMaps: boolean;
+  /** False if `vars_plugins_enabled` lacks the plugin that reads the folders. */
+  readonly readsVarsFiles: boolean;
   /** The extensions of variables files. */
   readonly extensions: readonly string[];
   /** Ansible's `precedence`: the stages in which it reads the variables of groups. */
@@ -47,9 +49,31 @@ export function readPlaySettings(
         ? (config.get(settings.PLAYBOOK_DIR)?.value ?? findProjectFolder(system, config))
         : resolve(system.cwd, playbookDir),
     mergesMaps: config.get(settings.DEFAULT_HASH_BEHAVIOUR)?.value === 'merge',
+    readsVarsFiles: listVarsPlugins(config).includes('host_group_vars'),
     extensions: config.get(settings.YAML_FILENAME_EXTENSIONS)?.value ?? defaultExtensions,
     precedence: config.get(settings.VARIABLE_PRECEDENCE)?.value ?? defaultPrecedence,
   };
+}
+
+/** The settings for the playbooks in `folder`; unchanged without one. */
+export function withPlaybookFolder(
+  system: System,
+  play: PlaySettings,
+  folder: string | undefined,
+): PlaySettings {
+  return folder === undefined ? play : { ...play, playbookFolder: resolve(system.cwd, folder) };
+}
+
+/** The names of the enabled vars plugins, without the prefix of Ansible's own. */
+export function listVarsPlugins(config: AnsibleConfig): readonly string[] {
+  const enabled = config.get({
+    type: 'list',
+    env: ['ANSIBLE_VARS_ENABLED'],
+    ini: ['defaults.vars_plugins_enabled'],
+  });
+  return (enabled?.value ?? ['host_group_vars'])
+    .map((name) => name.replace(/^ansible\.(?:builtin|legacy)\./, ''))
+    .filter((name) => name !== '');
 }
 
 /** The folders that may contain `group_vars` and `host_vars`, lowest precedence first. */

@@ -3,13 +3,14 @@
  * and opens no file.
  */
 import { dirname } from 'node:path';
-import { memo } from '../../base/data/memo.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
 import type { System } from '../../base/platform/system.js';
 import type { PlaySettings } from './play-settings.js';
 import { listParentFolders } from './play-settings.js';
 import type { VarsPath } from './read-vars-file.js';
 import { openVarsFolders, type VarsFolder } from './vars-folder.js';
+import type { VarsKind, RankedGroup } from '../../inventory/resolve/layer.js';
 
 export interface GroupLinks {
   readonly name: string;
@@ -19,41 +20,60 @@ export interface GroupLinks {
   readonly priority?: number | undefined;
 }
 
-export interface RankedGroup {
-  readonly name: string;
-  /** The longest path from `all`. */
-  readonly depth: number;
-  readonly priority: number;
-}
+export const rankOfAll: RankedGroup = { name: 'all', depth: 0, priority: 1 };
 
 /**
  * Returns a function that lists all groups of a host except `all`, lowest precedence first. Hosts
- * with the same groups share the list.
+ * with the same groups share the list. `addedGroups` are those that a host joins during a play.
  */
 export function rankGroups(
   groups: readonly GroupLinks[],
+  addedGroups: (host: string) => readonly string[] = () => [],
 ): (host: string) => readonly RankedGroup[] {
-  const parents = new Map<string, string[]>();
+  const parents = findParents(groups);
   const direct = new Map<string, string[]>();
-  for (const { name, hosts, children } of groups) {
-    if (name === 'all') continue;
-    for (const child of children) memo(parents, child, () => []).push(name);
-    for (const host of hosts) memo(direct, host, () => []).push(name);
-  }
-  const depths = measureDepths(groups, parents);
-  const priorities = new Map(groups.map(({ name, priority }) => [name, priority]));
+  for (const { name, hosts } of groups)
+    if (name !== 'all') for (const host of hosts) memo(direct, host, () => []).push(name);
+  const rankGroup = createRanker(groups, parents);
   const rank = (own: readonly string[]): readonly RankedGroup[] => {
     const names = new Set(own);
     for (const name of names) for (const parent of parents.get(name) ?? []) names.add(parent);
-    return [...names]
-      .map((name) => ({ name, depth: depths.get(name) ?? 1, priority: priorities.get(name) ?? 1 }))
-      .sort((a, b) => a.depth - b.depth || a.priority - b.priority || byCodePoint(a.name, b.name));
+    return [...names].map(rankGroup).sort(byPrecedence);
   };
   const lists = new Map<string, readonly RankedGroup[]>();
   return (host) => {
-    const own = direct.get(host) ?? [];
+    const [listed, added] = [direct.get(host) ?? [], addedGroups(host)];
+    const own =
+      added.length === 0 ? listed : [...listed.filter((name) => name !== 'ungrouped'), ...added];
     return memo(lists, own.join('\n'), () => rank(own));
   };
+}
+
+/** Ranks every group but `all`, whether or not it has hosts. Lowest precedence first. */
+export function rankAllGroups(groups: readonly GroupLinks[]): readonly RankedGroup[] {
+  const names = groups.map(({ name }) => name).filter((name) => name !== 'all');
+  return names.map(createRanker(groups, findParents(groups))).sort(byPrecedence);
+}
+
+function byPrecedence(a: RankedGroup, b: RankedGroup): number {
+  return a.depth - b.depth || a.priority - b.priority || byCodePoint(a.name, b.name);
+}
+
+/** Group → its parents except `all`. */
+export function findParents(groups: readonly GroupLinks[]): ReadonlyMap<string, readonly string[]> {
+  const parents = new Map<string, string[]>();
+  for (const { name, children } of groups)
+    if (name !== 'all') for (const child of children) memo(parents, child, () => []).push(name);
+  return parents;
+}
+
+function createRanker(
+  groups: readonly GroupLinks[],
+  parents: ReadonlyMap<string, readonly string[]>,
+): (name: string) => RankedGroup {
+  const depths = measureDepths(groups, parents);
+  const priorities = new Map(groups.map(({ name, priority }) => [name, priority]));
+  return (name) => ({ name, depth: depths.get(name) ?? 1, priority: priorities.get(name) ?? 1 });
 }
 
 /** Visits each group after all its parents. Groups in a cycle get no depth. */
@@ -74,33 +94,41 @@ function measureDepths(
   return depths;
 }
 
-/** A file, or the variables that the inventory itself sets on `all`, on other groups or on the host. */
-export type PlannedSource = VarsPath | 'all' | 'groups' | 'host';
+/**
+ * The variables that the inventory itself sets on `all`, on other groups or on the host, or else the
+ * files of some folders. Ansible combines the files of a folder, then the folders, then the stages.
+ */
+export type Stage = 'all' | 'groups' | 'host' | readonly (readonly VarsPath[])[];
+
+export interface HostPlan {
+  readonly groups: readonly RankedGroup[];
+  /** Lowest precedence first. */
+  readonly stages: readonly Stage[];
+}
 
 export interface PlayFolders {
   readonly all: readonly VarsFolder[];
-  /** The sources of the variables of these groups, which must be ranked. Lowest precedence first. */
-  planGroups(groups: readonly RankedGroup[]): readonly PlannedSource[];
-  /** The sources that follow them. */
-  planHost(host: string): readonly PlannedSource[];
+  /** Hosts without files of their own share a plan if their groups are equal. */
+  planHosts(
+    hosts: readonly string[],
+    groupsOf: (host: string) => readonly RankedGroup[],
+  ): ReadonlyMap<string, HostPlan>;
 }
 
 export function openPlayFolders(system: System, settings: PlaySettings): PlayFolders {
-  const all = openVarsFolders(system, listParentFolders(settings), settings.extensions);
-  const within = (parents: readonly (string | undefined)[]): readonly VarsFolder[] => {
-    const targets = new Set(parents.map((parent) => parent && system.realPath(parent)));
-    return all.filter(({ path }) => targets.has(system.realPath(dirname(path))));
-  };
-  const [inventory, play] = [within(settings.inventoryFolders), within([settings.playbookFolder])];
+  const parents = settings.readsVarsFiles ? listParentFolders(settings) : [];
+  const all = openVarsFolders(system, parents, settings.extensions);
+  const playFolder = settings.playbookFolder && system.realPath(settings.playbookFolder);
+  const isIn = (targets: readonly (string | undefined)[], { path }: VarsFolder): boolean =>
+    targets.includes(system.realPath(dirname(path)));
+  const inventoryFolders = settings.inventoryFolders.map((folder) => system.realPath(folder));
+  const inventory = all.filter((folder) => isIn(inventoryFolders, folder));
+  const play = all.filter((folder) => isIn([playFolder], folder));
   const paths = new Map<VarsFolder, Map<string, readonly VarsPath[]>>();
-  const find = (
-    folders: readonly VarsFolder[],
-    kind: VarsPath['kind'],
-    owners: readonly string[],
-  ): readonly VarsPath[] =>
+  const find = (folders: readonly VarsFolder[], kind: VarsKind, owners: readonly string[]): Stage =>
     folders
       .filter((folder) => folder.kind === kind)
-      .flatMap((folder) => {
+      .map((folder) => {
         const byOwner = memo(paths, folder, () => new Map<string, readonly VarsPath[]>());
         return owners.flatMap((owner) =>
           memo(byOwner, owner, () =>
@@ -108,25 +136,47 @@ export function openPlayFolders(system: System, settings: PlaySettings): PlayFol
           ),
         );
       });
+  const planGroups = oncePerObject((groups: readonly RankedGroup[]): HostPlan => {
+    const names = groups.map(({ name }) => name);
+    const stages = new Map<string, Stage>([
+      ['all_inventory', 'all'],
+      ['groups_inventory', 'groups'],
+      ['all_plugins_inventory', find(inventory, 'group_vars', ['all'])],
+      ['all_plugins_play', find(play, 'group_vars', ['all'])],
+      ['groups_plugins_inventory', find(inventory, 'group_vars', names)],
+      ['groups_plugins_play', find(play, 'group_vars', names)],
+    ]);
+    const ordered = settings.precedence.map((name) => stages.get(name) ?? []);
+    return { groups, stages: keepLast([...ordered, 'host']) };
+  });
+  const planHost = (host: string, groups: readonly RankedGroup[]): HostPlan => {
+    const common = planGroups(groups);
+    const own = keepLast([inventory, play].map((folders) => find(folders, 'host_vars', [host])));
+    return own.some((stage) => listStage(stage).length > 0)
+      ? { groups, stages: [...common.stages, ...own] }
+      : common;
+  };
   return {
     all,
-    planGroups(groups) {
-      const names = groups.map(({ name }) => name);
-      const stages = new Map<string, readonly PlannedSource[]>([
-        ['all_inventory', ['all']],
-        ['groups_inventory', ['groups']],
-        ['all_plugins_inventory', find(inventory, 'group_vars', ['all'])],
-        ['all_plugins_play', find(play, 'group_vars', ['all'])],
-        ['groups_plugins_inventory', find(inventory, 'group_vars', names)],
-        ['groups_plugins_play', find(play, 'group_vars', names)],
-      ]);
-      return keepLast(settings.precedence.flatMap((stage) => stages.get(stage) ?? []));
-    },
-    planHost: (host) => ['host', ...find(all, 'host_vars', [host])],
+    planHosts: (hosts, groupsOf) =>
+      new Map(hosts.map((host) => [host, planHost(host, groupsOf(host))])),
   };
 }
 
+/** The files of these plans, each once. */
+export function listPlannedFiles(plans: ReadonlyMap<string, HostPlan>): ReadonlySet<VarsPath> {
+  return new Set([...new Set(plans.values())].flatMap(({ stages }) => stages.flatMap(listStage)));
+}
+
+function listStage(stage: Stage): readonly VarsPath[] {
+  return typeof stage === 'string' ? [] : stage.flat();
+}
+
 /** Ansible reads a folder twice if it is beside both the inventory and the playbooks. */
-function keepLast<T>(items: readonly T[]): readonly T[] {
-  return [...new Set(items.toReversed())].reverse();
+function keepLast(stages: readonly Stage[]): readonly Stage[] {
+  return stages.map((stage, index) => {
+    if (typeof stage === 'string') return stage;
+    const later = new Set(stages.slice(index + 1).flatMap(listStage));
+    return stage.map((files) => files.filter((file) => !later.has(file)));
+  });
 }

@@ -27,3 +27,9 @@ export function oncePerObject<Key extends object, Value>(
   const cache = new WeakMap<Key, Value>();
   return (key) => memo(cache, key, compute);
 }
+
+/** Returns a function that computes its result when it is first called. */
+export function once<T>(compute: () => T): () => T {
+  let result: { readonly value: T } | undefined;
+  return () => (result ??= { value: compute() }).value;
+}

@@ -4,11 +4,10 @@
  * still explained, but the errors are printed too and the exit code is 1.
  */
 import { resolve } from 'node:path';
-import { carriedVariables } from '../../ansible/output/host-carriers.js';
 import { codes } from '../../base/diagnostics/codes.js';
-import { diagnostic, hasErrors, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
 import { safeName } from '../../inventory/model/safe-name.js';
-import { inReadingOrder, resolveHosts, type LoadedInventory } from '../../pipeline.js';
+import { inReadingOrder } from '../../pipeline.js';
 import { explainLeaves, spelledKeys } from '../../ansible/layers/fold.js';
 import {
   explainJson,
@@ -35,11 +34,12 @@ import { flags, printsByJson } from '../flags.js';
 import { runExplainAll, runExplainGroup } from '../explain/explain-all.js';
 import { runExplainAt } from '../explain/explain-at.js';
 import { looksLikeCode, runExplainCode } from '../explain/explain-code.js';
-import { withLoadedInventory } from '../inventory/with-inventory.js';
+import { withOpenInventory } from '../inventory/with-inventory.js';
 import { readPlayFlags } from '../inventory/play-flags.js';
-import { viewSelection, type PlayOptions } from '../../ansible/layers/play-view.js';
+import { type PlayOptions, viewAsPlayDecrypted } from '../../ansible/layers/play-view.js';
 import { recordOriginFinder } from '../../tools/query/explain/record-origins.js';
 import { detectOrdinary, narrowToHost, ordinaryFlags } from '../inventory/ordinary-flags.js';
+import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 
 export const explainCommand = defineCommand({
   name: 'explain',
@@ -112,7 +112,9 @@ export const explainCommand = defineCommand({
     }
     const request = { ...narrowToHost(context, host ?? ''), json, play };
     return position === undefined
-      ? runExplain(context.system, { ...request, host, path })
+      ? withOpenInventory(context.system, request, (opened) =>
+          runExplain(context.system, { ...request, host, path }, opened),
+        )
       : runExplainAt(context.system, request, position);
   },
 });
@@ -135,65 +137,64 @@ interface ExplainRequest extends CommandRequest {
   readonly play: PlayOptions;
 }
 
-async function runExplain(system: System, request: ExplainRequest): Promise<CommandResult> {
+async function runExplain(
+  system: System,
+  request: ExplainRequest,
+  { value: inventory, diagnostics: early }: Outcome<OpenInventory>,
+): Promise<CommandResult> {
   const { host = '', path } = request;
-  return await withLoadedInventory(system, request, async (loaded) => {
-    const isKnown = loaded.value.inventory.hosts.some((candidate) => candidate.name === host);
-    if (
-      !isKnown &&
-      request.file === undefined &&
-      system.kindOf(resolve(system.cwd, host)) !== undefined
-    )
-      throw new MisplacedInventory(host);
-    const selection = { ...everything, hosts: [host] };
-    const { value: listed, diagnostics } = resolveHosts(loaded.value, selection);
-    const { value: resolved, diagnostics: unread } = await viewSelection(
-      system,
-      { loaded: loaded.value, resolved: listed },
-      request.play,
-    );
-    if (!isKnown) rejectVariable(host, resolved.names);
-    const [resolvedHost] = resolved.hosts;
-    const faults = inReadingOrder(loaded.value, [...loaded.diagnostics, ...diagnostics]).filter(
-      (fault) => fault.severity === 'error',
-    );
-    if (!isKnown || resolvedHost === undefined) return failure(system, faults, request.colour);
-    const layers = layersOf(resolvedHost, resolved.inventory);
-    const asked = request.ordinary && path === 'group_names' ? 'tags' : path;
-    const kind = membershipKinds.find(
-      (kind) => kind === asked && !spelledKeys(layers, []).includes(path ?? ''),
-    );
-    const keys = path === undefined ? [] : keysOf(layers, path);
-    const leaves = keys === undefined ? [] : explainLeaves(layers, keys);
-    if (kind === undefined && path !== undefined && leaves.length === 0) {
-      const messages = [...faults, ...unread, unknownPath(host, path, layers)];
-      return { exitCode: 1, stdout: '', stderr: diagnosticsText(system, messages, request.colour) };
-    }
-    const explainContext = {
-      originsAt: loaded.value.workspace.upstreams?.originsAt,
-      recordsAt: recordOriginFinder(resolvedHost.host.definition),
-      carrierOf: carrierFinder(loaded.value, host),
+  const { loaded } = inventory;
+  const isKnown = loaded.inventory.hosts.some((candidate) => candidate.name === host);
+  if (
+    !isKnown &&
+    request.file === undefined &&
+    system.kindOf(resolve(system.cwd, host)) !== undefined
+  )
+    throw new MisplacedInventory(host);
+  const { value: listed, diagnostics } = inventory.select({ ...everything, hosts: [host] });
+  const played = await viewAsPlayDecrypted(inventory, listed, request.play);
+  const { value: resolved, diagnostics: unread } = played;
+  if (!isKnown) rejectVariable(host, resolved.names);
+  const [resolvedHost] = resolved.hosts;
+  const faults = inReadingOrder(loaded, [...early, ...diagnostics]).filter(
+    (fault) => fault.severity === 'error',
+  );
+  if (!isKnown || resolvedHost === undefined) return failure(system, faults, request.colour);
+  const layers = layersOf(resolvedHost, resolved.inventory);
+  const asked = request.ordinary && path === 'group_names' ? 'tags' : path;
+  const kind = membershipKinds.find(
+    (kind) => kind === asked && !spelledKeys(layers, []).includes(path ?? ''),
+  );
+  const keys = path === undefined ? [] : keysOf(layers, path);
+  const leaves = keys === undefined ? [] : explainLeaves(layers, keys);
+  if (kind === undefined && path !== undefined && leaves.length === 0) {
+    const messages = [...faults, ...unread, unknownPath(host, path, layers)];
+    return {
+      exitCode: 1,
+      stdout: '',
+      stderr: diagnosticsText(system, messages, request.colour),
     };
-    const renderLeaves = (): string =>
-      request.json
-        ? explainJson(host, leaves, path !== undefined, explainContext)
-        : explainText(leaves, path !== undefined, explainContext);
-    const stdout =
-      kind === undefined
-        ? renderLeaves()
-        : (request.json ? membershipJson : membershipText)(kind, resolvedHost, resolved.inventory);
-    return faults.length === 0
-      ? {
-          exitCode: 0,
-          stdout,
-          stderr: notAppliedText(
-            system,
-            [...loaded.diagnostics, ...(kind === undefined ? unread : [])],
-            request.colour,
-          ),
-        }
-      : { ...failure(system, faults, request.colour), stdout };
-  });
+  }
+  const explainContext = {
+    originsAt: loaded.workspace.upstreams?.originsAt,
+    recordsAt: recordOriginFinder(resolvedHost.host.definition),
+    carrierOf: carrierFinder(inventory.findCarried(host)),
+  };
+  const renderLeaves = (): string =>
+    request.json
+      ? explainJson(host, leaves, path !== undefined, explainContext)
+      : explainText(leaves, path !== undefined, explainContext);
+  const stdout =
+    kind === undefined
+      ? renderLeaves()
+      : (request.json ? membershipJson : membershipText)(kind, resolvedHost, resolved);
+  return faults.length === 0
+    ? {
+        exitCode: 0,
+        stdout,
+        stderr: notAppliedText(system, [...early, ...(kind ? [] : unread)], request.colour),
+      }
+    : { ...failure(system, faults, request.colour), stdout };
 }
 
 /** Throws a `Misuse` if the HOST operand is actually a variable path. */
@@ -208,11 +209,7 @@ function rejectVariable(word: string, variables: readonly string[]): void {
  * Returns a lookup of the group that carries each variable of a host. This requires resolving all
  * hosts.
  */
-function carrierFinder(loaded: LoadedInventory, host: string): CarrierOf {
-  if (loaded.inventory.ansible.variables === 'hosts') return () => undefined;
-  const resolved = resolveHosts(loaded, everything);
-  if (hasErrors(resolved.diagnostics)) return () => undefined;
-  const carried = carriedVariables(resolved.value)(host);
+function carrierFinder(carried: ReadonlyMap<string, string>): CarrierOf {
   return (variable) => carried.get(variable) ?? carried.get(safeName(variable));
 }
 

@@ -9,7 +9,7 @@ import { flags, printsByFormat, formatFlag } from '../flags.js';
 import { diagnosticsText, failure } from '../terminal/report-failure.js';
 import { withResolvedInventory } from '../inventory/with-inventory.js';
 import { readPlayFlags } from '../inventory/play-flags.js';
-import { viewSelection } from '../../ansible/layers/play-view.js';
+import { viewAsPlayDecrypted } from '../../ansible/layers/play-view.js';
 import { detectOrdinary, narrowToHost, ordinaryFlags } from '../inventory/ordinary-flags.js';
 
 export const getCommand = defineCommand({
@@ -38,7 +38,7 @@ export const getCommand = defineCommand({
     const selection = { ...everything, hosts: [name] };
     return await withResolvedInventory(system, context, selection, async (resolution) => {
       if (!resolution.valid) return failure(system, resolution.diagnostics, colour);
-      const played = await viewSelection(system, resolution, play);
+      const played = await viewAsPlayDecrypted(resolution.inventory, resolution.resolved, play);
       const {
         hosts: [host],
         inventory,

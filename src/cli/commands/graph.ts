@@ -34,7 +34,7 @@ import type { Selection } from '../../inventory/resolve/select.js';
 import { originOf } from '../files/derived-file.js';
 import { withResolvedInventory } from '../inventory/with-inventory.js';
 import { detectOrdinary, ordinaryFlags } from '../inventory/ordinary-flags.js';
-import type { AnyInventory } from '../../inventory/resolve/ordinary.js';
+import { viewAsPlay } from '../../ansible/layers/play-view.js';
 
 export const graphCommand = defineCommand({
   name: 'graph',
@@ -117,8 +117,9 @@ async function runGraph(
     const drawing = await draw(system, request, options, resolution);
     if (typeof drawing !== 'string')
       return 'exitCode' in drawing ? drawing : failure(system, [drawing], request.colour);
-    const { ordinary }: AnyInventory = resolution.resolved.inventory;
-    const unread = options.variables ? ordinary?.listUnread(resolution.resolved) : undefined;
+    const { inventory, resolved } = resolution;
+    const showsFiles = options.variables && inventory.format === 'ansible';
+    const unread = showsFiles ? viewAsPlay(inventory, resolved).diagnostics : undefined;
     const stderr = notAppliedText(system, unread ?? resolution.diagnostics, request.colour);
     return await writeOutput(
       system,

@@ -14,7 +14,7 @@ import {
   type Outcome,
 } from '../../base/diagnostics/diagnostic.js';
 import { readInputFile } from '../../inventory/load/read-input.js';
-import { inReadingOrder, resolveHosts, type LoadedInventory } from '../../pipeline.js';
+import { inReadingOrder, type LoadedInventory } from '../../pipeline.js';
 import type { HostList, HostOmission } from '../../tools/query/hosts/host-facts.js';
 import {
   faultOfColumn,
@@ -36,10 +36,11 @@ import { writeOutput } from '../files/write-output.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { flags, formatFlag, printsByFormat, selected, selection } from '../flags.js';
 import { originOf } from '../files/derived-file.js';
-import { withLoadedInventory } from '../inventory/with-inventory.js';
+import { withOpenInventory } from '../inventory/with-inventory.js';
 import { readPlayFlags } from '../inventory/play-flags.js';
-import { viewSelection, type PlayOptions } from '../../ansible/layers/play-view.js';
+import { type PlayOptions, viewAsPlayDecrypted } from '../../ansible/layers/play-view.js';
 import { detectOrdinary, ordinaryFlags } from '../inventory/ordinary-flags.js';
+import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 
 export const hostsCommand = defineCommand({
   name: 'hosts',
@@ -154,8 +155,9 @@ async function runHosts(
   checkOptions(options);
   const { pattern } = options;
   if (isMisplaced(system, request, pattern)) throw new MisplacedInventory(pattern);
-  return await withLoadedInventory(system, request, async ({ value: loaded, diagnostics }) => {
-    const matches = await chooseHosts(system, loaded, request, options);
+  return await withOpenInventory(system, request, async ({ value: inventory, diagnostics }) => {
+    const { loaded } = inventory;
+    const matches = await chooseHosts(system, inventory, request, options);
     const allDiagnostics = inReadingOrder(loaded, [...diagnostics, ...matches.diagnostics]);
     if (hasErrors(allDiagnostics))
       return failure(
@@ -210,16 +212,17 @@ interface FilteredHosts {
 /** With a pattern, all hosts must resolve; otherwise only the selected ones. */
 async function chooseHosts(
   system: System,
-  loaded: LoadedInventory,
+  inventory: OpenInventory,
   request: HostsRequest,
   options: HostsOptions,
 ): Promise<FilteredHosts> {
+  const { loaded } = inventory;
   const { pattern, limit, where } = options;
   const selection = { hosts: request.hosts, tags: request.tags, services: request.services };
-  const selected = resolveHosts(loaded, selection);
+  const selected = inventory.select(selection);
   const hasPattern = pattern !== undefined || limit !== undefined;
   const selectsAll = request.hosts.length + request.tags.length + request.services.length === 0;
-  const fullOutcome = selectsAll || !hasPattern ? selected : resolveHosts(loaded, everything);
+  const fullOutcome = selectsAll || !hasPattern ? selected : inventory.select(everything);
   const resolved = fullOutcome.value;
   let cached: ReadInventory | undefined;
   const read = (): ReadInventory => (cached ??= readBack(resolved));
@@ -251,7 +254,7 @@ async function chooseHosts(
   if (request.services.length > 0) hosts = hosts.filter((host) => host.services.length > 0);
   let shown: ResolvedInventory = { ...resolved, hosts };
   if (isValid && usesValues(request, options))
-    shown = collect(await viewSelection(system, { loaded, resolved: shown }, options.play));
+    shown = collect(await viewAsPlayDecrypted(inventory, shown, options.play));
   const strict = loaded.inventory.ansible.strict || request.strict;
   const filters = where !== undefined && isValid && !hasErrors(diagnostics);
   return {
@@ -260,8 +263,7 @@ async function chooseHosts(
       ? collect(hostsWhere(shown, argumentSource('--where', where), strict))
       : shown.hosts,
     read,
-    resolveAll: () =>
-      selectsAll || hasPattern ? resolved : resolveHosts(loaded, everything).value,
+    resolveAll: () => (selectsAll || hasPattern ? resolved : inventory.select(everything).value),
     isFiltered: hasPattern || !selectsAll || where !== undefined,
     diagnostics,
     warnings,

@@ -27,7 +27,6 @@ import { notWritten, writeText } from '../files/write-output.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { flags, selected, selection } from '../flags.js';
 import { everything, type Selection } from '../../inventory/resolve/select.js';
-import type { AnyInventory } from '../../inventory/resolve/ordinary.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { chooseInventories } from '../several/choose-inventories.js';
 import type { Scope } from '../../tools/discover/scope.js';
@@ -35,10 +34,15 @@ import { filesOperand, scopeFlags, scopeOf } from '../several/scope.js';
 import { combineReports } from '../terminal/check-result.js';
 import { originOf, type FileOrigin } from '../files/derived-file.js';
 import { counted } from '../../base/text/counted.js';
-import { withInventoryPath, withResolvedInventory } from '../inventory/with-inventory.js';
+import {
+  withInventoryPath,
+  withResolvedInventory,
+  type OpenResolution,
+  openResolution,
+} from '../inventory/with-inventory.js';
 import { readPlayFlags } from '../inventory/play-flags.js';
 import { withFileWarnings } from '../../ansible/layers/check-types.js';
-import { viewSelection, type PlayOptions } from '../../ansible/layers/play-view.js';
+import { type PlayOptions, viewAsPlayDecrypted } from '../../ansible/layers/play-view.js';
 import { detectOrdinary, ordinaryFlags } from '../inventory/ordinary-flags.js';
 
 export const reportCommand = defineCommand({
@@ -117,7 +121,7 @@ async function runReport(
   if (output === undefined)
     throw new Misuse('report requires -o FILE; use -o - for standard output');
   if (output === '') throw new Misuse('expected a name, got an empty string');
-  const write = async (validated: Resolution): Promise<CommandResult> => {
+  const write = async (validated: OpenResolution): Promise<CommandResult> => {
     const availability = output === '-' ? 'free' : checkOutputPath(system, output, force);
     if (typeof availability !== 'string') return failure(system, [availability], request.colour);
     const resolution = await withFiles(system, validated, play);
@@ -143,7 +147,7 @@ async function runReport(
   };
   return request.ordinary === undefined
     ? await withInventoryPath(system, request, async (path) =>
-        write(await validateApplied(system, path, request)),
+        write(openResolution(system, await validateApplied(system, path, request))),
       )
     : await withResolvedInventory(system, request, request, write);
 }
@@ -165,7 +169,7 @@ async function writeIndex(
   const members = [];
   for (const path of paths) {
     const validated = await validateApplied(store.system, path, everything, { store });
-    const resolution = await withFiles(system, validated, play);
+    const resolution = await withFiles(system, openResolution(system, validated), play);
     const reported = await reportedOf(system, resolution);
     members.push({
       reported,
@@ -232,10 +236,14 @@ async function writePages(
 /** Adds the values of `group_vars` and `host_vars`, and the warnings about them. */
 async function withFiles(
   system: System,
-  validated: Resolution,
+  validated: OpenResolution,
   play: PlayOptions,
 ): Promise<Resolution> {
-  const { value: resolved, diagnostics: unread } = await viewSelection(system, validated, play);
+  const { value: resolved, diagnostics: unread } = await viewAsPlayDecrypted(
+    validated.inventory,
+    validated.resolved,
+    play,
+  );
   const { diagnostics } = withFileWarnings(system, validated, play.playbookDir);
   return { ...validated, resolved, diagnostics: [...diagnostics, ...unread] };
 }
@@ -299,8 +307,8 @@ async function readApplied(
 }
 
 function summary({ resolved, loaded, diagnostics }: Resolution): string {
-  const { tags, services, ordinary }: AnyInventory = loaded.inventory;
-  const members = ordinary
+  const { tags, services } = loaded.inventory;
+  const members = resolved.ordinaryGroups
     ? counted(tags.size, 'group')
     : `${counted(tags.size, 'tag')}, ${counted(services.size, 'service')}`;
   const errors = diagnostics.filter((diagnostic) => diagnostic.severity === 'error').length;

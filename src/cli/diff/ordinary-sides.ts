@@ -15,7 +15,7 @@ import { displayName } from '../../base/source/display-name.js';
 import type { Context } from '../arguments/context.js';
 import { detectOrdinary, type OrdinaryFlagValues } from '../inventory/ordinary-flags.js';
 import { resolveOrdinary } from '../inventory/with-inventory.js';
-import type { AnyInventory } from '../../inventory/resolve/ordinary.js';
+import { viewAsPlay } from '../../ansible/layers/play-view.js';
 
 export interface OrdinarySides {
   /** The operands that name the two sides. */
@@ -86,13 +86,12 @@ function describeSide(
   [path]: readonly string[],
   loaded: Awaited<ReturnType<typeof loadOrdinary>>,
 ): LoadedSide {
-  const { resolved, diagnostics } = resolveOrdinary(loaded);
-  const { ordinary }: AnyInventory = resolved.inventory;
+  const { inventory, resolved, diagnostics } = resolveOrdinary(loaded);
   const shown = displayName(system.cwd, path ?? target);
   return {
     name: { kind, name, commit, path: shown, exists: path !== undefined },
     side: { resolved, documents: [], exports: [], uses: [], folder: dirname(path ?? target) },
-    diagnostics: [...diagnostics, ...(ordinary?.listUnread(resolved) ?? [])],
+    diagnostics: [...diagnostics, ...viewAsPlay(inventory, resolved).diagnostics],
     valid: !hasErrors(diagnostics),
     path,
   };

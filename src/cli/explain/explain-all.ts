@@ -24,7 +24,7 @@ import type { CommandResult } from '../terminal/output.js';
 import { diagnosticsText, failure, notAppliedText } from '../terminal/report-failure.js';
 import { withResolvedInventory } from '../inventory/with-inventory.js';
 import { everything } from '../../inventory/resolve/select.js';
-import { viewSelection, type PlayOptions } from '../../ansible/layers/play-view.js';
+import { type PlayOptions, viewAsPlayDecrypted } from '../../ansible/layers/play-view.js';
 
 /** `explain PATH --all`. Throws a `Misuse` if `path` is not a path. */
 export function runExplainAll(
@@ -74,7 +74,8 @@ async function explainInventory(
 ): Promise<CommandResult> {
   const { system, colour } = context;
   return await withResolvedInventory(system, context, everything, async (resolution) => {
-    const played = play && (await viewSelection(system, resolution, play));
+    const played =
+      play && (await viewAsPlayDecrypted(resolution.inventory, resolution.resolved, play));
     const { valid } = resolution;
     const unread = played?.diagnostics ?? [];
     const diagnostics = [...resolution.diagnostics, ...unread];

@@ -5,7 +5,7 @@
  */
 import { basename, resolve } from 'node:path';
 import { diagnostic, hasErrors, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { inReadingOrder, resolveHosts, type LoadedInventory } from '../../pipeline.js';
+import { inReadingOrder, type LoadedInventory } from '../../pipeline.js';
 import { originText, valueText } from '../../tools/query/explain/explain-text.js';
 import { consumersAt, consumersJson, consumersText } from './consumers-at.js';
 import {
@@ -30,8 +30,8 @@ import type { CommandResult } from '../terminal/output.js';
 import { failure, notAppliedText } from '../terminal/report-failure.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { counted } from '../../base/text/counted.js';
-import { withLoadedInventory } from '../inventory/with-inventory.js';
-import { viewSelection, type PlayOptions } from '../../ansible/layers/play-view.js';
+import { withOpenInventory } from '../inventory/with-inventory.js';
+import { type PlayOptions, viewAsPlayDecrypted } from '../../ansible/layers/play-view.js';
 
 interface FilePosition {
   readonly file: string;
@@ -54,11 +54,12 @@ export async function runExplainAt(
       "--at requires inventory-script's format; use `explain PATH --all` to see which hosts get a value",
     );
   const named = isInventory ? { ...own, file: position.file } : own;
-  return await withLoadedInventory(system, named, async ({ value: loaded, diagnostics }) => {
-    const { value: listed, diagnostics: conflicts } = resolveHosts(loaded, everything);
-    const { value: resolved, diagnostics: unread } = await viewSelection(
-      system,
-      { loaded, resolved: listed },
+  return await withOpenInventory(system, named, async ({ value: inventory, diagnostics }) => {
+    const { loaded } = inventory;
+    const { value: listed, diagnostics: conflicts } = inventory.select(everything);
+    const { value: resolved, diagnostics: unread } = await viewAsPlayDecrypted(
+      inventory,
+      listed,
       request.play,
     );
     const faults = inReadingOrder(loaded, [...diagnostics, ...conflicts]).filter(

@@ -3,13 +3,7 @@
  * and runs only if the inventory exists. Errors inside the inventory are left to the command.
  */
 import { hasErrors, type Outcome } from '../../base/diagnostics/diagnostic.js';
-import {
-  loadApplied,
-  resolveApplied,
-  resolveHosts,
-  type LoadedInventory,
-  type Resolution,
-} from '../../pipeline.js';
+import { loadApplied, resolveApplied, type Resolution } from '../../pipeline.js';
 import type { System } from '../../base/platform/system.js';
 import { everything, type Selection } from '../../inventory/resolve/select.js';
 import type { CommandRequest } from '../arguments/context.js';
@@ -17,6 +11,7 @@ import type { CommandResult } from '../terminal/output.js';
 import { failure } from '../terminal/report-failure.js';
 import { locateInventory } from './locate.js';
 import { loadOrdinary } from '../../ansible/ordinary/load-ordinary.js';
+import { type OpenInventory, openTyped } from '../../ansible/layers/open-inventory.js';
 
 type Run<Need> = (need: Need) => CommandResult | Promise<CommandResult>;
 
@@ -29,42 +24,54 @@ export async function withInventoryPath(
   return located.ok ? await run(located.value) : failure(system, [located.error], request.colour);
 }
 
-export async function withLoadedInventory(
+/** The diagnostics are those of loading. */
+export async function withOpenInventory(
   system: System,
   request: CommandRequest,
-  run: Run<Outcome<LoadedInventory>>,
+  run: Run<Outcome<OpenInventory>>,
 ): Promise<CommandResult> {
   if (request.ordinary !== undefined) {
-    const loaded = await loadOrdinary(system, request.ordinary);
-    return loaded.value.sound
-      ? await run(loaded)
-      : failure(system, loaded.diagnostics, request.colour);
+    const opened = await loadOrdinary(system, request.ordinary);
+    return opened.value.loaded.sound
+      ? await run(opened)
+      : failure(system, opened.diagnostics, request.colour);
   }
-  return await withInventoryPath(system, request, async (path) =>
-    run(await loadApplied(system, path)),
-  );
+  return await withInventoryPath(system, request, async (path) => {
+    const { value, diagnostics } = await loadApplied(system, path);
+    return run({ value: openTyped(system, value), diagnostics });
+  });
+}
+
+/** The selected hosts of an inventory, with the diagnostics of loading and resolving. */
+export interface OpenResolution extends Resolution {
+  readonly inventory: OpenInventory;
 }
 
 export async function withResolvedInventory(
   system: System,
   request: CommandRequest,
   selection: Selection,
-  run: Run<Resolution>,
+  run: Run<OpenResolution>,
 ): Promise<CommandResult> {
   if (request.ordinary !== undefined)
-    return await withLoadedInventory(system, request, (loaded) =>
-      run(resolveOrdinary(loaded, selection)),
+    return await withOpenInventory(system, request, (opened) =>
+      run(resolveOrdinary(opened, selection)),
     );
   return await withInventoryPath(system, request, async (path) =>
-    run(await resolveApplied(system, path, selection)),
+    run(openResolution(system, await resolveApplied(system, path, selection))),
   );
 }
 
+export function openResolution(system: System, resolution: Resolution): OpenResolution {
+  return { ...resolution, inventory: openTyped(system, resolution.loaded) };
+}
+
 export function resolveOrdinary(
-  { value: loaded, diagnostics: earlier }: Outcome<LoadedInventory>,
+  { value: inventory, diagnostics: earlier }: Outcome<OpenInventory>,
   selection: Selection = everything,
-): Resolution {
-  const { value: resolved, diagnostics: later } = resolveHosts(loaded, selection);
+): OpenResolution {
+  const { value: resolved, diagnostics: later } = inventory.select(selection);
   const diagnostics = [...earlier, ...later];
-  return { loaded, resolved, diagnostics, valid: !hasErrors(diagnostics) };
+  const { loaded } = inventory;
+  return { inventory, loaded, resolved, diagnostics, valid: !hasErrors(diagnostics) };
 }

@@ -100,12 +100,13 @@ async function lintSources(
   { strict }: LintRunOptions,
 ): Promise<CheckReport> {
   const {
+    inventory,
     loaded,
     resolved,
     valid,
     diagnostics: read,
   } = resolveOrdinary(await loadOrdinary(system, request));
-  const findings = inReadingOrder(loaded, [...read, ...lintOrdinary(resolved)]);
+  const findings = inReadingOrder(loaded, [...read, ...lintOrdinary(inventory, resolved)]);
   const diagnostics = strict ? findings.map(asStrict) : findings;
   const names = request.sources.map((source) =>
     isAbsolute(source) ? displayName(system.cwd, source) : source,

@@ -1,8 +1,7 @@
-/** The `group_vars` and `host_vars` files that Ansible adds to a host. `ansible/vars-files/` finds and reads them. */
+/** The `group_vars` and `host_vars` files that Ansible adds to a host. `ansible/layers/` puts them in order. */
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { MapNode } from '../../formats/yaml/node.js';
-
-export type VarsKind = 'group_vars' | 'host_vars';
+import type { VarsKind, Layer } from './layer.js';
 
 export interface VarsFile {
   readonly kind: VarsKind;
@@ -15,8 +14,18 @@ export interface VarsFile {
   readonly unread: Diagnostic | undefined;
 }
 
-/** A file, or the values that the inventory itself sets on groups or on the host. */
-export type ValueSource = VarsFile | 'groups' | 'host';
+export type FileLayer = VarsFile & Layer;
+
+/**
+ * Where the inventory's own values for a host stand: `unset` below everything, `groups` for those
+ * in carrier groups, `host`, and `last` for values of Ansible's whose origin is not known.
+ */
+export type HostStage = 'unset' | 'groups' | 'host' | 'last';
+
+/** The inventory's layers for each stage in `HostFiles.sources`, lowest first. */
+export type HostStages = Readonly<Partial<Record<HostStage, readonly Layer[]>>>;
+
+export type ValueSource = Layer | HostStage;
 
 export interface HostFiles {
   /** Lowest precedence first. */
@@ -29,8 +38,12 @@ export interface HostFiles {
   readonly carried: ReadonlySet<string>;
 }
 
-export function listFiles(files: Pick<HostFiles, 'sources'> | undefined): VarsFile[] {
-  return files?.sources.filter((source) => typeof source !== 'string') ?? [];
+export function listFiles(files: Pick<HostFiles, 'sources'> | undefined): FileLayer[] {
+  return (
+    files?.sources.filter(
+      (source): source is FileLayer => typeof source !== 'string' && 'owner' in source,
+    ) ?? []
+  );
 }
 
 /** Whether a file sets, or may set, the variable. Without a name, any variable counts. */
@@ -39,7 +52,7 @@ export function maySet(files: HostFiles | undefined, variable: string | undefine
   return (
     variable === undefined ||
     files.names.has(variable) ||
-    listFiles(files).some(({ unread }) => unread !== undefined)
+    files.sources.some((source) => typeof source !== 'string' && source.isUnread)
   );
 }
 

@@ -1,5 +1,6 @@
-import type { VarsKind } from './host-files.js';
 import type { MapNode } from '../../formats/yaml/node.js';
+
+export type VarsKind = 'group_vars' | 'host_vars';
 
 /** The source of a value. Of two layers with the same `order`, neither wins. */
 export interface Layer {
@@ -29,9 +30,14 @@ export interface Layer {
   /** True for a file that cannot be read, and may therefore set any variable. */
   readonly isUnread?: boolean;
   /** Set in an ordinary Ansible inventory. `group` is undefined for the values of a host. */
-  readonly standing?: {
-    readonly group:
-      | { readonly name: string; readonly depth: number; readonly priority: number }
-      | undefined;
-  };
+  readonly rank?: { readonly group: RankedGroup | undefined };
+  /** @deprecated Use `rank`. */
+  readonly standing?: Layer['rank'];
+}
+
+export interface RankedGroup {
+  readonly name: string;
+  /** The longest path from `all`. */
+  readonly depth: number;
+  readonly priority: number;
 }

@@ -11,7 +11,6 @@
 import { sensitiveOf } from '../../base/secrecy/secrecy.js';
 import type { Marker } from '../../formats/yaml/markers.js';
 import {
-  findEntry,
   markerOf,
   type Entry,
   type ListNode,
@@ -167,21 +166,4 @@ export function settle(node: Node): Node | undefined {
     if (value !== entry.value) changed = true;
   }
   return changed ? { ...node, entries, marker: undefined } : node;
-}
-
-/**
- * Combines two values as `hash_behaviour = merge` does. Ansible sees no markers, but a map that
- * replaced another kind of value in the inventory still has one.
- */
-export function mergeAsAnsible(lower: Node | undefined, higher: Node): Node {
-  return (lower && settle(overlayAlone(lower, settle(higher) ?? higher))) ?? higher;
-}
-
-/** Whether `node` has something other than a map in a place where `result` has a map. */
-export function yieldsToMap(node: Node, result: Node | undefined): boolean {
-  if (result?.kind !== 'map') return false;
-  return (
-    node.kind !== 'map' ||
-    node.entries.some(({ key, value }) => yieldsToMap(value, findEntry(result, key)?.value))
-  );
 }

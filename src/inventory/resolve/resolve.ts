@@ -31,7 +31,6 @@ import { checkSelection, hostSelector, type Selection } from './select.js';
 import { assignServices, checkAssignments, type Members } from './services.js';
 import { tagSetsOf, type TagSet } from './tag-sets.js';
 import { createMerger, type Variable, type VariableMerger } from './variables.js';
-import type { AnyInventory } from './ordinary.js';
 
 export type { ResolvedHost, ResolvedInventory } from './resolved-host.js';
 
@@ -57,12 +56,11 @@ export interface ResolveOptions {
 
 /** Resolves the selected hosts of `inventory`. */
 export function resolveInventory(
-  original: AnyInventory,
+  original: Inventory,
   options: ResolveOptions,
 ): Outcome<ResolvedInventory> {
   const { selection, usesMarkers } = options;
-  const isComplete = options.complete || original.ordinary !== undefined;
-  const diagnostics: Diagnostic[] = isComplete ? checkSelection(selection, original) : [];
+  const diagnostics: Diagnostic[] = options.complete ? checkSelection(selection, original) : [];
   const effective = new Set<Node>();
   const twins = new Map<Node, Set<Node>>();
   const merger = createMerger(original, usesMarkers, {
@@ -105,7 +103,7 @@ export function resolveInventory(
       diagnostics.push(diagnostic);
   const { groups } = construction;
   const resolved = { inventory, hosts: complete, names: merger.names, groups, effective };
-  return { value: original.ordinary?.addValues(resolved) ?? resolved, diagnostics };
+  return { value: resolved, diagnostics };
 }
 
 /** Whether any host may have a jump host, or a transport that meets one of the variables `names`. */

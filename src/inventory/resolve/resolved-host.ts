@@ -5,6 +5,8 @@ import type { ConstructedGroups, Membership } from './constructed-groups.js';
 import type { HostFiles } from './host-files.js';
 import type { Assignment } from './services.js';
 import type { Variable } from './variables.js';
+import type { Layer } from './layer.js';
+import type { OrdinaryGroup } from './ordinary.js';
 
 /** A variable that `compose` created. */
 export interface ComposedVariable {
@@ -31,10 +33,14 @@ export interface ResolvedHost {
   /** The groups that expressions put it into. */
   constructedGroups(): readonly Membership[];
   /**
-   * Set by `ansible/vars-files/` if the host has `group_vars` or `host_vars`. Its values then include theirs,
-   * and `listed` is the host as `--list` prints it.
+   * Set by `ansible/layers/` if more than a typed inventory gives the host values, which then include
+   * the others. `listed` is the host as `--list` prints it.
    */
-  readonly files?: HostFiles & { readonly listed: ResolvedHost };
+  readonly files?: HostFiles & {
+    readonly listed: ResolvedHost;
+    /** All its layers, lowest first. */
+    listLayers(): readonly Layer[];
+  };
   /** @deprecated Use `constructedGroups`. */
   madeGroups(): readonly Membership[];
 }
@@ -53,4 +59,6 @@ export interface ResolvedInventory {
   readonly effective: ReadonlySet<Node>;
   /** Set if the hosts include `group_vars` and `host_vars`: the inventory as `--list` prints it. */
   readonly listed?: ResolvedInventory;
+  /** Set for an inventory in Ansible's own formats: its groups in Ansible's order, which the tags stand for. */
+  readonly ordinaryGroups?: readonly OrdinaryGroup[];
 }

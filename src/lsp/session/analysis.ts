@@ -29,6 +29,7 @@ import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { findNearestConfig } from '../../tools/discover/configured-sources.js';
 import { readPlaySettings } from '../../ansible/vars-files/play-settings.js';
 import { viewAsPlay } from '../../ansible/layers/play-view.js';
+import { openTyped } from '../../ansible/layers/open-inventory.js';
 
 /** One file of an inventory. */
 export type Draft = Member;
@@ -112,7 +113,8 @@ function withPlayedHosts(
   const view = (): ResolvedInventory => {
     const cwd = dirname(findNearestConfig(system, path) ?? path);
     const settings = readPlaySettings(overlay(system, { cwd }), [path]);
-    return viewAsPlay(system, { settings, resolved: analysis.bestResolution().resolved }).value;
+    const { loaded, resolved } = analysis.bestResolution();
+    return viewAsPlay(openTyped(system, loaded, { whole: resolved, settings }), resolved).value;
   };
   return { ...analysis, playedHosts: () => (played ??= view()) };
 }

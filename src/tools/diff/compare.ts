@@ -27,7 +27,7 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
   const { pairs } = matches;
   const variables = compareVariables(old, current, pairs, renames);
   const tags = compareTags(old, current, pairs, renames);
-  const isOrdinary = [old, current].some(({ resolved }) => 'ordinary' in resolved.inventory);
+  const isOrdinary = [old, current].some(({ resolved }) => resolved.ordinaryGroups !== undefined);
   let changes: readonly Change[] = [
     ...compareOptions(old, current),
     ...compareHosts(matches, old),

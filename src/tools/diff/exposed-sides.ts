@@ -4,7 +4,7 @@
  * value, is on both sides.
  */
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
-import type { Config, Transport } from '../../inventory/model/inventory.js';
+import type { Config, Transport, Inventory } from '../../inventory/model/inventory.js';
 import { safeName } from '../../inventory/model/safe-name.js';
 import { serviceFiles } from '../../inventory/model/service-files.js';
 import { isRedacted, isSensitive } from '../../base/secrecy/secrecy.js';
@@ -14,7 +14,7 @@ import type { Side, SideKey } from './model.js';
 import type { Difference } from './node-differences.js';
 import { listAllFiles } from '../../inventory/resolve/host-files.js';
 import { pathFrom } from '../../base/source/path-from.js';
-import type { AnyInventory } from '../../inventory/resolve/ordinary.js';
+import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
 
 /** A secret, or a word in a template, which may be the name of one. Must not be printed. */
 interface Candidate {
@@ -98,7 +98,7 @@ function candidatesOf({
   const addSecret = (path: string): void => {
     candidates.push({ variable: '', path, identity: path });
   };
-  for (const [layer, entries] of layersOf(inventory))
+  for (const [layer, entries] of listWritten(inventory, hosts))
     for (const { key, value } of entries)
       collect(value, { variable: key, path: `${layer}\n${key}` }, candidates);
   for (const { kind, owner, vars, isEncrypted, unread } of listAllFiles(hosts)) {
@@ -135,16 +135,19 @@ function readTemplate({ template }: Config, templates: Side['templates']): strin
 type NamedLayer = readonly [name: string, entries: readonly Entry[]];
 
 /** All variables and transport settings as they are written, even if no host receives them. */
-function layersOf({ vars, tags, hosts, ordinary }: AnyInventory): readonly NamedLayer[] {
+function listWritten(
+  { vars, tags, hosts }: Inventory,
+  resolved: readonly ResolvedHost[],
+): readonly NamedLayer[] {
   const layers: NamedLayer[] = [];
   const add = (name: string, map: MapNode | undefined): void => {
     if (map !== undefined) layers.push([name, map.entries]);
   };
   for (const map of vars) add('vars', map);
   const inline = new Map<MapNode, string>();
-  for (const host of hosts)
-    for (const { kind, name = host.name, vars: map } of ordinary?.listLayers(host.name) ?? [])
-      if (!kind.endsWith('_vars')) inline.set(map, `${kind} ${name}`);
+  for (const { host, files } of resolved)
+    for (const { kind, name = host.name, vars: map, rank } of files?.listLayers() ?? [])
+      if (rank !== undefined && !kind.endsWith('_vars')) inline.set(map, `${kind} ${name}`);
   for (const [map, name] of inline) add(name, map);
   for (const tag of tags.values()) add(`tag ${tag.name}`, tag.vars);
   /** A setting of `host_defaults` counts once, however many hosts get it. */

@@ -118,8 +118,8 @@ function causeOf({
     : cause(oldWinner.layer, 'silent');
 }
 
-function isOfTag({ kind, name, standing }: Layer): boolean {
-  return kind === 'tag' || (standing?.group !== undefined && name !== 'all');
+function isOfTag({ kind, name, rank }: Layer): boolean {
+  return kind === 'tag' || (rank?.group !== undefined && name !== 'all');
 }
 
 /** Whether a layer set something at the leaf, even if it was overridden. */

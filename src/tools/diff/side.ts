@@ -28,6 +28,7 @@ import { createEmptyInventory } from '../../inventory/model/empty-inventory.js';
 import { readTemplates } from './templates.js';
 import type { GitFailure } from '../../base/git/repository.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
+import { openTyped } from '../../ansible/layers/open-inventory.js';
 
 /** The origin of a side. */
 export interface SideOrigin {
@@ -109,8 +110,9 @@ export async function loadSide(
   const { value: listed, diagnostics } = resolveHosts(loaded.value, everything);
   // An `ansible.cfg` that Git does not track applies to both sides.
   const settings = await readFully(tree, () => readPlaySettings(states, [path], play.playbookDir));
+  const inventory = openTyped(files, loaded.value, { whole: listed, settings, parse });
   const { value: resolved, diagnostics: unread } = await readFully(tree, () =>
-    viewAsPlayDecrypted(files, { settings, resolved: listed, parse }, play.openKeyring),
+    viewAsPlayDecrypted(inventory, listed, play),
   );
   const allDiagnostics = inReadingOrder(loaded.value, [
     ...loaded.diagnostics,

@@ -10,7 +10,6 @@ import {
   type Setting,
 } from '../../inventory/model/connection.js';
 import { jumpHostOf, ownJump } from '../../inventory/model/default-jumps.js';
-import type { System } from '../../base/platform/system.js';
 import { fixedText } from '../../inventory/resolve/connection-settings.js';
 import { listFiles } from '../../inventory/resolve/host-files.js';
 import { hostDescriber } from '../../inventory/resolve/host-list.js';
@@ -19,9 +18,8 @@ import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/re
 import { identical } from '../../inventory/resolve/unify.js';
 import { positionAt } from '../../base/source/position.js';
 import type { Node } from '../../formats/yaml/node.js';
-import type { PlaySettings } from '../../ansible/vars-files/play-settings.js';
-import { viewAsPlay } from '../../ansible/layers/play-view.js';
 import type { CheckResult } from './finding.js';
+import { subjectOf } from './repeated-vars.js';
 
 interface Variable {
   readonly name: string;
@@ -34,18 +32,17 @@ interface Change {
   readonly setting: Setting;
   readonly inFile: Variable;
   readonly inInventory: Variable | undefined;
-  readonly subject: 'group-vars' | 'host-vars';
+  readonly subject: CheckResult['subject'];
 }
 
 /** A jump uses none of these, wherever they are set. */
 const notForJumps: ReadonlySet<Setting> = new Set(['password', 'key', 'controlPath']);
 
 export function inspectConnections(
-  system: System,
-  settings: PlaySettings,
   resolved: ResolvedInventory,
+  inPlay: ResolvedInventory,
 ): readonly CheckResult[] {
-  const changes = findChanges(resolved, viewAsPlay(system, { settings, resolved }).value);
+  const changes = findChanges(resolved, inPlay);
   const jumpHosts = new Set(
     resolved.hosts.map(({ host }) => {
       const jump = ownJump(host.definition);
@@ -89,8 +86,7 @@ function findChanges(resolved: ResolvedInventory, inPlay: ResolvedInventory): re
       const file = listFiles(host.files).find(({ vars }) => vars.source === inFile?.value.source);
       if (inFile === undefined || file === undefined) return [];
       if (inInventory !== undefined && identical(inInventory.value, inFile.value)) return [];
-      const subject = file.kind === 'group_vars' ? 'group-vars' : 'host-vars';
-      return [{ host: host.host.name, setting, inFile, inInventory, subject }];
+      return [{ host: host.host.name, setting, inFile, inInventory, subject: subjectOf(file) }];
     });
   });
 }
@@ -111,7 +107,7 @@ function reportAlias({ subject, inFile, inInventory }: Change, hosts: string): C
     subject,
     level: 'warning',
     message: `${describe(inFile)} overrides the inventory's \`${inInventory?.name ?? ''}\` for ${hosts}, because Ansible prefers this alias`,
-    remedy: 'remove it, or move its value to the inventory',
+    remedy: `move its value to \`${inInventory?.name ?? ''}\` in the inventory`,
   };
 }
 

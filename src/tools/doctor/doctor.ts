@@ -3,23 +3,15 @@
  * of `subjects`. Reads files, but does not change anything.
  */
 import { resolve } from 'node:path';
-import { carriedVariables } from '../../ansible/output/host-carriers.js';
-import { emitList } from '../../ansible/output/list.js';
 import { cacheFolder, planCache } from '../cache/cache.js';
 import type { Disk } from '../cache/disk.js';
 import { createFileStore, type FileStore } from '../../inventory/load/file-store.js';
-import { tagGroup, variableName } from '../../inventory/model/safe-name.js';
 import { validatePath, type Resolution } from '../../pipeline.js';
-import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
-import { ownValues } from '../../inventory/resolve/received-values.js';
 import { everything } from '../../inventory/resolve/select.js';
-import type { Node } from '../../formats/yaml/node.js';
 import { displayName } from '../../base/source/display-name.js';
 import type { System } from '../../base/platform/system.js';
-import { memo } from '../../base/data/memo.js';
 import { commandFor } from '../../base/text/own-command.js';
 import { inspectAnsible } from './ansible-settings.js';
-import type { AnsibleView } from './ansible-view.js';
 import { ok, subjects, type CheckResult } from './finding.js';
 import { inspectOwnState } from './own-state.js';
 import { inspectFile } from './source-file.js';
@@ -32,6 +24,8 @@ import { inspectHostSources } from './host-sources.js';
 import { inspectConnections } from './connections.js';
 import { readSmallFile } from '../discover/plugin-use.js';
 import { refuseSmallFile } from './plugin.js';
+import { openTyped } from '../../ansible/layers/open-inventory.js';
+import { viewAsPlay } from '../../ansible/layers/play-view.js';
 
 export interface DoctorRequest {
   /**
@@ -113,6 +107,9 @@ export async function examineInventory(
   const namedFolder =
     namedPath !== undefined && system.kindOf(namedPath) === 'folder' ? namedPath : undefined;
   const resolution = validatePath(system, path, everything, { store });
+  const { loaded, resolved, valid } = resolution;
+  const inventory = openTyped(system, loaded, { whole: resolved, settings });
+  const played = valid ? { inventory, view: viewAsPlay(inventory, resolved).value } : undefined;
   return [
     inspectValidity(
       displayName(system.cwd, path),
@@ -129,8 +126,8 @@ export async function examineInventory(
           playbookFolder: settings.playbookFolder,
         })),
     ...(resolution.valid ? inspectSources(system, resolution, otherInventories) : []),
-    ...inspectVarsFiles(system, settings, resolution.valid ? viewOf(resolution) : undefined),
-    ...(resolution.valid ? inspectConnections(system, settings, resolution.resolved) : []),
+    ...inspectVarsFiles(system, settings, played),
+    ...(played ? inspectConnections(resolution.resolved, played.view) : []),
     ...inspectHostSources(resolution),
     ...(await inspectUpstreams(store, path)),
     ...(await inspectOwnState(system, resolution.loaded)),
@@ -150,73 +147,6 @@ function inspectValidity(name: string, { diagnostics }: Resolution, file: string
     level: errors > 0 ? 'error' : 'warning',
     message: `\`${name}\` has ${counts}`,
     remedy: `run \`${commandFor(file)('validate')}\``,
-  };
-}
-
-/** What Ansible receives: the names of each host's variables, and the hosts of each group. */
-function viewOf({ resolved }: Resolution): AnsibleView {
-  const list = JSON.parse([...emitList(withValuesOnHosts(resolved), true)].join('')) as Readonly<
-    Record<string, { readonly hosts?: readonly string[]; readonly children?: readonly string[] }>
-  > & { readonly _meta: { readonly hostvars: Readonly<Record<string, object>> } };
-  const groups = new Map<string, readonly string[]>();
-  const hostsOf = (name: string): readonly string[] => {
-    const cached = groups.get(name);
-    if (cached !== undefined) return cached;
-    const { hosts = [], children = [] } = list[name] ?? {};
-    const members = [...new Set([...hosts, ...children.flatMap(hostsOf)])];
-    groups.set(name, members);
-    return members;
-  };
-  for (const name of Object.keys(list)) if (name !== '_meta') hostsOf(name);
-  const values = valuesOf(resolved);
-  const { vars, tags, ansible } = resolved.inventory;
-  const tagOf = new Map([...tags.values()].map((tag) => [tagGroup(tag.name, ansible), tag]));
-  return {
-    valueOf: (host, name) => values(host)?.get(name),
-    tagValue: (group, name) =>
-      (group === 'all' ? vars : [tagOf.get(group)?.vars])
-        .flatMap((map) => map?.entries ?? [])
-        .find(({ key }) => variableName(key, ansible) === name)?.value,
-    orderOf: (group) => (group === 'all' ? -Infinity : tagOf.get(group)?.order),
-    hostVariables: new Map(
-      Object.entries(list._meta.hostvars).map(([host, variables]) => [
-        host,
-        new Set(Object.keys(variables)),
-      ]),
-    ),
-    groups,
-    carriedBy: carriedVariables(resolved),
-  };
-}
-
-/** The inventory as it would be with `variables: hosts`. */
-function withValuesOnHosts(resolved: ResolvedInventory): ResolvedInventory {
-  const { inventory } = resolved;
-  return {
-    ...resolved,
-    inventory: { ...inventory, ansible: { ...inventory.ansible, variables: 'hosts' } },
-  };
-}
-
-/** The values of each host, by the names that Ansible gets. */
-function valuesOf({
-  hosts,
-  names,
-}: Resolution['resolved']): (host: string) => ReadonlyMap<string, Node> | undefined {
-  const byName = new Map(hosts.map((host) => [host.host.name, host]));
-  const valuesByHost = new Map<string, ReadonlyMap<string, Node>>();
-  return (name) => {
-    const host = byName.get(name);
-    if (host === undefined) return undefined;
-    return memo(
-      valuesByHost,
-      name,
-      () =>
-        new Map([
-          ...host.variables().map(({ rank, value }) => [names[rank] ?? '', value] as const),
-          ...ownValues(host),
-        ]),
-    );
   };
 }
 

@@ -1,147 +1,108 @@
-/**
- * Finds variable files that only repeat the inventory, as is usual right after an import, and
- * reports them as one finding. A group's variable counts as repeated in any of these cases:
- * - The group's tag sets the same value.
- * - The inventory gives that value to every host in the group.
- * - Another file overrides the variable, and the inventory has the overriding value.
- */
-import { basename, dirname } from 'node:path';
-import { displayName } from '../../base/source/display-name.js';
+/** Reports the variables files that only repeat the inventory, as is usual right after an import. */
+import { dirname, basename } from 'node:path';
+import { readVarsFile } from '../../ansible/vars-files/read-vars-file.js';
+import type { VarsFolder } from '../../ansible/vars-files/vars-folder.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { shellWord } from '../../base/text/shell-word.js';
-import type { Node } from '../../formats/yaml/node.js';
-import { identical } from '../../inventory/resolve/unify.js';
+import { byCodePoint } from '../../base/data/order.js';
 import type { System } from '../../base/platform/system.js';
-import type { AnsibleView } from './ansible-view.js';
+import { shellWord } from '../../base/text/shell-word.js';
+import { agreeing } from '../../base/text/some-names.js';
+import type { Entry } from '../../formats/yaml/node.js';
+import type { FileLayer } from '../../inventory/resolve/host-files.js';
+import type { VarsKind } from '../../inventory/resolve/layer.js';
+import type { FileValue } from './file-values.js';
 import type { CheckResult } from './finding.js';
-import type { VarsEntry, VarsEntries } from './vars-entries.js';
 
-export interface VarsFolders {
-  readonly groups: VarsEntries;
-  readonly hosts: VarsEntries;
+export function isReportedAsRepeated({
+  isRepeated,
+  isRemovable,
+  isForLocalhost,
+}: FileValue): boolean {
+  return isRepeated && (isRemovable || isForLocalhost);
 }
 
-/** Finds the variables in these folders that the inventory also sets. */
-export function findRepeated(
-  { groups, hosts }: VarsFolders,
-  view: AnsibleView,
-): ReadonlySet<VarsEntry> {
-  const owners = [...groups.owners].filter(([group]) => view.groups.has(group));
-  const hostsOf = new Map(owners.map(([group]) => [group, new Set(view.groups.get(group))]));
-  const inTags = new Set(
-    owners.flatMap(([group, entries]) =>
-      entries.filter(({ name, value }) => isWithin(value, view.tagValue(group, name))),
-    ),
-  );
-  const hostEntries = [...hosts.owners].flatMap(([host, entries]) =>
-    entries.filter(({ name, value }) => isWithin(value, view.valueOf(host, name))),
-  );
-  const hostEntrySet = new Set(hostEntries);
-  /**
-   * Whether the inventory already has this value for the host, or has the value from a file that
-   * overrides it.
-   */
-  const isCovered = (host: string, group: string, { name, value }: VarsEntry): boolean => {
-    if (isWithin(value, view.valueOf(host, name))) return true;
-    const isSame = (entry: VarsEntry): boolean => entry.name === name;
-    if (hosts.owners.get(host)?.some((entry) => isSame(entry) && hostEntrySet.has(entry)) === true)
-      return true;
-    return owners.some(
-      ([otherGroup, entries]) =>
-        overrides(view, otherGroup, group) &&
-        hostsOf.get(otherGroup)?.has(host) === true &&
-        entries.some((entry) => isSame(entry) && inTags.has(entry)),
-    );
-  };
-  const groupEntries = owners.flatMap(([group, entries]) => {
-    const members = [...(hostsOf.get(group) ?? [])];
-    return entries.filter(
-      (entry) =>
-        inTags.has(entry) ||
-        (members.length > 0 && members.every((host) => isCovered(host, group, entry))),
-    );
-  });
-  return new Set([...groupEntries, ...hostEntries]);
-}
-
-/**
- * Whether the tag of `group` takes precedence over that of `otherGroup`. Every tag overrides `all`.
- */
-function overrides({ orderOf }: AnsibleView, group: string, otherGroup: string): boolean {
-  const [order, otherOrder] = [orderOf(group), orderOf(otherGroup)];
-  return order !== undefined && otherOrder !== undefined && order > otherOrder;
-}
-
-/** Whether `value` equals `container` or, for maps, is a subset of it. */
-function isWithin(value: Node, container: Node | undefined): boolean {
-  if (container === undefined) return false;
-  if (value.kind !== 'map' || container.kind !== 'map') return identical(value, container);
-  const byKey = new Map(container.entries.map((entry) => [entry.key, entry.value]));
-  return value.entries.every(({ key, value: part }) => isWithin(part, byKey.get(key)));
-}
-
-const maxNames = 3;
-
-/**
- * Reports one finding for all files that contain only repeated variables, and one for each file
- * that contains some.
- */
+/** One finding for all files that can be deleted, and one for each other file with repeated variables. */
 export function inspectRepeated(
   system: System,
-  { groups, hosts }: VarsFolders,
-  repeated: ReadonlySet<VarsEntry>,
+  folders: readonly VarsFolder[],
+  values: readonly FileValue[],
 ): readonly CheckResult[] {
-  const entries = [...groups.owners.values(), ...hosts.owners.values()].flat();
-  const redundantFiles: string[] = [];
+  const redundant: FileLayer[] = [];
   const findings: CheckResult[] = [];
-  for (const [file, variables] of groupedBy(entries, (entry) => entry.file)) {
-    const repeatedEntries = variables.filter((entry) => repeated.has(entry));
-    if (repeatedEntries.length === variables.length) redundantFiles.push(file);
-    else if (repeatedEntries.length > 0)
-      findings.push(partlyRepeatedFinding(system, file, repeatedEntries));
+  const byFile = groupedBy(values, ({ entry }) => entry.source.path);
+  for (const [, ofFile] of [...byFile].sort(([a], [b]) => byCodePoint(a, b))) {
+    const [{ file }] = ofFile;
+    const repeated = ofFile.filter(isReportedAsRepeated);
+    const removable = repeated.filter(({ isRemovable }) => isRemovable);
+    // A layer may show fewer variables than its file has.
+    const written = readVarsFile(system, { ...file, path: file.vars.source.path }).vars.entries;
+    if (removable.length === written.length && !hidesAnother(folders, file)) redundant.push(file);
+    else {
+      const single = removable.filter(({ entry }) => !hasAnchor(entry));
+      if (single.length > 0) findings.push(reportVariables(single));
+      const forLocalhost = repeated.filter(({ isForLocalhost }) => isForLocalhost);
+      if (forLocalhost.length > 0) findings.push(reportForLocalhost(forLocalhost));
+    }
   }
-  const [first] = redundantFiles;
+  const [first] = redundant;
   if (first === undefined) return findings;
-  const names = redundantFiles.map((file) => displayName(system.cwd, file));
-  const verb = names.length === 1 ? 'repeats' : 'repeat';
-  return [
-    {
-      subject: subjectOf(first),
-      level: 'warning',
-      message: `${nameList(names)} ${verb} values that the inventory already sets`,
-      remedy: `remove ${names.length === 1 ? 'it' : 'them'}, so that each value has a single source: rm ${names.map(shellWord).join(' ')}`,
-    },
-    ...findings,
-  ];
+  const names = redundant.map(({ vars }) => vars.source.name);
+  const message = `${nameList(names)} ${agreeing(names, 'repeats', 'repeat')} ${alreadySet}`;
+  const remedy = `remove ${agreeing(names, 'it', 'them')}, so that each value has a single source: rm ${names.map(shellWord).join(' ')}`;
+  return [{ subject: subjectOf(first), level: 'warning', message, remedy }, ...findings];
 }
 
-function partlyRepeatedFinding(
-  system: System,
-  file: string,
-  repeatedEntries: readonly VarsEntry[],
-): CheckResult {
-  const verb = repeatedEntries.length === 1 ? 'repeats' : 'repeat';
+const alreadySet = 'values that the inventory already sets';
+
+/** Of `web.yml` and `web.json`, Ansible reads only the first, and would read the second without it. */
+function hidesAnother(
+  folders: readonly VarsFolder[],
+  { owner, vars: { source } }: FileLayer,
+): boolean {
+  const folder = folders.find(({ path }) => path === dirname(source.path));
+  return (
+    folder?.entries.some(
+      (entry) => entry !== basename(source.path) && folder.findOwner(entry) === owner,
+    ) === true
+  );
+}
+
+/** Other variables of the file may refer to an anchor in the value. */
+export function hasAnchor({ source, start, value }: Entry): boolean {
+  return /[\s[{,]&\S/.test(source.text.slice(start, value.end));
+}
+
+function describeVariables(values: readonly FileValue[]): Pick<CheckResult, 'subject' | 'message'> {
+  const names = values.map(({ name }) => name);
+  const file = values[0]?.file;
   return {
-    subject: subjectOf(file),
-    level: 'warning',
-    message: `${nameList(repeatedEntries.map(({ name }) => name))} in \`${displayName(system.cwd, file)}\` ${verb} values that the inventory already sets`,
-    remedy: `remove ${repeatedEntries.length === 1 ? 'it' : 'them'} there, so that each value has a single source`,
+    subject: file === undefined ? 'group-vars' : subjectOf(file),
+    message: `${nameList(names)} in \`${file?.vars.source.name ?? ''}\` ${agreeing(names, 'repeats', 'repeat')} ${alreadySet}`,
+  };
+}
+
+function reportVariables(values: readonly FileValue[]): CheckResult {
+  const remedy = `remove ${values.length === 1 ? 'it' : 'them'} there, so that each value has a single source`;
+  return { ...describeVariables(values), level: 'warning', remedy };
+}
+
+function reportForLocalhost(values: readonly FileValue[]): CheckResult {
+  const { subject, message } = describeVariables(values);
+  return {
+    subject,
+    level: 'note',
+    message: `${message}, but the implicit \`localhost\` gets its values from this file`,
   };
 }
 
 function nameList(names: readonly string[]): string {
-  const quotedNames = names.slice(0, maxNames).map((name) => `\`${name}\``);
+  const quotedNames = names.slice(0, 3).map((name) => `\`${name}\``);
   const remaining = names.length - quotedNames.length;
   if (remaining > 0) return `${quotedNames.join(', ')} and ${remaining} more`;
   const last = quotedNames.pop() ?? '';
   return quotedNames.length === 0 ? last : `${quotedNames.join(', ')} and ${last}`;
 }
 
-/** Searches upwards, because a file in `host_vars` may be inside a folder for its host. */
-function subjectOf(file: string): CheckResult['subject'] {
-  for (let folder = dirname(file); folder !== dirname(folder); folder = dirname(folder)) {
-    if (basename(folder) === 'host_vars') return 'host-vars';
-    if (basename(folder) === 'group_vars') break;
-  }
-  return 'group-vars';
+export function subjectOf({ kind }: { readonly kind: VarsKind }): CheckResult['subject'] {
+  return kind === 'group_vars' ? 'group-vars' : 'host-vars';
 }

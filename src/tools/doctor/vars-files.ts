@@ -1,175 +1,139 @@
 /**
- * Compares `group_vars/` and `host_vars/` next to the inventory or a playbook with the variables in
- * the inventory. For Ansible, merged variables are host variables: they override every `group_vars`
- * file, and every `host_vars` file overrides them. Variables stored in groups (`variables: groups`)
- * are overridden by both.
+ * Reports how `group_vars` and `host_vars` meet the variables in the inventory. For Ansible, merged
+ * variables are host variables: they override every `group_vars` file, and every `host_vars` file
+ * overrides them. Variables stored in groups (`variables: groups`) are overridden by both.
  */
-import { dirname } from 'node:path';
-import { groupedBy } from '../../base/data/grouped-by.js';
+import { join } from 'node:path';
+import { allVarsFiles } from '../../ansible/ask/source-files.js';
+import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
+import type { PlaySettings } from '../../ansible/vars-files/play-settings.js';
+import { openPlayFolders } from '../../ansible/vars-files/precedence.js';
+import type { VarsFolder } from '../../ansible/vars-files/vars-folder.js';
+import { byCodePoint } from '../../base/data/order.js';
+import { readBytes } from '../../base/platform/read-bytes.js';
 import type { System } from '../../base/platform/system.js';
-import type { AnsibleView } from './ansible-view.js';
+import { isWithin } from '../../base/source/relative-path.js';
+import { displayName } from '../../base/source/display-name.js';
+import { positionAt } from '../../base/source/position.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import { compareFileValues, isLocalhost, type FileValue } from './file-values.js';
 import { ok, type CheckResult } from './finding.js';
-import { listVarsEntries, type VarsEntry, type VarsEntries } from './vars-entries.js';
-import { findRepeated, inspectRepeated } from './repeated-vars.js';
-import { listParentFolders, type PlaySettings } from '../../ansible/vars-files/play-settings.js';
-import { openVarsFolders, type VarsFolder } from '../../ansible/vars-files/vars-folder.js';
+import { inspectRepeated, subjectOf, isReportedAsRepeated, hasAnchor } from './repeated-vars.js';
 
-/**
- * Checks the folders that a play reads; `view` is undefined if the inventory is not valid, in which case only
- * unreadable files are reported.
- */
+/** Without `played`, the inventory is not valid, and only unreadable files are reported. */
 export function inspectVarsFiles(
   system: System,
   settings: PlaySettings,
-  view: AnsibleView | undefined,
+  played: { readonly inventory: OpenInventory; readonly view: ResolvedInventory } | undefined,
 ): readonly CheckResult[] {
-  const folders = openVarsFolders(system, listParentFolders(settings), settings.extensions);
-  const findings = [...groupedBy(folders, ({ path }) => dirname(path)).values()].flatMap(
-    (siblings) => inspectFolders(system, siblings, view),
-  );
-  const hasProblem = findings.some(
-    ({ subject, level }) => subject === 'group-vars' && level !== 'ok',
-  );
-  const isFirst = (finding: CheckResult): boolean =>
-    findings.find(({ level }) => level === 'ok') === finding;
-  return findings.filter((finding) => finding.level !== 'ok' || (!hasProblem && isFirst(finding)));
-}
-
-function inspectFolders(
-  system: System,
-  siblings: readonly VarsFolder[],
-  view: AnsibleView | undefined,
-): readonly CheckResult[] {
-  const files = {
-    groups: listVarsEntries(
-      system,
-      siblings.find(({ kind }) => kind === 'group_vars'),
+  const folders = openPlayFolders(system, settings).all;
+  const unreadable = folders.flatMap((folder) => inspectReadable(system, folder));
+  if (played === undefined) return unreadable;
+  const values = compareFileValues(system, played.view);
+  const byPath = [
+    ...inspectUnused(played.inventory, folders),
+    ...values.flatMap((value) =>
+      inspectValue(value).map((finding) => ({ path: value.entry.source.path, finding })),
     ),
-    hosts: listVarsEntries(
-      system,
-      siblings.find(({ kind }) => kind === 'host_vars'),
-    ),
-  };
-  const unreadable = [
-    ...files.groups.unreadable.map((detail) => unreadableFinding('group-vars', detail)),
-    ...files.hosts.unreadable.map((detail) => unreadableFinding('host-vars', detail)),
   ];
-  if (view === undefined) return unreadable;
-  const repeated = findRepeated(files, view);
-  return [
+  const rankOf = (path: string): number =>
+    folders.findIndex((folder) => isWithin(folder.path, path));
+  byPath.sort((a, b) => rankOf(a.path) - rankOf(b.path) || byCodePoint(a.path, b.path));
+  const findings = [
     ...unreadable,
-    ...inspectRepeated(system, files, repeated),
-    ...inspectGroups(files.groups.owners, view, repeated),
-    ...inspectHosts(files.hosts.owners, view, repeated),
+    ...inspectRepeated(system, folders, values),
+    ...byPath.map(({ finding }) => finding),
   ];
-}
-
-/** An unreadable file is an error, because Ansible aborts on it. */
-function unreadableFinding(subject: CheckResult['subject'], message: string): CheckResult {
-  return {
-    subject,
-    level: 'error',
-    message,
-    remedy: 'make it readable for the user who runs Ansible',
-  };
-}
-
-function inspectGroups(
-  owners: VarsEntries['owners'],
-  view: AnsibleView,
-  repeated: ReadonlySet<VarsEntry>,
-): readonly CheckResult[] {
-  if (owners.size === 0) return [];
-  const findings: CheckResult[] = [];
-  for (const [group, variables] of owners) {
-    const hosts = view.groups.get(group);
-    if (hosts === undefined) {
-      findings.push({
-        subject: 'group-vars',
-        level: 'note',
-        message: `\`group_vars/${group}\` is unused: the group is not in this inventory`,
-      });
-      continue;
-    }
-    for (const variable of variables) {
-      if (repeated.has(variable)) continue;
-      const { name } = variable;
-      const merged = hosts.filter((host) => view.hostVariables.get(host)?.has(name) === true);
-      const hostsWithGroupValue = merged.filter((host) => view.carriedBy(host).has(name));
-      const hostsWithHostValue = merged.filter((host) => !hostsWithGroupValue.includes(host));
-      if (hostsWithHostValue.length > 0)
-        findings.push(overriddenFinding(variable, hostsWithHostValue, hosts));
-      if (hostsWithGroupValue.length > 0)
-        findings.push(overridingFinding(variable, hostsWithGroupValue, hosts));
-    }
-  }
-  return findings.length === 0 && repeated.size === 0
-    ? [ok('group-vars', 'no variable in `group_vars` is also set in the inventory')]
+  const hasGroupVars = folders.some(
+    ({ kind, entries }) => kind === 'group_vars' && entries.length > 0,
+  );
+  return hasGroupVars && !findings.some(({ subject }) => subject === 'group-vars')
+    ? [...findings, ok('group-vars', 'no variable in `group_vars` is also set in the inventory')]
     : findings;
 }
 
-function overriddenFinding(
-  { name, position }: VarsEntry,
-  hosts: readonly string[],
-  groupHosts: readonly string[],
-): CheckResult {
-  return {
-    subject: 'group-vars',
-    level: 'warning',
-    message: `\`${name}\` at ${position} is overridden by the inventory for ${hostsText(hosts, groupHosts)}`,
-    remedy:
-      'remove it, or move it to a tag in the inventory or to `host_vars` (which overrides the inventory)',
+/** An unreadable file is an error, because Ansible aborts on it. */
+function inspectReadable(system: System, folder: VarsFolder): readonly CheckResult[] {
+  const name = (path: string): string => displayName(system.cwd, path);
+  const files = allVarsFiles([folder]).flatMap((path) => {
+    const read = readBytes(system, path);
+    return read.ok ? [] : `cannot read \`${name(path)}\`: ${read.error.detail}`;
+  });
+  const unlisted = folder.unlisted.map(
+    (path) => `\`${name(path)}\` cannot be listed: permission denied`,
+  );
+  return [...unlisted, ...files].map((message) => ({
+    subject: subjectOf(folder),
+    level: 'error',
+    message,
+    remedy: 'make it readable for the user who runs Ansible',
+  }));
+}
+
+function inspectUnused(
+  inventory: OpenInventory,
+  folders: readonly VarsFolder[],
+): readonly { readonly path: string; readonly finding: CheckResult }[] {
+  const { system, loaded } = inventory;
+  const owners = {
+    group_vars: new Set(['all', 'ungrouped', ...inventory.listGroups().map(({ name }) => name)]),
+    host_vars: new Set(loaded.inventory.hosts.map(({ name }) => name)),
   };
+  return folders.flatMap((folder) =>
+    folder.entries.flatMap((entry) => {
+      const [owner, path, { kind }] = [folder.findOwner(entry), join(folder.path, entry), folder];
+      // Files such as `README.md` are not meant for a group or host.
+      const isOther = owner === entry && /\.|~$/.test(entry) && system.kindOf(path) !== 'folder';
+      if (isOther || owners[kind].has(owner) || folder.findEntry(owner) !== entry) return [];
+      if (kind === 'host_vars' && isLocalhost(owner)) return [];
+      const message = `\`${kind}/${owner}\` is unused: the ${kind.replace('_vars', '')} is not in this inventory`;
+      const finding: CheckResult =
+        kind === 'group_vars'
+          ? { subject: 'group-vars', level: 'note', message }
+          : {
+              subject: 'host-vars',
+              level: 'warning',
+              message,
+              remedy: 'rename it to match a host, unless a play adds that host',
+            };
+      return [{ path, finding }];
+    }),
+  );
 }
 
-function overridingFinding(
-  { name, position }: VarsEntry,
-  hosts: readonly string[],
-  groupHosts: readonly string[],
-): CheckResult {
-  return {
-    subject: 'group-vars',
+function inspectValue(value: FileValue): readonly CheckResult[] {
+  const { file, entry, name, hosts, losesFor, winsFor } = value;
+  if (isReportedAsRepeated(value)) return [];
+  const subject = subjectOf(file);
+  const start = `\`${name}\` at ${entry.source.name}:${positionAt(entry.source, entry.start).line}`;
+  const describe = (some: readonly string[]): string =>
+    some.length === hosts.length && subject === 'group-vars'
+      ? 'every host of the group'
+      : listHosts(some);
+  const move = 'move it to a tag in the inventory';
+  const overridden: CheckResult = {
+    subject,
     level: 'warning',
-    message: `\`${name}\` at ${position} overrides the inventory for ${hostsText(hosts, groupHosts)}, because the value is stored in a group (\`variables: groups\`)`,
-    remedy: 'move it to a tag in the inventory, or remove it',
+    message: `${start} is overridden by the inventory for ${describe(losesFor)}`,
+    remedy: `${value.isRemovable && !hasAnchor(entry) ? 'remove it, or ' : 'if it should win, '}${move} or to \`host_vars\` (which overrides the inventory)`,
   };
+  const message = `${start} overrides the inventory for ${describe(winsFor)}`;
+  const overriding: CheckResult =
+    subject === 'host-vars'
+      ? { subject, level: 'note', message }
+      : {
+          subject,
+          level: 'warning',
+          message: `${message}, because the value is stored in a group (\`variables: groups\`)`,
+          remedy: move,
+        };
+  return [
+    ...(losesFor.length > 0 ? [overridden] : []),
+    ...(winsFor.length > 0 ? [overriding] : []),
+  ];
 }
 
-/** Describes which hosts of a group are affected. */
-function hostsText(hosts: readonly string[], groupHosts: readonly string[]): string {
-  if (hosts.length === groupHosts.length) return 'every host of the group';
-  const hostList = hosts
-    .slice(0, 3)
-    .map((host) => `\`${host}\``)
-    .join(', ');
-  return `${hostList}${hosts.length > 3 ? ` and ${hosts.length - 3} more` : ''}`;
-}
-
-function inspectHosts(
-  owners: VarsEntries['owners'],
-  view: AnsibleView,
-  repeated: ReadonlySet<VarsEntry>,
-): readonly CheckResult[] {
-  const findings: CheckResult[] = [];
-  for (const [host, variables] of owners) {
-    const merged = view.hostVariables.get(host);
-    if (merged === undefined) {
-      findings.push({
-        subject: 'host-vars',
-        level: 'warning',
-        message: `\`host_vars/${host}\` is unused: the host is not in this inventory`,
-        remedy: 'rename it to match a host, or remove it',
-      });
-    }
-    for (const variable of variables) {
-      const { name, position } = variable;
-      if (merged?.has(name) === true && !repeated.has(variable))
-        findings.push({
-          subject: 'host-vars',
-          level: 'note',
-          message: `\`${name}\` at ${position} overrides the inventory for \`${host}\``,
-        });
-    }
-  }
-  return findings;
+function listHosts(hosts: readonly string[]): string {
+  const names = hosts.slice(0, 3).map((host) => `\`${host}\``);
+  return `${names.join(', ')}${hosts.length > 3 ? ` and ${hosts.length - 3} more` : ''}`;
 }

@@ -5,15 +5,18 @@
  * it picks the one with the highest precedence.
  */
 import type { Node } from '../../formats/yaml/node.js';
-import { overlay, settle, type OverlayListener } from '../../inventory/resolve/overlay.js';
+import { overlayAlone } from '../../inventory/resolve/overlay.js';
 import { memo } from '../../base/data/memo.js';
 import { noVariables, type AnsibleInventory } from '../../ansible/ask/ansible-document.js';
-import type { GroupTree, GroupCombination, RankedGroup } from './group-tree.js';
-import { isSameInOrder } from './key-order.js';
+import type { GroupTree, GroupCombination, ImportedGroup } from './group-tree.js';
+import { foldValue } from '../../ansible/layers/fold.js';
+import { spanOf } from '../../base/source/source.js';
+import { isSameInOrder } from '../../inventory/resolve/key-order.js';
+import type { Layer } from '../../inventory/resolve/layer.js';
 
 /** A group's value of the variable. */
 export interface GroupValue {
-  readonly group: RankedGroup;
+  readonly group: ImportedGroup;
   readonly value: Node;
 }
 
@@ -40,15 +43,6 @@ export interface Contest {
 
 export type HashBehaviour = 'replace' | 'merge';
 
-const silent: OverlayListener = {
-  marked() {
-    // Markers are added later, where they are needed.
-  },
-  badAppend() {
-    // Ansible's output never contains `!append`.
-  },
-};
-
 export function findContests(
   inventory: AnsibleInventory,
   { memberships }: GroupTree,
@@ -65,10 +59,8 @@ export function findContests(
 }
 
 /** Merges `higher` over `lower` by the rules of this format. */
-export function merged(lower: Node | undefined, higher: Node, variable: string): Node {
-  return lower === undefined
-    ? higher
-    : overlay(lower, higher, { key: variable, parent: undefined }, silent);
+export function merged(lower: Node | undefined, higher: Node): Node {
+  return lower === undefined ? higher : overlayAlone(lower, higher);
 }
 
 function candidatesOf({ groups }: GroupCombination): ReadonlyMap<string, GroupValue[]> {
@@ -114,11 +106,15 @@ function winnersOf(
     const layers = candidates.slice(
       candidates.findLastIndex(({ value }) => value.kind !== 'map') + 1,
     );
-    const result = layers.reduce<Node | undefined>(
-      (lower, { value }) => merged(lower, value, variable),
-      undefined,
-    );
-    if (result !== undefined && isSame(settle(result), target)) return layers;
+    const toLayer = ({ group: { name }, value }: GroupValue): Layer => {
+      const vars = {
+        ...spanOf(value),
+        kind: 'map',
+        entries: [{ ...spanOf(value), key: variable, value }],
+      } as const;
+      return { kind: 'group', name, order: undefined, vars, combines: behaviour };
+    };
+    if (isSame(foldValue(layers.map(toLayer), variable), target)) return layers;
   }
   const winner = candidates.findLast(({ value }) => isSameInOrder(value, target));
   return winner === undefined ? [] : [winner];

@@ -12,7 +12,7 @@ import { markerOf } from '../../formats/yaml/node.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import type { Span } from '../../base/source/source.js';
 import type { GroupValue } from './contests.js';
-import type { RankedGroup } from './group-tree.js';
+import type { ImportedGroup } from './group-tree.js';
 import type { Omission } from '../../ansible/ask/omission.js';
 import type { Owner } from '../../ansible/ask/outline/outline.js';
 import type { Plan } from './plan.js';
@@ -41,8 +41,8 @@ function groupSpan(sources: Sources, { name }: Pick<Owner, 'name'>, variable?: s
 interface Conflict {
   readonly code: Code;
   readonly variable: string;
-  readonly winner: RankedGroup;
-  readonly loser: RankedGroup;
+  readonly winner: ImportedGroup;
+  readonly loser: ImportedGroup;
   readonly hosts: readonly string[];
 }
 

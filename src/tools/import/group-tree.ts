@@ -6,20 +6,22 @@
 import type { Node } from '../../formats/yaml/node.js';
 import { identical } from '../../inventory/resolve/unify.js';
 import { memo } from '../../base/data/memo.js';
-import { byCodePoint } from '../../base/data/order.js';
 import {
   noVariables,
   type AnsibleInventory,
   type Variables,
 } from '../../ansible/ask/ansible-document.js';
+import {
+  findParents,
+  rankGroups,
+  rankOfAll,
+  rankAllGroups,
+} from '../../ansible/vars-files/precedence.js';
+import type { RankedGroup } from '../../inventory/resolve/layer.js';
 
 /** A group; `rank` is its index in `GroupTree.groups`. */
-export interface RankedGroup {
-  readonly name: string;
+export interface ImportedGroup extends RankedGroup {
   readonly rank: number;
-  /** The length of the longest path from `all`, which has depth 0. */
-  readonly depth: number;
-  readonly priority: number;
   /** The names of its parents except `all`, in the order of the sources. */
   readonly parents: readonly string[];
   /**
@@ -34,13 +36,13 @@ export interface RankedGroup {
  * sorted by rank.
  */
 export interface GroupCombination {
-  readonly groups: readonly RankedGroup[];
+  readonly groups: readonly ImportedGroup[];
   readonly hosts: string[];
 }
 
 export interface GroupTree {
   /** By rank: `all` is the first, `ungrouped` is omitted. */
-  readonly groups: readonly RankedGroup[];
+  readonly groups: readonly ImportedGroup[];
   readonly memberships: readonly GroupCombination[];
   /** Host → its membership. */
   readonly membershipOf: ReadonlyMap<string, GroupCombination>;
@@ -51,31 +53,33 @@ export interface GroupTree {
 const priorityName = 'ansible_group_priority';
 
 export function buildGroupTree(inventory: AnsibleInventory): GroupTree {
-  const parents = parentsOf(inventory);
-  const ancestors = ancestorsOf(parents);
-  const direct = directGroups(inventory);
-  const closures = new Map(
-    inventory.hosts.map((host) => [host, closureOf(direct.get(host) ?? [], ancestors)]),
-  );
-  const groups = rankGroups(inventory, parents, closures);
-  const memberships = membershipsOf(groups, closures);
-  const membershipOf = new Map(
-    memberships.flatMap((membership) =>
-      membership.hosts.map((host) => [host, membership] as const),
-    ),
-  );
-  return { groups, ancestors, memberships, membershipOf };
-}
-
-function parentsOf({ groups }: AnsibleInventory): ReadonlyMap<string, string[]> {
-  const parents = new Map<string, string[]>();
-  for (const name of groups.keys())
-    if (name !== 'all' && name !== 'ungrouped') parents.set(name, []);
-  for (const { name, children } of groups.values()) {
-    if (name === 'all' || name === 'ungrouped') continue;
-    for (const child of children) parents.get(child)?.push(name);
+  const links = [...inventory.groups.values()].filter(({ name }) => name !== 'ungrouped');
+  const parents = findParents(links);
+  const priorities = effectivePriorities(inventory, rankGroups(links));
+  const prioritized = links.map((group) => ({ ...group, priority: priorities.get(group.name) }));
+  const groups = [rankOfAll, ...rankAllGroups(prioritized)].map((group, rank): ImportedGroup => {
+    const vars = inventory.groupVars.get(group.name) ?? noVariables;
+    const isPrioritized = rank > 0 && priorities.has(group.name);
+    const own = isPrioritized ? new Map([...vars].filter(([key]) => key !== priorityName)) : vars;
+    return { ...group, rank, parents: parents.get(group.name) ?? [], vars: own };
+  });
+  const byName = new Map(groups.map((group) => [group.name, group]));
+  const groupsOf = rankGroups(prioritized);
+  const memberships = new Map<string, GroupCombination>();
+  const membershipOf = new Map<string, GroupCombination>();
+  for (const host of inventory.hosts) {
+    const names = ['all', ...groupsOf(host).map(({ name }) => name)];
+    const membership = memo(memberships, names.join('\n'), () => ({
+      groups: names.flatMap((name) => byName.get(name) ?? []),
+      hosts: [],
+    }));
+    membership.hosts.push(host);
+    membershipOf.set(host, membership);
   }
-  return parents;
+  const ancestors = ancestorsOf(
+    new Map(groups.slice(1).map((group) => [group.name, group.parents])),
+  );
+  return { groups, ancestors, memberships: [...memberships.values()], membershipOf };
 }
 
 function ancestorsOf(
@@ -105,58 +109,6 @@ export function directGroups({
   return direct;
 }
 
-function closureOf(
-  direct: readonly string[],
-  ancestors: ReadonlyMap<string, ReadonlySet<string>>,
-): ReadonlySet<string> {
-  const closure = new Set(direct);
-  for (const name of direct)
-    for (const ancestor of ancestors.get(name) ?? []) closure.add(ancestor);
-  return closure;
-}
-
-function rankGroups(
-  inventory: AnsibleInventory,
-  parents: ReadonlyMap<string, readonly string[]>,
-  closures: ReadonlyMap<string, ReadonlySet<string>>,
-): RankedGroup[] {
-  const depths = new Map<string, number>();
-  const depthOf = (name: string): number =>
-    memo(
-      depths,
-      name,
-      () =>
-        1 +
-        (parents.get(name) ?? []).reduce(
-          (maxDepth, parent) => Math.max(maxDepth, depthOf(parent)),
-          0,
-        ),
-    );
-  const priorities = effectivePriorities(inventory, closures);
-  const unranked = [...parents].map(([name, parentNames]) => {
-    const priority = priorities.get(name);
-    const vars = inventory.groupVars.get(name) ?? noVariables;
-    return {
-      name,
-      depth: depthOf(name),
-      priority: priority ?? 1,
-      parents: parentNames,
-      vars: priority === undefined ? vars : without(vars, priorityName),
-    };
-  });
-  unranked.sort(
-    (a, b) => a.depth - b.depth || a.priority - b.priority || byCodePoint(a.name, b.name),
-  );
-  const allGroup = {
-    name: 'all',
-    depth: 0,
-    priority: 1,
-    parents: [],
-    vars: inventory.groupVars.get('all') ?? noVariables,
-  };
-  return [allGroup, ...unranked].map((group, rank) => ({ ...group, rank }));
-}
-
 /**
  * Returns the priority of each group whose `ansible_group_priority` takes effect. Hosts never see
  * such a priority. One set in a variables file has no effect, and hosts get it as an ordinary
@@ -164,7 +116,7 @@ function rankGroups(
  */
 function effectivePriorities(
   { groupVars, final }: AnsibleInventory,
-  closures: ReadonlyMap<string, ReadonlySet<string>>,
+  groupsOf: (host: string) => readonly RankedGroup[],
 ): ReadonlyMap<string, number> {
   const priorities = new Map<string, { readonly number: number; readonly value: Node }>();
   for (const [name, vars] of groupVars) {
@@ -172,35 +124,13 @@ function effectivePriorities(
     if (value?.kind === 'int') priorities.set(name, { number: Number(value.value), value });
   }
   if (priorities.size === 0) return new Map();
-  for (const [host, closure] of closures) {
-    const hostValue = final.get(host)?.get(priorityName);
+  for (const [host, variables] of final) {
+    const hostValue = variables.get(priorityName);
     if (hostValue === undefined) continue;
-    for (const name of closure) {
+    for (const { name } of groupsOf(host)) {
       const priority = priorities.get(name);
       if (priority !== undefined && identical(priority.value, hostValue)) priorities.delete(name);
     }
   }
   return new Map([...priorities].map(([name, { number }]) => [name, number]));
-}
-
-function without(vars: Variables, name: string): Variables {
-  return new Map([...vars].filter(([key]) => key !== name));
-}
-
-function membershipsOf(
-  groups: readonly RankedGroup[],
-  closures: ReadonlyMap<string, ReadonlySet<string>>,
-): GroupCombination[] {
-  const membershipsByRanks = new Map<string, GroupCombination>();
-  const byName = new Map(groups.map((group) => [group.name, group]));
-  for (const [host, closure] of closures) {
-    const ranks = [...closure].map((name) => byName.get(name)?.rank ?? 0).sort((a, b) => a - b);
-    const key = ranks.join();
-    const membership = memo(membershipsByRanks, key, () => ({
-      groups: [0, ...ranks].flatMap((rank) => groups[rank] ?? []),
-      hosts: [],
-    }));
-    membership.hosts.push(host);
-  }
-  return [...membershipsByRanks.values()];
 }

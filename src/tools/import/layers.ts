@@ -8,19 +8,19 @@ import { settle } from '../../inventory/resolve/overlay.js';
 import { unify } from '../../inventory/resolve/unify.js';
 import { memo } from '../../base/data/memo.js';
 import { merged, type GroupValue, type Contest, type HashBehaviour } from './contests.js';
-import type { GroupCombination, RankedGroup } from './group-tree.js';
+import type { GroupCombination, ImportedGroup } from './group-tree.js';
 import { retainedCandidates, type Retained } from './orders.js';
-import { isSameInOrder } from './key-order.js';
+import { isSameInOrder } from '../../inventory/resolve/key-order.js';
 
 /** The layers that a host's own variables override. */
 export interface TagLayers {
   /** The value from the tags; undefined if there is none. */
   valueOf(membership: GroupCombination, variable: string): Node | undefined;
   /** Whether a map must be written with `!replace`. */
-  isMarked(group: RankedGroup, variable: string): boolean;
+  isMarked(group: ImportedGroup, variable: string): boolean;
 }
 
-export type Orders = ReadonlyMap<RankedGroup, number>;
+export type Orders = ReadonlyMap<ImportedGroup, number>;
 
 export function computeTagLayers(
   contests: readonly Contest[],
@@ -37,9 +37,9 @@ export function computeTagLayers(
     for (const layer of layersOf(retainedCandidates(contest, retained), orders)) {
       const higher = unifyLayer(layer);
       if (higher === undefined) continue;
-      if (behaviour === 'replace' && !replaces(value, higher, variable))
+      if (behaviour === 'replace' && !replaces(value, higher))
         for (const { group } of layer) marks.add(markOf(group, variable));
-      value = behaviour === 'replace' ? higher : settle(merged(value, higher, variable));
+      value = behaviour === 'replace' ? higher : settle(merged(value, higher));
       if (layer.length > 1 && higher.kind === 'map')
         twins.push(layer.map(({ group }) => markOf(group, variable)));
     }
@@ -59,9 +59,9 @@ export function computeTagLayers(
  * Whether a plain merge of `higher` over `lower` yields exactly `higher`. If not, the map needs
  * `!replace`.
  */
-export function replaces(lower: Node | undefined, higher: Node, variable: string): boolean {
+export function replaces(lower: Node | undefined, higher: Node): boolean {
   if (lower?.kind !== 'map' || higher.kind !== 'map') return true;
-  return isSameInOrder(merged(lower, higher, variable), higher);
+  return isSameInOrder(merged(lower, higher), higher);
 }
 
 /** Groups the candidates by their `order`, lowest first. `all` is the lowest. */
@@ -90,6 +90,6 @@ function alignMarks(marks: Set<string>, twins: readonly (readonly string[])[]): 
   }
 }
 
-function markOf({ rank }: RankedGroup, variable: string): string {
+function markOf({ rank }: ImportedGroup, variable: string): string {
   return `${rank} ${variable}`;
 }

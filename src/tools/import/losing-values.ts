@@ -4,7 +4,7 @@
  */
 import type { Contest } from './contests.js';
 import type { Retained } from './orders.js';
-import { isSameInOrder } from './key-order.js';
+import { isSameInOrder } from '../../inventory/resolve/key-order.js';
 
 /**
  * Returns `winning` plus the losing values that are safe to keep: those that equal the winner, and

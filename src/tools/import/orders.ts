@@ -6,18 +6,18 @@
  */
 import { findClashes } from '../../inventory/resolve/unify.js';
 import type { GroupValue, Contest, HashBehaviour } from './contests.js';
-import type { GroupTree, RankedGroup } from './group-tree.js';
-import { isSameInOrder } from './key-order.js';
+import type { GroupTree, ImportedGroup } from './group-tree.js';
+import { isSameInOrder } from '../../inventory/resolve/key-order.js';
 
 /** Group → the names of its variables that are kept in the result. */
-export type Retained = ReadonlyMap<RankedGroup, ReadonlySet<string>>;
+export type Retained = ReadonlyMap<ImportedGroup, ReadonlySet<string>>;
 
 /** The values that reach at least one host, and all values of groups without hosts. */
 export function retainedValues(
   { groups, memberships }: GroupTree,
   contests: readonly Contest[],
 ): Retained {
-  const retained = new Map<RankedGroup, Set<string>>();
+  const retained = new Map<ImportedGroup, Set<string>>();
   const inhabited = new Set(memberships.flatMap((membership) => membership.groups));
   for (const group of groups)
     retained.set(group, new Set(inhabited.has(group) ? [] : group.vars.keys()));
@@ -45,7 +45,7 @@ export function assignOrders(
   contests: readonly Contest[],
   retained: Retained,
   behaviour: HashBehaviour,
-): ReadonlyMap<RankedGroup, number> {
+): ReadonlyMap<ImportedGroup, number> {
   const higherRanks: HigherRanks = new Map(
     tree.groups.map(({ rank }) => [rank, new Set<number>()]),
   );
@@ -86,7 +86,7 @@ export interface RaisedTag {
 export function findRaisedTags(
   contests: readonly Contest[],
   retained: Retained,
-  orders: ReadonlyMap<RankedGroup, number>,
+  orders: ReadonlyMap<ImportedGroup, number>,
   behaviour: HashBehaviour,
 ): readonly RaisedTag[] {
   const raised = new Map<string, RaisedTag>();
@@ -198,7 +198,7 @@ function inTopologicalOrder(higherRanks: HigherRanks): readonly number[] {
 }
 
 function ordersWith(
-  groups: readonly RankedGroup[],
+  groups: readonly ImportedGroup[],
   ranks: readonly number[],
   higherRanks: HigherRanks,
   step: number,

@@ -123,7 +123,7 @@ export function printedDifferently({ inventory, outline }: Sources): Diagnostic[
       const reading = parts.some(({ hasTag }) => hasTag)
         ? readNotation([notationOf(item)])
         : undefined;
-      if (reading === undefined || identical(merged(value, reading, name), value)) return [];
+      if (reading === undefined || identical(merged(value, reading), value)) return [];
       return diagnostic(
         'import/printed-differently',
         item,

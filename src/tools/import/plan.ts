@@ -13,7 +13,7 @@ import {
   buildGroupTree,
   type GroupTree,
   type GroupCombination,
-  type RankedGroup,
+  type ImportedGroup,
 } from './group-tree.js';
 import { computeTagLayers, replaces, type TagLayers } from './layers.js';
 import { dropUnneededOrders } from './needed-orders.js';
@@ -26,7 +26,7 @@ import {
   type RaisedTag,
   type Retained,
 } from './orders.js';
-import { isSameInOrder } from './key-order.js';
+import { isSameInOrder } from '../../inventory/resolve/key-order.js';
 
 /** A variable to write: its value may have a marker. */
 export interface PlannedVariable {
@@ -142,7 +142,7 @@ function planLayers(
 }
 
 function retainedVariables(
-  group: RankedGroup,
+  group: ImportedGroup,
   retained: Retained,
   layers: TagLayers,
 ): PlannedVariable[] {
@@ -179,7 +179,6 @@ function ownVariables(
     for (const name of names) {
       const tagValue = membership && layers.valueOf(membership, name);
       const value = ownValue(
-        name,
         { hostValue: hostVariables.get(name), final: final.get(name), tagValue },
         behaviour,
       );
@@ -218,7 +217,6 @@ interface HostValues {
 
 /** Returns the value that a host must set to end up with `final`, or undefined if it needs none. */
 function ownValue(
-  name: string,
   { hostValue, tagValue, final }: HostValues,
   behaviour: HashBehaviour,
 ): Node | undefined {
@@ -227,11 +225,11 @@ function ownValue(
   if (
     hostValue !== undefined &&
     behaviour === 'merge' &&
-    isResult(settle(merged(tagValue, hostValue, name)), final)
+    isResult(settle(merged(tagValue, hostValue)), final)
   )
     return hostValue;
   if (hostValue === undefined && isResult(tagValue, final)) return undefined;
-  return final.kind === 'map' && !replaces(tagValue, final, name) ? replacing(final) : final;
+  return final.kind === 'map' && !replaces(tagValue, final) ? replacing(final) : final;
 }
 
 function isResult(value: Node | undefined, final: Node): boolean {

@@ -11,7 +11,7 @@ import { openVarsFolders } from '../../ansible/vars-files/vars-folder.js';
 import { ownersOf, variablesOf } from '../../ansible/ask/ansible-document.js';
 import type { AnsibleSettings } from '../../ansible/ask/settings.js';
 import type { GroupValue } from './contests.js';
-import type { RankedGroup } from './group-tree.js';
+import type { ImportedGroup } from './group-tree.js';
 import { mapLeaves } from './leaves.js';
 import { fileStart } from '../../ansible/ask/log-diagnostics.js';
 import type { Plan } from './plan.js';
@@ -78,16 +78,16 @@ export function findEncryptedAgain({ encrypted }: Sources): Diagnostic[] {
  */
 export function findLostOverrides({ tree, contests }: Plan, sources: Sources): Diagnostic[] {
   const inhabited = new Set(tree.memberships.flatMap(({ groups }) => groups));
-  const winners = new Map<string, Set<RankedGroup>>();
+  const winners = new Map<string, Set<ImportedGroup>>();
   for (const { variable, outcomes } of contests)
     for (const { group } of outcomes.flatMap((outcome) => outcome.winners))
-      winners.set(variable, (winners.get(variable) ?? new Set<RankedGroup>()).add(group));
-  const locate = ({ name }: RankedGroup, variable: string) =>
+      winners.set(variable, (winners.get(variable) ?? new Set<ImportedGroup>()).add(group));
+  const locate = ({ name }: ImportedGroup, variable: string) =>
     spanIn(sources, { kind: 'group', name }, variable);
   const overrides = (
     variable: string,
     { group, value }: GroupValue,
-    rival: RankedGroup,
+    rival: ImportedGroup,
   ): boolean => {
     const [isInFile, isRivalInFile] = [group, rival].map((owner) =>
       /[\\/]group_vars[\\/]/.test(locate(owner, variable).source.path),

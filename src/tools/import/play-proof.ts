@@ -14,11 +14,11 @@ import {
   type Variables,
 } from '../../ansible/ask/ansible-document.js';
 import { buildGroupTree } from './group-tree.js';
-import { isSameInOrder } from './key-order.js';
 import type { Sources } from './read-sources.js';
 import { agreeing, someNames } from '../../base/text/some-names.js';
 import { hostValueSpan, spanIn } from './source-spans.js';
 import { ownVariable } from './compare.js';
+import { isSameInOrder } from '../../inventory/resolve/key-order.js';
 
 /** Compares what Ansible reports for plays on the sources and on the result. */
 export function comparePlays(sources: Sources, actual: PlayFacts): Diagnostic[] {

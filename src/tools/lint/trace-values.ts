@@ -15,6 +15,8 @@ import { choose, valueMarker, type Marks } from './needed-values.js';
 import { collectFromNodes } from '../../formats/yaml/walk.js';
 import { conditionAt, expressionAt } from '../../inventory/expr/expressions.js';
 import { readsOfExpression, readsOfTemplate } from '../../inventory/expr/read-variables.js';
+import { listSharedLayers } from '../../ansible/layers/host-layers.js';
+import type { Layer } from '../../inventory/resolve/layer.js';
 
 /** Records how the values of an inventory are used. */
 export interface ValueUse extends Marks {
@@ -43,7 +45,7 @@ export function* traceValues({
   const done = new Set<string>();
   const ids = new Map<MapNode, number>();
   for (const [tags, members] of byTags(hosts)) {
-    const layers = layersOf(inventory.vars, tags);
+    const layers = listSharedLayers(inventory, tags);
     for (const { vars } of layers) reached.add(vars);
     const sequences = sequencesOf(layers, ids);
     const owners = ownersIn(members);
@@ -83,12 +85,7 @@ export function* sequencesNamed(
   const done = new Set<string>();
   const ids = new Map<MapNode, number>();
   for (const [tags, members] of byTags(hosts)) {
-    const layers = layersOf(inventory.vars, tags).map(({ vars, order }) => ({
-      vars,
-      order,
-      entries: vars.entries.filter(({ key }) => names.has(key)),
-    }));
-    const sequences = sequencesOf(layers, ids);
+    const sequences = sequencesOf(listSharedLayers(inventory, tags), ids, names);
     for (const [name, { ranks, key }] of sequences) {
       if (done.has(key) || members.every(({ host }) => setsVariable(host.definition, name)))
         continue;
@@ -120,25 +117,6 @@ function ownersIn(
   );
 }
 
-interface LintLayer {
-  readonly vars: MapNode;
-  /** Layers of the same order are unified. The inventory's `vars` are below all others. */
-  readonly order: number;
-  readonly entries: readonly Entry[];
-}
-
-function layersOf(shared: readonly MapNode[], tags: readonly Tag[]): LintLayer[] {
-  const layers: LintLayer[] = shared.map((vars) => ({
-    vars,
-    order: -Infinity,
-    entries: vars.entries,
-  }));
-  for (const tag of tags)
-    if (tag.vars !== undefined)
-      layers.push({ vars: tag.vars, order: tag.order, entries: tag.vars.entries });
-  return layers;
-}
-
 interface Sequence {
   readonly ranks: Entry[][];
   /** Identifies the variable and the layers that set it. */
@@ -148,13 +126,15 @@ interface Sequence {
 
 /** Collects the values that the layers set for each variable, lowest first. */
 function sequencesOf(
-  layers: readonly LintLayer[],
+  layers: readonly Layer[],
   ids: Map<MapNode, number>,
+  only?: ReadonlySet<string>,
 ): ReadonlyMap<string, Sequence> {
   const sequences = new Map<string, Sequence>();
-  for (const { vars, order, entries } of layers) {
+  for (const { vars, order = -Infinity } of layers) {
     const id = memo(ids, vars, () => ids.size);
-    for (const entry of entries) {
+    for (const entry of vars.entries) {
+      if (only?.has(entry.key) === false) continue;
       const sequence = sequences.get(entry.key);
       if (sequence === undefined)
         sequences.set(entry.key, { ranks: [[entry]], key: `${id} ${entry.key}`, order });

@@ -61,7 +61,7 @@ export function pageData({
   );
   const { inventory } = resolved;
   const numbers = numbersOf(inventory);
-  const groupVars = collectGroupVars(inventory);
+  const groupVars = collectGroupVars(resolved);
   const context = { ledger, documents, nameOf, groupVars };
   const { kinds, hosts } = pageHosts(resolved, ledger, numbers);
   const safeDiagnostics = redactForPage(diagnostics, documents);
@@ -74,7 +74,7 @@ export function pageData({
     carriers: errors.length === 0 ? pageCarriers(resolved) : [],
     tags: pageTags(inventory, numbers, context),
     services: pageServices(inventory, numbers, context),
-    ...('ordinary' in inventory && { isOrdinary: true }),
+    ...(resolved.ordinaryGroups && { isOrdinary: true }),
     everywhere: [...inventory.vars, ...(groupVars.get('all') ?? [])].flatMap((vars) =>
       settingsOf(vars, ledger),
     ),

@@ -1,6 +1,5 @@
 /** Tags and services as defined in the files, for the page: descriptions, settings, components and owned resources. */
 import { memo } from '../../base/data/memo.js';
-import type { AnyInventory } from '../../inventory/resolve/ordinary.js';
 import { claimsOf } from '../../inventory/model/claims.js';
 import { componentData, isSpecial, type Data } from '../../inventory/model/component-data.js';
 import { dataToJson } from '../../inventory/model/json.js';
@@ -28,6 +27,7 @@ import type {
   PageTag,
 } from '@inventory-script/report-page/shape';
 import { hidePlainSecrets } from '../../base/secrecy/plain-secrets.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 
 /** The context needed to convert definitions. */
 export interface DefinitionContext {
@@ -41,12 +41,12 @@ export interface DefinitionContext {
 /** What each group of an ordinary inventory sets, inline and in files. Empty for our format. */
 export function collectGroupVars({
   hosts,
-  ordinary,
-}: AnyInventory): ReadonlyMap<string, ReadonlySet<MapNode>> {
+  ordinaryGroups,
+}: ResolvedInventory): ReadonlyMap<string, ReadonlySet<MapNode>> {
   const byGroup = new Map<string, Set<MapNode>>();
-  for (const host of hosts)
-    for (const { standing, vars } of ordinary?.listLayers(host.name) ?? [])
-      if (standing?.group) memo(byGroup, standing.group.name, () => new Set()).add(vars);
+  for (const { files } of ordinaryGroups ? hosts : [])
+    for (const { rank, vars } of files?.listLayers() ?? [])
+      if (rank?.group) memo(byGroup, rank.group.name, () => new Set()).add(vars);
   return byGroup;
 }
 

@@ -4,19 +4,23 @@ import { join } from 'node:path';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { nodeSystem } from '../../../src/base/platform/system.js';
-import { ansibleVersions, projectRoot, temporaryFolder } from '../../support/ansible.js';
+import { ansibleVersions, temporaryFolder } from '../../support/ansible.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { hostNames, playProject, variableNames } from '../../support/play-projects.js';
+import { runPlays } from '../../support/seen-values.js';
 import { writeFiles } from '../../support/repository.js';
 
-const count = Number(process.env.PLAY_PROJECTS ?? 8);
-const runner = join(projectRoot, 'test/support/run-plays.py');
+const count = Number(process.env.PLAY_PROJECTS ?? 24);
 const where = ['-i', 'inventory', '--playbook-dir', 'playbooks'];
 
 type Values = Record<string, unknown>;
 
 async function predict(cwd: string, env: Record<string, string>, host: string): Promise<Values> {
-  const system = { ...nodeSystem, cwd, env };
+  const system = {
+    ...nodeSystem,
+    cwd,
+    env: { ...env, ANSIBLE_INVENTORY: 'inventory/inventory.yaml,more/hosts' },
+  };
   const { stdout } = await runCommandLine(system, ['explain', host, '--json', ...where]);
   const { leaves } = JSON.parse(stdout) as { leaves: { path: string; value: unknown }[] };
   const explained: Values = {};
@@ -40,8 +44,8 @@ describe('get and explain give the values of a real play', function () {
   const projects = fc.sample(playProject, count);
 
   for (const [behaviour, share] of [
-    ['replace', projects.filter((_, index) => index % 4 > 0)],
-    ['merge', projects.filter((_, index) => index % 4 === 0)],
+    ['replace', projects.filter((_, index) => index % 2 > 0)],
+    ['merge', projects.filter((_, index) => index % 2 === 0)],
   ] as const)
     it(`with hash_behaviour = ${behaviour}`, async () => {
       const env = { ANSIBLE_HASH_BEHAVIOUR: behaviour };
@@ -54,22 +58,14 @@ describe('get and explain give the values of a real play', function () {
         for (const host of hostNames) hosts[host] = await predict(folder, env, host);
         predicted.set(folder, { hosts, files });
       }
-      const args = ['-i', 'inventory/inventory.yaml', 'playbooks/site.yml'];
-      const input = JSON.stringify([...predicted.keys()].map((folder) => [folder, args]));
+      const args = ['-i', 'inventory/inventory.yaml', '-i', 'more/hosts', 'playbooks/site.yml'];
       const versions = await ansibleVersions();
       expect(versions).to.not.be.empty;
       for (const ansible of versions) {
-        const { stdout, stderr } = await ansible.run('python', [runner], { env, input });
-        const outputs = stdout.split(/^PROJECT /m).slice(1);
-        expect(outputs, stderr).to.have.length(share.length);
-        for (const output of outputs) {
-          const { hosts, files } = predicted.get(output.slice(0, output.indexOf('\n'))) ?? {};
-          const seen = [...output.matchAll(/SAW (\S+) ([\w+/=]+)"/g)].map(([, host, text = '']) => [
-            host,
-            JSON.parse(atob(text)) as unknown,
-          ]);
-          const label = `${ansible.label}\n${JSON.stringify(files, null, 1)}\n${output}`;
-          expect(hosts, label).to.deep.equal(Object.fromEntries(seen));
+        const plays = await runPlays(ansible, [...predicted.keys()], args, env);
+        for (const [index, { hosts, files }] of [...predicted.values()].entries()) {
+          const label = `${ansible.label}\n${JSON.stringify(files, null, 1)}\n${plays[index]?.output}`;
+          expect(hosts, label).to.deep.equal(plays[index]?.seen);
         }
       }
     });

@@ -196,9 +196,10 @@ ansible: {variables: groups}
         'host_vars/w2': 'port: 81\n',
       },
       [
-        'warning: `group_vars/all.yml`, `group_vars/idle.yml`, `group_vars/web/main.yml` and 2 more repeat values that the inventory already sets',
+        'warning: `group_vars/web/main.yml`, `group_vars/web/tls.yml` and `host_vars/w2` repeat values that the inventory already sets',
+        'note: `tz` in `group_vars/all.yml` repeats values that the inventory already sets, but the implicit `localhost` gets its values from this file',
       ],
-      'remove them, so that each value has a single source: rm group_vars/all.yml group_vars/idle.yml group_vars/web/main.yml group_vars/web/tls.yml host_vars/w2',
+      'remove them, so that each value has a single source: rm group_vars/web/main.yml group_vars/web/tls.yml host_vars/w2',
     ],
     [
       'a file of a host',
@@ -225,7 +226,7 @@ ansible: {variables: groups}
       'a weaker file, but not one that differs and is stronger',
       { 'group_vars/all.yml': 'tz: UTC\n', 'group_vars/web.yml': 'tz: CET\n' },
       [
-        'warning: `group_vars/all.yml` repeats values that the inventory already sets',
+        'note: `tz` in `group_vars/all.yml` repeats values that the inventory already sets, but the implicit `localhost` gets its values from this file',
         'warning: `tz` at group_vars/web.yml:1 is overridden by the inventory for every host of the group',
       ],
     ],
@@ -233,13 +234,32 @@ ansible: {variables: groups}
       'a file that a stronger one overrides, which is in the inventory',
       { 'group_vars/all.yml': 'port: 1\n', 'group_vars/web.yml': 'port: 80\n' },
       [
-        'warning: `group_vars/all.yml` and `group_vars/web.yml` repeat values that the inventory already sets',
+        'warning: `group_vars/web.yml` repeats values that the inventory already sets',
+        'note: `port` in `group_vars/all.yml` repeats values that the inventory already sets, but the implicit `localhost` gets its values from this file',
       ],
     ],
     [
       'a file whose value only looks the same',
       { 'host_vars/w2.yml': 'port: "81"\n' },
       ['note: `port` at host_vars/w2.yml:1 overrides the inventory for `w2`'],
+    ],
+    [
+      'not a map that replaces a larger one',
+      { 'host_vars/w1.yml': 'tls: {cert: a}\n' },
+      ['note: `tls` at host_vars/w1.yml:1 overrides the inventory for `w1`'],
+    ],
+    [
+      'a file that hides another one, which must not be deleted',
+      { 'host_vars/w2.yml': 'port: 81\n', 'host_vars/w2.json': '{"port": 82}' },
+      ['warning: `port` in `host_vars/w2.yml` repeats values that the inventory already sets'],
+    ],
+    [
+      'not a value above an encrypted file',
+      {
+        'host_vars/w2/a.yml': '$ANSIBLE_VAULT;1.1;AES256\n31\n',
+        'host_vars/w2/b.yml': 'port: 81\n',
+      },
+      ['note: `port` at host_vars/w2/b.yml:1 overrides the inventory for `w2`'],
     ],
     [
       'nothing',

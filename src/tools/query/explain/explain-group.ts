@@ -2,7 +2,6 @@
  * Explains which hosts are in an Ansible group, and why: through a tag, a service or an expression.
  */
 import type { ReadInventory } from '../../../ansible/output/read-back.js';
-import type { Inventory } from '../../../inventory/model/inventory.js';
 import { serviceGroup, tagGroup } from '../../../inventory/model/safe-name.js';
 import type { ResolvedHost, ResolvedInventory } from '../../../inventory/resolve/resolve.js';
 import { counted } from '../../../base/text/counted.js';
@@ -32,7 +31,7 @@ export function explainGroup(
   const names = new Set(read.membersOf(group));
   const reasons = resolved.hosts
     .filter(({ host }) => names.has(host.name))
-    .map((host) => ({ name: host.host.name, ...reasonOf(host, resolved.inventory, group) }));
+    .map((host) => ({ name: host.host.name, ...reasonOf(host, resolved, group) }));
   const members = [
     ...groupedBy(reasons, ({ text, span }) => `${text} ${formatLocation(span)}`).values(),
   ].map((sameReason) => ({ ...sameReason[0], hosts: sameReason.map(({ name }) => name) }));
@@ -52,7 +51,11 @@ export function explainGroup(
     .join('');
 }
 
-function reasonOf(host: ResolvedHost, inventory: Inventory, group: string): GroupReason {
+function reasonOf(
+  host: ResolvedHost,
+  { inventory, ordinaryGroups }: ResolvedInventory,
+  group: string,
+): GroupReason {
   const membership =
     membershipsOf('tags', host, inventory).find(
       ({ name }) => tagGroup(name, inventory.ansible) === group,
@@ -62,7 +65,7 @@ function reasonOf(host: ResolvedHost, inventory: Inventory, group: string): Grou
     );
   if (membership !== undefined) {
     const { name, state, through, isDefault, span } = membership;
-    if ('ordinary' in inventory) return { text: describeListing(through), span };
+    if (ordinaryGroups !== undefined) return { text: describeListing(through), span };
     const subject = state === undefined ? `tag ${name}` : `service ${name} (${state})`;
     return { text: `${subject} from ${describeAssigner(through, isDefault)}`, span };
   }

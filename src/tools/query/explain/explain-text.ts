@@ -217,7 +217,7 @@ export function originText(contributions: readonly Contribution[]): string {
 
 /** A script or plugin gives a value no line. */
 function hasNoLine({ span, layer }: Pick<Contribution, 'span' | 'layer'>): boolean {
-  return layer.standing !== undefined && layer.isUnread !== true && span.source.text === '';
+  return layer.rank !== undefined && layer.isUnread !== true && span.source.text === '';
 }
 
 function locationText(contribution: Contribution): string {

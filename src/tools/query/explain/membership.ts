@@ -16,6 +16,7 @@ import {
   recordOriginText,
   type RecordOrigin,
 } from './record-origins.js';
+import type { ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
 
 export type MembershipKind = 'tags' | 'services';
 
@@ -41,10 +42,10 @@ interface ExplainedMembership {
 export function membershipText(
   kind: MembershipKind,
   resolved: ResolvedHost,
-  inventory: Inventory,
+  { inventory, ordinaryGroups }: ResolvedInventory,
 ): string {
   const memberships = membershipsOf(kind, resolved, inventory);
-  const isOrdinary = 'ordinary' in inventory;
+  const isOrdinary = ordinaryGroups !== undefined;
   if (memberships.length === 0) return `no ${isOrdinary && kind === 'tags' ? 'groups' : kind}\n`;
   return memberships
     .map(({ name, order, state, span, through, isDefault, records }) => {
@@ -74,7 +75,7 @@ export function describeListing(through: readonly string[]): string {
 export function membershipJson(
   kind: MembershipKind,
   resolved: ResolvedHost,
-  inventory: Inventory,
+  { inventory }: ResolvedInventory,
 ): string {
   const data = membershipsOf(kind, resolved, inventory).map(
     ({ name, order, state, span, through, isDefault, records }) => ({

@@ -227,12 +227,12 @@ const internal: ReadonlySet<string> = new Set(
 /** The variables that `--list` sets on the host itself. */
 function ownVariables(
   host: ResolvedHost,
-  { inventory, names }: ResolvedInventory,
+  { inventory, names, ordinaryGroups }: ResolvedInventory,
 ): (readonly [string, string])[] {
   const merged = host
     .variables()
     .map(({ rank, value }) => [names[rank] ?? '', pythonText(value)] as const);
-  if ('ordinary' in inventory) return merged;
+  if (ordinaryGroups !== undefined) return merged;
   return [
     ...merged,
     ...transportVariables(host.host).map(({ name, value }) => [name, pythonText(value)] as const),

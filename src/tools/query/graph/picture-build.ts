@@ -100,10 +100,11 @@ function groupParts({ groups, read }: PictureSource): Subgraph {
   };
 }
 
-function tagParts({ resolved: { inventory, hosts } }: PictureSource, uses: UpstreamUses): Subgraph {
+function tagParts({ resolved }: PictureSource, uses: UpstreamUses): Subgraph {
+  const { inventory, hosts } = resolved;
   const counts = countBy(hosts, (host) => host.tags.map((tag) => tag.name));
   const tags = [...inventory.tags.values()];
-  const isOrdinary = 'ordinary' in inventory;
+  const isOrdinary = resolved.ordinaryGroups !== undefined;
   return {
     nodes: tags.map(({ name, order }) => ({
       id: `tag:${name}`,

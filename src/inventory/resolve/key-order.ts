@@ -1,5 +1,5 @@
 /** Equality as a play sees it: loops and templates follow the order of a map's keys. */
-import { identical } from '../../inventory/resolve/unify.js';
+import { identical } from './unify.js';
 import type { Node } from '../../formats/yaml/node.js';
 
 export function isSameInOrder(left: Node, right: Node): boolean {

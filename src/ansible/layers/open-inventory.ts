@@ -1,0 +1,110 @@
+/**
+ * What a command works on. A typed inventory provides it here, and an inventory in Ansible's own
+ * formats in `ordinary/load-ordinary.ts`. `play-view.ts` adds the variables files to either.
+ */
+import { once } from '../../base/data/memo.js';
+import { type Diagnostic, type Outcome, hasErrors } from '../../base/diagnostics/diagnostic.js';
+import type { System } from '../../base/platform/system.js';
+import { spanOf, nowhere } from '../../base/source/source.js';
+import type { ParseText } from '../../formats/yaml/read/parse.js';
+import type { VarsFile, HostFiles, HostStages } from '../../inventory/resolve/host-files.js';
+import type { Layer, RankedGroup } from '../../inventory/resolve/layer.js';
+import type { ResolvedInventory, ResolvedHost } from '../../inventory/resolve/resolved-host.js';
+import { type Selection, everything } from '../../inventory/resolve/select.js';
+import { type LoadedInventory, resolveHosts } from '../../pipeline.js';
+import { findGroupVariables } from '../output/group-variables.js';
+import { buildGroups } from '../output/groups.js';
+import { type CarriedVariables, carriedVariables } from '../output/host-carriers.js';
+import {
+  type PlaySettings,
+  readPlaySettings,
+  withPlaybookFolder,
+} from '../vars-files/play-settings.js';
+import type { GroupLinks } from '../vars-files/precedence.js';
+import { splitLayers } from './split-layers.js';
+
+export interface OpenInventory {
+  readonly format: 'typed' | 'ansible';
+  /** Where its files are: on this machine, or in a revision. */
+  readonly system: System;
+  readonly loaded: LoadedInventory;
+  /** Warnings about what was not run or read, and may have changed any value. */
+  readonly warnings: readonly Diagnostic[];
+  /** The variables files that have been read so far, by path. */
+  readonly varsFiles: Map<string, VarsFile>;
+  readonly parse?: ParseText | undefined;
+  select(selection: Selection): Outcome<ResolvedInventory>;
+  /** All groups, whatever is selected. */
+  listGroups(): readonly GroupLinks[];
+  /** `playbookDir` is the folder of the playbook, if it is known. */
+  readSettings(playbookDir: string | undefined): PlaySettings;
+  /** What the inventory itself sets on a group, lowest first. Equal calls return the same layers. */
+  listGroupLayers(group: RankedGroup, settings: PlaySettings): readonly Layer[];
+  /** The variables of a host that reach it through a carrier group, each with that group. */
+  findCarried: CarriedVariables;
+  /** What the inventory itself sets on a host. */
+  listHostLayers(host: ResolvedHost, files: HostFiles): HostStages;
+}
+
+interface TypedOptions {
+  /** All hosts, if the caller has resolved them already. */
+  readonly whole?: ResolvedInventory | undefined;
+  readonly settings?: PlaySettings;
+  readonly parse?: ParseText | undefined;
+}
+
+export function openTyped(
+  system: System,
+  loaded: LoadedInventory,
+  { whole, settings, parse }: TypedOptions = {},
+): OpenInventory {
+  const { inventory } = loaded;
+  const resolveAll = once(() =>
+    whole === undefined ? resolveHosts(loaded, everything) : { value: whole, diagnostics: [] },
+  );
+  const carried = once(() => {
+    const { value, diagnostics } = resolveAll();
+    return hasErrors(diagnostics) ? undefined : carriedVariables(value);
+  });
+  const readSettings = once(() => settings ?? readPlaySettings(system, [inventory.path]));
+  const groupLayers = once(() => listGroupMaps(resolveAll().value));
+  return {
+    format: 'typed',
+    system,
+    loaded,
+    warnings: [],
+    varsFiles: new Map(),
+    parse,
+    select: (selection) =>
+      selection === everything ? resolveAll() : resolveHosts(loaded, selection),
+    listGroups: once(() => buildGroups(resolveAll().value)),
+    readSettings: (playbookDir) => withPlaybookFolder(system, readSettings(), playbookDir),
+    listGroupLayers: ({ name }, { mergesMaps }) =>
+      mergesMaps && inventory.ansible.groupVariables ? (groupLayers().get(name) ?? []) : [],
+    findCarried: (host) =>
+      (inventory.ansible.variables === 'hosts' ? undefined : carried()?.(host)) ?? new Map(),
+    listHostLayers: (host, files) => splitLayers(host, files, inventory),
+  };
+}
+
+/**
+ * What `group_variables` puts on each group. A listed host overrides all of it, unless Ansible
+ * merges maps, so only the variables that are a map somewhere count.
+ */
+function listGroupMaps(resolved: ResolvedInventory): ReadonlyMap<string, readonly Layer[]> {
+  const groups = [...findGroupVariables(resolved)];
+  const maps = new Set(
+    groups.flatMap(([, values]) =>
+      [...values.keys()].filter((key) => values.get(key)?.kind === 'map'),
+    ),
+  );
+  return new Map(
+    groups.map(([name, values]) => {
+      const entries = [...values]
+        .filter(([key]) => maps.has(key))
+        .map(([key, value]) => ({ ...spanOf(value), key, value }));
+      const vars = { ...spanOf(entries[0] ?? nowhere), kind: 'map', entries } as const;
+      return [name, [{ kind: 'group', name, order: undefined, vars, combines: 'merge' }]];
+    }),
+  );
+}

@@ -1,0 +1,115 @@
+/** Compares each variable in `group_vars` and `host_vars` with what the inventory gives the same hosts. */
+import { nowhere, type Source, spanOf } from '../../base/source/source.js';
+import { findEntry, type Entry, type Node } from '../../formats/yaml/node.js';
+import { foldValue } from '../../ansible/layers/fold.js';
+import { findNeeded, isSameWithout } from '../../ansible/layers/removal.js';
+import { findGroupVariables } from '../../ansible/output/group-variables.js';
+import { oncePerObject, memo } from '../../base/data/memo.js';
+import type { System } from '../../base/platform/system.js';
+import { type FileLayer, listFiles } from '../../inventory/resolve/host-files.js';
+import type { Layer } from '../../inventory/resolve/layer.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import { identical } from '../../inventory/resolve/unify.js';
+
+export interface FileValue {
+  readonly file: FileLayer;
+  readonly entry: Entry;
+  /** As the file spells it. */
+  readonly name: string;
+  /** All hosts that read the file. */
+  readonly hosts: string[];
+  /** The hosts for which the inventory overrides it. */
+  readonly losesFor: string[];
+  /** The hosts for which it overrides the inventory. */
+  readonly winsFor: string[];
+  /** Whether the inventory has this value, or the one from a file that overrides it, for all hosts. */
+  isRepeated: boolean;
+  /** Whether no host would notice its removal, whichever of the other such values are removed too. */
+  isRemovable: boolean;
+  /** Whether only the implicit `localhost` would notice. */
+  isForLocalhost: boolean;
+}
+
+const localNames = new Set(['localhost', '127.0.0.1', '::1']);
+
+export function isLocalhost(name: string): boolean {
+  return localNames.has(name);
+}
+
+export function compareFileValues(system: System, view: ResolvedInventory): readonly FileValue[] {
+  const values = new Map<string, FileValue>();
+  const realPath = oncePerObject(({ path }: Source) => system.realPath(path));
+  // Several links may lead to one file, and all of them lose a value that is removed there.
+  const identify = ({ source, key }: Entry): string => `${realPath(source)}\n${key}`;
+  for (const { host, files } of view.hosts) {
+    const layers = files?.listLayers() ?? [];
+    for (const file of listFiles(files))
+      for (const entry of file.vars.entries) {
+        const name = files?.names.get(entry.key) ?? entry.key;
+        const value = memo(values, identify(entry), () => createFileValue(file, entry, name));
+        value.hosts.push(host.name);
+        compare(value, host.name, layers, file);
+      }
+  }
+  for (const value of values.values())
+    value.isRemovable = value.isRepeated || value.losesFor.length === value.hosts.length;
+  const keepNeeded = (layers: readonly Layer[]): readonly FileValue[] => {
+    const isRemovable = (entry: Entry): boolean =>
+      values.get(identify(entry))?.isRemovable === true;
+    const needed = findNeeded(layers, isRemovable).flatMap(
+      (entry) => values.get(identify(entry)) ?? [],
+    );
+    for (const value of needed) value.isRemovable = false;
+    return needed;
+  };
+  for (const { files } of view.hosts) keepNeeded(files?.listLayers() ?? []);
+  for (const value of keepNeeded(listLocalhostLayers(view))) value.isForLocalhost = true;
+  return [...values.values()];
+}
+
+function createFileValue(file: FileLayer, entry: Entry, name: string): FileValue {
+  const verdict = { isRepeated: true, isRemovable: false, isForLocalhost: false };
+  return { file, entry, name, hosts: [], losesFor: [], winsFor: [], ...verdict };
+}
+
+function compare(value: FileValue, host: string, layers: readonly Layer[], file: Layer): void {
+  const { key } = value.entry;
+  const own = layers.filter(({ combines, vars }) => combines === undefined && findEntry(vars, key));
+  const [listed, top] = [foldValue(own, key), own.at(-1)];
+  const position = layers.indexOf(file);
+  const candidates = [listed, ...own.map(({ vars }) => findEntry(vars, key)?.value)];
+  const isInInventory = ({ vars }: Layer): boolean =>
+    candidates.some((candidate) => isPartOf(findEntry(vars, key)?.value, candidate));
+  value.isRepeated &&= layers
+    .slice(position)
+    .some((layer) => layer.combines && isInInventory(layer));
+  if (listed === undefined || top === undefined) return;
+  if (layers.indexOf(top) < position) value.winsFor.push(host);
+  else if (isSameWithout(layers, key, [file])) value.losesFor.push(host);
+}
+
+/** Whether `value` equals `container` or, for maps, is a subset of it. */
+function isPartOf(value: Node | undefined, container: Node | undefined): boolean {
+  if (value === undefined || container === undefined) return false;
+  if (value.kind !== 'map' || container.kind !== 'map') return identical(value, container);
+  return value.entries.every(({ key, value: part }) =>
+    isPartOf(part, findEntry(container, key)?.value),
+  );
+}
+
+/** Unless the inventory lists it, `localhost` gets only the variables of the group `all`. */
+function listLocalhostLayers(view: ResolvedInventory): readonly Layer[] {
+  const { inventory, hosts, listed = view } = view;
+  const files = hosts.find((host) => host.files)?.files;
+  if (files === undefined || hosts.some(({ host }) => isLocalhost(host.name))) return [];
+  const values = inventory.ansible.groupVariables && findGroupVariables(listed).get('all');
+  const entries = [...files.names].flatMap(([key, name]) => {
+    const value = values?.get(name);
+    return value === undefined ? [] : { ...spanOf(value), key, value };
+  });
+  const vars = { ...nowhere, kind: 'map', entries } as const;
+  return [
+    { kind: 'inventory', name: undefined, order: undefined, vars },
+    ...listFiles(files).filter(({ name }) => name === 'all'),
+  ];
+}
