@@ -31,6 +31,13 @@ const chain = {
     'upstreams: {net: {source: ../network}, core: {source: ../core}}\nvariables: {id: core.Id}\nvars: {r: "${net.region}", c: "${core.region}", id: "${core.id}"}\nhosts: [{name: w}]\n',
 };
 
+interface Step {
+  readonly path: string;
+  /** Undefined to close the file. */
+  readonly text: string | undefined;
+  readonly updates: boolean;
+}
+
 function opened(
   files: Readonly<Record<string, string>>,
   path: string,
@@ -206,7 +213,8 @@ describe('the workspace', () => {
       'plugin: inventory-script\nhosts: [{name: x, tags: [y]}]\n',
       'tags: {x: [\n',
     );
-    const step = fc.record({
+    const withService = environments['/fleet/staging/inventory.yaml'];
+    const step = fc.record<Step>({
       path: fc.constantFrom(...paths),
       text: fc.option(texts, { nil: undefined }),
       updates: fc.boolean(),
@@ -241,7 +249,22 @@ describe('the workspace', () => {
             .sort();
         expect(summarize(session)).to.deep.equal(summarize(fresh));
       }),
-      { numRuns: 60 },
+      {
+        numRuns: 60,
+        // Two files without the usual name come to include each other.
+        examples: [environments['/fleet/production/inventory.yaml'], withService].flatMap((text) =>
+          [common, 'hosts: []\ntags: {}\n'].map((before): [Step[]] => [
+            [
+              ...paths
+                .filter((path) => path.endsWith('/inventory.yaml'))
+                .map((path) => ({ path, text: common, updates: false })),
+              { path: '/fleet/common/app.yaml', text: before, updates: false },
+              { path: '/fleet/common/tags.yaml', text: withService, updates: true },
+              { path: '/fleet/common/app.yaml', text, updates: false },
+            ],
+          ]),
+        ),
+      },
     );
   });
 

@@ -49,24 +49,70 @@ export function withoutParts(inventories: readonly InventoryIndex[]): readonly I
 }
 
 /**
- * Opens the inventories that a file belongs to. Searches its folder and its parents, and also the
- * client's folders if the file looks includable.
+ * Assigns all open files anew, in the order of their names, unless nothing has changed that decides
+ * it. Earlier assignments leave no trace; only their analyses are reused.
  */
-export function assignInventories(sessionState: SessionState, path: string): void {
-  const { system, roots, buffers, inventory } = sessionState;
+export function assignInventories(sessionState: SessionState): void {
+  const { roots, releasedRoots, buffers, unassigned, candidates } = sessionState;
+  if (unassigned.size === 0 && describeStructure(sessionState) === sessionState.structure) return;
+  for (const path of unassigned) candidates.delete(path);
+  unassigned.clear();
+  for (const [key, root] of roots) releasedRoots.set(key, root);
+  roots.clear();
+  for (const path of [...buffers.keys()].sort()) assignFile(sessionState, path);
+  prune(sessionState);
+  releasedRoots.clear();
+  sessionState.structure = describeStructure(sessionState);
+}
+
+/** The files and upstreams of each open inventory, and the files of other candidates that contain an open file. */
+function describeStructure(sessionState: SessionState): string {
+  const { system, roots, closedRoots, buffers } = sessionState;
+  const open = new Set([...buffers.values()].flatMap(({ path, real }) => [path, real]));
+  const describe = (index: InventoryIndex): unknown => [
+    index.drafts.map(({ source }) => source.path),
+    isInventory(sessionState, index),
+  ];
+  const hasOpenFile = ({ drafts }: InventoryIndex): boolean =>
+    drafts.some(({ source }) => open.has(source.path) || open.has(system.realPath(source.path)));
+  return JSON.stringify([
+    [...roots.values()].map(({ analysis }) => [
+      describe(analysis),
+      [...analysis.upstreams.values()],
+    ]),
+    [...closedRoots.values()]
+      .filter(({ analysis }) => hasOpenFile(analysis))
+      .map(({ analysis }) => describe(readClosed(sessionState, analysis.path) ?? analysis)),
+  ]);
+}
+
+/** Searches the folder of a file and its parents, and also the client's folders if the file looks includable. */
+function findCandidates(sessionState: SessionState, path: string, text: string): readonly string[] {
+  const { system, inventory, candidates } = sessionState;
+  const folders = searchRoots(sessionState);
+  const cached = candidates.get(path);
+  if (cached?.folders.join('\0') === folders.join('\0')) return cached.paths;
+  const paths = [
+    ...new Set([
+      ...(inventory === undefined ? [] : [inventory]),
+      ...inventoriesAbove(system, path, folders),
+      ...(isList(text) ? [] : sessionState.find(foldersAround(path, folders))),
+    ]),
+  ];
+  candidates.set(path, { folders, paths });
+  return paths;
+}
+
+/** Opens the inventories that a file belongs to. */
+function assignFile(sessionState: SessionState, path: string): void {
+  const { system, roots, buffers } = sessionState;
   const text = buffers.get(path)?.text ?? '';
   if (isExplicitEntry(sessionState, path, text)) {
     openRoot(sessionState, path);
     return;
   }
-  const folders = searchRoots(sessionState);
   const realPath = system.realPath(path);
-  const candidates = [
-    ...(inventory === undefined ? [] : [inventory]),
-    ...inventoriesAbove(system, path, folders),
-    ...(isList(text) ? [] : sessionState.find(foldersAround(path, folders))),
-  ];
-  const owners = [...new Set(candidates)].flatMap((candidate) => {
+  const owners = findCandidates(sessionState, path, text).flatMap((candidate) => {
     const key = system.realPath(candidate);
     const names =
       key === realPath
@@ -91,7 +137,7 @@ export function assignInventories(sessionState: SessionState, path: string): voi
 }
 
 /** Drops inventories that no open file needs, and opens the upstreams of the rest. */
-export function prune(sessionState: SessionState): void {
+function prune(sessionState: SessionState): void {
   const { system, roots } = sessionState;
   const neededRoots = new Set<string>();
   const markNeeded = (key: string): void => {
@@ -104,7 +150,12 @@ export function prune(sessionState: SessionState): void {
     }
   };
   for (const key of [...roots.keys()]) if (isNeeded(sessionState, key)) markNeeded(key);
-  for (const key of [...roots.keys()]) if (!neededRoots.has(key)) roots.delete(key);
+  for (const [key, root] of [...roots]) {
+    if (neededRoots.has(key)) continue;
+    roots.delete(key);
+    // An edit of its entry file can make it needed again.
+    if (sessionState.buffers.has(root.analysis.path)) sessionState.closedRoots.set(key, root);
+  }
 }
 
 /**

@@ -38,8 +38,15 @@ export interface SessionState {
   readonly unassigned: Set<string>;
   /** The role of each open document (`roleOf`). */
   readonly roles: Map<string, { readonly text: string; readonly role: string }>;
-  /** Open files that belong to no inventory. */
-  readonly orphans: Set<string>;
+  /** For each open file, the inventories that a search of these folders has found. */
+  readonly candidates: Map<
+    string,
+    { readonly folders: readonly string[]; readonly paths: readonly string[] }
+  >;
+  /** What the last assignment of open files was based on. */
+  structure: string;
+  /** During an assignment, the inventories that were open before it. */
+  readonly releasedRoots: Map<string, Root>;
   /** Parsed documents by path. */
   readonly documents: Map<string, ReturnType<ParseText>>;
   linting: Linting;
@@ -117,10 +124,13 @@ function analysisInputOf(sessionState: SessionState, path: string): AnalysisInpu
 export function openRoot(sessionState: SessionState, path: string): void {
   const key = sessionState.system.realPath(path);
   if (!sessionState.roots.has(key))
-    sessionState.roots.set(key, {
-      analysis: runSteps(analyse(analysisInputOf(sessionState, path))),
-      isStale: false,
-    });
+    sessionState.roots.set(
+      key,
+      sessionState.releasedRoots.get(key) ?? {
+        analysis: runSteps(analyse(analysisInputOf(sessionState, path))),
+        isStale: false,
+      },
+    );
   sessionState.closedRoots.delete(key);
 }
 
@@ -128,9 +138,11 @@ export function openRoot(sessionState: SessionState, path: string): void {
 export function readClosed(sessionState: SessionState, path: string): InventoryIndex | undefined {
   const key = sessionState.system.realPath(path);
   if (sessionState.roots.has(key)) return undefined;
-  const cached = sessionState.closedRoots.get(key);
-  if (cached?.isStale === false) return cached.analysis;
-  const analysis = indexInventory(analysisInputOf(sessionState, path));
+  const cached = sessionState.releasedRoots.get(key) ?? sessionState.closedRoots.get(key);
+  const analysis =
+    cached?.isStale === false
+      ? cached.analysis
+      : indexInventory(analysisInputOf(sessionState, path));
   sessionState.closedRoots.set(key, { analysis, isStale: false });
   return analysis;
 }

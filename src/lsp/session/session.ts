@@ -12,14 +12,13 @@ import type { Analysis, Draft, InventoryIndex } from './analysis.js';
 import { inventoryFinder } from './find-inventories.js';
 import { createLinting } from './linting.js';
 import { overlaySystem } from './overlay.js';
-import { isInventory, assignInventories, prune, searchRoots } from './assign-inventories.js';
+import { isInventory, assignInventories, searchRoots } from './assign-inventories.js';
 import { roleOf } from './recognize.js';
 import { byFile, changesOf } from './published.js';
 import {
   analyseStale,
   warmUp,
   draftIn,
-  belongsToInventory,
   nameOf,
   parseCached,
   readClosed,
@@ -104,7 +103,9 @@ export function createSession(
     closedRoots: new Map(),
     unassigned: new Set(),
     roles: new Map(),
-    orphans: new Set(),
+    candidates: new Map(),
+    structure: '',
+    releasedRoots: new Map(),
     documents: new Map(),
     linting: createLinting(),
     isLintEnabled: true,
@@ -164,11 +165,9 @@ function documentMethods(
     },
     close(path) {
       buffers.delete(path);
-      sessionState.orphans.delete(path);
       sessionState.roles.delete(path);
-      // Reassign the open files: the version on disk may `include` some that the closed document
-      // did not.
-      for (const openPath of buffers.keys()) unassigned.add(openPath);
+      // Not every client reports new files, so the open files are searched for again.
+      for (const openPath of [path, ...buffers.keys()]) unassigned.add(openPath);
       invalidate(sessionState, [path, system.realPath(path)]);
     },
     touch(paths) {
@@ -262,25 +261,17 @@ function locatedIn(sessionState: SessionState, path: string): LocatedDocument[] 
  * open file needs.
  */
 function refresh(sessionState: SessionState): void {
-  const { roots, closedRoots, buffers, unassigned, roles, orphans, documents } = sessionState;
+  const { roots, closedRoots, buffers, unassigned, roles, documents } = sessionState;
   runSteps(analyseStale(sessionState));
-  // A file may now belong to another inventory if it is no longer included or its role has changed.
+  // A file may now belong to another inventory if its role has changed.
   for (const { path, text } of buffers.values()) {
     if (roles.get(path)?.text !== text) {
       const role = roleOf(path, text);
       if (roles.get(path)?.role !== role) unassigned.add(path);
       roles.set(path, { text, role });
     }
-    if (!orphans.has(path) && !belongsToInventory(sessionState, path)) unassigned.add(path);
   }
-  for (const path of unassigned) {
-    if (!buffers.has(path)) continue;
-    assignInventories(sessionState, path);
-    if (belongsToInventory(sessionState, path)) orphans.delete(path);
-    else orphans.add(path);
-  }
-  unassigned.clear();
-  prune(sessionState);
+  assignInventories(sessionState);
   if (documents.size <= 2 * buffers.size + maxSpareDocuments) return;
   const used = new Set(
     [...roots.values(), ...closedRoots.values()].flatMap(({ analysis }) => [

@@ -58,7 +58,8 @@ async function createClient(
     declaration.region ?? env.AWS_REGION ?? env.AWS_DEFAULT_REGION ?? settings.region;
   const region = namedRegion ?? 'us-east-1';
   const client = new sdk.S3Client({
-    region,
+    // A name such as `fips-us-east-1` is an older way to ask for FIPS.
+    region: endpoint === undefined ? region : region.replace(/^fips-|-fips$/, ''),
     credentials: credentials.value,
     requestHandler: transport,
     forcePathStyle: declaration.pathStyle ?? prefersPathStyle(session, endpoint),
