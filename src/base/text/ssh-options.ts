@@ -74,5 +74,5 @@ export function findOption(options: readonly SshOption[], keyword: string): stri
 
 /** A value for a configuration file, quoted if it contains special characters. */
 export function sshQuoted(value: string): string {
-  return /^[\w@%+=:,./~[\]-]+$/.test(value) ? value : `"${value.replace(/["\\]/g, '\\$&')}"`;
+  return /^(?!=)[\w@%+=:,./~[\]-]+$/.test(value) ? value : `"${value.replace(/["\\]/g, '\\$&')}"`;
 }

@@ -12,6 +12,7 @@ import {
 } from './explain-text.js';
 import { explainLeaves, type Leaf } from '../../../ansible/layers/fold.js';
 import { layersOf } from '../../../ansible/layers/host-layers.js';
+import { escapeControls } from '../../../base/text/terminal.js';
 
 export interface AlikeHosts {
   /** In file order. */
@@ -46,7 +47,7 @@ export function alikeHostsText(
   const paragraphs = sets.map(({ hosts, leaves }) => {
     const explanation =
       leaves.length === 0 ? `${pathText(keys)} is not set\n` : explainText(leaves, true, context);
-    return `${counted(hosts.length, 'host')}: ${namesText(hosts, maxNames)}\n${explanation.replace(/^(?=.)/gm, '  ')}`;
+    return `${counted(hosts.length, 'host')}: ${escapeControls(namesText(hosts, maxNames))}\n${explanation.replace(/^(?=.)/gm, '  ')}`;
   });
   return paragraphs.join('\n');
 }

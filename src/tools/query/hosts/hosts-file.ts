@@ -35,6 +35,8 @@ function omissionReason(
   namesake: string | undefined,
 ): string | undefined {
   if (isAddress(name) || isNumericAddress(name)) return 'the name is already an address';
+  if (!/^[^\s#\p{Cc}]+$/u.test(name))
+    return 'the name contains a space, `#` or a control character';
   if (address.kind === 'absent') return '`ansible_host` is not set';
   if (address.kind === 'withheld') return `the address cannot be shown: ${address.reason}`;
   if (!isAddress(address.text)) return '`ansible_host` is not an IP address';

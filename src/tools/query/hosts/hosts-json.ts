@@ -3,7 +3,6 @@ import {
   dataToJson,
   jsonList,
   jsonObject,
-  namesJson,
   nodeToJson,
   type JsonStyle,
 } from '../../../inventory/model/json.js';
@@ -32,6 +31,12 @@ export function hostsJson(hosts: readonly HostFacts[], withVariables: boolean): 
 
 function hostJson(host: HostFacts, withVariables: boolean): string {
   const inner = '      ';
+  const namesOf = (names: readonly string[]): string =>
+    jsonList(
+      names.map((name) => JSON.stringify(name)),
+      style,
+      inner,
+    );
   const connection = (['address', 'port', 'user', 'connection'] as const).flatMap(
     (part): [string, string][] => {
       const text = displayValue(host.connection(part));
@@ -50,8 +55,8 @@ function hostJson(host: HostFacts, withVariables: boolean): string {
   const pairs: (readonly [string, string])[] = [
     ['name', JSON.stringify(host.name)],
     ...connection,
-    ['tags', namesJson(host.tags, style, inner)],
-    ['groups', namesJson(host.groups(), style, inner)],
+    ['tags', namesOf(host.tags)],
+    ['groups', namesOf(host.groups())],
     [
       'services',
       dataToJson(

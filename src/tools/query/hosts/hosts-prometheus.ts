@@ -20,17 +20,24 @@ export function prometheusTargets(hosts: readonly HostFacts[], port: number | un
       });
       return [];
     }
-    if (address.kind === 'text' && /[\s/\p{Cc}]/u.test(address.text)) {
+    const location = address.kind === 'text' ? address.text : host.name;
+    if (/^$|[\s/\p{Cc}]/u.test(location)) {
       omissions.push({
         host: host.resolved,
-        explanation: 'omitted: `ansible_host` is not a valid address',
+        explanation: `omitted: ${address.kind === 'text' ? '`ansible_host`' : 'the name'} is not a valid address`,
       });
       return [];
     }
-    const target = targetOf(address.kind === 'text' ? address.text : host.name, port);
+    const target = targetOf(location, port);
+    const tags = host.tags.filter((tag) => !tag.includes(','));
+    if (tags.length < host.tags.length)
+      omissions.push({
+        host: host.resolved,
+        explanation: 'listed without the groups whose names contain a comma',
+      });
     const labels = {
       host: host.name,
-      tags: host.tags.length === 0 ? '' : `,${host.tags.join(',')},`,
+      tags: tags.length === 0 ? '' : `,${tags.join(',')},`,
     };
     return [
       jsonObject(

@@ -13,6 +13,7 @@ import type { ResolvedInventory } from '../../../inventory/resolve/resolve.js';
 import { sshArguments } from '../../../inventory/resolve/ssh-arguments.js';
 import { parseSshOptions, sshQuoted } from '../../../base/text/ssh-options.js';
 import type { HostFacts, HostList, HostOmission } from './host-facts.js';
+import { shellWords } from '../../../base/text/shell-words.js';
 
 /**
  * The keyword or variable of each setting, in the order in which Ansible passes them to ssh, which
@@ -101,6 +102,10 @@ function prepareRoutes(resolved: ResolvedInventory): (gate: string) => HostValue
 function omissionReason(host: HostFacts, route: HostValue | undefined): string | undefined {
   const connection = host.connection('connection');
   const address = host.connection('address');
+  if (!/^(?![-=])[^\s\p{Cc}*?!,#"'\\]+$/u.test(host.name))
+    return 'ssh would read the name as a pattern, or as several words';
+  if (address.kind === 'text' && /\p{Cc}/u.test(address.text))
+    return 'the address contains control characters';
   if (connection.kind === 'withheld') return `the connection cannot be shown: ${connection.reason}`;
   if (connection.kind === 'text' && !usesSsh(host.plugin()))
     return `the connection is \`${connection.text}\``;
@@ -111,6 +116,7 @@ function omissionReason(host: HostFacts, route: HostValue | undefined): string |
 /** ssh rejects the whole file if a value is invalid. */
 function settingLines(keyword: string, text: string, omit: ReportOmitted): string[] {
   if (keyword === 'StrictHostKeyChecking') return isFalseText(text) ? [`${keyword} no`] : [];
+  if (text === '') return [];
   if (/\p{Cc}/u.test(text)) omit(`\`${keyword}\``, 'it contains control characters');
   else if (keyword === 'Port' && !isPort(text))
     omit(`\`${keyword}\``, `\`${text}\` is not a valid port`);
@@ -134,6 +140,8 @@ function optionLines(variable: string, args: string, omit: ReportOmitted): strin
       if (keyword === undefined) omit(subject, 'an SSH configuration has no equivalent option');
       else if (/^(?:Host|Match|Include)$/i.test(keyword))
         omit(subject, 'it would change the settings of other hosts');
+      else if (/(?!\t)\p{Cc}/u.test(value) || shellWords(value) === undefined)
+        omit(subject, 'ssh would reject the whole file because of its value');
       else return [`${keyword} ${value}`];
       return [];
     },
