@@ -86,9 +86,13 @@ export function findIdentities(system: System, options: VaultOptions): Identitie
     options.distrustsConfig !== true ||
     origin !== config.file?.path ||
     (path !== undefined && system.kindOf(path) === 'file' && !system.machine().mayExecute(path));
+  // As in Ansible, a configured file may be absent, as it often is in CI, if a flag gives a password.
+  const isFlag = ({ origin }: Identity): boolean => origin.startsWith('--');
+  const isAbsent = (identity: Identity): boolean =>
+    !isFlag(identity) && identity.path !== undefined && system.kindOf(identity.path) === undefined;
   const distinct = new Map(
     identities
-      .filter(isAllowed)
+      .filter((identity) => isAllowed(identity) && !(isAbsent(identity) && identities.some(isFlag)))
       .map((identity) => [`${identity.label}@${identity.path ?? ''}`, identity]),
   );
   if (options.newVaultId !== undefined) {

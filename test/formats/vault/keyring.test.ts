@@ -172,6 +172,13 @@ describe('vault passwords', () => {
     expect(readFileSync(log, 'utf8')).to.equal('run\n');
   });
 
+  it('skip a configured file that is absent if a flag names another', async () => {
+    const { system } = open({});
+    const env = { ...system.env, ANSIBLE_VAULT_PASSWORD_FILE: 'missing' };
+    const keyring = openKeyring({ ...system, env }, { vaultIds: [], passwordFiles: ['a'] });
+    expect((await keyring.encrypt('secret')).ok).to.equal(true);
+  });
+
   it('are all tried, since a label is only a hint', async () => {
     const { keyring } = open({
       vaultIds: ['x@missing', 'dev@a', 'prod@b'],
