@@ -25,10 +25,22 @@ export function findEncodingFault(
   );
 }
 
-/** Reports the byte-order mark of an INI file that Ansible accepts, with the mark in a host's name. */
-export function findMarkInIni(system: System, span: Span): Diagnostic | undefined {
+/**
+ * Reports an INI file that Ansible accepts but misreads: a byte-order mark becomes part of a host's
+ * name, and bytes that are not UTF-8 become invalid characters. In comments, they do no harm.
+ */
+export function findMisreadIni(system: System, span: Span): Diagnostic | undefined {
   const read = system.readFile(span.source.path);
-  // Ansible tolerates other encodings in comments.
-  const isUtf8 = 'bytes' in read && decodeText(read.bytes).ok;
-  return isUtf8 ? findEncodingFault(system, span, true) : undefined;
+  const decoded = 'bytes' in read ? decodeText(read.bytes) : undefined;
+  if (decoded?.ok !== false) return findEncodingFault(system, span, true);
+  const text = decoded.error.invalid?.text ?? '';
+  const line = /^(?![ \t]*;)(?:[^#\n\ufffd]|(?<=\S)#)*\ufffd/m.exec(text);
+  if (line === null) return undefined;
+  const end = line.index + line[0].length;
+  return diagnostic(
+    'import/skipped-part',
+    { source: { ...span.source, text }, start: end - 1, end },
+    `Ansible misreads \`${span.source.name}\`: it is not valid UTF-8 text`,
+    { help: 'save the file as UTF-8' },
+  );
 }

@@ -13,10 +13,11 @@ import { fileWord } from '../../base/text/shell-word.js';
 import { startOf, type Span } from '../../base/source/source.js';
 import { readMessages, reportsSkipping, type AnsibleMessage } from './messages.js';
 import type { LogEntry } from './session.js';
-import { findEncodingFault, findMarkInIni } from './encoding-fault.js';
+import { findEncodingFault, findMisreadIni } from './encoding-fault.js';
 import { entriesOf, printed, readExactJson, valueAt } from './exact-json.js';
 import { shorten } from '../../base/text/shorten.js';
 import { withoutWrittenSecrets } from '../../base/diagnostics/conceal-plain.js';
+import { hasShebang } from '../../base/text/shebang.js';
 
 /** Finds the name that a message is about. */
 export type Locate = (message: string) => Span | undefined;
@@ -38,10 +39,11 @@ export function logDiagnostics(
       .map(withoutVariables)
       .map((message) => (entry.isFatal ? message : { ...message, kind: 'warning' as const }));
     const span = source === undefined ? fallback : fileStart(system, source);
-    const mark = entry.plugin?.endsWith('ini') === true ? findMarkInIni(system, span) : undefined;
-    if (mark !== undefined) return [mark];
+    const misread =
+      entry.plugin?.endsWith('ini') === true ? findMisreadIni(system, span) : undefined;
+    if (misread !== undefined) return [misread];
     if (entry.plugin === null || messages.some(reportsSkipping)) {
-      const text = entry.isServed ? '#!' : readSource(system, span.source.path).value?.text;
+      const text = entry.isServed ? '#!/bin/sh' : readSource(system, span.source.path).value?.text;
       if (isScriptOutput(text ?? '')) return [scriptOutputFault(span)];
       if (entry.plugin === null)
         return [
@@ -186,7 +188,7 @@ function misencodedSource(system: System, span: Span, text = ''): Diagnostic | u
 }
 
 function pluginFor(path: string, text: string): string {
-  if (text.startsWith('#!')) return 'script';
+  if (hasShebang(text)) return 'script';
   if (path.endsWith('.toml')) return 'toml';
   if (/^plugin:/m.test(text)) return 'auto';
   return /\.(?:ya?ml|json)$/.test(path) || /^(?:---|\w+:)\s*$/m.test(text) ? 'yaml' : 'ini';

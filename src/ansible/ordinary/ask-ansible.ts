@@ -44,6 +44,7 @@ import {
 import { copyRevision } from './copy-revision.js';
 import { driverExtension, hostVariable, playbookVariable, type DriverReading } from './driver.js';
 import { readUsedFiles, type UsedFiles } from './used-files.js';
+import { checkSettings } from '../vars-files/check-settings.js';
 
 export interface OrdinaryRequest {
   /** Absolute paths, or lists of hosts such as `web1,web2`. */
@@ -84,11 +85,8 @@ export async function askAnsible(
     const { tree, runsSources } = request;
     const setup = await readSetup(system, request, tree ? join(folder.path, 'revision') : '');
     const { config, play, prefix } = setup;
-    if (config.file?.rejection !== undefined) {
-      const span = fileStart(system, config.file.path);
-      const message = `Ansible cannot read \`${span.source.name}\`: ${config.file.rejection}`;
-      return refuse([diagnostic('import/ansible-failed', span, message)]);
-    }
+    const refused = checkSettings(system, config);
+    if (refused !== undefined) return refuse([refused]);
     const emptyConfig = join(folder.path, 'empty.cfg');
     const failure =
       system.createFile(emptyConfig, '', 0o600) ??

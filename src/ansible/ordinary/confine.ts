@@ -2,7 +2,7 @@
  * Keeps Ansible from running anything that a repository holds. Ansible then sees neither the
  * project's `ansible.cfg` nor any `ANSIBLE_*` variable: only the settings listed here are passed on.
  */
-import { basename, delimiter, isAbsolute, join, resolve } from 'node:path';
+import { basename, delimiter, isAbsolute, join, resolve, dirname } from 'node:path';
 import { expandPath } from '../../formats/ansible-config/expand-path.js';
 import type { AnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import { settings } from '../../formats/ansible-config/settings.js';
@@ -14,10 +14,14 @@ import type { System } from '../../base/platform/system.js';
 import { decodeLeniently } from '../../base/source/decode.js';
 import { nowhere } from '../../base/source/source.js';
 import { listParentFolders, type PlaySettings } from '../vars-files/play-settings.js';
+import { displayName } from '../../base/source/display-name.js';
+import { pluginName } from '../../base/text/collection-names.js';
+import { hasShebang } from '../../base/text/shebang.js';
+import { fileWord } from '../../base/text/shell-word.js';
 
 /** The settings that change values and name no code, besides those of `PlaySettings`. */
 const harmlessSettings = {
-  ANSIBLE_TRANSFORM_INVALID_GROUP_CHARS: 'defaults.force_valid_group_chars',
+  ANSIBLE_TRANSFORM_INVALID_GROUP_CHARS: 'defaults.force_valid_group_names',
   ANSIBLE_DUPLICATE_YAML_DICT_KEY: 'defaults.duplicate_dict_key',
   ANSIBLE_INVENTORY_IGNORE: 'defaults.inventory_ignore_extensions inventory.ignore_extensions',
   ANSIBLE_INVENTORY_IGNORE_REGEX: 'defaults.inventory_ignore_patterns inventory.ignore_patterns',
@@ -35,7 +39,7 @@ const runners = new Set(['script', 'auto', 'constructed', 'generator']);
 const searchPaths = ['PATH', 'PYTHONPATH', 'LD_LIBRARY_PATH'];
 const filesPlugin = 'host_group_vars';
 
-const help = 'if you trust this project, pass `--run-sources`';
+const trustHelp = 'if you trust this project, pass `--run-sources`';
 
 /** The settings that decide the values, as environment variables. */
 export function describeSettings(config: AnsibleConfig, play: PlaySettings): System['env'] {
@@ -104,15 +108,23 @@ export function refuseRunning(system: System, paths: readonly string[]): readonl
     const read = readBytes(system, path);
     const text = read.ok ? decodeLeniently(read.value) : '';
     const span = fileStart(system, path);
-    const refuse = (reason: string): Diagnostic =>
+    const refuse = (reason: string, help = trustHelp): Diagnostic =>
       diagnostic('import/needs-running', span, `\`${span.source.name}\` ${reason}`, { help });
-    if (text.startsWith('#!') || text.startsWith('\x7fELF'))
+    // Ansible cannot run a file that is not executable, and goes on to parse it.
+    const isData = /\.(?:ini|ya?ml|json|toml)$/.test(path) && !system.machine().mayExecute(path);
+    if ((hasShebang(text) && !isData) || text.startsWith('\x7fELF'))
       return refuse('is an inventory script, and scripts are not run by default');
     const plugin = /\bplugin["']?\s*:/.test(text) ? readSections(text).get('plugin') : undefined;
     const name = /^[ \t]*["']?([\w.-]+)/.exec(plugin ?? '')?.[1];
-    return name === undefined
-      ? []
-      : refuse(`needs the plugin \`${name}\`, and plugins are not run by default`);
+    if (name === undefined) return [];
+    if (name !== pluginName)
+      return refuse(`needs the plugin \`${name}\`, and plugins are not run by default`);
+    const named = /^[ \t]*["']?([^\s"']+)/.exec(readSections(text).get('inventory') ?? '')?.[1];
+    const inventory = displayName(system.cwd, resolve(dirname(path), named ?? '.'));
+    return refuse(
+      'only tells the plugin which inventory to read',
+      `pass that inventory instead: \`-i ${fileWord(inventory)}\``,
+    );
   });
 }
 
@@ -139,7 +151,7 @@ export function nameIdlePlugins(
     names.map((name) => {
       const message = `the ${kind} plugin \`${name}\` was not run, and may change values`;
       return {
-        ...diagnostic('import/needs-running', nowhere, message, { help }),
+        ...diagnostic('import/needs-running', nowhere, message, { help: trustHelp }),
         severity: 'warning',
       };
     });

@@ -2,7 +2,7 @@
  * Returns the inventory found by `find-inventory.ts`, or a diagnostic that explains why there is
  * none.
  */
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, isAbsolute } from 'node:path';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { displayName } from '../../base/source/display-name.js';
 import type { System } from '../../base/platform/system.js';
@@ -19,6 +19,7 @@ import {
 } from '../../tools/discover/find-inventory.js';
 import { foldersWithInventory } from '../../tools/discover/inventories-below.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
+import { findMissingSource } from '../../tools/discover/configured-sources.js';
 
 const [firstName, secondName] = inventoryNames;
 const maxShownFolders = 6;
@@ -62,7 +63,7 @@ function describe(
     case 'several-configured':
       return severalConfigured(system, notFound.paths);
     case 'nothing-named':
-      return nothingNamed(system, notFound.folders, canRecurse);
+      return missingSource(system) ?? nothingNamed(system, notFound.folders, canRecurse);
   }
 }
 
@@ -125,6 +126,20 @@ function severalConfigured(system: System, paths: readonly string[]): Diagnostic
     "no inventory given, and Ansible's `inventory` setting lists several",
     { help: `specify one of them: ${flags.join(', ')}` },
   );
+}
+
+function missingSource(system: System): Diagnostic | undefined {
+  const setting = findMissingSource(system);
+  if (setting === undefined) return undefined;
+  const [name = '', origin] = [setting.value, setting.origin].map((path) =>
+    isAbsolute(path) ? displayName(system.cwd, path) : path,
+  );
+  const message = `no inventory given, and \`${name}\` (from \`${origin ?? ''}\`) does not exist`;
+  return diagnostic('load/not-found', nowhere, message, {
+    help: name.includes('#')
+      ? 'move the comment to a line of its own: after a value, `#` is part of the value'
+      : "correct Ansible's `inventory` setting, or specify an inventory with `-i FILE`",
+  });
 }
 
 function nothingNamed(

@@ -4,13 +4,18 @@
  * Loads late: most runs name their inventory, or have it in the working directory.
  */
 import { dirname, join } from 'node:path';
-import { readAnsibleConfig, readSettingsFile } from '../../formats/ansible-config/read-config.js';
+import {
+  type Setting,
+  readAnsibleConfig,
+  readSettingsFile,
+} from '../../formats/ansible-config/read-config.js';
 import { settings } from '../../formats/ansible-config/settings.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { inventoryNames } from '../../base/text/inventory-names.js';
 import { recognizeFile } from '../../inventory/load/recognize.js';
+import { readSmallFile } from './plugin-use.js';
 
 /** The absolute paths of the listed inventories in our format, in Ansible's order. */
 export function findConfiguredInventories(system: System): readonly string[] {
@@ -19,11 +24,23 @@ export function findConfiguredInventories(system: System): readonly string[] {
     // A link to this program reads the inventory beside it.
     /[\\/]inventory-script$/.test(system.realPath(file))
       ? inventoryNames.map((name) => join(dirname(file), name))
-      : [file],
+      : [followPluginFile(system, file)],
   );
   return [...new Set(files)].filter(
     (file) => system.kindOf(file) === 'file' && recognizeFile(system, file) === 'marked',
   );
+}
+
+/** The first source of Ansible's `inventory` setting that does not exist, with the origin of the setting. */
+export function findMissingSource(system: System): Setting<string> | undefined {
+  const setting = readAnsibleConfig(system).get(settings.DEFAULT_HOST_LIST);
+  const value = setting?.value.find((source) => system.kindOf(source) === undefined);
+  return setting && value !== undefined ? { ...setting, value } : undefined;
+}
+
+/** The plugin's configuration file stands for its inventory. */
+function followPluginFile(system: System, path: string): string {
+  return readSmallFile(system, path)?.inventory ?? path;
 }
 
 /**
@@ -37,7 +54,7 @@ export function findOtherSources(system: System, path: string): readonly string[
     ...(nearest ? [readSettingsFile(system, nearest)] : []),
   ];
   const isOwn = (file: string): boolean =>
-    system.realPath(file) === system.realPath(path) ||
+    system.realPath(followPluginFile(system, file)) === system.realPath(path) ||
     (dirname(file) === dirname(path) && /[\\/]inventory-script$/.test(system.realPath(file)));
   return configs.flatMap((config) => {
     const files = listSourceFiles(system, config.get(settings.DEFAULT_HOST_LIST)?.value ?? []);

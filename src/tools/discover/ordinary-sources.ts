@@ -19,6 +19,7 @@ import {
   readSections,
   recognize,
 } from '../../inventory/load/recognize.js';
+import { hasShebang } from '../../base/text/shebang.js';
 
 type Format = 'own' | 'ordinary' | 'unknown';
 
@@ -121,7 +122,7 @@ function classifyFile(system: System, path: string, isNamed: boolean): Format {
   if (text.startsWith(vaultMark)) return 'ordinary';
   if (recognize(path, text) !== undefined) return 'own';
   const isYaml = /^\.(?:ya?ml|json)$/.test(extension);
-  const isProgram = text.startsWith('#!') || text.startsWith('\x7fELF');
+  const isProgram = hasShebang(text) || text.startsWith('\x7fELF');
   if (extension === '.ini' || (!isYaml && (isProgram || looksLikeIni(text)))) return 'ordinary';
   if (isList(text)) return 'unknown';
   const sections = readSections(text);

@@ -1,5 +1,5 @@
 /** The commands on inventories in Ansible's own formats. */
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { nodeSystem, type System } from '../../../src/base/platform/system.js';
@@ -108,6 +108,11 @@ describe('an ordinary inventory', function () {
 
   const own = 'hosts:\n  - {name: mine, vars: {a: 1}}\n';
   const configured = { ...project, 'ansible.cfg': '[defaults]\ninventory = hosts.ini\n' };
+  const pluginFiles = {
+    'web.yml': 'plugin: inventory_script.core.inventory\ninventory: fleet.yaml\n',
+    'fleet.yaml': `plugin: inventory-script\n${own}`,
+  };
+  const withSetting = (line: string): Files => ({ 'ansible.cfg': `[defaults]\n${line}\n` });
   for (const [line, files, exitCode, expected] of [
     ['hosts', { 'inventory.yaml': own }, 0, /^mine\n$/],
     ['lint --recursive', { 'sub/inventory.yaml': own }, 0, /1 inventory: 1 passed/],
@@ -125,6 +130,33 @@ describe('an ordinary inventory', function () {
       /^(?![^]*determined)[^]*x = 1 .*group a/,
     ],
     ['get web1 x', { 'host_vars/web1': 'x: [.inf]' }, 0, /^\[Infinity]/],
+    ['get a x -i b.ini', { 'b.ini': '#!!! generated\na x=1\n' }, 0, /^1\n$/],
+    ['get a x -i b', { b: '#!!! see /doc\na x=1\n' }, 0, /^1\n$/],
+    [
+      'hosts',
+      { ...pluginFiles, 'ansible.cfg': '[defaults]\ninventory = web.yml\n' },
+      0,
+      /^mine\n$/,
+    ],
+    ['hosts -i web.yml', pluginFiles, 1, /pass that inventory instead: `-i fleet.yaml`/],
+    [
+      'hosts',
+      withSetting('inventory = hosts.ini # a'),
+      1,
+      /`hosts.ini # a` \(from `ansible.cfg`\) does not exist \(move the comment/,
+    ],
+    [
+      'hosts -i hosts.ini',
+      withSetting('hash_behaviour = merge # a'),
+      1,
+      /`hash_behaviour` is `merge # a`, but must be one of replace, merge/,
+    ],
+    [
+      'hosts -i hosts.ini',
+      withSetting('forks = many'),
+      1,
+      /`forks` is `many`, but must be an integer/,
+    ],
     ['hosts -i c.yml', { 'c.yml': 'plugin: constructed\n' }, 1, /\[import\/needs-running]/],
   ] as const)
     it(`beside ansible.cfg, ${line} prints ${expected}`, async () => {
@@ -164,6 +196,25 @@ describe('an ordinary inventory', function () {
     const { stdout, stderr } = await run(oldest.realSystemIn(folder), 'lint hosts');
     expect(stdout).to.equal('hosts: 1 warning\n');
     expect(stderr).to.include('`clash` of group `b` overrides');
+  });
+
+  it('has the group names that `force_valid_group_names` asks for', async () => {
+    const files = { ...withSetting('force_valid_group_names = silently'), hosts: '[a-b]\nh\n' };
+    const { stdout } = await run(oldest.realSystemIn(createProject(files)), 'graph -i hosts');
+    expect(stdout).to.include('@a_b:');
+  });
+
+  it('may start with a shebang if it is not executable', async () => {
+    const folder = createProject({});
+    writeFileSync(join(folder, 'a.ini'), '#!/bin/false\na\n');
+    expect((await run(oldest.systemIn(folder), 'hosts -i a.ini')).stdout).to.equal('a\n');
+  });
+
+  it('names the line of a Latin-1 value, but not of such a comment', async () => {
+    const folder = createProject({});
+    writeFileSync(join(folder, 'a.ini'), '# Zürich\na x=1 # Zürich\nb site=Zürich\n', 'latin1');
+    for (const line of ['import -i a.ini', 'get a x -i a.ini'])
+      expect((await run(oldest.systemIn(folder), line)).stderr).to.match(/^a.ini:3:9: .*UTF-8/m);
   });
 
   it('is not merged with one in our format', async () => {

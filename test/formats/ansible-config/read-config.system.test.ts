@@ -7,6 +7,7 @@ import { readAnsibleConfig } from '../../../src/formats/ansible-config/read-conf
 import { settings } from '../../../src/formats/ansible-config/settings.js';
 import { nodeSystem, overlay } from '../../../src/base/platform/system.js';
 import { ansibleVersions, temporaryFolder } from '../../support/ansible.js';
+import { checkedSettings } from '../../../src/formats/ansible-config/refused-settings.js';
 
 function folderWith(files: Record<string, string | Buffer>): string {
   const folder = temporaryFolder('config');
@@ -109,6 +110,36 @@ describe("Ansible's settings", () => {
         env: env.map((each) => each.name),
         ini: ini.map(({ section, key }) => `${section}.${key}`),
       });
+    }
+  });
+
+  it('are refused for the values that every version refuses', async () => {
+    for (const ansible of await ansibleVersions()) {
+      const defined = Object.values(
+        parse((await ansible.run('ansible-config', ['list'])).stdout) as Record<
+          string,
+          {
+            type?: string;
+            choices?: object;
+            env?: { name: string }[];
+            ini?: { section: string; key: string }[];
+          }
+        >,
+      );
+      for (const [name, [variable, choices]] of Object.entries(checkedSettings)) {
+        const {
+          type,
+          choices: accepted = [],
+          ini = [],
+        } = defined.find(({ env }) => env?.some((each) => each.name === variable)) ??
+        expect.fail(name);
+        expect(ini.map(({ section, key }) => `${section}.${key}`)).to.include(name);
+        if (choices === 'integer') expect(type, name).to.match(/^int/);
+        else
+          expect(Array.isArray(accepted) ? accepted : Object.keys(accepted), name).to.have.members(
+            choices,
+          );
+      }
     }
   });
 

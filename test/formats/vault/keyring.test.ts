@@ -175,7 +175,7 @@ describe('vault passwords', () => {
   it('skip a configured file that is absent if a flag names another', async () => {
     const { system } = open({});
     const env = { ...system.env, ANSIBLE_VAULT_PASSWORD_FILE: 'missing' };
-    const keyring = openKeyring({ ...system, env }, { vaultIds: [], passwordFiles: ['a'] });
+    const keyring = openKeyring(overlay(system, { env }), { vaultIds: [], passwordFiles: ['a'] });
     expect((await keyring.encrypt('secret')).ok).to.equal(true);
   });
 
