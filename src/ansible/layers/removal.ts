@@ -54,9 +54,7 @@ export function isSameWithout(
       all.filter((layer) => !removed.includes(layer)),
       name,
     );
-    return before === undefined || after === undefined
-      ? before === after
-      : isSameInOrder(before, after);
+    return isSameInOrder(before, after);
   };
   const withValueIn = (unread: Layer): readonly Layer[] => {
     const value = { ...spanOf(unread.vars), kind: 'vault', value: '' } as const;

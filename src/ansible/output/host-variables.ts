@@ -18,7 +18,7 @@ import { serviceData } from '../../inventory/resolve/service-data.js';
 import type { Assignment } from '../../inventory/resolve/services.js';
 import { transportVariables, type TransportVariable } from '../../inventory/resolve/transport.js';
 import type { Variable } from '../../inventory/resolve/variables.js';
-import { pushAll } from '../../base/data/arrays.js';
+import { pushAll, countBefore } from '../../base/data/arrays.js';
 import { byCodePoint } from '../../base/data/order.js';
 
 /** The position of a generated or host-specific variable among the merged variables. */
@@ -204,14 +204,7 @@ function slotFinder(names: readonly string[]): (name: string) => VariableSlot {
 
 /** Counts the sorted `names` that come before `name`. */
 function rankOf(name: string, names: readonly string[]): number {
-  let low = 0;
-  let high = names.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (byCodePoint(names[middle] ?? '', name) < 0) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return countBefore(names, (other) => byCodePoint(other, name) < 0);
 }
 
 /** Converts variables to entries, caching those that several tag sets share. */

@@ -17,3 +17,14 @@ export function maxOf(numbers: readonly number[], lowerBound = -Infinity): numbe
 export function minOf(numbers: readonly number[]): number {
   return numbers.reduce((min, number) => Math.min(min, number), Infinity);
 }
+
+/** Counts the items at the start of a sorted array for which `isBefore` is true, by binary search. */
+export function countBefore<T>(sorted: readonly T[], isBefore: (item: T) => boolean): number {
+  let [low, high] = [0, sorted.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (isBefore(sorted[middle] as T)) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}

@@ -15,3 +15,9 @@ export function byCodePoint(left: string, right: string): number {
   }
   return order;
 }
+
+/** JavaScript's own order, which is faster where any fixed order will do. */
+export function byCodeUnit(left: string, right: string): number {
+  if (left === right) return 0;
+  return left < right ? -1 : 1;
+}

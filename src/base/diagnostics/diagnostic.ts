@@ -2,6 +2,7 @@
 import { spanOf, isNowhere, type Span } from '../source/source.js';
 import { codes, type Code, type Severity } from './codes.js';
 import type { Suggestion, Help } from './suggestion.js';
+import { byCodeUnit } from '../data/order.js';
 
 /** A second location that a diagnostic refers to, such as the other side of a conflict. */
 export interface Related {
@@ -76,9 +77,4 @@ export function inFileOrder(
       severityRanks[a.severity] - severityRanks[b.severity] ||
       byCodeUnit(a.code, b.code),
   );
-}
-
-function byCodeUnit(left: string, right: string): number {
-  if (left === right) return 0;
-  return left < right ? -1 : 1;
 }

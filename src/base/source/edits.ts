@@ -1,6 +1,7 @@
 /** Applies text edits and maps offsets across them. */
 import { memo } from '../data/memo.js';
 import type { Span } from './source.js';
+import { countBefore } from '../data/arrays.js';
 
 /** Replaces the span with `text`. */
 export interface TextEdit extends Span {
@@ -26,13 +27,7 @@ const startsByEdits = new WeakMap<readonly TextEdit[], readonly number[]>();
  */
 export function offsetBefore(edits: readonly TextEdit[], offset: number): number {
   const starts = memo(startsByEdits, edits, startsAfter);
-  let low = 0;
-  let high = starts.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((starts[middle] ?? 0) <= offset) low = middle + 1;
-    else high = middle;
-  }
+  const low = countBefore(starts, (start) => start <= offset);
   const edit = edits[low - 1];
   if (edit === undefined) return offset;
   const distance = offset - (starts[low - 1] ?? 0) - edit.text.length;

@@ -1,6 +1,7 @@
 /** Converts offsets to lines and columns for display. Line starts are cached per source. */
 import { memo } from '../data/memo.js';
 import type { Source, Span } from './source.js';
+import { countBefore } from '../data/arrays.js';
 
 /** Line and column count from 1; a column is a count of characters (code points), as editors show it. */
 export interface Position {
@@ -24,14 +25,7 @@ export function positionAt(source: Source, offset: number): Position {
  * 0.
  */
 export function lineIndex(starts: readonly number[], offset: number): number {
-  let low = 0;
-  let high = starts.length - 1;
-  while (low < high) {
-    const middle = (low + high + 1) >> 1;
-    if ((starts[middle] ?? 0) <= offset) low = middle;
-    else high = middle - 1;
-  }
-  return low;
+  return Math.max(countBefore(starts, (start) => start <= offset) - 1, 0);
 }
 
 /**

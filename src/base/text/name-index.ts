@@ -5,6 +5,7 @@
  */
 import { foldCase } from './fold-case.js';
 import { memo } from '../data/memo.js';
+import { byCodeUnit } from '../data/order.js';
 
 /** The maximum number of prefixes that one search compares. */
 const maxPrefixes = 3_000;
@@ -94,11 +95,6 @@ function firstAt({ sorted, byFolded }: NameBucket, query: NameQuery): string | u
   const search: NameSearch = { ...query, sorted, prefixCount: 0 };
   const nearby = firstWithin(search, 0, sorted.length, firstRow(edits));
   return edits === 1 ? firstOf(nearby, firstSwapped(query, byFolded)) : nearby;
-}
-
-function byCodeUnit(left: string, right: string): number {
-  if (left === right) return 0;
-  return left < right ? -1 : 1;
 }
 
 function firstOf(left: string | undefined, right: string | undefined): string | undefined {

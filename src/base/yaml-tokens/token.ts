@@ -1,4 +1,5 @@
 /** YAML tokens. Only whitespace lies between two tokens. */
+import { countBefore } from '../data/arrays.js';
 
 export type TokenKind =
   | 'plain'
@@ -55,12 +56,5 @@ export function isLeaf({ kind }: Token): boolean {
 
 /** The index of the first token that ends after `offset`; `tokens.length` if there is none. */
 export function tokenIndexAt(tokens: readonly Token[], offset: number): number {
-  let low = 0;
-  let high = tokens.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((tokens[middle]?.end ?? 0) <= offset) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return countBefore(tokens, ({ end }) => end <= offset);
 }

@@ -1,6 +1,7 @@
 /** Finds the path of keys to the innermost entry or item at an offset. */
 import type { Entry, ListNode, MapNode, Node } from './node.js';
 import { endOfLine } from '../../base/yaml-tokens/characters.js';
+import { countBefore } from '../../base/data/arrays.js';
 
 /** One step from a map or list to a child. */
 export interface PathStep {
@@ -97,14 +98,7 @@ function lastUpTo<Part extends Positioned>(
   parts: readonly Part[],
   offset: number,
 ): Part | undefined {
-  let low = 0;
-  let high = parts.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((parts[middle]?.start ?? 0) <= offset) low = middle + 1;
-    else high = middle;
-  }
-  return parts[low - 1];
+  return parts[countBefore(parts, ({ start }) => start <= offset) - 1];
 }
 
 /** Blanks belong to the preceding token on the same line. */

@@ -1,4 +1,4 @@
-/** The one walk over all nodes of a value, in the order of the text. */
+/** Walks over the nodes of a value, in the order of the text, and copies values with some nodes replaced. */
 import type { Entry, Node } from './node.js';
 
 /**
@@ -34,4 +34,27 @@ export function collectFromNodes<T>(
   };
   for (const root of roots) walkNodes(root, visit, walked);
   return picked;
+}
+
+/** The items of a list, or the values of a map. */
+export function listParts(node: Node): readonly Node[] {
+  if (node.kind === 'list') return node.items;
+  return node.kind === 'map' ? node.entries.map(({ value }) => value) : [];
+}
+
+/** A copy of a list or map with its items or values replaced. Anything else is returned as it is. */
+export function mapParts(node: Node, change: (part: Node) => Node): Node {
+  if (node.kind === 'list')
+    return { ...node, items: node.items.map((item) => change(item)), words: undefined };
+  if (node.kind !== 'map') return node;
+  return {
+    ...node,
+    entries: node.entries.map((entry) => ({ ...entry, value: change(entry.value) })),
+  };
+}
+
+export function mapScalars(node: Node, change: (scalar: Node) => Node): Node {
+  return node.kind === 'list' || node.kind === 'map'
+    ? mapParts(node, (part) => mapScalars(part, change))
+    : change(node);
 }

@@ -3,7 +3,7 @@
  */
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Inventory, Name } from '../model/inventory.js';
-import { constructedGroup, serviceGroup, tagGroup } from '../model/safe-name.js';
+import { constructedGroup, serviceGroup, tagGroup, isTagName } from '../model/safe-name.js';
 import { isReservedKey } from '../../base/text/reserved-keys.js';
 
 interface GroupClaim {
@@ -116,7 +116,7 @@ function reserved(definition: Name, label: string, group: string): Diagnostic {
 
 function groupsOf({ tags, services, ansible }: Inventory): GroupClaim[] {
   const groups: GroupClaim[] = [...tags.values()]
-    .filter(hasValidName)
+    .filter(({ name }) => isTagName(name))
     .map((from) => ({ group: tagGroup(from.name, ansible), from, label: `tag \`${from.name}\`` }));
   if (!ansible.serviceGroups) return groups;
   const absent = new Set(
@@ -124,7 +124,7 @@ function groupsOf({ tags, services, ansible }: Inventory): GroupClaim[] {
       tag.services.filter((service) => service.state === 'absent').map((service) => service.name),
     ),
   );
-  for (const from of [...services.values()].filter(hasValidName)) {
+  for (const from of [...services.values()].filter(({ name }) => isTagName(name))) {
     groups.push({ group: serviceGroup(from.name), from, label: `service \`${from.name}\`` });
     if (absent.has(from.name))
       groups.push({
@@ -134,10 +134,6 @@ function groupsOf({ tags, services, ansible }: Inventory): GroupClaim[] {
       });
   }
   return groups;
-}
-
-function hasValidName({ name }: Name): boolean {
-  return /^[A-Za-z0-9][A-Za-z0-9_-]*(?:\.[A-Za-z0-9_-]+)*$/.test(name);
 }
 
 function collision(group: GroupClaim, otherDefinition: Name, label: string): Diagnostic {

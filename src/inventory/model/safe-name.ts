@@ -41,3 +41,8 @@ export function tagGroup(
 export function serviceGroup(service: string, state: 'present' | 'absent' = 'present'): string {
   return safeName(`service_${service}`) + (state === 'absent' ? '_absent' : '');
 }
+
+/** Whether a group can become a tag of the same name. */
+export function isTagName(name: string): boolean {
+  return /^[A-Za-z0-9][A-Za-z0-9_-]*(?:\.[A-Za-z0-9_-]+)*$/.test(name);
+}

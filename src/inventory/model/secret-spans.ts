@@ -8,6 +8,7 @@ import { findKey, type Node } from '../../formats/yaml/node.js';
 import { memo } from '../../base/data/memo.js';
 import { spanOf, type Span } from '../../base/source/source.js';
 import type { FileDefinitions } from './inventory.js';
+import { listParts } from '../../formats/yaml/walk.js';
 
 type FileExports = Pick<FileDefinitions, 'exports' | 'types'>;
 
@@ -46,7 +47,6 @@ function wordsIn(type: Node): readonly string[] {
 
 /** Returns a value's span, plus the spans of any nested values that come from aliases. */
 function spansIn(value: Node): readonly Span[] {
-  const parts = value.kind === 'map' ? value.entries.map((entry) => entry.value) : [];
-  const inner = (value.kind === 'list' ? value.items : parts).flatMap(spansIn);
+  const inner = listParts(value).flatMap(spansIn);
   return [spanOf(value), ...inner.filter(({ start }) => start < value.start)];
 }

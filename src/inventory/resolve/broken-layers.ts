@@ -8,6 +8,7 @@ import type { Host, Tag } from '../model/inventory.js';
 import { sections } from '../schema/sections.js';
 import type { Document, Entry, MapNode } from '../../formats/yaml/node.js';
 import { memo } from '../../base/data/memo.js';
+import { countBefore } from '../../base/data/arrays.js';
 
 /** Whether any layer of a host with these tags could not be built. */
 export type LacksLayer = (host: Host, tags: readonly Tag[]) => boolean;
@@ -105,19 +106,7 @@ function countIn(errors: readonly number[], { start, end, value }: Entry): numbe
 
 /** Counts the sorted offsets between `start` and `end`, inclusive. */
 function countWithin(offsets: readonly number[], start: number, end: number): number {
-  return firstAfter(offsets, end) - firstAfter(offsets, start - 1);
-}
-
-/** The index of the first offset that is greater than `offset`. */
-function firstAfter(offsets: readonly number[], offset: number): number {
-  let low = 0;
-  let high = offsets.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((offsets[middle] ?? 0) > offset) high = middle;
-    else low = middle + 1;
-  }
-  return low;
+  return countBefore(offsets, (at) => at <= end) - countBefore(offsets, (at) => at < start);
 }
 
 function positionKey(path: string, start: number): string {

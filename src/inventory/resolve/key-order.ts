@@ -2,7 +2,8 @@
 import { identical } from './unify.js';
 import type { Node } from '../../formats/yaml/node.js';
 
-export function isSameInOrder(left: Node, right: Node): boolean {
+export function isSameInOrder(left: Node | undefined, right: Node | undefined): boolean {
+  if (left === undefined || right === undefined) return left === right;
   return identical(left, right) && hasSameKeyOrder(left, right);
 }
 

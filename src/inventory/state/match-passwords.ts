@@ -13,9 +13,9 @@ import type { Span } from '../../base/source/source.js';
 import type { Keyring } from '../../formats/vault/keyring.js';
 import { parseVaultText } from '../../formats/vault/vault-text.js';
 import type { ExportContent } from './envelope.js';
-import { mapScalars } from './nodes.js';
 import { vaultTextsIn } from './protection.js';
 import type { PublishableExport } from './publish.js';
+import { mapScalars } from '../../formats/yaml/walk.js';
 
 type Exports = ReadonlyMap<string, ExportContent>;
 

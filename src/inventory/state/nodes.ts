@@ -1,6 +1,7 @@
 /** Checks and conversions of whole values. */
 import type { Node, UnknownNode } from '../../formats/yaml/node.js';
 import { looksEncrypted } from '../../formats/vault/vault-text.js';
+import { listParts, mapScalars } from '../../formats/yaml/walk.js';
 
 /** Whether no part of a value is unknown. */
 export function isKnown(node: Node): boolean {
@@ -9,9 +10,7 @@ export function isKnown(node: Node): boolean {
 
 /** The parts of a value that are unknown. */
 export function unknownIn(node: Node): readonly UnknownNode[] {
-  if (node.kind === 'unknown') return [node];
-  if (node.kind === 'map') return node.entries.flatMap((entry) => unknownIn(entry.value));
-  return node.kind === 'list' ? node.items.flatMap(unknownIn) : [];
+  return node.kind === 'unknown' ? [node] : listParts(node).flatMap(unknownIn);
 }
 
 /** The value without Ansible's markers: unsafe text becomes plain text. */
@@ -32,14 +31,4 @@ export function withVaultText(node: Node): Node {
     if (!looksEncrypted(text)) return scalar;
     return { ...scalar, kind: 'vault', value: `${text.replace(/^ +/gm, '').trimEnd()}\n` };
   });
-}
-
-export function mapScalars(node: Node, change: (scalar: Node) => Node): Node {
-  if (node.kind === 'list')
-    return { ...node, items: node.items.map((item) => mapScalars(item, change)), words: undefined };
-  if (node.kind !== 'map') return change(node);
-  return {
-    ...node,
-    entries: node.entries.map((entry) => ({ ...entry, value: mapScalars(entry.value, change) })),
-  };
 }

@@ -14,6 +14,7 @@ import { inheritSensitivity, markSecrets } from '../types/sensitive-fields.js';
 import { unknownType, type Type } from '../types/type.js';
 import type { Peer } from './graph.js';
 import { parseReferences } from './reference-text.js';
+import { listParts } from '../../formats/yaml/walk.js';
 
 /** An export as other inventories see it. The span is that of its name. */
 export interface DeclaredExport extends Span {
@@ -117,12 +118,7 @@ function refers(value: Node, peer: Peer): boolean {
       peer.upstreams.size > 0 &&
       parseReferences(value.value).pieces.some((piece) => piece.kind === 'reference')
     );
-  return partsOf(value).some((part) => refers(part, peer));
-}
-
-function partsOf(value: Node): readonly Node[] {
-  if (value.kind === 'list') return value.items;
-  return value.kind === 'map' ? value.entries.map((entry) => entry.value) : [];
+  return listParts(value).some((part) => refers(part, peer));
 }
 
 /** The types of upstreams under their names: `network.VpcId`. */

@@ -19,6 +19,7 @@ import { spanOf, startOf, type Span } from '../../base/source/source.js';
 import type { Peer } from './graph.js';
 import { parseReferences, type Reference } from './reference-text.js';
 import type { UpstreamStates } from './resolve-reference.js';
+import { listParts } from '../../formats/yaml/walk.js';
 
 export interface ExportOrigin {
   /** The name in the inventory that refers to it, e.g. `network.vpc_id`. */
@@ -142,7 +143,7 @@ function referencesIn(value: Node, peer: Peer): readonly Reference[] {
     return parseReferences(value.value).pieces.flatMap((piece) =>
       piece.kind === 'reference' ? [piece] : [],
     );
-  return partsOf(value).flatMap((part) => referencesIn(part, peer));
+  return listParts(value).flatMap((part) => referencesIn(part, peer));
 }
 
 /** The location and origins of a reference. */
@@ -160,7 +161,7 @@ export function originFinder(
   const usesBySpan = new Map<string, LocatedReference[]>();
   const keyOf = ({ source, start, end }: Span): string => `${start} ${end} ${source.path}`;
   const usesIn = (node: Node): readonly LocatedReference[] =>
-    usesBySpan.get(keyOf(node)) ?? partsOf(node).flatMap(usesIn);
+    usesBySpan.get(keyOf(node)) ?? listParts(node).flatMap(usesIn);
   return (value) => {
     if (usesBySpan.size === 0)
       for (const use of uses) memo(usesBySpan, keyOf(use.scalar), () => []).push(use);
@@ -171,9 +172,4 @@ export function originFinder(
     const names = new Map(matchingUses.map((use) => [`${use.upstream}.${use.exported}`, use]));
     return [...names.values()].flatMap((use) => use.origins());
   };
-}
-
-function partsOf(node: Node): readonly Node[] {
-  if (node.kind === 'list') return node.items;
-  return node.kind === 'map' ? node.entries.map(({ value }) => value) : [];
 }

@@ -6,6 +6,7 @@ import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/re
 import { connectionIn, publicText } from '../../inventory/resolve/connection-settings.js';
 import { receivedValues } from '../../inventory/resolve/received-values.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
+import { countBefore } from '../../base/data/arrays.js';
 
 /** A host on both sides. The names differ if it was renamed. */
 export interface HostPair {
@@ -88,13 +89,7 @@ function longestIncreasingSubsequence(order: readonly number[]): ReadonlySet<num
   const ends: number[] = [];
   const before: number[] = [];
   for (const [index, value] of order.entries()) {
-    let low = 0;
-    let high = ends.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((order[ends[middle] ?? 0] ?? 0) < value) low = middle + 1;
-      else high = middle;
-    }
+    const low = countBefore(ends, (end) => (order[end] ?? 0) < value);
     before[index] = low === 0 ? -1 : (ends[low - 1] ?? -1);
     ends[low] = index;
   }

@@ -13,6 +13,7 @@ import type { HostPair } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';
 import type { Cause, Side } from './model.js';
 import { sameResult } from './upstreams.js';
+import { countBefore } from '../../base/data/arrays.js';
 
 /** The cause, and the positions on both sides. */
 export interface Origin {
@@ -222,22 +223,12 @@ function usesWithin(uses: readonly ReferenceUse[]): (span: Span) => readonly Ref
     }
     const sorted = byFile.get(source.path) ?? [];
     const matches: ReferenceUse[] = [];
-    for (let index = firstFrom(sorted, start); index < sorted.length; index++) {
+    const first = countBefore(sorted, ({ span }) => span.start < start);
+    for (let index = first; index < sorted.length; index++) {
       const entry = sorted[index];
       if (entry === undefined || entry.span.start >= end) break;
       matches.push(entry.use);
     }
     return matches;
   };
-}
-
-function firstFrom(sorted: readonly { readonly span: Span }[], start: number): number {
-  let low = 0;
-  let high = sorted.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((sorted[middle]?.span.start ?? 0) < start) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }

@@ -10,7 +10,7 @@ import {
   type GitFailure,
   type Repository,
 } from '../../base/git/repository.js';
-import { openRevision } from '../../base/git/revision-tree.js';
+import { openRevision, readFully } from '../../base/git/revision-tree.js';
 import type { ParseText } from '../../formats/yaml/read/parse.js';
 import type { FileStore } from '../../inventory/load/file-store.js';
 import type { System } from '../../base/platform/system.js';
@@ -216,8 +216,5 @@ async function readingFrom<T>(
   { tree }: Snapshot,
   read: (store: FileStore) => T | Promise<T>,
 ): Promise<T> {
-  let result: T;
-  do result = await read(shareFiles(tree?.system ?? system, parse));
-  while ((await tree?.fetchMissing()) === true);
-  return result;
+  return await readFully(tree, () => read(shareFiles(tree?.system ?? system, parse)));
 }

@@ -7,6 +7,7 @@ import { isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { Side } from './model.js';
 import { differences, type Difference } from './node-differences.js';
+import { mapParts } from '../../formats/yaml/walk.js';
 
 /** Returns a function that checks whether two values differ only in generated definition names. */
 export function definitionComparer(old: Side, current: Side): (difference: Difference) => boolean {
@@ -33,24 +34,7 @@ function renamedDefinitions(old: Side, current: Side): ReadonlyMap<string, strin
 
 /** The value with old names replaced by new ones. */
 function withNames(node: Node, names: ReadonlyMap<string, string>): Node {
-  if (node.kind !== 'string' && node.kind !== 'list' && node.kind !== 'map') return node;
   if (isSensitive(node)) return node;
-  const { source, start, end } = node;
-  switch (node.kind) {
-    case 'string': {
-      const name = names.get(node.value);
-      return name === undefined ? node : { ...node, value: name };
-    }
-    case 'list': {
-      const items = node.items.map((item) => withNames(item, names));
-      return { kind: 'list', items, source, start, end };
-    }
-    case 'map': {
-      const entries = node.entries.map((entry) => ({
-        ...entry,
-        value: withNames(entry.value, names),
-      }));
-      return { kind: 'map', entries, source, start, end };
-    }
-  }
+  if (node.kind === 'string') return { ...node, value: names.get(node.value) ?? node.value };
+  return mapParts(node, (part) => withNames(part, names));
 }

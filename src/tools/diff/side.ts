@@ -7,7 +7,7 @@ import { isWithin } from '../../base/source/relative-path.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Side } from './model.js';
 import type { SideName } from './render-text.js';
-import type { RevisionTree } from '../../base/git/revision-tree.js';
+import { type RevisionTree, readFully } from '../../base/git/revision-tree.js';
 import { inReadingOrder, loadApplied, resolveHosts, type LoadedInventory } from '../../pipeline.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { stateDeclarationOf } from '../../inventory/state/declaration.js';
@@ -140,17 +140,6 @@ export async function loadSide(
     valid: allDiagnostics.every(({ severity }) => severity !== 'error'),
     path,
   };
-}
-
-/** Repeats `read` until the revision has fetched every file that it asks for. */
-async function readFully<T>(
-  tree: RevisionTree | undefined,
-  read: () => T | Promise<T>,
-): Promise<T> {
-  let result: T;
-  do result = await read();
-  while ((await tree?.fetchMissing()) === true);
-  return result;
 }
 
 /** Returns a parser that caches its results, so that each version of a file is parsed only once. */

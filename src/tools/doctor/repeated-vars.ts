@@ -6,7 +6,7 @@ import { groupedBy } from '../../base/data/grouped-by.js';
 import { byCodePoint } from '../../base/data/order.js';
 import type { System } from '../../base/platform/system.js';
 import { shellWord } from '../../base/text/shell-word.js';
-import { agreeing } from '../../base/text/some-names.js';
+import { agreeing, someNames } from '../../base/text/some-names.js';
 import type { Entry } from '../../formats/yaml/node.js';
 import type { FileLayer } from '../../inventory/resolve/host-files.js';
 import type { VarsKind } from '../../inventory/resolve/layer.js';
@@ -47,7 +47,7 @@ export function inspectRepeated(
   const [first] = redundant;
   if (first === undefined) return findings;
   const names = redundant.map(({ vars }) => vars.source.name);
-  const message = `${nameList(names)} ${agreeing(names, 'repeats', 'repeat')} ${alreadySet}`;
+  const message = `${someNames(names)} ${agreeing(names, 'repeats', 'repeat')} ${alreadySet}`;
   const remedy = `remove ${agreeing(names, 'it', 'them')}, so that each value has a single source: rm ${names.map(shellWord).join(' ')}`;
   return [{ subject: subjectOf(first), level: 'warning', message, remedy }, ...findings];
 }
@@ -77,7 +77,7 @@ function describeVariables(values: readonly FileValue[]): Pick<CheckResult, 'sub
   const file = values[0]?.file;
   return {
     subject: file === undefined ? 'group-vars' : subjectOf(file),
-    message: `${nameList(names)} in \`${file?.vars.source.name ?? ''}\` ${agreeing(names, 'repeats', 'repeat')} ${alreadySet}`,
+    message: `${someNames(names)} in \`${file?.vars.source.name ?? ''}\` ${agreeing(names, 'repeats', 'repeat')} ${alreadySet}`,
   };
 }
 
@@ -93,14 +93,6 @@ function reportForLocalhost(values: readonly FileValue[]): CheckResult {
     level: 'note',
     message: `${message}, but the implicit \`localhost\` gets its values from this file`,
   };
-}
-
-function nameList(names: readonly string[]): string {
-  const quotedNames = names.slice(0, 3).map((name) => `\`${name}\``);
-  const remaining = names.length - quotedNames.length;
-  if (remaining > 0) return `${quotedNames.join(', ')} and ${remaining} more`;
-  const last = quotedNames.pop() ?? '';
-  return quotedNames.length === 0 ? last : `${quotedNames.join(', ')} and ${last}`;
 }
 
 export function subjectOf({ kind }: { readonly kind: VarsKind }): CheckResult['subject'] {

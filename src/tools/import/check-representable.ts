@@ -5,7 +5,7 @@
  */
 import { isHostName } from '../../inventory/model/build-hosts.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { safeName } from '../../inventory/model/safe-name.js';
+import { safeName, isTagName } from '../../inventory/model/safe-name.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { byCodePoint } from '../../base/data/order.js';
@@ -15,7 +15,6 @@ import { ownersOf, variablesOf } from '../../ansible/ask/ansible-document.js';
 import { ownVariable } from './compare.js';
 import type { Sources } from './read-sources.js';
 import { spanIn } from './source-spans.js';
-import { isTagName } from './tag-name.js';
 
 /** Every reader of this format rejects values that are nested more deeply than this. */
 const maxDepth = 95;

@@ -83,7 +83,7 @@ function outcomesOf(
   for (const host of hosts) {
     if (inventory.hostVars.get(host)?.has(variable) === true) continue;
     const target = (inventory.final.get(host) ?? noVariables).get(variable);
-    const outcome = outcomes.find((outcome) => isSame(outcome.target, target));
+    const outcome = outcomes.find((outcome) => isSameInOrder(outcome.target, target));
     if (outcome !== undefined) outcome.hosts.push(host);
     else
       outcomes.push({
@@ -114,14 +114,8 @@ function winnersOf(
       } as const;
       return { kind: 'group', name, order: undefined, vars, combines: behaviour };
     };
-    if (isSame(foldValue(layers.map(toLayer), variable), target)) return layers;
+    if (isSameInOrder(foldValue(layers.map(toLayer), variable), target)) return layers;
   }
   const winner = candidates.findLast(({ value }) => isSameInOrder(value, target));
   return winner === undefined ? [] : [winner];
-}
-
-function isSame(left: Node | undefined, right: Node | undefined): boolean {
-  return (
-    left === right || (left !== undefined && right !== undefined && isSameInOrder(left, right))
-  );
 }

@@ -6,7 +6,7 @@ import type { VarsFolder } from '../../ansible/vars-files/vars-folder.js';
 import { parseAnsibleDocument, type AnsibleInventory } from '../../ansible/ask/ansible-document.js';
 import type { AnsibleSession } from '../../ansible/ask/session.js';
 import { fileStart } from '../../ansible/ask/log-diagnostics.js';
-import { isTagName } from './tag-name.js';
+import { isTagName } from '../../inventory/model/safe-name.js';
 
 /** Groups whose files are empty, or cannot be read by Ansible, are not added. */
 export async function addPlayGroups(

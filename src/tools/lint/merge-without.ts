@@ -4,8 +4,8 @@
  */
 import { tracedValue, traceEntries } from '../../inventory/resolve/trace.js';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
-import { identical } from '../../inventory/resolve/unify.js';
 import type { Rank } from './trace-values.js';
+import { isSameInOrder } from '../../inventory/resolve/key-order.js';
 
 export function isSameWithout(ranks: readonly Rank[], removed: ReadonlySet<Entry>): boolean {
   if (!ranks.some((rank) => rank.some((entry) => containsAny(entry, removed)))) return true;
@@ -14,7 +14,7 @@ export function isSameWithout(ranks: readonly Rank[], removed: ReadonlySet<Entry
       rank.filter((entry) => !removed.has(entry)).map((entry) => pruned(entry, removed)),
     )
     .filter((rank) => rank.length > 0);
-  return isSame(mergedOf(ranks), mergedOf(remaining));
+  return isSameInOrder(mergedOf(ranks), mergedOf(remaining));
 }
 
 function containsAny(entry: Entry, removed: ReadonlySet<Entry>): boolean {
@@ -37,17 +37,4 @@ export function pruned(entry: Entry, removed: ReadonlySet<Entry>): Entry {
 /** Merges values, given in ascending precedence, as `inventory/resolve/` does for a host. */
 export function mergedOf(ranks: readonly Rank[]): Node | undefined {
   return tracedValue(traceEntries(ranks));
-}
-
-/** Whether two values are identical, including the order of map keys, or are both missing. */
-export function isSame(left: Node | undefined, right: Node | undefined): boolean {
-  if (left === undefined || right === undefined) return left === right;
-  if (left.kind !== 'map' || right.kind !== 'map') return identical(left, right);
-  return (
-    left.entries.length === right.entries.length &&
-    left.entries.every(({ key, value }, index) => {
-      const counterpart = right.entries[index];
-      return counterpart?.key === key && isSame(value, counterpart.value);
-    })
-  );
 }

@@ -8,8 +8,9 @@ import { effectOf } from '../../inventory/resolve/overlay.js';
 import type { Entry, Node } from '../../formats/yaml/node.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo } from '../../base/data/memo.js';
-import { isSame, isSameWithout, mergedOf, pruned } from './merge-without.js';
+import { isSameWithout, mergedOf, pruned } from './merge-without.js';
 import type { Rank } from './trace-values.js';
+import { isSameInOrder } from '../../inventory/resolve/key-order.js';
 
 /** Removes a value of the variable `name`, or returns false if that would affect a host. */
 export type Remover = (entry: Entry, name: string) => boolean;
@@ -269,7 +270,7 @@ function keepsValue(
       if (isRemoved && !children.every((child) => keepsValue(child, removed))) return false;
     } else {
       const visible = kind === 'leaf' ? parts : parts.filter((part) => part.position >= base);
-      if (!isSame(value, mergedValue(kind, visible, removed))) return false;
+      if (!isSameInOrder(value, mergedValue(kind, visible, removed))) return false;
     }
   }
   return !hasValue(point) || point.next === undefined || startOf(point) < startOf(point.next);

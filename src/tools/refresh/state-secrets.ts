@@ -9,6 +9,7 @@ import { nullNode } from '../../inventory/host-sources/field-values.js';
 import { followKeys } from '../../inventory/host-sources/key-path.js';
 import { boolOf, childMap, entriesOf, itemsOf, textOf } from '../../inventory/model/read.js';
 import { formats } from '../../inventory/types/formats.js';
+import { mapParts } from '../../formats/yaml/walk.js';
 
 /** Whether a string is a secret of the state, or contains one. */
 export type HoldsSecret = (text: string) => boolean;
@@ -74,10 +75,7 @@ export function markSecrets(
   if (node.kind === 'null') return node;
   if (marked?.has(node) === true || (node.kind === 'string' && holdsSecret(node.value)))
     return asSensitive(node);
-  if (node.kind === 'list') return { ...node, items: node.items.map(mark) };
-  return node.kind === 'map'
-    ? { ...node, entries: node.entries.map((entry) => ({ ...entry, value: mark(entry.value) })) }
-    : node;
+  return mapParts(node, mark);
 }
 
 function unwrapAttributes(instance: MapNode): Node {
@@ -105,17 +103,13 @@ function listTexts(
 
 /** An attribute without a fixed type is stored as `{value, type}`. What is inside is not wrapped again. */
 function unwrap(node: Node, isInstance = false): Node {
-  if (node.kind === 'list') return { ...node, items: node.items.map((item) => unwrap(item)) };
-  if (node.kind !== 'map') return node;
+  if (node.kind !== 'map') return mapParts(node, unwrap);
   const [value, type] = ['value', 'type'].map((key) => findEntry(node, key)?.value);
   const isType = /^(?:string|number|bool|list|set|map|object|tuple)$/.test(
     textOf(type?.kind === 'list' ? type.items[0] : type) ?? '',
   );
   if (!isInstance && node.entries.length === 2 && value !== undefined && isType) return value;
-  return {
-    ...node,
-    entries: node.entries.map((entry) => ({ ...entry, value: unwrap(entry.value) })),
-  };
+  return mapParts(node, unwrap);
 }
 
 /** Follows a path of `sensitive_attributes`. A step into a set has no key, so the whole set counts. */
