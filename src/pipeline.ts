@@ -11,9 +11,7 @@ import {
   type Diagnostic,
   type Outcome,
 } from './base/diagnostics/diagnostic.js';
-import { checkVaultValues } from './inventory/check/vault-values.js';
 import { checkInventory } from './inventory/check/rules.js';
-import { findSimilarVariables } from './inventory/check/similar-variables.js';
 import { checkTypes, type Declarations } from './inventory/check/types.js';
 import {
   loadWorkspace,
@@ -23,23 +21,12 @@ import {
 } from './inventory/load/load.js';
 import type { FileDefinitions, Inventory } from './inventory/model/inventory.js';
 import { layersLackedBy, type LacksLayer } from './inventory/resolve/broken-layers.js';
-import { findIdleMarkers } from './inventory/resolve/idle-markers.js';
 import { resolveInventory, type ResolvedInventory } from './inventory/resolve/resolve.js';
-import { findMergeOverlaps } from './inventory/resolve/merge-overlaps.js';
 import { everything, type Selection } from './inventory/resolve/select.js';
-import {
-  findIgnoreComments,
-  withoutSilenced,
-  type IgnoreComment,
-} from './formats/yaml/ignore-comments.js';
-import { findOddBlanks, warnOfOddBlank } from './formats/yaml/errors/odd-blanks.js';
-import { findDifferentReadings } from './formats/yaml/readings.js';
 import type { System } from './base/platform/system.js';
 import type { StateRead } from './inventory/state/state.js';
 import { ownExports, type OwnExport } from './inventory/upstream/own-exports.js';
 import type { StateSources } from './inventory/upstream/state-sources.js';
-import { oncePerObject } from './base/data/memo.js';
-import type { Span } from './base/source/source.js';
 import { runSteps, type Steps } from './base/data/steps.js';
 import {
   addSourceHosts,
@@ -50,7 +37,7 @@ import type { HostSources, SnapshotOptions } from './inventory/model/host-source
 import { findOmittedFromGroups } from './ansible/output/group-variables.js';
 import { combineDefinitions } from './inventory/model/combine-definitions.js';
 import { addHostDefaults } from './inventory/model/host-defaults.js';
-import { withoutFollowUps, withoutOddSpaceNames } from './inventory/check/follow-ups.js';
+import { type Silencing, addWarnings } from './inventory/resolve/add-warnings.js';
 
 /** An inventory that was loaded and checked. */
 export interface LoadedInventory {
@@ -253,14 +240,8 @@ export interface Resolution {
   readonly diagnostics: readonly Diagnostic[];
   /** False if there is an error, in which case `resolved` contains only what could be built. */
   readonly valid: boolean;
-  /**
-   * The ignore comments, and the names in them that suppressed a warning. Set only by
-   * `validatePath` and its variants.
-   */
-  readonly silencing?: {
-    readonly comments: readonly IgnoreComment[];
-    readonly used: ReadonlySet<Span>;
-  };
+  /** Set only by `validatePath` and its variants. */
+  readonly silencing?: Silencing;
 }
 
 /** Loads, checks and resolves the inventory at `path`, without reading any state. */
@@ -368,42 +349,13 @@ export async function validateApplied(
   return runSteps(withWarnings(resolve(loaded, selection), selection));
 }
 
-/**
- * These checks depend on a single file, so inventories that share the file also share the results.
- */
-const oddBlanksOf = /* @__PURE__ */ oncePerObject(findOddBlanks);
-const readingsOf = /* @__PURE__ */ oncePerObject(findDifferentReadings);
-const commentsOf = /* @__PURE__ */ oncePerObject(findIgnoreComments);
-
-function* withWarnings(resolution: Resolution, selection: Selection): Steps<Resolution> {
-  const { documents, files } = resolution.loaded.workspace;
-  const { ansible } = resolution.loaded.inventory;
-  const selectsAllHosts = selection.hosts.length + selection.tags.length === 0;
-  const blanks = documents.flatMap(oddBlanksOf);
-  const readings = documents.flatMap(readingsOf);
-  yield;
-  const warnings = [
-    ...readings,
-    ...blanks.map(warnOfOddBlank),
-    ...documents.flatMap(findMergeOverlaps),
-    ...(resolution.valid && ansible.groupVariables
-      ? findOmittedFromGroups(resolution.resolved)
-      : []),
-    ...documents.flatMap(checkVaultValues),
-    ...findSimilarVariables(files, resolution.loaded.declarations?.variables),
-    ...(selectsAllHosts && resolution.valid ? findIdleMarkers(files, resolution.resolved) : []),
-  ];
-  const allDiagnostics = withoutFollowUps(
-    inReadingOrder(resolution.loaded, [
-      ...withoutOddSpaceNames(resolution.diagnostics, blanks),
-      ...warnings,
-    ]),
+function* withWarnings(resolution: Resolution, { hosts, tags }: Selection): Steps<Resolution> {
+  const { loaded, resolved, valid, diagnostics } = resolution;
+  const omitted =
+    valid && loaded.inventory.ansible.groupVariables ? findOmittedFromGroups(resolved) : [];
+  const whole = valid && hosts.length + tags.length === 0 ? resolved : undefined;
+  const warned = yield* addWarnings(loaded, whole, [...diagnostics, ...omitted], (all) =>
+    inReadingOrder(loaded, all),
   );
-  const comments = documents.flatMap(commentsOf);
-  const used = new Set<Span>();
-  return {
-    ...resolution,
-    diagnostics: withoutSilenced(allDiagnostics, (diagnostic) => diagnostic, comments, used),
-    silencing: { comments, used },
-  };
+  return { ...resolution, ...warned };
 }

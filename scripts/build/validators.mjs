@@ -91,8 +91,7 @@ async function buildValidator(build, definitions, { module, names, late }) {
     ...common(),
     stdin: { contents: code + sections, resolveDir: fromRoot(), sourcefile: `${module}.js` },
     format: 'esm',
-    minifySyntax: true,
-    minifyWhitespace: true,
+    minify: true,
   });
   const banner =
     '// Generated from inventory.schema.json by scripts/build/build.mjs. Do not edit.\n';

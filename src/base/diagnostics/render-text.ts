@@ -4,6 +4,7 @@
  *   FILE:LINE:COLUMN: error: MESSAGE (FILE:LINE:COLUMN: RELATED) (HELP) [CODE]
  * (without a location if it concerns the command line)
  * With excerpts, for terminals, the source lines are shown and marked. User text is always escaped.
+ * Loads late: `--list` of a valid inventory prints no message.
  */
 import { styleText } from 'node:util';
 import { maxOf, pushAll } from '../data/arrays.js';

@@ -108,7 +108,8 @@ export interface Machine {
 /** The machine that this process runs on. */
 export function nodeMachine(): Machine {
   const os = process.getBuiltinModule('node:os');
-  const crypto = process.getBuiltinModule('node:crypto');
+  // It is slow to load, and reading a state does not need it.
+  const crypto = (): typeof import('node:crypto') => process.getBuiltinModule('node:crypto');
   const host = os.hostname();
   return {
     createDurably,
@@ -142,9 +143,9 @@ export function nodeMachine(): Machine {
     processId: process.pid,
     processSpace: processSpace() ?? host,
     isRunning,
-    randomId: () => crypto.randomUUID(),
+    randomId: () => crypto().randomUUID(),
     random: Math.random,
-    sha256: (text) => crypto.createHash('sha256').update(text).digest('hex'),
+    sha256: (text) => crypto().createHash('sha256').update(text).digest('hex'),
     sleep: (milliseconds) =>
       new Promise((resolve) => {
         setTimeout(resolve, milliseconds);

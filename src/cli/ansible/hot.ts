@@ -24,7 +24,7 @@ import type { CommandResult } from '../terminal/output.js';
 import { listSourceWarnings } from '../../inventory/host-sources/add-source-hosts.js';
 import { diagnosticsText, failure } from '../terminal/report-failure.js';
 import { escapeControls } from '../../base/text/terminal.js';
-import { isFromOtherEnvironment } from '../../inventory/host-sources/load-records.js';
+import { isFromOtherEnvironment } from '../../inventory/host-sources/fetch-environment.js';
 import { failureVariable } from './stored.js';
 
 /** Another run may have begun a fetch while this one was reading, in milliseconds after its start. */

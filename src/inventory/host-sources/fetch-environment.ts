@@ -6,6 +6,7 @@
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { byCodePoint } from '../../base/data/order.js';
 import type { System } from '../../base/platform/system.js';
+import type { HostSource } from '../model/host-source.js';
 
 /** What decides the working directory of a fetch. */
 export interface FetchPlace {
@@ -61,5 +62,17 @@ export function anchorPaths({ env, cwd }: System): System['env'] {
     Object.entries(env)
       .filter(([name]) => pathVariables.test(name))
       .map(([name, value]) => [name, value?.split(delimiter).map(anchor).join(delimiter)]),
+  );
+}
+
+/** True for the snapshot of a live source, unless it is known to come from this environment. */
+export function isFromOtherEnvironment(
+  system: System,
+  hostSource: HostSource,
+  { environment }: { readonly environment?: string | undefined },
+): boolean {
+  return (
+    hostSource.maxAgeMilliseconds !== undefined &&
+    environment !== digestEnvironment(system, hostSource)
   );
 }

@@ -26,7 +26,7 @@ import { pickFields } from './pick-fields.js';
 import { readFileAnswer } from './read-file-answer.js';
 import { readSnapshot, type Snapshot, salvageSnapshot } from './snapshot.js';
 import { digestDeclaration, digestPluginFile } from './source-digest.js';
-import { digestEnvironment } from './fetch-environment.js';
+import { isFromOtherEnvironment } from './fetch-environment.js';
 
 export interface RecordContext extends SnapshotOptions {
   readonly system: System;
@@ -161,18 +161,6 @@ export function findChange(
   if (digest !== digestDeclaration(hostSource)) return 'its declaration';
   const current = digestPluginFile(system, hostSource);
   return current === undefined || current === pluginDigest ? undefined : "the plugin's file";
-}
-
-/** True for the snapshot of a live source, unless it is known to come from this environment. */
-export function isFromOtherEnvironment(
-  system: System,
-  hostSource: HostSource,
-  { environment }: Pick<Snapshot, 'environment'>,
-): boolean {
-  return (
-    hostSource.maxAgeMilliseconds !== undefined &&
-    environment !== digestEnvironment(system, hostSource)
-  );
 }
 
 function reportAbsent(context: RecordContext, hostSource: HostSource, problem: string): Diagnostic {

@@ -3,6 +3,7 @@
  * groups from expressions"), with the semantics of Ansible's `Constructable`. `compose` runs first;
  * `groups` and then `keyed_groups` see its results. A variable composed from an unknown value is
  * itself unknown, and a host joins no group that depends on such a value.
+ * Loads late: only inventories with expressions need it.
  */
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { nodeOfResult, nodeOfUnknown } from '../expr/convert.js';

@@ -16,7 +16,6 @@ import {
   openSnapshot,
   refreshCommand,
   type RecordContext,
-  isFromOtherEnvironment,
 } from '../../inventory/host-sources/load-records.js';
 import type { Snapshot } from '../../inventory/host-sources/snapshot.js';
 import { createFileStore } from '../../inventory/load/file-store.js';
@@ -29,6 +28,7 @@ import { suggestion } from '../../base/text/suggest.js';
 import { fetchSnapshot, withoutPlacesIn, type SnapshotDraft } from './fetch-snapshot.js';
 import { checkLoss, checkRecordLoss, checkStateVersion, listSourceHosts } from './guards.js';
 import { writeSnapshots, type NewSnapshot } from './write-snapshots.js';
+import { isFromOtherEnvironment } from '../../inventory/host-sources/fetch-environment.js';
 
 export interface RefreshOptions {
   /** The sources to refresh; all if it is empty. */

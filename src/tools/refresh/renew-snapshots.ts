@@ -7,11 +7,7 @@
 import { join } from 'node:path';
 import { maxOf } from '../../base/data/arrays.js';
 import { diagnostic, hasErrors, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import {
-  findChange,
-  openSnapshot,
-  isFromOtherEnvironment,
-} from '../../inventory/host-sources/load-records.js';
+import { findChange, openSnapshot } from '../../inventory/host-sources/load-records.js';
 import { readSource } from '../../inventory/load/read-source.js';
 import type { LoadedSource } from '../../inventory/model/host-source.js';
 import type { System } from '../../base/platform/system.js';
@@ -19,7 +15,10 @@ import { nowhere } from '../../base/source/source.js';
 import { fileLock, lockFileTime } from '../../inventory/state/file-lock.js';
 import { releaseLock, takeLock } from '../../inventory/state/lock.js';
 import { refreshSources } from './refresh.js';
-import { digestEnvironment } from '../../inventory/host-sources/fetch-environment.js';
+import {
+  digestEnvironment,
+  isFromOtherEnvironment,
+} from '../../inventory/host-sources/fetch-environment.js';
 
 export interface Renewal {
   readonly inventory: string;
