@@ -5,13 +5,14 @@
  * - the groups created by expressions;
  * - `all` and `ungrouped`.
  */
-import { componentData, type Data } from '../../inventory/model/component-data.js';
+import type { Data } from '../../inventory/model/component-data.js';
 import type { Inventory } from '../../inventory/model/inventory.js';
 import { definitionVariables } from '../../inventory/model/definition-variable.js';
 import { serviceGroup, tagGroup } from '../../inventory/model/safe-name.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { oncePerObject } from '../../base/data/memo.js';
+import { definitionData } from '../../inventory/model/definition-data.js';
 
 export interface Group {
   readonly name: string;
@@ -126,7 +127,7 @@ function serviceGroups(inventory: Inventory): Map<string, Group> {
   const groups = new Map<string, Group>();
   if (!ansible.serviceGroups) return groups;
   for (const service of services.values()) {
-    const definition = componentData(service.components);
+    const definition = definitionData(service.components);
     const vars = Object.fromEntries(definitionVariables(service).map((name) => [name, definition]));
     for (const state of ['present', 'absent'] as const) {
       groups.set(`${state} ${service.name}`, {

@@ -160,6 +160,8 @@ export const codes = {
   'check/template': error,
   'check/path': error,
   'check/unit': error,
+  'check/foreign-unit': warning,
+  'check/service-task': error,
   'check/override-name': error,
   'check/owner': error,
   'check/package': error,

@@ -11,8 +11,10 @@ import { checkOwners } from './accounts.js';
 import { findCycles } from './cycles.js';
 import { repeated } from './hosts.js';
 import { checkPackage } from './packages.js';
+import { checkTasks, checkValidate, checkWrittenPath } from './service-tasks.js';
+import { checkSharedUnits } from './unit-owners.js';
 
-const unitName = /^[A-Za-z0-9:_.\\][A-Za-z0-9:_.\\@-]{0,246}\.service$/;
+const unitName = /^[A-Za-z0-9:_.\\][A-Za-z0-9:_.\\@-]{0,246}\.(?:service|timer|socket)$/;
 const overrideName = /^[^/.\s][^/\s]*\.conf$/;
 const controls = /\p{Cc}/u;
 
@@ -24,8 +26,10 @@ export function checkComponents(components: Components): Diagnostic[] {
     ...components.configs.flatMap((config) => [
       ...checkPath(config),
       ...checkOwners(config),
-      ...checkTemplate(config),
+      ...checkContent(config),
     ]),
+    ...checkTasks(components),
+    ...checkSharedUnits(components),
     ...components.processes.flatMap((process) => checkProcess(process, referable)),
     ...checkAfterCycles(components),
   ];
@@ -48,6 +52,22 @@ function faultOfPath(path: string): string | undefined {
   if (controls.test(path)) return 'contains a control character';
   if (posix.normalize(path) === '/' || /\/\.{0,2}$/.test(path)) return 'is a folder, not a file';
   return undefined;
+}
+
+function checkContent(config: Config): Diagnostic[] {
+  const { name, template, copy, validate } = config;
+  if (template !== undefined && copy !== undefined)
+    return [
+      diagnostic('check/template', copy.span, `\`${name}\` has both \`template\` and \`copy\``, {
+        related: [{ span: template, message: '`template` is set here' }],
+        help: 'keep one of them',
+      }),
+    ];
+  return [
+    ...checkTemplate(config),
+    ...(copy === undefined ? [] : checkWrittenPath('copy', copy)),
+    ...(validate === undefined ? [] : checkValidate(validate)),
+  ];
 }
 
 function checkTemplate({ name, template }: Config): Diagnostic[] {
@@ -146,14 +166,19 @@ function checkUnit({ unit }: Process): Diagnostic[] {
   const { value, span } = unit;
   if (!unitName.test(value))
     return [
-      diagnostic('check/unit', span, `\`${value}\` is not the name of a \`.service\` unit`, {
-        help:
-          unitName.test(`${value}.service`) && !value.includes('.')
-            ? suggestName(value, `${value}.service`, { isCertain: true })
-            : undefined,
-      }),
+      diagnostic(
+        'check/unit',
+        span,
+        `\`${value}\` is not the name of a \`.service\`, \`.timer\` or \`.socket\` unit`,
+        {
+          help:
+            unitName.test(`${value}.service`) && !value.includes('.')
+              ? suggestName(value, `${value}.service`, { isCertain: true })
+              : undefined,
+        },
+      ),
     ];
-  if (!value.endsWith('@.service')) return [];
+  if (!/@\.[a-z]+$/.test(value)) return [];
   return [
     diagnostic('check/unit', span, `\`${value}\` is a template unit, which cannot be started`, {
       help: `specify an instance, e.g. \`${value.replace('@', '@one')}\``,
@@ -184,6 +209,13 @@ function checkUnitFiles({ unit, unitFile, overrides }: Process): Diagnostic[] {
   ]);
   if (unitFile !== undefined) files.unshift([unitFile, unit && unitFilePath(unit.value)]);
   return [
+    ...(unitFile?.absent === undefined
+      ? []
+      : [
+          diagnostic('check/unit', unitFile.absent, 'the unit file of a process cannot be absent', {
+            help: 'move the process to a service of its own, and assign that with `state: absent`',
+          }),
+        ]),
     ...overrides.flatMap((override) =>
       overrideName.test(override.name) &&
       !controls.test(override.name) &&
@@ -200,7 +232,7 @@ function checkUnitFiles({ unit, unitFile, overrides }: Process): Diagnostic[] {
     ...files.flatMap(([config, path]) => [
       ...checkDerivedPath(config, path),
       ...checkOwners(config),
-      ...checkTemplate(config),
+      ...checkContent(config),
     ]),
   ];
 }

@@ -6,12 +6,13 @@ import { checkGroupNames, checkGroupVariables } from './groups.js';
 import { checkDefaultTags, checkHostTags } from './hosts.js';
 import { checkJumpHosts } from './jump-hosts.js';
 import { checkMarkerPlacement } from './markers.js';
-import { checkSecretSources, checkServices } from './services.js';
+import { checkSecretSources, checkServices, checkSerial } from './services.js';
 import { checkState } from './state.js';
 import { checkTags } from './tags.js';
 import { checkTransports } from './transport.js';
 import { checkVariableNames } from './variables.js';
 import type { Workspace } from '../load/load.js';
+import { checkRemovals } from './unit-owners.js';
 
 /**
  * `withDefaults` are the files after `host_defaults` were applied. `hasAllHosts` is false if a
@@ -34,6 +35,8 @@ export function checkInventory(
     ...checkJumpHosts(inventory, hasAllHosts),
     ...checkTags(inventory, complete),
     ...checkServices(inventory.services),
+    ...checkRemovals(inventory),
+    ...checkSerial(files),
     ...checkSecretSources(inventory.secretSources),
     ...checkVariableNames(files),
     ...documents.flatMap(checkMarkerPlacement),

@@ -3,11 +3,20 @@
  * the same resource.
  */
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { claimsOf, type Claim } from '../model/claims.js';
+import { type Claim, resourcesOf } from '../model/claims.js';
 import { checkLocal } from '../model/local-path.js';
-import type { Components, Inventory, SecretSource, Service } from '../model/inventory.js';
+import type {
+  Components,
+  Inventory,
+  SecretSource,
+  Service,
+  FileDefinitions,
+} from '../model/inventory.js';
 import { oncePerObject } from '../../base/data/memo.js';
+import { findEntry } from '../../formats/yaml/node.js';
 import { checkComponents } from './components.js';
+import { taskFiles } from '../model/service-files.js';
+import { variableLayers } from '../model/variable-layers.js';
 
 /** Checks the definitions of services. A file that several services use is checked once. */
 export function checkServices(services: Inventory['services']): Diagnostic[] {
@@ -26,6 +35,23 @@ const faultsOf = oncePerObject((components: Service['components']) => [
   ...checkComponents(components),
   ...checkRepeatedResources(components),
 ]);
+
+/** Ansible sets the size of batches before it reads the variables of any host. */
+export function checkSerial(files: readonly FileDefinitions[]): Diagnostic[] {
+  if (files.every(({ services }) => services.length === 0)) return [];
+  return variableLayers(files)
+    .flatMap((layer) => findEntry(layer, 'services_serial') ?? [])
+    .map((entry) =>
+      diagnostic(
+        'check/reserved-variable',
+        entry,
+        '`services_serial` has no effect in an inventory: all hosts would change at once',
+        {
+          help: 'remove it, and pass it to `ansible-playbook` with `-e services_serial=…`',
+        },
+      ),
+    );
+}
 
 /** Checks that the file of each secret source is a local path. It does not have to exist. */
 export function checkSecretSources(sources: ReadonlyMap<string, SecretSource>): Diagnostic[] {
@@ -52,7 +78,11 @@ function checkFileOrInline(service: Service): Diagnostic[] {
 
 function checkNotEmpty({ components, file, name, ...service }: Service): Diagnostic[] {
   const count =
-    components.binaries.length + components.configs.length + components.processes.length;
+    components.binaries.length +
+    components.configs.length +
+    components.processes.length +
+    (components.roles?.length ?? 0) +
+    taskFiles(components).size;
   if (count > 0 || !components.complete) return [];
   return [
     diagnostic(
@@ -60,7 +90,7 @@ function checkNotEmpty({ components, file, name, ...service }: Service): Diagnos
       file?.span ?? service,
       `service \`${name}\` does not have any components`,
       {
-        help: 'add at least one below `binaries`, `configs` or `processes`',
+        help: 'add at least one below `binaries`, `configs`, `processes` or `roles`',
       },
     ),
   ];
@@ -72,7 +102,7 @@ function checkNotEmpty({ components, file, name, ...service }: Service): Diagnos
  */
 function checkRepeatedResources(components: Components): Diagnostic[] {
   const first = new Map<string, Claim>();
-  return claimsOf(components).flatMap((claim) => {
+  return resourcesOf(components).flatMap((claim) => {
     if (claim.kind === 'unit' && !claim.component.startsWith('process.')) return [];
     const key = `${claim.kind} ${claim.key}`;
     const before = first.get(key);

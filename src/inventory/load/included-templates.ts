@@ -1,12 +1,15 @@
 /**
- * Finds the templates that a template includes, imports or extends by a literal name. Like Ansible,
- * looks in the folder of the playbooks and in that of the outermost template, each after its
- * `templates` subfolder.
+ * Finds the templates that a template includes, imports or extends by a literal name. Like the role,
+ * looks in the folder of the playbooks, in and above that of the outermost template, and beside the
+ * declaring file and the inventory, each after its `templates` subfolder.
  */
 import { dirname, join } from 'node:path';
 import { readBytes } from '../../base/platform/read-bytes.js';
 import type { System } from '../../base/platform/system.js';
+import type { Template } from '../model/inventory.js';
 import { decodeLeniently } from '../../base/source/decode.js';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
+import { pathFrom } from '../../base/source/path-from.js';
 
 export interface IncludedTemplate {
   /** The paths that were tried; the last one is the file, if it exists. */
@@ -14,17 +17,29 @@ export interface IncludedTemplate {
   readonly bytes: Uint8Array | undefined;
 }
 
-/** `path` is absolute. The result has every depth, by the name as it is written. */
+export interface ProjectFolders {
+  readonly inventoryFolder: string;
+  readonly playbookFolder: string | undefined;
+}
+
+/** The result has every depth, by the name as it is written. */
 export function findIncludedTemplates(
   system: System,
-  path: string,
-  playbookFolder: string | undefined,
+  { file, inline, source }: Template,
+  { inventoryFolder, playbookFolder }: ProjectFolders,
 ): ReadonlyMap<string, IncludedTemplate> {
-  const folders = [...new Set([playbookFolder ?? dirname(path), dirname(path)])].flatMap(
-    (folder) => [join(folder, 'templates'), folder],
-  );
-  const outermost = readBytes(system, path);
-  const names = new Set(outermost.ok ? listNames(outermost.value) : []);
+  const path = file && pathFrom(file.span.source, file.value);
+  const folders = [
+    ...new Set([
+      ...(playbookFolder === undefined ? [] : [playbookFolder]),
+      ...(path === undefined ? [] : listFoldersAbove(path, inventoryFolder)),
+      dirname(source.path),
+      inventoryFolder,
+    ]),
+  ].flatMap((folder) => [join(folder, 'templates'), folder]);
+  const outermost =
+    path === undefined ? Buffer.from(inline?.value ?? '') : findFirst(system, [path]).bytes;
+  const names = new Set(outermost ? listNames(outermost) : []);
   const included = new Map<string, IncludedTemplate>();
   // Iterating over a set includes the items that are added meanwhile.
   for (const name of names) {
@@ -36,6 +51,13 @@ export function findIncludedTemplates(
     for (const inner of template.bytes ? listNames(template.bytes) : []) names.add(inner);
   }
   return included;
+}
+
+/** The folders above a file, up to the first that holds the inventory too. */
+function listFoldersAbove(path: string, inventoryFolder: string): readonly string[] {
+  const folders = pathAndParents(dirname(path));
+  const shared = new Set(pathAndParents(inventoryFolder));
+  return folders.slice(0, folders.findIndex((folder) => shared.has(folder)) + 1);
 }
 
 function findFirst(system: System, paths: readonly string[]): IncludedTemplate {

@@ -11,7 +11,7 @@ import { resolveFrom } from './paths.js';
 import { collectFromNodes } from '../../formats/yaml/walk.js';
 
 /** The fields that hold a path, in every kind of file. */
-const pathFields = new Set(['file', 'identity_file', 'source']);
+const pathFields = new Set(['file', 'identity_file', 'source', 'pre_tasks', 'post_tasks']);
 
 /** Records the paths in a symlinked file that exist only relative to the link's target. */
 export function noteLinkedPaths(system: System, root: Node): void {

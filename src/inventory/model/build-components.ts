@@ -14,11 +14,19 @@ import type {
 } from './inventory.js';
 import { boolOf, childMap, entriesOf, nonEmptyTextAt, namesOf, textAt, textOf } from './read.js';
 
-const kinds = ['binaries', 'configs', 'processes'];
+/** What each section holds, unless it is empty. */
+const sectionKinds = new Map<string, Node['kind']>([
+  ['pre_tasks', 'string'],
+  ['roles', 'list'],
+  ['binaries', 'map'],
+  ['configs', 'map'],
+  ['processes', 'map'],
+  ['post_tasks', 'string'],
+]);
 
 /**
- * Builds the components in `map`. They are incomplete if a key is unknown or `file`, or a section is not a
- * map.
+ * Builds the components in `map`. They are incomplete if a key is unknown or `file`, or a section has
+ * the wrong type.
  */
 export function buildComponents(
   path: string,
@@ -30,13 +38,18 @@ export function buildComponents(
     binaries: map ? entriesOf(map, 'binaries').map(buildBinary) : [],
     configs: map ? entriesOf(map, 'configs').map(buildConfig) : [],
     processes: map ? entriesOf(map, 'processes').map(buildProcess) : [],
+    preTasks: nonEmptyTextAt(map, 'pre_tasks'),
+    roles: map ? namesOf(map, 'roles') : [],
+    postTasks: nonEmptyTextAt(map, 'post_tasks'),
     complete:
       complete &&
       (map?.entries.every(({ key, value }) =>
-        kinds.includes(key) ? holdsMap(value) : key === 'order',
+        sectionKinds.has(key)
+          ? value.kind === 'null' || value.kind === sectionKinds.get(key)
+          : key === 'order',
       ) ??
         false),
-    kinds: map ? map.entries.filter((entry) => kinds.includes(entry.key)).map(keyOf) : [],
+    kinds: map ? map.entries.filter((entry) => sectionKinds.has(entry.key)).map(keyOf) : [],
   };
 }
 
@@ -63,6 +76,7 @@ function buildBinary(entry: Entry): Binary {
 
 function buildConfig(entry: Entry): Config {
   const map = mapOf(entry);
+  const state = textAt(map, 'state');
   return {
     ...keyOf(entry),
     special: specialIn(map),
@@ -73,6 +87,9 @@ function buildConfig(entry: Entry): Config {
     selinux: textAt(map, 'selinux')?.value,
     sensitive: boolOf(map && findEntry(map, 'sensitive')?.value) ?? false,
     template: buildTemplate(map && findEntry(map, 'template')),
+    copy: nonEmptyTextAt(map && childMap(map, 'copy'), 'file'),
+    absent: state?.value === 'absent' ? state.span : undefined,
+    validate: nonEmptyTextAt(map, 'validate'),
   };
 }
 
@@ -92,10 +109,12 @@ function buildTemplate(entry: Entry | undefined): Template | undefined {
 function buildProcess(entry: Entry): Process {
   const map = mapOf(entry);
   const unitFile = map && findEntry(map, 'unit_file');
+  const shared = map && findEntry(map, 'shared')?.value;
   return {
     ...keyOf(entry),
     special: specialIn(map),
     unit: nonEmptyTextAt(map, 'unit'),
+    shared: boolOf(shared) === true ? shared : undefined,
     state: textAt(map, 'state')?.value === 'stopped' ? 'stopped' : 'running',
     enabled: boolOf(map && findEntry(map, 'enabled')?.value),
     timeout: textAt(map, 'timeout'),

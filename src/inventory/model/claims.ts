@@ -22,8 +22,14 @@ const systemDirectories = ['/etc', '/run', '/usr/lib', '/usr/local/lib', '/lib']
   (prefix) => `${prefix}/systemd/system/`,
 );
 
-/** Returns every claim of a service, with components in source order. */
+/** Returns every claim of a service, with components in source order. A shared unit is not claimed. */
 export function claimsOf(components: Components): Claim[] {
+  const shared = new Set(components.processes.map(({ shared, unit }) => shared && unit?.value));
+  return resourcesOf(components).filter(({ kind, key }) => kind !== 'unit' || !shared.has(key));
+}
+
+/** Like `claimsOf`, with shared units. */
+export function resourcesOf(components: Components): Claim[] {
   return [
     ...components.binaries.flatMap(({ name, type, package: owned }) =>
       type === undefined || owned === undefined
@@ -41,10 +47,28 @@ export function claimsOf(components: Components): Claim[] {
     ...components.configs.flatMap((config) =>
       config.path === undefined
         ? []
-        : pathClaims(config.path.value, `config.${config.name}`, config.path.span, true),
+        : pathClaims(
+            config.path.value,
+            `config.${config.name}`,
+            config.path.span,
+            !isAbsentDropIn(config),
+          ),
     ),
     ...components.processes.flatMap(processClaims),
   ];
+}
+
+/** Removing a drop-in does not make a service the owner of its unit. */
+function isAbsentDropIn({ absent, path }: Config): boolean {
+  return absent !== undefined && path?.value.endsWith('.conf') === true;
+}
+
+/** Whether an absolute path is that of the unit's own file, in one of systemd's directories. */
+export function isUnitFile(path: string, unit: string): boolean {
+  const template = unit.replace(/@.*\./, '@.');
+  return systemDirectories.some((directory) =>
+    [directory + unit, directory + template].includes(posix.normalize(path)),
+  );
 }
 
 /** The path of a unit file. */

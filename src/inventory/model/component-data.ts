@@ -7,6 +7,7 @@ import { posix } from 'node:path';
 import { byCodePoint } from '../../base/data/order.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { pathFrom } from '../../base/source/path-from.js';
+import type { Spanned } from '../../base/source/source.js';
 import { overridePath, unitFilePath } from './claims.js';
 import type {
   Binary,
@@ -37,13 +38,20 @@ export function isSpecial(data: Data): data is SpecialData {
   return typeof data === 'object' && 'special' in data && !(data instanceof Map);
 }
 
-/** Returns `{binaries, configs, processes}`; all three keys are always present. */
-export function componentData(components: Components): Readonly<Record<string, Data>> {
+/** The keys `binaries`, `configs` and `processes` are always present. */
+export function componentData(components: Components): Readonly<Record<string, Data | undefined>> {
   return {
     binaries: byName(components.binaries, binaryData),
     configs: byName(components.configs, (config) => configData(config, config.path?.value ?? '')),
+    post_tasks: absolutePath(components.postTasks),
+    pre_tasks: absolutePath(components.preTasks),
     processes: byName(components.processes, (process) => processData(process)),
+    roles: components.roles?.length ? namesOf(components.roles) : undefined,
   };
+}
+
+function absolutePath(file: Spanned<string> | undefined): string | undefined {
+  return file && pathFrom(file.span.source, file.value);
 }
 
 /**
@@ -72,19 +80,22 @@ function binaryData({ manager, package: owned, type, version, special }: Binary)
 
 /** `path` is not a string if it depends on a value that is not known yet. */
 function configData(
-  { group, mode, owner, selinux, sensitive, template, special }: Config,
+  { absent, copy, group, mode, owner, selinux, sensitive, template, special, validate }: Config,
   path: string | SpecialData,
 ): Data {
   const derived = typeof path === 'string' ? posix.normalize(path) : path;
   return withSpecial(
     {
+      copy: copy && { file: absolutePath(copy) },
       group: group?.value,
       mode,
       owner: owner?.value,
       path: derived,
       selinux,
       sensitive,
-      template: templateData(template, special),
+      state: absent && 'absent',
+      template: (copy ?? absent) && !template ? undefined : templateData(template, special),
+      validate: validate?.value,
     },
     special,
   );
@@ -93,7 +104,7 @@ function configData(
 function templateData(template: Template | undefined, special: SpecialFields | undefined): Data {
   const inline = special?.get('template.inline');
   return {
-    file: template?.file && pathFrom(template.file.span.source, template.file.value),
+    file: absolutePath(template?.file),
     inline: inline === undefined ? template?.inline?.value : { special: inline },
     literal: template?.isLiteral,
   };
@@ -129,6 +140,7 @@ function processData(process: Process): Data {
           ),
     reload_on: namesOf(process.reloadOn),
     restart_on: namesOf(process.restartOn),
+    shared: process.shared && true,
     state: process.state,
     timeout: process.timeout?.value ?? '5s',
     type: 'systemd',

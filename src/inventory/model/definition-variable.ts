@@ -7,10 +7,10 @@
  */
 import { memo } from '../../base/data/memo.js';
 import { shortHash } from '../../base/data/short-hash.js';
-import { componentData } from './component-data.js';
 import type { Service } from './inventory.js';
 import { dataToJson } from './json.js';
 import { safeName } from './safe-name.js';
+import { definitionData } from './definition-data.js';
 
 /** The prefix of every definition variable. */
 export const definitionPrefix = 'inventory_service_';
@@ -20,7 +20,7 @@ const names = new WeakMap<Service, string>();
 export function definitionVariable(service: Service): string {
   return memo(names, service, ({ name, components }) => {
     const style = { unit: '', redact: false, markTemplates: true };
-    const digest = shortHash(dataToJson(componentData(components), style, ''));
+    const digest = shortHash(dataToJson(definitionData(components), style, ''));
     return `${plainVariable(name)}_${digest.toString(16).padStart(8, '0')}`;
   });
 }

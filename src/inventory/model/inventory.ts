@@ -121,9 +121,13 @@ export interface Components {
   readonly binaries: readonly Binary[];
   readonly configs: readonly Config[];
   readonly processes: readonly Process[];
+  /** A task file, relative to the declaring file. */
+  readonly preTasks?: Spanned<string> | undefined;
+  readonly roles?: readonly Name[] | undefined;
+  readonly postTasks?: Spanned<string> | undefined;
   /** False if some part could not be read (which was reported), so components may be missing. */
   readonly complete: boolean;
-  /** Which of the keys `binaries`, `configs` and `processes` are present. */
+  /** The keys that are present, such as `binaries` or `roles`. */
   readonly kinds: readonly Name[];
 }
 
@@ -150,6 +154,11 @@ export interface Config extends Name {
   readonly selinux: string | undefined;
   readonly sensitive: boolean;
   readonly template: Template | undefined;
+  /** The file to copy, relative to the declaring file. */
+  readonly copy?: Spanned<string> | undefined;
+  /** The span of `state`, if it is `absent`. */
+  readonly absent?: Span | undefined;
+  readonly validate?: Spanned<string> | undefined;
 }
 
 export interface Template extends Span {
@@ -162,6 +171,8 @@ export interface Template extends Span {
 export interface Process extends Name {
   readonly special: SpecialFields | undefined;
   readonly unit: Spanned<string> | undefined;
+  /** The span of `shared`, if it is true. */
+  readonly shared?: Span | undefined;
   readonly state: 'running' | 'stopped';
   readonly enabled: boolean | undefined;
   readonly timeout: Spanned<string> | undefined;

@@ -10,7 +10,7 @@ import { isSpecial, type Data } from './component-data.js';
 
 /** The fields of a sensitive file and of its template that are not secret. */
 const publicFields: ReadonlySet<string> = new Set(
-  'type path owner group mode selinux sensitive description file'.split(' '),
+  'type path owner group mode selinux sensitive description file state validate'.split(' '),
 );
 
 const componentKeys: ReadonlySet<string> = new Set(['services', 'configs', 'processes']);

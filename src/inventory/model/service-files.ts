@@ -1,10 +1,28 @@
-/** The files of a service: its configs, and the unit files and overrides of its processes. */
+/** The files of a service: its configs, the unit files and overrides of its processes, and its tasks. */
+import { dirname, join } from 'node:path';
+import type { Spanned } from '../../base/source/source.js';
 import type { Components, Config } from './inventory.js';
 
 export interface ServiceFile {
   /** The keys that lead to it in the data of the components. */
   readonly keys: readonly string[];
   readonly config: Config;
+}
+
+/** The task files of a service, by their keys. */
+export function taskFiles({
+  preTasks,
+  postTasks,
+}: Components): ReadonlyMap<string, Spanned<string>> {
+  const files = new Map<string, Spanned<string>>();
+  if (preTasks !== undefined) files.set('pre_tasks', preTasks);
+  if (postTasks !== undefined) files.set('post_tasks', postTasks);
+  return files;
+}
+
+/** The folder in which the roles of services are looked up before Ansible's own paths. */
+export function rolesFolder(inventoryPath: string): string {
+  return join(dirname(inventoryPath), 'roles');
 }
 
 /** Lists the configs first, then the unit file and overrides of each process. */

@@ -3,6 +3,7 @@ import type { Data } from '../model/component-data.js';
 import { definitionVariable } from '../model/definition-variable.js';
 import type { Inventory } from '../model/inventory.js';
 import type { Assignment } from './services.js';
+import { rolesFolder } from '../model/service-files.js';
 
 export function servicesData(services: readonly Assignment[], inventory: Inventory): Data {
   return services.map((service) => serviceData(service, inventory));
@@ -14,6 +15,7 @@ export function serviceData({ service, tagService }: Assignment, inventory: Inve
     definition: inventory.ansible.serviceGroups ? definitionVariable(service) : undefined,
     name: service.name,
     order: service.order ?? 0,
+    roles_folder: service.components.roles?.length ? rolesFolder(inventory.path) : undefined,
     state: tagService.state,
   };
 }

@@ -70,6 +70,7 @@ const fieldAliases: readonly FieldAlias[] = [
     value: '{inline: $}',
   },
   { parentPattern: '/configs/*/template', names: /^src$/, field: 'file' },
+  { parentPattern: '/configs/*/copy', names: /^src$/, field: 'file' },
   { parentPattern: '/configs/*/template', names: /^content$/, field: 'inline' },
 ];
 

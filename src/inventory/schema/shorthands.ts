@@ -27,6 +27,7 @@ const corrections: readonly (readonly [pointer: string, correct: Correction])[] 
   ['/configs/*', (path) => `{path: ${path}, template: {file: ${templateFor(path)}}}`],
   ['/processes/*', (unit) => `{type: systemd, unit: ${unit}}`],
   ['/configs/*/template', (file) => `{file: ${file}}`],
+  ['/configs/*/copy', (file) => `{file: ${file}}`],
   [
     '/processes/*/timeout',
     (seconds) => ((nanosecondsOf(`${seconds}s`) ?? 0n) > 0n ? `${seconds}s` : undefined),

@@ -121,6 +121,7 @@ function describeError(
     case 'discriminator':
       return unknownVariant(located, reported);
     case 'propertyNames':
+    case 'if':
       return undefined;
     case 'pattern':
       return error.propertyName === undefined

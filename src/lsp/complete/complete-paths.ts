@@ -19,7 +19,9 @@ export function pathKindAt(
   path: readonly CursorStep[],
 ): 'yaml' | 'any' | 'inventory' | undefined {
   const inService = stepsInService(kind, path);
-  if (inService.at(-2) === 'template' && inService.at(-1) === 'file') return 'any';
+  if (/^(?:template|copy)$/.test(String(inService.at(-2))) && inService.at(-1) === 'file')
+    return 'any';
+  if (matches(inService, ['pre_tasks']) || matches(inService, ['post_tasks'])) return 'yaml';
   if (kind === 'service_file') return undefined;
   if (matches(path, ['upstreams', '*', 'source'])) return 'inventory';
   if (

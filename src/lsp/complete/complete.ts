@@ -94,7 +94,9 @@ function fieldCandidates(
   siblings: ReadonlyMap<string, string>,
 ): Candidate[] {
   const fields = fieldsAt(schemas, siblings.get('type'));
-  const required = new Set(schemas.flatMap((schema) => schema.required ?? []));
+  const required = new Set(
+    schemas.flatMap((schema) => [schema, schema.else].flatMap((part) => part?.required ?? [])),
+  );
   return [...fields]
     .filter(([name]) => !siblings.has(name) || name === target.word)
     .map(([name, schema]) =>

@@ -6,6 +6,7 @@
 import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import type { Config, Transport, Inventory } from '../../inventory/model/inventory.js';
 import { safeName } from '../../inventory/model/safe-name.js';
+import { locate } from './templates.js';
 import { serviceFiles } from '../../inventory/model/service-files.js';
 import { isRedacted, isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
@@ -13,7 +14,6 @@ import { memo } from '../../base/data/memo.js';
 import type { Side, SideKey } from './model.js';
 import type { Difference } from './node-differences.js';
 import { listAllFiles } from '../../inventory/resolve/host-files.js';
-import { pathFrom } from '../../base/source/path-from.js';
 import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
 
 /** A secret, or a word in a template, which may be the name of one. Must not be printed. */
@@ -125,11 +125,10 @@ function candidatesOf({
   return candidates;
 }
 
-function readTemplate({ template }: Config, templates: Side['templates']): string {
-  const file = template?.file;
-  const content = file && templates?.get(pathFrom(file.span.source, file.value));
+function readTemplate(config: Config, templates: Side['templates']): string {
+  const content = templates?.get(locate(config) ?? '');
   const files = [content, ...(content?.included?.values() ?? [])];
-  return template?.inline?.value ?? files.map((each) => each?.source.text ?? '').join('');
+  return [config.template?.inline?.value, ...files.map((each) => each?.source.text)].join('');
 }
 
 type NamedLayer = readonly [name: string, entries: readonly Entry[]];

@@ -1,6 +1,8 @@
 /** Reads and compares the template files of services, and finds what a changed template sets off. */
+import { dirname } from 'node:path';
+import { ok } from '../../base/data/result.js';
 import { memo } from '../../base/data/memo.js';
-import type { Components, Inventory, Service } from '../../inventory/model/inventory.js';
+import type { Components, Config, Inventory, Service } from '../../inventory/model/inventory.js';
 import { serviceFiles, type ServiceFile } from '../../inventory/model/service-files.js';
 import type { System } from '../../base/platform/system.js';
 import { decodeLeniently } from '../../base/source/decode.js';
@@ -11,49 +13,58 @@ import { actionOf, type Aspect, type Change, type Side, type TemplateFile } from
 import { readBytes } from '../../base/platform/read-bytes.js';
 import { findIncludedTemplates } from '../../inventory/load/included-templates.js';
 
-/** Maps the absolute path of each template file that can be read to its content. */
+/** Reads the templates and the files to copy, by the keys that `locate` gives. */
 export function readTemplates(
   system: System,
-  { services }: Inventory,
+  { path: inventoryPath, services }: Inventory,
   playbookFolder: string | undefined,
 ): ReadonlyMap<string, TemplateFile> {
   const templates = new Map<string, TemplateFile | undefined>();
-  const toFile = (path: string, bytes: Uint8Array): TemplateFile => ({
-    source: { path, name: displayName(system.cwd, path), text: decodeLeniently(bytes) },
-    bytes,
-  });
+  const folders = { playbookFolder, inventoryFolder: dirname(inventoryPath) };
+  const read = ({ template }: Config, key: string): TemplateFile | undefined => {
+    const content = template?.inline ? ok(new Uint8Array()) : readBytes(system, key);
+    if (!content.ok) return undefined;
+    const included = [...(template ? findIncludedTemplates(system, template, folders) : [])].map(
+      ([name, { paths, bytes }]) =>
+        [name, bytes && toFile(system, paths.at(-1) ?? name, bytes)] as const,
+    );
+    return { ...toFile(system, key, content.value), included: new Map(included) };
+  };
   for (const { components } of services.values())
-    for (const path of serviceFiles(components).flatMap((file) => locate(file) ?? []))
-      memo(templates, path, () => {
-        const read = readBytes(system, path);
-        if (!read.ok) return undefined;
-        const included = [...findIncludedTemplates(system, path, playbookFolder)].map(
-          ([name, { paths, bytes }]) =>
-            [name, bytes && toFile(paths.at(-1) ?? name, bytes)] as const,
-        );
-        return { ...toFile(path, read.value), included: new Map(included) };
-      });
+    for (const { config } of serviceFiles(components)) {
+      const key = locate(config);
+      if (key !== undefined) memo(templates, key, () => read(config, key));
+    }
   return new Map([...templates].flatMap(([path, file]) => (file ? [[path, file] as const] : [])));
 }
 
-function locate({ config }: ServiceFile): string | undefined {
-  const file = config.template?.file;
+export function toFile(system: System, path: string, bytes: Uint8Array): TemplateFile {
+  return {
+    source: { path, name: displayName(system.cwd, path), text: decodeLeniently(bytes) },
+    bytes,
+  };
+}
+
+/** The absolute path of the file. An inline template, of which only the includes are read, is known by its position. */
+export function locate({ template, copy }: Config): string | undefined {
+  const file = template?.file ?? copy;
+  if (template?.inline) return `${template.source.path}\n${template.start}`;
   return file && pathFrom(file.span.source, file.value);
 }
 
-/** One change for each template file that both sides use, directly or included, with other content. */
+/** One change for each file that both sides use, directly or included, with other content. */
 export function compareTemplates(
   old: Side,
   current: Side,
   oldService: Service,
   newService: Service,
 ): Change[] {
-  const before = new Map(
-    serviceFiles(oldService.components).map((file) => [file.keys.join('\n'), file]),
-  );
+  const nameOf = ({ keys, config }: ServiceFile): string =>
+    [...keys, fieldOf(config), config.template?.inline === undefined].join('\n');
+  const before = new Map(serviceFiles(oldService.components).map((file) => [nameOf(file), file]));
   return serviceFiles(newService.components).flatMap((newFile): Change[] => {
-    const oldFile = before.get(newFile.keys.join('\n'));
-    const [oldPath, newPath] = [oldFile && locate(oldFile), locate(newFile)];
+    const oldFile = before.get(nameOf(newFile));
+    const [oldPath, newPath] = [oldFile && locate(oldFile.config), locate(newFile.config)];
     if (oldPath === undefined || newPath === undefined) return [];
     const [oldContent, newContent] = [old.templates?.get(oldPath), current.templates?.get(newPath)];
     const isSensitive = oldFile?.config.sensitive === true || newFile.config.sensitive;
@@ -61,22 +72,16 @@ export function compareTemplates(
       keys: readonly string[],
       left?: TemplateFile,
       right?: TemplateFile,
-    ): Change[] => {
-      if (isSame(left, right)) return [];
-      const isSecret = isSensitive || isOpaque(left) || isOpaque(right);
-      return [
+    ): Change[] =>
+      compareContents(
         {
-          subject: 'service',
-          action: actionOf(left, right),
           name: newService.name,
-          keys: [...newFile.keys, 'template', ...keys],
-          old: left && describe(left, right, isSecret),
-          new: right && describe(right, left, isSecret),
-          hosts: undefined,
-          cause: undefined,
+          keys: [...newFile.keys, fieldOf(newFile.config), ...keys],
+          isSensitive,
         },
-      ];
-    };
+        left,
+        right,
+      );
     return [
       ...compare(['content'], oldContent, newContent),
       ...[...(newContent?.included ?? [])]
@@ -86,6 +91,32 @@ export function compareTemplates(
         ),
     ];
   });
+}
+
+function fieldOf({ copy }: Config): string {
+  return copy === undefined ? 'template' : 'copy';
+}
+
+/** The change of one file of the service `name`, if there is one. */
+export function compareContents(
+  { name, keys, isSensitive }: Pick<Change, 'name' | 'keys'> & { readonly isSensitive: boolean },
+  left: TemplateFile | undefined,
+  right: TemplateFile | undefined,
+): Change[] {
+  if (isSame(left, right)) return [];
+  const isSecret = isSensitive || isOpaque(left) || isOpaque(right);
+  return [
+    {
+      subject: 'service',
+      action: actionOf(left, right),
+      name,
+      keys,
+      old: left && describe(left, right, isSecret),
+      new: right && describe(right, left, isSecret),
+      hosts: undefined,
+      cause: undefined,
+    },
+  ];
 }
 
 function describe(
@@ -118,13 +149,14 @@ function findFirstDifference(text: string, other: string): number {
   return length === 0 ? 0 : text.lastIndexOf('\n', length - 1) + 1;
 }
 
-/** What happens to the units of a service if the template at `keys` changes; undefined for other keys. */
+/** What happens to the units of a service if the content of the file at `keys` changes; undefined for other keys. */
 export function findUnitEffects(
   { processes }: Components,
   keys: readonly string[],
 ): Change['effects'] {
   const [kind, name = ''] = keys;
-  if (!keys.slice(2).includes('template')) return undefined;
+  const field = keys[kind === 'configs' ? 2 : 3 + Number(keys[2] === 'overrides')];
+  if (!/^(?:configs|processes) (?:template|copy|state)$/.test(`${kind} ${field}`)) return undefined;
   const running = processes.filter(({ state }) => state === 'running');
   const trigger = kind === 'configs' ? `config.${name}` : undefined;
   const restarted = running.filter(

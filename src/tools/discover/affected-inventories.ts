@@ -204,15 +204,15 @@ function listTemplates(
   services: readonly Service[],
 ): readonly string[] {
   const { playbookFolder } = readPlaySettings(system, [inventory]);
-  const templates = services
-    .flatMap(({ components }) => serviceFiles(components))
-    .flatMap(({ config }) => pathOf(config.template?.file));
-  return [...new Set(templates)].flatMap((path) => [
-    path,
-    ...[...findIncludedTemplates(system, path, playbookFolder).values()].flatMap(
-      ({ paths }) => paths,
-    ),
-  ]);
+  const folders = { playbookFolder, inventoryFolder: dirname(inventory) };
+  return [...new Set(services.map(({ components }) => components))]
+    .flatMap(serviceFiles)
+    .flatMap(({ config: { template, copy } }) => [
+      ...pathOf(template?.file ?? copy),
+      ...[...(template ? findIncludedTemplates(system, template, folders).values() : [])].flatMap(
+        ({ paths }) => paths,
+      ),
+    ]);
 }
 
 function stateOf(entry: FileDefinitions | undefined): readonly string[] {

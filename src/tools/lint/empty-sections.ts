@@ -24,6 +24,7 @@ const section = (children: Readonly<Record<string, SectionShape>>): SectionShape
 });
 
 const components: Readonly<Record<string, SectionShape>> = {
+  roles: empty,
   binaries: empty,
   configs: empty,
   processes: section({

@@ -163,6 +163,8 @@ function fieldsOf(data: Data, nameOf: (path: string) => string): string | readon
     if (value === undefined || (Array.isArray(value) && value.length === 0)) return [];
     if (name === 'template' && typeof value === 'object')
       return [templateField(value, isSecret, nameOf)];
+    if (name === 'file' && typeof value === 'string')
+      return [[name, escapeControls(nameOf(value))]];
     return [[name, fieldsOf(value, nameOf)]];
   });
 }

@@ -204,7 +204,7 @@ check/empty-service:
       nginx: {order: 10}
     hosts: []
   fix: >-
-    Add an entry to `binaries`, `configs` or `processes`, or remove the service.
+    Add an entry to `binaries`, `configs`, `processes` or `roles`, name a task file, or remove the service.
   corrected: |
     services:
       nginx: {order: 10, binaries: {package: {type: deb, package: nginx}}}
@@ -212,7 +212,7 @@ check/empty-service:
 
 check/template:
   cause: >-
-    A template has both `file` and `inline`, or neither. It needs exactly one source of text.
+    A template has both `file` and `inline`, or neither, or a file has both `template` and `copy`. It needs exactly one source.
   example: |
     services:
       motd:
@@ -253,7 +253,8 @@ check/path:
 
 check/unit:
   cause: >-
-    The `unit` of a process is not the name of a systemd service that can be started.
+    The `unit` of a process is not the name of a service, timer or socket that systemd can start. Or the process has a field
+    that does not fit its unit: only the owner of a `shared` unit can stop it, disable it or write its unit file.
   example: |
     services:
       nginx:
@@ -269,6 +270,46 @@ check/unit:
         order: 10
         processes:
           web: {type: systemd, unit: nginx.service}
+    hosts: []
+
+check/foreign-unit:
+  cause: >-
+    An absent service stops and disables its units. This one has no unit file, package or role that brought the unit, so
+    the unit probably belongs to the system.
+  example: |
+    tags:
+      old: {services: {backup: {state: absent}}}
+    services:
+      backup:
+        order: 10
+        processes:
+          cron: {type: systemd, unit: cron.service}
+    hosts: []
+  fix: >-
+    Mark the process as `shared`. The service's files are then removed, and the unit keeps running.
+  corrected: |
+    tags:
+      old: {services: {backup: {state: absent}}}
+    services:
+      backup:
+        order: 10
+        processes:
+          cron: {type: systemd, unit: cron.service, shared: true}
+    hosts: []
+
+check/service-task:
+  cause: >-
+    A role, a task file, a file to copy or a `validate` command cannot be used as it is written. None of them can come from a
+    reference or a template, a role is named without a leading path, and a command runs without a shell.
+  example: |
+    services:
+      web: {order: 10, roles: ["{{ web_role }}"]}
+    hosts: []
+  fix: >-
+    Write the name out. If hosts need different roles, give them different services.
+  corrected: |
+    services:
+      web: {order: 10, roles: [nginx]}
     hosts: []
 
 check/override-name:
@@ -591,7 +632,8 @@ check/merge-overlap:
 
 check/reserved-variable:
   cause: >-
-    A variable has a name that this program sets itself, or that Ansible reserves for its own values.
+    A variable has a name that this program sets itself, or that Ansible reserves for its own values. `services_serial` only
+    works with `-e`.
   example: |
     vars: {inventory_tags: [web]}
     hosts: []
