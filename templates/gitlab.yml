@@ -9,6 +9,9 @@ spec:
       description: a tag of that repository
     stage:
       default: test
+    image:
+      description: an image with Node.js, npm and Git, and with ansible-core or apt for an inventory in Ansible's own formats
+      default: node:22
     file:
       description: inventories, or folders that contain them, one on each line
       default: .
@@ -24,7 +27,7 @@ spec:
 ---
 inventory-script:
   stage: $[[ inputs.stage ]]
-  image: node:22
+  image: $[[ inputs.image ]]
   variables:
     GIT_DEPTH: "0"
     INPUT_REPOSITORY: $[[ inputs.repository ]]
@@ -42,6 +45,11 @@ inventory-script:
     - sources=$(mktemp -d)
     - git -c advice.detachedHead=false clone --quiet --depth 1 --branch "$INPUT_VERSION" -- "$INPUT_REPOSITORY" "$sources"
     - folder=$(node "$sources/scripts/action/install.mjs" install .inventory-script)
+    - |
+      if ! command -v ansible-inventory > /dev/null && node "$folder/scripts/action/needs-ansible.mjs"; then
+        apt-get update -qq
+        apt-get install -y -qq --no-install-recommends ansible-core
+      fi
     - node "$folder/scripts/action/check.mjs"
   artifacts:
     when: always

@@ -7,20 +7,14 @@ import { spawnSync } from 'node:child_process';
 import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { isOrdinaryInventory, nodeSystem } from '../../dist/index.js';
+import { files, input, isOrdinary } from './inputs.mjs';
 import { reviewOf, updateComment } from './review-comment.mjs';
 
 const program = fileURLToPath(new URL('../../bin/inventory-script', import.meta.url));
 const { env } = process;
 const isGithub = env.GITHUB_ACTIONS === 'true';
-const input = (name) => (env[`INPUT_${name}`] ?? '').trim();
 
-const files = input('FILE')
-  .split('\n')
-  .map((line) => line.trim())
-  .filter(Boolean);
 const inventories = files.map((file) => `--inventory=${file}`);
-const isOrdinary = isOrdinaryInventory(nodeSystem, files);
 /** An inventory in Ansible's own formats has no `validate`, but `lint` reports its errors too. */
 const validate = isOrdinary ? 'lint' : 'validate';
 const strict = input('STRICT') === 'true' ? ['--strict'] : [];
@@ -95,9 +89,11 @@ function rangeOfChange() {
     : env.CI_MERGE_REQUEST_TARGET_BRANCH_SHA || env.CI_MERGE_REQUEST_DIFF_BASE_SHA;
   const base = input('BASE') || target;
   if (!base || base === 'none') return undefined;
-  // Such an inventory is always checked, and `diff` reports a missing history itself.
-  if (isOrdinary) return `${base}...HEAD`;
-  const { status, stderr } = runProgram(['affected', ...inventories, `${base}...HEAD`], 'pipe');
+  // Such an inventory is always checked, so only the comment needs the history.
+  if (isOrdinary && input('COMMENT') !== 'true') return undefined;
+  const { status, stderr } = isOrdinary
+    ? spawnSync('git', ['merge-base', '--end-of-options', base, 'HEAD'], { encoding: 'utf8' })
+    : runProgram(['affected', ...inventories, `${base}...HEAD`], 'pipe');
   if (status === 0) return `${base}...HEAD`;
   log(
     'warning',
@@ -112,6 +108,11 @@ function rangeOfChange() {
 async function comment() {
   const { status, stdout, stderr } = run(['diff', '--git', range, '--markdown'], 'pipe');
   if (stdout === '') log('warning', `the revisions cannot be compared: ${stderr}`);
+  else if (status === 2)
+    log(
+      'warning',
+      `the comment is incomplete, because not every inventory could be compared: ${stderr}`,
+    );
   const text = stdout || 'The inventories could not be compared. See the log of the job.\n';
   if (env.GITHUB_STEP_SUMMARY) appendFileSync(env.GITHUB_STEP_SUMMARY, text);
   const review = reviewOf(env);

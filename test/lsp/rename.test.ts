@@ -22,6 +22,30 @@ const cases: readonly (readonly [string, string, string])[] = [
     'front',
     '5 edits;',
   ],
+  ...[
+    "l | map('extract', hostvars, 'port') | join(',')",
+    "l | map('ansible.builtin.extract', hostvars, ['port', 'x'])",
+    "l | map('extract', hostvars, morekeys='port')",
+    "'h' | extract(hostvars, 'port')",
+    "l | map('extract', hostvars) | selectattr('x', 'defined') | list | map(attribute='port')",
+    "hostvars.values() | map(attribute='port')",
+    "lookup('ansible.builtin.vars', 'port', default=1)",
+  ].map((code) => [`vars: {po|>rt: 1, a: "{{ ${code} }}"}\n${plain}`, 'p', '2 edits;'] as const),
+  ...[
+    "l | map('extract', hostvars, ['db', 'port'])",
+    "l | map('extract', hostvars, 'db') | map(attribute='port')",
+  ].flatMap((code) => [
+    [`vars: {db: {po|>rt: 1}, a: "{{ ${code} }}"}\n${plain}`, 'p', '2 edits;'] as const,
+    [`vars: {po|>rt: 1, a: "{{ ${code} }}"}\n${plain}`, 'p', '1 edits; inventory.yaml:1:'] as const,
+  ]),
+  ...["l | map('extract', other, 'port')", "l | map('extract', hostvars, 'port' ~ x)"].map(
+    (code) =>
+      [
+        `vars: {po|>rt: 1, a: "{{ ${code} }}"}\n${plain}`,
+        'p',
+        '1 edits; inventory.yaml:1:',
+      ] as const,
+  ),
   ['hosts: [{name: d|>b}]\nvars: {a: "{{ hostvars.db.x }}"}\n', 'db-1', 'cannot follow the dot'],
   ['hosts: [{name: d|>b}]\nvars: {a: "{{ hostvars.db.x }}"}\n', 'db1', '2 edits;'],
   [

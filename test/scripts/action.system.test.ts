@@ -66,6 +66,7 @@ describe('in the CI of examples/company,', function () {
     server = await startReviewServer();
     writeFiles(runner, {
       npm: `#!/bin/sh\necho "$1" >> '${runner}/npm.log'\n[ "$1" != run ] || ln -s '${projectRoot}/dist' dist\n`,
+      'apt-get': `#!/bin/sh\necho "$@" >> '${runner}/apt.log'\n`,
     });
     repository = testRepository();
     cpSync(join(projectRoot, 'examples/company'), repository.root, { recursive: true });
@@ -186,6 +187,24 @@ describe('in the CI of examples/company,', function () {
     expect(server.comments[0]?.body).to.include('workers  2 → 3');
     expect(textOf(repository.root, 'all.sarif')).to.include('import/unused-vars-file');
     expect(textOf(repository.root, 'report/index.html')).to.include('group_vars/web.yml');
+
+    server.comments.length = 0;
+    const shallow = await runAction({ base: 'missing', checks: '', comment: 'true' });
+    expect(shallow.log).to.include('fetch-depth: 0');
+    expect(server.comments).to.deep.equal([]);
+  });
+
+  it('GitHub warns if a live source has not been fetched, so that nothing is compared', async () => {
+    const live = (port: number): Values => ({
+      'live/inventory.yaml': `host_sources: {api: {type: json, command: [cat, a], max_age: 5m, fields: {name: hostname}}}\nhosts: [{each: api, name: "\${api.name}", vars: {port: ${port}}}]\n`,
+    });
+    repository.commit(live(1));
+    repository.commit(live(2));
+    const inputs = { base: 'HEAD~1', file: 'live', comment: 'true' };
+    const { exitCode, log } = await runAction(inputs);
+    expect(exitCode, log).to.equal(0);
+    expect(log).to.match(/^::warning::the comment is incomplete.*`api`/m);
+    expect(await runAction({ ...inputs, strict: 'true' })).to.include({ exitCode: 1 });
   });
 
   it('GitHub reports a SARIF file that cannot be written', async () => {
@@ -248,6 +267,18 @@ describe('in the CI of examples/company,', function () {
     await shell(job.script.join('\n'), { ...variables, INPUT_CHECKS: '', INPUT_REPORT: '' });
     expect(server.comments).to.have.length(1);
     expect(server.comments[0]?.body).to.include('nginx.workers  2 → 4');
+
+    expect(existsSync(join(runner, 'apt.log')), 'installed without need').to.equal(false);
+    repository.write({ 'hosts.ini': 'web1\n' });
+    const withoutAnsible = `command() { return 1; }\n${job.script.join('\n')}`;
+    await shell(withoutAnsible, {
+      ...variables,
+      INPUT_FILE: 'hosts.ini',
+      INPUT_CHECKS: '',
+      INPUT_REPORT: '',
+      INPUT_COMMENT: '',
+    });
+    expect(textOf(runner, 'apt.log')).to.match(/^install .* ansible-core$/m);
   });
 
   it('each hook works on the inventories that depend on the files of a commit', async () => {

@@ -3,9 +3,9 @@
  * that is still being typed, and for templates that only Ansible can evaluate, such as those with
  * lookups or collection filters.
  */
+import { appendKey, keysOfString, type ValueKeys } from './string-keys.js';
 
-/** A path into a value. Null matches any key or list item. */
-export type ValueKeys = readonly (string | null)[];
+export type { ValueKeys };
 
 export interface TextRange {
   readonly start: number;
@@ -45,7 +45,7 @@ const string = String.raw`'(?:[^'\\]|\\[^])*'?|"(?:[^"\\]|\\[^])*"?`;
 const tokenPattern = new RegExp(String.raw`${string}|[\p{L}\p{N}_]+|[=!<>]=|\S`, 'gu');
 const closingPattern = new RegExp(String.raw`${string}|%\}|[{}]`, 'g');
 const blockStatements = new Set(['for', 'with', 'macro']);
-/** Deeper paths and blocks are not followed, so that the work stays linear. */
+/** Deeper blocks are not followed, so that the work stays linear. */
 const maxDepth = 32;
 
 export function isJinjaKeyword(word: string): boolean {
@@ -191,29 +191,4 @@ function keyFollower(
     const owner = owners.pop();
     return (previous?.kind === 'string' ? previous.keys : undefined) ?? appendKey(owner, null);
   };
-}
-
-/** Matches filters that take an attribute name and look it up in each item. */
-const attributeCall = /\| (?:(?:select|reject)attr \(|groupby \(|\w+ \( attribute =)$/;
-
-/** A string names a key in `a['key']`, `a.get('key')`, `a | map(attribute='key')` and similar calls. */
-function keysOfString(
-  key: string,
-  tokens: readonly JinjaToken[],
-  nextWord: string | undefined,
-): ValueKeys | undefined {
-  const lead = tokens
-    .slice(-5)
-    .map(({ text }) => text)
-    .join(' ');
-  if (lead.endsWith('[') && nextWord === ']') return appendKey(tokens.at(-2)?.keys, key);
-  if (lead.endsWith('. get (')) return appendKey(tokens.at(-4)?.keys, key);
-  const call = attributeCall.exec(lead)?.[0].split(' ');
-  return call && appendKey(appendKey(tokens.at(-1 - call.length)?.keys, null), key);
-}
-
-/** Extends a path. `hostvars[host]` resets it, since that refers to the variables of a host. */
-function appendKey(keys: ValueKeys | undefined, key: string | null): ValueKeys | undefined {
-  if (keys === undefined || keys.length > maxDepth) return undefined;
-  return keys[0] === 'hostvars' ? [] : [...keys, key];
 }

@@ -28,14 +28,19 @@ export function connectHosts(inventory: Inventory, selection: Selection): Outcom
   const composed = new Set(inventory.ansible.compose.map(({ name }) => name));
   const withAliases = inventory.hosts.map((host) => {
     if (host.definition.transport === undefined) return host;
-    const connection = read(host);
-    reportLostValues(host, connection, warn);
-    return imply(host, overrideAliases(host, connection, warn));
+    return imply(host, overrideAliases(host, read(host), warn));
   });
   const withJumps = addJumpArguments(withAliases, read, composed, warn);
   const endpoints: Endpoint[] = [];
   for (const host of withJumps) {
     const connection = read(host);
+    // Only now does the transport have the arguments for a jump through another host.
+    if (host.definition.transport !== undefined)
+      reportLostValues(
+        host,
+        host.implied ? read({ ...host, implied: undefined }) : connection,
+        warn,
+      );
     reportEarlierOptions(host, connection, warn);
     const endpoint = findEndpoint(host, connection, composed);
     if (endpoint !== undefined) endpoints.push(endpoint);

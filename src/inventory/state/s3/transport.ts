@@ -66,7 +66,7 @@ async function send(session: AwsSession, request: SdkRequest): Promise<{ respons
     url,
     headers,
     ...(body !== undefined && {
-      body: typeof body === 'string' ? body : new TextDecoder().decode(body),
+      body: Buffer.from(body).toString(),
     }),
     timeoutMilliseconds,
     route: route.value,
