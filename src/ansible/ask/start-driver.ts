@@ -5,6 +5,7 @@
 import { delimiter, dirname, resolve } from 'node:path';
 import type { InputPipe, OutputPipe, ProgramRun, System } from '../../base/platform/system.js';
 import { decodeLeniently } from '../../base/source/decode.js';
+import { findBesideWheel } from '../../base/platform/wheel.js';
 
 /**
  * Overrides for the user's settings, to get plain messages and no prompts. They also make Ansible
@@ -48,18 +49,25 @@ const program = 'ansible-inventory';
 export async function startDriver(system: System, script: string): Promise<Start> {
   const python = pythonOfShebang(system);
   if (python !== undefined) return await connect(system, [...python, script], script);
-  const start = await connect(system, [program, '--version'], script);
+  const start = await connect(
+    system,
+    [findBesideWheel(system, program) ?? program, '--version'],
+    script,
+  );
   const path =
     'stdout' in start ? /python version = .*\((\/.+)\)$/m.exec(start.stdout)?.[1] : undefined;
   return path === undefined ? start : await connect(system, [path, '-E', script], script);
 }
 
-/** The path of `ansible-inventory`; undefined if it is not on the PATH. */
+/** The path of `ansible-inventory`; undefined if it is neither beside the wheel nor on the PATH. */
 export function findAnsible(system: System): string | undefined {
-  return (system.env.PATH ?? '')
-    .split(delimiter)
-    .map((folder) => resolve(system.cwd, folder, program))
-    .find((path) => system.kindOf(path) === 'file');
+  return (
+    findBesideWheel(system, program) ??
+    (system.env.PATH ?? '')
+      .split(delimiter)
+      .map((folder) => resolve(system.cwd, folder, program))
+      .find((path) => system.kindOf(path) === 'file')
+  );
 }
 
 /**

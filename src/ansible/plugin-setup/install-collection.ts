@@ -7,6 +7,7 @@
 import { dirname, join } from 'node:path';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import type { System, WriteFailure } from '../../base/platform/system.js';
+import { version } from '../../base/platform/version.js';
 import { collectionFiles } from './files.generated.js';
 
 /** `ansible-galaxy` replaces the first with the second when it installs a collection. */
@@ -18,6 +19,18 @@ export function isCurrent(system: System, folder: string): boolean {
     const read = system.readFile(join(folder, name));
     return 'bytes' in read ? Buffer.from(text).equals(read.bytes) : manifests.includes(name);
   });
+}
+
+/** The version of the collection in `folder`, if it is newer than the one in the program. */
+export function findNewerVersion(system: System, folder: string): string | undefined {
+  const [installed] = manifests.flatMap((name) => {
+    const read = system.readFile(join(folder, name));
+    const text = 'bytes' in read ? Buffer.from(read.bytes).toString() : '';
+    return /\bversion"?:\s*["']?(\d+\.\d+\.\d+)/.exec(text)?.[1] ?? [];
+  });
+  return (installed ?? '').localeCompare(version, 'en', { numeric: true }) > 0
+    ? installed
+    : undefined;
 }
 
 /** Makes `folder` the collection, and returns whether that changed anything. */

@@ -3,7 +3,11 @@ import { resolve } from 'node:path';
 import { readAnsibleConfig, type AnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import type { System } from '../../base/platform/system.js';
 import { version } from '../../base/platform/version.js';
-import { installCollection } from '../../ansible/plugin-setup/install-collection.js';
+import {
+  installCollection,
+  findNewerVersion,
+  isCurrent,
+} from '../../ansible/plugin-setup/install-collection.js';
 import {
   collectionFolder,
   findInstalled,
@@ -15,6 +19,7 @@ import { displayName } from '../../base/source/display-name.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { defineCommand } from '../arguments/define-command.js';
 import type { TextResult } from '../terminal/output.js';
+import { listPackageFolders } from '../../ansible/plugin-setup/python-packages.js';
 
 export const collectionCommand = defineCommand({
   name: 'collection',
@@ -36,14 +41,34 @@ export const collectionCommand = defineCommand({
   isAboutInventory: false,
   isQuick: true,
   yieldsToFile: true,
-  run: ({ system }, { DIR: directory }) => runInstall(system, readAnsibleConfig(system), directory),
+  run: ({ system }, { DIR: directory }) =>
+    runInstall(system, readAnsibleConfig(system), { directory }),
 });
 
+interface InstallOptions {
+  readonly directory?: string | undefined;
+  /** True to leave a newer version alone, which other projects may need. */
+  readonly keepsNewer?: boolean;
+}
+
 /** Installs the collection, and reports if Ansible with these settings would not use it. */
-export function runInstall(system: System, config: AnsibleConfig, directory?: string): TextResult {
+export function runInstall(
+  system: System,
+  config: AnsibleConfig,
+  { directory, keepsNewer = false }: InstallOptions,
+): TextResult {
+  const ofPip = directory === undefined ? reportCopyOfPip(system, config) : undefined;
+  if (ofPip !== undefined) return ofPip;
   const searched = listCollectionsPaths(system, config);
   const path = withoutRootName(resolve(system.cwd, directory ?? searched[0] ?? '.'));
   const show = (place: string): string => escapeControls(displayName(system.cwd, place));
+  const newer = findNewerVersion(system, collectionFolder(path));
+  if (newer !== undefined && keepsNewer)
+    return {
+      exitCode: 0,
+      stdout: `kept ${collectionName} ${newer} in ${show(path)}\n`,
+      stderr: `inventory-script: warning: the collection is newer than this program, ${version}; update the program, or replace the collection with \`inventory-script collection install\`\n`,
+    };
   const installed = installCollection(system, collectionFolder(path));
   if (!installed.ok)
     return {
@@ -64,5 +89,29 @@ export function runInstall(system: System, config: AnsibleConfig, directory?: st
     );
   else if (used !== undefined && system.realPath(used) !== system.realPath(path))
     lines.push(`Ansible uses the copy in ${show(used)}, which comes first in its collections path`);
-  return { exitCode: 0, stdout: lines.map((line) => `${line}\n`).join(''), stderr: '' };
+  return {
+    exitCode: 0,
+    stdout: lines.map((line) => `${line}\n`).join(''),
+    stderr:
+      newer === undefined
+        ? ''
+        : `inventory-script: warning: this replaced the newer version ${newer}; if other projects need it, run their \`inventory-script collection install\`\n`,
+  };
+}
+
+/** A second copy would hide the collection of the wheel, and would not follow its updates. */
+function reportCopyOfPip(system: System, config: AnsibleConfig): TextResult | undefined {
+  const packages = findInstalled(system, listPackageFolders(system, config));
+  if (packages === undefined || !isCurrent(system, collectionFolder(packages))) return undefined;
+  const show = (place: string): string => escapeControls(displayName(system.cwd, place));
+  const first = findInstalled(system, listCollectionsPaths(system, config));
+  const copy = first && collectionFolder(first);
+  return {
+    exitCode: 0,
+    stdout: `${collectionName} ${version} is already installed in ${show(packages)}\n`,
+    stderr:
+      copy === undefined || isCurrent(system, copy)
+        ? ''
+        : `inventory-script: warning: Ansible uses the different copy \`${show(copy)}\` instead; remove that folder\n`,
+  };
 }

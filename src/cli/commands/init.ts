@@ -21,6 +21,8 @@ import { linkProgram } from '../init/link-program.js';
 import { setUpPlugin } from '../init/set-up-plugin.js';
 import { excludeFromLint } from '../init/exclude-from-lint.js';
 import { defineCommand } from '../arguments/define-command.js';
+import { choosePlayFolder, warnOfNewConfig } from '../init/choose-config.js';
+import { findExistingInventories, type Existing } from '../init/find-existing.js';
 
 export const initCommand = defineCommand({
   name: 'init',
@@ -58,17 +60,14 @@ export const initCommand = defineCommand({
       link ? runInitWithLink(system, scriptPath, directory) : runInit(system, directory);
     const folder = resolve(system.cwd, directory);
     if (!plugin || system.makeFolder(folder) !== undefined) return await init();
-    const setUp = await setUpPlugin(system, folder);
-    const existing = findExisting(system, folder);
-    const rest =
-      existing === undefined || link
-        ? await init()
-        : adviseOnExisting(system, join(folder, existing));
-    return {
-      exitCode: setUp.exitCode === 0 ? rest.exitCode : setUp.exitCode,
-      stdout: setUp.stdout + rest.stdout,
-      stderr: setUp.stderr + rest.stderr,
-    };
+    const existing = findExistingInventories(system, folder);
+    const setUp = await setUpPlugin(
+      system,
+      choosePlayFolder(system, folder, existing !== undefined),
+    );
+    if (existing === undefined) return combine(setUp, await init());
+    const linked = link ? [linkProgram(system, folder, scriptPath)] : [];
+    return combine(setUp, ...linked, adviseOnExisting(system, existing));
   },
 });
 
@@ -93,20 +92,30 @@ export async function runInitWithLink(
   const start = await runInit(system, directory);
   if (findExisting(system, folder) === undefined) return start;
   const link = linkProgram(system, folder, scriptPath);
+  return combine(start, { ...link, stdout: link.stdout.replace('\n\nnext:\n', '\n') });
+}
+
+function combine(...results: readonly TextResult[]): TextResult {
   return {
-    exitCode: start.exitCode === 0 ? link.exitCode : start.exitCode,
-    stdout: start.stdout + link.stdout.replace('\n\nnext:\n', '\n'),
-    stderr: start.stderr + link.stderr,
+    exitCode: results.find(({ exitCode }) => exitCode !== 0)?.exitCode ?? 0,
+    stdout: results.map(({ stdout }) => stdout).join(''),
+    stderr: results.map(({ stderr }) => stderr).join(''),
   };
 }
 
 /** The plugin skips an inventory without the key `plugin`. */
-function adviseOnExisting(system: System, path: string): TextResult {
-  const read = system.readFile(path);
-  if ('bytes' in read && hasPluginKey(decodeLeniently(read.bytes)))
-    return { exitCode: 0, stdout: '', stderr: '' };
-  const name = escapeControls(displayName(system.cwd, path));
-  return failed(`the plugin skips \`${name}\`; add \`plugin: inventory-script\` as its first key`);
+function adviseOnExisting(system: System, { paths, areOrdinary }: Existing): TextResult {
+  const skipped = paths.find((path) => {
+    const read = system.readFile(path);
+    return !('bytes' in read && hasPluginKey(decodeLeniently(read.bytes)));
+  });
+  if (skipped === undefined) return { exitCode: 0, stdout: '', stderr: '' };
+  const name = escapeControls(displayName(system.cwd, skipped));
+  return failed(
+    areOrdinary
+      ? `the plugin skips \`${name}\`, which is in one of Ansible's own formats; convert it with \`inventory-script import\``
+      : `the plugin skips \`${name}\`; add \`plugin: inventory-script\` as its first key`,
+  );
 }
 
 function findExisting(system: System, folder: string): string | undefined {
@@ -123,6 +132,8 @@ export async function runInit(system: System, directory = '.'): Promise<TextResu
     existing === undefined
       ? write(system, join(folder, inventoryNames[0]), starterInventory, 0o755)
       : 'kept';
+  const isNewConfig = system.kindOf(join(folder, configName)) === undefined;
+  const warnings = isNewConfig ? warnOfNewConfig(system, folder) : '';
   const config = write(system, join(folder, configName), starterConfig, 0o644);
   const ignore = write(system, join(folder, ignoreName), starterIgnore, 0o644);
   const nameOf = (name: string): string =>
@@ -165,7 +176,7 @@ export async function runInit(system: System, directory = '.'): Promise<TextResu
       (inventory === 'written'
         ? (ignore === 'kept' ? ignoreAdvice(system, folder) : '') + nextSteps(system, folder)
         : ''),
-    stderr: notes.map((note) => `inventory-script: ${note}\n`).join(''),
+    stderr: warnings + notes.map((note) => `inventory-script: ${note}\n`).join(''),
   };
 }
 

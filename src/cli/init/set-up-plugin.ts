@@ -1,10 +1,13 @@
 /**
- * `init --plugin`: enables the inventory plugin in the `ansible.cfg` of a folder, and installs the
- * collection where Ansible looks for it from there. Existing settings are kept.
+ * `init --plugin`: enables the inventory plugin in the settings that Ansible reads in a folder, and
+ * installs the collection where Ansible looks for it from there. Existing settings are kept.
  */
-import { join } from 'node:path';
 import { addOption, prependItem } from '../../formats/ansible-config/add-option.js';
-import { readAnsibleConfig, readSettingsFile } from '../../formats/ansible-config/read-config.js';
+import {
+  readAnsibleConfig,
+  readSettingsFile,
+  type AnsibleConfig,
+} from '../../formats/ansible-config/read-config.js';
 import { settings } from '../../formats/ansible-config/settings.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import { replaceFile } from '../../base/platform/replace-file.js';
@@ -17,21 +20,34 @@ import { escapeControls } from '../../base/text/terminal.js';
 import { runInstall } from '../commands/collection.js';
 import type { TextResult } from '../terminal/output.js';
 import { starterConfig } from './starter.js';
+import { chooseConfig, warnOfNewConfig, explainIgnored } from './choose-config.js';
 
 const enablingLine = `enable_plugins = ${pluginName}, host_list, script, auto, yaml, ini, toml`;
 
-/** `folder` must be absolute. */
+/** `folder` is the absolute path of the folder in which plays run. */
 export async function setUpPlugin(system: System, folder: string): Promise<TextResult> {
-  const path = join(folder, 'ansible.cfg');
+  const path = chooseConfig(system, folder);
   const name = escapeControls(displayName(system.cwd, path));
-  const written =
-    system.kindOf(path) === undefined
-      ? createConfig(system, path, name)
-      : await extendConfig(system, path, name);
-  const installed = runInstall(system, readAnsibleConfig(overlay(system, { cwd: folder })));
-  if (written.ok) return { ...installed, stdout: written.value + installed.stdout };
-  const note = `\`${name}\` cannot be written: ${written.error}; its section \`[inventory]\` needs the line \`${enablingLine}\``;
-  return { ...installed, exitCode: 1, stderr: `inventory-script: ${note}\n${installed.stderr}` };
+  const isNew = system.kindOf(path) === undefined;
+  const warnings = isNew ? warnOfNewConfig(system, folder) : '';
+  const written = isNew ? createConfig(system, path, name) : await extendConfig(system, path, name);
+  const config = readAnsibleConfig(overlay(system, { cwd: folder }));
+  const installed = runInstall(system, config, { keepsNewer: true });
+  const problem = written.ok
+    ? (explainIgnored(system, folder, path) ?? explainOverride(config))
+    : `\`${name}\` cannot be written: ${written.error}; its section \`[inventory]\` needs the line \`${enablingLine}\``;
+  return {
+    exitCode: problem === undefined ? installed.exitCode : 1,
+    stdout: (written.ok ? written.value : '') + installed.stdout,
+    stderr: `${problem ? `inventory-script: ${problem}\n` : warnings}${installed.stderr}`,
+  };
+}
+
+function explainOverride(config: AnsibleConfig): string | undefined {
+  const origin = config.get(settings.INVENTORY_ENABLED)?.origin;
+  return origin === undefined || enablesPlugin(config)
+    ? undefined
+    : `${escapeControls(origin)} overrides \`enable_plugins\`; remove it, or put \`${pluginName}\` first in its list`;
 }
 
 function createConfig(system: System, path: string, name: string): Result<string> {

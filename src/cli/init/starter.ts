@@ -10,14 +10,13 @@ export const starterInventory = `#!/usr/bin/env inventory-script
 #   ./inventory.yaml explain gena                show where each value comes from
 #   ansible-inventory -i inventory.yaml --graph  show what Ansible sees
 #
+# If plays start slowly with thousands of hosts, run \`inventory-script init --plugin\`.
+#
 # Ansible runs this file because of its first line. The next line keeps Ansible's other inventory plugins from reading it.
 plugin: inventory-script
 
 ansible:
   child_order: written # a play visits the groups of tags in the order in which they are defined
-  # With thousands of hosts, plays start much faster if shared values are stored in groups. Files in \`group_vars\` then
-  # override these values.
-  # variables: groups
 
 # Variables of all hosts. They have the lowest precedence.
 vars:

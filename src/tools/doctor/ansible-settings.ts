@@ -10,13 +10,15 @@ import type { System } from '../../base/platform/system.js';
 import { pluginName } from '../../base/text/collection-names.js';
 import type { CommandFor } from '../../base/text/own-command.js';
 import { ok, type CheckResult } from './finding.js';
-import { findProgram } from './find-program.js';
+import { findProgram } from '../../base/platform/find-program.js';
+import { findBesideWheel } from '../../base/platform/wheel.js';
 
+const program = 'ansible-config';
 const configVariable = 'ANSIBLE_CONFIG';
 
 export function inspectAnsible(system: System, command: CommandFor): readonly CheckResult[] {
   const ignored = inspectIgnoredConfig(system);
-  if (findProgram(system, 'ansible-config') === undefined) {
+  if ((findBesideWheel(system, program) ?? findProgram(system, program)) === undefined) {
     return [
       ...ignored,
       {

@@ -26,6 +26,7 @@ import { readSmallFile } from '../discover/plugin-use.js';
 import { refuseSmallFile } from './plugin.js';
 import { openTyped } from '../../ansible/layers/open-inventory.js';
 import { viewAsPlay } from '../../ansible/layers/play-view.js';
+import { inspectSlowPlays } from './slow-plays.js';
 
 export interface DoctorRequest {
   /**
@@ -128,6 +129,7 @@ export async function examineInventory(
     ...(resolution.valid ? inspectSources(system, resolution, otherInventories) : []),
     ...inspectVarsFiles(system, settings, played),
     ...(played ? inspectConnections(resolution.resolved, played.view) : []),
+    ...(resolution.valid ? inspectSlowPlays(system, resolution.resolved) : []),
     ...inspectHostSources(resolution),
     ...(await inspectUpstreams(store, path)),
     ...(await inspectOwnState(system, resolution.loaded)),

@@ -2,10 +2,10 @@
  * Checks what the inventory plugin needs, if Ansible is set up to use it: the collection, the key
  * `plugin` and the program.
  */
-import { basename, dirname, join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { readAnsibleConfig, type AnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import type { System } from '../../base/platform/system.js';
-import { isCurrent } from '../../ansible/plugin-setup/install-collection.js';
+import { isCurrent, findNewerVersion } from '../../ansible/plugin-setup/install-collection.js';
 import {
   collectionFolder,
   findInstalled,
@@ -21,10 +21,14 @@ import {
 } from '../discover/plugin-use.js';
 import type { Source } from '../../base/source/source.js';
 import { displayName } from '../../base/source/display-name.js';
-import { expandPath } from '../../formats/ansible-config/expand-path.js';
-import { shellWord } from '../../base/text/shell-word.js';
+import { shellWord, fileWord } from '../../base/text/shell-word.js';
+import { version } from '../../base/platform/version.js';
 import { ok, type CheckResult } from './finding.js';
-import { findProgram } from './find-program.js';
+import {
+  findProgramOfWheel,
+  listPackageFolders,
+} from '../../ansible/plugin-setup/python-packages.js';
+import { inspectPluginProgram } from './plugin-program.js';
 
 const executableSetting = {
   type: 'string',
@@ -47,7 +51,8 @@ export function withPluginFindings(
   const isEnabled = enablesPlugin(config);
   if (!isEnabled && smallFile === undefined) return ofScript;
   const isClaimed = isEnabled && hasPluginKey(file.text);
-  const collection = inspectCollection(system, config, file);
+  const copies = findCopies(system, config, file);
+  const collection = inspectCollection(system, copies, file);
   if (!isClaimed && smallFile === undefined) return [...ofScript, collection, unclaimed(file)];
   const isForScript = ({ subject }: CheckResult): boolean =>
     subject === 'exec-bit' || subject === 'shebang';
@@ -62,7 +67,10 @@ export function withPluginFindings(
     ...(isClaimed ? [ok('plugin', `the inventory plugin reads \`${file.name}\``)] : []),
     ...(smallFile === undefined ? [] : [describeSmallFile(system, smallFile, file)]),
     collection,
-    inspectProgram(system, smallFile?.executable ?? config.get(executableSetting)?.value, file),
+    inspectPluginProgram(system, file, {
+      executable: smallFile?.executable ?? config.get(executableSetting)?.value,
+      ofWheel: copies.used && findProgramOfWheel(system, copies.used),
+    }),
   ];
 }
 
@@ -98,52 +106,56 @@ function unclaimed({ name }: Source): CheckResult {
   };
 }
 
-/** Ansible first looks next to the playbooks, which may also be here or with the inventory. */
-function inspectCollection(system: System, config: AnsibleConfig, file: PlayedFile): CheckResult {
-  const nearby = [file.playbookFolder ?? system.cwd, system.cwd, dirname(file.path)].map((folder) =>
-    join(folder, 'collections'),
-  );
-  const paths = [...nearby, ...listCollectionsPaths(system, config)];
-  const path = findInstalled(system, paths);
-  if (path === undefined)
-    return {
-      subject: 'plugin',
-      level: 'error',
-      message: `the collection \`${collectionName}\` is not in Ansible's collections paths, so the plugin cannot be loaded`,
-      remedy: 'run `inventory-script collection install`',
-    };
-  const name = displayName(system.cwd, path);
-  if (isCurrent(system, collectionFolder(path)))
-    return ok('plugin', `the collection \`${collectionName}\` in \`${name}\` is up to date`);
-  return {
-    subject: 'plugin',
-    level: 'warning',
-    message: `the collection \`${collectionName}\` in \`${name}\` differs from the one in this program`,
-    remedy: `run \`inventory-script collection install ${shellWord(name)}\``,
-  };
+/** The collections path that Ansible takes the collection from, and the one that pip filled. */
+interface Copies {
+  readonly used: string | undefined;
+  readonly ofPip: string | undefined;
 }
 
-/** The plugin tries the option `executable`, or else the shebang and then the PATH. */
-function inspectProgram(
-  system: System,
-  executable: string | undefined,
-  { text }: Source,
-): CheckResult {
-  const inShebang = (/^#!(.*)/.exec(text)?.[1] ?? '')
-    .split(/\s+/)
-    .filter((word) => basename(word).startsWith('inventory-script'));
-  const program = (executable === undefined ? [...inShebang, 'inventory-script'] : [executable])
-    .map((name) => (name.includes('/') ? expandPath(system, system.cwd, name) : name))
-    .map((name) => findProgram(system, name))
-    .find((path) => path !== undefined);
-  if (program !== undefined) return ok('plugin', `the plugin runs \`${program}\``);
+/** Ansible first looks next to the playbooks, but never next to the inventory. */
+function findCopies(system: System, config: AnsibleConfig, file: PlayedFile): Copies {
+  const nearby = join(file.playbookFolder ?? system.cwd, 'collections');
+  const ofPip = findInstalled(system, listPackageFolders(system, config));
+  const used = findInstalled(system, [nearby, ...listCollectionsPaths(system, config)]) ?? ofPip;
+  return { used, ofPip };
+}
+
+function inspectCollection(system: System, { used, ofPip }: Copies, file: Source): CheckResult {
+  if (used === undefined) return reportMissing(system, file);
+  const folder = collectionFolder(used);
+  const copy = `the collection \`${collectionName}\` in \`${displayName(system.cwd, used)}\``;
+  const warn = (problem: string, remedy: string): CheckResult => ({
+    subject: 'plugin',
+    level: 'warning',
+    message: `${copy} ${problem}`,
+    remedy,
+  });
+  if (isCurrent(system, folder)) return ok('plugin', `${copy} is up to date`);
+  const differs = 'differs from the one in this program';
+  if (used === ofPip)
+    return warn(differs, `install the wheel of inventory-script ${version} there`);
+  if (ofPip !== undefined)
+    return warn(
+      `${differs}, and hides the one that pip installed`,
+      `rm -r ${fileWord(displayName(system.cwd, folder))}`,
+    );
+  const newer = findNewerVersion(system, folder);
+  const install = `\`inventory-script collection install ${shellWord(displayName(system.cwd, used))}\``;
+  return newer === undefined
+    ? warn(differs, `run ${install}`)
+    : warn(`has the newer version ${newer}`, `update inventory-script, or run ${install}`);
+}
+
+function reportMissing(system: System, { path }: Source): CheckResult {
+  const beside = findInstalled(system, [join(dirname(path), 'collections')]);
+  const hint =
+    beside === undefined
+      ? ''
+      : `; Ansible looks in \`${displayName(system.cwd, beside)}\` only for playbooks next to that folder, which \`--playbook-dir\` names`;
   return {
     subject: 'plugin',
     level: 'error',
-    message: `the plugin cannot run \`${executable ?? 'inventory-script'}\``,
-    remedy:
-      executable === undefined
-        ? 'add its folder to the PATH, or set INVENTORY_SCRIPT_EXECUTABLE to its path'
-        : 'set the option `executable` to the path of the program',
+    message: `the collection \`${collectionName}\` is not in Ansible's collections paths, so the plugin cannot be loaded${hint}`,
+    remedy: 'run `inventory-script collection install`',
   };
 }

@@ -9,10 +9,12 @@ import { displayName } from '../../base/source/display-name.js';
 import type { System } from '../../base/platform/system.js';
 import { commandFor } from '../../base/text/own-command.js';
 import { fileWord, shellWord } from '../../base/text/shell-word.js';
-import { findProgram, programPaths } from './find-program.js';
+import { findProgram, programPaths } from '../../base/platform/find-program.js';
 import { ok, type CheckResult } from './finding.js';
 import { noexecMount } from './noexec-mount.js';
 import { withPluginFindings } from './plugin.js';
+import { findBesideWheel } from '../../base/platform/wheel.js';
+import { readShebangCommand, withShebangPath } from './shebang.js';
 
 /** The inventory file and its content. */
 export interface SourceFile {
@@ -146,9 +148,8 @@ function inspectShebang(system: System, shebang: string): CheckResult {
       remedy: 'use `#!/usr/bin/env inventory-script`',
     };
   if (basename(program) !== 'env') return inspectProgram(system, program, words);
-  const splits = words[0] === '-S' || words[0] === '--split-string';
-  const [named = '', ...rest] = splits ? words.slice(1) : words;
-  if (!splits && rest.length > 0) {
+  const splits = /^(?:-S|--split-string)/.test(words[0] ?? '');
+  if (!splits && words.length > 1) {
     return {
       subject: 'shebang',
       level: 'error',
@@ -156,7 +157,9 @@ function inspectShebang(system: System, shebang: string): CheckResult {
       remedy: `use \`#!${program} -S ${words.join(' ')}\``,
     };
   }
-  return inspectProgram(system, named, rest);
+  const command = readShebangCommand(system, `#!${shebang}`);
+  const named = command.wrapper ?? command.program ?? '';
+  return inspectProgram(withShebangPath(system, command), named, [command.program ?? '']);
 }
 
 /** Describes where a program was looked for, as a suffix for a message. */
@@ -191,7 +194,7 @@ function inspectProgram(
       message: `the shebang points to \`${programName}\`, which does not exist${searchSuffix(programName)}`,
       remedy: programName.includes('/')
         ? 'use the path of an existing program'
-        : 'install it, or add its folder to the PATH',
+        : (adviseActivation(system, programName) ?? 'install it, or add its folder to the PATH'),
     };
   }
   const isInventoryScript =
@@ -205,6 +208,11 @@ function inspectProgram(
       remedy: 'use `#!/usr/bin/env inventory-script`',
     };
   return ok('shebang', `the shebang points to \`${program}\``);
+}
+
+function adviseActivation(system: System, programName: string): string | undefined {
+  const path = findBesideWheel(system, programName);
+  return path && `activate its Python environment, or add \`${dirname(path)}\` to the PATH`;
 }
 
 /** The file extensions that Ansible's own YAML inventory plugin accepts. */

@@ -9,7 +9,8 @@ import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { findEntry } from '../../formats/yaml/node.js';
 import { startOf, type Span } from '../../base/source/source.js';
 import { plain, type Finding } from './finding.js';
-import { inventoryOf, type Linted } from './linted.js';
+import type { Linted } from './linted.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 
 /** Ansible reads smaller outputs quickly enough. */
 const minOutputBytes = 5_000_000;
@@ -17,24 +18,29 @@ const minOutputBytes = 5_000_000;
 const bytesPerStep = 250_000;
 
 export function* findSharedValues(linted: Linted): Generator<Finding | undefined> {
-  const { resolved } = linted.resolution;
-  const { variables, groupVariables } = inventoryOf(linted).ansible;
-  if (variables === 'groups' || groupVariables !== undefined) return;
   const span = settingSpan(linted);
-  const currentSize = yield* measure(emitListChunks(resolved, false));
-  if (span === undefined || currentSize < minOutputBytes || linted.usesPlugin()) return;
-  const sharedSize = yield* measure(emitForPlugin(resolved));
-  if (sharedSize * 2 >= currentSize) return;
+  const waste = yield* describeWaste(linted.resolution.resolved, () => linted.usesPlugin());
+  if (span === undefined || waste === undefined) return;
   yield plain(
-    diagnostic(
-      'lint/shared-values',
-      span,
-      `the output for Ansible is ${megabytes(currentSize)}, mostly values that hosts share; it could be ${megabytes(sharedSize)}`,
-      {
-        help: 'run `inventory-script init --plugin` where your plays run, so that Ansible reads each value once through the inventory plugin',
-      },
-    ),
+    diagnostic('lint/shared-values', span, waste, {
+      help: 'run `inventory-script init --plugin` where your plays run, so that Ansible reads each value once through the inventory plugin',
+    }),
   );
+}
+
+/** Pauses now and then, and returns a sentence with both sizes if the plugin is worth setting up. */
+export function* describeWaste(
+  resolved: ResolvedInventory,
+  usesPlugin: () => boolean,
+): Generator<undefined, string | undefined> {
+  const { variables, groupVariables } = resolved.inventory.ansible;
+  if (variables === 'groups' || groupVariables !== undefined) return undefined;
+  const currentSize = yield* measure(emitListChunks(resolved, false));
+  if (currentSize < minOutputBytes || usesPlugin()) return undefined;
+  const sharedSize = yield* measure(emitForPlugin(resolved));
+  return sharedSize * 2 >= currentSize
+    ? undefined
+    : `the output for Ansible is ${megabytes(currentSize)}, mostly values that hosts share; it could be ${megabytes(sharedSize)}`;
 }
 
 /** Counts the bytes of an output. */

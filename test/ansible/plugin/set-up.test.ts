@@ -1,5 +1,12 @@
 /** `collection install`, `init --plugin`, and what `doctor` and `lint` report about the plugin. */
-import { existsSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  existsSync,
+  readdirSync,
+  readFileSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { nodeSystem, overlay } from '../../../src/base/platform/system.js';
@@ -130,7 +137,163 @@ describe('init --plugin', () => {
   });
 });
 
+describe('init --plugin in an existing project', () => {
+  const nested = { 'inventories/production/inventory.yaml': inventory };
+  const configured = (source: string) => ({ 'ansible.cfg': `[defaults]\ninventory = ${source}\n` });
+  const written = (folder: string): string[] =>
+    readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) =>
+      /(?:^|\/)(?:inventory\.yaml|[a-z]+\.cfg)$/.test(name),
+    );
+
+  for (const [title, operand, files, env, config, exitCode, stderr] of [
+    [
+      'keeps the configured inventory',
+      '',
+      { ...nested, ...configured('inventories/production') },
+      {},
+      'ansible.cfg',
+      0,
+      /^$/,
+    ],
+    ['keeps an inventory below', '', { ...nested, 'ansible.cfg': '' }, {}, 'ansible.cfg', 0, /^$/],
+    [
+      'keeps an INI inventory',
+      '',
+      { 'hosts.ini': 'a\n', ...configured('hosts.ini') },
+      {},
+      'ansible.cfg',
+      1,
+      /skips `hosts.ini`.*import/,
+    ],
+    [
+      'extends the settings of the working directory',
+      ' inventories/production',
+      { ...nested, 'ansible.cfg': '' },
+      {},
+      'ansible.cfg',
+      0,
+      /^$/,
+    ],
+    [
+      'extends the file of ANSIBLE_CONFIG',
+      '',
+      { ...nested, 'ci/own.cfg': '' },
+      { ANSIBLE_CONFIG: 'ci/own.cfg' },
+      'ci/own.cfg',
+      0,
+      /^$/,
+    ],
+    [
+      'reports a variable that overrides it',
+      '',
+      { ...nested, 'ansible.cfg': '' },
+      { ANSIBLE_INVENTORY_ENABLED: 'yaml' },
+      'ansible.cfg',
+      1,
+      /ANSIBLE_INVENTORY_ENABLED overrides/,
+    ],
+  ] as const)
+    it(title, async () => {
+      const folder = writeFolder(files);
+      const before = written(folder);
+      const result = await runIn(folder, `init --plugin${operand}`, env);
+      expect(result.stderr).to.match(stderr);
+      expect([result.exitCode, written(folder)]).to.deep.equal([exitCode, before]);
+      expect(readFileSync(join(folder, config), 'utf8')).to.include(enabling);
+    });
+
+  for (const line of ['init', 'init --plugin'])
+    it(`names the settings that \`${line}\` hides, without their values`, async () => {
+      const folder = writeFolder({ 'home/.ansible.cfg': '[defaults]\n#a = 1\nremote_user = me\n' });
+      const { exitCode, stderr } = await runIn(folder, line);
+      expect(exitCode).to.equal(0);
+      expect(stderr).to.match(/^[^\n]*hides `\S+home\/.ansible.cfg`, which sets remote_user;.*\n$/);
+    });
+
+  it('reports that Ansible ignores a world-writable folder', async () => {
+    const folder = writeFolder({ 'inventory.yaml': inventory });
+    chmodSync(folder, 0o777);
+    const { exitCode, stderr } = await runIn(folder, 'init --plugin');
+    expect(exitCode).to.equal(1);
+    expect(stderr).to.include(`run \`chmod o-w ${folder}\``);
+  });
+
+  it('keeps a newer collection, which `collection install` replaces with a warning', async () => {
+    const manifest = `home/.ansible/collections/${core}/MANIFEST.json`;
+    const folder = writeFolder({ [manifest]: '{"collection_info": {"version": "10.0.0"}}' });
+    expect((await runIn(folder, 'init --plugin')).stdout).to.include(
+      'kept inventory_script.core 10.0.0',
+    );
+    expect((await runIn(folder, 'doctor')).stdout).to.include('has the newer version 10.0.0');
+    expect((await runIn(folder, 'collection install')).stderr).to.include('newer version 10.0.0');
+    expect(existsSync(join(folder, manifest))).to.equal(false);
+  });
+});
+
+describe('a wheel in the environment of Ansible', () => {
+  const packages = 'venv/lib/python3.12/site-packages';
+  const copy = `home/.ansible/collections/${core}`;
+
+  async function createProject(files: Readonly<Record<string, string>> = {}) {
+    const folder = writeFolder({
+      'inventory.yaml': inventory,
+      'venv/pyvenv.cfg': '',
+      'venv/bin/inventory-script*': '',
+      'venv/libexec/inventory-script/binary': '',
+      [`${packages}/inventory_script-0.1.0.dist-info/RECORD`]: '',
+      ...files,
+    });
+    await runIn(folder, `collection install ${packages}`);
+    const env = { INVENTORY_SCRIPT_CALLED_AS: join(folder, 'venv/bin/inventory-script') };
+    return { folder, run: (line: string) => runIn(folder, line, env) };
+  }
+  const withAnsible = { 'venv/bin/ansible-inventory*': '', 'venv/bin/ansible-config*': '' };
+
+  it('needs no copy of the collection, and no activation', async () => {
+    const { folder, run } = await createProject(withAnsible);
+    expect((await run('init --plugin')).stdout).to.include(`already installed in ${packages}`);
+    expect(existsSync(join(folder, copy))).to.equal(false);
+    const { exitCode, stdout } = await run('doctor --strict');
+    expect(exitCode, stdout).to.equal(0);
+    expect(stdout).to.include(`the plugin runs \`${folder}/venv/bin/inventory-script\``);
+  });
+
+  it('is hidden by a different copy', async () => {
+    const { run } = await createProject({ ...withAnsible, [`${copy}/galaxy.yml`]: '' });
+    expect((await run('init --plugin')).stderr).to.include(`the different copy \`${copy}\``);
+    expect((await run('doctor')).stdout)
+      .to.include(`rm -r ${copy}`)
+      .and.not.include('collection install');
+  });
+
+  it('needs a copy in an environment of its own, as from pipx', async () => {
+    const { folder, run } = await createProject();
+    await run('init --plugin');
+    expect(existsSync(join(folder, copy))).to.equal(true);
+  });
+});
+
 describe('doctor, about the plugin,', () => {
+  for (const [command, expected] of [
+    ['A=/inventory-script -u B inventory-script --tag a', []],
+    ['"${HOME}/inventory-script"', ['error plugin']],
+    ['./node_modules/.bin/inventory-script', ['error plugin']],
+    ['with-login inventory-script', ['error plugin']],
+    ['PATH=/missing inventory-script', ['error plugin']],
+    ['/bin/sh', ['error plugin']],
+  ] as const)
+    it(`follows the shebang ${command}`, async () => {
+      const text = `#!/usr/bin/env -S ${command}\n${inventory}`;
+      const folder = writeFolder({ 'inventory.yaml': text, 'ansible.cfg': enabled });
+      expect(bad(await findingsIn(folder, { env: withCollection }))).to.deep.equal(expected);
+    });
+
+  it('does not accept a collection next to the inventory', async () => {
+    const files = { 'a/inventory.yaml': inventory, 'ansible.cfg': enabled };
+    const folder = writeFolder({ ...files, [`a/collections/${plugin}`]: '' });
+    expect(bad(await findingsIn(folder, { named: 'a/inventory.yaml' }))).to.include('error plugin');
+  });
+
   const notExecutable = `#!/usr/bin/env inventory-script\n${inventory}`;
   for (const [title, files, env, expected] of [
     ['needs no executable bit', { 'ansible.cfg': enabled }, withCollection, []],
@@ -202,7 +365,7 @@ describe('doctor, about the plugin,', () => {
   });
 });
 
-describe('lint suggests the plugin', () => {
+describe('lint and doctor suggest the plugin', () => {
   const large = `vars: {text: ${'x'.repeat(6000)}}\nhosts: [{name: "web[1:1000]"}]\n`;
   for (const [name, text] of [
     ['ansible.cfg', enabled],
@@ -212,8 +375,11 @@ describe('lint suggests the plugin', () => {
     it(`until ${name} sets it up`, async () => {
       const folder = writeFolder({ 'a/b/inventory.yaml': large });
       const lint = async () => Object.values(await runIn(folder, 'lint a/b')).join();
+      const doctor = async () => (await runIn(folder, 'doctor a/b')).stdout;
       expect(await lint()).to.include('init --plugin');
+      expect(await doctor()).to.match(/plays start slowly[^]*init --plugin/);
       writeFileSync(join(folder, name), text);
       expect(await lint()).to.not.include('shared-values');
+      expect(await doctor()).to.not.include('plays start slowly');
     });
 });

@@ -174,7 +174,8 @@ describe('a live source', function () {
       expect(await list()).to.deep.equal(['a', 'b']);
       expect((await fleet.run('hosts')).stderr).to.not.include('another environment');
       fleet.env.INVENTORY_SCRIPT_ACCOUNT = 'staging';
-      expect((await fleet.run('hosts')).stderr).to.include('in another environment');
+      for (const line of ['hosts', 'doctor', 'explain a'])
+        expect((await fleet.run(line)).stderr, line).to.include('in another environment');
       expect((await fleet.run('--host a')).stdout).to.equal('{}\n');
       expect(await list()).to.deep.equal(['c']);
       expect(pool.fetches).to.equal(2);
@@ -233,6 +234,7 @@ describe('a live source', function () {
   it('is never fetched by other commands, which print the age of the snapshot', async () => {
     const { pool, fleet } = createPool();
     expect((await fleet.run('hosts')).stderr).to.include('refresh pool');
+    expect((await fleet.run('doctor')).stdout).to.match(/^note .*the next play fetches it$/m);
     expect((await fleet.run('refresh')).stdout).to.include('2 records, written to the cache');
     pool.minutes = 180;
     for (const line of ['hosts', 'validate', 'lint', 'explain a', 'show', 'diff . .'])

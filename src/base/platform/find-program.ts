@@ -1,6 +1,6 @@
 /** Looks for programs as the system does. */
 import { delimiter, resolve } from 'node:path';
-import type { System } from '../../base/platform/system.js';
+import type { System } from './system.js';
 
 /** Finds an executable file, on the PATH if the name does not contain a slash. */
 export function findProgram(system: System, programName: string): string | undefined {

@@ -1,0 +1,31 @@
+/** The inventories that a project already has, so that `init --plugin` does not add another. */
+import { join } from 'node:path';
+import { overlay, type System } from '../../base/platform/system.js';
+import { inventoryNames } from '../../base/text/inventory-names.js';
+import { findInventory } from '../../tools/discover/find-inventory.js';
+import { foldersWithInventory } from '../../tools/discover/inventories-below.js';
+import { findOrdinarySources } from '../../tools/discover/ordinary-sources.js';
+
+export interface Existing {
+  /** The absolute paths of the inventories. */
+  readonly paths: readonly string[];
+  /** True if they are in Ansible's own formats. */
+  readonly areOrdinary: boolean;
+}
+
+/** Looks as commands in `folder` do, and then below it. An empty folder is a new project. */
+export function findExistingInventories(system: System, folder: string): Existing | undefined {
+  if ((system.listFolder(folder) ?? []).every((name) => name.startsWith('.'))) return undefined;
+  const inFolder = overlay(system, { cwd: folder });
+  const scriptPath = join(folder, 'inventory-script');
+  const ordinary = findOrdinarySources(inFolder, { files: [], scriptPath, isRecursive: false });
+  if (ordinary !== undefined) return { paths: ordinary.sources, areOrdinary: true };
+  const found = findInventory(inFolder, { scriptPath });
+  if ('path' in found) return { paths: [found.path], areOrdinary: false };
+  if (found.cause === 'several-configured') return { paths: found.paths, areOrdinary: false };
+  const paths = foldersWithInventory(system, folder).map(
+    (path) =>
+      inventoryNames.map((name) => join(path, name)).find((file) => system.kindOf(file)) ?? path,
+  );
+  return paths.length === 0 ? undefined : { paths, areOrdinary: false };
+}
