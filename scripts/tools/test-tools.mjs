@@ -11,6 +11,7 @@ import { findNeovim, findRecentNeovim } from './neovim.mjs';
 import { findOpenSsh } from './openssh.mjs';
 import { findOtherNodes } from './other-nodes.mjs';
 import { findPythonCheckers } from './python-checkers.mjs';
+import { findGalaxyImporter } from './python-tools.mjs';
 import { findS3Server } from './s3-server.mjs';
 import { findEc2Tools, findTofu } from './source-tools.mjs';
 import { findExtensionTools } from './vscode-tools.mjs';
@@ -19,6 +20,7 @@ const tools = {
   'ansible-core': () => findAnsibles(),
   'ansible-core 2.16 and 2.18': () => findCores(['2.16', '2.18']),
   'ansible-lint': () => findAnsibleLint(),
+  'galaxy-importer': () => findGalaxyImporter(),
   'ruff and mypy': () => findPythonCheckers(),
   'an S3 server': () => findS3Server(),
   'aws_ec2 and moto': () => findEc2Tools(),
