@@ -12,11 +12,12 @@ with subprocess.Popen(sys.argv[1:], stdout=subprocess.PIPE, stderr=subprocess.ST
 seconds = time.monotonic() - start
 usage = resource.getrusage(resource.RUSAGE_CHILDREN)
 print(json.dumps({"status": child.returncode, "output": output.decode(errors="replace"),
-                  "seconds": seconds, "megabytes": usage.ru_maxrss / 1024}))
+                  "seconds": seconds, "processorSeconds": usage.ru_utime + usage.ru_stime,
+                  "megabytes": usage.ru_maxrss / 1024}))
 `;
 
 /**
- * Measures one run: its duration in seconds, and the peak memory of its largest process in
+ * Measures one run: its duration and its processor time in seconds, and the peak memory of its largest process in
  * megabytes. The run must succeed and print `expected`.
  */
 export function measure(command, env, expected = '') {
@@ -25,10 +26,10 @@ export function measure(command, env, expected = '') {
     encoding: 'utf8',
     maxBuffer: 2 ** 24,
   });
-  const { status, output, seconds, megabytes } = JSON.parse(stdout || '{}');
+  const { status, output, seconds, processorSeconds, megabytes } = JSON.parse(stdout || '{}');
   if (status !== 0 || !output.includes(expected))
     throw new Error(`${command.join(' ')} failed with exit code ${status}: ${output ?? stderr}`);
-  return { seconds, megabytes };
+  return { seconds, processorSeconds, megabytes };
 }
 
 /** A command that takes longer than this is measured only once. */
@@ -44,6 +45,7 @@ export function measureInTurn(commands, rounds) {
   const median = (values) => values.sort((a, b) => a - b)[Math.floor(values.length / 2)];
   return runs.map((run) => ({
     seconds: median(run.map(({ seconds }) => seconds)),
+    processorSeconds: median(run.map(({ processorSeconds }) => processorSeconds)),
     megabytes: median(run.map(({ megabytes }) => megabytes)),
   }));
 }

@@ -18,6 +18,7 @@ import { availableParallelism, cpus } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import { measureBinary } from './binary.mjs';
 import { faultyShapes, faultyText } from './faulty.mjs';
 import { generate } from './generate.mjs';
 import { measureLimits, measureStartUp } from './limits.mjs';
@@ -67,6 +68,7 @@ const parts = {
     measureScript(bench, { shapes: shapes.filter((shape) => shape !== 'vars'), rounds }),
   reclass: () => measureReclass(bench, { sizes: sizes ?? [1000, 5000], rounds }),
   'start-up': () => measureStartUp(bench),
+  binary: () => measureBinary(bench),
   commands: commandsTable,
   limits: () => measureLimits(bench, rounds),
   services: () => measureServices(bench, rounds),

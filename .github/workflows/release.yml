@@ -12,6 +12,30 @@ jobs:
   test:
     uses: ./.github/workflows/ci.yml
 
+  # The throw-away host of these tests needs root, cgroups and namespaces. NetBox needs Python 3.12 or newer, and micromamba.
+  release-tests:
+    runs-on: ubuntu-latest
+    container:
+      image: node:24-bookworm
+      options: --init --privileged
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+      - name: Install a newer Python
+        run: |
+          micromamba create --yes --prefix /opt/python --override-channels --channel conda-forge python=3.13 pip
+          ln -s /opt/python/bin/python3.13 /usr/local/bin/
+      - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - run: apt-get update
+      - run: npm ci
+      - run: npm run test:release
+
   build:
     runs-on: ubuntu-latest
     container: node:24-bookworm
@@ -29,7 +53,7 @@ jobs:
           if-no-files-found: error
 
   github:
-    needs: [test, build]
+    needs: [test, release-tests, build]
     runs-on: ubuntu-latest
     environment: release
     permissions:
@@ -46,12 +70,31 @@ jobs:
           path: build/release
       - uses: actions/attest-build-provenance@v3
         with:
-          subject-path: build/release/inventory-script*
+          subject-path: build/release/inventory?script*
       - run: node scripts/release/publish.mjs github "$GITHUB_REF_NAME" --yes
         env:
           GH_TOKEN: ${{ github.token }}
 
-  # Last, because a version on npm cannot be replaced. Uses trusted publishing, which needs no token.
+  # The registries come last, because their versions cannot be replaced. Both use trusted publishing, which needs no token.
+  pypi:
+    needs: github
+    runs-on: ubuntu-latest
+    environment: release
+    permissions:
+      id-token: write
+    steps:
+      - uses: actions/download-artifact@v7
+        with:
+          name: release
+          path: build/release
+      - name: Check the wheels, and set them apart
+        working-directory: build/release
+        run: sha256sum --check SHA256SUMS && mkdir ../wheels && mv ./*.whl ../wheels
+      - uses: pypa/gh-action-pypi-publish@release/v1
+        with:
+          packages-dir: build/wheels
+          skip-existing: true
+
   npm:
     needs: github
     runs-on: ubuntu-latest

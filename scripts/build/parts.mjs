@@ -46,7 +46,6 @@ export async function buildParts({ build, transform }) {
     define: {
       'import.meta.url': 'bundleMeta.url',
       inventoryScriptBuild: JSON.stringify(buildMark),
-      inventoryScriptIsSingle: 'false',
     },
   };
   const [alone, sharing] = await Promise.all([

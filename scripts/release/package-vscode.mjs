@@ -10,7 +10,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { licensesOf } from '../build/licenses.mjs';
-import { lazyPackageNames } from './single-file.mjs';
+import { lazyPackageNames } from './program-files.mjs';
 import { findExtensionTools } from '../tools/vscode-tools.mjs';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));

@@ -5,23 +5,30 @@
 import { mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { architectures, buildBinary, nodeFor, wrapper } from './artefacts/binary.mjs';
+import { architectures, buildBinary, nodeFor, wrapperFor } from './artefacts/binary.mjs';
 import { buildCollection } from './artefacts/collection.mjs';
 import { manifest, root, run, sha256, Unavailable } from './artefacts/common.mjs';
 import { findComponents, licencesText, sbomText } from './artefacts/components.mjs';
 import { buildArchive, buildDeb, buildRpm } from './artefacts/linux-packages.mjs';
 import { buildNpmPackage } from './artefacts/npm-package.mjs';
-import { bundleSingle } from './single-file.mjs';
+import { buildWheel } from './artefacts/wheel.mjs';
+import { listProgramFiles } from './program-files.mjs';
 
 const usage = `usage: npm run package -- [FORMAT …] [--arch x64|arm64] [--out DIR] [--cache DIR] [--uncompressed]
 
-  FORMAT          binary (default), archive, deb, rpm, sbom, npm, vsix, collection, or all
+  FORMAT          binary (default), wheel, archive, deb, rpm, sbom, npm, vsix, collection, or all
   --arch          build for one architecture instead of both
   --out           output folder (default: build); all formats except binary go to DIR/release
   --cache         download folder for Node.js (default: .cache/package)
-  --uncompressed  skip compression for archive, deb and rpm (much faster)`;
+  --uncompressed  skip compression for wheel, archive, deb and rpm (much faster)`;
 
-const binaryFormats = { archive: buildArchive, deb: buildDeb, rpm: buildRpm, sbom: buildSbom };
+const binaryFormats = {
+  wheel: buildWheel,
+  archive: buildArchive,
+  deb: buildDeb,
+  rpm: buildRpm,
+  sbom: buildSbom,
+};
 const portableFormats = { npm: buildNpmPackage, vsix: buildExtension, collection: buildCollection };
 const allFormats = ['binary', ...Object.keys(binaryFormats), ...Object.keys(portableFormats)];
 
@@ -76,12 +83,12 @@ async function buildForLinux(options) {
       `expected Linux on x64 or arm64, got ${process.platform}-${process.arch}`,
     );
   const node = await nodeFor(process.arch, options.cache);
-  const { text, metafile } = await bundleSingle(root);
+  const { files, metafile } = await listProgramFiles(root);
   const components = await findComponents(metafile, node);
-  writeFileSync(join(options.out, 'inventory-script'), wrapper, { mode: 0o755 });
+  writeFileSync(join(options.out, 'inventory-script'), wrapperFor(''), { mode: 0o755 });
   writeFileSync(join(options.out, 'LICENSES.txt'), licencesText(components));
   for (const arch of options.architectures) {
-    const binary = await buildBinary(text, { ...options, arch });
+    const binary = await buildBinary(files, { ...options, arch });
     report(binary);
     await buildFormats(binaryFormats, { ...options, arch, binary, components });
   }

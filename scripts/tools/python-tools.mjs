@@ -21,7 +21,11 @@ export async function findPythonTools(name, requirements) {
 
 /** What Galaxy runs on an upload, and the libraries of Ansible's `validate-modules`. */
 export function findGalaxyImporter() {
-  return findPythonTools('galaxy-importer', ['galaxy-importer', 'voluptuous', 'antsibull-docs-parser']);
+  return findPythonTools('galaxy-importer', [
+    'galaxy-importer',
+    'voluptuous',
+    'antsibull-docs-parser',
+  ]);
 }
 
 /** The installers of wheels, and the check of their platform tag. */

@@ -8,7 +8,7 @@ import { crashText } from '../base/secrecy/crash-text.js';
 import { nodeSystem } from '../base/platform/system.js';
 import { mayBeCommand, parseHotArguments, type HotRequest } from './ansible/hot-arguments.js';
 import { deliver, writeErr, type CommandResult } from './terminal/output.js';
-import { loadCompletion, loadHot, loadProgram, loadUsage, scriptPathOf } from './parts.js';
+import { loadCompletion, loadHot, loadProgram, loadUsage } from './parts.js';
 import { answerFromCache } from './ansible/stored.js';
 import { escapeLines } from '../base/text/terminal.js';
 
@@ -56,9 +56,7 @@ async function main(): Promise<void> {
   // Node.js would print the whole message of an exception in a timer or listener, as in `--watch`.
   process.on('uncaughtException', (error) => process.exit(reportBug(error)));
   try {
-    process.exitCode = deliver(
-      await run(processArguments(), scriptPathOf(process.argv, process.env)),
-    );
+    process.exitCode = deliver(await run(processArguments(), process.argv[1] ?? ''));
   } catch (error) {
     process.exitCode = reportBug(error);
   }

@@ -9,52 +9,32 @@ import { nodeSystem } from '../base/platform/system.js';
 /** Set by `scripts/build/build.mjs`. */
 declare const inventoryScriptBuild: string | undefined;
 
-/** True in the standalone binary, which contains its parts as modules. */
-declare const inventoryScriptIsSingle: boolean | undefined;
-
 /** Node.js 20 has no compile cache. */
 interface CompileCache {
   readonly enableCompileCache?: (folder: string) => unknown;
 }
 
-/**
- * Returns the path by which the program was started. The standalone binary's wrapper script passes
- * its own path, so that an inventory next to the wrapper is found.
- */
-export function scriptPathOf(
-  argv: readonly string[],
-  env: Readonly<Record<string, string | undefined>>,
-): string {
-  if (typeof inventoryScriptBuild === 'string' && inventoryScriptIsSingle === true)
-    return env.INVENTORY_SCRIPT_CALLED_AS ?? process.execPath;
-  return argv[1] ?? '';
-}
-
 /** Loads the code that computes the output for Ansible. */
 export async function loadHot(flag: CacheFlag): Promise<typeof import('./ansible/hot.js')> {
-  if (typeof inventoryScriptBuild !== 'string' || inventoryScriptIsSingle === true)
-    return await import('./ansible/hot.js');
+  if (typeof inventoryScriptBuild !== 'string') return await import('./ansible/hot.js');
   return load('hot.cjs', flag) as typeof import('./ansible/hot.js');
 }
 
 /** Loads the full command line; with `avoid`, its compiled code is not cached. */
 export async function loadProgram(flag: CacheFlag): Promise<typeof import('./program.js')> {
-  if (typeof inventoryScriptBuild !== 'string' || inventoryScriptIsSingle === true)
-    return await import('./program.js');
+  if (typeof inventoryScriptBuild !== 'string') return await import('./program.js');
   return load('program.cjs', flag) as typeof import('./program.js');
 }
 
 /** Loads the definitions of all commands as plain data. */
 export async function loadUsage(flag: CacheFlag): Promise<typeof import('./usage.js')> {
-  if (typeof inventoryScriptBuild !== 'string' || inventoryScriptIsSingle === true)
-    return await import('./usage.js');
+  if (typeof inventoryScriptBuild !== 'string') return await import('./usage.js');
   return load('usage.cjs', flag) as typeof import('./usage.js');
 }
 
 /** Loads completion. */
 export async function loadCompletion(): Promise<typeof import('./completion/complete.js')> {
-  if (typeof inventoryScriptBuild !== 'string' || inventoryScriptIsSingle === true)
-    return await import('./completion/complete.js');
+  if (typeof inventoryScriptBuild !== 'string') return await import('./completion/complete.js');
   return load('complete.cjs', undefined) as typeof import('./completion/complete.js');
 }
 

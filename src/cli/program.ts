@@ -90,10 +90,7 @@ async function runWithNotices(
   return { ...result, stderr: lines.join('') + result.stderr };
 }
 
-/**
- * Imports yargs dynamically, so that even the standalone binary, which has no late-loaded modules,
- * loads it only when needed.
- */
+/** Imports yargs dynamically, so that it is loaded only when needed. */
 async function fullParse(
   commands: readonly CommandUsage[],
   words: readonly string[],

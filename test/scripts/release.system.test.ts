@@ -6,6 +6,7 @@ import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect } from 'chai';
+import { parse } from 'yaml';
 import manifest from '../../package.json' with { type: 'json' };
 import { projectRoot, temporaryFolder } from '../support/ansible.js';
 
@@ -167,6 +168,21 @@ describe('the workflows', () => {
     const paths = text.match(/(?<=run: (?:node )?)\S+\/\S+/g) ?? [];
     expect(paths).to.include('.ci/run');
     expect(paths.filter((path) => !existsSync(join(projectRoot, path)))).to.deep.equal([]);
+  });
+
+  it('publish nothing before the release tests have passed', () => {
+    const { jobs } = parse(readFileSync(join(folder, 'release.yml'), 'utf8')) as {
+      jobs: Record<string, { needs?: string | string[]; steps?: { run?: string }[] }>;
+    };
+    const listCommands = (name: string): (string | undefined)[] => [
+      ...[jobs[name]?.needs ?? []].flat().flatMap(listCommands),
+      ...(jobs[name]?.steps ?? []).map(({ run }) => run),
+    ];
+    for (const name of ['github', 'npm', 'pypi'])
+      expect(listCommands(name), name).to.include.members([
+        'npm run test:release',
+        'npm run package -- all',
+      ]);
   });
 
   it('test every supported line of Node.js', () => {

@@ -4,6 +4,7 @@
  */
 import {
   chmodSync,
+  copyFileSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
@@ -21,32 +22,42 @@ export const architectures = ['x64', 'arm64'];
 const nodeCache = join(cacheRoot, 'package');
 
 /**
- * The first line that is not a comment is a guard: after a failed run, Ansible tries to read this file as an INI inventory, and a
- * second word without `=` makes it reject the whole file. The wrapper passes on the path that it was called by, because an
- * inventory next to that path is the default.
+ * A script that starts the binary in `folder`, which is relative to the script. The first line that is not a comment is a guard: after
+ * a failed run, Ansible tries to read this file as an INI inventory, and a second word without `=` makes it reject the whole file. The
+ * wrapper passes on the path that it was called by, because an inventory next to that path is the default. Each other program that it
+ * starts costs a millisecond, so it needs none unless it is a link, or has both architectures beside it.
  */
-export const wrapper = `#!/bin/sh
-# Give this file to Ansible, not the binary beside it, which Ansible would read as text after a failed run.
+export function wrapperFor(folder) {
+  return `#!/bin/sh
+# Give this file to Ansible, not the binary that it starts, which Ansible would read as text after a failed run.
 ':' '// not an Ansible INI inventory (this file is a program)'
-file=$(readlink -f "$0")
-program=$(dirname "$file")/inventory-script-linux-$(uname -m | sed 's/x86_64/x64/;s/aarch64/arm64/')
-if [ ! -e "$program" ]; then
-  echo "inventory-script: $program does not exist; keep this file in the same directory as the binary, and create a symbolic link instead of a copy" >&2
+export INVENTORY_SCRIPT_CALLED_AS="$0"
+_file=$0
+[ ! -L "$_file" ] || _file=$(readlink -f "$_file")
+case $_file in */*) ;; *) _file=./$_file ;; esac
+_program=\${_file%/*}/${folder}inventory-script-linux
+if [ ! -e "$_program-arm64" ]; then _program=$_program-x64
+elif [ ! -e "$_program-x64" ] || [ "$(uname -m)" = aarch64 ]; then _program=$_program-arm64
+else _program=$_program-x64
+fi
+if [ ! -e "$_program" ]; then
+  echo "inventory-script: the binary \${_program%-*}-ARCH does not exist; leave this file where it was installed, and create a symbolic link instead of a copy" >&2
   exit 1
 fi
-exec env INVENTORY_SCRIPT_CALLED_AS="$0" "$program" "$@"
+exec "$_program" "$@"
 `;
+}
 
 /**
- * Does the same as pkg's command line for a single-file program, with one setting that the command line does not offer: the binary
- * ignores `NODE_OPTIONS`. These options are meant for the machine's own Node.js, and unknown ones would make the binary fail.
+ * Does the same as pkg's command line for a single-file program, with two settings that the command line does not offer: the binary
+ * has assets, and ignores `NODE_OPTIONS`. These options are meant for the machine's own Node.js, and unknown ones would make the binary fail.
  */
 const runPkg = `
-  const [program, nodeRange, arch, output] = process.argv.slice(1);
+  const [program, nodeRange, arch, output, assets] = process.argv.slice(1);
   require(${JSON.stringify(join(root, 'node_modules/@yao-pkg/pkg/lib-es5/sea.js'))}).default(program, {
     targets: [{ nodeRange, platform: 'linux', arch, output }],
     signature: false,
-    seaConfig: { execArgvExtension: 'none' },
+    seaConfig: { execArgvExtension: 'none', assets: JSON.parse(assets) },
   });
 `;
 
@@ -82,22 +93,36 @@ export async function nodeFor(arch, cache = nodeCache, version = nodeVersion) {
 }
 
 /**
- * Writes `inventory-script-linux-<arch>` to the folder `out` and returns its path. `program` is the
- * source of a CommonJS bundle. pkg runs with a temporary home folder whose cache already contains
+ * Writes `inventory-script-linux-<arch>` to the folder `out` and returns its path. `files` come from
+ * `listProgramFiles`. pkg runs with a temporary home folder whose cache already contains
  * Node.js, so that it downloads nothing.
  */
-export function buildBinary(program, { arch, out, cache }) {
+export function buildBinary(files, { arch, out, cache }) {
   return withScratch(out, async (home) => {
     const unpacked = join(home, '.pkg-cache', 'sea', `node-v${nodeVersion}-linux-${arch}`);
     const node = join(unpacked, 'bin', 'node');
     linkOrCopy(await nodeFor(arch, cache), node);
     for (const mark of [`${unpacked}.tar.gz`, `${unpacked}.tar.gz.ok`, `${node}.ok`])
       writeFileSync(mark, '');
-    writeFileSync(join(home, 'inventory-script.cjs'), program);
+    const assets = {};
+    for (const [index, [name, text]] of [...files].entries())
+      writeFileSync((assets[name] = join(home, `asset-${index}`)), text);
+    copyFileSync(
+      join(root, 'scripts/release/start-binary.cjs'),
+      join(home, 'inventory-script.cjs'),
+    );
     const binary = join(home, 'binary');
     await run(
       await nodeFor(process.arch, cache),
-      ['-e', runPkg, 'inventory-script.cjs', `node${nodeVersion}`, arch, binary],
+      [
+        '-e',
+        runPkg,
+        'inventory-script.cjs',
+        `node${nodeVersion}`,
+        arch,
+        binary,
+        JSON.stringify(assets),
+      ],
       {
         cwd: home,
         env: { ...process.env, HOME: home, NODE_OPTIONS: '' },

@@ -1,7 +1,15 @@
 /** Shared by the builders of all artefacts: the project's manifest, scratch folders and checksums. */
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { copyFileSync, linkSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import {
+  copyFileSync,
+  linkSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
@@ -33,6 +41,12 @@ export function linkOrCopy(source, target) {
   } catch {
     copyFileSync(source, target);
   }
+}
+
+/** Writes a file, and creates missing folders. */
+export function write(path, content, mode = 0o644) {
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, content, { mode });
 }
 
 /** The SHA-256 digest of a file, in hexadecimal. */

@@ -2,18 +2,11 @@
  * The standalone binary as an archive, a .deb and an .rpm, each made by the format's own tool. A builder takes
  * `{ arch, out, release, uncompressed }`, reads the binary from the folder `out`, writes to `release`, and returns the new file's path.
  */
-import {
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  lstatSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
-import { dirname, join } from 'node:path';
+import { mkdirSync, readdirSync, readFileSync, lstatSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { findRpm } from '../../tools/package-tools.mjs';
-import { linkOrCopy, manifest, root, run, Unavailable, withScratch } from './common.mjs';
+import { linkOrCopy, manifest, root, run, Unavailable, withScratch, write } from './common.mjs';
 
 const { name, version } = manifest;
 const summary = 'Typed and validated dynamic inventory for Ansible';
@@ -172,9 +165,4 @@ async function completionScript(shell) {
       await run(process.execPath, [join(root, 'bin', name), 'completion', shell]),
     );
   return completionScripts.get(shell).stdout;
-}
-
-function write(path, content) {
-  mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, content);
 }

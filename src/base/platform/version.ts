@@ -7,6 +7,11 @@ export const version: string = packageJson.version;
 /** The version of the running Node.js. */
 export const nodeVersion: string = process.versions.node;
 
+/** Whether this is the standalone binary, which contains Node.js. */
+export function isStandalone(): boolean {
+  return process.getBuiltinModule('node:sea').isSea();
+}
+
 const platform = `${process.platform}-${process.arch}`;
 
 /** `{version, node, platform}` for `version --json`. */

@@ -9,6 +9,7 @@ import { Misuse } from '../arguments/misuse.js';
 import { flags, formatFlag, printsByFormat } from '../flags.js';
 import type { ImportOptions } from '../import/request.js';
 import { runImport } from '../import/run-import.js';
+import { isStandalone } from '../../base/platform/version.js';
 
 export const importCommand = defineCommand({
   name: 'import',
@@ -104,7 +105,7 @@ export const importCommand = defineCommand({
       allowDecrypted: options['allow-decrypted'],
       dropLosing: options['drop-losing'],
       // The standalone binary does not have a script.
-      program: 'pkg' in process ? [process.execPath] : [process.execPath, scriptPath],
+      program: isStandalone() ? [process.execPath] : [process.execPath, scriptPath],
     };
     const misuse = misuseOf(request);
     if (misuse !== undefined) throw new Misuse(misuse);
