@@ -5,12 +5,12 @@
  */
 'use strict';
 const { createRequire, registerHooks } = require('node:module');
-const { dirname, join } = require('node:path');
+const path = require('node:path');
 const { getAsset, getAssetKeys } = require('node:sea');
 const { pathToFileURL } = require('node:url');
 
 // The parts seem to lie beside the binary.
-const folder = dirname(process.execPath);
+const folder = path.dirname(process.execPath);
 const assets = new Set(getAssetKeys());
 const assetsByUrl = new Map();
 
@@ -20,7 +20,7 @@ registerHooks({
       ? specifier.slice(folder.length + 1)
       : specifier.replace(/^\.\//, '');
     if (!assets.has(name)) return next(specifier, context);
-    const url = pathToFileURL(join(folder, name)).href;
+    const url = pathToFileURL(path.join(folder, name)).href;
     assetsByUrl.set(url, name);
     return { url, format: 'commonjs', shortCircuit: true };
   },

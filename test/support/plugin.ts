@@ -1,11 +1,12 @@
 /** Lets a real Ansible read inventories through the inventory plugin. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { nodeSystem } from '../../src/base/platform/system.js';
+import { nodeSystem, overlay } from '../../src/base/platform/system.js';
 import { installCollection } from '../../src/ansible/plugin-setup/install-collection.js';
 import { collectionFolder } from '../../src/ansible/plugin-setup/locations.js';
 import { pluginName } from '../../src/base/text/collection-names.js';
 import { projectRoot, quietly, temporaryFolder, type Ansible } from './ansible.js';
+import { runCommandLine, type CommandOutput } from './command-line.js';
 
 export interface ReadRequest {
   readonly sources: readonly string[];
@@ -55,4 +56,10 @@ export function writeFolder(files: Readonly<Record<string, string>>): string {
     writeFileSync(path, text, { mode: name.endsWith('*') ? 0o755 : 0o644 });
   }
   return folder;
+}
+
+/** Runs a command line in this process, with the folder `home` in `cwd` as the home folder. */
+export function runIn(cwd: string, line: string, env = {}): Promise<CommandOutput> {
+  const system = overlay(nodeSystem, { cwd, env: { HOME: join(cwd, 'home'), ...env } });
+  return runCommandLine(system, line.split(' '));
 }

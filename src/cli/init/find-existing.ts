@@ -20,9 +20,9 @@ export function findExistingInventories(system: System, folder: string): Existin
   const scriptPath = join(folder, 'inventory-script');
   const ordinary = findOrdinarySources(inFolder, { files: [], scriptPath, isRecursive: false });
   if (ordinary !== undefined) return { paths: ordinary.sources, areOrdinary: true };
-  const found = findInventory(inFolder, { scriptPath });
-  if ('path' in found) return { paths: [found.path], areOrdinary: false };
-  if (found.cause === 'several-configured') return { paths: found.paths, areOrdinary: false };
+  const located = findInventory(inFolder, { scriptPath });
+  if ('path' in located) return { paths: [located.path], areOrdinary: false };
+  if (located.cause === 'several-configured') return { paths: located.paths, areOrdinary: false };
   const paths = foldersWithInventory(system, folder).map(
     (path) =>
       inventoryNames.map((name) => join(path, name)).find((file) => system.kindOf(file)) ?? path,

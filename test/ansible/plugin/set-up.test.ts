@@ -1,31 +1,17 @@
-/** `collection install`, `init --plugin`, and what `doctor` and `lint` report about the plugin. */
-import {
-  chmodSync,
-  existsSync,
-  readdirSync,
-  readFileSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+/** `collection install` and `init --plugin`. */
+import { chmodSync, existsSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { nodeSystem, overlay } from '../../../src/base/platform/system.js';
 import { version } from '../../../src/base/platform/version.js';
 import { pluginName } from '../../../src/base/text/collection-names.js';
-import { runCommandLine, type CommandOutput } from '../../support/command-line.js';
-import { about, bad, findingsIn } from '../../support/doctor.js';
-import { enabledPlugins, smallFile, withCollection, writeFolder } from '../../support/plugin.js';
+import { bad, findingsIn } from '../../support/doctor.js';
+import { enabledPlugins, runIn, writeFolder } from '../../support/plugin.js';
 
 const core = 'ansible_collections/inventory_script/core';
 const plugin = `${core}/plugins/inventory/inventory.py`;
 const inventory = 'plugin: inventory-script\nhosts: [{name: gena}]\n';
 const enabling = `enable_plugins = ${enabledPlugins.join(', ')}`;
 const enabled = `[inventory]\n${enabling}\n`;
-
-function runIn(cwd: string, line: string, env = {}): Promise<CommandOutput> {
-  const system = overlay(nodeSystem, { cwd, env: { HOME: join(cwd, 'home'), ...env } });
-  return runCommandLine(system, line.split(' '));
-}
 
 describe('collection install', () => {
   for (const [operand, files, env, path] of [
@@ -271,115 +257,4 @@ describe('a wheel in the environment of Ansible', () => {
     await run('init --plugin');
     expect(existsSync(join(folder, copy))).to.equal(true);
   });
-});
-
-describe('doctor, about the plugin,', () => {
-  for (const [command, expected] of [
-    ['A=/inventory-script -u B inventory-script --tag a', []],
-    ['"${HOME}/inventory-script"', ['error plugin']],
-    ['./node_modules/.bin/inventory-script', ['error plugin']],
-    ['with-login inventory-script', ['error plugin']],
-    ['PATH=/missing inventory-script', ['error plugin']],
-    ['/bin/sh', ['error plugin']],
-  ] as const)
-    it(`follows the shebang ${command}`, async () => {
-      const text = `#!/usr/bin/env -S ${command}\n${inventory}`;
-      const folder = writeFolder({ 'inventory.yaml': text, 'ansible.cfg': enabled });
-      expect(bad(await findingsIn(folder, { env: withCollection }))).to.deep.equal(expected);
-    });
-
-  it('does not accept a collection next to the inventory', async () => {
-    const files = { 'a/inventory.yaml': inventory, 'ansible.cfg': enabled };
-    const folder = writeFolder({ ...files, [`a/collections/${plugin}`]: '' });
-    expect(bad(await findingsIn(folder, { named: 'a/inventory.yaml' }))).to.include('error plugin');
-  });
-
-  const notExecutable = `#!/usr/bin/env inventory-script\n${inventory}`;
-  for (const [title, files, env, expected] of [
-    ['needs no executable bit', { 'ansible.cfg': enabled }, withCollection, []],
-    ['accepts a small file', { 'small.yml': smallFile }, withCollection, []],
-    ['misses the collection', { 'small.yml': smallFile }, {}, ['error plugin']],
-    [
-      'finds another version next to the playbooks',
-      { 'ansible.cfg': enabled, [`collections/${plugin}`]: '' },
-      withCollection,
-      ['warning plugin'],
-    ],
-    [
-      'misses the program of the small file',
-      { 'small.yml': `${smallFile}executable: ./missing\n` },
-      withCollection,
-      ['error plugin'],
-    ],
-    [
-      'misses the key',
-      { 'ansible.cfg': enabled, 'inventory.yaml': 'hosts: []\n' },
-      withCollection,
-      ['warning guard', 'warning plugin'],
-    ],
-    [
-      'ignores the small file of another inventory',
-      { 'small.yml': `${smallFile}inventory: other.yaml\n` },
-      {},
-      ['error exec-bit'],
-    ],
-  ] as const)
-    it(title, async () => {
-      const folder = writeFolder({ 'inventory.yaml': notExecutable, ...files });
-      expect(bad(await findingsIn(folder, { env }))).to.deep.equal(expected);
-    });
-
-  it('leads from the small file to its inventory', async () => {
-    const folder = writeFolder({
-      'inventory.yaml': inventory,
-      'small.yml': smallFile,
-      'a/small.yml': `${smallFile}inventory: ../inventory.yaml\n`,
-      'loop.yml': `${smallFile}inventory: loop.yml\n`,
-    });
-    const advise = async (named: string) => about(await findingsIn(folder, { named }), 'plugin');
-    const findings = await findingsIn(folder, { named: 'small.yml', env: withCollection });
-    expect(bad(findings)).to.deep.equal([]);
-    expect(about(findings, 'inventory').message).to.equal('`inventory.yaml` is valid');
-    expect((await advise('loop.yml')).message).to.include('which is not an inventory');
-    expect((await advise('a/small.yml')).remedy).to.equal('move it next to the inventory');
-  });
-
-  it('finds the collection in the folder of the playbooks', async () => {
-    const folder = writeFolder({
-      'inventory.yaml': inventory,
-      'ansible.cfg': enabled,
-      [`plays/collections/${plugin}`]: '',
-    });
-    const findings = await findingsIn(folder, { playbookFolder: 'plays' });
-    expect(findings.map(({ message }) => message).join()).to.include('in `plays/collections`');
-  });
-
-  it('finds `script` before the plugin', async () => {
-    const folder = writeFolder({
-      'inventory.yaml': inventory,
-      'ansible.cfg': `[inventory]\nenable_plugins = script, ${pluginName}\n`,
-      'bin/ansible-config*': '',
-    });
-    const env = { ...withCollection, PATH: join(folder, 'bin') };
-    expect(bad(await findingsIn(folder, { env }))).to.include('warning enable-plugins');
-  });
-});
-
-describe('lint and doctor suggest the plugin', () => {
-  const large = `vars: {text: ${'x'.repeat(6000)}}\nhosts: [{name: "web[1:1000]"}]\n`;
-  for (const [name, text] of [
-    ['ansible.cfg', enabled],
-    ['a/ansible.cfg', enabled],
-    ['a/b/small.yml', smallFile],
-  ] as const)
-    it(`until ${name} sets it up`, async () => {
-      const folder = writeFolder({ 'a/b/inventory.yaml': large });
-      const lint = async () => Object.values(await runIn(folder, 'lint a/b')).join();
-      const doctor = async () => (await runIn(folder, 'doctor a/b')).stdout;
-      expect(await lint()).to.include('init --plugin');
-      expect(await doctor()).to.match(/plays start slowly[^]*init --plugin/);
-      writeFileSync(join(folder, name), text);
-      expect(await lint()).to.not.include('shared-values');
-      expect(await doctor()).to.not.include('plays start slowly');
-    });
 });
