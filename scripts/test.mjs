@@ -5,25 +5,39 @@
  *   NAME.test.ts           nothing, not even a fresh `dist/`           --quick
  *   NAME.program.test.ts   the built program                           default
  *   NAME.ansible.test.ts   the oldest and the newest ansible-core      default
- *   NAME.system.test.ts    other tools, or much time                   --all
- *   NAME.release.test.ts   a host, a large server or an artefact       --release
+ *   NAME.system.test.ts    other tools                                 --all
+ *   NAME.host.test.ts      root, for a throw-away host                 --all
+ *   NAME.release.test.ts   a large server or an artefact               --release
  *
- * Each mode includes those above it. On other versions of Node.js, `--all` repeats the tests of
- * start-up and of the golden files, and `--release` the first two kinds.
+ * Each mode includes those above it. A file with `.slow` before its suffix waits for `--all`. On other versions of
+ * Node.js, `--all` repeats the tests of start-up and of the golden files, and `--release` the first two kinds.
  */
 import { spawnSync } from 'node:child_process';
+import { randomInt } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { findAnsibles } from './tools/ansible-core.mjs';
+import { findHostObstacle } from './tools/host-support.mjs';
 import { findOtherNodes } from './tools/other-nodes.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
 const options = process.argv.slice(2);
 const modes = ['--quick', '--all', '--release'];
-const slowTiers = ['release', 'system', 'ansible', 'program'];
+const tiers = ['release', 'host', 'system', 'slow', 'ansible', 'program'];
+/** How many random cases the laws try against real Ansible. Run alone, a file tries fewer. */
+const lawCases = {
+  all: { ORDINARY_PROJECTS: 30, PLUGIN_CASES: 60, IMPORT_RUNS: 6 },
+  release: {
+    ORDINARY_PROJECTS: 200,
+    PLUGIN_CASES: 300,
+    IMPORT_RUNS: 30,
+    PLAY_PROJECTS: 120,
+    DOCTOR_PROJECTS: 60,
+  },
+};
 const testFiles = [
   'test',
   ...readdirSync(join(root, 'packages')).map((name) => `packages/${name}/test`),
@@ -39,8 +53,15 @@ const testFiles = [
 if (options.includes('--quick')) {
   runMocha(process.execPath, listFiles('quick'));
 } else if (options.includes('--all') || options.includes('--release')) {
+  for (const [name, count] of Object.entries(
+    lawCases[options.includes('--release') ? 'release' : 'all'],
+  ))
+    process.env[name] ??= String(count);
+  if (options.includes('--release')) process.env.SEED ??= String(randomInt(2 ** 31));
+  if (process.env.SEED !== undefined) console.log(`SEED=${process.env.SEED}`);
   await import('./tools/test-tools.mjs');
-  runMocha(process.execPath, listFiles('system', 'ansible', 'program', 'quick'));
+  runMocha(process.execPath, listFiles('system', 'slow', 'ansible', 'program', 'quick'));
+  await runHostTests();
   const repeated = options.includes('--release')
     ? listFiles('program', 'quick')
     : ['test/tools/cache/process.program.test.ts', 'test/golden.test.ts'];
@@ -53,16 +74,33 @@ if (options.includes('--quick')) {
 } else {
   await findAnsibles();
   runMocha(process.execPath, listFiles('ansible', 'program', 'quick'));
-  console.log('`npm test -- --all` also runs the slow system tests.');
+  console.log('`npm test -- --all` also runs slow tests, and those that need other tools.');
 }
 
 /** The files of these tiers, in this order. Mocha would run a file once for each glob that matches it. */
-function listFiles(...tiers) {
-  const findTier = (path) => slowTiers.find((tier) => path.endsWith(`.${tier}.test.ts`)) ?? 'quick';
-  return tiers.flatMap((tier) => testFiles.filter((path) => findTier(path) === tier));
+function listFiles(...wanted) {
+  const findTier = (path) =>
+    tiers.find((tier) => path.split('.').slice(1).includes(tier)) ?? 'quick';
+  return wanted.flatMap((tier) => testFiles.filter((path) => findTier(path) === tier));
 }
 
-function runMocha(node, args) {
+/** One file at a time, because these tests wait for real units. */
+async function runHostTests() {
+  const obstacle = await findHostObstacle();
+  const args = ['--no-parallel', ...listFiles('host')];
+  if (obstacle === undefined || options.includes('--release')) {
+    runMocha(process.execPath, args);
+    return;
+  }
+  console.log(`Skipping the tests on a throw-away host, which needs ${obstacle}`);
+  runMocha(
+    process.execPath,
+    ['--require=./test/support/skip-all.mjs', ...args],
+    ['--forbid-pending'],
+  );
+}
+
+function runMocha(node, args, omitted = []) {
   const { status } = spawnSync(
     node,
     [
@@ -70,7 +108,7 @@ function runMocha(node, args) {
       '--parallel',
       // One job more than there are cores, because many tests wait for timers or other programs.
       `--jobs=${Math.min(availableParallelism() + 1, 8)}`,
-      ...options.filter((option) => !modes.includes(option)),
+      ...options.filter((option) => ![...modes, ...omitted].includes(option)),
       ...args,
     ],
     {

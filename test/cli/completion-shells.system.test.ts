@@ -135,8 +135,8 @@ describe('completion SHELL', () => {
 
   const isThere = (shell: string): boolean => spawnSync(shell, ['--version']).status === 0;
 
-  it('works in interactive zsh, if installed', async () => {
-    if (!isThere('zsh')) return;
+  it('works in interactive zsh', async function () {
+    if (!isThere('zsh')) this.skip();
     const zsh = startOnTerminal('zsh', ['-f', '-i'], { cwd: folder, env });
     zsh.press(
       'PS1="> "; autoload -Uz compinit; compinit -u -D; source ./script.zsh; print rea""dy\n',
@@ -164,8 +164,8 @@ describe('completion SHELL', () => {
     await zsh.end();
   });
 
-  it('works in fish, if installed', () => {
-    if (!isThere('fish')) return;
+  it('works in fish', function () {
+    if (!isThere('fish')) this.skip();
     const lines = [
       'show --host la',
       'show --host fe80:',

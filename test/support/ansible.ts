@@ -107,7 +107,7 @@ export async function moreAnsibleVersions(requested: readonly string[]): Promise
 
 /**
  * The versions that run slow scenarios, such as the examples: the newest, or all with `ALL_CORES=1`.
- * `examples/scratch.system.test.ts` always runs every example's playbook on the oldest.
+ * `examples/scratch.slow.ansible.test.ts` always runs every example's playbook on the oldest.
  */
 export async function exampleVersions(): Promise<Ansible[]> {
   return (await ansibleVersions()).slice(process.env.ALL_CORES === '1' ? 0 : -1);

@@ -1,8 +1,4 @@
-/**
- * The seed of property tests. It is `SEED` if that is set. Otherwise it is fixed in CI, so that a commit always gets the same
- * result, and random elsewhere, so that each run tries new inputs.
- */
+/** The seed of property tests. It is fixed, so that no run fails by chance. `SEED` sets another, as the release tests do. */
 import fc from 'fast-check';
 
-const seed = process.env.SEED ?? (process.env.CI === undefined ? undefined : '1');
-if (seed !== undefined) fc.configureGlobal({ seed: Number(seed) });
+fc.configureGlobal({ seed: Number(process.env.SEED ?? 1) });

@@ -6,7 +6,7 @@ import { run } from '../../../scripts/tools/ansible-core.mjs';
 import type { Machine } from '../../../src/base/platform/machine.js';
 import { nodeSystem, type System } from '../../../src/base/platform/system.js';
 import { ansibleVersions, temporaryFolder, tool } from '../../support/ansible.js';
-import { about, body, findingsIn, fleet, programs } from '../../support/doctor.js';
+import { about, findingsIn, fleet, programs } from '../../support/doctor.js';
 import { runTool, writeInventory } from '../../support/tool.js';
 
 describe('doctor, checking permissions,', () => {
@@ -61,21 +61,6 @@ describe('doctor, checking permissions,', () => {
     // The search continues in the next folder of the PATH, as it does in the operating system.
     const findings = await findingsIn(folder, { env: { PATH: `${dirname(path)}:${programs}` } });
     expect(about(findings, 'shebang').level).to.equal('ok');
-  });
-
-  it('reports a real mount that forbids execution', async function () {
-    const folder = temporaryFolder('mount');
-    const mounted = await run('mount', ['-t', 'tmpfs', '-o', 'noexec', 'none', folder], {});
-    // Only root may mount. The tests above cover the same cases with a fake machine.
-    if (mounted.code !== 0) return;
-    try {
-      writeInventory(folder, body);
-      const error = about(await findingsIn(folder), 'exec-bit');
-      expect(error.level).to.equal('error');
-      expect(error.message).to.include(`\`${folder}\` is mounted \`noexec\``);
-    } finally {
-      await run('umount', [folder], {});
-    }
   });
 
   it('reports unreadable variable files', async () => {

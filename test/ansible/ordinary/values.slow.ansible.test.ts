@@ -1,6 +1,6 @@
 /**
  * Each value equals Ansible's, and editing the winner changes it. `ORDINARY_PROJECTS` sets the number
- * of random inventories; from 200 on, every import fixture is tried too, otherwise only a few.
+ * of random inventories; from 200 on, every import fixture is tried too, otherwise a share that grows with it.
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,7 +14,8 @@ import { writeFiles } from '../../support/repository.js';
 
 const count = Number(process.env.ORDINARY_PROJECTS ?? 3);
 const projects = fc.sample(ordinaryProject, count);
-const fixtures = listImportFixtures().filter((_, index) => count >= 200 || index % 25 === 1);
+const stride = Math.min(25, Math.ceil(200 / count));
+const fixtures = listImportFixtures().filter((_, index) => index % stride === 1 % stride);
 
 for (const [core, server] of (await importServers()).entries())
   describe(`the values of an ordinary inventory (core ${core + 1})`, function () {
