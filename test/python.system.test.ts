@@ -12,7 +12,7 @@ describe('the Python code', function () {
   for (const [title, checker, args] of [
     ['breaks no rule of ruff', 'ruff', ['check', ...(mayFix ? ['--fix'] : [])]],
     ['is formatted', 'ruff', ['format', ...(mayFix ? [] : ['--diff'])]],
-    ['of the plugins has correct types', 'mypy', []],
+    ['of the plugins and the driver has correct types', 'mypy', []],
   ] as const)
     it(title, async () => {
       const { code, stdout, stderr } = await check(checker, args, projectRoot);

@@ -7,6 +7,7 @@ const folders = [
   'src',
   'scripts',
   'packages/collection',
+  'packages/driver',
   'packages/jinja/src',
   'packages/report-page/src',
 ];

@@ -14,7 +14,7 @@ import { basename } from 'node:path';
 import { buildAwsSdk } from './aws-sdk.mjs';
 import { common, fromRoot, importOrExplain, writeIfChanged } from './build-files.mjs';
 import { buildCatalogue } from './catalogue.mjs';
-import { embedCollection } from './collection.mjs';
+import { embedPython } from './collection.mjs';
 import { licensesOf } from './licenses.mjs';
 import { buildMark, buildParts } from './parts.mjs';
 import { buildValidators } from './validators.mjs';
@@ -22,7 +22,7 @@ import { buildValidators } from './validators.mjs';
 try {
   const { build, transform } = await importOrExplain('esbuild');
   buildCatalogue();
-  embedCollection();
+  embedPython();
   const generated = [
     ...(await buildValidators(build)),
     ...(existsSync(fromRoot('src/inventory/state/s3')) ? [await buildAwsSdk(build)] : []),

@@ -1,27 +1,28 @@
-/** Embeds the Ansible collection in the program, so that every release file can install it. */
+/** Embeds the Python packages in the program, so that every release file has them. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { fromRoot, writeIfChanged } from './build-files.mjs';
 
 const notShipped = /(?:^|\/)(?:\.|__pycache__\/|tests\/)|~$/;
 
-/** Writes `src/ansible/plugin-setup/files.generated.js` and its types. */
-export function embedCollection() {
-  const folder = fromRoot('packages/collection');
+/** Writes the files of the Ansible collection and of the driver as modules, with their types. */
+export function embedPython() {
+  embed('packages/collection', 'src/ansible/plugin-setup/files.generated', 'collectionFiles');
+  embed('packages/driver', 'src/ansible/ask/driver.generated', 'driverFiles');
+}
+
+function embed(source, module, constant) {
+  const folder = fromRoot(source);
   if (!existsSync(folder)) return;
   const files = readdirSync(folder, { recursive: true })
     .map((name) => name.replaceAll('\\', '/'))
     .filter((name) => !notShipped.test(name) && statSync(`${folder}/${name}`).isFile())
     .sort()
     .map((name) => [name, readFileSync(`${folder}/${name}`, 'utf8')]);
-  const target = fromRoot('src/ansible/plugin-setup/files.generated');
-  const head =
-    '// Generated from packages/collection by scripts/build/collection.mjs. Do not edit.\n';
-  writeIfChanged(
-    `${target}.js`,
-    `${head}export const collectionFiles = ${JSON.stringify(files)};\n`,
-  );
+  const target = fromRoot(module);
+  const head = `// Generated from ${source} by scripts/build/collection.mjs. Do not edit.\n`;
+  writeIfChanged(`${target}.js`, `${head}export const ${constant} = ${JSON.stringify(files)};\n`);
   writeIfChanged(
     `${target}.d.ts`,
-    `${head}export declare const collectionFiles: readonly (readonly [name: string, text: string])[];\n`,
+    `${head}export declare const ${constant}: readonly (readonly [name: string, text: string])[];\n`,
   );
 }

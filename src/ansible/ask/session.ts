@@ -1,17 +1,22 @@
 /**
- * Keeps one Ansible process running throughout an import, using the user's installation and
- * configuration. The process reads the sources, handles vault text and reads the result. Only
- * Ansible decides what the sources mean.
+ * The one way to ask Ansible: keeps the driver (`packages/driver`) running with the user's
+ * installation, and sends it requests. Only Ansible decides what sources mean.
  */
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import type { ProgramRun, System, WriteFailure } from '../../base/platform/system.js';
+import {
+  overlay,
+  type ProgramRun,
+  type System,
+  type WriteFailure,
+} from '../../base/platform/system.js';
 import { nowhere } from '../../base/source/source.js';
-import { createDriver } from './driver.js';
+import { driverFiles } from './driver.generated.js';
 import { readMessages } from './messages.js';
 import type { AnsibleSettings } from './settings.js';
 import { findAnsible, startDriver, type DriverConnection } from './start-driver.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
+import type { OrdinaryGroup } from '../../inventory/resolve/ordinary.js';
 
 /** A part of what Ansible printed. */
 export interface LogEntry {
@@ -45,14 +50,47 @@ export interface AnsibleReading {
   readonly groups: readonly string[];
 }
 
+/** A call by which a source sets a variable. */
+export type Assignment = readonly [
+  source: string,
+  kind: 'group' | 'host',
+  owner: string,
+  variable: string,
+];
+
+export interface DriverReading {
+  readonly groups: readonly OrdinaryGroup[];
+  /** Each host with the JSON of its final variables; null if they were not asked for. */
+  readonly hosts: readonly (readonly [name: string, json: string | null])[];
+  /** The names of all final variables. */
+  readonly names: readonly string[];
+  readonly assignments: readonly Assignment[];
+  /** JSON whose `values` has an item for each assignment. */
+  readonly values: string;
+  /** The sources whose plugin has read an encrypted file. */
+  readonly secretSources: readonly string[];
+}
+
+export interface LayersRequest {
+  /** Unlike `--playbook-dir`, this does not load the plugins in the folder. */
+  readonly playbook_dir: string;
+  /** The only host whose variables are needed. An unknown name stands for all. */
+  readonly only_host: string;
+  /** What precedes the absolute path of each file in a copy. The answer names the originals. */
+  readonly copy_root: string;
+}
+
+/** The first request must be one of the three that take the arguments of `ansible-inventory`. */
 export interface AnsibleSession {
   readonly settings: AnsibleSettings;
   /** A private folder that is removed with the session. */
   readonly folder: string;
-  /** Reads the sources named by these `ansible-inventory` arguments. Must be the first request. */
+  /** Reads the sources as `--list` and `--list --export` do. */
   readSources(args: readonly string[]): Promise<DriverAnswer<AnsibleReading>>;
-  /** Replaces `readSources` if an extension of the driver answers in its own way. */
-  readExtended<Reading>(args: readonly string[]): Promise<DriverAnswer<Reading>>;
+  /** Reads the sources with every value that they set. A variables file that stays encrypted is empty. */
+  readLayers(args: readonly string[], request: LayersRequest): Promise<DriverAnswer<DriverReading>>;
+  /** Returns the JSON of each host's variables, without vars plugins and cached results. */
+  readRecords(args: readonly string[]): Promise<DriverAnswer<string>>;
   /** Adds those of the groups that have variables files to the sources. Returns them as `--export` does. */
   addGroups(names: readonly string[]): Promise<DriverAnswer<string>>;
   /** Returns the JSON for `parsePlayFacts`, about the sources or else the last result that was read. */
@@ -75,19 +113,25 @@ export interface AnsibleSession {
   ): Promise<DriverAnswer<readonly string[]>>;
 }
 
-/** Runs `work` with a session, or returns why Ansible cannot be started. */
+/**
+ * Runs `work` with a session, or returns why Ansible cannot be started. `environment` gets the
+ * session's folder, which has an `empty.cfg`.
+ */
 export async function withAnsible<T>(
   system: System,
   work: (session: AnsibleSession) => Promise<T>,
-  driver = createDriver(),
+  environment: (folder: string) => System['env'] = () => system.env,
 ): Promise<Result<T, Diagnostic>> {
   const folder = system.makeTemporaryFolder();
   if ('failure' in folder) return fail(temporaryFileFault(folder));
   try {
     const script = join(folder.path, 'ansible.py');
-    const failure = system.createFile(script, driver, 0o600);
-    if (failure !== undefined) return fail(temporaryFileFault(failure));
-    const start = await startDriver(system, script);
+    for (const [name, text] of [...driverFiles, ['empty.cfg', ''] as const]) {
+      const path = name === 'start.py' ? script : join(folder.path, name);
+      const failure = system.makeFolder(dirname(path)) ?? system.createFile(path, text, 0o600);
+      if (failure !== undefined) return fail(temporaryFileFault(failure));
+    }
+    const start = await startDriver(overlay(system, { env: environment(folder.path) }), script);
     if (!('connection' in start)) return fail(startFault(system, start));
     const { result: settings } = JSON.parse(start.greeting) as { result: AnsibleSettings };
     try {
@@ -117,11 +161,13 @@ function createSession(
   return {
     settings,
     folder,
-    readSources: (args) => ask(args),
-    readExtended: (args) => ask(args),
+    readSources: (args) => ask({ method: 'read_sources', arguments: args }),
+    readLayers: (args, request) => ask({ method: 'read_layers', arguments: args, ...request }),
+    readRecords: (args) => ask({ method: 'read_records', arguments: args }),
     addGroups: (names) => ask({ method: 'add_groups', names }),
     readPlays: () => ask({ method: 'read_plays' }),
-    readResult: (path, env, isReduced) => ask({ method: 'read_result', path, env, isReduced }),
+    readResult: (path, env, isReduced) =>
+      ask({ method: 'read_result', path, env, is_reduced: isReduced }),
     decrypt: (texts) => ask({ method: 'decrypt', texts }),
     encrypt: (file, values) => ask({ method: 'encrypt', file, values }),
   };

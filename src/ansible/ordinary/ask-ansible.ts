@@ -2,7 +2,7 @@
  * Lets Ansible read an ordinary inventory, and reads the files that it has used. For a revision,
  * Ansible gets a private copy of the files.
  */
-import { isAbsolute, join } from 'node:path';
+import { isAbsolute, join, resolve } from 'node:path';
 import { readAnsibleConfig, type AnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import { settings as ansibleSettings } from '../../formats/ansible-config/settings.js';
 import {
@@ -12,12 +12,11 @@ import {
   type Outcome,
 } from '../../base/diagnostics/diagnostic.js';
 import type { RevisionTree } from '../../base/git/revision-tree.js';
-import { createDriver } from '../ask/driver.js';
 import {
   temporaryFileFault,
   withAnsible,
   type AnsibleSession,
-  type DriverAnswer,
+  type DriverReading,
 } from '../ask/session.js';
 import {
   fileStart,
@@ -28,7 +27,7 @@ import {
 import { failureDiagnostics } from '../ask/failure-diagnostics.js';
 import { skippedFiles } from '../ask/unused-files.js';
 import { findSourceFiles } from '../ask/source-files.js';
-import { overlay, type System } from '../../base/platform/system.js';
+import type { System } from '../../base/platform/system.js';
 import {
   findSourceFolders,
   readPlaySettings,
@@ -42,9 +41,9 @@ import {
   refuseRunning,
 } from './confine.js';
 import { copyRevision } from './copy-revision.js';
-import { driverExtension, hostVariable, playbookVariable, type DriverReading } from './driver.js';
 import { readUsedFiles, type UsedFiles } from './used-files.js';
 import { checkSettings } from '../vars-files/check-settings.js';
+import { findAnsible } from '../ask/start-driver.js';
 
 export interface OrdinaryRequest {
   /** Absolute paths, or lists of hosts such as `web1,web2`. */
@@ -64,14 +63,12 @@ export interface AnsibleAnswer extends UsedFiles {
   readonly reading: DriverReading;
   readonly play: PlaySettings;
   /** Warnings about what may have changed any value. */
-  readonly doubts: readonly Diagnostic[];
+  readonly warnings: readonly Diagnostic[];
 }
 
 interface Setup {
   readonly config: AnsibleConfig;
-  readonly play: PlaySettings;
-  /** What precedes the absolute path of a file in the copy of a revision; otherwise empty. */
-  readonly prefix: string;
+  readonly play: PlaySettings & { readonly playbookFolder: string };
 }
 
 /** The value is undefined if there is an error. */
@@ -79,59 +76,38 @@ export async function askAnsible(
   system: System,
   request: OrdinaryRequest,
 ): Promise<Outcome<AnsibleAnswer | undefined>> {
-  const folder = system.makeTemporaryFolder();
-  if ('failure' in folder) return refuse([temporaryFileFault(folder)]);
-  try {
-    const { tree, runsSources } = request;
-    const setup = await readSetup(system, request, tree ? join(folder.path, 'revision') : '');
-    const { config, play, prefix } = setup;
-    const refused = checkSettings(system, config);
-    if (refused !== undefined) return refuse([refused]);
-    const emptyConfig = join(folder.path, 'empty.cfg');
-    const failure =
-      system.createFile(emptyConfig, '', 0o600) ??
-      (tree && (await copyRevision(system, tree, { ...request, play, prefix })));
-    if (failure !== undefined) return refuse([temporaryFileFault(failure)]);
-    const home = join(folder.path, 'home');
-    const env = {
-      ...(runsSources ? system.env : confineEnvironment(system, config, { emptyConfig, home })),
+  const { sources, playbookDir, tree, runsSources } = request;
+  const config = await readConfig(system, tree);
+  const refused = checkSettings(system, config);
+  if (refused !== undefined) return refuse([refused]);
+  const files = tree?.system ?? system;
+  // Like `ansible-inventory`, this takes the working directory for that of the playbooks by default.
+  const playbookFolder = resolve(
+    system.cwd,
+    playbookDir ?? config.get(ansibleSettings.PLAYBOOK_DIR)?.value ?? '.',
+  );
+  const inventoryFolders = findSourceFolders(files, sources);
+  const play = {
+    ...readPlaySettings(files, [], playbookFolder, config),
+    inventoryFolders,
+    playbookFolder,
+  };
+  const answer = await withAnsible(
+    system,
+    (session) => ask(system, session, request, { config, play }),
+    (folder) => ({
+      ...(runsSources ? system.env : confineEnvironment(system, config, folder)),
       ...describeSettings(config, play),
-      [hostVariable]: request.host ?? '',
-      [playbookVariable]: prefix + (play.playbookFolder ?? ''),
-    };
-    const answer = await withAnsible(
-      overlay(system, { env }),
-      (session) => converse(tree?.system ?? system, session, request, setup),
-      createDriver(driverExtension),
-    );
-    return answer.ok ? answer.value : refuse([describeStartFault(answer.error)]);
-  } finally {
-    system.removeFolder(folder.path);
-  }
+    }),
+  );
+  if (answer.ok) return answer.value;
+  const { error } = answer;
+  const message = 'this inventory is read with Ansible, but `ansible-inventory` is not on the PATH';
+  return refuse([findAnsible(system) ? error : diagnostic(error.code, error.span, message)]);
 }
 
 function refuse(diagnostics: readonly Diagnostic[]): Outcome<undefined> {
   return { value: undefined, diagnostics };
-}
-
-function describeStartFault(fault: Diagnostic): Diagnostic {
-  if (fault.help?.startsWith('install Ansible') !== true) return fault;
-  const message = 'this inventory is read with Ansible, but `ansible-inventory` is not on the PATH';
-  return diagnostic(fault.code, fault.span, message);
-}
-
-/** Like `ansible-inventory`, this takes the working directory for that of the playbooks by default. */
-async function readSetup(
-  system: System,
-  { sources, playbookDir, tree }: OrdinaryRequest,
-  prefix: string,
-): Promise<Setup> {
-  const config = await readConfig(system, tree);
-  const files = tree?.system ?? system;
-  const folder = playbookDir ?? config.get(ansibleSettings.PLAYBOOK_DIR)?.value ?? '.';
-  const inventoryFolders = findSourceFolders(files, sources);
-  const play = { ...readPlaySettings(files, [], folder, config), inventoryFolders };
-  return { config, play, prefix };
 }
 
 /** An `ansible.cfg` that Git does not track applies to every revision. */
@@ -145,19 +121,30 @@ export async function readConfig(
   return config;
 }
 
-async function converse(
-  files: System,
+async function ask(
+  system: System,
   session: AnsibleSession,
   request: OrdinaryRequest,
-  setup: Setup,
+  { config, play }: Setup,
 ): Promise<Outcome<AnsibleAnswer | undefined>> {
-  const { sources, runsSources } = request;
-  const { config, play } = setup;
+  const { sources, runsSources, tree, vault } = request;
+  const files = tree?.system ?? system;
+  const prefix = tree ? join(session.folder, 'revision') : '';
+  const failure = tree && (await copyRevision(system, tree, { ...request, play, prefix }));
+  if (failure !== undefined) return refuse([temporaryFileFault(failure)]);
   const { read, skipped } = findSourceFiles(files, sources, session.settings);
   const refusals = runsSources ? [] : refuseRunning(files, read);
   if (refusals.length > 0) return refuse(refusals);
   const idle = runsSources ? { vars: [], inventory: [] } : nameIdlePlugins(files, config, play);
-  const { result: reading, log } = await readSources(session, request, setup);
+  const playbookDir = prefix + play.playbookFolder;
+  const { result: reading, log } = await session.readLayers(
+    [
+      ...sources.map((source) => `--inventory=${isAbsolute(source) ? prefix : ''}${source}`),
+      ...(runsSources ? [`--playbook-dir=${playbookDir}`] : []),
+      ...vault,
+    ],
+    { playbook_dir: playbookDir, only_host: request.host ?? '', copy_root: prefix },
+  );
   if (reading === undefined || hasUnreadSource(files, log)) {
     const causes = hasUnreadSource(files, log) ? idle.inventory.map(asError) : [];
     return refuse([...failureDiagnostics(files, session, request, log), ...causes]);
@@ -173,15 +160,15 @@ async function converse(
       ? play
       : { ...play, inventoryFolders: [], playbookFolder: undefined },
     inventories: new Map(read.map((path) => [path, plugins.get(path) ?? ''])),
-    hasPassword: runsSources || request.vault.length > 0,
+    hasPassword: runsSources || vault.length > 0,
   });
-  const doubts = [
+  const warnings = [
     ...idle.inventory,
     ...idle.vars,
     ...[...findComplaints(files, log).map(asWarning), ...messages].filter(isAboutSkipping),
   ];
   return {
-    value: { ...used, reading, play, doubts },
+    value: { ...used, reading, play, warnings },
     diagnostics: [...messages.filter((message) => !isAboutSkipping(message)), ...ignored],
   };
 }
@@ -200,19 +187,4 @@ function asWarning(message: Diagnostic): Diagnostic {
 
 function asError(message: Diagnostic): Diagnostic {
   return { ...message, severity: 'error' };
-}
-
-/** The answer names the original files, not their copies. */
-async function readSources(
-  session: AnsibleSession,
-  { sources, vault, runsSources }: OrdinaryRequest,
-  { play, prefix }: Setup,
-): Promise<DriverAnswer<DriverReading>> {
-  const answer = await session.readExtended<DriverReading>([
-    ...sources.map((source) => `--inventory=${isAbsolute(source) ? prefix : ''}${source}`),
-    ...(runsSources ? [`--playbook-dir=${prefix}${play.playbookFolder ?? ''}`] : []),
-    ...vault,
-  ]);
-  if (prefix === '') return answer;
-  return JSON.parse(JSON.stringify(answer).replaceAll(prefix, '')) as typeof answer;
 }

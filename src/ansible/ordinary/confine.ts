@@ -55,12 +55,13 @@ export function describeSettings(config: AnsibleConfig, play: PlaySettings): Sys
   };
 }
 
-/** `emptyConfig` is an empty `.cfg` file, and `home` a private folder without plugins. */
+/** `folder` is that of the session. */
 export function confineEnvironment(
   { env, cwd }: System,
   config: AnsibleConfig,
-  { emptyConfig, home }: { readonly emptyConfig: string; readonly home: string },
+  folder: string,
 ): System['env'] {
+  const home = join(folder, 'home');
   const enabled = listInventoryPlugins(config).filter((name) => parsers.has(name));
   const withoutProject = (paths = ''): string | undefined => {
     const kept = paths.split(delimiter).filter((path) => isAbsolute(path) && resolve(path) !== cwd);
@@ -71,7 +72,7 @@ export function confineEnvironment(
     // An empty or relative item of a search path would find programs and modules in the project.
     ...Object.fromEntries(searchPaths.map((name) => [name, withoutProject(env[name])])),
     PYTHONSAFEPATH: '1',
-    ANSIBLE_CONFIG: emptyConfig,
+    ANSIBLE_CONFIG: join(folder, 'empty.cfg'),
     ANSIBLE_HOME: home,
     ANSIBLE_INVENTORY_PLUGINS: home,
     ANSIBLE_VARS_PLUGINS: home,

@@ -113,7 +113,7 @@ function open(system: System, loaded: LoadedInventory, answer: AnsibleAnswer): O
     format: 'ansible',
     system,
     loaded,
-    warnings: answer.doubts,
+    warnings: answer.warnings,
     varsFiles: new Map(answer.varsFiles),
     select: list,
     listGroups: () => reading.groups,

@@ -1,6 +1,6 @@
 /** Reads the inventory files and the variables files that Ansible has used, for their positions. */
 import { fail, ok } from '../../base/data/result.js';
-import type { AnsibleSession } from '../ask/session.js';
+import type { AnsibleSession, DriverReading } from '../ask/session.js';
 import { scanIni } from '../../formats/inventory-text/scan-ini.js';
 import { readSource } from '../../inventory/load/read-source.js';
 import type { System } from '../../base/platform/system.js';
@@ -15,7 +15,6 @@ import {
   type Decrypter,
   type VarsPath,
 } from '../vars-files/read-vars-file.js';
-import type { DriverReading } from './driver.js';
 import { Positions, type Written } from './positions.js';
 import { type Node, type Entry, findEntry } from '../../formats/yaml/node.js';
 

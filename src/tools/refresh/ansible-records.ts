@@ -2,13 +2,11 @@
  * The records of any inventory that Ansible can read: one for each host. Plugins often only warn
  * when they have lost hosts, so a warning is a failure unless the source allows it.
  */
-import { join } from 'node:path';
-import { fail, ok, type Result } from '../../base/data/result.js';
+import { fail, type Result } from '../../base/data/result.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { readFetchChain } from '../discover/fetch-chain.js';
 import { createRecord } from '../../inventory/host-sources/answer.js';
 import { readMessages } from '../../ansible/ask/messages.js';
-import { startDriver } from '../../ansible/ask/start-driver.js';
 import type { HostSource } from '../../inventory/model/host-source.js';
 import { boolOf, namesOf, textAt } from '../../inventory/model/read.js';
 import { overlay, type ProgramRun, type System } from '../../base/platform/system.js';
@@ -18,19 +16,10 @@ import { nowhere } from '../../base/source/source.js';
 import { findEntry } from '../../formats/yaml/node.js';
 import { readPythonJson } from '../../formats/yaml/read/json.js';
 import { shorten } from '../../base/text/shorten.js';
-import { writeSourceDriver } from './ansible-driver.js';
 import { failedFetch, type Fetched } from './fetcher.js';
 import { lastLines, listLimits, reportExceeded, reportFailedFetch } from './read-input.js';
 import { chooseFetchFolder } from '../../inventory/host-sources/fetch-environment.js';
-
-/** What the driver answers. */
-interface Reading {
-  readonly isRead: boolean;
-  /** The JSON of a map from names to variables; null if Ansible failed. */
-  readonly hosts: string | null;
-  /** Standard output and standard error. */
-  readonly printed: string;
-}
+import { type DriverAnswer, withAnsible } from '../../ansible/ask/session.js';
 
 /** Warnings that concern only names, which a source does not pass on to Ansible. */
 const harmless =
@@ -51,11 +40,13 @@ export async function fetchAnsible(system: System, hostSource: HostSource): Prom
         "name the plugin's own file, not this inventory or its folder",
       ),
     );
-  const reading = await runDriver(system, hostSource, path);
+  const reading = await readRecords(system, hostSource, path);
   if (!reading.ok) return failedFetch(reading.error);
-  const { isRead, hosts, printed } = reading.value;
-  const complaints = listComplaints(printed);
-  if (!isRead || hosts === null)
+  const { result: hosts, log } = reading.value;
+  const complaints = log.flatMap(({ stdout = '', stderr }) =>
+    [stdout, stderr].flatMap(listComplaints),
+  );
+  if (hosts === undefined || log.some(({ plugin }) => plugin === null))
     return failedFetch(
       reportFailedFetch(
         hostSource,
@@ -73,47 +64,31 @@ export async function fetchAnsible(system: System, hostSource: HostSource): Prom
   return { value: { records }, diagnostics };
 }
 
-async function runDriver(
+async function readRecords(
   system: System,
   hostSource: HostSource,
   inventory: string,
-): Promise<Result<Reading, Diagnostic>> {
-  const folder = system.makeTemporaryFolder();
-  const unwritable = ({ detail }: { detail: string }): Result<never, Diagnostic> =>
-    fail(reportFailedFetch(hostSource, `cannot write a temporary file: ${detail}`));
-  if ('failure' in folder) return unwritable(folder);
-  try {
-    const script = join(folder.path, 'ansible.py');
-    const failure = system.createFile(script, writeSourceDriver(inventory), 0o600);
-    if (failure !== undefined) return unwritable(failure);
-    return await askDriver(system, hostSource, script);
-  } finally {
-    system.removeFolder(folder.path);
-  }
-}
-
-async function askDriver(
-  system: System,
-  hostSource: HostSource,
-  script: string,
-): Promise<Result<Reading, Diagnostic>> {
+): Promise<Result<DriverAnswer<string>, Diagnostic>> {
   const settings = { cwd: chooseFetchFolder(system, hostSource), limits: listLimits(hostSource) };
   let lastRun: Promise<ProgramRun> | undefined;
   const limited = overlay(system, {
     run: (program, args, options) =>
       (lastRun = system.run(program, args, { ...options, ...settings })),
   });
-  try {
-    const start = await startDriver(limited, script);
-    if (!('connection' in start)) return fail(reportNoAnswer(hostSource, start));
-    await start.connection.close();
-    return ok((JSON.parse(start.greeting) as { result: Reading }).result);
-  } catch (error) {
+  const answer = await withAnsible(limited, (session) =>
+    session.readRecords(['-i', inventory]),
+  ).catch(async (error: unknown) => {
     // At a limit, the pipes are closed while they are being read.
     const run = await lastRun;
     if (run === undefined || 'failure' in run || run.exceeded === undefined) throw error;
-    return fail(reportExceeded(hostSource, run.exceeded));
-  }
+  });
+  if (answer?.ok === true && answer.value.log.length > 0) return answer;
+  const run = await lastRun;
+  return fail(
+    run
+      ? reportNoAnswer(hostSource, run)
+      : reportFailedFetch(hostSource, 'cannot write a temporary file'),
+  );
 }
 
 function reportNoAnswer(hostSource: HostSource, run: ProgramRun): Diagnostic {

@@ -1,0 +1,10 @@
+"""The driver: `ansible-inventory`, extended to stay alive and answer requests.
+
+Loading Ansible, asking for passwords and running inventory scripts therefore happen only once.
+
+The driver first prints Ansible's settings, and then answers each line of JSON with one line. A
+request has the name of a `method` of `Driver` and its parameters; the first one also has the
+`arguments` of `ansible-inventory`. An answer has the `result`, and a `log` of what Ansible printed.
+After an error, the answer has no `result`, and the process ends. `src/ansible/ask/session.ts`
+declares the types.
+"""

@@ -1,0 +1,240 @@
+"""The methods that can be requested, and the loop that answers them."""
+
+from __future__ import annotations
+
+import gc
+import hashlib
+import hmac
+import json
+import os
+import sys
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
+from itertools import chain
+from typing import IO, Any
+
+from ansible import constants, context
+from ansible.cli.inventory import InventoryCLI
+from ansible.errors import AnsibleError
+from ansible.inventory.group import Group
+from ansible.inventory.helpers import get_group_vars
+from ansible.inventory.host import Host
+from ansible.inventory.manager import InventoryManager
+from ansible.module_utils.common.collections import ImmutableDict
+from ansible.parsing.vault import parse_vaulttext_envelope
+from ansible.utils.vars import combine_vars
+from ansible.vars import manager as variable_manager
+
+from . import log
+from .patch import wraps
+
+# To clean the facts of a host, Ansible searches the disk for plugins, even if there are no facts.
+if hasattr(variable_manager, "clean_facts"):
+    wraps(variable_manager, "clean_facts")(lambda clean, facts: clean(facts) if facts else {})
+
+
+def serve(lines: IO[bytes], answers: IO[str]) -> None:
+    def answer(**fields: object) -> None:
+        log.record()
+        print(json.dumps(relocate(dict(fields, log=log.entries))), file=answers)
+        log.entries.clear()
+
+    settings = {
+        "hashBehaviour": constants.DEFAULT_HASH_BEHAVIOUR,
+        "ignoredEnds": list(constants.INVENTORY_IGNORE_EXTS),
+        "ignoredPatterns": list(constants.INVENTORY_IGNORE_PATTERNS),
+        "varsExtensions": list(constants.YAML_FILENAME_EXTENSIONS),
+        "playbookDir": constants.PLAYBOOK_DIR,
+    }
+    answer(result=settings)
+    requests = map(json.loads, lines)
+    first = next(requests, None) or sys.exit()
+    sys.argv = ["ansible-inventory", "--list", *first.pop("arguments")]
+    Driver.copy_root = first.pop("copy_root", "")
+    Driver.requests, Driver.answer = chain([first], requests), staticmethod(answer)
+    try:
+        Driver.cli_executor(sys.argv)
+    finally:
+        log.record(isFatal=True, **log.loading)
+        answer()
+        gc.freeze()
+
+
+def relocate(value: Any) -> Any:
+    """Turns paths in the copy of a revision into those of the original files."""
+    if not Driver.copy_root:
+        return value
+    if isinstance(value, dict):
+        return {key: relocate(item) for key, item in value.items()}
+    if isinstance(value, list):
+        return [relocate(item) for item in value]
+    return value.replace(Driver.copy_root, "") if isinstance(value, str) else value
+
+
+@contextmanager
+def replaced(owner: object, name: str, value: object) -> Iterator[None]:
+    original = getattr(owner, name)
+    setattr(owner, name, value)
+    try:
+        yield
+    finally:
+        setattr(owner, name, original)
+
+
+def exporting(export: bool) -> Any:
+    # Unlike --list, --export does not read variables files in the working directory by itself.
+    basedir = context.CLIARGS["basedir"] or (os.getcwd() if export else None)
+    arguments = ImmutableDict(context.CLIARGS, export=export, basedir=basedir)
+    return replaced(context, "CLIARGS", arguments)
+
+
+def ordered_hosts(group: Any) -> list[str]:
+    # The order of grandchildren depends on memory addresses.
+    is_deep = any(child.child_groups for child in group.child_groups)
+    return [host.name for host in (group.hosts if is_deep else group.get_hosts())]
+
+
+def source_variables(host: Any) -> Any:
+    """The variables that the sources set, without those of vars plugins."""
+    return combine_vars(get_group_vars(host.get_groups()), host.get_vars())
+
+
+class Driver(InventoryCLI):
+    # What precedes the absolute path of each file, if the sources are the copy of a revision.
+    copy_root = ""
+    _get_host_variables: Callable[[Any], Any]
+
+    def run(self) -> None:
+        super(InventoryCLI, self).run()
+        for request in self.requests:
+            self.answer(result=getattr(self, request.pop("method"))(**request))
+
+    def load_sources(self) -> None:
+        self.loader, self.inventory, self.vm = self._play_prereqs()
+
+    def to_json(self, data: object) -> str:
+        """Uses Ansible's encoder, but keeps the order of keys."""
+        dumps, layout = json.dumps, {"indent": None, "sort_keys": False}
+        with replaced(json, "dumps", lambda value, **options: dumps(value, **options | layout)):
+            text: str = self.dump(data)
+        return dumps(relocate(json.loads(text))) if self.copy_root else text
+
+    def document(self, export: bool) -> str:
+        with exporting(export):
+            return self.to_json(self.json_inventory(self.inventory.groups["all"]))
+
+    def read_sources(self) -> object:
+        self.load_sources()
+        return {
+            "listed": self.document(export=False),
+            "exported": self.document(export=True),
+            "hosts": list(map(str, self.inventory.hosts)),
+            "groups": list(map(str, self.inventory.groups)),
+        }
+
+    def read_layers(self, playbook_dir: str, only_host: str) -> object:
+        from . import tracking
+
+        self.load_sources()
+        self.loader.set_basedir(playbook_dir)
+        hosts = []
+        names: set[str] = set()
+        for name, host in list(self.inventory.hosts.items()):
+            is_needed = name == only_host or only_host not in self.inventory.hosts
+            with exporting(False):
+                variables = self._get_host_variables(host) if is_needed else {}
+            names.update(variables)
+            hosts.append([str(name), self.to_json(variables) if is_needed else None])
+        groups = [
+            {
+                "name": str(name),
+                "hosts": [str(host.name) for host in group.hosts],
+                "children": [str(child.name) for child in group.child_groups],
+                "depth": group.depth,
+                "priority": int(group.priority),
+            }
+            for name, group in self.inventory.groups.items()
+        ]
+        return {
+            "groups": groups,
+            "hosts": hosts,
+            "names": list(map(str, names)),
+            "assignments": tracking.assignments,
+            "values": self.to_json({"values": tracking.values}),
+            "secretSources": list(tracking.secret_sources),
+        }
+
+    def read_records(self) -> str:
+        # The project may enable only the plugin that reads the outer inventory.
+        for plugin in ("script", "auto", "yaml", "ini", "toml"):
+            if not {plugin, f"ansible.builtin.{plugin}"} & set(constants.INVENTORY_ENABLED):
+                constants.INVENTORY_ENABLED.append(plugin)
+        # Unlike --flush-cache, this keeps the cached facts.
+        wraps(InventoryManager, "parse_source")(lambda parse, own, path, **_: parse(own, path))
+        self.load_sources()
+        records = {}
+        for name, host in self.inventory.hosts.items():
+            variables = source_variables(host)
+            own = {key: variables[key] for key in ("inventory_hostname", "group_names")}
+            records[str(name)] = {**self._remove_internal(variables), **own}
+        return self.to_json(records)
+
+    def add_groups(self, names: list[str]) -> str:
+        groups = {}
+        for name in names:
+            with exporting(True), suppress(AnsibleError):
+                variables = self._get_group_variables(Group(name))
+                if variables and self.inventory.add_group(name) == name:
+                    self.inventory.groups["all"].add_child_group(self.inventory.groups[name])
+                    groups[name] = {"vars": variables}
+        return self.to_json(groups)
+
+    def read_plays(self) -> str:
+        groups = self.inventory.groups
+        hosts = {name: Host("(added)") for name in groups if name != "all"}
+        localhost = self.inventory.get_host("localhost")
+        if localhost.implicit:
+            hosts[""] = localhost
+        hostvars = {}
+        for name, host in hosts.items():
+            host.add_group(groups[name or "all"])
+            # A vars plugin may reject a host that it does not know.
+            with exporting(False), suppress(AnsibleError):
+                hostvars[name] = self._get_host_variables(host)
+        members = {name: {"hosts": ordered_hosts(group)} for name, group in groups.items()}
+        return self.to_json({**members, "_meta": {"hostvars": hostvars}})
+
+    def read_result(self, path: str, env: dict[str, str], is_reduced: bool) -> str:
+        os.environ.update(env)
+        self.inventory = InventoryManager(loader=self.loader, sources=[path], parse=False)
+        self.inventory.parse_source(path)
+        self.inventory.reconcile_inventory()
+        # Vars plugins do not run, so the result has to provide every value itself.
+        self._get_host_variables = lambda host: self._remove_internal(source_variables(host))
+        if not is_reduced:
+            return self.document(export=False)
+        with replaced(self, "_get_host_variables", lambda h: self._remove_internal(h.get_vars())):
+            return self.document(export=False)
+
+    def decrypt(self, texts: list[str]) -> list[str | None]:
+        return [self.plaintext(text) for text in texts]
+
+    def plaintext(self, text: str) -> str | None:
+        with suppress(AnsibleError):
+            return str(self.loader._vault.decrypt(text), "utf-8", "surrogateescape")
+        return None
+
+    def encrypt(self, file: str, values: list[list[str]]) -> list[str]:
+        vault = self.loader._vault
+        secret = vault.decrypt_and_get_vault_id(file)[2]
+        label = parse_vaulttext_envelope(file.encode(), "default")[3]
+        # Salts are derived, so that two imports give the same bytes. Their key is as hard to guess
+        # as the file's key.
+        key = hashlib.pbkdf2_hmac("sha256", secret.bytes, file.encode(), 10000)
+        texts = []
+        for path, value in values:
+            salt = hmac.digest(key, json.dumps([path, value]).encode(), "sha256")
+            texts.append(vault.encrypt(value, secret, label, salt).decode())
+            if self.plaintext(texts[-1]) != value:
+                raise AnsibleError(f"cannot decrypt {path} after encrypting it")
+        return texts
