@@ -60,7 +60,10 @@ export class UnknownSignal extends Error {
   readonly unknown: Unknown;
 
   constructor(unknown: Unknown) {
+    const { stackTraceLimit } = Error;
+    Error.stackTraceLimit = 0;
     super('unknown value');
+    Error.stackTraceLimit = stackTraceLimit;
     this.unknown = unknown;
   }
 }

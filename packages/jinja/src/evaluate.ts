@@ -7,7 +7,7 @@ import { bind, firstUndefined } from './bind.js';
 import { dictFrom, truthy } from './compare.js';
 import { withSpan, fail, isFatal, JinjaError, type Span } from './error.js';
 import { findFunction, globals } from './functions.js';
-import { checkText, limits, spend } from './limits.js';
+import { checkText, limits, spend, spendText } from './limits.js';
 import { findMethod } from './methods/names.js';
 import { noCallArguments, type CallArguments, type Node } from './nodes.js';
 import { binary, compare, negate } from './operators.js';
@@ -50,6 +50,7 @@ export function evaluateNode(names: Names, node: Node): Value {
   if (run.depth > limits.valueDepth) fail('limit', 'the expression is nested too deeply');
   const value = evaluateType(names, node);
   run.depth -= 1;
+  spendText(run.budget, value);
   return value;
 }
 

@@ -4,7 +4,7 @@
  */
 import { formatDateTime } from './datetime.js';
 import { failWithSafeMessage } from './error.js';
-import { spend } from './limits.js';
+import { spend, spendText } from './limits.js';
 import { deeper } from './repr.js';
 import { failBlank, force, requireDefined, type Run } from './run.js';
 import {
@@ -31,6 +31,7 @@ export type Final = Scalar | FinalList | FinalDict | Vault;
 export function finalize(run: Run, value: Value): Final {
   spend(run.budget);
   const resolved = requireDefined(force(run, value));
+  spendText(run.budget, resolved);
   if (!isObject(resolved)) return resolved;
   switch (resolved.kind) {
     case 'vault':

@@ -5,6 +5,7 @@
 export { evaluateCondition, parseCondition, type ConditionResult } from './condition.js';
 export type { PluginKind, UnknownPlugin } from './error.js';
 export type { Final } from './finalize.js';
+export { createInterpreter, lazyDict, stopAt, type Interpreter } from './interpreter.js';
 export {
   evaluate,
   parseExpression,
@@ -23,4 +24,4 @@ export { quoteText } from './repr.js';
 export type { Scope } from './session.js';
 export { textOfResult } from './text.js';
 export { findUnavailable, findUnavailableIn } from './unavailable.js';
-export { dictOf, list, trusted, type Raw, type Template, type Unknown } from './values.js';
+export { dictOf, list, trusted, type Raw, type Template, type Unknown, type Value } from './values.js';

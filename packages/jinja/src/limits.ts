@@ -25,6 +25,12 @@ export const limits = {
   regexStepsForEach: 50_000,
   /** Additional regex steps shared by all evaluations that use the same `SharedWork`. */
   sharedRegexSteps: 50_000_000,
+  /** With `pooledWork`: the steps guaranteed to each evaluation, and those that all share. */
+  stepsForEach: 200,
+  sharedSteps: 20_000_000,
+  /** With `pooledWork`: the same for the characters of the strings that are read and produced. */
+  charactersForEach: 2_000,
+  sharedCharacters: 100_000_000,
 } as const;
 
 const intLimit = 10n ** BigInt(limits.digits);
@@ -51,6 +57,7 @@ export function checkInt(value: bigint): bigint {
 /** Counts the work of one evaluation. */
 export interface Budget extends RegexBudget {
   steps: number;
+  characters: number;
 }
 
 /** Counts the work of regular expressions. */
@@ -60,7 +67,7 @@ export interface RegexBudget {
 
 /** Creates a full budget. */
 export function freshBudget(): Budget {
-  return { steps: limits.steps, regexSteps: limits.regexSteps };
+  return { steps: limits.steps, regexSteps: limits.regexSteps, characters: Infinity };
 }
 
 /**
@@ -73,24 +80,54 @@ export interface SharedWork {
 }
 
 export function sharedWork(): SharedWork {
-  let remainingSteps: number = limits.sharedRegexSteps;
-  let lastBudget = freshBudget();
-  let allowance = lastBudget.regexSteps;
+  const regexSteps = pool(limits.regexStepsForEach, limits.sharedRegexSteps, limits.regexSteps);
+  let last: Budget | undefined;
   return {
     refill: (budget) => {
-      remainingSteps -= Math.max(0, allowance - lastBudget.regexSteps - limits.regexStepsForEach);
-      allowance = Math.min(
-        limits.regexSteps,
-        Math.max(0, remainingSteps) + limits.regexStepsForEach,
-      );
-      lastBudget = Object.assign(budget, { steps: limits.steps, regexSteps: allowance });
+      budget.regexSteps = regexSteps(last?.regexSteps);
+      budget.steps = limits.steps;
+      last = budget;
     },
+  };
+}
+
+/** Like `sharedWork`, but also pools steps and text, so that it bounds all the time and memory. */
+export function pooledWork(): SharedWork {
+  const regexSteps = pool(limits.stepsForEach * 10, limits.sharedRegexSteps, limits.regexSteps);
+  const steps = pool(limits.stepsForEach, limits.sharedSteps, limits.steps);
+  const characters = pool(limits.charactersForEach, limits.sharedCharacters, Infinity);
+  let last: Budget | undefined;
+  return {
+    refill: (budget) => {
+      budget.regexSteps = regexSteps(last?.regexSteps);
+      budget.steps = steps(last?.steps);
+      budget.characters = characters(last?.characters);
+      last = budget;
+    },
+  };
+}
+
+/** Returns a function that takes what is left of the last allowance, and gives the next one. */
+function pool(forEach: number, shared: number, maximum: number): (left?: number) => number {
+  let remaining = shared;
+  let allowance = 0;
+  return (left = 0) => {
+    remaining -= Math.max(0, allowance - left - forEach);
+    allowance = Math.min(maximum, Math.max(0, remaining) + forEach);
+    return allowance;
   };
 }
 
 export function spend(budget: Budget, steps = 1): void {
   budget.steps -= steps;
   if (budget.steps < 0) fail('limit', `the evaluation takes more than ${limits.steps} steps`);
+}
+
+/** Deducts the length of a string from the budget. Other values cost nothing. */
+export function spendText(budget: Budget, value: unknown): void {
+  if (typeof value !== 'string') return;
+  budget.characters -= value.length;
+  if (budget.characters < 0) fail('limit', 'the evaluations handle too much text');
 }
 
 /** Deducts regex steps from the budget, and fails if it is exhausted. */

@@ -15,7 +15,8 @@ export function renderStatements(
   statements: readonly Statement[],
   text: string,
 ): Value {
-  const frame: Frame = { ...names, locals: new Map(names.locals), output: [] };
+  const { run, lookup, locals } = names;
+  const frame: Frame = { run, lookup, locals: new Map(locals), output: [] };
   renderBody(frame, statements);
   const value = joinOutput(names.run, frame.output);
   return typeof value === 'string' ? withNewlines(value, text) : value;
@@ -35,7 +36,9 @@ function withNewlines(value: string, text: string): string {
 }
 
 function countTrailingNewlines(text: string): number {
-  return /\n*$/.exec(text)?.[0].length ?? 0;
+  let count = 0;
+  while (text[text.length - count - 1] === '\n') count++;
+  return count;
 }
 
 interface Frame extends Names {

@@ -100,6 +100,8 @@ export type Value =
 export interface Template {
   readonly kind: 'template';
   readonly text: string;
+  /** Computes the value in place of the engine. Only an `Interpreter` calls it. */
+  readonly resolve?: () => Value;
 }
 export type Raw = Value | Template;
 

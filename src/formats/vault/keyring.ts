@@ -36,6 +36,8 @@ export interface Decrypted {
   readonly isCurrent: boolean;
   /** Whether the same password opens another text. */
   opens(text: string): boolean;
+  /** Decrypts another text with the same password; undefined if that fails. */
+  decryptAlike(text: string): string | undefined;
   /** Encrypts with the same label and password. */
   encryptAlike(plaintext: string): string;
 }
@@ -144,13 +146,15 @@ async function decryptWith(
     if (plaintext === undefined) continue;
     session.verified.add(identity);
     const chosen = encryptingIdentity(session.identities);
+    const decryptAlike = (other: string): string | undefined => {
+      const otherText = parseVaultText(other);
+      return otherText.ok ? decrypt(otherText.value, password.value) : undefined;
+    };
     return ok({
       plaintext,
       isCurrent: isMatching && chosen.ok && identity === chosen.value,
-      opens(other) {
-        const otherText = parseVaultText(other);
-        return otherText.ok && decrypt(otherText.value, password.value) !== undefined;
-      },
+      opens: (other) => decryptAlike(other) !== undefined,
+      decryptAlike,
       encryptAlike: (secret) => encrypt(secret, { ...password.value, label: vaultText.label }),
     });
   }

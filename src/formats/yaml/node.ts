@@ -107,6 +107,8 @@ export interface UnknownNode extends NodeBase {
    * True if the reference is invalid. That has been reported, so follow-on errors are suppressed.
    */
   readonly isFailed: boolean;
+  /** Set if it stands for a template that cannot be evaluated, and not for an upstream's value. */
+  readonly obstacle?: string;
 }
 
 /** A reference that has no value yet, e.g. `network.vpc_id`, and why. */
@@ -202,7 +204,8 @@ export function findKey(node: Node, test: (key: string) => boolean): Entry | und
 }
 
 /** Returns the placeholder that users see for an unknown value. */
-export function unknownText({ references, isFailed }: UnknownNode): string {
+export function unknownText({ references, isFailed, obstacle }: UnknownNode): string {
+  if (obstacle !== undefined) return `(not known: ${obstacle})`;
   if (isFailed) return '(not known: a reference has an error)';
   return `(known after upstream apply: ${references.map((reference) => reference.name).join(', ')})`;
 }

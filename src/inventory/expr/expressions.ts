@@ -20,6 +20,14 @@ import {
 } from '@inventory-script/jinja';
 
 export {
+  createInterpreter,
+  dictOf,
+  list,
+  lazyDict,
+  stopAt,
+  parseTemplate,
+  type Interpreter,
+  type Value,
   evaluate,
   evaluateCondition,
   partsOf,

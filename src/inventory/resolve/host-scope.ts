@@ -113,7 +113,7 @@ function transportValue(name: string, { host }: ResolvedHost): Node | undefined 
 }
 
 /** Binary search in a list sorted by rank. */
-function findVariable(variables: readonly Variable[], rank: number): Variable | undefined {
+export function findVariable(variables: readonly Variable[], rank: number): Variable | undefined {
   let low = 0;
   let high = variables.length - 1;
   while (low <= high) {
@@ -197,7 +197,7 @@ export function groupNames(
 }
 
 /** Returns the host name up to its first dot. An IP address is not shortened. */
-function shortName(host: string): string {
+export function shortName(host: string): string {
   return host.includes(':') || /^\d+(?:\.\d+){3}$/.test(host)
     ? host
     : (host.split('.', 1)[0] ?? '');

@@ -19,6 +19,8 @@ import { compareUnreadFiles } from './unread-files.js';
 import { compareUpstreams } from './upstreams.js';
 import { compareVariables } from './variables.js';
 import { withRecordPlaces } from './record-places.js';
+import { withDerivedValues } from './derived/find-derived.js';
+import { findReaders } from './derived/reach.js';
 
 /** `uses` are the references from other inventories to the exports, if they were looked up. */
 export function compareInventories(old: Side, current: Side, uses?: readonly ExportUse[]): Diff {
@@ -43,14 +45,26 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
     ...variables.changes,
   ];
   const hiddenSides: SideKey[] = [];
-  for (const key of changes.length === 0 ? [] : exposedSides(old, current, variables.differences)) {
+  const exposed = changes.length === 0 ? [] : exposedSides(old, current, variables.differences);
+  for (const key of exposed) {
     const hidden = hidePlainText(changes, key === 'old' ? old : current, key);
     if (changes.some((change, index) => change !== hidden[index])) hiddenSides.push(key);
     changes = hidden;
   }
   const touched = new Set(changes.flatMap(({ hosts }) => hosts ?? []));
+  changes = withRecordPlaces(changes, old, current);
+  const readers = changes.length === 0 ? undefined : findReaders(current.resolved);
+  if (readers !== undefined && readers.size > 0)
+    changes = withDerivedValues(changes, {
+      old,
+      new: current,
+      pairs,
+      readers,
+      exposed,
+      options: {},
+    });
   return {
-    changes: withRecordPlaces(changes, old, current),
+    changes,
     hiddenSides,
     ...(isOrdinary && { isOrdinary }),
     hosts: {

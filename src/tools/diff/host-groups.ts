@@ -72,6 +72,16 @@ function fold(
   return [...groupsByChanges.values()].flatMap((similar) =>
     similar.length < minGroups
       ? similar
-      : [{ ...similar[0], hosts: similar.flatMap(({ hosts }) => hosts), differ }],
+      : [
+          {
+            ...similar[0],
+            hosts: similar.flatMap(({ hosts }) => hosts),
+            changes: similar[0].changes.map((change, index) => ({
+              ...change,
+              derived: similar.flatMap(({ changes }) => changes[index]?.derived ?? []),
+            })),
+            differ,
+          },
+        ],
   );
 }

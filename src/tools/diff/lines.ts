@@ -8,8 +8,9 @@ import { describeLayer } from '../../ansible/layers/host-layers.js';
 import { namesText } from '../../base/text/fold-ranges.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { formatLocation } from '../../base/source/position.js';
-import { escapeControls } from '../../base/text/terminal.js';
 import { pathText } from '../../base/text/path-text.js';
+import { contrast, line, maxValueLength, type Block, type ChangeLine } from './change-line.js';
+import { derivedLines, movesConnection, summarizeDerived } from './derived/derived-lines.js';
 import { groupByHosts, type HostGroup } from './host-groups.js';
 import { partDifference, type PartDifference } from './part-differences.js';
 import type { Aspect, Cause, Change, Diff, Subject, DisplayValue } from './model.js';
@@ -17,13 +18,7 @@ import { counted } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
 import { redacted } from '../../base/secrecy/secrecy.js';
 
-export interface ChangeLine {
-  readonly sign: '+' | '-' | '~' | '@' | ' ';
-  readonly text: string;
-}
-
-/** Lines that belong together. */
-export type Block = readonly ChangeLine[];
+export type { Block, ChangeLine } from './change-line.js';
 
 export interface DiffSection {
   readonly title: string;
@@ -56,7 +51,9 @@ export function sectionsOf({ changes, hosts, isOrdinary }: Diff): readonly DiffS
         {
           title: titles[subject],
           count,
-          blocks: groups.map((group) => variableBlock(group, hosts.new)),
+          blocks: connectionsFirst(groups, ({ changes: own }) => own).map((group) =>
+            variableBlock(group, hosts.new),
+          ),
         },
       ];
     }
@@ -67,10 +64,22 @@ export function sectionsOf({ changes, hosts, isOrdinary }: Diff): readonly DiffS
         blocks:
           subject === 'host'
             ? hostBlocks(subjectChanges, isOrdinary ? 'groups' : 'tags')
-            : subjectChanges.map(blockOf),
+            : connectionsFirst(subjectChanges, (change) => [change]).map((change) => [
+                ...blockOf(change),
+                ...derivedLines([change]),
+              ]),
       },
     ];
   });
+}
+
+/** Moves what changes a connection variable through a template to the front. */
+function connectionsFirst<T>(
+  items: readonly T[],
+  changesOf: (item: T) => readonly Change[],
+): readonly T[] {
+  const first = new Set(items.filter((item) => changesOf(item).some(movesConnection)));
+  return [...first, ...items.filter((item) => !first.has(item))];
 }
 
 /**
@@ -91,7 +100,7 @@ export function summaryOf(
   const total = sections.reduce((sum, section) => sum + section.count, 0);
   const notes = hiddenSides.map((side) => hiddenNotes[side]);
   const hostCounts = parts.flatMap(([verb, number]) => (number === 0 ? [] : [`${number} ${verb}`]));
-  return `${hosts.touched === 0 ? `no ${count('removed') === 0 ? '' : 'remaining '}hosts` : `${hosts.touched} of ${counted(hosts.new, 'host')}`} touched${hostCounts.length === 0 ? '' : ` (${hostCounts.join(', ')})`}, ${counted(total, 'change')}${notes.join('')}`;
+  return `${hosts.touched === 0 ? `no ${count('removed') === 0 ? '' : 'remaining '}hosts` : `${hosts.touched} of ${counted(hosts.new, 'host')}`} touched${hostCounts.length === 0 ? '' : ` (${hostCounts.join(', ')})`}, ${counted(total, 'change')}${summarizeDerived(changes)}${notes.join('')}`;
 }
 
 const hiddenNotes = {
@@ -114,38 +123,43 @@ function hostBlocks(changes: readonly Change[], noun: string): Block[] {
   const groups = groupedBy(changes, ({ action, name, tags = [] }) =>
     action === 'renamed' ? `renamed ${name}` : `${action} ${tags.join(' ')}`,
   );
-  return [...groups.values()].map((similar) => {
-    const [first] = similar;
-    if (first.action === 'renamed')
-      return [
-        line('~', [
-          `${first.old?.name ?? ''} → ${first.name}`,
-          `same address ${first.new?.value?.words ?? ''}`,
-          positionsText(first),
-        ]),
-      ];
-    if (first.action === 'moved')
-      return [
-        line('~', [
-          namesText(first.hosts ?? [], 12),
-          'moved in the host order',
-          positionsText(first),
-        ]),
-      ];
-    const count = similar.length === 1 ? '' : ` (${similar.length} hosts)`;
-    const tags =
-      (first.tags ?? []).length === 0 ? `no ${noun}` : `${noun} ${(first.tags ?? []).join(', ')}`;
+  return [...groups.values()].map((similar) => [
+    ...hostBlock(similar, noun),
+    ...derivedLines(similar),
+  ]);
+}
+
+function hostBlock(similar: readonly [Change, ...Change[]], noun: string): Block {
+  const [first] = similar;
+  if (first.action === 'renamed')
     return [
-      line(signs[first.action], [
-        `${namesText(
-          similar.map(({ name }) => name),
-          12,
-        )}${count}`,
-        tags,
-        positionsText(first) + (similar.length === 1 ? '' : ' …'),
+      line('~', [
+        `${first.old?.name ?? ''} → ${first.name}`,
+        `same address ${first.new?.value?.words ?? ''}`,
+        positionsText(first),
       ]),
     ];
-  });
+  if (first.action === 'moved')
+    return [
+      line('~', [
+        namesText(first.hosts ?? [], 12),
+        'moved in the host order',
+        positionsText(first),
+      ]),
+    ];
+  const count = similar.length === 1 ? '' : ` (${similar.length} hosts)`;
+  const tags =
+    (first.tags ?? []).length === 0 ? `no ${noun}` : `${noun} ${(first.tags ?? []).join(', ')}`;
+  return [
+    line(signs[first.action], [
+      `${namesText(
+        similar.map(({ name }) => name),
+        12,
+      )}${count}`,
+      tags,
+      positionsText(first) + (similar.length === 1 ? '' : ' …'),
+    ]),
+  ];
 }
 
 function blockOf(change: Change): Block {
@@ -303,13 +317,14 @@ function variableBlock({ hosts, cause, changes, differ }: HostGroup, hostCount: 
   return [
     line('@', [`${hosts.length} of ${counted(hostCount, 'host')}${reason}${example}`]),
     line(' ', [`  ${namesText(hosts)}`]),
-    ...changes.flatMap((change) =>
-      valueLines(
+    ...connectionsFirst(changes, (change) => [change]).flatMap((change) => [
+      ...valueLines(
         change,
         change.name + (change.old?.name === undefined ? '' : ` (was ${change.old.name})`),
         '',
       ),
-    ),
+      ...derivedLines([change]),
+    ]),
   ];
 }
 
@@ -357,19 +372,6 @@ function valueText(aspect: Aspect | undefined): string {
     .join(' = ');
 }
 
-const maxValueLength = 120;
-
-/** Returns both strings. Long ones are cut to the part around their first difference. */
-function contrast(old: string, current: string): readonly [string, string] {
-  if (old.length <= maxValueLength && current.length <= maxValueLength) return [old, current];
-  let commonLength = 0;
-  while (commonLength < old.length && old[commonLength] === current[commonLength]) commonLength++;
-  const from = Math.max(0, commonLength - 30);
-  const cut = (text: string): string =>
-    shorten(from === 0 ? text : `…${text.slice(from)}`, maxValueLength);
-  return [cut(old), cut(current)];
-}
-
 function positionsText({ old, new: current }: Pick<Change, 'old' | 'new'>): string {
   const [before, after] = [positionText(old), positionText(current)];
   if (before === '' || before === after) return after;
@@ -378,8 +380,4 @@ function positionsText({ old, new: current }: Pick<Change, 'old' | 'new'>): stri
 
 function positionText(aspect: Aspect | undefined): string {
   return aspect?.span === undefined ? '' : formatLocation(aspect.span);
-}
-
-function line(sign: ChangeLine['sign'], parts: readonly string[]): ChangeLine {
-  return { sign, text: escapeControls(parts.filter((part) => part !== '').join('  ')) };
 }

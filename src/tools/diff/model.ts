@@ -5,7 +5,7 @@
  */
 import type { Layer } from '../../ansible/layers/host-layers.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
-import type { Document } from '../../formats/yaml/node.js';
+import type { Document, Node } from '../../formats/yaml/node.js';
 import type { Source, Span } from '../../base/source/source.js';
 import type { ExportOrigin } from '../../inventory/upstream/export-origins.js';
 import type { OwnExport } from '../../inventory/upstream/own-exports.js';
@@ -140,7 +140,37 @@ export interface Change {
   readonly origins?: readonly ExportOrigin[] | undefined;
   /** For an export that existed before: the references to it, if they were looked up. */
   readonly consumers?: readonly ConsumerReference[] | undefined;
+  /** The values that it changes through templates, those of connection variables first. */
+  readonly derived?: readonly DerivedValue[] | undefined;
 }
+
+/** A value whose template reads a change. */
+export interface DerivedValue {
+  /** The path of the value. */
+  readonly name: string;
+  readonly keys: readonly string[];
+  readonly isConnection: boolean;
+  /** Several of them may be equal: `joinResults` joins those. */
+  readonly results: readonly DerivedResult[];
+  /** Sentences about what could make a play see other results. */
+  readonly notes: readonly string[];
+}
+
+/** The hosts on which a template has the same old and new result. */
+export interface DerivedResult {
+  readonly hosts: readonly string[];
+  readonly old: TemplateResult;
+  readonly new: TemplateResult;
+  /** True if it has read an unencrypted password, so that only JSON shows it. */
+  readonly hasPassword: boolean;
+}
+
+/** A `node` holds no secret. It is formatted only if it is shown, because most are not. */
+export type TemplateResult =
+  | { readonly kind: 'value'; readonly node: Node }
+  | { readonly kind: 'unknown'; readonly reason: string }
+  | { readonly kind: 'omit' }
+  | { readonly kind: 'secret' };
 
 /** Creates the change for a definition that exists on one side only. */
 export function addedOrRemoved(

@@ -81,7 +81,7 @@ function isSecret(node: Node | undefined): boolean {
  * Compares values as hosts receive them: merge markers are ignored, since they have already been
  * applied.
  */
-function sameValue(left: Node, right: Node): boolean {
+export function sameValue(left: Node, right: Node): boolean {
   if (left === right) return true;
   if (left.kind === 'list')
     return (

@@ -6,6 +6,7 @@ import { jsonList, jsonObject, type JsonStyle } from '../../inventory/model/json
 import { positionAt } from '../../base/source/position.js';
 import type { Span } from '../../base/source/source.js';
 import { originData } from '../query/explain/explain-text.js';
+import { derivedJson } from './derived/derived-json.js';
 import { hostSets } from './host-groups.js';
 import type { Aspect, Cause, Change, Diff } from './model.js';
 import type { SideName, SideNames } from './render-text.js';
@@ -22,6 +23,8 @@ export function renderDiffJson({ changes, hosts }: Diff, { old, new: current }: 
     sets[number] ??= names;
     return number;
   };
+  // The sets of the changes themselves keep their numbers, whatever their templates add.
+  for (const change of changes) if (change.hosts !== undefined) numberOf(change.hosts);
   const texts = changes.map((change) => changeJson(change, numberOf));
   const text = jsonObject(
     [
@@ -78,6 +81,7 @@ export function changeJson(
     effects,
     origins,
     consumers,
+    derived,
   }: Change,
   numberOf: (names: readonly string[]) => number = () => 0,
 ): string {
@@ -108,6 +112,7 @@ export function changeJson(
     ),
     ...optional('host_count', hosts, (names) => String(names.length)),
     ...optional('host_set', hosts, (names) => String(numberOf(names))),
+    ...optional('derived', derived, (values) => derivedJson(values, numberOf)),
   ]);
 }
 

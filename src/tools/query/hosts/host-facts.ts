@@ -7,8 +7,7 @@ import type { PluginName, Setting } from '../../../inventory/model/connection.js
 import type { HostValue } from '../../../inventory/resolve/host-values.js';
 import { evaluatedConnections } from './evaluate-connection.js';
 import type { ResolvedHost, ResolvedInventory } from '../../../inventory/resolve/resolve.js';
-import { memo } from '../../../base/data/memo.js';
-import { byCodePoint } from '../../../base/data/order.js';
+import { groupsByHost } from '../../../ansible/templates/magic-variables.js';
 
 export interface HostFacts {
   readonly resolved: ResolvedHost;
@@ -29,7 +28,6 @@ export function factsReader(
   read: () => ReadInventory,
 ): (host: ResolvedHost) => HostFacts {
   const connect = evaluatedConnections(resolved);
-  let groups: ReadonlyMap<string, readonly string[]> | undefined;
   return (host) => ({
     resolved: host,
     name: host.host.name,
@@ -38,23 +36,13 @@ export function factsReader(
       name: service.name,
       state: tagService.state,
     })),
-    groups: () => (groups ??= groupsByHost(read())).get(host.host.name) ?? [],
+    groups: () => groupsByHost(read()).get(host.host.name) ?? [],
     plugin: () => connect(host).plugin,
     connection: (part) =>
       (part === 'connection' ? connect(host).chosenBy : connect(host).get(part)) ?? {
         kind: 'absent',
       },
   });
-}
-
-function groupsByHost(read: ReadInventory): ReadonlyMap<string, readonly string[]> {
-  const groupsByName = new Map<string, string[]>();
-  for (const group of [...read.groups.keys()].filter((name) => name !== 'all').sort(byCodePoint)) {
-    for (const host of read.membersOf(group)) {
-      memo(groupsByName, host, () => []).push(group);
-    }
-  }
-  return groupsByName;
 }
 
 /** A host that is omitted from a list, or listed with incomplete data. */

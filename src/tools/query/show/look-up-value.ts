@@ -14,6 +14,7 @@ import { nearest, didYouMean } from '../../../base/text/suggest.js';
 import { layersOf } from '../../../ansible/layers/host-layers.js';
 import { fail, ok, type Result } from '../../../base/data/result.js';
 import type { Diagnostic } from '../../../base/diagnostics/diagnostic.js';
+import { withoutUnsafeMarks } from '../../../ansible/templates/evaluate-value.js';
 
 /** Why there is no value to print. */
 export interface NoValue {
@@ -123,15 +124,4 @@ function childrenOf(node: Node): ReadonlyMap<string, Node> {
 function findUnknown(node: Node): UnknownNode | undefined {
   if (node.kind === 'unknown') return node;
   return [...childrenOf(node).values()].map(findUnknown).find((unknown) => unknown !== undefined);
-}
-
-/** Removes `!unsafe` marks, which only matter to Ansible. */
-function withoutUnsafeMarks(node: Node): Node {
-  if (node.kind === 'unsafe') return { ...node, kind: 'string' };
-  if (node.kind === 'list') return { ...node, items: node.items.map(withoutUnsafeMarks) };
-  if (node.kind !== 'map') return node;
-  return {
-    ...node,
-    entries: node.entries.map((entry) => ({ ...entry, value: withoutUnsafeMarks(entry.value) })),
-  };
 }

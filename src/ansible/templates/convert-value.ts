@@ -1,0 +1,141 @@
+/**
+ * Converts a value for the engine. Templates and secrets in it become placeholders that are resolved
+ * when an expression reads them, so that `db.host` depends neither on `db.password` nor on `db.url`.
+ */
+import { holdsTemplate } from '@inventory-script/jinja/template-markers';
+import { memo, oncePerObject } from '../../base/data/memo.js';
+import { isSensitive } from '../../base/secrecy/secrecy.js';
+import { textAt } from '../../base/source/source.js';
+import {
+  unknownText,
+  type Entry,
+  type MapNode,
+  type Node,
+  type StringNode,
+} from '../../formats/yaml/node.js';
+import { plainType } from '../../formats/yaml/read/plain-scalars.js';
+import { rawOfNode } from '../../inventory/expr/convert.js';
+import { list, type Raw, type Unknown, type Value } from '../../inventory/expr/expressions.js';
+import type { Obstacle } from './template-inventory.js';
+import { isPlainSecret } from '../../base/secrecy/plain-secrets.js';
+
+/** The keys and list indexes that lead to a value, beginning with the variable. */
+export type Path = readonly (string | number)[];
+
+export interface Placeholders {
+  /** Called whenever an expression reads a sensitive value or an unencrypted password. */
+  readonly mark: (flag: 'isSecret' | 'hasPassword') => void;
+  readonly decrypt: (ciphertext: string) => Value;
+}
+
+/** Evaluates a template in the scope of one host. */
+export type ResolveTemplate = (node: StringNode, path: Path) => Value;
+
+export type Converter = (node: Node, path: Path, resolve: ResolveTemplate) => Raw;
+
+export function isTemplate(node: Node): node is StringNode {
+  return node.kind === 'string' && holdsTemplate(node.value);
+}
+
+/** Whether a value is a template or has one inside. */
+export function containsTemplate(node: Node): boolean {
+  return node.kind === 'map' || node.kind === 'list' ? hasTemplateInside(node) : isTemplate(node);
+}
+
+const hasTemplateInside = /* @__PURE__ */ oncePerObject(
+  (node: Extract<Node, { kind: 'map' | 'list' }>): boolean =>
+    node.kind === 'map'
+      ? node.entries.some(({ value }) => containsTemplate(value))
+      : (node.words?.some(holdsTemplate) ?? node.items.some(containsTemplate)),
+);
+
+export interface FoundTemplate {
+  readonly node: StringNode;
+  readonly path: Path;
+}
+
+/** The templates in a value. The keys of a sensitive value are secret, and do not extend the path. */
+export function listTemplates(node: Node, path: Path): readonly FoundTemplate[] {
+  if (isTemplate(node)) return [{ node, path }];
+  if (!containsTemplate(node)) return [];
+  const visit = (child: Node, key: string | number): readonly FoundTemplate[] =>
+    listTemplates(child, isSensitive(node) ? path : [...path, key]);
+  if (node.kind === 'list') return node.items.flatMap(visit);
+  return node.kind === 'map' ? node.entries.flatMap(({ key, value }) => visit(value, key)) : [];
+}
+
+export function unknownBecause(obstacle: Obstacle): Unknown {
+  return { kind: 'unknown', reason: obstacle.message, from: obstacle };
+}
+
+/** A value that is computed each time an expression reads it. */
+export function deferred(resolve: () => Value): Raw {
+  return { kind: 'template', text: '', resolve };
+}
+
+/** Lists and maps without templates are converted once for all hosts. */
+export function createConverter({ mark, decrypt }: Placeholders): Converter {
+  const shared = new WeakMap<Node, Raw>();
+  const convertPublic: Converter = (node, path, resolve) => {
+    switch (node.kind) {
+      case 'string':
+        return isTemplate(node) ? deferred(() => resolve(node, path)) : convertString(node);
+      case 'vault':
+        return deferred(() => decrypt(node.value));
+      case 'unknown':
+        return unknownBecause({ kind: 'upstream', message: unknownText(node).slice(1, -1) });
+      case 'list':
+        return list(node.items.map((item, index) => convert(item, [...path, index], resolve)));
+      case 'map':
+        return convertMap(node, (entry) => convert(entry.value, [...path, entry.key], resolve));
+      default:
+        return rawOfNode(node);
+    }
+  };
+  const convertAny: Converter = (node, path, resolve) => {
+    const raw = convertPublic(node, path, resolve);
+    const isSecret = isSensitive(node) && node.kind !== 'unknown';
+    if (!isSecret && !isPlainSecret(String(path.at(-1)), node)) return raw;
+    return deferred(() => {
+      mark(isSecret ? 'isSecret' : 'hasPassword');
+      // The engine resolves a placeholder that a placeholder returns.
+      return raw as Value;
+    });
+  };
+  const convert: Converter = (node, path, resolve) =>
+    (node.kind === 'map' || node.kind === 'list') && !containsTemplate(node)
+      ? memo(shared, node, () => convertAny(node, path, resolve))
+      : convertAny(node, path, resolve);
+  return convert;
+}
+
+/** We keep an unquoted time as text, but in a variables file Python reads it as an object. */
+function convertString(node: StringNode): Raw {
+  const { value } = node;
+  return value[10] === 'T' && plainType(textAt(node)) === 'timestamp'
+    ? unknownBecause({ kind: 'unsupported', message: 'unquoted timestamps are not supported' })
+    : value;
+}
+
+function convertMap(node: MapNode, convertValue: (entry: Entry) => Raw): Raw {
+  const entries = new Map<string | bigint, { key: Value; value: Raw }>();
+  for (const entry of node.entries) {
+    const key = readKey(entry);
+    if (key === undefined)
+      return unknownBecause({
+        kind: 'unsupported',
+        message: `the key \`${entry.key}\` may not be a string for Ansible`,
+      });
+    entries.set(key, { key, value: convertValue(entry) });
+  }
+  return { kind: 'dict', entries };
+}
+
+/** All our keys are strings, but for Ansible `80:` is a number. Undefined if the type is in doubt. */
+function readKey(entry: Entry): string | bigint | undefined {
+  const { key } = entry;
+  if (key === '' || plainType(key) === 'string') return key;
+  const written = textAt(entry);
+  if (written === `"${key}"` || written === `'${key}'`) return key;
+  return written === key && /^(?:0|-?[1-9]\d*)$/.test(key) ? BigInt(key) : undefined;
+}

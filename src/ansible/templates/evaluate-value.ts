@@ -1,0 +1,92 @@
+/**
+ * Replaces each template in a value by its result. A template that cannot be evaluated becomes an
+ * unknown value, and one that read a secret a sensitive one, so that the rest can still be shown.
+ */
+import { isSensitive } from '../../base/secrecy/secrecy.js';
+import { spanOf } from '../../base/source/source.js';
+import type { Node, UnknownNode } from '../../formats/yaml/node.js';
+import { withValue } from '../../inventory/resolve/overlay.js';
+import { containsTemplate, isTemplate, type Path } from './convert-value.js';
+import type { Evaluator } from './evaluator.js';
+import { isAssumption, type Scope } from './scopes.js';
+import type { Evaluation, Obstacle } from './template-inventory.js';
+
+export interface EvaluatedValue {
+  /** Undefined if the whole value is `omit`. */
+  readonly value: Node | undefined;
+  /** One for each unknown part. */
+  readonly obstacles: readonly Obstacle[];
+  readonly notes: readonly string[];
+}
+
+/**
+ * With `reveals`, `!vault` values are decrypted too, and the obstacles and notes of secret results
+ * are kept. Without it, a secret result does not even show whether it is known.
+ */
+export function evaluateValue(
+  evaluator: Evaluator,
+  scope: Scope,
+  start: { readonly node: Node; readonly path: Path },
+  reveals = false,
+): EvaluatedValue {
+  const obstacles: Obstacle[] = [];
+  const notes = new Set<string>();
+  const evaluate = (node: Node, path: Path): Node | undefined => {
+    const evaluation = evaluator.evaluate(scope, node, path);
+    if (evaluation.isSecret && !reveals) return hiddenAt(node);
+    for (const note of notesOf(evaluation)) notes.add(note);
+    if (evaluation.kind !== 'unknown')
+      return evaluation.kind === 'omit' ? undefined : evaluation.value;
+    obstacles.push(evaluation.obstacle);
+    return unknownAt(node, evaluation.obstacle);
+  };
+  const visit = (node: Node, path: Path): Node | undefined => {
+    if (!reveals && (isSensitive(node) || !containsTemplate(node))) return node;
+    if (isTemplate(node) || node.kind === 'vault') return evaluate(node, path);
+    if (node.kind === 'list') {
+      const items = node.items.flatMap((item, index) => visit(item, [...path, index]) ?? []);
+      return { ...node, kind: 'list', items, words: undefined };
+    }
+    if (node.kind !== 'map') return node;
+    const entries = node.entries.flatMap((entry) => {
+      const value = visit(entry.value, [...path, entry.key]);
+      return value === undefined ? [] : withValue(entry, value);
+    });
+    return { ...node, entries };
+  };
+  return { value: visit(start.node, start.path), obstacles, notes: [...notes] };
+}
+
+/** The notes that are worth showing: an unknown result assumes nothing. */
+export function notesOf({ kind, notes }: Evaluation): readonly string[] {
+  return kind === 'unknown' ? notes.filter((note) => !isAssumption(note)) : notes;
+}
+
+function hiddenAt(node: Node): Node {
+  return { ...spanOf(node), kind: 'null', sensitive: true };
+}
+
+function unknownAt(node: Node, { message }: Obstacle): UnknownNode {
+  return {
+    ...spanOf(node),
+    kind: 'unknown',
+    obstacle: message,
+    references: [{ name: '', reason: message }],
+    text: '',
+    type: { kind: 'unknown-type' },
+    typeName: 'any',
+    isText: false,
+    mayBeMap: true,
+    mayBeList: true,
+    isFailed: false,
+  };
+}
+
+/** Removes `!unsafe` marks, which only matter to Ansible. The result must not be evaluated again. */
+export function withoutUnsafeMarks(node: Node): Node {
+  if (node.kind === 'unsafe') return { ...node, kind: 'string' };
+  if (node.kind === 'list') return { ...node, items: node.items.map(withoutUnsafeMarks) };
+  if (node.kind !== 'map') return node;
+  const entries = node.entries.map((entry) => withValue(entry, withoutUnsafeMarks(entry.value)));
+  return { ...node, entries };
+}

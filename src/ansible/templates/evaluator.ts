@@ -1,0 +1,225 @@
+/**
+ * Evaluates the templates in variables as ansible-core 2.19 and later do, without running anything.
+ * A template is evaluated once for each host. If the next host gives it the same values, the result
+ * is reused. One evaluator serves a whole command, which therefore shares the engine's limits.
+ */
+import { asSensitive, isSensitive } from '../../base/secrecy/secrecy.js';
+import type { Node, StringNode } from '../../formats/yaml/node.js';
+import { nodeOfResult } from '../../inventory/expr/convert.js';
+import {
+  createInterpreter,
+  stopAt,
+  type Expression,
+  type Interpreter,
+  type Raw,
+  type Value,
+} from '../../inventory/expr/expressions.js';
+import {
+  createConverter,
+  deferred,
+  isTemplate,
+  unknownBecause,
+  type Path,
+} from './convert-value.js';
+import { addNotes, createFrame, inherit, type Frame } from './frames.js';
+import {
+  describeCycle,
+  describeFailure,
+  encrypted,
+  findEndlessValue,
+  tooDeep,
+} from './obstacles.js';
+import type { Span } from '../../base/source/source.js';
+import { createScopes, type Scope, type Scopes } from './scopes.js';
+import { createTemplateReader, type NamedPaths, type ParsedTemplate } from './parse-template.js';
+import type { Evaluation, Lookup, Obstacle, TemplateInventory } from './template-inventory.js';
+import { isPlainSecret } from '../../base/secrecy/plain-secrets.js';
+
+export interface Evaluator extends Pick<Scopes, 'openScope' | 'scopeInHostvars'> {
+  readonly inventory: TemplateInventory;
+  /** Evaluates a value of a host with all its templates. `path` names it in the chain of a cycle. */
+  readonly evaluate: (scope: Scope, node: Node, path: Path) => Evaluation;
+  /** Evaluates an expression, such as a condition. Its result gets the position `span`. */
+  readonly evaluateExpression: (scope: Scope, expression: Expression, span: Span) => Evaluation;
+  /** What a template has looked up when it was evaluated in this scope, in order. */
+  readonly listLookups: (scope: Scope, node: StringNode) => readonly Lookup[];
+  readonly listPaths: (text: string) => NamedPaths;
+}
+
+/** Returns the plain text of a `!vault` value, or why it cannot be read. */
+export type Decrypt = (ciphertext: string) => string | Obstacle;
+
+export interface EvaluatorOptions {
+  readonly decrypt?: Decrypt | undefined;
+  /** Pass the same one to evaluators that are to share their limits. */
+  readonly interpreter?: Interpreter | undefined;
+}
+
+interface State {
+  readonly interpreter: Interpreter;
+  readonly parse: (text: string) => ParsedTemplate;
+  readonly scopes: Scopes;
+  /** The first frame stands for the caller. */
+  readonly stack: Frame[];
+  /** The last evaluation of each template, on any host. */
+  readonly latest: Map<Node, Frame>;
+}
+
+export function createEvaluator(
+  inventory: TemplateInventory,
+  { decrypt = () => encrypted, interpreter = createInterpreter() }: EvaluatorOptions = {},
+): Evaluator {
+  const stack: Frame[] = [];
+  const current = (): Frame => stack.at(-1) ?? createFrame([], undefined);
+  const convert = createConverter({
+    mark: (flag) => void (current()[flag] = true),
+    decrypt: (ciphertext) => {
+      const text = decrypt(ciphertext);
+      if (typeof text !== 'string') return unknownBecause(text);
+      Object.assign(current(), { isSecret: true, hasOpaqueType: true });
+      return text;
+    },
+  });
+  const scopes = createScopes(inventory, {
+    current,
+    convert,
+    spend: interpreter.spend,
+    resolve: (scope, node, path) => resolve(state, scope, node, path),
+  });
+  const { parse, listPaths } = createTemplateReader();
+  const state: State = { interpreter, parse, scopes, stack, latest: new Map() };
+  return {
+    inventory,
+    openScope: scopes.openScope,
+    scopeInHostvars: scopes.scopeInHostvars,
+    listPaths,
+    listLookups: (scope, node) => {
+      const { lookups = [], indirect = [] } = scope.frames.get(node) ?? {};
+      return [...lookups, ...indirect];
+    },
+    evaluate: (scope, node, path) => {
+      const evaluation = isTemplate(node)
+        ? evaluateTemplate(state, scope, node, path)
+        : finish(state, node, () => convert(node, path, scope.resolve));
+      if (evaluation.kind !== 'unknown' || evaluation.obstacle !== tooDeep) return evaluation;
+      return { ...evaluation, obstacle: findEndlessValue(scope, node, path) ?? tooDeep };
+    },
+    evaluateExpression: (scope, { text, node }, span) =>
+      finish(state, span, () =>
+        interpreter.render({ text, statements: [{ type: 'output', value: node }] }, (name) =>
+          scopes.lookUp(scope, name),
+        ),
+      ),
+  };
+}
+
+function evaluateTemplate(state: State, scope: Scope, node: StringNode, path: Path): Evaluation {
+  let frame: Frame | undefined;
+  const evaluation = finish(state, node, () =>
+    deferred(() => {
+      const value = resolve(state, scope, node, path);
+      frame = scope.frames.get(node);
+      return frame?.evaluation === undefined ? value : null;
+    }),
+  );
+  if (frame === undefined) return evaluation;
+  const isLimited = evaluation.kind === 'unknown' && evaluation.obstacle.kind === 'limit';
+  return isLimited ? evaluation : (frame.evaluation ??= evaluation);
+}
+
+function finish({ interpreter, stack }: State, span: Span, start: () => Raw): Evaluation {
+  const caller = createFrame([], undefined);
+  while (stack.length > 0) stack.pop();
+  stack.push(caller);
+  const result = interpreter.finish(start);
+  const { isSecret, hasPassword, notes } = caller;
+  if (result.kind === 'omit') return { kind: 'omit', isSecret, hasPassword, notes };
+  const node = result.kind === 'value' ? nodeOfResult(result.value, span) : undefined;
+  if (node === undefined) {
+    const obstacle = describeFailure(result, hasPassword);
+    return { kind: 'unknown', obstacle, isSecret, hasPassword, notes };
+  }
+  const value = isSecret ? asSensitive(node) : node;
+  return { kind: 'value', value, isSecret, hasPassword, notes };
+}
+
+/** Evaluates a template for the innermost frame. Templates inside its value stay placeholders. */
+function resolve(state: State, scope: Scope, node: StringNode, path: Path): Value {
+  const { stack } = state;
+  const reader = stack.at(-1) ?? createFrame([], undefined);
+  let frame = scope.frames.get(node);
+  if (frame === undefined || (frame.value === undefined && !stack.includes(frame)))
+    frame = evaluateFrame(state, scope, node, { path, reader });
+  else if (frame.value === undefined) {
+    const chain = stack.slice(stack.indexOf(frame));
+    reader.isSecret ||= chain.some(({ isSecret }) => isSecret);
+    return stopAt(unknownBecause(describeCycle(chain)));
+  }
+  inherit(reader, frame);
+  const { value = null, unknown } = frame;
+  if (typeof value === 'string' || typeof value === 'bigint')
+    reader.hasPassword ||= isPlainSecret(String(path.at(-1)), {
+      kind: 'unsafe',
+      value: String(value),
+    });
+  return unknown === undefined ? value : stopAt(unknown);
+}
+
+/** After an exceeded limit the frame has no value, and is evaluated again when it is next read. */
+function evaluateFrame(
+  state: State,
+  scope: Scope,
+  node: StringNode,
+  { path, reader }: { readonly path: Path; readonly reader: Frame },
+): Frame {
+  const { interpreter, stack, latest } = state;
+  const frame = createFrame(path, scope.isTask ? undefined : scope.host);
+  frame.isSecret = isSensitive(node);
+  scope.frames.set(node, frame);
+  const depth = stack.push(frame) - 1;
+  try {
+    const earlier = latest.get(node);
+    if (earlier !== undefined && hasSameInput(state, scope, frame, earlier)) {
+      scope.frames.set(node, earlier);
+      return earlier;
+    }
+    frame.lookups = [];
+    frame.indirect = undefined;
+    frame.value = render(state, scope, node, frame);
+    if (!frame.isSecret) latest.set(node, frame);
+  } catch (error) {
+    frame.unknown = interpreter.unknownOf(error);
+    inherit(reader, frame);
+    if (frame.unknown === undefined) throw error;
+    frame.value = null;
+  } finally {
+    while (stack.length > depth) stack.pop();
+  }
+  return frame;
+}
+
+/** Repeats the lookups of an earlier evaluation, until one gives another value. */
+function hasSameInput({ scopes }: State, scope: Scope, frame: Frame, earlier: Frame): boolean {
+  for (const { name, value } of earlier.lookups)
+    if (scopes.lookUp(scope, name) !== value) return false;
+  return (
+    !frame.isSecret &&
+    frame.hasPassword === earlier.hasPassword &&
+    frame.notes.length === earlier.notes.length &&
+    frame.notes.every((note) => earlier.notes.includes(note))
+  );
+}
+
+const setOrder = ['Ansible may put the result of a set filter, such as `union`, in another order'];
+
+function render(state: State, scope: Scope, node: StringNode, frame: Frame): Value {
+  const parsed = state.parse(node.value);
+  if (parsed.obstacle !== undefined) return stopAt(unknownBecause(parsed.obstacle));
+  if (parsed.usesSets) addNotes(frame, setOrder);
+  const value = state.interpreter.render(parsed.template, (name) =>
+    state.scopes.lookUp(scope, name, node.variables?.get(name)),
+  );
+  if (parsed.inspectsTypes && frame.hasOpaqueType)
+    stopAt(unknownBecause({ kind: 'unsupported', message: 'only Ansible knows this type' }));
+  return value;
+}

@@ -1,0 +1,62 @@
+/**
+ * The templates that are being evaluated, innermost last. Each frame collects what its template
+ * reads, and passes its secrecy and its notes on to the template that reads it.
+ */
+import type { Raw, Unknown, Value } from '../../inventory/expr/expressions.js';
+import type { Path } from './convert-value.js';
+import type { Evaluation, Lookup } from './template-inventory.js';
+
+/** The evaluation of one template on one host, or on all hosts that give it the same values. */
+export interface Frame {
+  readonly path: Path;
+  /** Set if the template is evaluated for `hostvars`. */
+  readonly host: string | undefined;
+  /** The names that it has read, with their values. Together they decide the result. */
+  lookups: { readonly name: string; readonly value: Raw | undefined }[];
+  /** What it has read from `hostvars`, `groups` and `vars`. */
+  indirect: Lookup[] | undefined;
+  isSecret: boolean;
+  hasPassword: boolean;
+  /** True if it has read a value whose Python type this program does not model. */
+  hasOpaqueType: boolean;
+  notes: readonly string[];
+  /** Undefined until the template is evaluated. Templates inside the value are still placeholders. */
+  value: Value | undefined;
+  unknown: Unknown | undefined;
+  /** The complete result, once it was asked for. */
+  evaluation: Evaluation | undefined;
+}
+
+const noNotes: readonly string[] = [];
+
+/** More notes than this help nobody, and would make `hostvars` of many hosts quadratic. */
+const maxNotes = 20;
+
+export function createFrame(path: Path, host: string | undefined): Frame {
+  return {
+    path,
+    host,
+    lookups: [],
+    indirect: undefined,
+    isSecret: false,
+    hasPassword: false,
+    hasOpaqueType: false,
+    notes: noNotes,
+    value: undefined,
+    unknown: undefined,
+    evaluation: undefined,
+  };
+}
+
+export function addNotes(frame: Frame, notes: readonly string[]): void {
+  if (notes.length === 0 || notes === frame.notes) return;
+  if (frame.notes.length === 0) frame.notes = notes;
+  else if (frame.notes.length < maxNotes) frame.notes = [...new Set([...frame.notes, ...notes])];
+}
+
+export function inherit(reader: Frame, read: Frame): void {
+  reader.isSecret ||= read.isSecret;
+  reader.hasPassword ||= read.hasPassword;
+  reader.hasOpaqueType ||= read.hasOpaqueType;
+  addNotes(reader, read.notes);
+}

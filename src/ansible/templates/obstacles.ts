@@ -1,0 +1,85 @@
+/** Says in words why the result of a template is not known. */
+import { nameChain } from '../../base/text/name-chain.js';
+import { pathText } from '../../base/text/path-text.js';
+import type { Node } from '../../formats/yaml/node.js';
+import type { EvalResult } from '../../inventory/expr/expressions.js';
+import { listTemplates, type Path } from './convert-value.js';
+import type { Frame } from './frames.js';
+import type { Scope } from './scopes.js';
+import type { Obstacle } from './template-inventory.js';
+
+export const encrypted: Obstacle = {
+  kind: 'encrypted',
+  message: 'it needs a value that is encrypted with ansible-vault',
+};
+
+export const tooDeep: Obstacle = { kind: 'limit', message: 'the templates are nested too deeply' };
+
+const tooMuchWork: Obstacle = {
+  kind: 'limit',
+  message: 'it exceeds the limits on the work and size of templates',
+};
+
+/** With `hidesValues`, a message that may quote a value is replaced. */
+export function describeFailure(result: EvalResult, hidesValues: boolean): Obstacle {
+  if (result.kind === 'unknown') {
+    const { from, reason } = result.unknown;
+    return (
+      (from as Obstacle | undefined) ?? { kind: 'unsupported', message: withoutAdvice(reason) }
+    );
+  }
+  if (!('error' in result))
+    return { kind: 'unsupported', message: 'the result is not a finite number' };
+  const { kind, message } = result.error;
+  const name = /^'(\w+)' is undefined$/.exec(message)?.[1];
+  if (name !== undefined) return { kind: 'undefined', message: `\`${name}\` is not defined` };
+  if (kind === 'limit') return message.includes('nested too deeply') ? tooDeep : tooMuchWork;
+  if (hidesValues) return { kind: 'error', message: 'the template fails' };
+  return kind === 'unsupported' || kind === 'undefined'
+    ? { kind, message }
+    : { kind: 'error', message: `the template fails: ${message}` };
+}
+
+/** The engine's reasons and advice are for `compose`, and would mislead here. */
+function withoutAdvice(reason: string): string {
+  return reason.replace(/ is not (?:available|supported)\b.*/s, ' is only evaluated by Ansible');
+}
+
+type Link = Pick<Frame, 'path' | 'host'>;
+
+/** `chain` begins with the template that the last one reads again. */
+export function describeCycle(chain: readonly Link[]): Obstacle {
+  const names = [...chain, ...chain.slice(0, 1)].map(({ path, host }) =>
+    pathText(host === undefined ? path : ['hostvars', host, ...path]),
+  );
+  return { kind: 'cycle', message: `the templates form a cycle: ${nameChain(names)}` };
+}
+
+const maxChain = 100;
+
+/**
+ * Finds the cycle behind a value that contains itself, such as `a: {b: "{{ a }}"}`. Each of its
+ * templates has a result, so the cycle only shows when the whole is too deep.
+ */
+export function findEndlessValue(scope: Scope, start: Node, startPath: Path): Obstacle | undefined {
+  const chain: (Link & { readonly node: Node })[] = [];
+  const seen = new Set<Node>();
+  const visit = (value: Node | undefined, from: Path): Obstacle | undefined => {
+    for (const { node, path } of value === undefined ? [] : listTemplates(value, from)) {
+      const index = chain.findIndex((link) => link.node === node);
+      if (index >= 0) return describeCycle(chain.slice(index));
+      if (seen.has(node) || chain.length > maxChain) continue;
+      seen.add(node);
+      const frame = scope.frames.get(node);
+      if (frame === undefined || frame.isSecret) continue;
+      chain.push({ node, path, host: undefined });
+      for (const { name } of frame.lookups) {
+        const cycle = visit(scope.variables.get(name), [name]);
+        if (cycle !== undefined) return cycle;
+      }
+      chain.pop();
+    }
+    return undefined;
+  };
+  return visit(start, startPath);
+}

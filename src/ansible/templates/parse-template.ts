@@ -1,0 +1,59 @@
+/** What the text of a template alone shows: its syntax tree, and the variables that it names. */
+import { memo } from '../../base/data/memo.js';
+import { parseTemplate, type TemplateText } from '../../inventory/expr/expressions.js';
+import { readsOfTemplate } from '../../inventory/expr/read-variables.js';
+import { scanJinja } from '../../inventory/expr/scan-jinja.js';
+import type { Obstacle } from './template-inventory.js';
+
+export type ParsedTemplate = {
+  /** True if the result may be in the order of a Python set, which differs between runs. */
+  readonly usesSets: boolean;
+  /** True if it asks for Python types, which differ for encrypted strings and `hostvars`. */
+  readonly inspectsTypes: boolean;
+} & (
+  | { readonly template: TemplateText; readonly obstacle?: undefined }
+  | { readonly obstacle: Obstacle }
+);
+
+/** The names that a template reads, each with the constant keys that follow it, such as `db.host`. */
+export type NamedPaths = ReadonlyMap<string, readonly (readonly string[])[]>;
+
+/** Returns functions that read each text once. */
+export function createTemplateReader(): {
+  readonly parse: (text: string) => ParsedTemplate;
+  readonly listPaths: (text: string) => NamedPaths;
+} {
+  const parsed = new Map<string, ParsedTemplate>();
+  const paths = new Map<string, NamedPaths>();
+  return {
+    parse: (text) => memo(parsed, text, parse),
+    listPaths: (text) => memo(paths, text, listPaths),
+  };
+}
+
+function parse(text: string): ParsedTemplate {
+  const traits = {
+    usesSets: /[|.'"]\s*(?:union|intersect|(?:symmetric_)?difference)\b/.test(text),
+    inspectsTypes: /\b(?:type_debug|vault_encrypted)\b/.test(text),
+  };
+  const parsed = parseTemplate(text);
+  if ('template' in parsed) return { ...traits, template: parsed.template };
+  const { kind, message, unknownPlugin } = parsed.error;
+  const isInvalid = kind === 'syntax' && unknownPlugin === undefined;
+  return {
+    ...traits,
+    obstacle: isInvalid
+      ? { kind: 'error', message: `the template is invalid: ${message}` }
+      : { kind: 'unsupported', message },
+  };
+}
+
+/** The scanner also reads templates that do not parse, and knows which names a template sets itself. */
+function listPaths(text: string): NamedPaths {
+  const paths = new Map<string, (readonly string[])[]>();
+  for (const { kind, text: name } of scanJinja(text, 'template'))
+    if (kind === 'variable' && name !== 'omit') paths.set(name, []);
+  for (const { name, keys } of readsOfTemplate(text)) paths.get(name)?.push(keys);
+  for (const list of paths.values()) if (list.length === 0) list.push([]);
+  return paths;
+}

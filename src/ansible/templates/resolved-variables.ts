@@ -1,0 +1,97 @@
+/** Presents resolved hosts to the evaluator. */
+import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { listFiles, type HostFiles } from '../../inventory/resolve/host-files.js';
+import { findVariable } from '../../inventory/resolve/host-scope.js';
+import { ownValues } from '../../inventory/resolve/received-values.js';
+import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import type { Variable } from '../../inventory/resolve/variables.js';
+import { foldValue } from '../layers/fold.js';
+import { layersOf } from '../layers/host-layers.js';
+import { carrierNames } from '../output/host-carriers.js';
+import { readBack } from '../output/read-back.js';
+import type { HostVariables, TemplateInventory } from './template-inventory.js';
+import type { Layer } from '../../inventory/resolve/layer.js';
+
+export interface VariableOptions {
+  /** Sentences about what a play may do to a variable. */
+  readonly listPlayNotes?:
+    | ((name: string, value: Node | undefined) => readonly string[])
+    | undefined;
+}
+
+const rankNames = /* @__PURE__ */ oncePerObject(
+  (names: readonly string[]) => new Map(names.map((name, rank) => [name, rank])),
+);
+
+/** The variables of a host of `resolved`. They are merged when the first one is read. */
+export function variablesOfHost(
+  { names, inventory }: Pick<ResolvedInventory, 'names' | 'inventory'>,
+  host: ResolvedHost,
+  { listPlayNotes }: VariableOptions = {},
+): HostVariables {
+  const ranks = rankNames(names);
+  let merged: readonly Variable[] | undefined;
+  let own: ReadonlyMap<string, Node> | undefined;
+  let generated: Map<string, Node | undefined> | undefined;
+  let layers: readonly Layer[] | undefined;
+  const listLayers = (): readonly Layer[] => (layers ??= layersOf(host, inventory));
+  const get = (name: string): Node | undefined => {
+    if (host.composed.length > 0 || name.startsWith('ansible_')) {
+      const value = (own ??= ownValues(host)).get(name);
+      if (value !== undefined) return value;
+    }
+    const rank = ranks.get(name);
+    const variable =
+      rank === undefined ? undefined : findVariable((merged ??= host.variables()), rank);
+    if (variable !== undefined || !name.startsWith('inventory_')) return variable?.value;
+    generated ??= new Map();
+    return memo(generated, name, () => foldValue(listLayers(), name));
+  };
+  const unread = host.files === undefined ? [] : describeUnread(host.files.sources);
+  const listNotes = (name: string): readonly string[] =>
+    listPlayNotes === undefined ? unread : [...unread, ...listPlayNotes(name, get(name))];
+  return {
+    get,
+    listLayers,
+    listNotes: unread.length > 0 || listPlayNotes !== undefined ? listNotes : undefined,
+  };
+}
+
+const describeUnread = /* @__PURE__ */ oncePerObject((sources: HostFiles['sources']): string[] =>
+  listFiles({ sources })
+    .filter(({ unread }) => unread !== undefined)
+    .map(
+      ({ vars, isEncrypted }) =>
+        `\`${vars.source.name}\` ${isEncrypted ? 'is encrypted' : 'cannot be read'}, and may set other values`,
+    ),
+);
+
+/** Each function is called at most once, and only if a template needs it. */
+export interface WholeInventory {
+  /** All hosts, with or without their variables files. */
+  readonly listAll: () => ResolvedInventory;
+  /** All hosts with their variables files, but without the layers of a play. */
+  readonly viewAll: () => ResolvedInventory;
+  readonly files: TemplateInventory['files'];
+}
+
+export function toTemplateInventory(
+  { listAll, viewAll, files }: WholeInventory,
+  options: VariableOptions = {},
+): TemplateInventory {
+  const view = once(viewAll);
+  const hosts = once(() => new Map(view().hosts.map((host) => [host.host.name, host])));
+  return {
+    files,
+    read: once(() => {
+      const all = listAll();
+      const listed = all.listed ?? all;
+      return readBack(listed, carrierNames(listed));
+    }),
+    variablesOf: (name) => {
+      const host = hosts().get(name);
+      return host === undefined ? { get: () => undefined } : variablesOfHost(view(), host, options);
+    },
+  };
+}

@@ -1,0 +1,50 @@
+/** The variables that only a running play has: facts, and those that Ansible sets itself. */
+import { connectionPlugins, findAliases } from '../../inventory/model/connection.js';
+import type { HostVariables, Obstacle } from './template-inventory.js';
+
+/** Settings that stay undefined in a task unless the user sets them. */
+const setting = new RegExp(
+  '^ansible_(?:(?:ssh_)?(?:user|port|pass|password|private_key_file|(?:common|extra)_args)' +
+    '|become(?:_\\w+)?|sudo_pass|\\w+_interpreter|network_os|group_priority|(?:winrm|psrp|httpapi)_\\w+)$',
+);
+
+const ofPlay = new RegExp(
+  '^(?:item|environment|play_hosts|playbook_dir|role_(?:names?|path|uuid)|inventory_(?:dir|file)' +
+    '|inventory_(?:service|secret)_\\w+' +
+    '|ansible_(?:(?:check|diff)_mode|config_file|connection|forks|(?:ssh_)?host|index_var|inventory_sources|limit' +
+    '|loop\\w*|managed|play_\\w+|playbook_python|\\w*role_\\w+|(?:run|skip)_tags|search_path|verbosity|version))$',
+);
+
+const fact =
+  /^(?:ansible_|facter_|ohai_|getent_|discovered_interpreter_|gather_subset$|module_setup$)/;
+
+/** Gathered facts that inventories sometimes set too. The fact wins. */
+const commonFact =
+  /^ansible_(?:architecture|default_ipv[46]|distribution\w*|domain|fqdn|hostname|nodename|os_family|pkg_mgr|service_mgr|system)$/;
+
+/**
+ * Why a name that the inventory does not set may still have a value in a play; undefined if it has
+ * none. In a task, but not in `hostvars`, Ansible copies a connection setting to its other names.
+ */
+export function findRunTimeObstacle(
+  name: string,
+  ofTask: HostVariables | undefined,
+): Obstacle | undefined {
+  const isCopied = ofTask !== undefined && hasAlias(name, ofTask);
+  if (!isCopied && setting.test(name)) return undefined;
+  if (ofTask === undefined && /^ansible_(?:(?:ssh_)?host|connection)$/.test(name)) return undefined;
+  if (isCopied || ofPlay.test(name))
+    return { kind: 'run-time', message: `\`${name}\` is only set while a play runs` };
+  return fact.test(name) ? { kind: 'run-time', message: `\`${name}\` is a fact` } : undefined;
+}
+
+/** Whether another variable holds the same connection setting. */
+export function hasAlias(name: string, variables: HostVariables): boolean {
+  const { weaker, stronger } = findAliases(connectionPlugins.ssh, name);
+  return [...weaker, ...stronger].some((alias) => variables.get(alias) !== undefined);
+}
+
+/** Whether gathering facts replaces a variable of this name. */
+export function isCommonFact(name: string): boolean {
+  return name.startsWith('ansible_') && commonFact.test(name);
+}

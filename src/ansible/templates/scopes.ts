@@ -1,0 +1,213 @@
+/**
+ * The names that a template can read on a host: its variables, and Ansible's own, such as `groups`
+ * and `hostvars`. Each lookup is recorded in the frame of the template that makes it.
+ */
+import { memo } from '../../base/data/memo.js';
+import type { Node, StringNode } from '../../formats/yaml/node.js';
+import { lazyDict, list, stopAt, type Raw, type Value } from '../../inventory/expr/expressions.js';
+import {
+  isTemplate,
+  unknownBecause,
+  type Converter,
+  type Path,
+  type ResolveTemplate,
+} from './convert-value.js';
+import { addNotes, type Frame } from './frames.js';
+import { findMagicValue, hasFixedOrder } from './magic-variables.js';
+import { findRunTimeObstacle, hasAlias, isCommonFact } from './run-time-names.js';
+import type { HostVariables, Lookup, Obstacle, TemplateInventory } from './template-inventory.js';
+
+/** One host, as a task or `hostvars` sees it. */
+export interface Scope {
+  readonly host: string;
+  readonly variables: HostVariables;
+  /** False in `hostvars`, where a template can read neither `hostvars` nor the variables of a play. */
+  readonly isTask: boolean;
+  readonly frames: Map<Node, Frame>;
+  readonly resolve: ResolveTemplate;
+  /** Its lists and maps, and the dict of all its variables under the empty name. */
+  converted: Map<string, Raw> | undefined;
+}
+
+export interface Scopes {
+  /** The scope of a task. */
+  readonly openScope: (host: string, variables: HostVariables) => Scope;
+  readonly scopeInHostvars: (host: string) => Scope;
+  /** Only during an evaluation. `embedded` takes the place of the host's variable. */
+  readonly lookUp: (scope: Scope, name: string, embedded?: Node) => Raw | undefined;
+}
+
+/** What the evaluator provides. */
+interface Machinery {
+  readonly current: () => Frame;
+  readonly convert: Converter;
+  readonly spend: (steps: number) => void;
+  readonly resolve: (scope: Scope, node: StringNode, path: Path) => Value;
+}
+
+interface Context extends Machinery {
+  readonly inventory: TemplateInventory;
+  readonly groups: Raw;
+  readonly hostvars: Raw;
+}
+
+/** Jinja and Ansible define these for every template. */
+export const globalNames: ReadonlySet<string> = new Set(
+  'range dict undef lookup query q now lipsum cycler joiner namespace omit'.split(' '),
+);
+
+export function createScopes(inventory: TemplateInventory, machinery: Machinery): Scopes {
+  const open = (host: string, variables: HostVariables, isTask: boolean): Scope => {
+    const scope: Scope = {
+      host,
+      variables,
+      isTask,
+      frames: new Map(),
+      resolve: (node, path) => machinery.resolve(scope, node, path),
+      converted: undefined,
+    };
+    return scope;
+  };
+  const inHostvars = new Map<string, Scope>();
+  const scopeInHostvars = (host: string): Scope =>
+    memo(inHostvars, host, () => open(host, inventory.variablesOf(host), false));
+  const context: Context = {
+    ...machinery,
+    inventory,
+    groups: createGroups(inventory, machinery),
+    hostvars: createHostvars(inventory, machinery, (host) =>
+      allVariables(context, scopeInHostvars(host)),
+    ),
+  };
+  return {
+    openScope: (host, variables) => open(host, variables, true),
+    scopeInHostvars,
+    lookUp: (scope, name, embedded) => {
+      // The name is recorded first, because evaluating its template may end the evaluation.
+      const lookup: { name: string; value: Raw | undefined } = { name, value: undefined };
+      machinery.current().lookups.push(lookup);
+      machinery.spend(1);
+      return (lookup.value =
+        embedded === undefined
+          ? find(context, scope, name, true)
+          : machinery.convert(embedded, [name], scope.resolve));
+    },
+  };
+}
+
+function record({ current }: Machinery, lookup: Lookup): void {
+  (current().indirect ??= []).push(lookup);
+}
+
+/** With `isEager`, a variable that is a template is evaluated at once. */
+function find(context: Context, scope: Scope, name: string, isEager: boolean): Raw | undefined {
+  if (name === 'groups') return context.groups;
+  const magic = findMagicValue(context.inventory, scope.host, name);
+  if (magic !== undefined) return typeof magic === 'string' ? magic : list(magic);
+  const frame = context.current();
+  if (scope.isTask && (name === 'hostvars' || name === 'vars')) {
+    frame.hasOpaqueType = true;
+    return name === 'vars' ? allVariables(context, scope) : context.hostvars;
+  }
+  const { get, listNotes } = scope.variables;
+  const node = get(name);
+  if (node === undefined && globalNames.has(name)) return undefined;
+  if (listNotes !== undefined) addNotes(frame, listNotes(name));
+  if (node === undefined) return findUnset(scope, name, frame);
+  if (isCommonFact(name)) addNotes(frame, [`gathering facts replaces \`${name}\``]);
+  if (isEager && isTemplate(node)) return scope.resolve(node, [name]);
+  const convert = (): Raw => context.convert(node, [name], scope.resolve);
+  return node.kind === 'map' || node.kind === 'list'
+    ? memo((scope.converted ??= new Map<string, Raw>()), name, convert)
+    : convert();
+}
+
+function findUnset(scope: Scope, name: string, frame: Frame): string | undefined {
+  const value = describeUnset(scope, name);
+  if (typeof value === 'object') stopAt(unknownBecause(value));
+  if (value === undefined) addNotes(frame, [assumption(`\`${name}\` is not defined`)]);
+  return value;
+}
+
+/** What a name that is not among a host's variables gives: a default of Ansible, an obstacle, or nothing. */
+export function describeUnset(
+  { host, variables, isTask }: Scope,
+  name: string,
+): string | Obstacle | undefined {
+  return isTask && name === 'ansible_host' && !hasAlias(name, variables)
+    ? host
+    : findRunTimeObstacle(name, isTask ? variables : undefined);
+}
+
+const assumes = 'the result assumes that ';
+
+function assumption(text: string): string {
+  return assumes + text;
+}
+
+/** Whether a note only makes sense beside a result. */
+export function isAssumption(note: string): boolean {
+  return note.startsWith(assumes);
+}
+
+/** `vars`, or the entry of a host in `hostvars`. Its keys include facts, so it cannot be listed. */
+function allVariables(context: Context, scope: Scope): Raw {
+  const host = scope.isTask ? undefined : scope.host;
+  return memo((scope.converted ??= new Map<string, Raw>()), '', () =>
+    lazyDict(
+      (name) => {
+        record(context, { name, host });
+        return find(context, scope, name, false);
+      },
+      () => stopAtRunTime('the list of all variables of a host includes its facts'),
+    ),
+  );
+}
+
+function stopAtRunTime(message: string): never {
+  return stopAt(unknownBecause({ kind: 'run-time', message }));
+}
+
+function createHostvars(
+  { read }: TemplateInventory,
+  { current, spend }: Machinery,
+  variablesOf: (host: string) => Raw,
+): Raw {
+  return lazyDict(
+    (host) => {
+      if (read().hosts.has(host)) return variablesOf(host);
+      if (['localhost', '127.0.0.1', '::1'].includes(host))
+        stopAtRunTime('the implicit `localhost` only exists while a play runs');
+      addNotes(current(), [assumption(`no play adds the host \`${host}\``)]);
+      return undefined;
+    },
+    () => {
+      spend(read().hosts.size);
+      return [...read().hosts];
+    },
+  );
+}
+
+function createGroups({ read }: TemplateInventory, machinery: Machinery): Raw {
+  const groups = new Map<string, { readonly hosts?: Raw; readonly notes: readonly string[] }>();
+  const describe = (group: string): { hosts?: Raw; notes: readonly string[] } => {
+    if (!read().groups.has(group))
+      return { notes: [assumption(`no play creates the group \`${group}\``)] };
+    const notes = hasFixedOrder(read(), group)
+      ? []
+      : [`Ansible may list the hosts of the group \`${group}\` in another order`];
+    return { hosts: list(read().membersOf(group)), notes };
+  };
+  return lazyDict(
+    (group) => {
+      record(machinery, { name: 'groups', group });
+      const { hosts, notes } = memo(groups, group, describe);
+      addNotes(machinery.current(), notes);
+      return hosts;
+    },
+    () => {
+      machinery.spend(read().groups.size);
+      return [...read().groups.keys()];
+    },
+  );
+}

@@ -1,0 +1,64 @@
+/** What the evaluation of templates needs from an inventory, and what it answers. */
+import type { Node } from '../../formats/yaml/node.js';
+import type { Layer } from '../../inventory/resolve/layer.js';
+import type { ReadInventory } from '../output/read-back.js';
+
+/** The variables of one host, under their names in Ansible. */
+export interface HostVariables {
+  readonly get: (name: string) => Node | undefined;
+  /** Sentences about what else may set a variable, such as an encrypted file. */
+  readonly listNotes?: ((name: string) => readonly string[]) | undefined;
+  /** Where the values come from, for explanations. */
+  readonly listLayers?: () => readonly Layer[];
+}
+
+export interface TemplateInventory {
+  /** The variables that `hostvars` has for a host: those of the inventory, without a play's. */
+  readonly variablesOf: (host: string) => HostVariables;
+  /** All hosts and groups. Called only if a template reads them. */
+  readonly read: () => ReadInventory;
+  /** The absolute paths of the files that Ansible reads as inventories. */
+  readonly files: readonly string[];
+}
+
+/** Why a result is not known. */
+export interface Obstacle {
+  /**
+   * `run-time`: a fact, or a variable that Ansible sets during a play. `unsupported`: a lookup, or
+   * something else that only Ansible can evaluate. `error`: the template fails in Ansible too.
+   */
+  readonly kind:
+    | 'undefined'
+    | 'run-time'
+    | 'encrypted'
+    | 'upstream'
+    | 'unsupported'
+    | 'cycle'
+    | 'limit'
+    | 'error';
+  readonly message: string;
+}
+
+/** The result of one template. */
+export type Evaluation = {
+  /** True if a secret was read. The kind, the obstacle and the notes are then secret too. */
+  readonly isSecret: boolean;
+  /** True if an unencrypted password was read. Output that tends to be published hides the result. */
+  readonly hasPassword: boolean;
+  /** Sentences about what could make a play see another result. */
+  readonly notes: readonly string[];
+} & (
+  | { readonly kind: 'value'; readonly value: Node }
+  /** The result is Ansible's `omit`. */
+  | { readonly kind: 'omit' }
+  | { readonly kind: 'unknown'; readonly obstacle: Obstacle }
+);
+
+/** A name that a template has looked up. */
+export interface Lookup {
+  readonly name: string;
+  /** Set if the variable was read through `hostvars`. */
+  readonly host?: string | undefined;
+  /** Set if one group was read from `groups`. */
+  readonly group?: string | undefined;
+}

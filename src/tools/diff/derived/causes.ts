@@ -1,0 +1,165 @@
+/** Finds the change that makes the result of a template differ, by following what the template reads. */
+import type { Path } from '../../../ansible/templates/convert-value.js';
+import type { Evaluator } from '../../../ansible/templates/evaluator.js';
+import { groupsByHost } from '../../../ansible/templates/magic-variables.js';
+import { listReads, type Read } from '../../../ansible/templates/reads.js';
+import type { Scope } from '../../../ansible/templates/scopes.js';
+import type { TemplateInventory } from '../../../ansible/templates/template-inventory.js';
+import { memo, once } from '../../../base/data/memo.js';
+import type { Node } from '../../../formats/yaml/node.js';
+import type { Change } from '../model.js';
+import { listWords } from './reach.js';
+
+export interface ChangeIndex {
+  /** By the name of the variable in Ansible, then by host. */
+  readonly variables: ReadonlyMap<string, ReadonlyMap<string, readonly Change[]>>;
+  /** The changes of hosts, tags, groups and services. */
+  readonly structure: readonly Change[];
+  /** The changes in `structure` that concern each host. */
+  readonly memberships: ReadonlyMap<string, readonly Change[]>;
+}
+
+const structural: ReadonlySet<Change['subject']> = new Set([
+  'host',
+  'tag',
+  'group',
+  'service',
+  'option',
+]);
+
+export function indexChanges(
+  changes: readonly Change[],
+  nameInAnsible: (name: string) => string,
+): ChangeIndex {
+  const variables = new Map<string, Map<string, Change[]>>();
+  const memberships = new Map<string, Change[]>();
+  const structure = changes.filter(({ subject }) => structural.has(subject));
+  for (const change of changes) {
+    if (change.subject !== 'variable') continue;
+    const name = nameInAnsible(change.keys[0] ?? '');
+    const byHost = memo(variables, name, () => new Map<string, Change[]>());
+    for (const host of change.hosts ?? []) memo(byHost, host, () => []).push(change);
+  }
+  for (const change of structure) {
+    const { subject, action, name, hosts = [], old } = change;
+    if (subject !== 'host' && action === 'changed') continue;
+    for (const host of subject === 'host' ? [name, old?.name ?? name, ...hosts] : hosts)
+      memo(memberships, host, () => []).push(change);
+  }
+  return { variables, structure, memberships };
+}
+
+/** The change of a host's variable at, above or below a path. */
+export function findChangeAt(
+  { variables }: ChangeIndex,
+  host: string,
+  path: Path,
+): Change | undefined {
+  return variables
+    .get(String(path[0]))
+    ?.get(host)
+    ?.find(({ keys }) =>
+      keys.every((key, depth) => depth === 0 || key === String(path[depth] ?? key)),
+    );
+}
+
+/** A value of a host on one side. */
+export interface Start {
+  readonly evaluator: Evaluator;
+  readonly scope: Scope;
+  readonly node: Node;
+  readonly path: Path;
+}
+
+interface CauseContext {
+  readonly index: ChangeIndex;
+  readonly old: TemplateInventory;
+  readonly new: TemplateInventory;
+  /** The changed variable that each reached variable leads to. */
+  readonly roots: ReadonlyMap<string, string>;
+}
+
+/** Returns a function that gives the first change that a value reads, at any depth. */
+export function createCauseFinder(context: CauseContext): (start: Start) => Change | undefined {
+  const causeOfRead = createReadComparer(context);
+  // Many hosts read the same value through `hostvars`, and many values the same variable.
+  const causes = new WeakMap<Scope, Map<Node, Change | undefined>>();
+  const find = ({ evaluator, scope, node, path }: Start, depth: number): Change | undefined => {
+    const ofScope = memo(causes, scope, () => new Map<Node, Change | undefined>());
+    if (ofScope.has(node) || depth > maxDepth) return ofScope.get(node);
+    ofScope.set(node, undefined);
+    for (const read of listReads(evaluator, scope, { node, path })) {
+      const cause =
+        causeOfRead(read) ??
+        (read.kind === 'variable' ? find({ evaluator, ...read }, depth + 1) : undefined);
+      if (cause === undefined) continue;
+      ofScope.set(node, cause);
+      return cause;
+    }
+    return undefined;
+  };
+  return (start) => find(start, 0);
+}
+
+/** Ansible cannot follow a longer chain of templates. */
+const maxDepth = 200;
+
+/** Returns a function that gives the change of the very value that is read. */
+function createReadComparer(context: CauseContext): (read: Read) => Change | undefined {
+  const { index, old, new: current, roots } = context;
+  const { memberships, structure, variables } = index;
+  const firstFor = (hosts: readonly string[], groups: readonly string[]): Change | undefined => {
+    const changes = hosts.flatMap((host) => memberships.get(host) ?? []);
+    return changes.find(({ name }) => groups.includes(name)) ?? changes[0] ?? structure[0];
+  };
+  const byGroup = new Map<string, Change | undefined>();
+  const causeOfGroup = (group: string): Change | undefined => {
+    const hosts = findDiffering(old.read().membersOf(group), current.read().membersOf(group));
+    if (hosts !== undefined) return firstFor(hosts, [group]);
+    return old.read().groups.has(group) === current.read().groups.has(group)
+      ? undefined
+      : (structure.find(({ name }) => name === group) ?? structure[0]);
+  };
+  const causeOfHostList = once(() => structure.find(({ subject }) => subject === 'host'));
+  const causeOfMagic = (host: string, name: string): Change | undefined => {
+    if (name.startsWith('inventory_hostname') || !old.read().hosts.has(host))
+      return memberships.get(host)?.find(({ action }) => action !== 'moved' && action !== 'joined');
+    if (!/^(?:group_names|inventory_tags|inventory_services)$/.test(name)) return undefined;
+    const [before = [], after = []] = [old, current].map((side) =>
+      groupsByHost(side.read()).get(host),
+    );
+    const groups = findDiffering(before, after);
+    return groups && firstFor([host], groups);
+  };
+  const causeOfWords = (template: string, host: string): Change | undefined => {
+    for (const word of listWords(template)) {
+      const byHost = variables.get(word) ?? variables.get(roots.get(word) ?? '');
+      const [change] = byHost?.get(host) ?? byHost?.values().next().value ?? [];
+      if (change !== undefined) return change;
+    }
+    return causeOfHostList();
+  };
+  return (read) => {
+    const { scope, path } = read;
+    const [name, group] = path;
+    if (name === 'groups')
+      return typeof group === 'string' ? memo(byGroup, group, causeOfGroup) : structure[0];
+    if (read.kind === 'whole') return causeOfWords(read.template, scope.host);
+    const change = findChangeAt(index, scope.host, path);
+    return change ?? (structure.length === 0 ? undefined : causeOfMagic(scope.host, String(name)));
+  };
+}
+
+/** The names in only one of the lists, or else those that have moved; undefined if the lists are equal. */
+function findDiffering(
+  before: readonly string[],
+  after: readonly string[],
+): readonly string[] | undefined {
+  const [inBefore, inAfter] = [new Set(before), new Set(after)];
+  const own = [
+    ...after.filter((name) => !inBefore.has(name)),
+    ...before.filter((name) => !inAfter.has(name)),
+  ];
+  const names = own.length > 0 ? own : after.filter((name, index) => name !== before[index]);
+  return names.length === 0 ? undefined : names;
+}

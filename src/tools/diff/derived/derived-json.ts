@@ -1,0 +1,35 @@
+/** Formats the values that change through templates as JSON, as documented in `docs/templates.md`. */
+import { withoutUnsafeMarks } from '../../../ansible/templates/evaluate-value.js';
+import { nodeToJson, type JsonStyle } from '../../../inventory/model/json.js';
+import { redactedDisplay } from '../display.js';
+import type { DerivedResult, DerivedValue, TemplateResult } from '../model.js';
+import { joinResults } from './collect.js';
+
+const style: JsonStyle = { unit: '', redact: true, markTemplates: false };
+
+/** `numberOf` returns the index of a set of hosts. */
+export function derivedJson(
+  values: readonly DerivedValue[],
+  numberOf: (hosts: readonly string[]) => number,
+): string {
+  const resultJson = ({ old, new: current, hosts }: DerivedResult): string =>
+    `{"old": ${sideJson(old)}, "new": ${sideJson(current)}, "host_count": ${hosts.length}, "host_set": ${numberOf(hosts)}}`;
+  const texts = values.map(
+    ({ name, keys, isConnection, results, notes }) =>
+      `{"name": ${JSON.stringify(name)}, "keys": ${JSON.stringify(keys)}, "connection": ${String(isConnection)}, "notes": ${JSON.stringify(notes)}, "results": [${(joinResults(results) ?? []).map(resultJson).join(', ')}]}`,
+  );
+  return `[${texts.join(', ')}]`;
+}
+
+function sideJson(result: TemplateResult): string {
+  switch (result.kind) {
+    case 'value':
+      return `{"value": ${nodeToJson(withoutUnsafeMarks(result.node), style, '')}}`;
+    case 'unknown':
+      return `{"unknown": ${JSON.stringify(result.reason)}}`;
+    case 'omit':
+      return '{"omitted": true}';
+    case 'secret':
+      return `{"value": ${redactedDisplay.json}, "redacted": true}`;
+  }
+}

@@ -1,0 +1,196 @@
+/**
+ * Finds the values that change through a template, and attaches each to the first change that it
+ * reads. Only variables that a change may reach are evaluated. A result that is secret or not known
+ * is listed if it reads a change, and is never compared: that would reveal something about the secret.
+ * Loads late: only inventories with templates need it.
+ */
+import { containsTemplate, type Path } from '../../../ansible/templates/convert-value.js';
+import { createEvaluator, type Evaluator } from '../../../ansible/templates/evaluator.js';
+import {
+  toTemplateInventory,
+  variablesOfHost,
+  type VariableOptions,
+} from '../../../ansible/templates/resolved-variables.js';
+import type { Scope } from '../../../ansible/templates/scopes.js';
+import type { Evaluation } from '../../../ansible/templates/template-inventory.js';
+import { byCodePoint } from '../../../base/data/order.js';
+import { isSensitive } from '../../../base/secrecy/secrecy.js';
+import { findEntry, type Node } from '../../../formats/yaml/node.js';
+import { createInterpreter } from '../../../inventory/expr/expressions.js';
+import { variableName } from '../../../inventory/model/safe-name.js';
+import type { ResolvedHost } from '../../../inventory/resolve/resolved-host.js';
+import type { HostPair } from '../match-hosts.js';
+import type { Change, Side, SideKey } from '../model.js';
+import { sameValue } from '../node-differences.js';
+import {
+  createCauseFinder,
+  findChangeAt,
+  indexChanges,
+  type ChangeIndex,
+  type Start,
+} from './causes.js';
+import { createCollector, type Collector } from './collect.js';
+import { followReaders, type Readers } from './reach.js';
+
+export interface DerivedRequest {
+  readonly old: Side;
+  readonly new: Side;
+  readonly pairs: readonly HostPair[];
+  readonly readers: Readers;
+  /** The sides whose values may be the plain text of a secret. */
+  readonly exposed: readonly SideKey[];
+  readonly options: VariableOptions;
+}
+
+/** The variables of a host that follow from its name and its groups. */
+const ofMembership = [
+  'group_names',
+  'inventory_hostname',
+  'inventory_hostname_short',
+  'inventory_tags',
+  'inventory_services',
+  'ansible_host',
+];
+
+/** Returns the changes, with `derived` on those that reach a template. */
+export function withDerivedValues(
+  changes: readonly Change[],
+  request: DerivedRequest,
+): readonly Change[] {
+  const { ansible } = request.new.resolved.inventory;
+  const index = indexChanges(changes, (name) => variableName(name, ansible));
+  const hasStructure = index.structure.length > 0;
+  const changed = [...index.variables.keys(), ...(hasStructure ? ofMembership : [])];
+  const ofOthers = followReaders(request.readers, [
+    'hostvars',
+    ...(hasStructure ? ['groups'] : []),
+  ]);
+  const roots = followReaders(request.readers, [...changed, 'vars']);
+  const edited = new Set([...request.readers.values()].flatMap((names) => [...names]));
+  const everywhere = [...ofOthers.keys()].sort(byCodePoint);
+  const ofTouched = [
+    ...new Set([...everywhere, ...roots.keys(), ...changed.filter((name) => edited.has(name))]),
+  ].sort(byCodePoint);
+  if (ofTouched.length === 0) return changes;
+  const sides = openSides(request);
+  const [old, current] = [sides.old.evaluator.inventory, sides.new.evaluator.inventory];
+  const findCause = createCauseFinder({ index, old, new: current, roots });
+  const collector = createCollector(request.exposed);
+  const touched = listOwnChanges(changes);
+  const run: Run = {
+    index,
+    findCause,
+    collector,
+    sides,
+    fallback: index.structure[0] ?? changes[0],
+  };
+  for (const pair of request.pairs) {
+    const own = touched.get(pair.new.host.name);
+    const names = own === undefined && !hasStructure ? everywhere : ofTouched;
+    if (names.length === 0) continue;
+    const scopes = { old: sides.old.openScope(pair.old), new: sides.new.openScope(pair.new) };
+    for (const name of names) {
+      const onlyCause = hasStructure || ofOthers.has(name) ? undefined : (own ?? undefined);
+      const [before, after] = [scopes.old.variables.get(name), scopes.new.variables.get(name)];
+      compareValues({ run, scopes, onlyCause }, [name], before, after);
+    }
+  }
+  return changes.map(collector.attach);
+}
+
+/** For each host whose variables change: its change, or null if it has several. */
+function listOwnChanges(changes: readonly Change[]): ReadonlyMap<string, Change | null> {
+  const own = new Map<string, Change | null>();
+  for (const change of changes)
+    for (const host of change.subject === 'variable' ? (change.hosts ?? []) : [])
+      own.set(host, own.has(host) ? null : change);
+  return own;
+}
+
+interface EvaluatedSide {
+  readonly evaluator: Evaluator;
+  readonly openScope: (host: ResolvedHost) => Scope;
+}
+
+/** Both sides share the limits, and the paths of the newer one, so that `inventory_dir` is equal. */
+function openSides(request: DerivedRequest): Readonly<Record<SideKey, EvaluatedSide>> {
+  const { options } = request;
+  const interpreter = createInterpreter();
+  const { resolved: newer, documents } = request.new;
+  const files =
+    newer.ordinaryGroups === undefined
+      ? [newer.inventory.path]
+      : documents.map(({ source }) => source.path);
+  const open = ({ resolved }: Side): EvaluatedSide => {
+    const whole = { listAll: () => resolved, viewAll: () => resolved, files };
+    const evaluator = createEvaluator(toTemplateInventory(whole, options), { interpreter });
+    return {
+      evaluator,
+      openScope: (host) =>
+        evaluator.openScope(host.host.name, variablesOfHost(resolved, host, options)),
+    };
+  };
+  return { old: open(request.old), new: open(request.new) };
+}
+
+interface Run {
+  readonly index: ChangeIndex;
+  readonly findCause: (start: Start) => Change | undefined;
+  readonly collector: Collector;
+  readonly sides: Readonly<Record<SideKey, EvaluatedSide>>;
+  /** The cause of a difference that no read explains, such as the new name of a carrier group. */
+  readonly fallback: Change | undefined;
+}
+
+interface HostRun {
+  readonly run: Run;
+  readonly scopes: Readonly<Record<SideKey, Scope>>;
+  /** Set if no other change can reach the variable on this host. */
+  readonly onlyCause: Change | undefined;
+}
+
+/** Compares maps key by key, and everything else as a whole. */
+function compareValues(
+  host: HostRun,
+  path: Path,
+  old: Node | undefined,
+  current: Node | undefined,
+): void {
+  if (old === undefined || current === undefined) return;
+  if (!containsTemplate(current) && !containsTemplate(old)) return;
+  const isOpen = !isSensitive(old) && !isSensitive(current);
+  if (old.kind !== 'map' || current.kind !== 'map' || !isOpen)
+    compareResults(host, path, old, current);
+  else
+    for (const { key, value } of current.entries)
+      compareValues(host, [...path, key], findEntry(old, key)?.value, value);
+}
+
+function compareResults(host: HostRun, path: Path, old: Node, current: Node): void {
+  const { run, scopes, onlyCause } = host;
+  const { sides, index, findCause } = run;
+  const before = sides.old.evaluator.evaluate(scopes.old, old, path);
+  const after = sides.new.evaluator.evaluate(scopes.new, current, path);
+  const isCertain = isPublicResult(before) && isPublicResult(after);
+  if (isCertain && isSameResult(before, after)) return;
+  const edit = findChangeAt(index, scopes.new.host, path);
+  // An edited template is listed already, so only a result adds something.
+  if (edit !== undefined && !isCertain) return;
+  const cause =
+    edit ??
+    (isCertain ? onlyCause : undefined) ??
+    findCause({ evaluator: sides.new.evaluator, scope: scopes.new, node: current, path }) ??
+    findCause({ evaluator: sides.old.evaluator, scope: scopes.old, node: old, path }) ??
+    (isCertain ? run.fallback : undefined);
+  if (cause !== undefined) run.collector.add(cause, scopes.new.host, path, [before, after]);
+}
+
+function isPublicResult({ kind, isSecret }: Evaluation): boolean {
+  return kind !== 'unknown' && !isSecret;
+}
+
+function isSameResult(old: Evaluation, current: Evaluation): boolean {
+  return old.kind === 'value' && current.kind === 'value'
+    ? sameValue(old.value, current.value)
+    : old.kind === current.kind;
+}
