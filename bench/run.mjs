@@ -29,6 +29,7 @@ import { drawPlays } from './picture.mjs';
 import { measureReclass } from './reclass.mjs';
 import { measureServices } from './services.mjs';
 import { measureSources } from './sources.mjs';
+import { measureTemplates } from './templates.mjs';
 import { measurePlugin, measureScript } from './until-play.mjs';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
@@ -78,6 +79,7 @@ const parts = {
   scaling: growth,
   report: () => reportTable(5000),
   diff: diffTable,
+  templates: () => measureTemplates(bench, rounds),
   editor: editorTable,
   errors: faultsTable,
 };

@@ -44,7 +44,12 @@ export function measureTemplates({ work, tool, env }, rounds) {
     const [plain, evaluated] = measureInTurn(commands, rounds).map(({ seconds }) => seconds);
     if (evaluated > plain * limit) process.exitCode = 1;
     const ratio = (evaluated / plain).toFixed(2);
-    return [`\`${edited}\``, reached, `${plain.toFixed(2)} s`, `${evaluated.toFixed(2)} s (${ratio}×)`];
+    return [
+      `\`${edited}\``,
+      reached,
+      `${plain.toFixed(2)} s`,
+      `${evaluated.toFixed(2)} s (${ratio}×)`,
+    ];
   });
   return `## Templates in \`diff\`
 

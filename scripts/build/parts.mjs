@@ -30,6 +30,12 @@ const compact = { charset: 'ascii', minifySyntax: true, minifyWhitespace: true }
 // messages are the same on every machine.
 const banner = `"use strict";const bundleMeta = { get url() { return require('node:url').pathToFileURL(__dirname + '/node_modules/bundle.mjs').href; } };`;
 
+// esbuild puts each export behind two getters, which V8 cannot inline. No exported function is reassigned, so other
+// files may call them directly.
+const directCalls = `module.exports=(all=>{const own=Object.create(all);for(const name in all)if(typeof all[name]=="function")Object.defineProperty(own,name,{value:all[name]});return own})(module.exports);\n`;
+
+const isShared = (path) => basename(path).startsWith('shared-');
+
 /** Returns the `files` as `{path, text}`, and esbuild's `metafiles`. */
 export async function buildParts({ build, transform }) {
   const [late, usage] = await Promise.all([
@@ -69,7 +75,7 @@ export async function buildParts({ build, transform }) {
   };
   const converted = sharing.outputFiles.map(async ({ path, text }) => ({
     path,
-    text: (await transform(text, asCommonJs)).code,
+    text: (await transform(text, asCommonJs)).code + (isShared(path) ? directCalls : ''),
   }));
   const files = [...alone.outputFiles, ...(await Promise.all(converted))];
   checkLate(late, files);

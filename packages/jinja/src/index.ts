@@ -24,4 +24,12 @@ export { quoteText } from './repr.js';
 export type { Scope } from './session.js';
 export { textOfResult } from './text.js';
 export { findUnavailable, findUnavailableIn } from './unavailable.js';
-export { dictOf, list, trusted, type Raw, type Template, type Unknown, type Value } from './values.js';
+export {
+  dictOf,
+  list,
+  trusted,
+  type Raw,
+  type Template,
+  type Unknown,
+  type Value,
+} from './values.js';

@@ -108,7 +108,11 @@ function tryParse<T>(text: string, action: () => T): T | { readonly error: Expre
 }
 
 /** Runs `action` with a fresh budget, and converts its value or failure to a result. */
-export function tryEvaluate(text: string, scope: Scope, action: (names: Names) => Value): EvalResult {
+export function tryEvaluate(
+  text: string,
+  scope: Scope,
+  action: (names: Names) => Value,
+): EvalResult {
   try {
     const names = startRun(scope);
     const value = action(names);
