@@ -158,10 +158,19 @@ function addWriter(orders: WritersByOrder, layer: Layer, entry: Entry): void {
 /** The value that these layers give a variable; undefined if it is not set. */
 export function foldValue(layers: readonly Layer[], name: string): Node | undefined {
   const top = layers.findLast(({ vars }) => findEntry(vars, name) !== undefined);
-  const value = top && findEntry(top.vars, name)?.value;
+  const entry = top && findEntry(top.vars, name);
+  return entry && foldBelow(layers, top, entry);
+}
+
+/** Like `foldValue`, for a caller that knows the highest layer with the variable, and its entry there. */
+export function foldBelow(
+  layers: readonly Layer[],
+  top: Layer,
+  { key: name, value }: Entry,
+): Node | undefined {
   // Most values replace everything below them, which then needs no trace.
-  if (top?.combines === 'replace' || (top?.combines === 'merge' && value?.kind !== 'map'))
-    return value?.kind === 'unset' ? undefined : value;
+  if (top.combines === 'replace' || (top.combines === 'merge' && value.kind !== 'map'))
+    return value.kind === 'unset' ? undefined : value;
   const orders: WritersByOrder = [];
   for (const layer of layers) {
     const entry = findEntry(layer.vars, name);

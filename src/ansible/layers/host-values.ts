@@ -5,13 +5,13 @@
  */
 import { oncePerObject, memo } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
-import { type Node, findEntry } from '../../formats/yaml/node.js';
+import type { Node } from '../../formats/yaml/node.js';
 import { type HostFiles, listFiles } from '../../inventory/resolve/host-files.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import { ownValues } from '../../inventory/resolve/received-values.js';
 import type { ResolvedInventory, ResolvedHost } from '../../inventory/resolve/resolved-host.js';
 import type { Variable } from '../../inventory/resolve/variables.js';
-import { foldValue } from './fold.js';
+import { foldBelow } from './fold.js';
 import type { OpenInventory } from './open-inventory.js';
 
 /** `findFiles` returns undefined for a host without other layers, and one object for hosts with the same. */
@@ -32,7 +32,7 @@ export function addValues(
   }));
   const combine = (own: readonly Variable[], files?: ShownFiles): readonly Variable[] => {
     const byName = new Map(own.map((variable) => [variable.name, rerank(variable)]));
-    for (const [name, value] of files ? foldContested(files.listLayers()) : []) {
+    for (const [name, value] of files ? foldContested(files) : []) {
       const rank = ranks.get(files?.names.get(name) ?? name) ?? -1;
       byName.set(name, { name, value, rank, scope: 'set', id: -1 });
     }
@@ -72,17 +72,18 @@ function showFiles(inventory: OpenInventory, listed: ResolvedHost, files: HostFi
 }
 
 /** The values that are not simply those of a typed inventory, because Ansible combines a layer into them. */
-function foldContested(layers: readonly Layer[]): ReadonlyMap<string, Node> {
+function foldContested(files: ShownFiles): ReadonlyMap<string, Node> {
+  const layers = files.listLayers();
   const values = new Map<string, Node>();
   const seen = new Set<string>();
-  for (const { vars, combines } of layers)
-    for (const { key } of combines === undefined ? [] : vars.entries) {
-      if (seen.has(key)) continue;
+  for (const layer of layers.toReversed())
+    for (const entry of layer.vars.entries) {
+      const { key } = entry;
+      const isOwn = layer.combines === undefined;
+      if ((isOwn && !files.names.has(key)) || seen.has(key)) continue;
       seen.add(key);
-      const top = layers.findLast((layer) => findEntry(layer.vars, key) !== undefined);
-      const isMerged =
-        combines === 'merge' && findEntry(top?.vars ?? vars, key)?.value.kind === 'map';
-      const value = top?.combines !== undefined || isMerged ? foldValue(layers, key) : undefined;
+      if (isOwn && !(files.mergesMaps && entry.value.kind === 'map')) continue;
+      const value = foldBelow(layers, layer, entry);
       if (value !== undefined) values.set(key, value);
     }
   return values;
@@ -93,7 +94,7 @@ function overrideOwnValues(files: ShownFiles): ResolvedHost['composed'] {
   const { listed, names } = files;
   const contested = [...ownValues(listed)].filter(([name]) => names.has(name));
   if (contested.length === 0) return listed.composed;
-  const winners = foldContested(files.listLayers());
+  const winners = foldContested(files);
   const values = new Map(listed.composed.map(({ name, value }) => [name, value]));
   for (const [name, value] of contested) values.set(name, winners.get(name) ?? value);
   return [...values]

@@ -1,6 +1,6 @@
 /** Sorts the layers of a typed inventory into the stages at which their variables reach Ansible. */
 import { groupedBy } from '../../base/data/grouped-by.js';
-import { memo } from '../../base/data/memo.js';
+import { memo, once } from '../../base/data/memo.js';
 import type { MapNode, Entry } from '../../formats/yaml/node.js';
 import type { Inventory } from '../../inventory/model/inventory.js';
 import { variableName } from '../../inventory/model/safe-name.js';
@@ -17,12 +17,12 @@ export function splitLayers(
   inventory: Inventory,
 ): HostStages {
   const own = layersOf(host, inventory);
-  const values = receivedValues(host);
+  const values = once(() => receivedValues(host));
   const hasUnread = sources.some((source) => typeof source !== 'string' && source.isUnread);
   const findStage = (name: string, { kind }: Layer): HostStage => {
     if (!hasUnread && !names.has(name)) return 'host';
     // A variable that the inventory unsets does not reach Ansible, so everything overrides it.
-    if (!values.has(name) && !isGenerated(kind)) return 'unset';
+    if (!values().has(name) && !isGenerated(kind)) return 'unset';
     return carried.has(variableName(name, inventory.ansible)) ? 'groups' : 'host';
   };
   const stages: Partial<Record<HostStage, Layer[]>> = {};
