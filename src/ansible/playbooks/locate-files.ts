@@ -39,6 +39,7 @@ export function locate(place: Place, subfolder: string, name: string): Located {
   const bases = parents.flatMap((parent) =>
     path.startsWith(`${subfolder}/`) ? [parent] : [join(parent, subfolder), parent],
   );
+  if (role !== undefined && subfolder === 'handlers') bases.push(join(role.path, 'tasks'));
   if (!path.includes(wildcard)) {
     const existing = bases
       .map((base) => resolve(base, path))
