@@ -110,6 +110,7 @@ export function describeLayer({
       return name === undefined ? "the host's vars" : `an amendment of ${name}`;
     case 'host_defaults':
     case 'host_vars':
+    case 'vars_files':
       return kind;
     case 'group_vars':
       return `group_vars of ${name ?? ''}`;
@@ -123,10 +124,20 @@ export function describeLayer({
     case 'groups':
     case 'keyed_groups':
       return `ansible.${kind}`;
-    case 'tool':
-      return 'inventory-script';
+    default:
+      return `${otherLayers[kind]}${name === undefined ? '' : ` ${name}`}`;
   }
 }
+
+const otherLayers = {
+  tool: 'inventory-script',
+  play_vars: "the play's vars",
+  import_vars: 'vars of import_playbook',
+  role_defaults: 'default of role',
+  role_vars: 'vars of role',
+  role_entry_vars: 'vars given to role',
+  role_params: 'parameter of role',
+};
 
 function transportLayer(
   kind: 'host_defaults' | 'transport',

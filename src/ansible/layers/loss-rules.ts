@@ -23,7 +23,7 @@ export function explainLoss(
   { layer, node }: Contribution,
 ): { readonly rule: AnsibleRule['rule']; readonly why: string } | undefined {
   const winner = decidingIn(leaf).at(-1)?.layer;
-  if (winner?.rank === undefined) return undefined;
+  if (winner?.rank === undefined || layer.kind === 'role_defaults') return undefined;
   const { rule, text } = findAnsibleRule(winner, layer);
   const isWhole = winner.combines === 'replace' && (node.kind === 'map' || leaf.keys.length > 1);
   return { rule, why: isWhole ? `${text}, and the map is replaced whole` : text };

@@ -2,7 +2,7 @@
  * Decides which plays apply to which hosts. A play may apply if its pattern is a template whose fixed
  * text or `default()` fits, or if it names a group that an earlier task can create.
  */
-import { memo } from '../../base/data/memo.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
 import { nowhere } from '../../base/source/source.js';
 import { compileGlob } from '../output/glob.js';
 import { matchHosts } from '../output/host-pattern.js';
@@ -11,12 +11,14 @@ import { splitPattern } from '../output/split-pattern.js';
 import { fieldOf, itemsOf, stringsIn } from './fields.js';
 import type { Play, Project } from './model.js';
 import { isTemplated, replaceTemplates, wildcard } from './name-pattern.js';
-import { canCreate, listCreated, listEarlierPlays, type Created } from './run-time.js';
+import { canCreate, listCreated, runsBefore, type Created } from './run-time.js';
 
 export interface PlayMatches {
   appliesTo(play: Play, host: string): 'yes' | 'may' | 'no';
   /** The task that can have added the host to the group before or during the play. */
   mayJoin(play: Play, host: string, group: string): Created | undefined;
+  /** The groups that the host must have joined at run time if the play applies to it. */
+  listJoined(play: Play, host: string): readonly string[];
 }
 
 interface Matched {
@@ -27,64 +29,95 @@ interface Matched {
 
 export function matchPlays(project: Project, inventory: ReadInventory): PlayMatches {
   const results = new Map<Play, Matched>();
-  const hostsByPart = new Map<string, readonly string[]>();
-  const creators = new Map<Play, readonly Created[]>();
-  const hostsOf = (value: string): readonly string[] =>
-    memo(hostsByPart, value, () => matchHosts(inventory, [{ value, span: nowhere }]).value);
-  const createdBefore = (play: Play): readonly Created[] =>
-    memo(creators, play, () => listCreated(project, listEarlierPlays(project, play)));
-  const fills = (created: Created, part: string): boolean =>
-    fitsGroup(created, part, !inventory.groups.has(part) && hostsOf(part).length === 0);
-  const reachOf = (created: Created): Iterable<string> => {
-    if (created.how === 'group_by') return match(created.play).possible;
-    const added = listCreated(project, [created.play]).filter(
-      ({ kind, span }) => kind === 'host' && span === created.span,
-    );
-    return [...inventory.hosts].filter((host) =>
-      added.some((name) => name.isOpen || canCreate(name, host)),
-    );
-  };
+  const { hostsOf, creatorsOf } = indexGroups(project, inventory);
+  const reachOf = oncePerObject((created: Created): ReadonlySet<string> =>
+    created.how === 'group_by'
+      ? match(created.play).possible
+      : listAdded(project, inventory, created),
+  );
   const matchPart = (play: Play, part: string): Matched => {
     const glob = part.replaceAll(wildcard, '*');
-    const hosts = new Set(hostsOf(glob));
-    const group = glob.replace(/\[[-\d:]+\]$/, '');
-    const possible = new Set(hosts);
-    if (group !== 'all')
-      for (const created of createdBefore(play))
-        if (fills(created, group)) for (const host of reachOf(created)) possible.add(host);
-    return { certain: glob === part ? hosts : new Set(), possible };
+    const creators = creatorsOf(withoutSubscript(glob)).filter((created) =>
+      runsBefore(project, created.play, play),
+    );
+    const possible =
+      creators.length === 0
+        ? hostsOf(glob)
+        : new Set(
+            [hostsOf(glob), ...new Set(creators.map(reachOf))].flatMap((hosts) => [...hosts]),
+          );
+    return { certain: glob === part ? hostsOf(glob) : new Set(), possible };
   };
   const match = (play: Play): Matched =>
     memo(results, play, () => {
+      if (play.service) return { certain: play.service.hosts, possible: play.service.hosts };
       // Two playbooks can import the same plays in opposite order.
       results.set(play, { certain: new Set(), possible: inventory.hosts });
-      const texts = stringsIn(itemsOf(fieldOf(play.node, 'hosts')));
-      const parts = texts.flatMap((text) =>
-        splitPattern({ value: replaceTemplates(text, guessPattern), span: nowhere }),
-      );
-      const { certain, possible } = combineParts(
-        parts.map(({ value }) => value),
-        (part) => matchPart(play, part),
-      );
-      return { certain: texts.some(isTemplated) ? new Set() : certain, possible };
+      const { parts, isGuess } = readPattern(play);
+      const { certain, possible } = combineParts(parts, (part) => matchPart(play, part));
+      return { certain: isGuess ? new Set() : certain, possible };
     });
+  const mayJoin: PlayMatches['mayJoin'] = (play, host, group) =>
+    creatorsOf(group).find(
+      (created) =>
+        (created.play === play || runsBefore(project, created.play, play)) &&
+        reachOf(created).has(host),
+    );
   return {
+    mayJoin,
     appliesTo(play, host) {
       const { certain, possible } = match(play);
       if (certain.has(host)) return 'yes';
       return possible.has(host) ? 'may' : 'no';
     },
-    mayJoin: (play, host, group) =>
-      [...createdBefore(play), ...listCreated(project, [play])].find(
-        (created) => fills(created, group) && new Set(reachOf(created)).has(host),
-      ),
+    listJoined(play, host) {
+      if (match(play).certain.has(host)) return [];
+      const { parts } = readPattern(play);
+      const isJoined = (group: string): boolean =>
+        /^[\w.-]+$/.test(group) &&
+        !hostsOf(group).has(host) &&
+        mayJoin(play, host, group) !== undefined;
+      const plain = parts.filter((part) => !/^[&!]/.test(part));
+      const ways = plain.filter((part) => matchPart(play, part).possible.has(host));
+      const required = parts.filter((part) => part.startsWith('&')).map((part) => part.slice(1));
+      return [...(ways.length === 1 ? ways : []), ...required]
+        .map(withoutSubscript)
+        .filter(isJoined);
+    },
+  };
+}
+
+function withoutSubscript(part: string): string {
+  return part.replace(/\[[-\d:]+\]$/, '');
+}
+
+/** For each part of a pattern: its hosts in the inventory, and the tasks that can add others. */
+function indexGroups(
+  project: Project,
+  inventory: ReadInventory,
+): {
+  hostsOf: (part: string) => ReadonlySet<string>;
+  creatorsOf: (part: string) => readonly Created[];
+} {
+  const hosts = new Map<string, ReadonlySet<string>>();
+  const creators = new Map<string, readonly Created[]>();
+  const hostsOf = (value: string): ReadonlySet<string> =>
+    memo(hosts, value, () => new Set(matchHosts(inventory, [{ value, span: nowhere }]).value));
+  const findCreators = (glob: string): readonly Created[] => {
+    const isLacking = !inventory.groups.has(glob) && hostsOf(glob).size === 0;
+    return listCreated(project).filter((created) => fitsGroup(created, glob, isLacking));
+  };
+  return {
+    hostsOf,
+    creatorsOf: (glob) =>
+      glob === 'all' || glob === 'localhost' ? [] : memo(creators, glob, findCreators),
   };
 }
 
 /** A name about which nothing is known counts only for groups that the inventory lacks. */
 function fitsGroup(created: Created, glob: string, isLacking: boolean): boolean {
   const { kind, isOpen, patterns } = created;
-  if (kind !== 'group' || glob === 'localhost') return false;
+  if (kind !== 'group') return false;
   if (patterns.length === 0) return isOpen && isLacking;
   return (
     canCreate(created, glob) ||
@@ -92,17 +125,40 @@ function fitsGroup(created: Created, glob: string, isLacking: boolean): boolean 
   );
 }
 
+/** The hosts of the inventory that an `add_host` task can name. */
+function listAdded(
+  project: Project,
+  { hosts }: ReadInventory,
+  { play, span }: Created,
+): ReadonlySet<string> {
+  const names = listCreated(project, [play]).filter(
+    (other) => other.kind === 'host' && other.span === span,
+  );
+  return new Set(
+    [...hosts].filter((host) => names.some((name) => name.isOpen || canCreate(name, host))),
+  );
+}
+
+const readPattern = oncePerObject(({ node }: Play) => {
+  const texts = stringsIn(itemsOf(fieldOf(node, 'hosts')));
+  const parts = texts.flatMap((text) =>
+    splitPattern({ value: replaceTemplates(text, guessPattern), span: nowhere }),
+  );
+  return { parts: parts.map(({ value }) => value), isGuess: texts.some(isTemplated) };
+});
+
 /** The literal `default()` of an expression, or the group in `groups['name']`. */
 function guessPattern(code: string): string {
   const literals = code.matchAll(/(?:\b(?:default|d) *\(|\bgroups *\[) *(["'])([^"']*)\1/g);
   const names = Array.from(literals, ([, , name]) => name);
-  return names.length === 0 ? wildcard : names.join(',');
+  return names.length === 0 ? wildcard : names.join(':');
 }
 
 /** Ansible first adds the parts without a sign, and then applies those with `&` and `!`. */
 function combineParts(parts: readonly string[], matchPart: (part: string) => Matched): Matched {
   const plain = parts.filter((part) => !/^[&!]/.test(part));
   const added = (plain.length === 0 && parts.length > 0 ? ['all'] : plain).map(matchPart);
+  if (parts.length === 1 && plain.length === 1 && added[0] !== undefined) return added[0];
   let certain = added.flatMap((matched) => [...matched.certain]);
   let possible = added.flatMap((matched) => [...matched.possible]);
   for (const part of parts.filter((signed) => /^[&!]/.test(signed))) {

@@ -3,7 +3,7 @@ import { positionAt } from '../../base/source/position.js';
 import type { Span } from '../../base/source/source.js';
 import type { AnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import type { MapNode, Node } from '../../formats/yaml/node.js';
-import type { ProjectFiles } from './project-files.js';
+import type { ProjectFiles, Gap } from './project-files.js';
 
 export interface Project {
   /** The real path of the folder that is searched. */
@@ -11,8 +11,10 @@ export interface Project {
   readonly files: ProjectFiles;
   readonly inventoryFolders: readonly string[];
   readonly playbooks: readonly Playbook[];
-  /** The plays of all playbooks, each once. */
+  /** The plays of all playbooks, each once, and those that stand for services. */
   readonly plays: readonly Play[];
+  /** The playbooks that could not be read. */
+  readonly gaps: readonly Gap[];
   /** True if the user has named the playbooks. */
   readonly isNamed: boolean;
 }
@@ -39,7 +41,12 @@ export interface Play {
   readonly folder: PlaybookFolder;
   /** The `vars` of the imports that lead to the play, innermost first. */
   readonly importVars: readonly MapNode[];
+  /** Set if the play stands for the roles and task files of a service. */
+  readonly service?: { readonly hosts: ReadonlySet<string> };
 }
+
+/** Its roles are in `roles/` of the folder. */
+export type ServicePlay = Omit<Play, 'folder'> & { readonly folder: string };
 
 export interface Role {
   readonly name: string;
@@ -76,7 +83,8 @@ export function lineOf({ source, start }: Span): string {
 }
 
 /** Such as `the play "Deploy" (site.yml:1)`. */
-export function describePlay({ name, node }: Play): string {
+export function describePlay({ name, node, service }: Play): string {
+  if (service !== undefined) return `the service ${name ?? ''} (${lineOf(node)})`;
   return name === undefined
     ? `the play at ${lineOf(node)}`
     : `the play ${JSON.stringify(name)} (${lineOf(node)})`;

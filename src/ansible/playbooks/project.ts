@@ -14,7 +14,7 @@ import { findSourceFolders } from '../vars-files/play-settings.js';
 import { fieldOf, mapsOf, shortName, textOf } from './fields.js';
 import { findPlaybookFiles, findRoot } from './find-playbooks.js';
 import { findCollection, listRolesPaths, openPlaybookFolder } from './locations.js';
-import type { Play, PlaybookFolder, Project } from './model.js';
+import type { Play, PlaybookFolder, Project, ServicePlay } from './model.js';
 import { isTemplated, replaceTemplates } from './name-pattern.js';
 import { openProjectFiles, type ProjectFiles } from './project-files.js';
 
@@ -23,6 +23,7 @@ export interface ProjectRequest {
   readonly inventories: readonly string[];
   /** The values of `--playbook`. Without any, the project is searched. */
   readonly playbooks?: readonly string[] | undefined;
+  readonly services?: readonly ServicePlay[];
   /** The folder of the project, if it is not to be found by the usual rules. */
   readonly root?: string | undefined;
 }
@@ -47,23 +48,35 @@ export function openProject(system: System, request: ProjectRequest): Project {
           roleFolders: listRolesPaths(system, config),
         });
   const folders = new Map<string, PlaybookFolder>();
-  const readPlays = playReader(files, (path) =>
-    memo(folders, system.realPath(dirname(path)), (folder) =>
+  const openFolder = (path: string): PlaybookFolder =>
+    memo(folders, system.realPath(path), (folder) =>
       openPlaybookFolder(system, folder, root, config),
-    ),
-  );
+    );
+  const readPlays = playReader(files, (path) => openFolder(dirname(path)));
   const playbooks = paths
     .map((path) => ({ path, plays: readPlays(path) }))
     .filter(({ plays }) => plays.length > 0);
-  const plays = [...new Set(playbooks.flatMap((playbook) => playbook.plays))];
-  return { root, files, inventoryFolders, playbooks, plays, isNamed: named.length > 0 };
+  const services = (request.services ?? []).map((play) => ({
+    ...play,
+    folder: openFolder(play.folder),
+  }));
+  const plays = [...new Set(playbooks.flatMap((playbook) => playbook.plays)), ...services];
+  return {
+    root,
+    files,
+    inventoryFolders,
+    playbooks,
+    plays,
+    gaps: files.gaps(),
+    isNamed: named.length > 0,
+  };
 }
 
 /** How deeply playbooks, task files and roles may include each other. */
 export const maxDepth = 64;
 const maxImports = 10_000;
 
-/** Returns a function that lists the plays of a playbook, each once. */
+/** Returns a function that lists the plays of a playbook. */
 function playReader(
   files: ProjectFiles,
   folderOf: (path: string) => PlaybookFolder,
@@ -87,7 +100,14 @@ function playReader(
         return fieldOf(node, 'hosts') === undefined ? [] : [{ name, node, folder, importVars }];
       });
       open.delete(system.realPath(path));
-      return [...new Set(plays)];
+      // A play that runs several times keeps its first and its last position.
+      const [first, last] = [
+        new Map<Play, number>(),
+        new Map(plays.map((play, index) => [play, index])),
+      ];
+      return plays.filter(
+        (play, index) => memo(first, play, () => index) === index || last.get(play) === index,
+      );
     });
   };
   const follow = (

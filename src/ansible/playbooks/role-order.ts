@@ -12,15 +12,7 @@ import { isTemplated } from './name-pattern.js';
 import { maxDepth } from './project.js';
 import { findRoleFiles } from './roles.js';
 import { keepLast, linksOf, type Links, type RoleCall } from './scopes.js';
-
-export type PlayVarsKind =
-  | 'role_defaults'
-  | 'play_vars'
-  | 'import_vars'
-  | 'vars_files'
-  | 'role_vars'
-  | 'role_entry_vars'
-  | 'role_params';
+import type { PlayVarsKind } from '../../inventory/resolve/layer.js';
 
 export interface VarsSource {
   readonly kind: PlayVarsKind;

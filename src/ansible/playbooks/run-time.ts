@@ -35,7 +35,10 @@ export function canCreate({ patterns }: Created, name: string): boolean {
 
 const createdByPlay = new WeakMap<Play, readonly Created[]>();
 
-export function listCreated(project: Project, plays = project.plays): readonly Created[] {
+const createdInProject = oncePerObject((project: Project) => listCreated(project, project.plays));
+
+export function listCreated(project: Project, plays?: readonly Play[]): readonly Created[] {
+  if (plays === undefined) return createdInProject(project);
   return plays.flatMap((play) =>
     memo(createdByPlay, play, () =>
       listDistinctScopes(project, [play])
@@ -99,6 +102,16 @@ export interface Setter {
 
 /** What the play and its roles may set while they run. All but `vars_prompt` last into later plays. */
 export function findSetters(project: Project, play: Play, name: string): readonly Setter[] {
+  const byName = memo(settersByPlay, play, () => new Map<string, readonly Setter[]>());
+  const setters = memo(byName, name, () => collectSetters(project, play, name));
+  // A file that was encrypted may have been opened since.
+  if (setters.some(({ gap }) => gap?.kind === 'encrypted')) byName.delete(name);
+  return setters;
+}
+
+const settersByPlay = new WeakMap<Play, Map<string, readonly Setter[]>>();
+
+function collectSetters(project: Project, play: Play, name: string): readonly Setter[] {
   const prompts = mapsOf(fieldOf(play.node, 'vars_prompt'))
     .filter((prompt) => textOf(fieldOf(prompt, 'name')) === name)
     .map((span): Setter => ({ how: 'vars_prompt', span }));
@@ -194,20 +207,24 @@ function findIncluded(
   });
 }
 
-const earlierPlays = oncePerObject(({ playbooks, isNamed }: Project) => {
+/** For each play, its position in each run that has it. Named playbooks run one after the other. */
+const positionsOf = oncePerObject(({ playbooks, isNamed }: Project) => {
   const runs = isNamed
     ? [playbooks.flatMap(({ plays }) => plays)]
     : playbooks.map(({ plays }) => plays);
-  const places = new Map<Play, (readonly [readonly Play[], number])[]>();
+  const positions = new Map<Play, Map<unknown, { first: number; last: number }>>();
   for (const run of runs)
-    for (const [index, play] of run.entries()) memo(places, play, () => []).push([run, index]);
-  return places;
+    for (const [index, play] of run.entries()) {
+      const own = memo(positions, play, () => new Map<unknown, { first: number; last: number }>());
+      own.set(run, { first: own.get(run)?.first ?? index, last: index });
+    }
+  return positions;
 });
 
-/** The plays that can run before a play. Named playbooks run one after the other. */
-export function listEarlierPlays(project: Project, play: Play): readonly Play[] {
-  const places = earlierPlays(project).get(play) ?? [];
-  return [...new Set(places.flatMap(([run, index]) => run.slice(0, index)))].filter(
-    (other) => other !== play,
-  );
+/** Whether a play can run before another, or before itself because it is imported twice. */
+export function runsBefore(project: Project, earlier: Play, later: Play): boolean {
+  const positions = positionsOf(project);
+  for (const [run, { first }] of positions.get(earlier) ?? [])
+    if (first < (positions.get(later)?.get(run)?.last ?? 0)) return true;
+  return false;
 }

@@ -10,9 +10,10 @@ import { safeName } from '../../inventory/model/safe-name.js';
 import { inReadingOrder } from '../../pipeline.js';
 import { explainLeaves, spelledKeys } from '../../ansible/layers/fold.js';
 import {
-  explainJson,
   explainText,
   type CarrierOf,
+  explanationToJson,
+  explainData,
 } from '../../tools/query/explain/explain-text.js';
 import {
   membershipJson,
@@ -35,11 +36,13 @@ import { runExplainAll, runExplainGroup } from '../explain/explain-all.js';
 import { runExplainAt } from '../explain/explain-at.js';
 import { looksLikeCode, runExplainCode } from '../explain/explain-code.js';
 import { withOpenInventory } from '../inventory/with-inventory.js';
-import { readPlayFlags } from '../inventory/play-flags.js';
-import { type PlayOptions, viewAsPlayDecrypted } from '../../ansible/layers/play-view.js';
+import { readPlayFlags, playbooksFlag } from '../inventory/play-flags.js';
 import { recordOriginFinder } from '../../tools/query/explain/record-origins.js';
 import { detectOrdinary, narrowToHost, ordinaryFlags } from '../inventory/ordinary-flags.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
+import type { PlaybookOptions } from '../../ansible/playbooks/named-plays.js';
+import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import { explainInPlays, type PlayAddition } from '../explain/explain-in-plays.js';
 
 export const explainCommand = defineCommand({
   name: 'explain',
@@ -76,11 +79,13 @@ export const explainCommand = defineCommand({
       description: 'show which hosts get the value at this position in a file',
       offers: 'files',
     },
+    ...playbooksFlag,
     ...ordinaryFlags,
     json: flags.json,
   },
   examples: [
     'inventory-script explain gena vmango.listen',
+    'inventory-script explain web1 app_port --playbook site.yml',
     'inventory-script explain vmango.listen --all',
     'inventory-script explain --group web',
     'inventory-script explain check/unknown-tag',
@@ -90,6 +95,7 @@ export const explainCommand = defineCommand({
     const context = detectOrdinary(given, options);
     const { HOST: host, PATH: path, at: position, all, group, json } = options;
     const play = readPlayFlags(context.system, options);
+    if ((group ?? position) !== undefined) rejectPlaybooks(play);
     if (group !== undefined) {
       if (all || (position ?? host) !== undefined)
         throw new Misuse('--group cannot be combined with HOST, PATH, --all or --at');
@@ -119,6 +125,10 @@ export const explainCommand = defineCommand({
   },
 });
 
+function rejectPlaybooks({ playbooks }: PlaybookOptions): void {
+  if (playbooks.length > 0) throw new Misuse('--playbook cannot be combined with --group or --at');
+}
+
 /**
  * True for a code, even a misspelled one, but not for an existing path such as `network/staging`.
  */
@@ -134,7 +144,7 @@ interface ExplainRequest extends CommandRequest {
   readonly host: string | undefined;
   readonly path: string | undefined;
   readonly json: boolean;
-  readonly play: PlayOptions;
+  readonly play: PlaybookOptions;
 }
 
 async function runExplain(
@@ -145,15 +155,15 @@ async function runExplain(
   const { host = '', path } = request;
   const { loaded } = inventory;
   const isKnown = loaded.inventory.hosts.some((candidate) => candidate.name === host);
-  if (
-    !isKnown &&
-    request.file === undefined &&
-    system.kindOf(resolve(system.cwd, host)) !== undefined
-  )
-    throw new MisplacedInventory(host);
+  if (!isKnown) rejectPath(system, request);
   const { value: listed, diagnostics } = inventory.select({ ...everything, hosts: [host] });
-  const played = await viewAsPlayDecrypted(inventory, listed, request.play);
-  const { value: resolved, diagnostics: unread } = played;
+  const inPlays = await explainInPlays(
+    inventory,
+    listed,
+    findAskedKeys(listed, path),
+    request.play,
+  );
+  const { value: resolved, diagnostics: unread } = inPlays.played;
   if (!isKnown) rejectVariable(host, resolved.names);
   const [resolvedHost] = resolved.hosts;
   const faults = inReadingOrder(loaded, [...early, ...diagnostics]).filter(
@@ -166,14 +176,10 @@ async function runExplain(
     (kind) => kind === asked && !spelledKeys(layers, []).includes(path ?? ''),
   );
   const keys = path === undefined ? [] : keysOf(layers, path);
-  const leaves = keys === undefined ? [] : explainLeaves(layers, keys);
-  if (kind === undefined && path !== undefined && leaves.length === 0) {
+  const leaves = keys === undefined || inPlays.isDisputed ? [] : explainLeaves(layers, keys);
+  if (kind === undefined && path !== undefined && leaves.length === 0 && !inPlays.isDisputed) {
     const messages = [...faults, ...unread, unknownPath(host, path, layers)];
-    return {
-      exitCode: 1,
-      stdout: '',
-      stderr: diagnosticsText(system, messages, request.colour),
-    };
+    return withoutValue(diagnosticsText(system, messages, request.colour), request, inPlays);
   }
   const explainContext = {
     originsAt: loaded.workspace.upstreams?.originsAt,
@@ -182,8 +188,11 @@ async function runExplain(
   };
   const renderLeaves = (): string =>
     request.json
-      ? explainJson(host, leaves, path !== undefined, explainContext)
-      : explainText(leaves, path !== undefined, explainContext);
+      ? explanationToJson({
+          ...explainData(host, leaves, path !== undefined, explainContext),
+          ...inPlays.data,
+        })
+      : explainText(leaves, path !== undefined, explainContext) + inPlays.text;
   const stdout =
     kind === undefined
       ? renderLeaves()
@@ -195,6 +204,37 @@ async function runExplain(
         stderr: notAppliedText(system, [...early, ...(kind ? [] : unread)], request.colour),
       }
     : { ...failure(system, faults, request.colour), stdout };
+}
+
+/** Throws if the HOST operand is actually the path of an inventory. */
+function rejectPath(system: System, { file, host = '' }: ExplainRequest): void {
+  if (file === undefined && system.kindOf(resolve(system.cwd, host)) !== undefined)
+    throw new MisplacedInventory(host);
+}
+
+/** Undefined unless the path is missing, or names a variable. */
+function findAskedKeys(
+  { hosts, inventory }: ResolvedInventory,
+  path: string | undefined,
+): readonly string[] | undefined {
+  if (path === undefined) return [];
+  const isMembership = ['tags', 'services', 'group_names'].includes(path);
+  return isMembership
+    ? undefined
+    : keysOf(
+        hosts.flatMap((host) => layersOf(host, inventory)),
+        path,
+      );
+}
+
+/** What the plays see follows the error. */
+function withoutValue(
+  error: string,
+  { host, json }: ExplainRequest,
+  { text, data }: PlayAddition,
+): CommandResult {
+  const stdout = json && text !== '' ? explanationToJson({ host, leaves: [], ...data }) : '';
+  return { exitCode: 1, stdout, stderr: json ? error : error + text };
 }
 
 /** Throws a `Misuse` if the HOST operand is actually a variable path. */

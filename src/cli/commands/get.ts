@@ -1,16 +1,26 @@
 /** `get HOST PATH`: prints one value for scripts. The exit code is 1 if there is none to print. */
-import { diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { dropOutranked, lookUpValue, plainText } from '../../tools/query/show/look-up-value.js';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import {
+  dropOutranked,
+  lookUpValue,
+  plainText,
+  type NoValue,
+} from '../../tools/query/show/look-up-value.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { nowhere } from '../../base/source/source.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { isMisplaced, MisplacedInventory } from '../arguments/misuse.js';
 import { flags, printsByFormat, formatFlag } from '../flags.js';
 import { diagnosticsText, failure } from '../terminal/report-failure.js';
-import { withResolvedInventory } from '../inventory/with-inventory.js';
-import { readPlayFlags } from '../inventory/play-flags.js';
+import { withResolvedInventory, type OpenResolution } from '../inventory/with-inventory.js';
+import { readPlayFlags, playbooksFlag } from '../inventory/play-flags.js';
 import { viewAsPlayDecrypted } from '../../ansible/layers/play-view.js';
 import { detectOrdinary, narrowToHost, ordinaryFlags } from '../inventory/ordinary-flags.js';
+import { type PlaybookOptions, openNamedPlays } from '../../ansible/playbooks/named-plays.js';
+import type { Result } from '../../base/data/result.js';
+import type { Node } from '../../formats/yaml/node.js';
+import type { ResolvedInventory, ResolvedHost } from '../../inventory/resolve/resolved-host.js';
+import { lookUpInPlays, agreeOn } from '../../tools/query/show/look-up-in-plays.js';
 
 export const getCommand = defineCommand({
   name: 'get',
@@ -23,11 +33,15 @@ export const getCommand = defineCommand({
   },
   flags: {
     reveal: { kind: 'switch', description: 'print the value even if it is sensitive' },
+    ...playbooksFlag,
     ...ordinaryFlags,
     format: formatFlag('text', 'json'),
     json: flags.json,
   },
-  examples: ['inventory-script get web1 nginx.workers'],
+  examples: [
+    'inventory-script get web1 nginx.workers',
+    'inventory-script get web1 app_port --playbook site.yml',
+  ],
   prints: printsByFormat({ text: 'verbatim', json: 'json' }),
   async run(given, options) {
     const context = narrowToHost(detectOrdinary(given, options), options.HOST);
@@ -38,14 +52,13 @@ export const getCommand = defineCommand({
     const selection = { ...everything, hosts: [name] };
     return await withResolvedInventory(system, context, selection, async (resolution) => {
       if (!resolution.valid) return failure(system, resolution.diagnostics, colour);
-      const played = await viewAsPlayDecrypted(resolution.inventory, resolution.resolved, play);
-      const {
-        hosts: [host],
+      const [listed] = resolution.resolved.hosts;
+      if (listed === undefined) return failure(system, resolution.diagnostics, colour);
+      const lookUp = ({
+        hosts: [host = listed],
         inventory,
-      } = played.value;
-      if (host === undefined) return failure(system, resolution.diagnostics, colour);
-      const value = lookUpValue(host, inventory, path, reveal);
-      const warnings = dropOutranked(played.diagnostics, host, inventory, path);
+      }: ResolvedInventory): Result<Node, NoValue> => lookUpValue(host, inventory, path, reveal);
+      const { value, warnings } = await findAnswer(resolution, listed, { path, play }, lookUp);
       if (value.ok) {
         const stderr = diagnosticsText(system, warnings, colour);
         return { exitCode: 0, stdout: plainText(value.value, json), stderr };
@@ -60,3 +73,24 @@ export const getCommand = defineCommand({
     });
   },
 });
+
+/** With `--playbook`, `lookUp` is called for each play that applies to the host. */
+async function findAnswer(
+  { inventory, resolved }: OpenResolution,
+  listed: ResolvedHost,
+  { path, play }: { readonly path: string; readonly play: PlaybookOptions },
+  lookUp: (view: ResolvedInventory) => Result<Node, NoValue> | Promise<Result<Node, NoValue>>,
+): Promise<{ readonly value: Result<Node, NoValue>; readonly warnings: readonly Diagnostic[] }> {
+  if (play.playbooks.length === 0) {
+    const { value: view, diagnostics } = await viewAsPlayDecrypted(inventory, resolved, play);
+    const warnings = dropOutranked(diagnostics, view.hosts[0] ?? listed, view.inventory, path);
+    return { value: await lookUp(view), warnings };
+  }
+  const plays = openNamedPlays(inventory, resolved, play);
+  const { views, warnings } = await plays.withDecrypted(play.openKeyring, () =>
+    lookUpInPlays(plays, listed, path),
+  );
+  const values: Result<Node, NoValue>[] = [];
+  for (const view of views) values.push(await lookUp(view.value));
+  return { value: agreeOn(views, values, { host: listed.host.name, path }), warnings };
+}

@@ -37,10 +37,10 @@ import { defineCommand } from '../arguments/define-command.js';
 import { flags, formatFlag, printsByFormat, selected, selection } from '../flags.js';
 import { originOf } from '../files/derived-file.js';
 import { withOpenInventory } from '../inventory/with-inventory.js';
-import { readPlayFlags } from '../inventory/play-flags.js';
-import { type PlayOptions, viewAsPlayDecrypted } from '../../ansible/layers/play-view.js';
+import { readPlayFlags, playbooksFlag } from '../inventory/play-flags.js';
 import { detectOrdinary, ordinaryFlags } from '../inventory/ordinary-flags.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
+import { type PlaybookOptions, viewAsNamed } from '../../ansible/playbooks/named-plays.js';
 
 export const hostsCommand = defineCommand({
   name: 'hosts',
@@ -93,6 +93,7 @@ export const hostsCommand = defineCommand({
       formats: ['json'],
       description: 'include the merged variables of each host',
     },
+    ...playbooksFlag,
     ...ordinaryFlags,
     output: flags.output,
     force: flags.force,
@@ -144,7 +145,7 @@ interface HostsOptions {
   readonly variables: boolean;
   readonly output: string | undefined;
   readonly force: boolean;
-  readonly play: PlayOptions;
+  readonly play: PlaybookOptions;
 }
 
 async function runHosts(
@@ -183,6 +184,12 @@ async function runHosts(
 
 function usesValues({ format }: HostsRequest, { where }: HostsOptions): boolean {
   return where !== undefined || format !== 'names';
+}
+
+/** Tests whether the output or the condition may depend on a variable. */
+function findUsed({ where, columns, variables }: HostsOptions): (name: string) => boolean {
+  const words = new Set([where, ...columns].join(' ').match(/\w+/g));
+  return (name) => variables || words.has(name) || name.startsWith('ansible_');
 }
 
 function checkOptions({ columns, port, where }: HostsOptions): void {
@@ -254,7 +261,7 @@ async function chooseHosts(
   if (request.services.length > 0) hosts = hosts.filter((host) => host.services.length > 0);
   let shown: ResolvedInventory = { ...resolved, hosts };
   if (isValid && usesValues(request, options))
-    shown = collect(await viewAsPlayDecrypted(inventory, shown, options.play));
+    shown = collect(await viewAsNamed(inventory, shown, options.play, findUsed(options)));
   const strict = loaded.inventory.ansible.strict || request.strict;
   const filters = where !== undefined && isValid && !hasErrors(diagnostics);
   return {

@@ -24,19 +24,20 @@ import type { CommandResult } from '../terminal/output.js';
 import { diagnosticsText, failure, notAppliedText } from '../terminal/report-failure.js';
 import { withResolvedInventory } from '../inventory/with-inventory.js';
 import { everything } from '../../inventory/resolve/select.js';
-import { type PlayOptions, viewAsPlayDecrypted } from '../../ansible/layers/play-view.js';
+import { type PlaybookOptions, viewAsNamed } from '../../ansible/playbooks/named-plays.js';
 
 /** `explain PATH --all`. Throws a `Misuse` if `path` is not a path. */
 export function runExplainAll(
   context: Context,
   path: string,
   json: boolean,
-  play: PlayOptions,
+  play: PlaybookOptions,
 ): Promise<CommandResult> {
   const pathKeys = parsePath(path) ?? [];
   if (pathKeys.length === 0)
     throw new Misuse(`--all expects a variable such as nginx.workers, got ${JSON.stringify(path)}`);
-  return explainInventory(context, play, ({ resolved, loaded }) => {
+  const isUsed = (name: string): boolean => pathKeys.slice(0, 2).includes(name);
+  return explainInventory(context, { ...play, isUsed }, ({ resolved, loaded }) => {
     const keys =
       pathKeys[0] === 'vars' && !resolved.names.includes('vars') ? pathKeys.slice(1) : pathKeys;
     const sets = explainHosts(resolved, keys);
@@ -69,13 +70,13 @@ export function runExplainGroup(
 /** Without `play`, the files in `group_vars` and `host_vars` are not read. */
 async function explainInventory(
   context: Context,
-  play: PlayOptions | undefined,
+  play: (PlaybookOptions & { readonly isUsed: (name: string) => boolean }) | undefined,
   explain: (resolution: Resolution) => string | Diagnostic,
 ): Promise<CommandResult> {
   const { system, colour } = context;
   return await withResolvedInventory(system, context, everything, async (resolution) => {
     const played =
-      play && (await viewAsPlayDecrypted(resolution.inventory, resolution.resolved, play));
+      play && (await viewAsNamed(resolution.inventory, resolution.resolved, play, play.isUsed));
     const { valid } = resolution;
     const unread = played?.diagnostics ?? [];
     const diagnostics = [...resolution.diagnostics, ...unread];

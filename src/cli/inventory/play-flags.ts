@@ -1,11 +1,11 @@
 /** The flags of commands that show what a play sees. */
 import { resolve } from 'node:path';
 import type { System } from '../../base/platform/system.js';
-import type { PlayOptions } from '../../ansible/layers/play-view.js';
 import { openKeyring, type Keyring } from '../../formats/vault/keyring.js';
 import type { Flags } from '../arguments/define-command.js';
 import { Misuse } from '../arguments/misuse.js';
 import { vaultFlags } from '../flags.js';
+import type { PlaybookOptions } from '../../ansible/playbooks/named-plays.js';
 
 export const playbookFlag = {
   'playbook-dir': {
@@ -14,6 +14,15 @@ export const playbookFlag = {
     description:
       'the folder of the playbooks, for its group_vars and host_vars; defaults to playbook_dir, or the folder of ansible.cfg',
     offers: 'folders',
+  },
+} as const satisfies Flags;
+
+export const playbooksFlag = {
+  playbook: {
+    kind: 'texts',
+    value: 'FILE',
+    description: 'use the variables that the plays of this playbook see, with vars_files and roles',
+    offers: 'files',
   },
 } as const satisfies Flags;
 
@@ -29,19 +38,25 @@ export const playFlags = {
 } as const satisfies Flags;
 
 interface PlayFlagValues {
+  readonly playbook?: readonly string[];
   readonly 'playbook-dir': string | undefined;
   readonly 'vault-id'?: readonly string[];
   readonly 'vault-password-file'?: readonly string[];
   readonly 'ask-vault-pass'?: boolean;
 }
 
-/** Throws a `Misuse` if `--playbook-dir` is not a folder. */
-export function readPlayFlags(system: System, options: PlayFlagValues): PlayOptions {
+/** Throws a `Misuse` if `--playbook-dir` is not a folder, or `--playbook` is not a file. */
+export function readPlayFlags(system: System, options: PlayFlagValues): PlaybookOptions {
+  const { playbook: playbooks = [] } = options;
+  const missing = playbooks.find((path) => system.kindOf(resolve(system.cwd, path)) !== 'file');
+  if (missing !== undefined)
+    throw new Misuse(`--playbook expects a file, got ${JSON.stringify(missing)}`);
   const playbookDir = options['playbook-dir'];
   if (playbookDir !== undefined && system.kindOf(resolve(system.cwd, playbookDir)) !== 'folder')
     throw new Misuse(`--playbook-dir expects a folder, got ${JSON.stringify(playbookDir)}`);
   let keyring: Keyring | undefined;
   return {
+    playbooks,
     playbookDir,
     openKeyring: () =>
       (keyring ??= openKeyring(system, {

@@ -2,6 +2,16 @@ import type { MapNode } from '../../formats/yaml/node.js';
 
 export type VarsKind = 'group_vars' | 'host_vars';
 
+/** What a play or one of its roles sets. `role_entry_vars` are the `vars` beside the name of a role. */
+export type PlayVarsKind =
+  | 'role_defaults'
+  | 'play_vars'
+  | 'import_vars'
+  | 'vars_files'
+  | 'role_vars'
+  | 'role_entry_vars'
+  | 'role_params';
+
 /** The source of a value. Of two layers with the same `order`, neither wins. */
 export interface Layer {
   readonly kind:
@@ -16,8 +26,9 @@ export interface Layer {
     | 'tool'
     | 'group'
     | 'unattributed'
-    | VarsKind;
-  /** The name of a tag, or of the group that sets the values inline or in `group_vars`. */
+    | VarsKind
+    | PlayVarsKind;
+  /** The name of a tag or role, or of the group that sets the values inline or in `group_vars`. */
   readonly name: string | undefined;
   /** The tag's order, for a tag. */
   readonly order: number | undefined;

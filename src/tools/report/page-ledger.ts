@@ -44,7 +44,8 @@ const reasons: Readonly<Record<LossReason, number>> = {
 export function openLedger(originsAt: (span: Span) => readonly string[] = () => []): Ledger {
   const texts = escapedTexts();
   const layers = register(
-    ({ kind, name, order }: Layer): PageLayer => [kind, name ?? null, order ?? null],
+    // A report has no layers of plays.
+    ({ kind, name, order }: Layer): PageLayer => [kind as PageLayer[0], name ?? null, order ?? null],
     ({ kind, name, order }) => `${kind} ${order ?? ''} ${name ?? ''}`,
   );
   const lists = (): Register<readonly number[], readonly number[]> =>

@@ -297,16 +297,16 @@ export function originData({ name, depth, exported, state }: ExportOrigin): obje
   };
 }
 
-function locationData(span: Span): object {
+export function locationData(span: Span): object {
   return { file: span.source.path, ...positionAt(span.source, span.start) };
 }
 
 /** JSON text that is embedded unchanged in other JSON, so that numbers keep every digit. */
-interface RawJson {
+export interface RawJson {
   readonly raw: string;
 }
 
-function rawJson(raw: string): RawJson {
+export function rawJson(raw: string): RawJson {
   return { raw };
 }
 

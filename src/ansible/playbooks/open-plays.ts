@@ -1,0 +1,205 @@
+/**
+ * Joins an inventory with the plays of its project. The variables of plays and roles become more
+ * layers of a host, which `layers/play-view.ts` folds with the others.
+ */
+import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import type { Outcome } from '../../base/diagnostics/diagnostic.js';
+import type { Keyring } from '../../formats/vault/keyring.js';
+import type { Layer } from '../../inventory/resolve/layer.js';
+import { valuesByAnsibleName } from '../../inventory/resolve/received-values.js';
+import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import { everything } from '../../inventory/resolve/select.js';
+import type { OpenInventory } from '../layers/open-inventory.js';
+import {
+  viewAsPlay,
+  viewAsPlayDecrypted,
+  type PlayLayers,
+  type PlayRequest,
+} from '../layers/play-view.js';
+import { readBack } from '../output/read-back.js';
+import { rankGroups } from '../vars-files/precedence.js';
+import { fieldOf, itemsOf, stringsIn } from './fields.js';
+import { matchPlays, type PlayMatches } from './match-plays.js';
+import type { Play, Project, Scope } from './model.js';
+import { isTemplated } from './name-pattern.js';
+import { playVarsReader, type PlayVars } from './play-vars.js';
+import { openProject, type ProjectRequest } from './project.js';
+import { listServices } from './service-plays.js';
+import type { PlayHost } from './vars-file-names.js';
+
+export interface PlayLayer extends Layer, Pick<PlayVars, 'condition' | 'gap'> {}
+
+export interface ScopeLayers extends PlayLayers {
+  /** The layers that are certain, with those that only may apply in their places. */
+  readonly possible: Readonly<Record<keyof PlayLayers, readonly PlayLayer[]>>;
+}
+
+export interface Plays extends PlayMatches {
+  readonly project: Project;
+  readonly inventory: OpenInventory;
+  /** The groups of a host in the inventory, without `all`. */
+  listGroups(host: string): readonly string[];
+  /** Hosts and scopes with the same layers get the same object. */
+  listLayers(scope: Scope, host: ResolvedHost): ScopeLayers;
+  /** The hosts as the tasks of a scope see them. `request` replaces parts of what the play says. */
+  view(
+    scope: Scope,
+    hosts: readonly ResolvedHost[],
+    request?: PlayRequest,
+  ): Outcome<ResolvedInventory>;
+  /** Computes something, and again if that met encrypted files which can be decrypted. */
+  withDecrypted<T>(openKeyring: () => Keyring, compute: () => T): Promise<T>;
+}
+
+/** The project of an inventory, with its services as plays. */
+export function openProjectOf(
+  inventory: OpenInventory,
+  request: Omit<ProjectRequest, 'inventories'> = {},
+): Project {
+  const inventories = inventory.readSettings(undefined).inventoryFolders;
+  return openProject(inventory.system, {
+    inventories,
+    services: listServices(inventory),
+    ...request,
+  });
+}
+
+/**
+ * `resolved` has the hosts that will be asked about. With `names`, files that cannot set one of
+ * these variables are not parsed, so that only their values are right.
+ */
+export function openPlays(
+  project: Project,
+  inventory: OpenInventory,
+  resolved: ResolvedInventory,
+  names?: readonly string[],
+): Plays {
+  const matches = once(() => matchPlays(project, readBack(inventory.select(everything).value)));
+  const groupsOf = once(() => rankGroups(inventory.listGroups()));
+  const listGroups = (host: string): readonly string[] => groupsOf()(host).map(({ name }) => name);
+  const { viewFolder, decryptFolders } = folderViewer(inventory, resolved, matches);
+  const openLayers = (): Plays['listLayers'] =>
+    layerLister(project, inventory, names, (play, host) => {
+      const values = once(() =>
+        valuesByAnsibleName(
+          viewFolder(play, [host]).value.hosts[0] ?? host,
+          resolved.inventory.ansible,
+        ),
+      );
+      return {
+        name: host.host.name,
+        groups: listGroups(host.host.name),
+        lookUp: (name) => values().get(name),
+      };
+    });
+  let listLayers = openLayers();
+  return {
+    project,
+    inventory,
+    listGroups,
+    appliesTo: (play, host) => matches().appliesTo(play, host),
+    mayJoin: (play, host, group) => matches().mayJoin(play, host, group),
+    listJoined: (play, host) => matches().listJoined(play, host),
+    listLayers: (scope, host) => listLayers(scope, host),
+    view(scope, hosts, request) {
+      const layers = once(
+        () => new Map(hosts.map((host) => [host.host.name, listLayers(scope, host)])),
+      );
+      return viewFolder(scope.play, hosts, {
+        playLayers: (host) => layers().get(host),
+        ...request,
+      });
+    },
+    async withDecrypted(openKeyring, compute) {
+      for (;;) {
+        const result = compute();
+        const opened = [
+          await decryptFolders(openKeyring),
+          await project.files.decrypt(openKeyring),
+        ];
+        if (!opened.includes(true)) return result;
+        listLayers = openLayers();
+      }
+    },
+  };
+}
+
+interface FolderViewer {
+  readonly viewFolder: (
+    play: Play,
+    hosts: readonly ResolvedHost[],
+    request?: PlayRequest,
+  ) => Outcome<ResolvedInventory>;
+  /** Decrypts the `group_vars` and `host_vars` that were met so far. True if there were new ones to try. */
+  readonly decryptFolders: (openKeyring: () => Keyring) => Promise<boolean>;
+}
+
+function folderViewer(
+  inventory: OpenInventory,
+  resolved: ResolvedInventory,
+  matches: () => PlayMatches,
+): FolderViewer {
+  const withUnread: (readonly [ResolvedInventory, PlayRequest & { playbookDir: string }])[] = [];
+  return {
+    viewFolder(play, hosts, request) {
+      const selected = { ...resolved, hosts };
+      const addedGroups =
+        request?.addedGroups ?? ((host: string) => matches().listJoined(play, host));
+      const folders = { playbookDir: play.folder.path, addedGroups };
+      const outcome = viewAsPlay(inventory, selected, { ...folders, ...request });
+      if (outcome.diagnostics.length > inventory.warnings.length)
+        withUnread.push([selected, folders]);
+      return outcome;
+    },
+    async decryptFolders(openKeyring) {
+      const fileCount = inventory.varsFiles.size;
+      for (const [selected, folders] of withUnread.splice(0))
+        await viewAsPlayDecrypted(inventory, selected, { ...folders, openKeyring });
+      return inventory.varsFiles.size > fileCount && openKeyring().isConfigured;
+    },
+  };
+}
+
+function layerLister(
+  project: Project,
+  inventory: OpenInventory,
+  names: readonly string[] | undefined,
+  describeHost: (play: Play, host: ResolvedHost) => PlayHost,
+): Plays['listLayers'] {
+  const readVars = playVarsReader(project, names);
+  const combines = inventory.readSettings(undefined).mergesMaps ? 'merge' : 'replace';
+  const toLayer = oncePerObject(({ kind, role, vars, condition, gap }: PlayVars): PlayLayer => ({
+    kind,
+    name: role,
+    order: undefined,
+    vars,
+    combines,
+    condition,
+    gap,
+    isUnread: gap !== undefined,
+  }));
+  const numbers = new Map<PlayVars, number>();
+  const byKey = new Map<string, ScopeLayers>();
+  const byScope = new Map<Scope, ScopeLayers>();
+  const list = (scope: Scope, host: ResolvedHost): ScopeLayers => {
+    const { below, above } = readVars(scope, describeHost(scope.play, host));
+    const key = [below, above]
+      .map((side) => side.map((vars) => memo(numbers, vars, () => numbers.size)).join())
+      .join(' ');
+    return memo(byKey, key, () => {
+      const possible = { below: below.map(toLayer), above: above.map(toLayer) };
+      const isCertain = ({ condition }: PlayLayer): boolean => condition === undefined;
+      return {
+        below: possible.below.filter(isCertain),
+        above: possible.above.filter(isCertain),
+        possible,
+      };
+    });
+  };
+  return (scope, host) =>
+    dependsOnHost(scope.play) ? list(scope, host) : memo(byScope, scope, () => list(scope, host));
+}
+
+export const dependsOnHost = oncePerObject(({ node }: Play): boolean =>
+  stringsIn(itemsOf(fieldOf(node, 'vars_files'))).some(isTemplated),
+);

@@ -1,0 +1,57 @@
+/** Describes the roles and task files of a service as a play, so that they count like those of a playbook. */
+import { dirname } from 'node:path';
+import { pathFrom } from '../../base/source/path-from.js';
+import { spanOf, type Span } from '../../base/source/source.js';
+import type { MapNode, Node } from '../../formats/yaml/node.js';
+import type { Service } from '../../inventory/model/inventory.js';
+import { everything } from '../../inventory/resolve/select.js';
+import type { OpenInventory } from '../layers/open-inventory.js';
+import type { ServicePlay } from './model.js';
+
+export function listServices(inventory: OpenInventory): readonly ServicePlay[] {
+  const { path, services } = inventory.loaded.inventory;
+  return [...services.values()].flatMap((service): ServicePlay | [] => {
+    const items = listTasks(service);
+    if (items.length === 0) return [];
+    const hosts = inventory
+      .select(everything)
+      .value.hosts.filter((host) =>
+        host.services.some(
+          (assigned) =>
+            assigned.service.name === service.name && assigned.tagService.state === 'present',
+        ),
+      );
+    return {
+      name: service.name,
+      node: mapOf(service, 'tasks', { ...spanOf(service), kind: 'list', items }),
+      folder: dirname(path),
+      importVars: [],
+      service: { hosts: new Set(hosts.map(({ host }) => host.name)) },
+    };
+  });
+}
+
+/** Each role is included privately, without parameters. */
+function listTasks({ components }: Service): readonly Node[] {
+  const { preTasks, roles = [], postTasks } = components;
+  const text = (span: Span, value: string): Node => ({ ...spanOf(span), kind: 'string', value });
+  const include = (file: typeof preTasks): readonly Node[] =>
+    file === undefined
+      ? []
+      : [
+          mapOf(
+            file.span,
+            'include_tasks',
+            mapOf(file.span, 'file', text(file.span, pathFrom(file.span.source, file.value))),
+          ),
+        ];
+  return [
+    ...include(preTasks),
+    ...roles.map((role) => mapOf(role, 'include_role', mapOf(role, 'name', text(role, role.name)))),
+    ...include(postTasks),
+  ];
+}
+
+function mapOf(span: Span, key: string, value: Node): MapNode {
+  return { ...spanOf(span), kind: 'map', entries: [{ ...spanOf(span), key, value }] };
+}

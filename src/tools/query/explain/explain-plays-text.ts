@@ -1,0 +1,239 @@
+/** Prints what plays add to an explanation: as text below it, or as more fields of its JSON. */
+import type { Leaf } from '../../../ansible/layers/fold.js';
+import { describeLayer } from '../../../ansible/layers/host-layers.js';
+import { describeGaps } from '../../../ansible/playbooks/gap-messages.js';
+import { describePlay, lineOf, type Play, type Scope } from '../../../ansible/playbooks/model.js';
+import type { PossibleValue } from '../../../ansible/playbooks/possible-values.js';
+import { isSensitive } from '../../../base/secrecy/secrecy.js';
+import { formatLocation } from '../../../base/source/position.js';
+import type { Span } from '../../../base/source/source.js';
+import { counted } from '../../../base/text/counted.js';
+import { shorten } from '../../../base/text/shorten.js';
+import { escapeControls } from '../../../base/text/terminal.js';
+import { findEntry, type Node } from '../../../formats/yaml/node.js';
+import {
+  haveSameValue,
+  keyOfWinners,
+  maxReads,
+  type PlayResult,
+  type PlaysExplanation,
+} from './explain-plays.js';
+import {
+  explainData,
+  explainText,
+  locationData,
+  nodeText,
+  rawJson,
+  valueText,
+} from './explain-text.js';
+
+export interface PlaysReport extends PlaysExplanation {
+  readonly host: string;
+  readonly keys: readonly string[];
+  /** The explanation above the plays. */
+  readonly shown: readonly Leaf[];
+  /** Where files set the variable that neither the inventory nor a play reads for the host. */
+  readonly elsewhere: readonly Span[];
+  readonly isCertain: (play: Play) => boolean;
+}
+
+const maxListed = 3;
+
+export function playsText(report: PlaysReport): string {
+  const { results, elsewhere, gaps, host } = report;
+  const isShown = (result: PlayResult): boolean =>
+    keyOfWinners(result.leaves) === keyOfWinners(report.shown);
+  const lines = [
+    ...results.filter(isShown).flatMap((result) => sameLines(report, result)),
+    ...results.filter((result) => !isShown(result)).flatMap((result) => otherLines(report, result)),
+    ...countLines(report),
+    ...(elsewhere.length === 0
+      ? []
+      : [`it is set in ${listSome(elsewhere.map(lineOf))}, which nothing reads for ${host}`]),
+    ...(gaps.length === 0 ? [] : ['may be overridden in what could not be read:']),
+    ...describeGaps(gaps).map(({ text }) => `  ${text}`),
+  ];
+  return lines.map((line) => `${escapeControls(line)}\n`).join('');
+}
+
+/** Only what the explanation above lacks. */
+function sameLines(report: PlaysReport, result: PlayResult): readonly string[] {
+  const rows = [
+    ...possibleRows(report, result),
+    ...lostRows(report, result, report.shown),
+    ...readRows(result),
+  ];
+  if (rows.length === 0) return [];
+  const { subject, condition, s } = describeScopes(report, result.scopes);
+  return [
+    result.leaves.length === 0
+      ? `${subject} ${s === '' ? 'have' : 'has'} no value for it either${condition}`
+      : `seen by ${subject}${condition}`,
+    ...rows,
+  ];
+}
+
+function otherLines(report: PlaysReport, result: PlayResult): readonly string[] {
+  const { leaves } = result;
+  const { subject, condition, s } = describeScopes(report, result.scopes);
+  const [only] = leaves;
+  const isSingle =
+    leaves.length === 1 && only?.outcome === 'value' && only.keys.length === report.keys.length;
+  const lines = explainText(leaves, true).split('\n').slice(0, -1);
+  const isSame = haveSameValue(leaves, report.shown);
+  const value = isSingle
+    ? shorten(valueText(only, true), 120)
+    : `${leaves.length === 0 ? 'no' : 'another'} value`;
+  return [
+    `${isSame || report.shown.length === 0 ? '' : 'but '}${subject} see${s} ${isSame ? 'the same value' : value.replace(/^another/, report.shown.length === 0 ? 'this' : '$&')}${condition}`,
+    ...possibleRows(report, result),
+    ...(isSingle ? lines.slice(1) : lines.map((line) => `  ${line}`)),
+    ...lostRows(report, result, leaves),
+    ...readRows(result),
+  ];
+}
+
+function describeScopes(
+  { isCertain, host }: PlaysReport,
+  scopes: readonly Scope[],
+): { subject: string; condition: string; s: string } {
+  const sorted = [
+    ...scopes.filter(({ play }) => isCertain(play)),
+    ...scopes.filter(({ play }) => !isCertain(play)),
+  ];
+  const names = sorted.map(
+    ({ play, use }) => `${use ? `the role ${use.role.name} in ` : ''}${describePlay(play)}`,
+  );
+  const isOne = names.length === 1;
+  return {
+    subject: listSome(names, 2),
+    condition: scopes.some(({ play }) => isCertain(play))
+      ? ''
+      : `, if ${isOne ? 'it runs' : 'they run'} on ${host}`,
+    s: isOne ? 's' : '',
+  };
+}
+
+function listSome(texts: readonly string[], count = maxListed): string {
+  const items =
+    texts.length > count ? [...texts.slice(0, count), `${texts.length - count} more`] : texts;
+  return items.length < 2
+    ? items.join('')
+    : `${items.slice(0, -1).join(', ')} and ${items.at(-1) ?? ''}`;
+}
+
+function row(label: string, ...cells: readonly string[]): string {
+  return `  ${[label.padEnd(9), ...cells].join('  ')}`;
+}
+
+/** The part of a variable's value at a path, or as much as there is of it. */
+function partAt(value: Node, keys: readonly string[]): Node {
+  let part = value;
+  for (const key of keys.slice(1)) {
+    const next =
+      part.kind === 'map' && !isSensitive(part) ? findEntry(part, key)?.value : undefined;
+    if (next === undefined) break;
+    part = next;
+  }
+  return part;
+}
+
+function cellsOf(value: Node, keys: readonly string[]): readonly string[] {
+  const part = partAt(value, keys);
+  return [shorten(nodeText(part, true), 120), formatLocation(part)];
+}
+
+function possibleRows({ keys }: PlaysReport, { possible }: PlayResult): readonly string[] {
+  const rows = [...possible.values()].map(({ isTask, value, span, origin }) =>
+    row(
+      isTask ? 'may be overridden by' : 'may apply',
+      ...(value ? cellsOf(value, keys) : ['(not known)', formatLocation(span)]),
+      origin,
+    ),
+  );
+  return rows.length > maxReads + 1
+    ? [...rows.slice(0, maxReads), `  and by ${rows.length - maxReads} more`]
+    : rows;
+}
+
+/** The layers of plays and roles that `leaves` do not mention. */
+function lostRows(
+  { keys }: PlaysReport,
+  { layers }: PlayResult,
+  leaves: readonly Leaf[],
+): readonly string[] {
+  const placeOf = ({ source, start }: Span): string => `${source.path}:${start}`;
+  const listed = new Set(
+    leaves
+      .flatMap(({ winners, losers }) => [...winners, ...losers])
+      .map(({ layer }) => placeOf(layer.vars)),
+  );
+  const rows = [...layers].reverse().flatMap((layer) => {
+    const value = listed.has(placeOf(layer.vars))
+      ? undefined
+      : findEntry(layer.vars, keys[0] ?? '')?.value;
+    return value === undefined
+      ? []
+      : row('replaced', ...cellsOf(value, keys), describeLayer(layer));
+  });
+  return [...new Set(rows)];
+}
+
+function readRows({ reads }: PlayResult): readonly string[] {
+  const rows = [...reads.values()].map(({ span, through }) =>
+    row('read in', lineOf(span), ...(through ? [`through ${through}`] : [])),
+  );
+  return rows.length > maxReads ? [...rows.slice(0, maxReads), row('read in', 'more files')] : rows;
+}
+
+function countLines({ results, others, shown }: PlaysReport): readonly string[] {
+  const playsOf = (list: readonly PlayResult[]): readonly Play[] =>
+    list.flatMap(({ scopes }) => scopes.map(({ play }) => play));
+  const count = playsOf(others).length;
+  if (count === 0 || (results.length === 0 && shown.length === 0)) return [];
+  const differing = playsOf(
+    others.filter(({ leaves }) => leaves.length > 0 && !haveSameValue(leaves, shown)),
+  );
+  const subject = counted(count, results.length === 0 ? 'play' : 'other play');
+  const note =
+    differing.length === 0 || shown.length === 0
+      ? ''
+      : `; ${listSome(differing.map(describePlay), 1)} would see another value`;
+  return [`${subject} ${count === 1 ? 'does' : 'do'} not visibly read it${note}`];
+}
+
+/** Empty if there is nothing to report. */
+export function playsData(report: PlaysReport): object {
+  const { results, others, gaps, elsewhere, host, keys } = report;
+  const scopeData = ({ play, use }: Scope): object => ({
+    name: play.name ?? null,
+    place: locationData(play.node),
+    ...(play.service && { service: play.name }),
+    ...(use && { role: use.role.name }),
+    certain: report.isCertain(play),
+  });
+  const possibleData = ({ kind, span, value, origin }: PossibleValue): object => ({
+    kind,
+    place: locationData(span),
+    ...(value && { value: rawJson(nodeText(partAt(value, keys))) }),
+    why: origin,
+  });
+  const plays = results.map(({ scopes, leaves, possible, reads }) => ({
+    seen_by: scopes.map(scopeData),
+    ...explainData(host, leaves, true, {}),
+    host: undefined,
+    possible_values: [...possible.values()].map(possibleData),
+    reads: [...reads.values()]
+      .slice(0, maxReads)
+      .map(({ span, through }) => ({ place: locationData(span), through })),
+    more_reads: reads.size > maxReads,
+  }));
+  const otherCount = others.reduce((sum, { scopes }) => sum + scopes.length, 0);
+  return {
+    ...(plays.length + otherCount > 0 && { plays, other_plays: otherCount }),
+    ...(elsewhere.length > 0 && { set_elsewhere: elsewhere.map(locationData) }),
+    ...(gaps.length > 0 && {
+      unread: gaps.map(({ kind, name, message }) => ({ kind, name, message })),
+    }),
+  };
+}
