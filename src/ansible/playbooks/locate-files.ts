@@ -8,6 +8,7 @@ import type { PlaybookFolder, Project, Role } from './model.js';
 import { fitsPattern, isTemplated, replaceTemplates, wildcard } from './name-pattern.js';
 import { inputsOf, type Task } from './tasks.js';
 import type { ProjectFiles } from './project-files.js';
+import { pushAll } from '../../base/data/arrays.js';
 
 /** Where a name is written. */
 export interface Place {
@@ -54,7 +55,7 @@ export function locate(place: Place, subfolder: string, name: string): Located {
   );
   if (path.startsWith(`${wildcard}/`))
     for (const base of [...bases, project.root, ...project.inventoryFolders])
-      paths.push(...expandPattern(project.files, base, path.slice(2)));
+      pushAll(paths, expandPattern(project.files, base, path.slice(2)));
   return { paths: [...new Set(paths)], isTemplated: true };
 }
 

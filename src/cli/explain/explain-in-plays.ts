@@ -10,6 +10,7 @@ import { viewAsNamed, type PlaybookOptions } from '../../ansible/playbooks/named
 import { openPlays, openProjectOf } from '../../ansible/playbooks/open-plays.js';
 import { findFileSetters } from '../../ansible/playbooks/unread-setters.js';
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
+import { isNowhere, type Span } from '../../base/source/source.js';
 import { pathText } from '../../base/text/path-text.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { variableName } from '../../inventory/model/safe-name.js';
@@ -29,7 +30,6 @@ import { nodeText } from '../../tools/query/explain/explain-text.js';
 import { summarizePlays } from '../../tools/query/explain/summarize-plays.js';
 import { viewAsPlayDecrypted } from '../../ansible/layers/play-view.js';
 import type { Project } from '../../ansible/playbooks/model.js';
-import type { Span } from '../../base/source/source.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 
 export interface PlayAddition {

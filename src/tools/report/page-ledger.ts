@@ -45,7 +45,11 @@ export function openLedger(originsAt: (span: Span) => readonly string[] = () => 
   const texts = escapedTexts();
   const layers = register(
     // A report has no layers of plays.
-    ({ kind, name, order }: Layer): PageLayer => [kind as PageLayer[0], name ?? null, order ?? null],
+    ({ kind, name, order }: Layer): PageLayer => [
+      kind as PageLayer[0],
+      name ?? null,
+      order ?? null,
+    ],
     ({ kind, name, order }) => `${kind} ${order ?? ''} ${name ?? ''}`,
   );
   const lists = (): Register<readonly number[], readonly number[]> =>
