@@ -44,7 +44,7 @@ const rows: readonly (readonly [string, string, readonly string[], CommandOutput
     {
       exitCode: 1,
       stdout: 'inventory.yaml: 1 error, 1 warning; --fix may remove 1\n',
-      stderr: address + tag.replace('hint', 'error'),
+      stderr: tag.replace('hint', 'error') + address,
     },
   ],
   [

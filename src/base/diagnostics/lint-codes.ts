@@ -18,7 +18,25 @@ export function isLintCode(code: Code): boolean {
   return (code.startsWith('lint/') && codes[code].severity !== 'error') || adopted.has(code);
 }
 
-/** All of these codes, in the order of the table. */
+/** The warnings of other commands that `lint` reports for an inventory in Ansible's own formats. */
+const adoptedForOrdinary: ReadonlySet<Code> = new Set<Code>([
+  'ansible/unread-vars-file',
+  'import/alphabetical-order',
+  'import/ansible-warning',
+  'import/needs-running',
+  'import/replaced-map',
+  'import/skipped-file',
+  'import/skipped-part',
+  'import/unused-value',
+  'import/unused-vars-file',
+]);
+
+/** Whether `lint` reports a code for either kind of inventory. `ansible.cfg` can change its severity. */
+export function isAnyLintCode(code: Code): boolean {
+  return isLintCode(code) || adoptedForOrdinary.has(code);
+}
+
+/** The codes of `ansible.lint`, in the order of the table. */
 export function lintCodes(): readonly Code[] {
   return (Object.keys(codes) as Code[]).filter(isLintCode);
 }

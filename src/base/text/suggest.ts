@@ -77,6 +77,17 @@ export function likelyNames(
   return { name, rivals: [], isCertain: isRespelt || (isTypo && !isSameSeries(unknownName, name)) };
 }
 
+/** The name that `name` almost certainly stands for: one slip away, or two in a long name, and not of a series. */
+export function findMisspelled(name: string, names: NameCollection): string | undefined {
+  const near = nearest(name, names);
+  if (near === undefined) return undefined;
+  const [typed, intended] = [foldSpelling(name), foldSpelling(near)];
+  if (typed.replaceAll('_', '') === intended.replaceAll('_', '') || isSwap(typed, intended))
+    return near;
+  const limit = name.length < 8 ? 1 : 2;
+  return editsBetween(typed, intended) <= limit && !isSameSeries(name, near) ? near : undefined;
+}
+
 function foldSpelling(name: string): string {
   return foldCase(name).replaceAll('-', '_');
 }

@@ -11,6 +11,7 @@ import { runLint, type LintOptions } from '../lint/run-lint.js';
 import { filesOperand, scopeFlags, scopeOf } from '../several/scope.js';
 import { watchedOrOnce } from '../watch/watched-or-once.js';
 import { detectOrdinary, ordinaryFlags } from '../inventory/ordinary-flags.js';
+import { readPlayFlags } from '../inventory/play-flags.js';
 
 export const lintCommand = defineCommand({
   name: 'lint',
@@ -33,6 +34,13 @@ export const lintCommand = defineCommand({
         "a folder of inventories that use this inventory's exports or files; pass every such folder",
       offers: 'folders',
     },
+    playbook: {
+      kind: 'names',
+      value: 'FILE',
+      description:
+        'check the values that this playbook overrides; by default, all playbooks of the project',
+      offers: 'files',
+    },
     ...ordinaryFlags,
     strict: flags.strict,
     watch: flags.watch,
@@ -50,6 +58,8 @@ export const lintCommand = defineCommand({
       throw new Misuse("--fix requires an inventory in inventory-script's format");
     const lintOptions: LintOptions = {
       scope: scopeOf(context, options),
+      playbooks: options.playbook.map((argument) => fileAt(context.system, argument)),
+      playbookDir: readPlayFlags(context.system, options).playbookDir,
       fix: options.fix,
       dryRun: options['dry-run'],
       consumers: options.consumers.map((argument) => folderAt(context.system, argument)),
@@ -67,5 +77,12 @@ function folderAt(system: System, argument: string): string {
   const path = resolve(system.cwd, argument);
   if (system.kindOf(path) !== 'folder')
     throw new Misuse(`--consumers expects a folder, got ${JSON.stringify(argument)}`);
+  return path;
+}
+
+function fileAt(system: System, argument: string): string {
+  const path = resolve(system.cwd, argument);
+  if (system.kindOf(path) !== 'file')
+    throw new Misuse(`--playbook expects a file, got ${JSON.stringify(argument)}`);
   return path;
 }

@@ -8,7 +8,7 @@ import { isAbsolute } from 'node:path';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { editedFiles, type EditedFiles } from '../../tools/fix/edited-files.js';
 import { fixInventory, type FixRun } from '../../tools/lint/fix.js';
-import type { Neighbours } from '../../tools/lint/linted.js';
+import type { Neighbours, ProjectRules } from '../../tools/lint/linted.js';
 import {
   lintOptionsFor,
   type RelatedInventories,
@@ -40,6 +40,13 @@ import type { OrdinaryRequest } from '../../ansible/ordinary/ask-ansible.js';
 import { lintOrdinary } from '../../tools/lint/lint-ordinary.js';
 import { loadOrdinary } from '../../ansible/ordinary/load-ordinary.js';
 import { resolveOrdinary } from '../inventory/with-inventory.js';
+import {
+  type PlaybookOptions,
+  openProjectRules,
+  openLintedProject,
+  openProjectsOf,
+} from '../../tools/lint/plays/open-project.js';
+import { mostSeriousFirst } from '../../tools/lint/seriousness.js';
 
 /** The request of `lint`. */
 export interface LintRequest extends CommandRequest {
@@ -48,7 +55,7 @@ export interface LintRequest extends CommandRequest {
 }
 
 /** The options of `lint` in addition to the inventory. */
-export interface LintOptions {
+export interface LintOptions extends PlaybookOptions {
   /** Undefined for a single inventory. */
   readonly scope: Scope | undefined;
   readonly fix: boolean;
@@ -61,6 +68,8 @@ export interface LintOptions {
 const maxDiagnostics = 1000;
 
 type LintRunOptions = LintRequest & LintOptions;
+
+type TypedOptions = LintRunOptions & { readonly project: ProjectRules };
 
 interface LintReport extends InventoryReport {
   /** `fixed` is undefined without `--fix`. */
@@ -78,8 +87,13 @@ export async function runLint(
     scope === undefined || request.ordinary !== undefined
       ? await lintOne(system, settings)
       : await lintSeveral(system, scope, settings);
+  const sorted = mostSeriousFirst(report.diagnostics);
   const fields = { hints: withSeverity(report.diagnostics, 'hint').length, ...report.fields };
-  return checkResult(system, { ...request, maxDiagnostics }, { ...report, fields });
+  return checkResult(
+    system,
+    { ...request, maxDiagnostics },
+    { ...report, diagnostics: sorted, fields },
+  );
 }
 
 async function lintOne(system: System, settings: LintRunOptions): Promise<CheckReport> {
@@ -88,8 +102,9 @@ async function lintOne(system: System, settings: LintRunOptions): Promise<CheckR
   const located = locateInventory(system, settings);
   if (!located.ok) return { diagnostics: [located.error], lines: ['no inventory'] };
   const path = located.value;
-  if (!settings.fix) return check(system, validatePath(system, path), settings);
-  const { report, edited } = planFixes(system, path, settings);
+  const project = openProjectRules(system, [path], settings);
+  if (!settings.fix) return check(system, validatePath(system, path), { ...settings, project });
+  const { report, edited } = planFixes(system, path, { ...settings, project });
   const failure = await write(system, edited, settings);
   return failure === undefined ? report : notFixed(report.file, failure);
 }
@@ -97,7 +112,7 @@ async function lintOne(system: System, settings: LintRunOptions): Promise<CheckR
 async function lintSources(
   system: System,
   request: OrdinaryRequest,
-  { strict }: LintRunOptions,
+  settings: LintRunOptions,
 ): Promise<CheckReport> {
   const {
     inventory,
@@ -106,8 +121,18 @@ async function lintSources(
     valid,
     diagnostics: read,
   } = resolveOrdinary(await loadOrdinary(system, request));
-  const findings = inReadingOrder(loaded, [...read, ...lintOrdinary(inventory, resolved)]);
-  const diagnostics = strict ? findings.map(asStrict) : findings;
+  const findings = inReadingOrder(
+    loaded,
+    valid
+      ? lintOrdinary(
+          inventory,
+          resolved,
+          openLintedProject(system, request.sources, settings),
+          read,
+        )
+      : read,
+  );
+  const diagnostics = settings.strict ? findings.map(asStrict) : findings;
   const names = request.sources.map((source) =>
     isAbsolute(source) ? displayName(system.cwd, source) : source,
   );
@@ -126,14 +151,16 @@ async function lintSeveral(
   const inventories = await chooseInventories(system, scope);
   const { store, paths, allPaths } = inventories;
   const peers = peersOf(store, allPaths);
+  const projects = openProjectsOf(store.system, paths, settings);
+  const settingsOf = (path: string): TypedOptions => ({ ...settings, project: projects(path) });
   if (!settings.fix)
     return combineReports(
       inventories,
-      paths.map((path) => check(store.system, peers.resolve(path), settings, peers)),
+      paths.map((path) => check(store.system, peers.resolve(path), settingsOf(path), peers)),
     );
   let run: FixRun = { peers, edited: editedFiles(store.system) };
   const reports = paths.map((path) => {
-    const { report, edited } = planFixes(run.peers.system, path, settings, run);
+    const { report, edited } = planFixes(run.peers.system, path, settingsOf(path), run);
     if (edited !== run.edited)
       run = { peers: peersOf(createFileStore(edited.system), allPaths), edited };
     return report;
@@ -159,11 +186,11 @@ function peersOf(store: FileStore, paths: readonly string[]): RelatedInventories
 function check(
   system: System,
   resolution: Resolution,
-  { consumers, strict }: LintRunOptions,
+  { consumers, strict, project }: TypedOptions,
   peers?: RelatedInventories,
 ): LintReport {
   const options = lintOptionsFor(system, resolution, consumers, peers);
-  const findings = findingsWithAdopted(resolution, options);
+  const findings = findingsWithAdopted(resolution, { ...options, project });
   const removable = findings.filter(({ fix }) => fix !== undefined).length;
   const hint =
     (removable === 0 ? '' : `; --fix may remove ${removable}`) +
@@ -190,7 +217,7 @@ function describeSkipped(system: System, { broken, isCutShort = false }: Neighbo
 function planFixes(
   system: System,
   path: string,
-  { consumers, strict, dryRun }: LintRunOptions,
+  { consumers, strict, dryRun, project }: TypedOptions,
   run?: FixRun,
 ): { readonly report: LintReport; readonly edited: EditedFiles } {
   const {
@@ -199,7 +226,7 @@ function planFixes(
     resolution: { valid },
     left,
     neighbours,
-  } = fixInventory(system, path, consumers, run);
+  } = fixInventory(system, path, consumers, { run, project });
   const file = displayName(system.cwd, path);
   const diagnostics = left.map(({ diagnostic }) => (strict ? asStrict(diagnostic) : diagnostic));
   const verb = dryRun ? 'would remove' : 'removed';

@@ -3,6 +3,8 @@
 export interface ParsedConfig {
   /** The text of an option, or else that of the same key in `[DEFAULT]`. */
   lookUp(section: string, key: string): string | undefined;
+  /** The keys that a section sets itself, in lower case. */
+  listKeys(section: string): readonly string[];
   /** The first reason why Ansible rejects the text. The other lines are still read. */
   readonly rejection: string | undefined;
 }
@@ -45,6 +47,7 @@ export function parseConfig(text: string): ParsedConfig {
   }
   return {
     rejection,
+    listKeys: (name) => [...(sections.get(name)?.keys() ?? [])],
     lookUp(name, key) {
       const options = sections.get(name);
       const lines = options && (options.get(key) ?? sections.get(fallbackSection)?.get(key));

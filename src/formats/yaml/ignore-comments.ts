@@ -5,10 +5,10 @@
  */
 import { codes } from '../../base/diagnostics/codes.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { isAnyLintCode } from '../../base/diagnostics/lint-codes.js';
 import { lineRange, positionAt } from '../../base/source/position.js';
 import type { Source, Span } from '../../base/source/source.js';
 import type { Document } from './node.js';
-import { isCommentLine, linesFrom } from '../../base/yaml-tokens/lines.js';
 import { tokenFinder } from '../../base/yaml-tokens/sections.js';
 import { findCode } from '../../base/diagnostics/former-codes.js';
 
@@ -22,15 +22,22 @@ export interface IgnoreComment {
 }
 
 const pattern =
-  /(?<=^|[ \t])#+[ \t]*inventory-script:[ \t]*ignore\b[ \t:]*((?:(?!--)[^\n#])*)[^\n#]*/gm;
+  /(?<=^|[ \t])[#;]+[ \t]*inventory-script:[ \t]*ignore\b[ \t:]*((?:(?!--)[^\n#])*)[^\n#]*/gm;
 
 /** Returns a document's ignore comments, in order. */
 export function findIgnoreComments({ source, root }: Document): IgnoreComment[] {
   if (root === undefined || !source.text.includes('inventory-script:')) return [];
-  const matches = [...source.text.matchAll(pattern)];
   const tokenAt = tokenFinder(source.text);
-  return matches
-    .filter(({ index }) => tokenAt(index)?.kind === 'comment')
+  return readIgnoreComments(source, (offset) => tokenAt(offset)?.kind === 'comment');
+}
+
+/** Returns the ignore comments of a YAML or INI file, in order. */
+export function readIgnoreComments(
+  source: Source,
+  isInComment: (offset: number) => boolean,
+): IgnoreComment[] {
+  return [...source.text.matchAll(pattern)]
+    .filter(({ index }) => isInComment(index))
     .map((match) => {
       const directive = match[0].trimEnd();
       const start = match.index;
@@ -44,19 +51,23 @@ export function findIgnoreComments({ source, root }: Document): IgnoreComment[] 
       return {
         span: { source, start, end: start + directive.length },
         named,
-        line: targetLine(source, positionAt(source, start).line),
+        line: targetLine(source, positionAt(source, start).line, isInComment),
       };
     });
 }
 
 /** Returns the line that a comment applies to. Starts at `line` and skips comment-only lines. */
-function targetLine(source: Source, line: number): number {
-  let target = line;
-  for (const nextLine of linesFrom(source.text, lineRange(source, line).start)) {
-    if (!isCommentLine(nextLine)) break;
-    target++;
+function targetLine(
+  source: Source,
+  line: number,
+  isInComment: (offset: number) => boolean,
+): number {
+  for (let target = line; ; target++) {
+    const { start, end } = lineRange(source, target);
+    const indent = source.text.slice(start, end).search(/\S/);
+    if (indent < 0 || !isInComment(start + indent)) return target;
+    if (end >= source.text.length) return target + 1;
   }
-  return target;
 }
 
 /**
@@ -64,12 +75,8 @@ function targetLine(source: Source, line: number): number {
  */
 export function mayBeSilenced(name: string): boolean {
   const code = findCode(name);
-  return (
-    code !== undefined &&
-    codes[code].severity !== 'error' &&
-    !code.startsWith('import/') &&
-    code !== 'upstream/no-state'
-  );
+  if (code === undefined || code === 'upstream/no-state') return false;
+  return code.startsWith('import/') ? isAnyLintCode(code) : codes[code].severity !== 'error';
 }
 
 /** Filters out suppressed items. Adds the span of each code that suppressed something to `used`. */
@@ -91,11 +98,11 @@ export function withoutSilenced<T>(
     byLine.set(key, codesOnLine);
   }
   return items.filter((item) => {
-    const { code, span } = diagnosticOf(item);
+    const { code, span, severity } = diagnosticOf(item);
     const codeSpan = byLine
       .get(`${positionAt(span.source, span.start).line} ${span.source.path}`)
       ?.get(code);
-    if (codeSpan === undefined || !mayBeSilenced(code)) return true;
+    if (codeSpan === undefined || severity === 'error' || !mayBeSilenced(code)) return true;
     used?.add(codeSpan);
     return false;
   });

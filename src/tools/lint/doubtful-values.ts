@@ -47,13 +47,8 @@ function optionFault({ key, value }: Entry): Diagnostic | undefined {
   );
 }
 
-/** The plain secrets in a value. Nodes in `visited` are skipped. */
-export function findPlainSecrets(layer: Node, visited: Set<Node>): Diagnostic[] {
-  return checkEntries(layer, visited).filter(({ code }) => code === 'lint/plain-secret');
-}
-
 /** Checks every entry in a value, recursively. Aliased values are checked only once. */
-function checkEntries(layer: Node, visited: Set<Node>): Diagnostic[] {
+export function checkEntries(layer: Node, visited: Set<Node>): Diagnostic[] {
   const hints: Diagnostic[] = [];
   const check = (_: Node, entry: Entry | undefined): void => {
     if (entry === undefined) return;
@@ -64,11 +59,15 @@ function checkEntries(layer: Node, visited: Set<Node>): Diagnostic[] {
   return hints;
 }
 
+export function isVersionName(name: string): boolean {
+  return /(?:^|[_-])(?:versions?|releases?|ver)(?:$|[_-])/i.test(name);
+}
+
 /**
  * Reports versions such as `1.10`, which YAML reads as the number 1.1, including those in lists.
  */
 function versionFaults({ key, value }: Entry): Diagnostic[] {
-  if (!/(?:^|[_-])(?:versions?|releases?|ver)(?:$|[_-])/i.test(key)) return [];
+  if (!isVersionName(key)) return [];
   return (value.kind === 'list' ? value.items : [value]).flatMap((item) => {
     const sourceText = textAt(item);
     if (item.kind !== 'float' || !/^\d+\.\d+0$/.test(sourceText)) return [];

@@ -6,7 +6,7 @@ import { diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { constructedGroup } from '../../inventory/model/safe-name.js';
 import { memo } from '../../base/data/memo.js';
 import type { Span, Spanned } from '../../base/source/source.js';
-import { removable, type Finding } from './finding.js';
+import { removable, type Finding, plain } from './finding.js';
 import { hasHosts, inventoryOf, type Linted } from './linted.js';
 import { unknownNamesIn } from './unknown-names.js';
 
@@ -24,17 +24,15 @@ export function findEmptyGroups(linted: Linted): Finding[] {
       ({ name, expression }) => !groups.has(constructedGroup(name)) && !hasError(expression.span),
     )
     .filter(({ expression }) => !hasUnknownName(expression, linted))
-    .map((group) =>
-      removable(
-        diagnostic(
-          'lint/empty-group',
-          group,
-          `group \`${group.name}\` is empty: its condition is not true for any host`,
-          { help: 'remove the group, or correct its condition' },
-        ),
-        `Remove the group \`${group.name}\``,
-      ),
-    );
+    .map((group) => {
+      const message = `group \`${group.name}\` is empty: its condition is not true for any host`;
+      const finding = diagnostic('lint/empty-group', group, message, {
+        help: 'remove the group, or correct its condition',
+      });
+      return linted.project?.findTarget(constructedGroup(group.name)) === undefined
+        ? removable(finding, `Remove the group \`${group.name}\``)
+        : plain(finding);
+    });
 }
 
 /**

@@ -17,7 +17,7 @@ import { byCodePoint } from '../../base/data/order.js';
 import type { Span } from '../../base/source/source.js';
 import { findingsWithAdopted } from './lint.js';
 import type { Finding, Fix } from './finding.js';
-import type { Neighbours } from './linted.js';
+import type { Neighbours, ProjectRules } from './linted.js';
 import { lintOptionsFor, type RelatedInventories } from './neighbours.js';
 import { editsFor } from './removal-edits.js';
 
@@ -52,7 +52,7 @@ export function fixInventory(
   system: System,
   path: string,
   consumers: readonly string[],
-  run?: FixRun,
+  { run, project }: { readonly run?: FixRun | undefined; readonly project?: ProjectRules } = {},
 ): Fixed {
   let files = run?.edited ?? editedFiles(system);
   const originalSpanOf = ({ diagnostic }: Finding): Span => files.originalSpan(diagnostic.span);
@@ -68,7 +68,7 @@ export function fixInventory(
       consumers,
       run?.peers,
     );
-    const left = findingsWithAdopted(resolution, options);
+    const left = findingsWithAdopted(resolution, { ...options, project });
     const candidates =
       round === maxRounds || !resolution.valid
         ? []

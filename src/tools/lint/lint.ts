@@ -8,14 +8,15 @@ import { inFileOrder, type Diagnostic } from '../../base/diagnostics/diagnostic.
 import { isLintCode } from '../../base/diagnostics/lint-codes.js';
 import { inReadingOrder, type Resolution } from '../../pipeline.js';
 import { withoutSilenced } from '../../formats/yaml/ignore-comments.js';
-import type { Span } from '../../base/source/source.js';
+import { textAt, type Span } from '../../base/source/source.js';
 import { runSteps } from '../../base/data/steps.js';
 import { fixOfAdopted } from './adopted.js';
 import { plain, type Finding } from './finding.js';
 import { elsewhereFinder, lintedOf, sharedFinder, type LintedOptions } from './linted.js';
 import { lintRules } from './rules.js';
 import { withLintLevel, readSettings, type LintSettings } from './settings.js';
-import { checkIgnoreComments } from './silencing.js';
+import { checkIgnoreComments, withSilencingHelp } from './silencing.js';
+import { foldFindings } from './folding.js';
 
 /** Returns all findings of an inventory. */
 export function lint(resolution: Resolution, options: LintedOptions): Finding[] {
@@ -31,7 +32,7 @@ export function* lintSteps(
   options: LintedOptions,
 ): Generator<undefined, Finding[]> {
   const { loaded, valid } = resolution;
-  const settings = readSettings(loaded.workspace);
+  const settings = readSettings(loaded.workspace, options.project?.levels);
   if (!valid) return [];
   const linted = lintedOf(resolution, options);
   const findings: Finding[] = settings.diagnostics.map(plain);
@@ -46,16 +47,30 @@ export function* lintSteps(
   const comments = resolution.silencing?.comments ?? [];
   const used = new Set<Span>(resolution.silencing?.used);
   const reported = withoutSilenced(findings, ({ diagnostic }) => diagnostic, comments, used);
+  const inPlays = options.project?.lintPlays(resolution) ?? [];
+  const folded = foldFindings(
+    withoutSilenced(inPlays, ({ diagnostic }) => diagnostic, comments, used),
+  );
   const commentFindings = checkIgnoreComments(
     comments,
     used,
-    (span) => linted.mayBeUsedElsewhere(span) || isShared(span),
+    (code) =>
+      linted.mayBeUsedElsewhere(code) || isShared(code) || needsOtherPlaybooks(code, options),
   );
   const allFindings = [
     ...reported,
+    ...folded.map((finding) =>
+      plain(withSilencingHelp(finding, !finding.span.source.path.endsWith('.json'))),
+    ),
     ...withoutSilenced(commentFindings, ({ diagnostic }) => diagnostic, comments),
   ];
   return inOrder(resolution, allFindings, settings);
+}
+
+/** Whether an ignored code may be reported by a run that reads other playbooks than this one. */
+function needsOtherPlaybooks(code: Span, { project }: LintedOptions): boolean {
+  const isChecked = project !== undefined && !project.isPartial;
+  return !isChecked && ['lint/overridden-by-play', 'lint/unread-variable'].includes(textAt(code));
 }
 
 /**
@@ -66,7 +81,7 @@ export function findingsWithAdopted(resolution: Resolution, options: LintedOptio
   const { documents } = resolution.loaded.workspace;
   const mayBeUsedElsewhere = elsewhereFinder(resolution, options);
   const findings = [
-    ...adoptedFrom(resolution).map((adopted): Finding => ({
+    ...adoptedFrom(resolution, options.project?.levels).map((adopted): Finding => ({
       diagnostic: adopted,
       fix: mayBeUsedElsewhere(adopted.span) ? undefined : fixOfAdopted(adopted, documents),
     })),
@@ -83,8 +98,8 @@ export function findingsWithAdopted(resolution: Resolution, options: LintedOptio
  * Returns the errors from `validate`, plus the warnings that lint adopts. Applies the levels
  * configured in the inventory.
  */
-export function adoptedFrom(resolution: Resolution): Diagnostic[] {
-  const settings = readSettings(resolution.loaded.workspace);
+export function adoptedFrom(resolution: Resolution, levels?: LintSettings): Diagnostic[] {
+  const settings = readSettings(resolution.loaded.workspace, levels);
   return resolution.diagnostics.flatMap((diagnostic) =>
     diagnostic.severity === 'error' || isLintCode(diagnostic.code)
       ? (withLintLevel(diagnostic, settings) ?? [])

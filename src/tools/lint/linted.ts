@@ -5,8 +5,10 @@
 import { dirname, join } from 'node:path';
 import type { FileDefinitions, Inventory, Service, Tag } from '../../inventory/model/inventory.js';
 import type { Resolution } from '../../pipeline.js';
+import type { Foldable } from './folding.js';
 import { memo } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
+import type { LintSettings } from './settings.js';
 
 /** Related inventories, and whether the list is complete. */
 export interface Neighbours {
@@ -21,7 +23,19 @@ export interface Neighbours {
   readonly shared: ReadonlySet<string>;
 }
 
+/** What the command adds to the rules that the editor runs too. */
+export interface ProjectRules {
+  /** The levels in `ansible.cfg`. */
+  readonly levels: LintSettings;
+  /** True if the user has named the playbooks. */
+  readonly isPartial: boolean;
+  /** Where a play targets a group, or a task fills or reads it. */
+  readonly findTarget: (group: string) => Span | undefined;
+  readonly lintPlays: (resolution: Resolution) => readonly Foldable[];
+}
+
 export interface Linted {
+  readonly project?: ProjectRules | undefined;
   readonly resolution: Resolution;
   readonly neighbours: Neighbours;
   /** Returns a key (real path and offset) that identifies a location across inventories. */
@@ -38,6 +52,7 @@ export interface Linted {
 }
 
 export interface LintedOptions {
+  readonly project?: ProjectRules | undefined;
   readonly neighbours: Neighbours;
   readonly realPath: (path: string) => string;
   readonly read: (path: string) => string | undefined;
@@ -49,7 +64,7 @@ export interface LintedOptions {
 
 export function lintedOf(
   resolution: Resolution,
-  { neighbours, realPath, read, usesPlugin, findOtherSources }: LintedOptions,
+  { neighbours, realPath, read, usesPlugin, findOtherSources, project }: LintedOptions,
 ): Linted {
   const pathOf = pathFinder(realPath);
   const locationKey = (span: Span): string => `${pathOf(span)}:${span.start}`;
@@ -64,6 +79,7 @@ export function lintedOf(
     read,
     usesPlugin,
     findOtherSources,
+    project,
     used,
     mayBeUsedElsewhere: elsewhereFinder(resolution, { neighbours, realPath }),
   };

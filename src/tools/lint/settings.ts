@@ -1,15 +1,21 @@
 /**
  * Reads `ansible.lint`, which sets the level of each code or turns it off. It is read directly from
- * the entry file's syntax tree, so that other commands do not pay for it.
+ * the entry file's syntax tree, so that other commands do not pay for it. `ansible.cfg` sets levels
+ * for both kinds of inventory.
  */
 import { codes, type Code, type Severity } from '../../base/diagnostics/codes.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { isLintCode } from '../../base/diagnostics/lint-codes.js';
+import { isLintCode, isAnyLintCode } from '../../base/diagnostics/lint-codes.js';
 import type { Help } from '../../base/diagnostics/suggestion.js';
 import type { Workspace } from '../../inventory/load/load.js';
 import { suggestName, unknownNameHelp } from '../../formats/yaml/advice.js';
 import { findEntry, type Entry, type Node } from '../../formats/yaml/node.js';
 import { findCode } from '../../base/diagnostics/former-codes.js';
+import { fileStart } from '../../ansible/ask/log-diagnostics.js';
+import type { System } from '../../base/platform/system.js';
+import { type Span, startOf } from '../../base/source/source.js';
+import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
+import { readSource } from '../../inventory/load/read-source.js';
 
 export type LintLevel = Severity | 'off';
 
@@ -19,7 +25,11 @@ export interface LintSettings {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-export function readSettings({ documents: [entry] }: Workspace): LintSettings {
+/** The inventory's levels win over those in `configured`. */
+export function readSettings(
+  { documents: [entry] }: Workspace,
+  configured?: LintSettings,
+): LintSettings {
   const levels = new Map<string, LintLevel>();
   const diagnostics: Diagnostic[] = [];
   for (const setting of entriesIn(entry?.root)) {
@@ -28,7 +38,39 @@ export function readSettings({ documents: [entry] }: Workspace): LintSettings {
     if (code === undefined || !isLintCode(code)) diagnostics.push(unknownCode(setting, code));
     else if (level !== undefined) levels.set(code, level);
   }
+  return {
+    levelOf: (code) => levels.get(code) ?? configured?.levelOf(code),
+    diagnostics: [...(configured?.diagnostics ?? []), ...diagnostics],
+  };
+}
+
+export const configSection = 'inventory_script_lint';
+
+/** Reads the levels in the `ansible.cfg` that Ansible would use. */
+export function readConfiguredLevels(system: System): LintSettings {
+  const { file } = readAnsibleConfig(system);
+  const levels = new Map<string, LintLevel>();
+  const diagnostics: Diagnostic[] = [];
+  for (const key of file?.listKeys(configSection) ?? []) {
+    const text = file?.lookUp(configSection, key)?.replace(/\s+#.*/s, '') ?? '';
+    const [code, level] = [findCode(key), parseLevel(text)];
+    const report = (message: string, help: Help | undefined): void => {
+      const span = locateKey(system, file?.path ?? '', key);
+      diagnostics.push(diagnostic('lint/unknown-code', span, message, { help }));
+    };
+    if (code === undefined || !isAnyLintCode(code))
+      report(`\`${key}\` is not a code of \`lint\``, suggestedCode(key, isAnyLintCode));
+    else if (level === undefined)
+      report(`\`${text}\` is not a level`, 'write `off`, `hint`, `warning` or `error`');
+    else levels.set(code, level);
+  }
   return { levelOf: (code) => levels.get(code), diagnostics };
+}
+
+function locateKey(system: System, path: string, key: string): Span {
+  const source = readSource(system, path).value ?? fileStart(system, path).source;
+  const start = source.text.toLowerCase().indexOf(key, source.text.indexOf(`[${configSection}]`));
+  return start < 0 ? startOf(source) : { source, start, end: start + key.length };
 }
 
 /** The diagnostic with the severity set in the inventory; undefined if it is off. */
@@ -50,7 +92,10 @@ function entriesIn(root: Node | undefined): readonly Entry[] {
 /** Accepts `false` too, because Ansible's YAML loader reads an unquoted `off` as a boolean. */
 function levelFrom(node: Node): LintLevel | undefined {
   if (node.kind === 'bool') return node.value ? undefined : 'off';
-  const text = node.kind === 'string' ? node.value : '';
+  return node.kind === 'string' ? parseLevel(node.value) : undefined;
+}
+
+function parseLevel(text: string): LintLevel | undefined {
   return text === 'off' || text === 'hint' || text === 'warning' || text === 'error'
     ? text
     : undefined;
@@ -78,7 +123,7 @@ function unknownCode(entry: Entry, code: Code | undefined): Diagnostic {
 
 /**
  * Suggests a similar code among those that pass `isCandidate`. `name` may omit a prefix such as
- * `tools/lint/`.
+ * `lint/`.
  */
 export function suggestedCode(
   name: string,

@@ -1,10 +1,10 @@
 /** Finds tags that no host has, directly or through other tags, and services that no host gets. */
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { Tag, TagService } from '../../inventory/model/inventory.js';
-import { tagGroup } from '../../inventory/model/safe-name.js';
+import { tagGroup, serviceGroup } from '../../inventory/model/safe-name.js';
 import { pathAt } from '../../formats/yaml/path-at.js';
 import { memo } from '../../base/data/memo.js';
-import type { Span } from '../../base/source/source.js';
+import { type Span, spanOf } from '../../base/source/source.js';
 import { plain, removable, type Finding } from './finding.js';
 import { hasHosts, inventoryOf, type Linted } from './linted.js';
 import { holdsAnchor } from './removal-edits.js';
@@ -25,6 +25,14 @@ export function findUnusedTags(linted: Linted): Finding[] {
       includers.length === 0
         ? ''
         : `, and it is only included by unused tags: ${includers.map(({ name }) => `\`${name}\``).join(', ')}`;
+    const target = linted.project?.findTarget(tagGroup(tag.name, ansible));
+    if (target !== undefined)
+      return plain(
+        diagnostic('lint/unused-tag', tag, `no host has the tag \`${tag.name}\``, {
+          related: [{ span: spanOf(target), message: 'its group is used here' }],
+          help: 'add it to a host, or remove it together with that use',
+        }),
+      );
     const message = `tag \`${tag.name}\` is unused: no host has it${suffix}`;
     const report = (help: string): Diagnostic =>
       diagnostic('lint/unused-tag', tag, message, { help });
@@ -74,7 +82,8 @@ export function findUnusedServices(linted: Linted): Finding[] {
       const finding = removable(warning, `Remove the service \`${service.name}\``);
       // If unused tags assign the service, they must be removed first, or they would refer to a
       // missing service.
-      return assignments.length === 0 ? finding : { ...finding, fix: undefined };
+      const isTargeted = linted.project?.findTarget(serviceGroup(service.name)) !== undefined;
+      return assignments.length === 0 && !isTargeted ? finding : { ...finding, fix: undefined };
     });
 }
 

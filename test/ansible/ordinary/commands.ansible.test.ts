@@ -195,7 +195,7 @@ describe('an ordinary inventory', function () {
     });
     const { stdout, stderr } = await run(oldest.realSystemIn(folder), 'lint hosts');
     expect(stdout).to.equal('hosts: 1 warning\n');
-    expect(stderr).to.include('`clash` of group `b` overrides');
+    expect(stderr).to.include('`clash.x` of group `b` overrides');
   });
 
   it('has the group names that `force_valid_group_names` asks for', async () => {

@@ -335,6 +335,159 @@ lint/literal-reference:
       exports: {vpc_id: {type: string}}
       hosts: []
 
+lint/overridden-by-play:
+  cause: >-
+    A play reads a variable, but not the value that the inventory gives to a host or group. The play's `vars` and
+    `vars_files`, a role's `vars/` and role parameters all win over the inventory. It is a hint if another play sees the value.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1, vars: {app_port: 8443}}]
+    site.yml: |
+      - hosts: all
+        vars: {app_port: 8000}
+        tasks: [{debug: {var: app_port}}]
+  fix: >-
+    Move the winning value to a place that the inventory overrides, such as a role's `defaults/` or the variables of `all`.
+  corrected:
+    site.yml: |
+      - hosts: all
+        tasks: [{debug: {var: app_port}}]
+
+lint/unread-variable:
+  cause: >-
+    A variable is named like those of a role, but nothing in the project reads it. If it is misspelled, or the role has
+    renamed it, the role's default stays in force.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1, vars: {app_prot: 8080}}]
+    site.yml: |
+      - {hosts: all, roles: [app]}
+    roles/app/defaults/main.yml: |
+      {app_port: 80, app_user: app, app_home: /srv/app}
+    roles/app/tasks/main.yml: |
+      - debug: {var: app_port}
+  fix: >-
+    Correct the name, or remove the variable.
+  corrected:
+    inventory.yaml: |
+      hosts: [{name: web1, vars: {app_port: 8080}}]
+
+lint/duplicate-key:
+  cause: >-
+    A map in a YAML inventory or a variables file has the same key twice, or an INI host line has the same variable twice.
+    Ansible keeps only the last one. It is a hint if nothing is lost.
+  example:
+    hosts.yml: |
+      web: {hosts: {web1: }}
+      web: {hosts: {web2: }}
+  command: lint hosts.yml
+  fix: >-
+    Merge the two entries.
+  corrected:
+    hosts.yml: |
+      web: {hosts: {web1: , web2: }}
+
+lint/ignored-port:
+  cause: >-
+    One address is listed with two ports. Ansible identifies a host by its name, and uses only the port of its first mention.
+  example:
+    hosts: |
+      127.0.0.1:2223
+      127.0.0.1:2224
+  command: lint hosts
+  fix: >-
+    Give each machine its own name, and set `ansible_host` and `ansible_port`.
+  corrected:
+    hosts: |
+      vm1 ansible_host=127.0.0.1 ansible_port=2223
+      vm2 ansible_host=127.0.0.1 ansible_port=2224
+
+lint/false-as-string:
+  cause: >-
+    In an INI inventory, `false`, `no` and `off` are strings, which conditions treat as true. It is a hint if the project only
+    uses the variable in other ways, and is not reported if every use has `| bool`.
+  example:
+    hosts: |
+      web1 use_tls=false
+  command: lint hosts
+  fix: >-
+    Write `False`.
+  corrected:
+    hosts: |
+      web1 use_tls=False
+
+lint/comment-in-value:
+  cause: >-
+    In a `:vars` section of an INI inventory, a comment after an unquoted string becomes part of the value.
+  example:
+    hosts: |
+      web1
+      [all:vars]
+      zone=north # since the move
+  command: lint hosts
+  fix: >-
+    Move the comment to its own line. If the text belongs to the value, put the whole value in quotes.
+  corrected:
+    hosts: |
+      web1
+      [all:vars]
+      # since the move
+      zone=north
+
+lint/host-in-vars:
+  cause: >-
+    A host line stands in a `:vars` section of an INI inventory. Ansible reads it as one variable with a space in its name,
+    and does not add the host.
+  example:
+    hosts: |
+      [web]
+      web1
+      [web:vars]
+      web2 ansible_host=192.0.2.2
+  command: lint hosts
+  fix: >-
+    Move the line to the section of the group's hosts.
+  corrected:
+    hosts: |
+      [web]
+      web1
+      web2 ansible_host=192.0.2.2
+
+lint/ineffective-priority:
+  cause: >-
+    `ansible_group_priority` does not have the intended effect. Ansible only uses it if the inventory file sets it on a group,
+    and only to order groups of the same depth.
+  example:
+    hosts: |
+      [web]
+      web1
+    group_vars/web.yml: |
+      ansible_group_priority: 10
+  command: lint hosts
+  fix: >-
+    Set it among the group's variables in the inventory file. To win over a deeper group, set the value on that group, on one
+    of its children, or on the host.
+  corrected:
+    hosts: |
+      [web]
+      web1
+      [web:vars]
+      ansible_group_priority=10
+    group_vars/web.yml: |
+      {}
+
+lint/not-checked:
+  cause: >-
+    `lint` could not read a part of the project, such as a role that is not installed. It does not report variables that this
+    part may read.
+  example:
+    inventory.yaml: |
+      hosts: [{name: web1}]
+    site.yml: |
+      - {hosts: all, roles: [example.mail]}
+  fix: >-
+    Install the roles and collections that the playbooks use.
+
 lint/not-written:
   cause: >-
     `validate --fix` or `lint --fix` cannot write a file that it needs to change. The file is unchanged.

@@ -1,0 +1,113 @@
+/**
+ * Decides whether a variables file is in use although the inventory has no group or host for it.
+ * `lint`, `doctor` and `import` share this decision. Nothing is read before it is needed.
+ * Loads late: only these commands need it.
+ */
+import { once, memo } from '../../base/data/memo.js';
+import { textAt, type Span } from '../../base/source/source.js';
+import { fieldOf } from '../playbooks/fields.js';
+import { lineOf, type Project } from '../playbooks/model.js';
+import { canCreate, listCreated } from '../playbooks/run-time.js';
+import type { VarsFolder } from '../vars-files/vars-folder.js';
+import { findFileReaders, type FileReader } from './file-readers.js';
+import { findOtherInventories } from './other-inventories.js';
+import { openProjectText, type ProjectText } from './project-text.js';
+import type { System } from '../../base/platform/system.js';
+import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
+import { nameIdlePlugins } from '../ordinary/confine.js';
+import { openProject } from '../playbooks/project.js';
+import { readPlaySettings } from '../vars-files/play-settings.js';
+
+/** Why a file may be in use. */
+export interface Use {
+  readonly isCertain: boolean;
+  /** Such as "`group_by` at site.yml:4 may create it". */
+  readonly reason: string;
+}
+
+export interface FileUse {
+  readonly project: Project;
+  readonly text: ProjectText;
+  /** Whether a vars plugin may read files that Ansible's own plugin skips. */
+  hasVarsPlugins(): boolean;
+  /** What reads a file by its path. */
+  findReader(path: string): FileReader | undefined;
+  /** Whether a play can create this group or host, or add hosts to the group. */
+  findCreator(kind: VarsFolder['kind'], name: string): Use | undefined;
+  /** Whether the project expects a name from an inventory that is generated, or kept elsewhere. */
+  findExpectation(name: string): Use | undefined;
+  /** Whether another inventory that reads the folder has this group or host. */
+  findInOthers(folder: string, name: string): Use | undefined;
+}
+
+/**
+ * `sources` are the absolute paths of the inventory's own files and folders. Every playbook of the
+ * project counts, and so do those in `playbooks`.
+ */
+export function openFileUse(
+  system: System,
+  sources: readonly string[],
+  playbooks: readonly string[] = [],
+): FileUse {
+  const searched = openProject(system, { inventories: sources });
+  const paths = [...searched.playbooks.map(({ path }) => path), ...playbooks];
+  const project =
+    playbooks.length === 0
+      ? searched
+      : openProject(system, { inventories: sources, playbooks: paths });
+  const text = openProjectText(project);
+  const listOthers = findOtherInventories(project, sources);
+  const expected = once(() => listExpectedNames(project, text));
+  const created = once(() => listCreated(project));
+  return {
+    project,
+    text,
+    hasVarsPlugins: once(() => {
+      const config = readAnsibleConfig(system);
+      return (
+        nameIdlePlugins(system, config, readPlaySettings(system, sources, undefined, config)).vars
+          .length > 0
+      );
+    }),
+    findReader: findFileReaders(project, text),
+    findCreator(kind, name) {
+      const tasks = created().filter((task) => `${task.kind}_vars` === kind);
+      const certain = tasks.find((task) => canCreate(task, name));
+      const task = certain ?? tasks.find(({ isOpen }) => isOpen);
+      return (
+        task && {
+          isCertain: task === certain,
+          reason: `the task at ${lineOf(task.span)} creates it`,
+        }
+      );
+    },
+    findExpectation(name) {
+      const span = expected().get(name);
+      return span && { isCertain: false, reason: `${lineOf(span)} gets it from another inventory` };
+    },
+    findInOthers(folder, name) {
+      const others = listOthers(folder);
+      const certain = others.find((other) => name === 'all' || other.mentions(name));
+      const other = certain ?? others.find(({ isDynamic }) => isDynamic);
+      return (
+        other && { isCertain: other === certain, reason: `\`${other.source.name}\` provides it` }
+      );
+    },
+  };
+}
+
+/** These tools generate an inventory. */
+const provisioning = /(?:Vagrantfile|molecule\.yml|\.(?:hcl|tf))$/;
+
+/** The words in the patterns of plays, in conditions on hosts and groups, and in the files of provisioning tools. */
+function listExpectedNames(project: Project, text: ProjectText): ReadonlyMap<string, Span> {
+  const lines = [
+    ...project.plays.flatMap(({ node }) => fieldOf(node, 'hosts') ?? []),
+    ...text.findLines(/\binventory_hostname\w* *[=!]=|\bin +group_names\b/),
+    ...text.findLines(/\w/, provisioning),
+  ];
+  const names = new Map<string, Span>();
+  for (const line of lines)
+    for (const word of textAt(line).match(/[\p{L}\w.-]+/gu) ?? []) memo(names, word, () => line);
+  return names;
+}

@@ -1,0 +1,82 @@
+/**
+ * A project as plain text, for the questions that need no understanding of its files: which
+ * are links, and where a name or a path is mentioned. Documentation and comments do not count.
+ */
+import { basename, dirname, join } from 'node:path';
+import { memo, once } from '../../base/data/memo.js';
+import type { Span } from '../../base/source/source.js';
+import { listProjectFiles } from '../playbooks/all-files.js';
+import type { Project } from '../playbooks/model.js';
+
+export interface Mention extends Span {
+  readonly line: Span;
+}
+
+export interface ProjectText {
+  /** For each real path, the links that lead to it. The folders of a link's own path are resolved. */
+  listLinks(): ReadonlyMap<string, readonly string[]>;
+  /** The lines that contain a match of `pattern`, in all files or in those whose path matches `paths`. */
+  findLines(pattern: RegExp, paths?: RegExp): readonly Span[];
+  /** Where each of these variables is named, other than as the key of a definition. */
+  findUses(variables: ReadonlySet<string>): ReadonlyMap<string, readonly Mention[]>;
+}
+
+const documentation = /^(?:README|LICENSE|CHANGELOG)|\.(?:md|rst|adoc|txt|html)$/i;
+const sample =
+  /[._-](?:sample|example|dist)(?:\.(?:ya?ml|json))?$|^_?(?:sample|example)(?:$|[._-])|^_(?:sample|example)/i;
+
+/** Whether a file is written for people: a README, or a sample that is meant to be copied. */
+export function isDocumentation(path: string): boolean {
+  return documentation.test(basename(path)) || sample.test(basename(path));
+}
+
+export function openProjectText(project: Project): ProjectText {
+  const { files } = project;
+  const { system } = files;
+  const findLines: ProjectText['findLines'] = (pattern, paths) =>
+    listProjectFiles(project).flatMap((path) => {
+      if (documentation.test(basename(path)) || path.includes('/ansible_collections/')) return [];
+      if (paths?.test(path) === false) return [];
+      const source = files.readIf(path, (text) => pattern.test(text));
+      if (source === undefined) return [];
+      return [...source.text.matchAll(/^.+/gm)]
+        .filter(([line]) => pattern.test(line) && !/^\s*#/.test(line))
+        .map(({ 0: line, index }) => ({ source, start: index, end: index + line.length }));
+    });
+  const listLinks = once(() => {
+    const paths = new Set(listProjectFiles(project));
+    for (const path of paths)
+      if (/\/(?:group|host)_vars\/.*\//.test(path)) paths.add(dirname(path));
+    const [links, folders] = [new Map<string, string[]>(), new Map<string, string>()];
+    for (const path of paths) {
+      const folder = memo(folders, dirname(path), (name) => system.realPath(name));
+      const [own, target] = [join(folder, basename(path)), system.realPath(path)];
+      if (own !== target) memo(links, target, () => []).push(own);
+    }
+    return links;
+  });
+  return { listLinks, findLines, findUses: (names) => findUses(findLines, names) };
+}
+
+/** Beyond this, one pattern for all names is slower than looking at every word. */
+const maxAlternatives = 200;
+
+function findUses(
+  findLines: ProjectText['findLines'],
+  variables: ReadonlySet<string>,
+): ReadonlyMap<string, readonly Mention[]> {
+  const uses = new Map<string, Mention[]>();
+  const names = [...variables].filter((name) => /^\w+$/.test(name));
+  if (names.length === 0) return uses;
+  for (const line of findLines(
+    names.length > maxAlternatives ? /\w/ : new RegExp(names.join('|')),
+  )) {
+    const text = line.source.text.slice(line.start, line.end);
+    for (const { 0: word, index } of text.matchAll(/\b\w+\b(?!:(?:\s|$)|\s*=(?!=))/g)) {
+      const start = line.start + index;
+      if (variables.has(word))
+        memo(uses, word, () => []).push({ ...line, start, end: start + word.length, line });
+    }
+  }
+  return uses;
+}

@@ -1,0 +1,169 @@
+/**
+ * Reports the files in `group_vars` and `host_vars` that nothing reads. A warning is certain, or is
+ * about a misspelled name; a file that may be in use gets a hint at most.
+ * Loads late: only `lint`, `doctor` and `import` need it.
+ */
+import { basename, extname, join } from 'node:path';
+import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { displayName } from '../../base/source/display-name.js';
+import { didYouMean, findMisspelled } from '../../base/text/suggest.js';
+import { fileStart } from '../ask/log-diagnostics.js';
+import { lineOf } from '../playbooks/model.js';
+import type { VarsFolder } from '../vars-files/vars-folder.js';
+import type { FileUse } from './file-use.js';
+import { isDocumentation } from './project-text.js';
+
+export interface OwnerNames {
+  readonly group_vars: ReadonlySet<string>;
+  readonly host_vars: ReadonlySet<string>;
+}
+
+interface Search {
+  readonly owners: OwnerNames;
+  readonly use: FileUse;
+  readonly folder: VarsFolder;
+}
+
+/** Ansible gives these hosts to every inventory. */
+const localNames = new Set(['localhost', '127.0.0.1', '::1']);
+const backup = /~$|\.(?:bak|orig|old|swp|disabled|off|retry|rej)$/;
+const sopsEnding = /\.sops\.(?:ya?ml|json)$/;
+/** Endings that people give to variables files, and that are not part of a host's name. */
+const wrongEnding = /(?:\.(?:ya?ml|json|ini|toml|cfg|conf|vars|vault|enc|j2))+$/i;
+
+export function findUnusedVarsFiles(
+  use: FileUse,
+  folders: readonly VarsFolder[],
+  owners: OwnerNames,
+): readonly Diagnostic[] {
+  return folders.flatMap((folder) =>
+    folder.entries.flatMap((entry) => checkEntry({ owners, use, folder }, entry)),
+  );
+}
+
+function checkEntry(search: Search, entry: string): readonly Diagnostic[] {
+  const { use, folder, owners } = search;
+  const { files } = use.project;
+  const path = join(folder.path, entry);
+  const paths = files.system.kindOf(path) === 'folder' ? files.listFiles(path) : [path];
+  const plain = entry.replace(backup, '').replace(sopsEnding, '').replace(wrongEnding, '');
+  const names = [
+    ...new Set([entry, folder.findOwner(entry), plain, plain.replace(/\.[^.]*$/, '')]),
+  ];
+  const exists = (name: string): boolean =>
+    owners[folder.kind].has(name) || (folder.kind === 'host_vars' && localNames.has(name));
+  // The last label of a host's name looks like an extension.
+  const owner = (
+    folder.kind === 'host_vars' ? [entry, folder.findOwner(entry), plain] : names
+  ).find(exists);
+  if (owner === undefined) {
+    const contents = paths.filter((file) => !isDocumentation(file));
+    if (isDocumentation(entry) || contents.length === 0) return [];
+    return checkOwnerless(
+      search,
+      entry,
+      backup.test(entry) ? plain : folder.findOwner(entry.replace(sopsEnding, '')),
+      contents,
+    );
+  }
+  const read = new Set(names.filter(exists).flatMap((name) => folder.findFiles(name)));
+  const isShadowed =
+    [entry, folder.findOwner(entry)].includes(owner) && folder.findEntry(owner) !== entry;
+  return paths
+    .filter((file) => !read.has(file) && !isDocumentation(file) && !backup.test(file))
+    .flatMap((file) =>
+      checkSkipped(search, file, isShadowed ? folder.findEntry(owner) : undefined),
+    );
+}
+
+function checkOwnerless(
+  { use, folder, owners }: Search,
+  entry: string,
+  name: string,
+  paths: readonly string[],
+): readonly Diagnostic[] {
+  const readers = paths.map((path) => use.findReader(path));
+  const uses = [use.findCreator(folder.kind, name), use.findInOthers(folder.path, name)];
+  if ([...readers, ...uses].some((one) => one?.isCertain === true)) return [];
+  const similar = findMisspelled(name, owners[folder.kind]);
+  const reader = readers.find((one) => one !== undefined);
+  if (backup.test(entry) || (reader !== undefined && similar === undefined)) return [];
+  const loads = reader && (reader.span ? `${lineOf(reader.span)} loads it` : 'a link leads to it');
+  const isMistake =
+    similar !== undefined || owners.group_vars.has(name) || owners.host_vars.has(name);
+  const doubt = isMistake ? loads : (uses.find(Boolean) ?? use.findExpectation(name))?.reason;
+  const span = fileStart(use.project.files.system, join(folder.path, entry));
+  const kind = folder.kind === 'group_vars' ? 'group' : 'host';
+  const message =
+    doubt === undefined
+      ? `\`${span.source.name}\` is unused: there is no ${kind} \`${name}\`, so no host gets its values`
+      : `\`${span.source.name}\` may be unused: there is no ${kind} \`${name}\`, unless ${doubt}`;
+  const help = adviseOwner(name, kind, similar, owners);
+  const finding = diagnostic('import/unused-vars-file', span, message, { help });
+  return [doubt === undefined ? finding : { ...finding, severity: 'hint' }];
+}
+
+function adviseOwner(
+  name: string,
+  kind: 'group' | 'host',
+  similar: string | undefined,
+  owners: OwnerNames,
+): string {
+  const [other, otherKind] =
+    kind === 'group' ? (['host_vars', 'host'] as const) : (['group_vars', 'group'] as const);
+  if (owners[other].has(name))
+    return `\`${name}\` is a ${otherKind}, whose variables belong in \`${other}\``;
+  return similar === undefined
+    ? `add the ${kind}, rename the file, or remove it`
+    : didYouMean(similar);
+}
+
+/** Checks a file of an existing group or host that Ansible does not read. `rival` is read in its place. */
+function checkSkipped(
+  { use, folder }: Search,
+  path: string,
+  rival: string | undefined,
+): readonly Diagnostic[] {
+  const { files } = use.project;
+  if (
+    sopsEnding.test(path) ||
+    files.readIf(path, (text) => holdsVariables(path, text)) === undefined
+  )
+    return [];
+  if (use.findReader(path) !== undefined) return [];
+  const span = fileStart(files.system, path);
+  const first = rival && displayName(files.system.cwd, join(folder.path, rival));
+  const [reason, help] =
+    first === undefined
+      ? explainName(path, folder)
+      : [`it reads \`${first}\` in its place`, `move the values to \`${first}\``];
+  const message = `Ansible skips \`${span.source.name}\`, so no host gets its values: ${reason}`;
+  if (!use.hasVarsPlugins() || first !== undefined)
+    return [diagnostic('import/unused-vars-file', span, message, { help })];
+  const hint = diagnostic(
+    'import/unused-vars-file',
+    span,
+    `unless a vars plugin reads it, ${message}`,
+    { help },
+  );
+  return [{ ...hint, severity: 'hint' }];
+}
+
+function explainName(path: string, folder: VarsFolder): readonly [reason: string, help: string] {
+  const name = basename(path);
+  return extname(name) === '' || folder.findOwner(name) !== name
+    ? ['the name of a folder above it has a dot', 'rename that folder']
+    : [
+        `it does not read \`${extname(name)}\` files`,
+        'write it as YAML, with the extension `.yml`',
+      ];
+}
+
+/** Keys, certificates and templates are kept in these folders too. */
+function holdsVariables(path: string, text: string): boolean {
+  const first = /^(?!---|#)\S.*/m.exec(text)?.[0] ?? '';
+  return (
+    /^\{\s*(?:"|$)|^\w+:(?:\s|$)/.test(first) ||
+    (wrongEnding.test(path) && /^\$ANSIBLE_VAULT;|^\w+\s*=|^\[[\w-]+:vars\]/.test(first))
+  );
+}

@@ -1,0 +1,40 @@
+/** Finds unencrypted secrets in an ordinary inventory, and versions that YAML reads as numbers. */
+import { someNames, agreeing } from '../../../base/text/some-names.js';
+import type { Node } from '../../../formats/yaml/node.js';
+import { textAt } from '../../../base/source/source.js';
+import { checkEntries } from '../doubtful-values.js';
+import type { Foldable } from '../folding.js';
+import type { HostLayers } from '../play-views.js';
+import { asWarning } from '../seriousness.js';
+import type { LintedFile } from './scanned-file.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+
+export function findDoubtfulSettings(
+  hosts: readonly HostLayers[],
+  files: readonly LintedFile[],
+): readonly Foldable[] {
+  const iniPaths = new Set(
+    files.flatMap(({ content, root }) => (content === 'ini' ? root.source.path : [])),
+  );
+  const visited = new Set<Node>();
+  const findings = [...new Set(hosts.flatMap(({ layers }) => layers))].flatMap(({ vars }) =>
+    checkEntries(vars, visited),
+  );
+  // The hosts of a range share what is written.
+  const places = groupedBy(findings, ({ span }) => `${span.source.path} ${span.start}`);
+  return [...places.values()].flatMap(([finding]): Foldable | [] => {
+    const { path } = finding.span.source;
+    // `ini-values.ts` knows how to quote a version in INI.
+    if (finding.code !== 'lint/plain-secret')
+      return iniPaths.has(path) ? [] : { diagnostic: asWarning(finding) };
+    const help = iniPaths.has(path)
+      ? `INI cannot hold an encrypted value: move it to a YAML file in \`group_vars\` or \`host_vars\`, then ${finding.help ?? ''}`
+      : finding.help;
+    const describe = (names: readonly string[]): string =>
+      `${someNames(names)} ${agreeing(names, 'looks like a secret but is', 'look like secrets but are')} not encrypted`;
+    return {
+      diagnostic: { ...finding, ...(help && { help }) },
+      fold: { key: path, name: textAt(finding.span), describe },
+    };
+  });
+}

@@ -1,0 +1,81 @@
+/** Collects, over all hosts and playbook folders, which value of an ordinary inventory overrides which. */
+import { findLostValues, type LostValue } from '../../../ansible/layers/fold.js';
+import { memo } from '../../../base/data/memo.js';
+import { spanOf } from '../../../base/source/source.js';
+import { findEntry, type Entry } from '../../../formats/yaml/node.js';
+import type { Layer } from '../../../inventory/resolve/layer.js';
+import type { HostLayers } from '../play-views.js';
+
+/** A variable in a layer. */
+export interface Setting {
+  readonly layer: Layer;
+  readonly entry: Entry;
+}
+
+/** The hosts on which one value wins over another. */
+export interface Override extends LostValue {
+  readonly high: Setting;
+  readonly low: Setting;
+  readonly hosts: string[];
+}
+
+/** A value that no host ends up with. */
+export interface UnusedValue extends Setting {
+  /** For each host, the settings that replace it, lowest first. */
+  readonly replacements: (readonly Setting[])[];
+}
+
+export interface Overrides {
+  readonly overrides: readonly Override[];
+  readonly unused: readonly UnusedValue[];
+}
+
+export function collectOverrides(hosts: readonly HostLayers[]): Overrides {
+  const overrides = new Map<string, Override>();
+  const unused = new Map<string, UnusedValue>();
+  const effective = new Set<string>();
+  const seen = new Set<Entry>();
+  for (const { name, layers } of hosts) {
+    const lostWhole = new Set<Entry>();
+    for (const lost of findLostValues(layers)) {
+      const [high, low] = [settingOf(lost, 'winner'), settingOf(lost, 'loser')];
+      if (high.layer.kind === 'unattributed' || low.entry.key === 'ansible_group_priority')
+        continue;
+      const id = [identify(high), identify(low), ...lost.keys].join('\n');
+      memo(overrides, id, () => ({ ...lost, high, low, hosts: [] })).hosts.push(name);
+      if (lost.keys.length > 1) continue;
+      lostWhole.add(low.entry);
+      const { replacements } = memo(unused, identify(low), () => ({ ...low, replacements: [] }));
+      replacements.push(listReplacements(layers, low));
+    }
+    for (const layer of layers)
+      for (const entry of layer.vars.entries) {
+        if (lostWhole.has(entry) || seen.has(entry)) continue;
+        seen.add(entry);
+        effective.add(identify({ layer, entry }));
+      }
+  }
+  return {
+    overrides: [...overrides.values()],
+    unused: [...unused].flatMap(([id, value]) => (effective.has(id) ? [] : [value])),
+  };
+}
+
+function settingOf(lost: LostValue, side: 'winner' | 'loser'): Setting {
+  const [{ layer, node }, [key = '']] = [lost[side], lost.keys];
+  return { layer, entry: findEntry(layer.vars, key) ?? { ...spanOf(node), key, value: node } };
+}
+
+/** The hosts of a range, and the users of an alias, share what is written. */
+export function identify({ layer, entry: { source, start, key } }: Setting): string {
+  return `${source.path} ${start} ${key} ${start === 0 ? (layer.name ?? '') : ''}`;
+}
+
+function listReplacements(layers: readonly Layer[], low: Setting): readonly Setting[] {
+  return layers.slice(layers.indexOf(low.layer) + 1).flatMap((layer) => {
+    const entry = findEntry(layer.vars, low.entry.key);
+    const isMerged =
+      layer.combines === 'merge' && entry?.value.kind === 'map' && low.entry.value.kind === 'map';
+    return entry === undefined || isMerged ? [] : [{ layer, entry }];
+  });
+}

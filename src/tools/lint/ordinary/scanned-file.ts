@@ -1,0 +1,49 @@
+/** An INI or YAML file as it is written, for the rules about what Ansible drops or misreads. */
+import type { Source } from '../../../base/source/source.js';
+import type { ScannedFile } from '../../../formats/inventory-text/item.js';
+import { scanIni } from '../../../formats/inventory-text/scan-ini.js';
+import { scanYaml } from '../../../formats/inventory-text/scan-yaml.js';
+import { allVarsFiles } from '../../../ansible/ask/source-files.js';
+import { isDocumentation } from '../../../ansible/file-use/project-text.js';
+import type { OpenInventory } from '../../../ansible/layers/open-inventory.js';
+import type { VarsFolder } from '../../../ansible/vars-files/vars-folder.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { readSource } from '../../../inventory/load/read-source.js';
+
+export interface LintedFile extends ScannedFile {
+  /** An inventory in one of two formats, or a variables file. */
+  readonly content: 'ini' | 'yaml' | 'vars';
+}
+
+/** The inventory's own files, and all that Ansible would read from the folders for some group or host. */
+export function scanFiles(
+  { system, loaded }: OpenInventory,
+  folders: readonly VarsFolder[],
+): readonly LintedFile[] {
+  const inventories = loaded.workspace.documents.flatMap(({ source }) => {
+    const content = classify(source);
+    return (content && scanFile(source, content)) ?? [];
+  });
+  const paths = allVarsFiles(folders).filter((path) => !isDocumentation(path));
+  const varsFiles = [...groupedBy(paths, (path) => system.realPath(path))].flatMap(
+    ([target, links]) => {
+      const source = readSource(system, links.includes(target) ? target : links[0]).value;
+      return (source && scanFile(source, 'vars')) ?? [];
+    },
+  );
+  return [...inventories, ...varsFiles];
+}
+
+/** Like Ansible, this takes a file for INI unless it is a YAML map. Undefined for a script or TOML. */
+function classify({ path, text }: Source): 'ini' | 'yaml' | undefined {
+  if (/^#!|^\x7fELF/.test(text) || path.endsWith('.toml')) return undefined;
+  const first = /^(?!---)[ \t]*([^\s#;].*)/m.exec(text)?.[1] ?? '';
+  return /^\{|^[^\s=]+:(?:\s|$)/.test(first) ? 'yaml' : 'ini';
+}
+
+/** Undefined for an encrypted file and for invalid YAML. */
+export function scanFile(source: Source, content: LintedFile['content']): LintedFile | undefined {
+  if (source.text.startsWith('$ANSIBLE_VAULT;')) return undefined;
+  const scanned = content === 'ini' ? scanIni(source) : scanYaml(source);
+  return scanned && { ...scanned, content };
+}

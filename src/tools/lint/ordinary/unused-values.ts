@@ -1,0 +1,145 @@
+/**
+ * Reports values that no host ends up with. It is a warning if a new member of the group would lose the
+ * value too, or if a variables file silently wins over the inventory file. A default that each of
+ * today's hosts overrides is a hint, and so is a repetition.
+ */
+import type { FileUse } from '../../../ansible/file-use/file-use.js';
+import { describeLayer } from '../../../ansible/layers/host-layers.js';
+import { findAnsibleRule } from '../../../ansible/layers/loss-rules.js';
+import { isSameData } from '../../../ansible/ordinary/host-layers.js';
+import type { GroupLinks } from '../../../ansible/vars-files/precedence.js';
+import { memo } from '../../../base/data/memo.js';
+import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
+import { spanOf } from '../../../base/source/source.js';
+import { agreeing, someNames } from '../../../base/text/some-names.js';
+import type { Layer } from '../../../inventory/resolve/layer.js';
+import type { Foldable } from '../folding.js';
+import { holdsAnchor } from '../removal-edits.js';
+import { asHint } from '../seriousness.js';
+import type { Setting, UnusedValue } from './overrides.js';
+
+/** Whether every member of the second group is also one of the first. */
+type Contains = (outer: string, inner: string) => boolean;
+
+export function reportUnusedValues(
+  values: readonly UnusedValue[],
+  groups: readonly GroupLinks[],
+  use: FileUse,
+): readonly Foldable[] {
+  const contains = relateGroups(groups);
+  return values.flatMap((value) => {
+    const { layer, entry, replacements } = value;
+    const folder = varsFolderOf(layer);
+    if (isAliased(value) || (folder !== undefined && use.findReader(entry.source.path))) return [];
+    const isShared = folder !== undefined && use.findInOthers(folder, ownerOf(layer)) !== undefined;
+    const findOnAll = (test: (high: Layer) => boolean): readonly Setting[] | undefined => {
+      const winners = replacements.map((list) => list.findLast((high) => test(high.layer)));
+      return winners.every((high) => high !== undefined) ? winners : undefined;
+    };
+    const always = findOnAll((high) =>
+      isShared
+        ? varsFolderOf(high) === folder && high.name === layer.name
+        : layer.name === undefined || (high.name !== undefined && contains(high.name, layer.name)),
+    );
+    if (always !== undefined) return report(value, always, true);
+    if (isShared || mayGetOtherHosts(layer.name ?? '', groups, contains, use)) return [];
+    const byFile = findOnAll(
+      (high) =>
+        layer.kind === 'group' &&
+        high.kind === 'group_vars' &&
+        !contains(layer.name ?? '', high.name ?? ''),
+    );
+    return report(value, byFile ?? findOnAll(() => true) ?? [], byFile !== undefined);
+  });
+}
+
+function relateGroups(groups: readonly GroupLinks[]): Contains {
+  const children = new Map(groups.map((group) => [group.name, group.children]));
+  const descendants = new Map<string, ReadonlySet<string>>();
+  const collect = (outer: string): ReadonlySet<string> => {
+    const names = new Set([outer]);
+    for (const name of names) for (const child of children.get(name) ?? []) names.add(child);
+    return names;
+  };
+  return (outer, inner) => outer === 'all' || memo(descendants, outer, collect).has(inner);
+}
+
+/** The implicit `localhost` gets the variables of `all`. */
+function mayGetOtherHosts(
+  group: string,
+  groups: readonly GroupLinks[],
+  contains: Contains,
+  use: FileUse,
+): boolean {
+  return (
+    group === 'all' ||
+    groups.some(({ name }) => contains(group, name) && use.findCreator('group_vars', name))
+  );
+}
+
+/** Undefined for the values in an inventory file. */
+function varsFolderOf({ kind, vars: { source } }: Layer): string | undefined {
+  if (kind !== 'group_vars' && kind !== 'host_vars') return undefined;
+  return source.path.slice(0, source.path.lastIndexOf(`/${kind}/`) + kind.length + 1);
+}
+
+function ownerOf(layer: Layer): string {
+  return 'owner' in layer && typeof layer.owner === 'string' ? layer.owner : '';
+}
+
+/** Whether an alias or a merge key may copy the value to another place. */
+function isAliased({ layer, entry }: Setting): boolean {
+  if (!/[\s[,]\*\w/.test(entry.source.text)) return false;
+  const isInherited = layer.vars.entries.some(
+    ({ value }) =>
+      value.source === entry.source && value.start < entry.start && entry.start < value.end,
+  );
+  return isInherited || holdsAnchor(entry);
+}
+
+function report(
+  { layer, entry }: Setting,
+  winners: readonly Setting[],
+  isLost: boolean,
+): readonly Foldable[] {
+  const different = winners.find((high) => !isSameData(high.entry.value, entry.value));
+  const winner = different ?? winners[0];
+  if (winner === undefined) return [];
+  const outcome = isLost ? 'lost' : 'default';
+  const [verdict, help] = judge(entry.key, layer, different === undefined ? 'repeated' : outcome);
+  const describe = (names: readonly string[]): string =>
+    `${someNames(names)} in ${describeLayer(layer)} ${agreeing(names, ...verdict)}`;
+  const { text } = findAnsibleRule(winner.layer, layer);
+  const finding = diagnostic('import/unused-value', spanOf(entry), describe([entry.key]), {
+    related: [{ span: spanOf(winner.entry), message: `this value wins: ${text}` }],
+    help,
+  });
+  const key = [entry.source.path, winner.entry.source.path, layer.name, verdict[0]].join('\n');
+  const isWarning = isLost && different !== undefined;
+  return [
+    { diagnostic: isWarning ? finding : asHint(finding), fold: { key, name: entry.key, describe } },
+  ];
+}
+
+function judge(
+  variable: string,
+  { kind }: Layer,
+  outcome: 'lost' | 'repeated' | 'default',
+): readonly [verdict: readonly [singular: string, plural: string], help: string] {
+  if (outcome === 'repeated')
+    return [
+      ['is set again to the same value', 'are set again to the same values'],
+      'remove it, unless it is a default for new hosts',
+    ];
+  if (outcome === 'default')
+    return [
+      ["is overridden on each of today's hosts", "are overridden on each of today's hosts"],
+      'keep it if it is a default for new hosts',
+    ];
+  const isAddress = kind === 'host' && /^ansible_(?:ssh_)?(?:port|host)$/.test(variable);
+  const help = 'remove it, or move it to where the winning value is';
+  return [
+    ['never takes effect', 'never take effect'],
+    isAddress ? `if these are two machines, give each its own name; otherwise ${help}` : help,
+  ];
+}

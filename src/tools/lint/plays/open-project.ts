@@ -1,0 +1,83 @@
+/**
+ * Opens the project around an inventory for the command `lint`. The editor does not read playbooks.
+ * Loads late: only the command needs it.
+ */
+import { dirname } from 'node:path';
+import { openFileUse } from '../../../ansible/file-use/file-use.js';
+import { openTyped } from '../../../ansible/layers/open-inventory.js';
+import { openProject } from '../../../ansible/playbooks/project.js';
+import type { System } from '../../../base/platform/system.js';
+import type { ProjectRules } from '../linted.js';
+import { scanFile } from '../ordinary/scanned-file.js';
+import { createSilencer } from '../ordinary/silence.js';
+import { openPlayViews } from '../play-views.js';
+import { readConfiguredLevels } from '../settings.js';
+import { lintPlays, type LintedProject } from './lint-plays.js';
+import { findTargets } from './targeted-groups.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { memo } from '../../../base/data/memo.js';
+import { workTreeOf } from '../../../base/git/work-tree.js';
+import { findNearestConfig } from '../../discover/configured-sources.js';
+
+/** What the user has said about the playbooks. */
+export interface PlaybookOptions {
+  readonly playbooks: readonly string[];
+  readonly playbookDir: string | undefined;
+}
+
+export function openLintedProject(
+  system: System,
+  inventories: readonly string[],
+  { playbooks, playbookDir }: PlaybookOptions,
+): LintedProject {
+  const use = openFileUse(system, inventories, playbooks);
+  const named =
+    playbooks.length === 0 ? use.project : openProject(system, { inventories, playbooks });
+  return { use, named, playbookDir };
+}
+
+/** What the project adds to the rules of these typed inventories. */
+export function openProjectRules(
+  system: System,
+  inventories: readonly string[],
+  options: PlaybookOptions,
+): ProjectRules {
+  const project = openLintedProject(system, inventories, options);
+  return {
+    levels: readConfiguredLevels(system),
+    isPartial: project.named.isNamed,
+    findTarget: findTargets(project.use),
+    lintPlays({ loaded, resolved }) {
+      const inventory = openTyped(system, loaded, { whole: resolved });
+      const views = openPlayViews(
+        inventory,
+        resolved,
+        project.use.project.plays,
+        project.playbookDir,
+      );
+      const findings = lintPlays(inventory, resolved, project, views);
+      const own = new Set(loaded.workspace.documents.map(({ source }) => source.path));
+      const others = new Set(findings.map(({ diagnostic }) => diagnostic.span.source));
+      const files = [...others].flatMap((source) =>
+        own.has(source.path) ? [] : (scanFile(source, 'vars') ?? []),
+      );
+      return createSilencer(system, files).filter(findings, ({ diagnostic }) => diagnostic);
+    },
+  };
+}
+
+/** Returns a function that finds the project of one of `inventories`. Each project is read once. */
+export function openProjectsOf(
+  system: System,
+  inventories: readonly string[],
+  options: PlaybookOptions,
+): (inventory: string) => ProjectRules {
+  const identify = (path: string): string =>
+    `${workTreeOf(system, dirname(path)) ?? ''}\n${findNearestConfig(system, path) ?? ''}`;
+  const members = groupedBy(inventories, identify);
+  const projects = new Map<string, ProjectRules>();
+  return (path) =>
+    memo(projects, identify(path), (key) =>
+      openProjectRules(system, members.get(key) ?? [path], options),
+    );
+}

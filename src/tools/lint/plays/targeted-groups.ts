@@ -1,0 +1,41 @@
+/** Finds where playbooks, roles and templates rely on a group, although it may have no hosts. */
+import type { FileUse } from '../../../ansible/file-use/file-use.js';
+import { compileGlob } from '../../../ansible/output/glob.js';
+import { fieldOf, itemsOf, stringsIn } from '../../../ansible/playbooks/fields.js';
+import { canCreate, listCreated } from '../../../ansible/playbooks/run-time.js';
+import { once } from '../../../base/data/memo.js';
+import { textAt, type Span } from '../../../base/source/source.js';
+import { regexMatcher } from '../../../inventory/expr/expressions.js';
+
+/** Returns a function that finds a play that targets a group, or a task that fills or reads it. */
+export function findTargets({ project, text }: FileUse): (group: string) => Span | undefined {
+  const patterns = once(() =>
+    project.plays.flatMap(({ node }) =>
+      stringsIn(itemsOf(fieldOf(node, 'hosts')))
+        .flatMap((pattern) =>
+          pattern.startsWith('~') ? pattern : pattern.split(/[^\p{L}\w.*?-]+/u),
+        )
+        .filter((part) => /[\p{L}\p{N}]/u.test(part))
+        .map((part) => ({ span: node, matches: compilePart(part) })),
+    ),
+  );
+  const reads = once(() => text.findLines(/\bgroups *[[.]|\bin +group(?:s|_names)\b/));
+  return (group) => {
+    if (project.plays.length === 0) return undefined;
+    return (
+      patterns().find(({ matches }) => matches(group))?.span ??
+      listCreated(project).find((task) => task.kind === 'group' && canCreate(task, group))?.span ??
+      reads().find((line) =>
+        textAt(line)
+          .split(/[^\p{L}\w-]+/u)
+          .includes(group),
+      )
+    );
+  };
+}
+
+function compilePart(part: string): (group: string) => boolean {
+  if (!part.startsWith('~')) return compileGlob(part);
+  const matcher = regexMatcher(part.slice(1), 'search');
+  return (group) => typeof matcher !== 'function' || matcher(group) !== false;
+}

@@ -1,0 +1,102 @@
+/**
+ * Finds variables that are named like those of an installed role, but that nothing in the project
+ * reads. Such a name is usually misspelled, or the role has renamed it.
+ */
+import { listRoles, readDefaults } from '../../../ansible/playbooks/all-files.js';
+import { readAnywhere } from '../../../ansible/playbooks/all-reads.js';
+import type { Project, Role } from '../../../ansible/playbooks/model.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { memo, once } from '../../../base/data/memo.js';
+import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
+import { spanOf } from '../../../base/source/source.js';
+import { agreeing, someNames } from '../../../base/text/some-names.js';
+import { didYouMean, nearest } from '../../../base/text/suggest.js';
+import type { Foldable } from '../folding.js';
+import type { Variable } from './inventory-variables.js';
+import { holdsAnchor } from '../removal-edits.js';
+
+interface RoleNames {
+  readonly role: Role;
+  readonly defaults: readonly string[];
+}
+
+const minPrefixed = 3;
+const minRelatedLength = 4;
+
+/** `isReadByInventory` covers the uses that are not Jinja in a file of the project. */
+export function findUnreadVariables(
+  project: Project,
+  variables: readonly Variable[],
+  groups: readonly string[],
+  isReadByInventory: (name: string) => boolean,
+): readonly Foldable[] {
+  const { installed, missing } = listRoles(project);
+  const wordsOfMissing = missing.flatMap((name) => name.toLowerCase().match(/[a-z\d]+/g) ?? []);
+  const byPrefix = groupedBy(
+    installed.map((role): RoleNames => ({
+      role,
+      defaults: readDefaults(project, role).map(({ key }) => key),
+    })),
+    ({ defaults }) => findPrefix(defaults),
+  );
+  const groupNames = new Set(groups.map((name) => name.replaceAll('-', '_')));
+  const isRead = once(() => readAnywhere(project));
+  const verdicts = new Map<string, boolean>();
+  const isUnread = (name: string): boolean =>
+    !wordsOfMissing.some((word) => isRelated(word, firstWord(name).toLowerCase())) &&
+    !name.startsWith('ansible_') &&
+    !startsWithGroup(name, groupNames) &&
+    !isReadByInventory(name) &&
+    !isRead()(name);
+  return variables.flatMap((variable) => {
+    const { name } = variable;
+    const roles = name.includes('_') ? byPrefix.get(firstWord(name)) : undefined;
+    return roles !== undefined && memo(verdicts, name, isUnread) && !holdsAnchor(variable.entry)
+      ? report(variable, roles)
+      : [];
+  });
+}
+
+/** The role `rabbitmqserver` may use the prefix `rabbitmq`, and the role `tomcat` the prefix `tomcat7`. */
+function isRelated(word: string, prefix: string): boolean {
+  const [short, long] = word.length < prefix.length ? [word, prefix] : [prefix, word];
+  return short === long || (short.length >= minRelatedLength && long.startsWith(short));
+}
+
+function firstWord(name: string): string {
+  return name.split('_', 1)[0] ?? '';
+}
+
+/** The word with which at least three, and at least half, of the defaults start. */
+function findPrefix(defaults: readonly string[]): string | undefined {
+  const minimum = Math.max(minPrefixed, defaults.length / 2);
+  return [...groupedBy(defaults, firstWord)].find(
+    ([word, names]) => word !== '' && names.length >= minimum,
+  )?.[0];
+}
+
+/** Projects compute such names from `group_names`. */
+function startsWithGroup(name: string, groups: ReadonlySet<string>): boolean {
+  return [...name.matchAll(/_|$/g)].some(({ index }) => groups.has(name.slice(0, index)));
+}
+
+function report({ name, entry }: Variable, roles: readonly RoleNames[]): Foldable {
+  const prefix = `${firstWord(name)}_`;
+  const endings = roles
+    .flatMap(({ defaults }) => defaults)
+    .flatMap((key) => (key.startsWith(prefix) ? key.slice(prefix.length) : []));
+  const ending = nearest(name.slice(prefix.length), endings);
+  const similar = ending && prefix + ending;
+  const owner = roles.find(({ defaults }) => defaults.includes(similar ?? '')) ?? roles[0];
+  const describe = (names: readonly string[]): string =>
+    `nothing reads ${someNames(names)}, although ${agreeing(names, 'it is', 'they are')} named like the variables of the role \`${owner?.role.name ?? ''}\``;
+  const help =
+    similar === undefined
+      ? "compare with the role's defaults, then rename or remove"
+      : didYouMean(similar);
+  const key = [entry.source.path, owner?.role.path, similar].join('\n');
+  return {
+    diagnostic: diagnostic('lint/unread-variable', spanOf(entry), describe([name]), { help }),
+    fold: { key, name, describe },
+  };
+}

@@ -1,0 +1,40 @@
+/** How serious a finding is. A warning is certain; what may be intended, or is not certain, is a hint. */
+import type { Code, Severity } from '../../base/diagnostics/codes.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+
+export function asHint(finding: Diagnostic): Diagnostic {
+  return { ...finding, severity: 'hint' };
+}
+
+export function asWarning(finding: Diagnostic): Diagnostic {
+  return { ...finding, severity: 'warning' };
+}
+
+const severities: readonly Severity[] = ['error', 'warning', 'hint'];
+
+/** Lost hosts come first, then wrong values, lost values, and values that are right by chance. */
+const seriousCodes: readonly Code[] = [
+  'import/skipped-part',
+  'import/skipped-file',
+  'lint/host-in-vars',
+  'lint/ignored-port',
+  'lint/duplicate-key',
+  'lint/comment-in-value',
+  'lint/false-as-string',
+  'lint/overridden-by-play',
+  'lint/ineffective-priority',
+  'import/unused-value',
+  'lint/unread-variable',
+  'import/unused-vars-file',
+  'import/alphabetical-order',
+  'import/replaced-map',
+];
+
+/** Sorts by severity, and then by what is lost. Other findings keep their order. */
+export function mostSeriousFirst(findings: readonly Diagnostic[]): readonly Diagnostic[] {
+  const rank = ({ code }: Diagnostic): number =>
+    seriousCodes.includes(code) ? seriousCodes.indexOf(code) : seriousCodes.length;
+  return findings.toSorted(
+    (a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity) || rank(a) - rank(b),
+  );
+}

@@ -1,0 +1,206 @@
+/** The rules of `lint` that read playbooks. They are the same for both kinds of inventory; these rows use ours. */
+import { expect } from 'chai';
+import { nodeSystem, type System } from '../../../src/base/platform/system.js';
+import { runCommandLine } from '../../support/command-line.js';
+import {
+  createProject,
+  expectFindings,
+  listFindings,
+  type LintRow,
+} from '../../support/lint-findings.js';
+import type { Files } from '../../support/repository.js';
+
+const inventory = (vars: string, more = ''): Files => ({
+  'inventory.yaml': `tags:\n  web: {vars: {${vars}}}\nhosts: [{name: web1, tags: [web]}]\n${more}`,
+});
+const play = (fields: string, hosts = 'web'): string => `- {hosts: "${hosts}", ${fields}}\n`;
+const site = (fields: string): Files => ({ 'site.yml': play(fields) });
+const base = {
+  ...inventory('app_port: 8443'),
+  ...site('roles: [app]'),
+  'roles/app/defaults/main.yml': 'app_port: 80\napp_user: app\napp_home: /srv\n',
+  'roles/app/tasks/main.yml': '- debug: {msg: "{{ app_port }} {{ app_user }}"}\n',
+};
+const overriding = 'vars: {app_port: 8000}, roles: [app]';
+const lost = (severity: string, text = '`app_port` in tag web'): string =>
+  `inventory.yaml:2 ${severity} lint/overridden-by-play: ${text}`;
+const proxy = {
+  'roles/proxy/vars/main.yml': 'app_port: 3128\n',
+  ...site('roles: [app, {role: proxy, when: false}]'),
+};
+
+const overridden: readonly LintRow[] = [
+  ['a role default', {}, []],
+  ['play vars', site(overriding), [lost('warning', 'the play at site.yml:1')]],
+  ['a role parameter', site('roles: [{role: app, app_port: 1}]'), [lost('warning')]],
+  ['the vars of another role', proxy, [lost('warning')]],
+  [
+    'the same with private_role_vars',
+    { ...proxy, 'ansible.cfg': '[defaults]\nprivate_role_vars = true\n' },
+    [],
+  ],
+  [
+    'two values that one file overrides',
+    {
+      ...inventory('app_port: 1, app_user: a'),
+      'vars/a.yml': 'app_port: 2\napp_user: b\n',
+      ...site('vars_files: [vars/a.yml], roles: [app]'),
+    },
+    [lost('warning', '`app_port` and `app_user`')],
+  ],
+  [
+    'a name that the inventory spells with a dash',
+    { ...inventory('app-port: 1'), ...site(overriding) },
+    [lost('warning')],
+  ],
+  [
+    'a value in host_vars',
+    { ...inventory(''), 'host_vars/web1.yml': 'app_port: 1\n', ...site(overriding) },
+    [
+      'host_vars/web1.yml:1 warning lint/overridden-by-play: on `web1`',
+      'inventory.yaml:2 hint lint/empty-section: `vars`',
+    ],
+  ],
+  [
+    'a file that the play may load again',
+    {
+      'host_vars/web1.yml': 'app_port: 1\n',
+      ...site(`vars_files: ["host_vars/{{ x }}.yml"], ${overriding}`),
+    },
+    [],
+  ],
+  [
+    'another play that sees the value',
+    { ...site(overriding), 'other.yml': play('roles: [app]') },
+    [lost('hint')],
+  ],
+  [
+    'the same, if only the first is named',
+    { ...site(overriding), 'other.yml': play('roles: [app]') },
+    [lost('warning')],
+    '--playbook site.yml',
+  ],
+  [
+    'a read through hostvars',
+    {
+      ...site(overriding),
+      'other.yml': play('tasks: [{debug: {msg: "{{ hostvars.web1.app_port }}"}}]'),
+    },
+    [lost('hint')],
+  ],
+  ['a play that does not read it', site('vars: {app_port: 8000}'), []],
+  [
+    'a play that only may apply',
+    { 'site.yml': play(overriding, "{{ target | default('web') }}") },
+    [],
+  ],
+  ['an equal value', site("vars: {app_port: '8443'}, roles: [app]"), []],
+  [
+    'a value for all hosts',
+    { ...inventory('app_user: a', 'vars: {app_port: 1}\n'), ...site(overriding) },
+    [],
+  ],
+  [
+    'a winner that reads the value',
+    site('vars: {app_port: "{{ hostvars[inventory_hostname].app_port + 1 }}"}, roles: [app]'),
+    [],
+  ],
+  [
+    'maps that are merged',
+    {
+      ...inventory('app_port: {a: 1}'),
+      ...site('vars: {app_port: {b: 1}}, roles: [app]'),
+      'ansible.cfg': '[defaults]\nhash_behaviour = merge\n',
+    },
+    [],
+  ],
+  [
+    'an ignore comment in a variables file',
+    {
+      'host_vars/web1.yml': 'app_port: 1 # inventory-script: ignore lint/overridden-by-play\n',
+      ...site(overriding),
+    },
+    [],
+  ],
+  [
+    'a level in ansible.cfg',
+    {
+      ...site(overriding),
+      'ansible.cfg': '[inventory_script_lint]\nlint/overridden-by-play = hint\n',
+    },
+    [lost('hint')],
+  ],
+];
+
+const misspelled = inventory('app_prot: 1');
+const typo = 'inventory.yaml:2 warning lint/unread-variable: did you mean `app_port`?';
+const reads = (text: string): Files => ({ ...misspelled, 'roles/app/templates/a.j2': text });
+
+const unread: readonly LintRow[] = [
+  ['a typo', misspelled, [typo]],
+  [
+    'a typo beside a missing role',
+    { ...misspelled, ...site('roles: [app, acme.mail]') },
+    [typo, 'site.yml:1 hint lint/not-checked: `acme.mail`'],
+  ],
+  [
+    'the prefix of a missing role',
+    { ...misspelled, ...site('roles: [app, acme.app-server]') },
+    ['site.yml:1 hint lint/not-checked: `acme.app-server`'],
+  ],
+  ['another prefix', inventory('relay_host: a'), []],
+  [
+    'a role with too few defaults',
+    { ...misspelled, 'roles/app/defaults/main.yml': 'app_port: 1\napp_user: a\n' },
+    [],
+  ],
+  ['a read in a template', reads('{{ app_prot }}'), []],
+  ['a read through hostvars', reads("{{ hostvars[h]['app_prot'] }}"), []],
+  ['a computed name', reads("{{ lookup('vars', 'app_' ~ kind) }}"), []],
+  [
+    'a read in an expression of the inventory',
+    inventory('app_prot: 1', 'ansible: {compose: {next: app_prot + 1}}\n'),
+    [],
+  ],
+  [
+    'an ignore comment',
+    {
+      'inventory.yaml':
+        'hosts:\n  # inventory-script: ignore lint/unread-variable\n  - {name: web1, vars: {app_prot: 1}}\n',
+    },
+    [],
+  ],
+];
+
+function systemWith(files: Files): System {
+  const cwd = createProject({ ...base, ...files });
+  return { ...nodeSystem, cwd, env: { HOME: cwd } };
+}
+
+describe('lint with playbooks', () => {
+  for (const [subject, rows] of Object.entries({ overridden, unread }))
+    for (const [title, files, expected, args] of rows)
+      it(`${subject}: ${title}`, async () => {
+        expectFindings(await listFindings(systemWith(files), args?.split(' ') ?? []), expected);
+      });
+
+  for (const [use, text, isKept] of [
+    ['a pattern', play('tasks: []', 'web:!canary'), true],
+    ['a wildcard', play('tasks: []', 'can*'), true],
+    [
+      'a task that reads its group',
+      play(`tasks: [{debug: {msg: "{{ groups['canary'] }}"}}]`),
+      true,
+    ],
+    ['a task that fills its group', play('tasks: [{group_by: {key: canary}}]'), true],
+    ['a play for all hosts', play('tasks: []', 'all'), false],
+  ] as const)
+    it(`--fix ${isKept ? 'keeps' : 'removes'} a tag without hosts after ${use}`, async () => {
+      const system = systemWith({
+        'inventory.yaml': 'tags:\n  web: {}\n  canary: {}\nhosts: [{name: web1, tags: [web]}]\n',
+        'site.yml': text,
+      });
+      const { stdout } = await runCommandLine(system, ['lint', '--fix']);
+      expect(stdout).to.include(isKept ? 'nothing to remove' : 'removed the tag `canary`');
+    });
+});
