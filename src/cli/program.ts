@@ -6,6 +6,7 @@ import { collectNotices } from '../base/platform/notices.js';
 import type { System } from '../base/platform/system.js';
 import type { Context } from './arguments/context.js';
 import type { Command, CommandUsage } from './arguments/define-command.js';
+import { markDashedFiles } from './arguments/dashed-files.js';
 import { commandFirst, commandOf, valueFlags } from './arguments/file-first.js';
 import { helpText } from './arguments/help.js';
 import { checkCommand, Misuse, misuse } from './arguments/misuse.js';
@@ -45,7 +46,7 @@ export async function runProgram(
   commands: readonly Command[] = allCommands,
 ): Promise<CommandResult> {
   const takesValue = valueFlags(commands);
-  const ordered = commandFirst(args, commands);
+  const ordered = commandFirst(markDashedFiles(system, args), commands);
   const selectedCommand = commandOf(ordered, commands);
   if (selectedCommand === undefined) throw new Error('the command without a name is missing');
   if (asksForHelp(ordered, takesValue))

@@ -210,6 +210,13 @@ describe('affected', () => {
     );
   });
 
+  it('takes a name with a dash for a file that a hook passes, if it exists', async () => {
+    repository.write({ '-notes.txt': '', '--help': '' });
+    const line = 'validate --changed --strict -notes.txt --help app/inventory.yaml';
+    expect((await run(line)).stdout).to.include('1 passed, 3 not affected');
+    expect(await run('validate --changed --stirct app/inventory.yaml')).to.include({ exitCode: 2 });
+  });
+
   it('sees uncommitted changes in a submodule', async () => {
     const parent = testRepository({
       'inventory.yaml': `include: [vendor/common/tags.yaml]\n${hosts}`,
