@@ -19,7 +19,8 @@ const commonSections = [
  * if they changed.
  *
  * `inventory-validator` exports `inventory` for a whole inventory, a validator for each definition
- * whose name ends in `_file`, and `lateSections`, the sections that these skip.
+ * whose name ends in `_file`, `topLevelFields` with the fields of each, and `lateSections`, the
+ * sections that they skip.
  * `sections-validator` exports `sections`, which checks those sections.
  */
 export async function buildValidators(build) {
@@ -27,7 +28,12 @@ export async function buildValidators(build) {
     JSON.parse(readFileSync(fromRoot('src/inventory/schema/inventory.schema.json'), 'utf8')),
   );
   delete inventory.$schema; // only allowed at the root of a schema
-  const files = ['inventory', ...Object.keys(definitions).filter((name) => name.endsWith('_file'))];
+  const files = [
+    'inventory',
+    ...Object.keys(definitions).filter(
+      (name) => name.endsWith('_file') && definitions[name].properties,
+    ),
+  ];
   const late = Object.keys(inventory.properties ?? {}).filter(
     (name) => !commonSections.includes(name),
   );
@@ -85,8 +91,13 @@ async function buildValidator(build, definitions, { module, names, late }) {
       Object.fromEntries(names.map((name) => [name, `all#/definitions/${name}`])),
     ),
   );
+  const fields = Object.fromEntries(
+    names.map((name) => [name, Object.keys(definitions[name].properties)]),
+  );
   const sections =
-    late === undefined ? '' : `export const lateSections = ${JSON.stringify(late)};\n`;
+    late === undefined
+      ? ''
+      : `export const lateSections = ${JSON.stringify(late)}, topLevelFields = ${JSON.stringify(fields)};\n`;
   const { outputFiles, metafile } = await build({
     ...common(),
     stdin: { contents: code + sections, resolveDir: fromRoot(), sourcefile: `${module}.js` },
@@ -97,7 +108,9 @@ async function buildValidator(build, definitions, { module, names, late }) {
     '// Generated from inventory.schema.json by scripts/build/build.mjs. Do not edit.\n';
   const types =
     names.map((name) => `export declare const ${name}: Validator;\n`).join('') +
-    (late === undefined ? '' : 'export declare const lateSections: readonly string[];\n');
+    (late === undefined
+      ? ''
+      : `export declare const lateSections: readonly string[];\nexport declare const topLevelFields: Readonly<Record<'${names.join("' | '")}', readonly string[]>>;\n`);
   const validator =
     'export interface Validator {\n  (data: unknown): boolean;\n  errors?: ErrorObject[] | null;\n}\n';
   const target = fromRoot(`src/inventory/schema/${module}.generated`);

@@ -13,9 +13,10 @@ import { checkLocal } from '../model/local-path.js';
 import { itemsOf } from '../model/read.js';
 import { secretSpansOf } from '../model/secret-spans.js';
 import { withTemplates } from '../model/sensitive-templates.js';
-import { fieldsOf, schemaOf, type FileKind } from '../schema/locate.js';
-import { sections } from '../schema/sections.js';
-import { isAnsibleGroup, validateShape } from '../schema/validate.js';
+import type { FileKind } from '../schema/locate.js';
+import { sections, isAnsibleGroup } from '../schema/sections.js';
+import { topLevelFields } from '../schema/inventory-validator.generated.js';
+import { validateShape } from '../schema/validate.js';
 import { writeText } from '../../formats/yaml/advice.js';
 import {
   findEntry,
@@ -236,7 +237,7 @@ function loadFile(loading: Loading, kind: FileKind, { path, from, chain }: Pendi
  * wrong type, or the file is in Ansible's own inventory format.
  */
 function hasAllDefinitions(root: MapNode, kind: FileKind): boolean {
-  const fields = fieldsOf(schemaOf(kind), root);
+  const fields = topLevelFields[kind];
   return root.entries.every(({ key, value }) => {
     if (!fields.includes(key))
       return (

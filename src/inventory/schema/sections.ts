@@ -2,6 +2,7 @@
  * The top-level sections of an inventory, and what the phases need to know about each. A new
  * section needs a row here, its fields in `inventory.schema.json`, and a reader in `inventory/model/build.ts`.
  */
+import { findEntry, type Node } from '../../formats/yaml/node.js';
 
 export interface Section {
   /** Set if it can define names or hosts, which an error in it may hide: the kind of its value. */
@@ -51,3 +52,15 @@ export const sections: ReadonlyMap<string, Section> = new Map<string, Section>([
   ['state', { isPublic: true }],
   ['ansible', { typicalText: /\b(?:compose|groups|keyed_groups):/ }],
 ]);
+
+/** Whether a top-level key looks like a group in Ansible's YAML inventory format. */
+export function isAnsibleGroup(node: Node, field: string): boolean {
+  if (field === 'all') return true;
+  const value = node.kind === 'map' ? findEntry(node, field)?.value : undefined;
+  return (
+    value?.kind === 'map' &&
+    value.entries.some(
+      ({ key, value: { kind } }) => /^(?:hosts|children)$/.test(key) && kind === 'map',
+    )
+  );
+}
