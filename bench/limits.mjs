@@ -1,45 +1,68 @@
 /** The extremes: start-up on a small inventory, and inventories far larger than any real one. */
-import { writeFileSync } from 'node:fs';
+import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { cost, measureInTurn, table } from './measure.mjs';
+import { cost, measure, measureInTurn, table } from './measure.mjs';
 
 /** Differences of a few milliseconds need many rounds. */
 const startUpRounds = 41;
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
-/** Returns the section that compares commands on a small example with an empty script. */
+/** The longest that `--list` may take, as a multiple of an empty script. */
+const maxRatios = { small: 2.5, withUpstream: 4 };
+
+/** Compares commands on small examples with an empty script. The run fails if `--list` misses a limit. */
 export function measureStartUp({ work, tool, env, warm }) {
   const file = join(root, 'examples/inventory/richt.yaml');
+  const upstream = join(work, 'upstream');
+  cpSync(join(root, 'examples/upstream'), upstream, { recursive: true });
+  const values = ['vpc_id=vpc-0123abcd', 'db={"host": "db.example.org", "port": 5432}'];
+  measure(
+    [
+      tool,
+      'apply',
+      '-i',
+      join(upstream, 'network'),
+      ...values.flatMap((value) => ['--set', value]),
+    ],
+    env,
+  );
   const byDefault = {
     ...env,
     INVENTORY_SCRIPT_CACHE: '',
     INVENTORY_SCRIPT_CACHE_DIR: join(work, 'none'),
   };
   const rows = [
-    ['`--list`', ['--list'], byDefault],
-    ['`--list`, cached', ['--list'], warm],
-    ['`--host`, cached', ['--host', 'gena'], warm],
-    ['`validate`', ['validate'], byDefault],
-    ['`explain`', ['explain', 'gena'], byDefault],
+    ['`--list`', [file, '--list'], byDefault, maxRatios.small],
+    [
+      '`--list`, with an upstream',
+      [join(upstream, 'web/inventory.yaml'), '--list'],
+      byDefault,
+      maxRatios.withUpstream,
+    ],
+    ['`--list`, cached', [file, '--list'], warm],
+    ['`--host`, cached', [file, '--host', 'gena'], warm],
+    ['`validate`', [file, 'validate'], byDefault],
+    ['`explain`', [file, 'explain', 'gena'], byDefault],
   ];
   const [empty, ...times] = measureInTurn(
     [
       { command: [process.execPath, join(work, 'empty.cjs')], env },
-      ...rows.map(([, args, env]) => ({ command: [tool, file, ...args], env })),
+      ...rows.map(([, args, env]) => ({ command: [tool, ...args], env })),
     ],
     startUpRounds,
   ).map(({ seconds }) => seconds);
+  if (rows.some(([, , , limit], index) => times[index] / empty > limit)) process.exitCode = 1;
   const cell = (time) => `${Math.round(time * 1000)} ms (${(time / empty).toFixed(2)}×)`;
   return `## Start-up
 
 Commands on \`examples/inventory/richt.yaml\`, compared with an empty Node.js script, which takes ${Math.round(empty * 1000)} ms.
-Medians of ${startUpRounds} rounds.
+The row with an upstream lists \`examples/upstream/web\` after its network was applied. Medians of ${startUpRounds} rounds.
 
 ${table(
-  ['command', 'time'],
-  rows.map(([title], index) => [title, cell(times[index])]),
+  ['command', 'time', 'limit'],
+  rows.map(([title, , , limit], index) => [title, cell(times[index]), limit ? `${limit}×` : '']),
 )}`;
 }
 

@@ -2,8 +2,9 @@
  * Bundles the program into the CommonJS files of `dist/`:
  *   cli.cjs, complete.cjs, usage.cjs   self-contained, so that a cache hit or a completion loads little else
  *   hot.cjs, program.cjs               the answer for Ansible, and the full command line
- *   full-parse.cjs, server.cjs, …      one file for each late module
- *   shared-*.cjs                       the modules that several files of the last two rows use, each exactly once
+ *   types.cjs, upstreams.cjs           one file for all late modules of a feature
+ *   full-parse.cjs, server.cjs, …      one file for each other late module
+ *   shared-*.cjs                       the modules that several files of the last three rows use, each exactly once
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
@@ -23,6 +24,12 @@ const selfContained = {
   usage: 'src/cli/usage.ts',
 };
 
+/** Many small files load more slowly than a large one, so each of these is always loaded whole. */
+const features = {
+  types: /^src\/inventory\/(?:types\/|check\/types|resolve\/declared-variables)/,
+  upstreams: /^src\/(?:inventory\/(?:upstream\/|state\/(?!s3))|ansible\/output\/unknown)/,
+};
+
 // Node reads and V8 scans ASCII faster. Names are kept for stack traces.
 const compact = { charset: 'ascii', minifySyntax: true, minifyWhitespace: true };
 
@@ -30,9 +37,16 @@ const compact = { charset: 'ascii', minifySyntax: true, minifyWhitespace: true }
 // messages are the same on every machine.
 const banner = `"use strict";const bundleMeta = { get url() { return require('node:url').pathToFileURL(__dirname + '/node_modules/bundle.mjs').href; } };`;
 
-// esbuild puts each export behind two getters, which V8 cannot inline. No exported function is reassigned, so other
-// files may call them directly.
-const directCalls = `module.exports=(all=>{const own=Object.create(all);for(const name in all)if(typeof all[name]=="function")Object.defineProperty(own,name,{value:all[name]});return own})(module.exports);\n`;
+/**
+ * esbuild would put each export of a shared file behind two getters, which are slow to define and
+ * which V8 cannot inline. No export is reassigned, so a plain object serves.
+ */
+function withPlainExports(text) {
+  return text.replace(
+    /export\{([^}]*)\};\s*$/,
+    (_, names) => `module.exports={${names.replace(/([\w$]+) as ([\w$]+)/g, '$2:$1')}};`,
+  );
+}
 
 const isShared = (path) => basename(path).startsWith('shared-');
 
@@ -75,7 +89,7 @@ export async function buildParts({ build, transform }) {
   };
   const converted = sharing.outputFiles.map(async ({ path, text }) => ({
     path,
-    text: (await transform(text, asCommonJs)).code + (isShared(path) ? directCalls : ''),
+    text: (await transform(isShared(path) ? withPlainExports(text) : text, asCommonJs)).code,
   }));
   const files = [...alone.outputFiles, ...(await Promise.all(converted))];
   checkLate(late, files);
@@ -84,18 +98,24 @@ export async function buildParts({ build, transform }) {
 
 /**
  * esbuild makes one file of the modules that the same entry points import. Each entry point
- * therefore imports the whole part that runs before it, which keeps that part in one file.
+ * therefore imports the whole part that runs before it, and the whole of each feature that it uses,
+ * which keeps those in one file each.
  */
 function buildSharing(build, options, late) {
   const entries = new Map([
     ['hot', `export * from './${hot}';`],
     ['program', `import './${hot}'; export * from './${program}';`],
   ]);
-  for (const { name, path, isForCommands } of late) {
-    if (entries.has(name) || name in selfContained)
+  for (const { name, path, isForCommands, uses } of late) {
+    if ((entries.has(name) && !(name in features)) || name in selfContained)
       throw new Error(`${path} needs another name: another part is built to ${name}.cjs`);
-    const before = isForCommands ? `import './${program}';` : '';
-    entries.set(name, `import './${hot}'; ${before} export * from './${path}?itself';`);
+    const before = [
+      hot,
+      ...(isForCommands ? [program] : []),
+      ...late.filter((other) => uses.includes(other.name)).map((other) => `${other.path}?itself`),
+    ];
+    const imports = before.map((each) => `import './${each}';`).join('');
+    entries.set(name, `${entries.get(name) ?? ''}${imports} export * from './${path}?itself';`);
   }
   const entryPlugin = {
     name: 'entries',
@@ -119,7 +139,7 @@ function buildSharing(build, options, late) {
 
 /**
  * Finds the modules whose opening comment contains `Loads late: `. `isForCommands` is true if only
- * the full command line can load the module.
+ * the full command line can load the module, and `uses` names the features whose code it adds.
  */
 async function findLateModules(build) {
   const paths = readdirSync(fromRoot('src'), { recursive: true })
@@ -131,21 +151,37 @@ async function findLateModules(build) {
     .sort();
   const { metafile } = await build({
     ...common(),
-    entryPoints: [hot, ...paths],
+    entryPoints: [hot, program, ...paths],
     outdir: fromRoot('dist'),
     format: 'esm',
     splitting: true,
     packages: 'external',
   });
-  const forAnsible = new Set([hot]);
-  for (const path of forAnsible)
-    for (const imported of metafile.inputs[path]?.imports ?? []) forAnsible.add(imported.path);
-  return paths.map((path) => ({
-    path,
-    name: basename(path, '.ts'),
-    exports: Object.values(metafile.outputs).find(({ entryPoint }) => entryPoint === path).exports,
-    isForCommands: !forAnsible.has(path) && !path.startsWith('src/cli/completion/'),
-  }));
+  const reach = (start, barriers = paths) => {
+    const reached = new Set([start]);
+    for (const path of reached)
+      if (path === start || !barriers.includes(path))
+        for (const imported of metafile.inputs[path]?.imports ?? []) reached.add(imported.path);
+    return reached;
+  };
+  const [forAnsible, inHot, inProgram] = [reach(hot, []), reach(hot), reach(program)];
+  const featureOf = (path) => Object.keys(features).find((name) => features[name].test(path));
+  return paths.map((path) => {
+    const isForCommands =
+      !featureOf(path) && !forAnsible.has(path) && !path.startsWith('src/cli/completion/');
+    const added = [...reach(path)].filter(
+      (each) => !inHot.has(each) && !(isForCommands && inProgram.has(each)),
+    );
+    const uses = added.flatMap((each) => featureOf(each) ?? []);
+    return {
+      path,
+      name: featureOf(path) ?? basename(path, '.ts'),
+      exports: Object.values(metafile.outputs).find(({ entryPoint }) => entryPoint === path)
+        .exports,
+      isForCommands,
+      uses: uses.includes('upstreams') ? [...uses, 'types'] : uses,
+    };
+  });
 }
 
 /** Replaces each export of a late module with a stub that loads the module when called. */

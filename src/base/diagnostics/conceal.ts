@@ -51,8 +51,9 @@ export function withoutSecrets(
 
 /** Redacts each quotation that repeats a word from the text that the diagnostic points at. */
 function withoutQuotes(diagnostic: Diagnostic): Diagnostic {
+  // A literal would be parsed at every start (see `unicodePattern`).
   const wordsIn = (text: string): readonly string[] =>
-    text.replace(/\\[nrt]/g, ' ').match(/[\p{L}\p{N}]+/gu) ?? [];
+    text.replace(/\\[nrt]/g, ' ').match(new RegExp(String.raw`[\p{L}\p{N}]+`, 'gu')) ?? [];
   const words = new Set(wordsIn(textAt(diagnostic.span)));
   const redact = (text: string): string =>
     text.replace(/`[^`]*`/g, (quote) =>

@@ -4,6 +4,7 @@
  * reader. All user input passes through here before it is displayed. Widths follow Unicode's East
  * Asian Width, as terminals apply it.
  */
+import { unicodePattern } from './unicode-pattern.js';
 
 /**
  * Control characters, line separators, bidirectional and invisible formatting characters, Unicode
@@ -102,16 +103,19 @@ function segmentsOf(line: string): Iterable<{ readonly segment: string; readonly
   return graphemes.segment(line);
 }
 
+const emoji = unicodePattern(String.raw`[\p{Emoji_Presentation}\ufe0f]`);
+const zeroWidth = unicodePattern(String.raw`[\p{Mn}\p{Me}\p{Cf}]`);
+
 /** A grapheme is as wide as its widest character, since the others combine with it. */
 function widthOf(grapheme: string): number {
-  if (/[\p{Emoji_Presentation}\ufe0f]/u.test(grapheme)) return 2;
+  if (emoji.test(grapheme)) return 2;
   let width = 0;
   for (const character of grapheme) width = Math.max(width, characterWidth(character));
   return width;
 }
 
 function characterWidth(character: string): number {
-  if (/[\p{Mn}\p{Me}\p{Cf}]/u.test(character)) return 0;
+  if (zeroWidth.test(character)) return 0;
   const code = character.codePointAt(0) ?? 0;
   return wideRanges.some(([first, last]) => code >= first && code <= last) ? 2 : 1;
 }
