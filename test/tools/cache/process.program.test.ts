@@ -172,6 +172,7 @@ describe('the parts of the program', () => {
     // These are separate parts. The next test checks that they are not loaded.
     expect([...new Set(required)].map(String).sort()).to.deep.equal([
       './configured-sources.cjs',
+      './fetch-environment.cjs',
       './limit-process.cjs',
       './machine.cjs',
       'node:fs',
@@ -196,6 +197,39 @@ describe('the parts of the program', () => {
     for (const args of [['--list'], ['--host', 'gena']])
       expect(loaded(args)).to.equal(join(projectRoot, 'dist/cli.cjs'));
   });
+
+  const examples = [
+    ['inventory/richt.yaml', 6, ['findMismatches', 'openUpstreams']],
+    ['upstream/web/inventory.yaml', 24, []],
+  ] as const;
+  for (const [example, maxFiles, unneeded] of examples)
+    it(`are few for --list of ${example}, and lack what it does not need`, () => {
+      const script = `process.on('exit', () => console.error(JSON.stringify(Object.keys(require.cache))));`;
+      const spy = join(temporaryFolder('spy'), 'spy.cjs');
+      writeFileSync(spy, script);
+      const args = [
+        '-r',
+        spy,
+        tool,
+        join(projectRoot, 'examples', example),
+        '--list',
+        '--no-cache',
+      ];
+      const { stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
+      const files = (JSON.parse(stderr) as string[]).filter((path) => path.includes('/dist/'));
+      expect(files.length).to.be.at.most(maxFiles);
+      const code = files.map((path) => readFileSync(path, 'utf8')).join('');
+      const defines = (name: string): boolean => code.includes(`function ${name}(`);
+      expect(defines('checkInventory')).to.equal(true);
+      const rare = [
+        'pickFields',
+        'describeErrors',
+        'renderText',
+        'findSimilarVariables',
+        'construct',
+      ];
+      expect([...rare, ...unneeded].filter(defines)).to.deep.equal([]);
+    });
 });
 
 describe('inventory-script cache', () => {
