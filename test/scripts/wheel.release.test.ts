@@ -9,6 +9,7 @@ import {
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
+import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { expect } from 'chai';
 import { findWheelTools } from '../../scripts/tools/python-tools.mjs';
@@ -31,6 +32,16 @@ function shell(commands: string, cwd: string, env: Environment): string {
   return stdout + stderr;
 }
 
+/** Returns the path of the wheel. */
+function buildWheel(arch: string, flags = ''): string {
+  const script = join(projectRoot, 'scripts/release/package.mjs');
+  const report = shell(`'${process.execPath}' '${script}' wheel --arch ${arch} --out . ${flags}`, out, {
+    ...process.env,
+    NODE_EXTRA_CA_CERTS: process.env.DOWNLOAD_CA_CERTS ?? process.env.NODE_EXTRA_CA_CERTS,
+  });
+  return /\/.*\.whl$/m.exec(report)?.[0] ?? expect.fail(report);
+}
+
 /** A folder with the system's programs, except for those of Node.js and Ansible. */
 function linkSystemPrograms(): string {
   const folder = temporaryFolder('system');
@@ -46,8 +57,8 @@ const listFiles = (folder: string): string[] =>
 const service = `#!/usr/bin/env inventory-script
 plugin: inventory-script
 services:
-  site: {order: 10, configs: {env: {path: /etc/site.env, template: {inline: "PORT={{ port }}\\n"}}}}
-tags: {web: {services: {site: {}}, vars: {port: 8080}}}
+  site: {order: 10, configs: {env: {path: /etc/site.env, template: {inline: "PORT={{ site_port }}\\n"}}}}
+tags: {web: {services: {site: {}}, vars: {site_port: 8080}}}
 hosts: [{name: web1, tags: [web], transport: {type: local}}]
 `;
 
@@ -70,17 +81,7 @@ describe('the wheel', function () {
   let earlierFiles: string[] = [];
 
   before(() => {
-    const script = join(projectRoot, 'scripts/release/package.mjs');
-    shell(`'${process.execPath}' '${script}' wheel --out .`, out, {
-      ...process.env,
-      NODE_EXTRA_CA_CERTS: process.env.DOWNLOAD_CA_CERTS ?? process.env.NODE_EXTRA_CA_CERTS,
-    });
-    const ending = process.arch === 'x64' ? 'x86_64.whl' : 'aarch64.whl';
-    wheel = join(
-      out,
-      'release',
-      listFiles(join(out, 'release')).find((name) => name.endsWith(ending)) ?? '',
-    );
+    wheel = buildWheel(process.arch);
     shell(`'${tools}/python' -m venv --without-pip venv`, out, inactive());
     pip('install ansible-core');
     earlierFiles = listFiles(venv);
@@ -91,9 +92,11 @@ describe('the wheel', function () {
     rmSync(out, { recursive: true });
   });
 
-  for (const machine of ['x86_64', 'aarch64'])
+  for (const [arch, machine] of Object.entries({ x64: 'x86_64', arm64: 'aarch64' }))
     it(`deserves its tag on ${machine}`, () => {
-      const report = shell(`'${tools}/auditwheel' show release/*_${machine}.whl`, out, inactive());
+      const path = arch === process.arch ? wheel : buildWheel(arch, '--uncompressed');
+      expect(path).to.match(new RegExp(`-py3-none-manylinux_2_28_${machine}\\.whl$`));
+      const report = shell(`'${tools}/auditwheel' show '${path}'`, out, inactive());
       expect(report.replaceAll(/\s+/g, ' ')).to.match(
         new RegExp(`consistent with the following platform tag: "manylinux_2_2[4-8]_${machine}"`),
       );
@@ -104,7 +107,7 @@ describe('the wheel', function () {
     const run = (words: string): string =>
       shell(`${venv}/bin/inventory-script ${words}`, folder, inactive());
     expect(run('-i hosts.ini explain web1 http_port')).to.include('hosts.ini:2');
-    expect(run('import hosts.ini -o inventory.yaml')).to.include('verified');
+    expect(run('import -i hosts.ini -o inventory.yaml')).to.include('verified');
     expect(run('get web1 http_port')).to.equal('80\n');
   });
 
@@ -167,7 +170,9 @@ describe('the wheel', function () {
         ...process.env,
         HOME,
         PATH: system,
-        PIP_NO_INDEX: '1',
+        // pipx downloads its own pip.
+        XDG_CONFIG_HOME: process.env.XDG_CONFIG_HOME ?? join(homedir(), '.config'),
+        XDG_DATA_HOME: undefined,
       });
       expect(readdirSync(commands)).to.deep.equal(['inventory-script']);
       const ansible = writeFolder({ 'ansible*': `#!/bin/sh\nexec ${venv}/bin/ansible "$@"\n` });

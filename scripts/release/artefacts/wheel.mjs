@@ -40,6 +40,8 @@ This wheel contains the program \`${name}\` and the Ansible collection \`invento
 environment of ansible-core. It does not need Node.js. [The manual](${manifest.homepage}) shows the first steps.
 `;
 
+const namespaceNote = `pip installed this collection with ${name}. \`pip uninstall ${name}\` removes both.\n`;
+
 /** Keeps the order and the modes of the files, and gives them all one time. */
 const writeZip = `
 import os, sys, zipfile
@@ -60,6 +62,8 @@ export function buildWheel({ arch, out, release, uncompressed }) {
     const [data, info] = ['data', 'dist-info'].map((kind) => join(tree, `${distribution}.${kind}`));
     const binary = `${name}-linux-${arch}`;
     await run(process.execPath, [join(root, 'bin', name), 'collection', 'install', tree]);
+    // pip removes a folder only if the wheel has a file directly in it.
+    write(join(tree, 'ansible_collections/inventory_script/README.md'), namespaceNote);
     write(join(data, 'scripts', name), wrapperFor(`../libexec/${name}/`), 0o755);
     linkOrCopy(join(out, binary), join(data, 'data/libexec', name, binary));
     linkOrCopy(join(root, `man/${name}.1`), join(data, `data/share/man/man1/${name}.1`));
