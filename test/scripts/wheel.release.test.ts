@@ -35,10 +35,14 @@ function shell(commands: string, cwd: string, env: Environment): string {
 /** Returns the path of the wheel. */
 function buildWheel(arch: string, flags = ''): string {
   const script = join(projectRoot, 'scripts/release/package.mjs');
-  const report = shell(`'${process.execPath}' '${script}' wheel --arch ${arch} --out . ${flags}`, out, {
-    ...process.env,
-    NODE_EXTRA_CA_CERTS: process.env.DOWNLOAD_CA_CERTS ?? process.env.NODE_EXTRA_CA_CERTS,
-  });
+  const report = shell(
+    `'${process.execPath}' '${script}' wheel --arch ${arch} --out . ${flags}`,
+    out,
+    {
+      ...process.env,
+      NODE_EXTRA_CA_CERTS: process.env.DOWNLOAD_CA_CERTS ?? process.env.NODE_EXTRA_CA_CERTS,
+    },
+  );
   return /\/.*\.whl$/m.exec(report)?.[0] ?? expect.fail(report);
 }
 

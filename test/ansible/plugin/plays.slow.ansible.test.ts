@@ -107,6 +107,29 @@ for (const ansible of versions)
       ).to.have.length(1);
     });
 
+    it('forgets a failure for the tasks, and for `refresh_inventory`', async () => {
+      const tasks = [
+        { assert: { that: "'a' not in groups.all" } },
+        { shell: `touch up && '${tool}' inventory.yaml --list` },
+        { meta: 'refresh_inventory' },
+        { assert: { that: "'a' in groups.all" } },
+      ];
+      const cwd = writeFolder({
+        'inventory.yaml*': `${head}hosts: [{name: a}]\n`,
+        'program*': `#!/bin/sh\ntest -e up && exec '${tool}' "$@"\n`,
+        'play.json': JSON.stringify([{ hosts: 'localhost', gather_facts: false, tasks }]),
+      });
+      const env = {
+        ...withCollection,
+        ANSIBLE_INVENTORY_ENABLED: `${pluginName},script`,
+        INVENTORY_SCRIPT_EXECUTABLE: './program',
+      };
+      const args = ['-i', 'inventory.yaml', 'play.json'];
+      const { code, stdout, stderr } = await ansible.run('ansible-playbook', args, { cwd, env });
+      expect(code, stdout + stderr).to.equal(0);
+      expect(stdout).to.include('ok=3');
+    });
+
     it('is built and installed by ansible-galaxy, and shown by ansible-doc', async () => {
       const cwd = temporaryFolder('galaxy');
       const options = { cwd, env: { ANSIBLE_COLLECTIONS_PATH: cwd } };
