@@ -6,7 +6,7 @@ import { commandOf, findAnsibles } from '../scripts/tools/ansible-core.mjs';
 import { startHost } from '../scripts/tools/throw-away-host.mjs';
 import { measure, measureInTurn, table } from './measure.mjs';
 
-const limit = 1.2;
+const limit = 0.4;
 
 /** Each service is named after a package that the host has. */
 const names = 'apt bash dash dpkg grep gzip mawk sed sudo tar'.split(' ');

@@ -39,13 +39,14 @@ const commands: Readonly<Record<string, (words: readonly string[], options: Valu
     command === 'apply' && chdir === '{{ inventory_dir }}',
 };
 
-/** Lists the playbooks and task files. */
+/** Lists the playbooks and task files. Those of `stack` belong to services, and only run on a real host. */
 function playFiles(): readonly string[] {
   return readdirSync(examples, { recursive: true, withFileTypes: true })
     .map((entry) => join(entry.parentPath, entry.name))
     .filter(
       (path) =>
-        path.endsWith('.yml') && !/\/(?:(?:made|vars|defaults)\/|\.git(?:hub|lab))/.test(path),
+        path.endsWith('.yml') &&
+        !/\/(?:(?:made|stack|vars|defaults)\/|\.git(?:hub|lab))/.test(path),
     )
     .sort();
 }

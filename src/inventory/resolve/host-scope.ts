@@ -20,6 +20,7 @@ import { transportVariables } from './transport.js';
 import type { Variable } from './variables.js';
 import { hasSensitiveTemplate, redactTemplates } from '../model/sensitive-templates.js';
 import { oncePerObject } from '../../base/data/memo.js';
+import { definitionData } from '../model/definition-data.js';
 
 /** The values that `compose` set on a host. */
 export type Composed = ReadonlyMap<string, Raw>;
@@ -140,7 +141,7 @@ function toolValues(inventory: Inventory, isPublic: boolean): Lookup {
           const definition = {
             service,
             value: once(() => {
-              const data = componentData(service.components);
+              const data = definitionData(service.components);
               return rawOfData(isPublic ? redactTemplates(data) : data);
             }),
           };

@@ -181,15 +181,13 @@ for (const ansible of versions) {
       }
     });
 
-    it('checks an account after the package that might bring it, before any file', async () => {
+    it('finishes a service whose package might have brought the account that a later one lacks', async () => {
       change('version: 1.0-1', 'version: 2.0-1');
       change('owner: root', 'owner: nobody-here');
       change('greeting: hi', 'greeting: hey');
       expect(await fail()).to.include('agent, config.main: the user `nobody-here` does not exist');
-      expect(await lines('cat /etc/web/greeting')).to.deep.equal(['hi']);
-      change('owner: nobody-here', 'owner: root');
-      expect(await apply()).to.include('web.service: restart, because binary.package changed');
       expect(await takeEvents()).to.deep.equal(['web 2 start hey 82 s3cret-2']);
+      change('owner: nobody-here', 'owner: root');
     });
 
     it('stops and disables units', async () => {

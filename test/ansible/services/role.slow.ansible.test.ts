@@ -1,6 +1,6 @@
 /** The role below `services_root`. A table is one play, in which each row is a service on a host of its own. */
 import { expect } from 'chai';
-import { existsSync, mkdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, statSync, symlinkSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { exampleVersions, projectRoot, toolPath, type Ansible } from '../../support/ansible.js';
 import { edit, installCollection, listSteps, write, writeProject } from '../../support/services.js';
@@ -18,6 +18,11 @@ const contents: readonly (readonly [title: string, config: object, content: stri
   ['a secret that looks like a number', hidden(`${secret("'pin'")}\n`), '0123\n'],
   ['a secret of an encrypted file', hidden(secret("'key', source='vault'")), 's3cret-file'],
   ['an encrypted value', hidden(secret("'value'")), 's3cret-value'],
+  ['an include from beside the declaring file', inline("{% include 'inner.j2' %}"), 'é 80'],
+  ['a lookup from above the template', { template: { file: 'templates/a.j2' } }, 'open-sesame'],
+  ['no temporary path', inline('{{ template_path }} {{ template_fullpath }}'), 'inline inline'],
+  ['a copy as it is', { copy: { file: 'binary' } }, '\0\r\n{{ size }}'],
+  ['a secret in an ordinary file', inline(secret("'value'")), 's3cret-value'],
   ['the text of an upstream literally', inline('a ${other.text}'), 'a {{ 6 * 7 }}'],
 ];
 
@@ -25,6 +30,8 @@ const faults: readonly (readonly [title: string, config: object, message: RegExp
   ['an undefined variable', hidden('{{ missing }}'), /'missing' is undefined/],
   ['a syntax error', inline('{% if %}'), /Expected an expression/],
   ['a missing template', { template: { file: 'none.j2' } }, /none.j2 does not exist/],
+  ['a binary template', { template: { file: 'binary' } }, /is binary; write `copy`/],
+  ['a missing file to copy', { copy: { file: 'none' } }, /none: No such file/],
   ['a missing key', hidden(secret("'none'")), /secret `none` .*there is no such key/],
   ['an undeclared source', inline(secret("'a', source='none'")), /no secret source `none`/],
   ['a missing source', hidden(secret("'a', source='lost'")), /lost.yaml: No such file/],
@@ -73,6 +80,8 @@ const fixture = (name: string): string =>
 const files = {
   'outer.j2': "# {{ ansible_managed }}\n{% include 'inner.j2' %}\n",
   'inner.j2': 'é {{ size }}\n',
+  'templates/a.j2': "{{ lookup('file', 'password') }}",
+  binary: '\0\r\n{{ size }}',
   'default.yaml': fixture('secrets.yaml'),
   'vault.yaml': fixture('encrypted.yaml'),
   'bad.yaml': 'a: s3cret\nb: s3cret: c\n',
@@ -117,6 +126,29 @@ hosts:
   - {name: b, tags: [app, early]}
 `;
 
+const preview = `#!/usr/bin/env inventory-script
+plugin: inventory-script
+tags: {app: {services: {app: {}}}}
+services:
+  app:
+    order: 1
+    pre_tasks: none.yml
+    roles: [none]
+    configs:
+      one: {path: /one, template: {inline: "{{ value }}"}, validate: false %s}
+      two: {path: /two, template: {inline: "{{ value | upper }}"}, validate: "false"}
+      three: {path: /three, copy: {file: vault.yaml}}
+      old: {path: /old, state: absent}
+    processes: {app: {type: systemd, unit: app.service, shared: true, reload_on: [config.old]}}
+hosts: [{name: a, tags: [app]}]
+`;
+
+/** A definition from a later release. */
+const future = JSON.stringify({
+  inventory_services: [{ name: 'app', order: 1, state: 'present', definition: 'later' }],
+  later: { binaries: {}, configs: { main: { path: '/a', backup: true } }, processes: {} },
+});
+
 for (const ansible of await exampleVersions()) {
   describe(`the role services with ${ansible.label}`, function () {
     this.timeout(300_000);
@@ -150,6 +182,49 @@ for (const ansible of await exampleVersions()) {
         expect(result.output).to.include('+é 80').and.to.not.include('s3cret');
         expect(result.code).to.equal(2);
       });
+
+      it('a warning for a secret that everybody can read', () => {
+        expect(result.output.replace(/\s+/g, ' ').match(/holds a secret, and every user/g)).to.have.length(1);
+      });
+    });
+
+    it('hides vault values, names links, and says what it skips below the root', async () => {
+      const cwd = writeProject(preview, { ...files, 'group_vars/all.yml': fixture('secrets.yaml').replace(/^(?!value| ).*\n/gm, '') });
+      mkdirSync(join(cwd, 'a'));
+      for (const name of ['one', 'old']) symlinkSync('elsewhere', join(cwd, 'a', name));
+      const result = await deploy(ansible, cwd, '--vault-password-file=password', '--diff');
+      expect(listSteps(result).map((step) => step.replace(cwd, ''))).to.deep.equal([
+        'skipped: pre_tasks /none.yml (below services_root)',
+        'skipped: role none (below services_root)',
+        'skipped: validate with `false %s` (below services_root)',
+        'write /a/one (content not shown, replaces a link to elsewhere)',
+        'write /a/three (content not shown)',
+        'write /a/two (content not shown)',
+        'remove /a/old (a link to elsewhere)',
+        'skipped: validate with `false` (below services_root)',
+        'skipped: unit app.service (units are not managed)',
+        'app.service: reload, because config.old changed',
+      ]);
+      expect(readFileSync(join(cwd, 'a/three'), 'utf8')).to.include('s3cret-file');
+      expect(result.output).to.not.match(/s3cret/i);
+    });
+
+    it('keeps a mask in place of a unit file', async () => {
+      const cwd = writeProject(units.replace('timeout: 1m', 'unit_file: {template: {inline: ""}}'));
+      mkdirSync(join(cwd, 'a/etc/systemd/system'), { recursive: true });
+      symlinkSync('/dev/null', join(cwd, 'a/etc/systemd/system/app.service'));
+      const { code, output } = await deploy(ansible, cwd, '-l', 'a');
+      expect(output).to.include('app.service is masked; run `systemctl unmask app.service`');
+      expect([code, existsSync(join(cwd, 'a/app'))]).to.deep.equal([2, false]);
+    });
+
+    it('fails if a unit is inactive after its start', async () => {
+      const cwd = writeProject(units);
+      write(join(cwd, 'bin/systemctl'), '#!/bin/sh\necho LoadState=loaded\n', 0o755);
+      write(join(cwd, 'bin/journalctl'), '#!/bin/sh\necho last words\n', 0o755);
+      const { code, output } = await deploy(ansible, cwd, '-l', 'a', '-e', 'services_service_manager=systemd');
+      expect(output).to.match(/app.service is inactive after its start.*last words/);
+      expect(code).to.equal(2);
     });
 
     it('keeps the order on hosts with different services', async () => {
@@ -181,11 +256,15 @@ for (const ansible of await exampleVersions()) {
       ['an unknown service', ['-e', 'services_only=ap'], '', 'services that no host has: ap'],
       ['an empty selection', ['-e', 'services_only='], '', '`services_only` has an empty name'],
       ['an empty root', ['--check', '-e', 'services_root='], '', 'must be an absolute path'],
+      ['a field that it does not know', ['-e', future], '', 'does not know `configs.main.backup`'],
+      ['a size of batches that Ansible cannot read', ['-e', 'services_serial=half'], '', 'must be a number'],
+      ['a size of batches in host_vars', ['-l', 'a'], '', '`services_serial` has no effect'],
       ['an invalid inventory', [], 'hots: []', 'has no hosts, or could not be read'],
       ['missing definitions', [], 'ansible: {service_groups: false}', 'remove `service_groups'],
     ] as const)
       it(`fails for ${title}`, async () => {
-        const cwd = writeProject(units);
+        const serial = title.includes('host_vars') ? 'services_serial: 1' : '';
+        const cwd = writeProject(units, { 'host_vars/a.yml': serial });
         edit(join(cwd, 'inventory.yaml'), '\ntags:', `\n${change}\ntags:`);
         const { code, output } = await deploy(ansible, cwd, ...args);
         expect(output).to.include(message);

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any, ClassVar
 
 from ..plugin_utils.services.action import ServicesAction
-from ..plugin_utils.services.components import Service
+from ..plugin_utils.services.definitions import read_services
 from ..plugin_utils.services.modules import Result
 from ..plugin_utils.services.run import Run
 from ..plugin_utils.services.steps import install_service, remove_service
@@ -14,11 +14,12 @@ from ..plugin_utils.services.steps import install_service, remove_service
 class ActionModule(ServicesAction):
     OPTIONS: ClassVar[dict[str, Any]] = {"service": {"type": "str", "required": True}}
 
-    def perform(self, run: Run, services: list[Service]) -> Result:
+    def perform(self, run: Run) -> Result:
+        services = read_services(run.modules.variables, run.settings)
         index = [service.name for service in services].index(str(self._task.args["service"]))
-        service, *later = services[index:]
+        service = services[index]
         if service.is_present:
-            install_service(run, service, services[:index], later)
+            install_service(run, service, services[:index])
         else:
             remove_service(run, service)
         return {}

@@ -1,15 +1,22 @@
-"""Renders the templates of a host's services and checks the host. Returns the services' names."""
+"""Renders the templates of a host's services and checks the host. Returns what is to be run."""
 
 from __future__ import annotations
 
 from ..plugin_utils.services.action import ServicesAction
-from ..plugin_utils.services.components import Service
+from ..plugin_utils.services.definitions import read_services
 from ..plugin_utils.services.modules import Result
 from ..plugin_utils.services.run import Run
 from ..plugin_utils.services.steps import plan_services
+from ..plugin_utils.services.tasks import locate_tasks
 
 
 class ActionModule(ServicesAction):
-    def perform(self, run: Run, services: list[Service]) -> Result:
+    def perform(self, run: Run) -> Result:
+        services = read_services(run.modules.variables, run.settings)
+        tasks = locate_tasks(run, services)
         plan_services(run, services)
-        return {"services": [service.name for service in services]}
+        return {
+            "services": [service.name for service in services],
+            "tasks": tasks,
+            "roles": [role for each in tasks.values() for role in each["roles"]],
+        }

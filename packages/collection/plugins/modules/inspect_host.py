@@ -27,6 +27,7 @@ import grp
 import json
 import os
 import pwd
+import re
 import shlex
 import stat
 
@@ -35,8 +36,10 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.reload_settings import read_reload_settings
 
 UNIT_PROPERTIES = (
+    "Id,Type,Triggers,NRestarts,"
     "LoadState,ActiveState,SubState,CanReload,NeedDaemonReload,FragmentPath,DropInPaths"
 )
+SSH_SERVERS = ("sshd", "dropbear")
 
 
 def inspect_file(module, path):
@@ -52,7 +55,9 @@ def inspect_file(module, path):
         return {"kind": kind, "has_folder": ancestor == folder}
     status = os.lstat(path)
     if not stat.S_ISREG(status.st_mode):
-        return {"kind": "folder" if os.path.isdir(path) else "other", "has_folder": True}
+        kind = "folder" if os.path.isdir(path) else "other"
+        link = os.readlink(path) if os.path.islink(path) else None
+        return {"kind": kind, "has_folder": True, "link": link}
     has_context = module.selinux_enabled() and not module.is_special_selinux_path(path)[0]
     return {
         "kind": "file",
@@ -122,10 +127,15 @@ def inspect_unit(module, unit):
     show = [systemctl, "show", unit, "--property=" + UNIT_PROPERTIES]
     _, output, _ = module.run_command(show, check_rc=True)
     properties = dict(line.split("=", 1) for line in output.splitlines() if "=" in line)
-    _, enablement, _ = module.run_command([systemctl, "is-enabled", unit])
+    name = properties.get("Id", unit)
+    _, enablement, _ = module.run_command([systemctl, "is-enabled", name])
     paths = shlex.split(properties.get("DropInPaths", ""))
     paths.append(properties.get("FragmentPath", ""))
     return {
+        "name": name,
+        "type": properties.get("Type", ""),
+        "triggers": properties.get("Triggers", "").split(),
+        "restarts": int(properties.get("NRestarts") or 0),
         "load_state": properties.get("LoadState", "not-found"),
         "active_state": properties.get("ActiveState", "inactive"),
         "sub_state": properties.get("SubState", ""),
@@ -136,6 +146,20 @@ def inspect_unit(module, unit):
             path: read_reload_settings(read_text(path)) for path in paths if os.path.isfile(path)
         },
     }
+
+
+def find_ssh_units():
+    # type: () -> list[str]
+    """Returns the units of the ssh servers among the ancestors of this process."""
+    units = []
+    process = "self"
+    while os.path.exists("/proc/" + process + "/cgroup"):
+        name, _, fields = read_text("/proc/" + process + "/stat").partition("(")[2].rpartition(")")
+        if name.startswith(SSH_SERVERS):
+            cgroups = read_text("/proc/" + process + "/cgroup")
+            units += re.findall(r"/([^/\s]+\.service)$", cgroups, re.MULTILINE)
+        process = fields.split()[1]
+    return sorted(set(units))
 
 
 def read_text(path):
@@ -168,6 +192,7 @@ def inspect_host(module):
         "units": [inspect_unit(module, unit) for unit in asked["units"]],
         "records": [read_record(path) for path in asked["records"]],
         "managers": find_managers(module),
+        "ssh_units": find_ssh_units() if asked["units"] else [],
     }
 
 

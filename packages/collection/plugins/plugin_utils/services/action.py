@@ -1,4 +1,4 @@
-"""What the two actions of the role have in common."""
+"""What the actions of the role have in common."""
 
 from __future__ import annotations
 
@@ -6,8 +6,6 @@ from typing import Any, ClassVar
 
 from ansible.plugins.action import ActionBase
 
-from .components import Service
-from .definitions import read_services
 from .failure import ServiceError
 from .modules import Modules, Result
 from .run import Run
@@ -17,7 +15,7 @@ from .settings import SETTINGS_SPEC, read_settings
 class ServicesAction(ActionBase):
     OPTIONS: ClassVar[dict[str, Any]] = {}
 
-    def perform(self, run: Run, services: list[Service]) -> Result:
+    def perform(self, run: Run) -> Result:
         raise NotImplementedError
 
     def run(self, tmp: None = None, task_vars: dict[str, Any] | None = None) -> Result:
@@ -27,7 +25,7 @@ class ServicesAction(ActionBase):
         run = None
         try:
             run = Run(Modules(self, variables), read_settings(arguments["settings"]))
-            result = self.perform(run, read_services(variables, run.settings))
+            result = self.perform(run)
         except ServiceError as error:
             result = {"failed": True, "msg": str(error)}
         return {**(run.summarise() if run else {}), **result}

@@ -2,29 +2,34 @@
 
 from __future__ import annotations
 
+import posixpath
 from collections.abc import Iterator
 from dataclasses import dataclass
 
 from .components import File, Process, Service
 from .failure import ServiceError
+from .files import is_mask
 from .packages import find_missing, select_packages
-from .reload_support import has_unit_file, will_reload
+from .reload_support import has_unit_file, select_unit_files, will_reload
 from .run import Run
+from .units import describe_enablement
+
+USUAL_SSH_UNITS = ["ssh.service", "sshd.service"]
 
 
 @dataclass(frozen=True)
 class Fault:
     component: str
     message: str
-    awaits_package: bool = False
-    """Whether a package that is not installed yet may fix it."""
+    may_pass_later: bool = False
+    """Whether a package that is not installed yet, or a task that has not run, may fix it."""
 
 
 def render_all(run: Run, services: list[Service]) -> None:
     """Fails with the errors of all templates."""
     errors = []
     for service in services:
-        for file in service.files if service.is_present else []:
+        for file in service.present_files:
             try:
                 run.render(file)
             except ServiceError as error:
@@ -33,31 +38,37 @@ def render_all(run: Run, services: list[Service]) -> None:
         raise ServiceError("\n".join(errors))
 
 
-def check_services(
-    run: Run, services: list[Service], installed: Service | None = None
-) -> list[str]:
-    """Fails with all certain faults, and returns those that a package may still fix.
+def check_services(run: Run, services: list[Service], *, is_due: bool = False) -> list[str]:
+    """Fails with all certain faults, and returns those that a package or a task may still fix.
 
-    The packages of `installed` have had their turn.
+    With `is_due`, the packages and the earlier tasks of the services have had their turn.
     """
     errors: list[str] = []
     postponed: list[str] = []
     planned: list[File] = []
-    after_packages = False
+    after_packages = after_tasks = False
     for service in services:
-        installs = service.is_present and service != installed and bool(find_missing(run, service))
+        is_ahead = service.is_present and not is_due
+        runs_tasks = is_ahead and not run.settings.root
+        installs = is_ahead and bool(find_missing(run, service))
         after_packages = after_packages or installs
-        faults = list(check_paths(run, service))
+        after_tasks = after_tasks or (runs_tasks and service.tasks.has_earlier)
+        faults = [*check_paths(run, service), *check_connection(run, service)]
         if service.is_present:
             planned += [file for file in service.files if file.is_for_systemd]
             faults += check_manager(run, service)
-            faults += check_accounts(run, service, after_packages)
+            faults += check_accounts(run, service, after_packages or after_tasks)
             for process in service.processes if run.settings.manages_units else []:
                 is_new = run.host.units[process.unit].load_state == "not-found"
-                faults += check_unit(run, process, planned, installs or (is_new and after_packages))
+                may_change = installs or after_tasks or (is_new and after_packages)
+                faults += check_unit(run, process, planned, may_change)
         for fault in faults:
             line = f"{service.name}, {fault.component}: {fault.message}"
-            (postponed if fault.awaits_package else errors).append(line)
+            if fault.may_pass_later:
+                postponed.append(f"after the {'tasks' if after_tasks else 'packages'}: {line}")
+            else:
+                errors.append(line)
+        after_tasks = after_tasks or (runs_tasks and service.tasks.post_tasks is not None)
     if errors:
         raise ServiceError("\n".join(errors))
     return postponed
@@ -70,8 +81,38 @@ def check_paths(run: Run, service: Service) -> Iterator[Fault]:
             yield Fault(file.component, f"{file.path} is a folder")
         elif kind == "variable":
             yield Fault(file.component, f"Ansible would expand the variable in {file.path}")
-        elif kind == "blocked" and service.is_present:
+        elif kind == "blocked" and not file.is_absent:
             yield Fault(file.component, f"a file is in place of a folder above {file.path}")
+        elif is_mask(run, file) and not file.is_absent:
+            name = posixpath.basename(file.path)
+            fix = (
+                f"remove {file.path}"
+                if name.endswith(".conf")
+                else f"run `systemctl unmask {name}`"
+            )
+            yield Fault(file.component, f"{name} is masked; {fix}")
+
+
+def check_connection(run: Run, service: Service) -> Iterator[Fault]:
+    """Without a known server, as after its restart, the usual names are protected."""
+    servers = run.host.ssh_units or (USUAL_SSH_UNITS if run.modules.uses_ssh else [])
+    for process in service.processes if run.settings.manages_units else []:
+        state = run.host.units[process.unit]
+        stops = not process.is_running and not state.is_down
+        disables = process.enabled is False and state.enablement == "enabled"
+        is_idle_socket = state.name.endswith(".socket") and state.is_down
+        is_server = strip_unit(state.name) in map(strip_unit, servers) and not is_idle_socket
+        if is_server and (stops or disables):
+            yield Fault(
+                process.component,
+                f"refusing to {'stop' if stops else 'disable'} {process.unit}, through which this "
+                "play is connected; mark the process with `shared: true`",
+            )
+
+
+def strip_unit(unit: str) -> str:
+    """`ssh.socket` starts `ssh.service`, or instances of `ssh@.service`."""
+    return unit.rpartition(".")[0].partition("@")[0]
 
 
 def check_manager(run: Run, service: Service) -> Iterator[Fault]:
@@ -85,32 +126,36 @@ def check_manager(run: Run, service: Service) -> Iterator[Fault]:
         )
 
 
-def check_accounts(run: Run, service: Service, awaits_package: bool) -> Iterator[Fault]:
-    for file in service.files:
+def check_accounts(run: Run, service: Service, may_change: bool) -> Iterator[Fault]:
+    for file in service.present_files:
         if file.owner and run.host.users[file.owner] is None:
-            yield Fault(file.component, f"the user `{file.owner}` does not exist", awaits_package)
+            yield Fault(file.component, f"the user `{file.owner}` does not exist", may_change)
         if file.group and run.host.groups[file.group] is None:
-            yield Fault(file.component, f"the group `{file.group}` does not exist", awaits_package)
+            yield Fault(file.component, f"the group `{file.group}` does not exist", may_change)
 
 
 def check_unit(
-    run: Run, process: Process, planned: list[File], awaits_package: bool
+    run: Run, process: Process, planned: list[File], may_change: bool
 ) -> Iterator[Fault]:
     unit = process.unit
-    load_state = run.host.units[unit].load_state
+    state = run.host.units[unit]
     is_planned = has_unit_file(unit, planned)
-    if not (process.is_running or process.enabled):
+    if not (process.is_running or process.enabled) or (state.is_down and not process.may_start):
         return
-    if load_state == "masked" and not is_planned:
+    if state.enablement == "masked-runtime":
+        yield Fault(process.component, f"{unit} is masked; run `systemctl unmask --runtime {unit}`")
+    elif state.load_state == "masked" and not is_planned:
         yield Fault(process.component, f"{unit} is masked; run `systemctl unmask {unit}`")
-    elif load_state == "not-found" and not is_planned:
-        yield Fault(process.component, f"the unit {unit} does not exist", awaits_package)
+    elif state.load_state == "not-found" and not is_planned:
+        yield Fault(process.component, f"the unit {unit} does not exist", may_change)
     elif needs_reload(run, process) and not will_reload(run, unit, planned):
         yield Fault(
             process.component,
             f"{unit} cannot reload; give it an `ExecReload`, or use `restart_on`",
-            awaits_package and not is_planned,
+            may_change and not is_planned,
         )
+    elif process.enabled and state.is_fixed and not select_unit_files(unit, planned):
+        yield Fault(process.component, describe_enablement(process, state), may_change)
 
 
 def needs_reload(run: Run, process: Process) -> bool:

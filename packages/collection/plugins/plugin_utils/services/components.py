@@ -37,14 +37,23 @@ class File:
     component: str
     path: str
     sensitive: bool = False
+    is_absent: bool = False
+    """Whether it is to be removed, alone or with its service."""
+    copy_file: str | None = None
     template_file: str | None = None
     template_text: str | None = None
     is_literal: bool = False
     """Whether the text must not be rendered, because another inventory supplied its markers."""
+    declared_in: str | None = None
+    validate: str | None = None
     owner: str | None = None
     group: str | None = None
     mode: str | None = None
     selinux: str | None = None
+
+    @property
+    def is_validated_alone(self) -> bool:
+        return "%s" in (self.validate or "")
 
     @property
     def is_for_systemd(self) -> bool:
@@ -68,6 +77,33 @@ class Process:
     restart_on: list[Trigger]
     """Includes the unit file and the drop-ins."""
     reload_on: list[Trigger]
+    record: str
+    """The name under which the host keeps what this process has yet to pick up."""
+    is_shared: bool = False
+    may_start: bool = True
+    """False for a shared unit that another service starts, or that this one is leaving."""
+
+
+@dataclass(frozen=True)
+class Tasks:
+    """What a service leaves to ordinary Ansible."""
+
+    pre_tasks: str | None
+    roles: list[str]
+    post_tasks: str | None
+    roles_folder: str | None
+
+    @property
+    def has_earlier(self) -> bool:
+        """Whether any run before the components."""
+        return bool(self.pre_tasks or self.roles)
+
+    def describe(self) -> list[str]:
+        return [
+            *([f"pre_tasks {self.pre_tasks}"] if self.pre_tasks else []),
+            *(f"role {role}" for role in self.roles),
+            *([f"post_tasks {self.post_tasks}"] if self.post_tasks else []),
+        ]
 
 
 @dataclass(frozen=True)
@@ -78,3 +114,8 @@ class Service:
     files: list[File]
     processes: list[Process]
     """Each comes after those in its `after`."""
+    tasks: Tasks
+
+    @property
+    def present_files(self) -> list[File]:
+        return [file for file in self.files if not file.is_absent]

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 from graphlib import TopologicalSorter
 from typing import Any
 
-from .components import File, Package, Process, Service, Trigger
+from .components import File, Package, Process, Service, Tasks, Trigger
 from .failure import ServiceError
+from .fields import DEFINITION, OLDER_ROLE_STOP, find_unknown_fields
 from .settings import Settings
 
 Fields = Mapping[str, Any]
@@ -17,51 +19,126 @@ NEEDED_FOR_REMOVAL = (".package", ".path", ".unit", ".timeout")
 
 def read_services(variables: Fields, settings: Settings) -> list[Service]:
     """Returns the selected services in ascending order."""
-    assignments = sorted(variables.get("inventory_services", []), key=lambda each: each["order"])
     return [
         read_service(assignment, variables, settings)
-        for assignment in assignments
-        if not settings.only or assignment["name"] in settings.only
+        for assignment in select_assignments(variables, settings)
     ]
+
+
+def select_assignments(variables: Fields, settings: Settings) -> list[Fields]:
+    assignments = sorted(variables.get("inventory_services", []), key=lambda each: each["order"])
+    return [each for each in assignments if not settings.only or each["name"] in settings.only]
+
+
+def find_definition(assignment: Fields, variables: Fields) -> Fields:
+    definition = variables.get(assignment.get("definition", ""))
+    if definition is None:
+        raise ServiceError(
+            f"{assignment['name']}: the inventory does not pass the definitions of services to "
+            "Ansible; remove `service_groups: false` from it"
+        )
+    processes = {k: v for k, v in definition["processes"].items() if k != OLDER_ROLE_STOP}
+    return {**definition, "processes": processes}
+
+
+def list_definitions(variables: Fields) -> list[tuple[Fields, Fields]]:
+    """Returns all assignments of the host, selected or not, each with its definition."""
+    assignments = variables.get("inventory_services", [])
+    return [(each, find_definition(each, variables)) for each in assignments]
+
+
+def find_kept_packages(variables: Fields) -> dict[str, str]:
+    """Maps the key of each package of a present service, without an architecture, to its name."""
+    return {
+        f"{fields['type']}:{fields['package'].partition(':')[0]}": assignment["name"]
+        for assignment, definition in list_definitions(variables)
+        for fields in definition["binaries"].values()
+        if assignment["state"] == "present" and "package" in fields
+    }
+
+
+def has_owner(unit: str, variables: Fields) -> bool:
+    return any(
+        fields.get("unit") == unit and not fields.get("shared")
+        for _, definition in list_definitions(variables)
+        for fields in definition["processes"].values()
+    )
 
 
 def read_service(assignment: Fields, variables: Fields, settings: Settings) -> Service:
     name = str(assignment["name"])
     is_present = assignment["state"] == "present"
-    definition = variables.get(assignment.get("definition", ""))
-    if definition is None:
-        raise ServiceError(
-            f"{name}: the inventory does not pass the definitions of services to Ansible; "
-            "remove `service_groups: false` from it"
-        )
+    definition = find_definition(assignment, variables)
+    require_supported(name, definition)
     require_known(name, is_present, variables.get("inventory_unknown", {}))
+    source = definition.get("source")
+
+    def read_files(prefix: str, declared: Fields) -> list[File]:
+        files = [read_file(f"{prefix}.{key}", each, settings) for key, each in declared.items()]
+        return [
+            replace(file, declared_in=source, is_absent=file.is_absent or not is_present)
+            for file in files
+        ]
+
     packages = [
         read_package(f"binary.{key}", fields) for key, fields in definition["binaries"].items()
     ]
-    files = [
-        read_file(f"config.{key}", fields, settings)
-        for key, fields in definition["configs"].items()
-    ]
+    files = read_files("config", definition["configs"])
     triggers: dict[str, Trigger] = {package.component: package for package in packages}
     triggers.update({file.component: file for file in files})
     processes = []
-    declared = definition["processes"]
-    for key in TopologicalSorter({key: declared[key]["after"] for key in declared}).static_order():
-        fields = declared[key]
-        unit_files = read_unit_files(f"process.{key}", fields, settings)
+    for key, fields in order_processes(definition["processes"]):
+        unit_file = {"unit_file": fields["unit_file"]} if "unit_file" in fields else {}
+        unit_files = read_files(f"process.{key}", {**unit_file, **fields.get("overrides", {})})
         files += unit_files
-        processes.append(
-            Process(
-                f"process.{key}",
-                unit=fields["unit"],
-                is_running=is_present and fields["state"] == "running",
-                enabled=is_present and fields.get("enabled"),
-                timeout=fields["timeout"],
-                restart_on=[*unit_files, *(triggers[each] for each in fields["restart_on"])],
-                reload_on=[triggers[each] for each in fields["reload_on"]],
-            )
+        process = Process(
+            f"process.{key}",
+            unit=fields["unit"],
+            is_running=is_present and fields["state"] == "running",
+            enabled=is_present and fields.get("enabled"),
+            timeout=fields["timeout"],
+            restart_on=[*unit_files, *(triggers[each] for each in fields["restart_on"])],
+            reload_on=[triggers[each] for each in fields["reload_on"]],
+            record=fields["unit"],
         )
-    return Service(name, is_present, packages, files, processes)
+        if fields.get("shared"):
+            process = replace(
+                process,
+                is_shared=True,
+                is_running=True,
+                enabled=process.enabled or None,
+                record=f"{name}.shared.{process.unit}",
+                may_start=is_present and not has_owner(process.unit, variables),
+            )
+        processes.append(process)
+    return Service(name, is_present, packages, files, processes, read_tasks(assignment, definition))
+
+
+def read_tasks(assignment: Fields, definition: Fields) -> Tasks:
+    return Tasks(
+        pre_tasks=definition.get("pre_tasks"),
+        roles=list(definition.get("roles", [])),
+        post_tasks=definition.get("post_tasks"),
+        roles_folder=assignment.get("roles_folder"),
+    )
+
+
+def order_processes(declared: Fields) -> list[tuple[str, Fields]]:
+    """Sockets that wait for nothing come first: systemd cannot start one after its service."""
+    graph = {key: fields["after"] for key, fields in declared.items()}
+    return sorted(
+        ((key, declared[key]) for key in TopologicalSorter(graph).static_order()),
+        key=lambda item: bool(item[1]["after"]) or not item[1]["unit"].endswith(".socket"),
+    )
+
+
+def require_supported(service: str, definition: Fields) -> None:
+    unknown = ", ".join(f"`{path}`" for path in find_unknown_fields(definition, DEFINITION))
+    if unknown:
+        raise ServiceError(
+            f"{service}: this release of the role does not know {unknown}; "
+            "run `inventory-script collection install`"
+        )
 
 
 def require_known(service: str, is_present: bool, unknown: Fields) -> None:
@@ -89,23 +166,18 @@ def read_package(component: str, fields: Fields) -> Package:
 
 def read_file(component: str, fields: Fields, settings: Settings) -> File:
     sensitive = bool(fields.get("sensitive"))
-    template = fields["template"]
+    template = fields.get("template", {})
     host_only = () if settings.root else ("owner", "group", "selinux")
     return File(
         component,
         fields["path"],
         sensitive,
+        is_absent=fields.get("state") == "absent",
+        copy_file=fields.get("copy", {}).get("file"),
+        validate=fields.get("validate"),
         template_file=template.get("file"),
         template_text=template.get("inline"),
         is_literal=bool(template.get("literal")),
         mode=fields.get("mode", "0600" if sensitive else None),
         **{name: fields.get(name) for name in host_only},
     )
-
-
-def read_unit_files(component: str, process: Fields, settings: Settings) -> list[File]:
-    unit_file = {"unit_file": process["unit_file"]} if "unit_file" in process else {}
-    return [
-        read_file(f"{component}.{name}", fields, settings)
-        for name, fields in {**unit_file, **process.get("overrides", {})}.items()
-    ]

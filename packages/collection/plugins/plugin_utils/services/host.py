@@ -11,6 +11,7 @@ from .modules import Modules
 from .settings import Settings
 
 RECORD_FOLDER = "/var/lib/inventory-script/pending"
+PREVIOUS_FOLDER = "/var/lib/inventory-script/previous"
 
 Record = dict[str, Any]
 
@@ -26,6 +27,8 @@ class FileState:
     uid: int | None = None
     gid: int | None = None
     context: list[str] = field(default_factory=list)
+    link: str | None = None
+    """The target, if it is a symbolic link."""
 
     @property
     def exists(self) -> bool:
@@ -34,6 +37,13 @@ class FileState:
 
 @dataclass(frozen=True)
 class UnitState:
+    name: str
+    """Differs from the declared name if that is an alias."""
+    type: str
+    triggers: list[str]
+    """The units that a timer or socket starts."""
+    restarts: int
+    """How often systemd has restarted it on its own."""
     load_state: str
     active_state: str
     sub_state: str
@@ -44,24 +54,41 @@ class UnitState:
     reload_settings: dict[str, dict[str, bool]]
     """By the paths of its unit file and drop-ins."""
 
+    @property
+    def is_fixed(self) -> bool:
+        """Whether neither `enable` nor `disable` changes it."""
+        return self.enablement in ("static", "indirect", "alias", "generated", "transient")
+
+    @property
+    def is_up(self) -> bool:
+        return self.active_state in ("active", "reloading", "refreshing")
+
+    @property
+    def is_down(self) -> bool:
+        return self.active_state in ("inactive", "failed")
+
 
 @dataclass(frozen=True)
 class HostState:
-    files: dict[str, FileState]
-    users: dict[str, int | None]
-    groups: dict[str, int | None]
-    versions: dict[str, list[str]]
-    units: dict[str, UnitState]
-    records: dict[str, Record | None]
+    files: dict[str, FileState] = field(default_factory=dict)
+    users: dict[str, int | None] = field(default_factory=dict)
+    groups: dict[str, int | None] = field(default_factory=dict)
+    versions: dict[str, list[str]] = field(default_factory=dict)
+    units: dict[str, UnitState] = field(default_factory=dict)
+    records: dict[str, Record | None] = field(default_factory=dict)
     """None stands for a damaged record."""
-    managers: list[str]
+    managers: list[str] = field(default_factory=list)
+    ssh_units: list[str] = field(default_factory=list)
+    """The units of the ssh servers that the module descends from."""
+    unchecked: Record | None = None
+    """The list of previous files, if a run ended before it had validated the new ones."""
 
     def has_package(self, package: Package) -> bool:
         versions = self.versions[package.key]
         return package.version in versions if package.version else any(versions)
 
-    def has_content(self, file: File, content: str) -> bool:
-        checksum = hashlib.sha1(content.encode("utf-8", "surrogateescape"), usedforsecurity=False)
+    def has_content(self, file: File, data: bytes) -> bool:
+        checksum = hashlib.sha1(data, usedforsecurity=False)
         return self.files[file.path].checksum == checksum.hexdigest()
 
     def has_attributes(self, file: File) -> bool:
@@ -96,7 +123,8 @@ def inspect_host(modules: Modules, settings: Settings, services: list[Service]) 
     if settings.package_manager == "none":
         packages = []
     managed = services if settings.manages_units else []
-    units = [process.unit for service in managed for process in service.processes]
+    processes = [process for service in managed for process in service.processes]
+    units = sorted({process.unit for process in processes})
     names = {
         "files": [file.path for file in files],
         "users": sorted({file.owner for file in files if file.owner}),
@@ -104,12 +132,15 @@ def inspect_host(modules: Modules, settings: Settings, services: list[Service]) 
         "deb": [package.name for package in packages if package.type == "deb"],
         "rpm": [package.name for package in packages if package.type == "rpm"],
         "units": units,
-        "records": [*units, *map(name_systemd_record, managed)],
+        "records": [*(each.record for each in processes), *map(name_systemd_record, managed)],
     }
     arguments: dict[str, object] = {
         **names,
         "files": [settings.root + path for path in names["files"]],
-        "records": [f"{settings.root}{RECORD_FOLDER}/{name}" for name in names["records"]],
+        "records": [
+            *(f"{settings.root}{RECORD_FOLDER}/{name}" for name in names["records"]),
+            f"{settings.root}{PREVIOUS_FOLDER}/files.json",
+        ],
         "needs_systemd": bool(units) and settings.service_manager == "auto",
     }
     answer = modules.run("inventory_script.core.inspect_host", arguments)["host"]
@@ -122,4 +153,6 @@ def inspect_host(modules: Modules, settings: Settings, services: list[Service]) 
         units={unit: UnitState(**state) for unit, state in found["units"].items()},
         records=found["records"],
         managers=answer["managers"],
+        ssh_units=answer["ssh_units"],
+        unchecked=answer["records"][-1],
     )

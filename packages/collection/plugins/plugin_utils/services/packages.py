@@ -3,9 +3,12 @@
 from __future__ import annotations
 
 from .components import Package, Service
+from .definitions import find_kept_packages
 from .failure import ServiceError
 from .modules import describe_failure
 from .run import Run
+
+SSH_PACKAGES = ("openssh-server", "dropbear", "dropbear-bin")
 
 
 def list_managers(run: Run) -> list[str]:
@@ -65,11 +68,48 @@ def install_packages(run: Run, service: Service) -> None:
         run.report_change(f"install {package.spec}{note}")
 
 
-def remove_packages(run: Run, service: Service) -> None:
-    manager, packages = select_packages(run, service)
-    names = [package.name for package in packages if run.host.versions[package.key]]
-    if not names:
+def find_installed(run: Run, service: Service) -> list[Package]:
+    return [each for each in select_packages(run, service)[1] if run.host.versions[each.key]]
+
+
+def find_dependents(run: Run, service: Service) -> list[str]:
+    """Returns what would be uninstalled with the packages of a service. Fails if any must stay."""
+    packages = find_installed(run, service)
+    if not packages:
+        return []
+    kind, names = packages[0].type, [package.name for package in packages]
+    result = run.modules.attempt(
+        "inventory_script.core.simulate_removal", {"type": kind, "names": names}
+    )
+    subject = f"{service.name}: cannot uninstall {', '.join(names)}"
+    if result.get("failed"):
+        raise ServiceError(f"{subject}: {describe_failure(result)}")
+    kept = find_kept_packages(run.modules.variables)
+    reasons = []
+    for package in result["packages"]:
+        name = package.partition(":")[0]
+        if f"{kind}:{name}" in kept:
+            reasons.append(f"{package}, which the service {kept[f'{kind}:{name}']} declares")
+        elif name in SSH_PACKAGES and run.modules.uses_ssh:
+            reasons.append(f"{package}, through which this play is connected")
+    if reasons:
+        raise ServiceError(
+            f"{subject}: that would remove {', and '.join(reasons)}; take the package out of "
+            f"{service.name} to keep it. These would go: {', '.join(sorted(result['packages']))}"
+        )
+    own = {*names, *(name.partition(":")[0] for name in names)}
+    return sorted(set(result["packages"]) - own)
+
+
+def remove_packages(run: Run, service: Service, dependents: list[str]) -> None:
+    packages = find_installed(run, service)
+    if not packages:
         return
+    names = [package.name for package in packages]
+    manager, _ = select_packages(run, service)
     run.modules.run(f"ansible.legacy.{manager}", {"name": names, "state": "absent"})
-    for name in names:
-        run.report_change(f"uninstall {name}")
+    for package in packages:
+        run.changed_keys.add(package.key)
+        run.report_change(f"uninstall {package.name}")
+    for name in dependents:
+        run.report_change(f"uninstall {name}, which needs {' or '.join(names)}")

@@ -41,7 +41,7 @@ def delete_record(run: Run, name: str) -> None:
 
 def list_triggers(service: Service) -> dict[str, list[Trigger]]:
     triggers = {
-        process.unit: process.restart_on + process.reload_on
+        process.record: process.restart_on + process.reload_on
         for process in service.processes
         if process.is_running
     }

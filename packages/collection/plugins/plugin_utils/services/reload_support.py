@@ -10,7 +10,7 @@ from .run import Run
 def list_unit_names(unit: str) -> list[str]:
     """`app@one.service` also reads the files of `app@.service`."""
     stem, at, _ = unit.partition("@")
-    return [unit, f"{stem}@.service"] if at else [unit]
+    return [unit, f"{stem}@.{unit.rpartition('.')[2]}"] if at else [unit]
 
 
 def list_unit_file_paths(unit: str) -> list[str]:
@@ -18,27 +18,33 @@ def list_unit_file_paths(unit: str) -> list[str]:
 
 
 def has_unit_file(unit: str, planned: list[File]) -> bool:
-    return any(file.path in list_unit_file_paths(unit) for file in planned)
+    return any(file.path in list_unit_file_paths(unit) and not file.is_absent for file in planned)
 
 
-def will_reload(run: Run, unit: str, planned: list[File]) -> bool:
-    state = run.host.units[unit]
+def select_unit_files(unit: str, planned: list[File]) -> list[File]:
+    """Returns the unit file and the drop-ins of a unit."""
     paths = list_unit_file_paths(unit)
     folders = tuple(f"{path}.d/" for path in paths)
-    own = [
+    return [
         file
         for file in planned
         if file.path in paths or (file.path.startswith(folders) and file.path.endswith(".conf"))
     ]
-    is_current = all(run.host.has_content(file, run.render(file)) for file in own)
+
+
+def will_reload(run: Run, unit: str, planned: list[File]) -> bool:
+    state = run.host.units[unit]
+    own = select_unit_files(unit, planned)
+    removed = [file.path for file in own if file.is_absent and run.host.files[file.path].exists]
+    written = {file: run.render(file).data for file in own if not file.is_absent}
+    is_current = not removed and all(run.host.has_content(*item) for item in written.items())
     if is_current and not state.is_stale and state.load_state == "loaded":
         return state.can_reload
-    sources = {
-        **state.reload_settings,
-        **{file.path: read_reload_settings(run.render(file)) for file in own},
-    }
+    sources = {path: each for path, each in state.reload_settings.items() if path not in removed}
+    for file, data in written.items():
+        sources[file.path] = read_reload_settings(data.decode("utf-8", "replace"))
     merged: dict[str, bool] = {}
-    for path in order_sources(list(sources), paths):
+    for path in order_sources(list(sources), list_unit_file_paths(unit)):
         merged.update(sources[path])
     return any(merged.values())
 

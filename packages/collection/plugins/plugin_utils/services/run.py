@@ -8,7 +8,7 @@ from .components import File, Service
 from .host import HostState, inspect_host
 from .modules import Modules, Result
 from .settings import Settings
-from .templates import render
+from .templates import Content, render
 
 
 class Run:
@@ -20,16 +20,25 @@ class Run:
         self.changed = False
         self.changed_keys: set[str] = set()
         """The packages and files that this task changed, or would change in check mode."""
-        self.contents: dict[str, str] = {}
-        self.host = HostState({}, {}, {}, {}, {}, {}, [])
+        self.contents: dict[str, Content] = {}
+        self.host = HostState()
 
     def inspect(self, services: list[Service]) -> None:
         self.host = inspect_host(self.modules, self.settings, services)
 
-    def render(self, file: File) -> str:
+    def render(self, file: File) -> Content:
         if file.path not in self.contents:
             self.contents[file.path] = render(self.modules, file)
         return self.contents[file.path]
+
+    def has_secrets(self, service: Service) -> bool:
+        """Whether the output of a program that reads the service's files may hold a secret."""
+        return any(file.sensitive for file in service.files) or any(
+            self.render(file).is_secret for file in service.present_files
+        )
+
+    def warn(self, message: str) -> None:
+        self.modules.passed_on.setdefault("warnings", []).append(message)
 
     def report_change(self, line: str) -> None:
         self.changed = True

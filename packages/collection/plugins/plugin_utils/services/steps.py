@@ -2,34 +2,53 @@
 
 from __future__ import annotations
 
+from contextlib import nullcontext
+
 from .checks import check_services, render_all
 from .components import Package, Service
-from .files import find_outdated, remove_files, write_files
-from .packages import find_missing, install_packages, remove_packages, report_skipped_packages
+from .files import (
+    find_obsolete,
+    find_outdated,
+    remove_files,
+    warn_of_readable_secrets,
+    write_files,
+)
+from .packages import (
+    find_dependents,
+    find_installed,
+    find_missing,
+    install_packages,
+    remove_packages,
+    report_skipped_packages,
+)
 from .pending import delete_record, record_triggers
 from .run import Run
+from .tasks import report_skipped_tasks
 from .units import apply_process, find_change, reload_systemd, report_skipped_units
+from .validation import restore_unchecked, validating
 
 
 def plan_services(run: Run, services: list[Service]) -> None:
-    render_all(run, services)
     if not services:
         return
     run.inspect(services)
-    postponed = check_services(run, services)
-    run.report += [f"to be checked after the packages: {line}" for line in postponed]
+    restore_unchecked(run, services)
+    render_all(run, services)
+    run.report += [f"to be checked {line}" for line in check_services(run, services)]
+    for service in services:
+        warn_of_readable_secrets(run, service)
+        if not service.is_present:
+            find_dependents(run, service)
     if any(find_missing(run, service) for service in services if service.is_present):
         # The packages of one service can upgrade those of another, as their dependencies.
         record_triggers(run, services)
 
 
-def install_service(
-    run: Run, service: Service, earlier: list[Service], later: list[Service]
-) -> None:
+def install_service(run: Run, service: Service, earlier: list[Service]) -> None:
     render_all(run, [service])
     run.inspect([service])
+    report_skipped_tasks(run, service)
     report_skipped_packages(run, service)
-    checked = [service]
     if find_missing(run, service):
         exposed = [each for each in earlier if restarts_on_packages(run, each)]
         if exposed:
@@ -39,14 +58,15 @@ def install_service(
         if not run.modules.is_check:
             for each in exposed:
                 handle_upgrades(run, each)
-            checked += later
-            run.inspect(checked)
+            run.inspect([service])
     if not run.modules.is_check:
-        check_services(run, checked, installed=service)
-    outdated = find_outdated(run, service)
-    if outdated:
+        check_services(run, [service], is_due=True)
+    outdated, obsolete = find_outdated(run, service), find_obsolete(run, service)
+    if outdated or obsolete:
         record_triggers(run, [service])
-        write_files(run, outdated)
+        with validating(run, service, outdated + obsolete):
+            write_files(run, service, outdated)
+            remove_files(run, obsolete)
     if not run.settings.manages_units:
         report_skipped_units(run, service)
         return
@@ -56,11 +76,15 @@ def install_service(
 
 
 def restarts_on_packages(run: Run, service: Service) -> bool:
-    return run.settings.manages_units and any(
-        isinstance(trigger, Package)
-        for process in service.processes
-        if process.is_running
-        for trigger in process.restart_on + process.reload_on
+    return (
+        run.settings.manages_units
+        and service.is_present
+        and any(
+            isinstance(trigger, Package)
+            for process in service.processes
+            if process.is_running
+            for trigger in process.restart_on + process.reload_on
+        )
     )
 
 
@@ -70,24 +94,37 @@ def handle_upgrades(run: Run, service: Service) -> None:
     reload_systemd(run, service)
     for process in service.processes:
         if find_change(run, process) is None:
-            delete_record(run, process.unit)
+            delete_record(run, process.record)
         else:
             apply_process(run, service, process)
 
 
 def remove_service(run: Run, service: Service) -> None:
-    """Nothing is removed while a unit that may need it still runs."""
+    """Nothing is removed while a unit of its own still runs. Shared units then pick up the rest."""
     run.inspect([service])
+    report_skipped_tasks(run, service)
     report_skipped_packages(run, service)
-    if run.settings.manages_units:
-        for process in reversed(service.processes):
-            apply_process(run, service, process)
-    else:
-        report_skipped_units(run, service)
-    existing = [file for file in service.files if run.host.files[file.path].exists]
-    if existing:
+    check_services(run, [service], is_due=True)
+    dependents = find_dependents(run, service)
+    processes = service.processes if run.settings.manages_units else []
+    shared = [process for process in processes if process.is_shared]
+    own = [process for process in reversed(processes) if not process.is_shared]
+    # A timer or a socket would start its service again.
+    for process in sorted(own, key=lambda process: process.unit.endswith(".service")):
+        apply_process(run, service, process)
+    obsolete = find_obsolete(run, service)
+    if obsolete or (shared and find_installed(run, service)):
         record_triggers(run, [service])
-        remove_files(run, existing)
+    # Only a unit that stays has to accept what is left.
+    is_read = any(run.host.units[process.unit].is_up for process in shared)
+    with validating(run, service, obsolete) if obsolete and is_read else nullcontext():
+        remove_files(run, obsolete)
     if run.settings.manages_units:
         reload_systemd(run, service)
-    remove_packages(run, service)
+    else:
+        report_skipped_units(run, service)
+    remove_packages(run, service, dependents)
+    if shared:
+        run.inspect([service])
+    for process in shared:
+        apply_process(run, service, process)

@@ -1,55 +1,121 @@
-"""Renders files with Ansible's `template` action, without sending them to the host."""
+"""Makes the content of files, with Ansible's `template` action, without sending it to the host."""
 
 from __future__ import annotations
 
 import os
 import re
 import tempfile
+from collections.abc import Callable
+from dataclasses import dataclass
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
+from ansible import constants
 from ansible.errors import AnsibleError
 
-from ansible import constants
-
-from ..secret_source import SECRET_ERROR, VAULT_HEADER, keys_read
+from ..secret_source import SECRET_ERROR, VAULT_HEADER, SourceError, open_vault
 from .components import File
 from .failure import ServiceError
 from .modules import Modules
+from .secret_reads import watch_secrets
 
 UNDEFINED_VARIABLE = re.compile(r"'\w+' is undefined")
 MISSING_ATTRIBUTE = re.compile(r"has no attribute '(\w+)'")
 
+# What an inline template gets as its `template_path`.
+INLINE_PATH = "inline"
 
-def render(modules: Modules, file: File) -> str:
+
+@dataclass(frozen=True)
+class Content:
+    data: bytes
+    is_secret: bool
+    """Whether the file is sensitive, or a secret was read to make it."""
+
+
+def render(modules: Modules, file: File) -> Content:
+    with watch_secrets() as has_read_secret:
+        if file.copy_file is not None:
+            data = read_copy(modules, file.copy_file)
+        else:
+            data = render_text(modules, file, has_read_secret).encode("utf-8", "surrogateescape")
+        return Content(data, file.sensitive or has_read_secret())
+
+
+def read_copy(modules: Modules, path: str) -> bytes:
+    """Like the module `copy`, decrypts a file of Ansible Vault."""
+    try:
+        data = Path(path).read_bytes()
+        if data.startswith(VAULT_HEADER):
+            return open_vault(data, modules.action._loader._vault.decrypt)
+    except OSError as error:
+        raise ServiceError(f"cannot read {path}: {error.strerror}") from None
+    except SourceError as error:
+        raise ServiceError(f"cannot read {path}: {error}") from None
+    return data
+
+
+def render_text(modules: Modules, file: File, has_read_secret: Callable[[], bool]) -> str:
     if file.is_literal:
         return str(file.template_text)
     if file.template_file is not None:
-        if not os.path.isfile(file.template_file):
-            raise ServiceError(f"the template {file.template_file} does not exist")
-        return render_path(modules, file, file.template_file)
+        require_text(file.template_file)
+        return render_path(modules, file, file.template_file, has_read_secret)
     with tempfile.TemporaryDirectory(dir=constants.DEFAULT_LOCAL_TMP) as folder:
-        path = Path(folder, "inline")
+        path = Path(folder, INLINE_PATH)
         path.write_bytes(str(file.template_text).encode())
-        return render_path(modules, file, str(path))
+        # Neither the time nor the path of this file may make the result differ between runs.
+        os.utime(path, (0, 0))
+        text = render_path(modules, file, str(path), has_read_secret)
+        return text.replace(str(path), INLINE_PATH).replace(folder, "")
 
 
-def render_path(modules: Modules, file: File, path: str) -> str:
-    action = modules.load_action("template", {"src": path, "dest": file.path}, check=True)
+def require_text(path: str) -> None:
+    """Jinja rewrites line ends, which would damage a binary file."""
+    if not os.path.isfile(path):
+        raise ServiceError(f"the template {path} does not exist")
+    data = Path(path).read_bytes()
+    is_utf8 = data.decode("utf-8", "replace").encode() == data
+    if b"\r" in data and (b"\0" in data or not is_utf8):
+        raise ServiceError(f"the template {path} is binary; write `copy` in place of `template`")
+
+
+def render_path(
+    modules: Modules, file: File, path: str, has_read_secret: Callable[[], bool]
+) -> str:
+    arguments = {"src": file.template_file or INLINE_PATH, "dest": file.path}
+    action = modules.load_action("template", arguments, check=True)
+    action._find_needle = lambda _folder, _name: path
     # The action passes its result to the action `copy`, which it gets from this loader.
     action._shared_loader_obj = SimpleNamespace(action_loader=SimpleNamespace(get=CopyReceiver))
     action.TRANSFERS_FILES = False
-    search_path = list(modules.variables.get("ansible_search_path", []))
-    earlier_reads = len(keys_read)
+    search_path = list_search_folders(modules, file)
     try:
         result = action.run(task_vars={**modules.variables, "ansible_search_path": search_path})
     except AnsibleError as error:
         result = {"msg": str(error)}
     if "rendered" not in result:
-        has_read_secret = len(keys_read) > earlier_reads
-        raise ServiceError(describe_error(str(result.get("msg")), file, path, has_read_secret))
+        raise ServiceError(describe_error(str(result.get("msg")), file, path, has_read_secret()))
     return keep_final_newline(str(result["rendered"]), Path(path).read_bytes())
+
+
+def list_search_folders(modules: Modules, file: File) -> list[str]:
+    """Where includes and lookups find relative names.
+
+    Most definitions do not name their declaring file, which is then above their template files.
+    """
+    inventory = modules.variables.get("inventory_dir")
+    folders = [
+        *modules.variables.get("ansible_search_path", []),
+        modules.action._loader.get_basedir(),
+    ]
+    for folder in Path(file.template_file).parents if file.template_file else []:
+        folders.append(str(folder))
+        if not inventory or Path(inventory).is_relative_to(folder):
+            break
+    folders += [os.path.dirname(file.declared_in)] if file.declared_in else []
+    return list(dict.fromkeys([*folders, inventory] if inventory else folders))
 
 
 def keep_final_newline(text: str, template: bytes) -> str:

@@ -6,7 +6,8 @@ import re
 
 from .components import Process, Service
 from .failure import ServiceError
-from .host import name_systemd_record
+from .host import UnitState, name_systemd_record
+from .journal import read_journal
 from .modules import describe_failure
 from .pending import delete_record, find_changed, list_systemd_files
 from .reload_support import will_reload
@@ -15,9 +16,6 @@ from .run import Run
 SECONDS = {"h": 3600, "m": 60, "s": 1, "ms": 1e-3, "ns": 1e-9}
 MICROSECOND = 1e-6
 EXIT_TIMED_OUT = 124
-
-# States of `systemctl is-enabled` that neither `enable` nor `disable` changes.
-FIXED_ENABLEMENT = ("static", "indirect", "alias", "generated", "transient")
 
 
 def reload_systemd(run: Run, service: Service) -> None:
@@ -41,35 +39,87 @@ def report_skipped_units(run: Run, service: Service) -> None:
 
 
 def apply_process(run: Run, service: Service, process: Process) -> None:
+    if run.host.units[process.unit].is_down and not process.may_start:
+        if service.is_present:
+            run.report.append(f"skipped: the shared unit {process.unit} is not running")
+        delete_record(run, process.record)
+        return
     if process.enabled:
-        set_enabled(run, process)
+        set_enabled(run, service, process)
     action = choose_action(run, service, process)
     if action is not None:
         verb, reason = action
-        if not run.modules.is_check:
+        blocking = find_blocking(run, service, process) if verb != "stop" else []
+        for other in blocking:
+            perform(run, service, other, "stop", f", to {verb} {process.unit}")
+        perform(run, service, process, verb, reason)
+        for other in blocking:
+            if other.is_running:
+                perform(run, service, other, "start", "")
+    if process.enabled is False:
+        set_enabled(run, service, process)
+    delete_record(run, process.record)
+
+
+def find_blocking(run: Run, service: Service, process: Process) -> list[Process]:
+    """systemd refuses to start a socket while the service that it activates is running."""
+    activated = run.host.units[process.unit].triggers if process.unit.endswith(".socket") else []
+    return [
+        other
+        for other in service.processes
+        if other.unit in activated and not other.is_shared and run.host.units[other.unit].is_up
+    ]
+
+
+def is_scheduled(run: Run, service: Service, process: Process) -> bool:
+    """Whether a timer of the service starts the unit. Until it is loaded, its name decides."""
+    return any(
+        process.unit
+        in (run.host.units[timer.unit].triggers or [timer.unit.removesuffix("timer") + "service"])
+        for timer in service.processes
+        if timer.unit.endswith(".timer") and service.is_present
+    )
+
+
+def perform(run: Run, service: Service, process: Process, verb: str, reason: str) -> None:
+    if not run.modules.is_check:
+        before = run.host.units[process.unit]
+        try:
             control_unit(run, process, verb)
             run.inspect([service])
-            check_alive(run, process, verb)
-        run.report_change(f"{process.unit}: {verb}{reason}")
-    if process.enabled is False:
-        set_enabled(run, process)
-    delete_record(run, process.unit)
+            check_state(process, verb, before, run.host.units[process.unit])
+        except ServiceError as error:
+            raise ServiceError(f"{error}\n{read_journal(run, process.unit)}") from None
+    run.report_change(f"{process.unit}: {verb}{reason}")
 
 
-def set_enabled(run: Run, process: Process) -> None:
-    enablement = run.host.units[process.unit].enablement
-    if enablement in FIXED_ENABLEMENT or (enablement == "enabled") == process.enabled:
+def set_enabled(run: Run, service: Service, process: Process) -> None:
+    state = run.host.units[process.unit]
+    if (state.enablement == "enabled") == process.enabled:
         return
     if not run.modules.is_check:
-        arguments: dict[str, object] = {"name": process.unit, "enabled": process.enabled}
-        run.modules.run("ansible.legacy.systemd", arguments)
+        if not state.is_fixed:
+            arguments: dict[str, object] = {"name": state.name, "enabled": process.enabled}
+            run.modules.run("ansible.legacy.systemd", arguments)
+            run.inspect([service])
+            state = run.host.units[process.unit]
+        if (state.enablement == "enabled") != process.enabled:
+            raise ServiceError(describe_enablement(process, state))
     run.report_change(f"{process.unit}: {'enable' if process.enabled else 'disable'}")
+
+
+def describe_enablement(process: Process, state: UnitState) -> str:
+    fix = "give it an `[Install]` section, or " if state.enablement == "static" else ""
+    return (
+        f"cannot {'enable' if process.enabled else 'disable'} {process.unit}: "
+        f"systemd reports it as `{state.enablement}`; {fix}remove `enabled`"
+    )
 
 
 def find_change(run: Run, process: Process) -> tuple[str, str] | None:
     """Returns what a running unit needs because of its triggers, and the reason."""
     for verb, triggers in (("restart", process.restart_on), ("reload", process.reload_on)):
-        changed = find_changed(run, process.unit, triggers) if process.is_running else []
+        changed = find_changed(run, process.record, triggers) if process.is_running else []
         if changed:
             return verb, f", because {' and '.join(each.component for each in changed)} changed"
     return None
@@ -77,16 +127,17 @@ def find_change(run: Run, process: Process) -> tuple[str, str] | None:
 
 def choose_action(run: Run, service: Service, process: Process) -> tuple[str, str] | None:
     """Returns a verb of systemctl, and the reason for it."""
-    state = run.host.units[process.unit].active_state
-    is_down = state in ("inactive", "failed")
+    state = run.host.units[process.unit]
+    is_up = state.is_up
+    if is_scheduled(run, service, process) and not (is_up and process.is_running):
+        return None
     if not process.is_running:
-        return None if is_down else ("stop", "")
-    if is_down:
+        return None if state.is_down else ("stop", "")
+    if state.is_down:
         return "start", ""
-    is_up = state in ("active", "reloading", "refreshing")
     change = find_change(run, process)
     if change is None:
-        return None if is_up else ("start", "")
+        return None if is_up or not process.may_start else ("start", "")
     verb, reason = change
     if verb == "reload" and not (is_up and will_reload(run, process.unit, service.files)):
         return "restart", reason
@@ -103,8 +154,7 @@ def control_unit(run: Run, process: Process, verb: str) -> None:
     result = run.modules.attempt("ansible.legacy.command", {"argv": argv})
     if result.get("rc") == EXIT_TIMED_OUT:
         raise ServiceError(
-            f"{unit} did not {verb} within {process.timeout}; "
-            f"see `journalctl -u {unit}`, or raise `timeout`"
+            f"{unit} did not {verb} within {process.timeout}; raise `timeout` if it needs longer"
         )
     if result.get("rc") != 0:
         raise ServiceError(
@@ -112,14 +162,13 @@ def control_unit(run: Run, process: Process, verb: str) -> None:
         )
 
 
-def check_alive(run: Run, process: Process, verb: str) -> None:
+def check_state(process: Process, verb: str, before: UnitState, state: UnitState) -> None:
     """systemctl reports success for a simple unit even if its program exits at once."""
-    state = run.host.units[process.unit]
-    has_failed = state.active_state == "failed" or state.sub_state.startswith("auto-restart")
-    if process.is_running and has_failed:
-        raise ServiceError(
-            f"{process.unit} failed after its {verb}; see `journalctl -u {process.unit}`"
-        )
+    has_crashed = state.sub_state.startswith("auto-restart") or state.restarts > before.restarts
+    if verb != "stop" and (has_crashed or state.active_state == "failed"):
+        raise ServiceError(f"{process.unit} failed after its {verb}")
+    if not (state.is_down if verb == "stop" else state.is_up or state.type == "oneshot"):
+        raise ServiceError(f"{process.unit} is {state.active_state} after its {verb}")
 
 
 def count_seconds(duration: str) -> float:

@@ -4,6 +4,7 @@ argument_specs:
     short_description: Apply the services of each host
     description:
       - Installs or removes the packages, files and systemd units of the host's services, in ascending order.
+      - Runs the roles and task files of present services.
       - Renders all templates and checks the host before it changes anything.
     author: The inventory-script authors
     options:
@@ -11,6 +12,7 @@ argument_specs:
         description:
           - An absolute path on the host, below which files are written.
           - With any folder but C(/), packages, units, owners, groups and SELinux contexts stay unchanged.
+          - Roles, task files and C(validate) commands do not run there.
         type: str
         default: /
       services_only:

@@ -1,18 +1,9 @@
 ---
-# The loop shows the name of each host's service.
-- name: Apply a service
-  inventory_script.core.apply_service:
-    service: "{{ services_name }}"
-    settings: "{{ services_settings }}"
-  loop: ["{{ services_plan.services[services_index] }}"]
+# Includes with different items run one after the other, which keeps the handlers of services apart.
+- name: Choose the steps of the service
+  ansible.builtin.include_tasks: "{{ 'with-tasks.yml' if services_current else 'components.yml' }}"
+  loop: ["{{ services_next if services_next in services_plan.tasks else '' }}"]
   loop_control:
-    loop_var: services_name
-  register: services_applied
-
-- name: Show its steps
-  ansible.builtin.debug:
-    msg: "{{ services_step }}"
-  loop: "{{ services_applied.results[0].report }}"
-  loop_control:
-    loop_var: services_step
-    label: "{{ services_plan.services[services_index] }}"
+    loop_var: services_current
+  vars:
+    services_next: "{{ services_plan.services[services_index] }}"

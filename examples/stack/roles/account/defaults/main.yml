@@ -1,0 +1,2 @@
+---
+account_home: /var/lib/{{ account_name }}

@@ -1,0 +1,62 @@
+"""Runs on the host, so it keeps to the syntax of Python 2.7, like the modules of core 2.14."""
+
+DOCUMENTATION = """
+module: simulate_removal
+short_description: List the packages that would be uninstalled with some others
+description: Private to the role C(inventory_script.core.services). Changes nothing.
+author: The inventory-script authors (!UNKNOWN)
+options:
+  type: {description: The kind of the packages., type: str, required: true, choices: [deb, rpm]}
+  names: {description: Names of installed packages., type: list, elements: str, required: true}
+"""
+
+EXAMPLES = """
+- name: Find what depends on iproute2
+  inventory_script.core.simulate_removal:
+    type: deb
+    names: [iproute2]
+"""
+
+import re
+
+from ansible.module_utils.basic import AnsibleModule
+
+
+def run(module, command, names):
+    # type: (AnsibleModule, str, list[str]) -> tuple[int, str]
+    code, output, errors = module.run_command(
+        command.split(" ") + names, environ_update={"LC_ALL": "C"}, expand_user_and_vars=False
+    )
+    return code, output + errors
+
+
+def simulate_deb(module, names):
+    # type: (AnsibleModule, list[str]) -> list[str]
+    code, output = run(module, "apt-get --simulate remove", names)
+    if code != 0:
+        module.fail_json(msg=output)
+    return re.findall(r"^(?:Remv|Purg) (\S+)", output, re.MULTILINE)
+
+
+def simulate_rpm(module, names):
+    # type: (AnsibleModule, list[str]) -> list[str]
+    """rpm names only the packages that need these directly. dnf and yum remove those too."""
+    _, output = run(module, "rpm --erase --test --allmatches", names)
+    needing = re.findall(r"needed by \(installed\) (\S+)-[^-\s]+-[^-\s]+$", output, re.MULTILINE)
+    added = sorted(set(needing) - set(names))
+    return simulate_rpm(module, names + added) if added else names
+
+
+def main():
+    # type: () -> None
+    options = {
+        "type": {"type": "str", "required": True, "choices": ["deb", "rpm"]},
+        "names": {"type": "list", "elements": "str", "required": True},
+    }
+    module = AnsibleModule(argument_spec=options, supports_check_mode=True)
+    simulate = simulate_deb if module.params["type"] == "deb" else simulate_rpm
+    module.exit_json(changed=False, packages=simulate(module, module.params["names"]))
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,64 @@
+/** Roles, task files and batches. Every host of the inventory is the throw-away host, which refuses the user `nobody`. */
+import { expect } from 'chai';
+import { join } from 'node:path';
+import { exampleVersions } from '../../support/ansible.js';
+import { useHostProject } from '../../support/host-project.js';
+import { write } from '../../support/services.js';
+
+/** What the tasks and handlers of one host printed, in order. */
+function listEvents(output: string, host: string): string[] {
+  return Array.from(output.matchAll(/"msg": "event (\w+) (.*)"/g)).flatMap(([, name, event = '']) =>
+    name === host ? event : [],
+  );
+}
+
+const first = ['pre without defaults', 'role one', 'restart of one', 'listener of one', 'post without defaults'];
+const second = ['role two', 'restart of two', 'listener of two'];
+
+for (const ansible of await exampleVersions()) {
+  describe(`the roles and task files of services, with ${ansible.label}`, function () {
+    this.timeout(600_000);
+    const { cwd, deploy, change } = useHostProject(ansible, 'test/fixtures/services/roles');
+
+    it('run in order on each host, with the handlers of its own roles alone', async () => {
+      const { output, steps } = await deploy(0, [], { ANSIBLE_GATHERING: 'implicit' });
+      // `a` has both roles, so both listen to its topic.
+      expect(listEvents(output, 'a')).to.deep.equal([...first, ...second.toSpliced(1, 0, 'listener of one')]);
+      expect(listEvents(output, 'b')).to.deep.equal(second);
+      expect(listEvents(output, 'c')).to.deep.equal(first);
+      expect(listEvents(output, 'd')).to.deep.equal([]);
+      expect(steps).to.deep.equal(['skipped: role two (the service is absent)']);
+    });
+
+    it('are applied in batches, which a failed host ends but an unreachable one does not', async () => {
+      change('inventory.yaml', '  - {name: a,', '  - {name: gone, tags: [first], transport: {type: ssh, user: nobody}}\n  - {name: a,');
+      const past = await deploy(4, ['-l', 'printer,gone,b', '-e', 'services_serial=1']);
+      expect(listEvents(past.output, 'b')).to.deep.equal(second);
+      const ended = await deploy(2, ['-l', 'printer,a,b,c', '-e', 'services_serial=2 broken=a']);
+      expect(listEvents(ended.output, 'a')).to.deep.equal(first.slice(0, 1));
+      expect(listEvents(ended.output, 'c')).to.deep.equal([]);
+    });
+
+    const conflict = 'the roles `one` and `two` define different handlers named `restart`';
+
+    for (const [title, old, text, message] of [
+      ['a role is missing', '[two]', '[three]', 'second: the role `three` is neither in'],
+      ['a task file is missing', 'tasks/post', 'tasks/none', 'tasks/none.yml does not exist'],
+      ['two roles of a service have one handler', '[two]', '[one, two]', `second: ${conflict}`],
+      ['a service notifies one of two handlers', 'order: 2,', 'order: 2, pre_tasks: notify.yml,', `plain: ${conflict}`],
+    ] as const)
+      it(`do not run on any host if ${title}`, async () => {
+        write(join(cwd, 'notify.yml'), '- {command: "true", notify: restart}\n');
+        change('inventory.yaml', old, text);
+        const { output } = await deploy(2).finally(() => {
+          change('inventory.yaml', text, old);
+        });
+        expect(output).to.include(message).and.to.not.include('"event ');
+      });
+
+    it('do not run with a strategy that mixes their handlers', async () => {
+      const { output } = await deploy(2, ['-l', 'b,c'], { ANSIBLE_STRATEGY: 'free' });
+      expect(output).to.include('the strategy `free` mixes them').and.to.not.include('"event ');
+    });
+  });
+}
