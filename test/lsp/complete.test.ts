@@ -222,6 +222,22 @@ describe('completion', () => {
     });
   }
 
+  for (const [fields, expected] of [
+    ['roles: [one, |>]', ['two']],
+    ['pre_tasks: tasks/|>', ['a.yml']],
+    ['configs: {a: {copy: {file: tasks/|>}}}', ['a.yml', 'b.txt']],
+  ] as const)
+    it(`offers the project's files for ${fields}`, () => {
+      const project = {
+        'inventory.yaml': `hosts: []\nservices:\n  app: {order: 1, ${fields}}\n`,
+        'roles/one/tasks/main.yml': '',
+        'roles/two/tasks/main.yml': '',
+        'tasks/a.yml': '',
+        'tasks/b.txt': '',
+      };
+      expect(labels(edit(project))).to.deep.equal(expected);
+    });
+
   it('writes a key with its colon, closes a reference, and replaces the word under the cursor', () => {
     const insert = (where: Editing, label: string): string => {
       const result = complete(

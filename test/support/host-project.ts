@@ -16,18 +16,26 @@ export function useHostProject(ansible: Ansible, folder: string) {
   after(() => host?.stop());
   const started = (): Host => host ?? expect.fail('the host has not started');
   const run = (args: readonly string[], env: Record<string, string> = {}) =>
-    ansible.run('ansible-playbook', ['-i', 'inventory.yaml', 'inventory_script.core.deploy', ...args], {
-      cwd,
-      env: {
-        ...started().env,
-        ANSIBLE_COLLECTIONS_PATH: installCollection(),
-        ANSIBLE_GATHERING: 'explicit',
-        ANSIBLE_PIPELINING: 'true',
-        ...env,
+    ansible.run(
+      'ansible-playbook',
+      ['-i', 'inventory.yaml', 'inventory_script.core.deploy', ...args],
+      {
+        cwd,
+        env: {
+          ...started().env,
+          ANSIBLE_COLLECTIONS_PATH: installCollection(),
+          ANSIBLE_GATHERING: 'explicit',
+          ANSIBLE_PIPELINING: 'true',
+          ...env,
+        },
       },
-    });
+    );
   /** Expects the exit code, and returns the steps and all output. */
-  const deploy = async (code: number, args: readonly string[] = [], env?: Record<string, string>) => {
+  const deploy = async (
+    code: number,
+    args: readonly string[] = [],
+    env?: Record<string, string>,
+  ) => {
     const result = await run(args, env);
     const output = result.stdout + result.stderr;
     expect(result.code, output).to.equal(code);
@@ -36,7 +44,14 @@ export function useHostProject(ansible: Ansible, folder: string) {
   const change = (file: string, old: string, text: string): void => {
     edit(join(cwd, file), old, text);
   };
-  return { cwd, host: started, run, deploy, change, shell: (command: string) => started().shell(command) };
+  return {
+    cwd,
+    host: started,
+    run,
+    deploy,
+    change,
+    shell: (command: string) => started().shell(command),
+  };
 }
 
 export function only(...services: string[]): string[] {

@@ -146,7 +146,7 @@ export interface PageTag {
 export type PageField = readonly [name: string, value: string | readonly PageField[]];
 
 export interface PageComponent {
-  readonly kind: 'binary' | 'config' | 'process';
+  readonly kind: 'binary' | 'config' | 'process' | 'role' | 'tasks';
   readonly name: string;
   readonly location: number;
   readonly fields: readonly PageField[];

@@ -187,6 +187,8 @@ const kinds: Readonly<Record<PageComponent['kind'], string>> = {
   binary: 'Package',
   config: 'File',
   process: 'Process',
+  role: 'Role',
+  tasks: 'Tasks',
 };
 
 function Components({

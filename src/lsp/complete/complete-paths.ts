@@ -12,6 +12,7 @@ import {
 } from './candidate.js';
 import { completeInventories } from './complete-inventories.js';
 import type { CursorStep, CompletionTarget } from './completion-target.js';
+import { rolesFolder } from '../../inventory/model/service-files.js';
 
 /** Returns the kind of file that the field at `path` refers to, if it holds a file path. */
 export function pathKindAt(
@@ -39,11 +40,25 @@ export function pathKindAt(
     : undefined;
 }
 
+/** Completes the roles beside the inventory. */
+function completeRoles(
+  { system, located }: CompletionContext,
+  target: CompletionTarget,
+): Candidate[] {
+  const folder = rolesFolder(located.analysis.path);
+  return (system.listFolder(folder) ?? [])
+    .filter((name) => !name.startsWith('.') && system.kindOf(join(folder, name)) === 'folder')
+    .filter((name) => name === target.word || !target.items.has(name))
+    .map((name) => candidate(target, 'folder', name));
+}
+
 export function completePaths(context: CompletionContext, target: CompletionTarget): Candidate[] {
   const {
     system,
     located: { draft },
   } = context;
+  if (matches(stepsInService(draft.kind, target.path), ['roles', 0]))
+    return completeRoles(context, target);
   const pathKind = target.slot === 'value' ? pathKindAt(draft.kind, target.path) : undefined;
   if (pathKind === undefined) return [];
   const isRelative = !isAbsolute(target.before) && draft.source.link === undefined;

@@ -28,6 +28,8 @@ import type {
 } from '@inventory-script/report-page/shape';
 import { hidePlainSecrets } from '../../base/secrecy/plain-secrets.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import { pathFrom } from '../../base/source/path-from.js';
+import { taskFiles } from '../../inventory/model/service-files.js';
 
 /** The context needed to convert definitions. */
 export interface DefinitionContext {
@@ -114,7 +116,10 @@ export function pageServices(
     location: context.ledger.location(service),
     ...descriptionOf(descriptions, service),
     ...(service.file === undefined ? {} : { file: context.nameOf(service.components.path) }),
-    components: pageComponents(service.components, context),
+    components: [
+      ...pageComponents(service.components, context),
+      ...pageTasks(service.components, context),
+    ],
     claims: pageClaims(service.components, context.ledger),
   }));
 }
@@ -144,6 +149,23 @@ function pageComponents(
       };
     });
   });
+}
+
+function pageTasks(components: Components, { ledger, nameOf }: DefinitionContext): PageComponent[] {
+  return [
+    ...(components.roles ?? []).map((role): PageComponent => ({
+      kind: 'role',
+      name: escapeControls(role.name),
+      location: ledger.location(role),
+      fields: [],
+    })),
+    ...[...taskFiles(components)].map(([name, { span, value }]): PageComponent => ({
+      kind: 'tasks',
+      name,
+      location: ledger.location(span),
+      fields: [['file', escapeControls(nameOf(pathFrom(span.source, value)))]],
+    })),
+  ];
 }
 
 function fieldsOf(data: Data, nameOf: (path: string) => string): string | readonly PageField[] {

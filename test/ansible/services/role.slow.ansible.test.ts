@@ -184,12 +184,17 @@ for (const ansible of await exampleVersions()) {
       });
 
       it('a warning for a secret that everybody can read', () => {
-        expect(result.output.replace(/\s+/g, ' ').match(/holds a secret, and every user/g)).to.have.length(1);
+        expect(
+          result.output.replace(/\s+/g, ' ').match(/holds a secret, and every user/g),
+        ).to.have.length(1);
       });
     });
 
     it('hides vault values, names links, and says what it skips below the root', async () => {
-      const cwd = writeProject(preview, { ...files, 'group_vars/all.yml': fixture('secrets.yaml').replace(/^(?!value| ).*\n/gm, '') });
+      const cwd = writeProject(preview, {
+        ...files,
+        'group_vars/all.yml': fixture('secrets.yaml').replace(/^(?!value| ).*\n/gm, ''),
+      });
       mkdirSync(join(cwd, 'a'));
       for (const name of ['one', 'old']) symlinkSync('elsewhere', join(cwd, 'a', name));
       const result = await deploy(ansible, cwd, '--vault-password-file=password', '--diff');
@@ -222,7 +227,14 @@ for (const ansible of await exampleVersions()) {
       const cwd = writeProject(units);
       write(join(cwd, 'bin/systemctl'), '#!/bin/sh\necho LoadState=loaded\n', 0o755);
       write(join(cwd, 'bin/journalctl'), '#!/bin/sh\necho last words\n', 0o755);
-      const { code, output } = await deploy(ansible, cwd, '-l', 'a', '-e', 'services_service_manager=systemd');
+      const { code, output } = await deploy(
+        ansible,
+        cwd,
+        '-l',
+        'a',
+        '-e',
+        'services_service_manager=systemd',
+      );
       expect(output).to.match(/app.service is inactive after its start.*last words/);
       expect(code).to.equal(2);
     });
@@ -257,7 +269,12 @@ for (const ansible of await exampleVersions()) {
       ['an empty selection', ['-e', 'services_only='], '', '`services_only` has an empty name'],
       ['an empty root', ['--check', '-e', 'services_root='], '', 'must be an absolute path'],
       ['a field that it does not know', ['-e', future], '', 'does not know `configs.main.backup`'],
-      ['a size of batches that Ansible cannot read', ['-e', 'services_serial=half'], '', 'must be a number'],
+      [
+        'a size of batches that Ansible cannot read',
+        ['-e', 'services_serial=half'],
+        '',
+        'must be a number',
+      ],
       ['a size of batches in host_vars', ['-l', 'a'], '', '`services_serial` has no effect'],
       ['an invalid inventory', [], 'hots: []', 'has no hosts, or could not be read'],
       ['missing definitions', [], 'ansible: {service_groups: false}', 'remove `service_groups'],

@@ -12,7 +12,13 @@ function listEvents(output: string, host: string): string[] {
   );
 }
 
-const first = ['pre without defaults', 'role one', 'restart of one', 'listener of one', 'post without defaults'];
+const first = [
+  'pre without defaults',
+  'role one',
+  'restart of one',
+  'listener of one',
+  'post without defaults',
+];
 const second = ['role two', 'restart of two', 'listener of two'];
 
 for (const ansible of await exampleVersions()) {
@@ -23,7 +29,10 @@ for (const ansible of await exampleVersions()) {
     it('run in order on each host, with the handlers of its own roles alone', async () => {
       const { output, steps } = await deploy(0, [], { ANSIBLE_GATHERING: 'implicit' });
       // `a` has both roles, so both listen to its topic.
-      expect(listEvents(output, 'a')).to.deep.equal([...first, ...second.toSpliced(1, 0, 'listener of one')]);
+      expect(listEvents(output, 'a')).to.deep.equal([
+        ...first,
+        ...second.toSpliced(1, 0, 'listener of one'),
+      ]);
       expect(listEvents(output, 'b')).to.deep.equal(second);
       expect(listEvents(output, 'c')).to.deep.equal(first);
       expect(listEvents(output, 'd')).to.deep.equal([]);
@@ -31,7 +40,11 @@ for (const ansible of await exampleVersions()) {
     });
 
     it('are applied in batches, which a failed host ends but an unreachable one does not', async () => {
-      change('inventory.yaml', '  - {name: a,', '  - {name: gone, tags: [first], transport: {type: ssh, user: nobody}}\n  - {name: a,');
+      change(
+        'inventory.yaml',
+        '  - {name: a,',
+        '  - {name: gone, tags: [first], transport: {type: ssh, user: nobody}}\n  - {name: a,',
+      );
       const past = await deploy(4, ['-l', 'printer,gone,b', '-e', 'services_serial=1']);
       expect(listEvents(past.output, 'b')).to.deep.equal(second);
       const ended = await deploy(2, ['-l', 'printer,a,b,c', '-e', 'services_serial=2 broken=a']);
@@ -45,7 +58,12 @@ for (const ansible of await exampleVersions()) {
       ['a role is missing', '[two]', '[three]', 'second: the role `three` is neither in'],
       ['a task file is missing', 'tasks/post', 'tasks/none', 'tasks/none.yml does not exist'],
       ['two roles of a service have one handler', '[two]', '[one, two]', `second: ${conflict}`],
-      ['a service notifies one of two handlers', 'order: 2,', 'order: 2, pre_tasks: notify.yml,', `plain: ${conflict}`],
+      [
+        'a service notifies one of two handlers',
+        'order: 2,',
+        'order: 2, pre_tasks: notify.yml,',
+        `plain: ${conflict}`,
+      ],
     ] as const)
       it(`do not run on any host if ${title}`, async () => {
         write(join(cwd, 'notify.yml'), '- {command: "true", notify: restart}\n');

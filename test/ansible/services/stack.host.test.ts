@@ -19,9 +19,15 @@ print(urlopen(Request('http://127.0.0.1', headers={'Host': '${site}.example.org'
 
     it('is deployed from nothing, and a second run changes nothing', async () => {
       const { output } = await deploy(0);
-      expect(output).to.include('after the tasks: app, config.program: the group `app` does not exist');
+      expect(output).to.include(
+        'after the tasks: app, config.program: the group `app` does not exist',
+      );
       expect([await get('docs'), await get('app')]).to.deep.equal([docs, 'Hello from app\n']);
-      expect(await shell('systemctl is-enabled backup.timer; systemctl is-active backup.timer; ls /var/backups/app* || true')).to.equal('enabled\nactive\n');
+      expect(
+        await shell(
+          'systemctl is-enabled backup.timer; systemctl is-active backup.timer; ls /var/backups/app* || true',
+        ),
+      ).to.equal('enabled\nactive\n');
       expect((await deploy(0)).output).to.include('changed=0');
     });
 
@@ -29,7 +35,9 @@ print(urlopen(Request('http://127.0.0.1', headers={'Host': '${site}.example.org'
       change('services/templates/docs.conf.j2', '/var/www/docs;', '/var/www/new');
       change('services/files/index.html', 'Documentation', 'New');
       const { output } = await deploy(2, only('docs-site'));
-      expect(output).to.match(/`nginx -t` failed with exit code 1\\n.*docs.conf.*previous files are back/);
+      expect(output).to.match(
+        /`nginx -t` failed with exit code 1\\n.*docs.conf.*previous files are back/,
+      );
       expect(await get('docs')).to.equal(docs);
       await shell('systemctl restart nginx');
       expect(await get('docs')).to.equal(docs);
@@ -54,8 +62,14 @@ print(urlopen(Request('http://127.0.0.1', headers={'Host': '${site}.example.org'
 
     it('refuses to uninstall what nginx needs, and lists what would go once nginx may', async () => {
       change('inventory.yaml', '{nginx: {},', '{nginx: {}, old: {state: absent},');
-      change('inventory.yaml', '\nservices:\n', '\nservices:\n  old: {order: 1, binaries: {ip: {type: deb, package: iproute2}}}\n');
-      expect((await deploy(2, only('old'))).output).to.include('that would remove nginx, which the service nginx declares');
+      change(
+        'inventory.yaml',
+        '\nservices:\n',
+        '\nservices:\n  old: {order: 1, binaries: {ip: {type: deb, package: iproute2}}}\n',
+      );
+      expect((await deploy(2, only('old'))).output).to.include(
+        'that would remove nginx, which the service nginx declares',
+      );
       change('inventory.yaml', '{nginx: {},', '{');
       expect((await deploy(0, ['--check', ...only('old')])).steps).to.include.members([
         'uninstall iproute2',
