@@ -40,14 +40,21 @@ export interface FileUse {
   findInOthers(folder: string, name: string): Use | undefined;
 }
 
-/**
- * `sources` are the absolute paths of the inventory's own files and folders. Every playbook of the
- * project counts, and so do those in `playbooks`.
- */
+export interface FileUseOptions {
+  /** Playbooks that count in addition to all those of the project. */
+  readonly playbooks?: readonly string[];
+  /**
+   * The hosts of an inventory that may be the result of an import. If just one inventory in Ansible's
+   * formats has them all, it is taken for the source that was replaced, and does not count.
+   */
+  readonly importedHosts?: readonly string[];
+}
+
+/** `sources` are the absolute paths of the inventory's own files and folders. */
 export function openFileUse(
   system: System,
   sources: readonly string[],
-  playbooks: readonly string[] = [],
+  { playbooks = [], importedHosts = [] }: FileUseOptions = {},
 ): FileUse {
   const searched = openProject(system, { inventories: sources });
   const paths = [...searched.playbooks.map(({ path }) => path), ...playbooks];
@@ -56,7 +63,7 @@ export function openFileUse(
       ? searched
       : openProject(system, { inventories: sources, playbooks: paths });
   const text = openProjectText(project);
-  const listOthers = findOtherInventories(project, sources);
+  const listOthers = findOtherInventories(project, sources, importedHosts);
   const expected = once(() => listExpectedNames(project, text));
   const created = once(() => listCreated(project));
   return {

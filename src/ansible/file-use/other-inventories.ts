@@ -7,7 +7,7 @@ import { memo, once } from '../../base/data/memo.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import type { Source } from '../../base/source/source.js';
-import { isList } from '../../inventory/load/recognize.js';
+import { isList, recognize } from '../../inventory/load/recognize.js';
 import { expandRange } from '../../inventory/model/host-range.js';
 import type { Project } from '../playbooks/model.js';
 import { listProjectFiles } from '../playbooks/all-files.js';
@@ -32,6 +32,7 @@ const foreignFile =
 export function findOtherInventories(
   project: Project,
   sources: readonly string[],
+  importedHosts: readonly string[],
 ): (folder: string) => readonly OtherInventory[] {
   const { root, files, plays } = project;
   const { system } = files;
@@ -54,9 +55,21 @@ export function findOtherInventories(
     memo(sharing, system.realPath(folder), (target) => {
       const hasFolder = (parent: string): boolean =>
         system.realPath(join(parent, basename(folder))) === target;
-      if (plays.some((play) => hasFolder(play.folder.path))) return listAll();
-      return listAll().filter(({ source }) => pathAndParents(dirname(source.path)).some(hasFolder));
+      const others = plays.some((play) => hasFolder(play.folder.path))
+        ? listAll()
+        : listAll().filter(({ source }) => pathAndParents(dirname(source.path)).some(hasFolder));
+      const [replaced, ...rivals] = others.filter((other) => mayBeSourceOf(other, importedHosts));
+      return rivals.length > 0 ? others : others.filter((other) => other !== replaced);
     });
+}
+
+function mayBeSourceOf(other: OtherInventory, hosts: readonly string[]): boolean {
+  const { path, text } = other.source;
+  return (
+    hosts.length > 0 &&
+    recognize(path, text) === undefined &&
+    hosts.every((host) => other.mentions(host))
+  );
 }
 
 function classify(path: string, text: string): 'static' | 'dynamic' | undefined {

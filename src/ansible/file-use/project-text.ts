@@ -21,13 +21,13 @@ export interface ProjectText {
   findUses(variables: ReadonlySet<string>): ReadonlyMap<string, readonly Mention[]>;
 }
 
-const documentation = /^(?:README|LICENSE|CHANGELOG)|\.(?:md|rst|adoc|txt|html)$/i;
-const sample =
-  /[._-](?:sample|example|dist)(?:\.(?:ya?ml|json))?$|^_?(?:sample|example)(?:$|[._-])|^_(?:sample|example)/i;
+const documentation = /^(?:README|LICENSE|CHANGELOG)|\.(?:md|rst|adoc)$/i;
+const sample = /(?:^|[._-])(?:sample|example|dist)(?:\.(?:ya?ml|json))?$|^_(?:sample|example)/i;
+const backup = /~$|\.(?:bak|orig|old|swp|disabled|off|retry|rej)$/;
 
-/** Whether a file is written for people: a README, or a sample that is meant to be copied. */
-export function isDocumentation(path: string): boolean {
-  return documentation.test(basename(path)) || sample.test(basename(path));
+/** Whether the name is that of a README, of a sample that is meant to be copied, or of a backup. */
+export function isNotForAnsible(path: string): boolean {
+  return [documentation, sample, backup].some((pattern) => pattern.test(basename(path)));
 }
 
 export function openProjectText(project: Project): ProjectText {

@@ -11,11 +11,16 @@ import { fileStart } from '../ask/log-diagnostics.js';
 import { lineOf } from '../playbooks/model.js';
 import type { VarsFolder } from '../vars-files/vars-folder.js';
 import type { FileUse } from './file-use.js';
-import { isDocumentation } from './project-text.js';
+import { isNotForAnsible } from './project-text.js';
 
 export interface OwnerNames {
   readonly group_vars: ReadonlySet<string>;
   readonly host_vars: ReadonlySet<string>;
+}
+
+export interface UnusedFile extends Diagnostic {
+  /** The group or host that the file is for, if it is certain that there is none. */
+  readonly missingOwner?: string;
 }
 
 interface Search {
@@ -26,7 +31,6 @@ interface Search {
 
 /** Ansible gives these hosts to every inventory. */
 const localNames = new Set(['localhost', '127.0.0.1', '::1']);
-const backup = /~$|\.(?:bak|orig|old|swp|disabled|off|retry|rej)$/;
 const sopsEnding = /\.sops\.(?:ya?ml|json)$/;
 /** Endings that people give to variables files, and that are not part of a host's name. */
 const wrongEnding = /(?:\.(?:ya?ml|json|ini|toml|cfg|conf|vars|vault|enc|j2))+$/i;
@@ -35,42 +39,30 @@ export function findUnusedVarsFiles(
   use: FileUse,
   folders: readonly VarsFolder[],
   owners: OwnerNames,
-): readonly Diagnostic[] {
+): readonly UnusedFile[] {
   return folders.flatMap((folder) =>
     folder.entries.flatMap((entry) => checkEntry({ owners, use, folder }, entry)),
   );
 }
 
-function checkEntry(search: Search, entry: string): readonly Diagnostic[] {
+function checkEntry(search: Search, entry: string): readonly UnusedFile[] {
   const { use, folder, owners } = search;
   const { files } = use.project;
   const path = join(folder.path, entry);
   const paths = files.system.kindOf(path) === 'folder' ? files.listFiles(path) : [path];
-  const plain = entry.replace(backup, '').replace(sopsEnding, '').replace(wrongEnding, '');
-  const names = [
-    ...new Set([entry, folder.findOwner(entry), plain, plain.replace(/\.[^.]*$/, '')]),
-  ];
+  const plain = entry.replace(sopsEnding, '').replace(wrongEnding, '');
+  // The last label of a host's name looks like an extension.
+  const stem = folder.kind === 'group_vars' ? plain.replace(/\.[^.]*$/, '') : plain;
+  const names = [entry, folder.findOwner(entry), plain, stem];
   const exists = (name: string): boolean =>
     owners[folder.kind].has(name) || (folder.kind === 'host_vars' && localNames.has(name));
-  // The last label of a host's name looks like an extension.
-  const owner = (
-    folder.kind === 'host_vars' ? [entry, folder.findOwner(entry), plain] : names
-  ).find(exists);
-  if (owner === undefined) {
-    const contents = paths.filter((file) => !isDocumentation(file));
-    if (isDocumentation(entry) || contents.length === 0) return [];
-    return checkOwnerless(
-      search,
-      entry,
-      backup.test(entry) ? plain : folder.findOwner(entry.replace(sopsEnding, '')),
-      contents,
-    );
-  }
+  const owner = names.find(exists);
+  if (owner === undefined) return checkOwnerless(search, entry, paths);
   const read = new Set(names.filter(exists).flatMap((name) => folder.findFiles(name)));
   const isShadowed =
     [entry, folder.findOwner(entry)].includes(owner) && folder.findEntry(owner) !== entry;
   return paths
-    .filter((file) => !read.has(file) && !isDocumentation(file) && !backup.test(file))
+    .filter((file) => !read.has(file) && !isNotForAnsible(file))
     .flatMap((file) =>
       checkSkipped(search, file, isShadowed ? folder.findEntry(owner) : undefined),
     );
@@ -79,15 +71,21 @@ function checkEntry(search: Search, entry: string): readonly Diagnostic[] {
 function checkOwnerless(
   { use, folder, owners }: Search,
   entry: string,
-  name: string,
   paths: readonly string[],
-): readonly Diagnostic[] {
+): readonly UnusedFile[] {
+  const name = folder.findOwner(entry.replace(sopsEnding, ''));
+  const similar = findMisspelled(name, owners[folder.kind]);
+  const isForAnsible = (path: string): boolean =>
+    !isNotForAnsible(path) &&
+    (folder.findOwner(basename(path)) !== basename(path) ||
+      use.project.files.readIf(path, (text) => holdsVariables(text, true)) !== undefined);
+  if (paths.length === 0) return [];
+  if (similar === undefined && (isNotForAnsible(entry) || !paths.some(isForAnsible))) return [];
   const readers = paths.map((path) => use.findReader(path));
   const uses = [use.findCreator(folder.kind, name), use.findInOthers(folder.path, name)];
   if ([...readers, ...uses].some((one) => one?.isCertain === true)) return [];
-  const similar = findMisspelled(name, owners[folder.kind]);
   const reader = readers.find((one) => one !== undefined);
-  if (backup.test(entry) || (reader !== undefined && similar === undefined)) return [];
+  if (reader !== undefined && similar === undefined) return [];
   const loads = reader && (reader.span ? `${lineOf(reader.span)} loads it` : 'a link leads to it');
   const isMistake =
     similar !== undefined || owners.group_vars.has(name) || owners.host_vars.has(name);
@@ -100,7 +98,9 @@ function checkOwnerless(
       : `\`${span.source.name}\` may be unused: there is no ${kind} \`${name}\`, unless ${doubt}`;
   const help = adviseOwner(name, kind, similar, owners);
   const finding = diagnostic('import/unused-vars-file', span, message, { help });
-  return [doubt === undefined ? finding : { ...finding, severity: 'hint' }];
+  return [
+    doubt === undefined ? { ...finding, missingOwner: name } : { ...finding, severity: 'hint' },
+  ];
 }
 
 function adviseOwner(
@@ -123,11 +123,11 @@ function checkSkipped(
   { use, folder }: Search,
   path: string,
   rival: string | undefined,
-): readonly Diagnostic[] {
+): readonly UnusedFile[] {
   const { files } = use.project;
   if (
     sopsEnding.test(path) ||
-    files.readIf(path, (text) => holdsVariables(path, text)) === undefined
+    files.readIf(path, (text) => holdsVariables(text, wrongEnding.test(path))) === undefined
   )
     return [];
   if (use.findReader(path) !== undefined) return [];
@@ -160,10 +160,10 @@ function explainName(path: string, folder: VarsFolder): readonly [reason: string
 }
 
 /** Keys, certificates and templates are kept in these folders too. */
-function holdsVariables(path: string, text: string): boolean {
+function holdsVariables(text: string, isNamedLikeVariables: boolean): boolean {
   const first = /^(?!---|#)\S.*/m.exec(text)?.[0] ?? '';
   return (
     /^\{\s*(?:"|$)|^\w+:(?:\s|$)/.test(first) ||
-    (wrongEnding.test(path) && /^\$ANSIBLE_VAULT;|^\w+\s*=|^\[[\w-]+:vars\]/.test(first))
+    (isNamedLikeVariables && /^\$ANSIBLE_VAULT;|^\w+\s*=|^\[[\w-]+:vars\]/.test(first))
   );
 }

@@ -11,7 +11,7 @@ import { runLint, type LintOptions } from '../lint/run-lint.js';
 import { filesOperand, scopeFlags, scopeOf } from '../several/scope.js';
 import { watchedOrOnce } from '../watch/watched-or-once.js';
 import { detectOrdinary, ordinaryFlags } from '../inventory/ordinary-flags.js';
-import { readPlayFlags } from '../inventory/play-flags.js';
+import { readPlayFlags, playbooksFlag } from '../inventory/play-flags.js';
 
 export const lintCommand = defineCommand({
   name: 'lint',
@@ -35,11 +35,9 @@ export const lintCommand = defineCommand({
       offers: 'folders',
     },
     playbook: {
-      kind: 'names',
-      value: 'FILE',
+      ...playbooksFlag.playbook,
       description:
         'check the values that this playbook overrides; by default, all playbooks of the project',
-      offers: 'files',
     },
     ...ordinaryFlags,
     strict: flags.strict,
@@ -56,10 +54,11 @@ export const lintCommand = defineCommand({
     const context = options.changed ? given : detectOrdinary(given, { ...options, recursive });
     if (options.fix && context.ordinary !== undefined)
       throw new Misuse("--fix requires an inventory in inventory-script's format");
+    const { playbooks, playbookDir } = readPlayFlags(context.system, options);
     const lintOptions: LintOptions = {
       scope: scopeOf(context, options),
-      playbooks: options.playbook.map((argument) => fileAt(context.system, argument)),
-      playbookDir: readPlayFlags(context.system, options).playbookDir,
+      playbooks,
+      playbookDir,
       fix: options.fix,
       dryRun: options['dry-run'],
       consumers: options.consumers.map((argument) => folderAt(context.system, argument)),
@@ -77,12 +76,5 @@ function folderAt(system: System, argument: string): string {
   const path = resolve(system.cwd, argument);
   if (system.kindOf(path) !== 'folder')
     throw new Misuse(`--consumers expects a folder, got ${JSON.stringify(argument)}`);
-  return path;
-}
-
-function fileAt(system: System, argument: string): string {
-  const path = resolve(system.cwd, argument);
-  if (system.kindOf(path) !== 'file')
-    throw new Misuse(`--playbook expects a file, got ${JSON.stringify(argument)}`);
   return path;
 }

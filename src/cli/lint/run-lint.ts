@@ -41,7 +41,7 @@ import { lintOrdinary } from '../../tools/lint/lint-ordinary.js';
 import { loadOrdinary } from '../../ansible/ordinary/load-ordinary.js';
 import { resolveOrdinary } from '../inventory/with-inventory.js';
 import {
-  type PlaybookOptions,
+  type PlaybookChoice,
   openProjectRules,
   openLintedProject,
   openProjectsOf,
@@ -55,7 +55,7 @@ export interface LintRequest extends CommandRequest {
 }
 
 /** The options of `lint` in addition to the inventory. */
-export interface LintOptions extends PlaybookOptions {
+export interface LintOptions extends PlaybookChoice {
   /** Undefined for a single inventory. */
   readonly scope: Scope | undefined;
   readonly fix: boolean;

@@ -36,7 +36,12 @@ export function isLocalhost(name: string): boolean {
   return localNames.has(name);
 }
 
-export function compareFileValues(system: System, view: ResolvedInventory): readonly FileValue[] {
+/** `hasOtherUse` is true for a file that also matters to other hosts, or in another place of the order. */
+export function compareFileValues(
+  system: System,
+  view: ResolvedInventory,
+  hasOtherUse: (file: FileLayer) => boolean,
+): readonly FileValue[] {
   const values = new Map<string, FileValue>();
   const realPath = oncePerObject(({ path }: Source) => system.realPath(path));
   // Several links may lead to one file, and all of them lose a value that is removed there.
@@ -52,7 +57,9 @@ export function compareFileValues(system: System, view: ResolvedInventory): read
       }
   }
   for (const value of values.values())
-    value.isRemovable = value.isRepeated || value.losesFor.length === value.hosts.length;
+    value.isRemovable =
+      (value.isRepeated || value.losesFor.length === value.hosts.length) &&
+      !hasOtherUse(value.file);
   const keepNeeded = (layers: readonly Layer[]): readonly FileValue[] => {
     const isRemovable = (entry: Entry): boolean =>
       values.get(identify(entry))?.isRemovable === true;

@@ -3,7 +3,6 @@
  * variables are host variables: they override every `group_vars` file, and every `host_vars` file
  * overrides them. Variables stored in groups (`variables: groups`) are overridden by both.
  */
-import { join } from 'node:path';
 import { allVarsFiles } from '../../ansible/ask/source-files.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import type { PlaySettings } from '../../ansible/vars-files/play-settings.js';
@@ -16,9 +15,13 @@ import { isWithin } from '../../base/source/relative-path.js';
 import { displayName } from '../../base/source/display-name.js';
 import { positionAt } from '../../base/source/position.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
-import { compareFileValues, isLocalhost, type FileValue } from './file-values.js';
+import { compareFileValues, type FileValue } from './file-values.js';
 import { ok, type CheckResult } from './finding.js';
 import { inspectRepeated, subjectOf, isReportedAsRepeated, hasAnchor } from './repeated-vars.js';
+import { openFileUse, type FileUse } from '../../ansible/file-use/file-use.js';
+import { relateGroups, hasOtherUse } from '../../ansible/file-use/other-uses.js';
+import { findUnusedVarsFiles } from '../../ansible/file-use/unused-vars-files.js';
+import { once, oncePerObject } from '../../base/data/memo.js';
 
 /** Without `played`, the inventory is not valid, and only unreadable files are reported. */
 export function inspectVarsFiles(
@@ -29,9 +32,18 @@ export function inspectVarsFiles(
   const folders = openPlayFolders(system, settings).all;
   const unreadable = folders.flatMap((folder) => inspectReadable(system, folder));
   if (played === undefined) return unreadable;
-  const values = compareFileValues(system, played.view);
+  const { hosts, path: inventoryPath } = played.inventory.loaded.inventory;
+  const use = once(() =>
+    openFileUse(system, [inventoryPath], { importedHosts: hosts.map(({ name }) => name) }),
+  );
+  const groups = once(() => relateGroups(played.inventory.listGroups(), use()));
+  const values = compareFileValues(
+    system,
+    played.view,
+    oncePerObject((file) => hasOtherUse(file, use(), groups())),
+  );
   const byPath = [
-    ...inspectUnused(played.inventory, folders),
+    ...(folders.length === 0 ? [] : inspectUnused(played.inventory, folders, use())),
     ...values.flatMap((value) =>
       inspectValue(value).map((finding) => ({ path: value.entry.source.path, finding })),
     ),
@@ -73,20 +85,18 @@ function inspectReadable(system: System, folder: VarsFolder): readonly CheckResu
 function inspectUnused(
   inventory: OpenInventory,
   folders: readonly VarsFolder[],
+  use: FileUse,
 ): readonly { readonly path: string; readonly finding: CheckResult }[] {
-  const { system, loaded } = inventory;
+  const { loaded } = inventory;
   const owners = {
     group_vars: new Set(['all', 'ungrouped', ...inventory.listGroups().map(({ name }) => name)]),
     host_vars: new Set(loaded.inventory.hosts.map(({ name }) => name)),
   };
   return folders.flatMap((folder) =>
-    folder.entries.flatMap((entry) => {
-      const [owner, path, { kind }] = [folder.findOwner(entry), join(folder.path, entry), folder];
-      // Files such as `README.md` are not meant for a group or host.
-      const isOther = owner === entry && /\.|~$/.test(entry) && system.kindOf(path) !== 'folder';
-      if (isOther || owners[kind].has(owner) || folder.findEntry(owner) !== entry) return [];
-      if (kind === 'host_vars' && isLocalhost(owner)) return [];
-      const message = `\`${kind}/${owner}\` is unused: the ${kind.replace('_vars', '')} is not in this inventory`;
+    findUnusedVarsFiles(use, [folder], owners).flatMap(({ span, missingOwner }) => {
+      if (missingOwner === undefined) return [];
+      const { kind } = folder;
+      const message = `\`${kind}/${missingOwner}\` is unused: the ${kind.replace('_vars', '')} is not in this inventory`;
       const finding: CheckResult =
         kind === 'group_vars'
           ? { subject: 'group-vars', level: 'note', message }
@@ -94,9 +104,9 @@ function inspectUnused(
               subject: 'host-vars',
               level: 'warning',
               message,
-              remedy: 'rename it to match a host, unless a play adds that host',
+              remedy: 'rename it to match a host, or remove it',
             };
-      return [{ path, finding }];
+      return { path: span.source.path, finding };
     }),
   );
 }

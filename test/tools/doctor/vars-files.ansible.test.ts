@@ -7,6 +7,7 @@ import type { Machine } from '../../../src/base/platform/machine.js';
 import { nodeSystem, type System } from '../../../src/base/platform/system.js';
 import { ansibleVersions, temporaryFolder, tool } from '../../support/ansible.js';
 import { about, findingsIn, fleet, programs } from '../../support/doctor.js';
+import { writeFiles } from '../../support/repository.js';
 import { runTool, writeInventory } from '../../support/tool.js';
 
 describe('doctor, checking permissions,', () => {
@@ -113,6 +114,36 @@ describe('doctor, checking variable files next to the inventory,', () => {
       'warning: `host_vars/pe2` is unused: the host is not in this inventory',
     ]);
   });
+
+  for (const [use, files, isKept] of [
+    ['nothing', {}, false],
+    ['the source of an import', { hosts: '[web]\nw1\n' }, false],
+    [
+      'a play that loads them',
+      { 'site.yml': '- {hosts: all, vars_files: [group_vars/web.yml, group_vars/mail.yml]}\n' },
+      true,
+    ],
+    [
+      'a task that fills their groups',
+      { 'site.yml': '- {hosts: all, tasks: [{add_host: {name: new, groups: [web, mail]}}]}\n' },
+      true,
+    ],
+    ['another inventory', { staging: '[web]\nw2\n[mail]\nw2\n' }, true],
+  ] as const)
+    it(`${isKept ? 'does not call' : 'calls'} files repeated or unused beside ${use}`, async () => {
+      const folder = fleet();
+      writeFiles(folder, {
+        'inventory.yaml': 'tags: {web: {vars: {port: 1}}}\nhosts: [{name: w1, tags: [web]}]\n',
+        'group_vars/web.yml': 'port: 1\n',
+        'group_vars/mail.yml': 'port: 2\n',
+        ...files,
+      });
+      const text = JSON.stringify(await findingsIn(folder));
+      expect([text.includes('rm group_vars/web.yml'), text.includes('is unused')]).to.deep.equal([
+        !isKept,
+        !isKept,
+      ]);
+    });
 
   describe('with `variables: groups`', () => {
     const carried = `

@@ -154,6 +154,15 @@ const unread: readonly LintRow[] = [
     { ...misspelled, 'roles/app/defaults/main.yml': 'app_port: 1\napp_user: a\n' },
     [],
   ],
+  [
+    'a file that a lookup reads whole',
+    {
+      'host_vars/web1.yml': 'app_prot: 1\n',
+      'roles/app/templates/a.j2':
+        "{{ lookup('file', playbook_dir ~ '/host_vars/web1.yml') | from_yaml }}",
+    },
+    [],
+  ],
   ['a read in a template', reads('{{ app_prot }}'), []],
   ['a read through hostvars', reads("{{ hostvars[h]['app_prot'] }}"), []],
   ['a computed name', reads("{{ lookup('vars', 'app_' ~ kind) }}"), []],

@@ -106,6 +106,19 @@ export const fileRows: readonly LintRow[] = [
     ],
   ],
   [
+    'a typo that looks like a sample, and notes',
+    {
+      hosts: 'mail.example\n',
+      'host_vars/mial.example.yml': value,
+      'group_vars/notes.txt': 'Ask first.\n',
+      'group_vars/all.txt': value,
+    },
+    [
+      unused('group_vars/all.txt', '`.txt` files'),
+      unused('host_vars/mial.example.yml', 'did you mean'),
+    ],
+  ],
+  [
     'a host that Packer creates',
     { 'host_vars/image.yml': value, 'base.pkr.hcl': 'host_alias = "image"\n' },
     ['host_vars/image.yml:1 hint import/unused-vars-file: base.pkr.hcl:1'],

@@ -21,7 +21,10 @@ export function findDoubtfulSettings(
     checkEntries(vars, visited),
   );
   // The hosts of a range share what is written.
-  const places = groupedBy(findings, ({ span }) => `${span.source.path} ${span.start}`);
+  const places = groupedBy(
+    findings,
+    ({ span, message }) => `${span.source.path} ${span.start} ${message}`,
+  );
   return [...places.values()].flatMap(([finding]): Foldable | [] => {
     const { path } = finding.span.source;
     // `ini-values.ts` knows how to quote a version in INI.
@@ -30,11 +33,12 @@ export function findDoubtfulSettings(
     const help = iniPaths.has(path)
       ? `INI cannot hold an encrypted value: move it to a YAML file in \`group_vars\` or \`host_vars\`, then ${finding.help ?? ''}`
       : finding.help;
+    const name = textAt(finding.span);
     const describe = (names: readonly string[]): string =>
       `${someNames(names)} ${agreeing(names, 'looks like a secret but is', 'look like secrets but are')} not encrypted`;
     return {
       diagnostic: { ...finding, ...(help && { help }) },
-      fold: { key: path, name: textAt(finding.span), describe },
+      ...(name !== '' && { fold: { key: path, name, describe } }),
     };
   });
 }

@@ -7,6 +7,7 @@ import { subtreeOf, type Item } from '../../../formats/inventory-text/item.js';
 import type { Foldable } from '../folding.js';
 import { asHint } from '../seriousness.js';
 import type { LintedFile } from './scanned-file.js';
+import { oncePerObject } from '../../../base/data/memo.js';
 
 export function findDuplicateKeys({ root, content }: LintedFile): readonly Foldable[] {
   const maps =
@@ -27,8 +28,12 @@ function identifyKey(item: Item): string | undefined {
   return /^(?:[-+.\d~]|(?:true|false|yes|no|on|off|null)$)/i.test(key) ? textAt(item) : key;
 }
 
+const collectTexts = oncePerObject(
+  (item: Item) => new Set(listLeaves(item).map(({ text }) => text)),
+);
+
 function reportDuplicate(first: Item, last: Item): Diagnostic {
-  const kept = new Set(listLeaves(last).map(({ text }) => text));
+  const kept = collectTexts(last);
   const lost = listLeaves(first).filter(({ text }) => !kept.has(text));
   const names = lost.flatMap(({ name }) => name ?? []);
   const report = (result: string, help: string): Diagnostic =>

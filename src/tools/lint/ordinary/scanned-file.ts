@@ -4,7 +4,7 @@ import type { ScannedFile } from '../../../formats/inventory-text/item.js';
 import { scanIni } from '../../../formats/inventory-text/scan-ini.js';
 import { scanYaml } from '../../../formats/inventory-text/scan-yaml.js';
 import { allVarsFiles } from '../../../ansible/ask/source-files.js';
-import { isDocumentation } from '../../../ansible/file-use/project-text.js';
+import { isNotForAnsible } from '../../../ansible/file-use/project-text.js';
 import type { OpenInventory } from '../../../ansible/layers/open-inventory.js';
 import type { VarsFolder } from '../../../ansible/vars-files/vars-folder.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
@@ -17,14 +17,14 @@ export interface LintedFile extends ScannedFile {
 
 /** The inventory's own files, and all that Ansible would read from the folders for some group or host. */
 export function scanFiles(
-  { system, loaded }: OpenInventory,
+  { system, loaded, varsFiles: read }: OpenInventory,
   folders: readonly VarsFolder[],
 ): readonly LintedFile[] {
   const inventories = loaded.workspace.documents.flatMap(({ source }) => {
     const content = classify(source);
     return (content && scanFile(source, content)) ?? [];
   });
-  const paths = allVarsFiles(folders).filter((path) => !isDocumentation(path));
+  const paths = allVarsFiles(folders).filter((path) => read.has(path) || !isNotForAnsible(path));
   const varsFiles = [...groupedBy(paths, (path) => system.realPath(path))].flatMap(
     ([target, links]) => {
       const source = readSource(system, links.includes(target) ? target : links[0]).value;

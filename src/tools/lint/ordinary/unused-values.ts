@@ -8,30 +8,29 @@ import { describeLayer } from '../../../ansible/layers/host-layers.js';
 import { findAnsibleRule } from '../../../ansible/layers/loss-rules.js';
 import { isSameData } from '../../../ansible/ordinary/host-layers.js';
 import type { GroupLinks } from '../../../ansible/vars-files/precedence.js';
-import { memo } from '../../../base/data/memo.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
-import { spanOf } from '../../../base/source/source.js';
+import { spanOf, type Source } from '../../../base/source/source.js';
 import { agreeing, someNames } from '../../../base/text/some-names.js';
 import type { Layer } from '../../../inventory/resolve/layer.js';
 import type { Foldable } from '../folding.js';
 import { holdsAnchor } from '../removal-edits.js';
 import { asHint } from '../seriousness.js';
 import type { Setting, UnusedValue } from './overrides.js';
-
-/** Whether every member of the second group is also one of the first. */
-type Contains = (outer: string, inner: string) => boolean;
+import { relateGroups, isFileLayer, findVarsFolder } from '../../../ansible/file-use/other-uses.js';
+import { oncePerObject } from '../../../base/data/memo.js';
 
 export function reportUnusedValues(
   values: readonly UnusedValue[],
   groups: readonly GroupLinks[],
   use: FileUse,
 ): readonly Foldable[] {
-  const contains = relateGroups(groups);
+  const { contains, mayGrow } = relateGroups(groups, use);
   return values.flatMap((value) => {
     const { layer, entry, replacements } = value;
     const folder = varsFolderOf(layer);
     if (isAliased(value) || (folder !== undefined && use.findReader(entry.source.path))) return [];
-    const isShared = folder !== undefined && use.findInOthers(folder, ownerOf(layer)) !== undefined;
+    const isShared =
+      isFileLayer(layer) && use.findInOthers(findVarsFolder(layer), layer.owner) !== undefined;
     const findOnAll = (test: (high: Layer) => boolean): readonly Setting[] | undefined => {
       const winners = replacements.map((list) => list.findLast((high) => test(high.layer)));
       return winners.every((high) => high !== undefined) ? winners : undefined;
@@ -42,7 +41,8 @@ export function reportUnusedValues(
         : layer.name === undefined || (high.name !== undefined && contains(high.name, layer.name)),
     );
     if (always !== undefined) return report(value, always, true);
-    if (isShared || mayGetOtherHosts(layer.name ?? '', groups, contains, use)) return [];
+    // The implicit `localhost` gets the variables of `all`.
+    if (isShared || layer.name === 'all' || mayGrow(layer.name ?? '')) return [];
     const byFile = findOnAll(
       (high) =>
         layer.kind === 'group' &&
@@ -53,43 +53,15 @@ export function reportUnusedValues(
   });
 }
 
-function relateGroups(groups: readonly GroupLinks[]): Contains {
-  const children = new Map(groups.map((group) => [group.name, group.children]));
-  const descendants = new Map<string, ReadonlySet<string>>();
-  const collect = (outer: string): ReadonlySet<string> => {
-    const names = new Set([outer]);
-    for (const name of names) for (const child of children.get(name) ?? []) names.add(child);
-    return names;
-  };
-  return (outer, inner) => outer === 'all' || memo(descendants, outer, collect).has(inner);
+function varsFolderOf(layer: Layer): string | undefined {
+  return isFileLayer(layer) ? findVarsFolder(layer) : undefined;
 }
 
-/** The implicit `localhost` gets the variables of `all`. */
-function mayGetOtherHosts(
-  group: string,
-  groups: readonly GroupLinks[],
-  contains: Contains,
-  use: FileUse,
-): boolean {
-  return (
-    group === 'all' ||
-    groups.some(({ name }) => contains(group, name) && use.findCreator('group_vars', name))
-  );
-}
-
-/** Undefined for the values in an inventory file. */
-function varsFolderOf({ kind, vars: { source } }: Layer): string | undefined {
-  if (kind !== 'group_vars' && kind !== 'host_vars') return undefined;
-  return source.path.slice(0, source.path.lastIndexOf(`/${kind}/`) + kind.length + 1);
-}
-
-function ownerOf(layer: Layer): string {
-  return 'owner' in layer && typeof layer.owner === 'string' ? layer.owner : '';
-}
+const hasAliases = oncePerObject(({ text }: Source) => /[\s[,]\*\w/.test(text));
 
 /** Whether an alias or a merge key may copy the value to another place. */
 function isAliased({ layer, entry }: Setting): boolean {
-  if (!/[\s[,]\*\w/.test(entry.source.text)) return false;
+  if (!hasAliases(entry.source)) return false;
   const isInherited = layer.vars.entries.some(
     ({ value }) =>
       value.source === entry.source && value.start < entry.start && entry.start < value.end,

@@ -18,19 +18,16 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import { memo } from '../../../base/data/memo.js';
 import { workTreeOf } from '../../../base/git/work-tree.js';
 import { findNearestConfig } from '../../discover/configured-sources.js';
+import type { PlaybookOptions } from '../../../ansible/playbooks/named-plays.js';
 
-/** What the user has said about the playbooks. */
-export interface PlaybookOptions {
-  readonly playbooks: readonly string[];
-  readonly playbookDir: string | undefined;
-}
+export type PlaybookChoice = Pick<PlaybookOptions, 'playbooks' | 'playbookDir'>;
 
 export function openLintedProject(
   system: System,
   inventories: readonly string[],
-  { playbooks, playbookDir }: PlaybookOptions,
+  { playbooks, playbookDir }: PlaybookChoice,
 ): LintedProject {
-  const use = openFileUse(system, inventories, playbooks);
+  const use = openFileUse(system, inventories, { playbooks });
   const named =
     playbooks.length === 0 ? use.project : openProject(system, { inventories, playbooks });
   return { use, named, playbookDir };
@@ -40,7 +37,7 @@ export function openLintedProject(
 export function openProjectRules(
   system: System,
   inventories: readonly string[],
-  options: PlaybookOptions,
+  options: PlaybookChoice,
 ): ProjectRules {
   const project = openLintedProject(system, inventories, options);
   return {
@@ -70,7 +67,7 @@ export function openProjectRules(
 export function openProjectsOf(
   system: System,
   inventories: readonly string[],
-  options: PlaybookOptions,
+  options: PlaybookChoice,
 ): (inventory: string) => ProjectRules {
   const identify = (path: string): string =>
     `${workTreeOf(system, dirname(path)) ?? ''}\n${findNearestConfig(system, path) ?? ''}`;

@@ -14,6 +14,7 @@ import { didYouMean, nearest } from '../../../base/text/suggest.js';
 import type { Foldable } from '../folding.js';
 import type { Variable } from './inventory-variables.js';
 import { holdsAnchor } from '../removal-edits.js';
+import { listLoadedFiles } from '../../../ansible/playbooks/loaded-files.js';
 
 interface RoleNames {
   readonly role: Role;
@@ -41,6 +42,15 @@ export function findUnreadVariables(
   );
   const groupNames = new Set(groups.map((name) => name.replaceAll('-', '_')));
   const isRead = once(() => readAnywhere(project));
+  // A lookup makes a map of a file, and may use all its keys.
+  const lookedUp = once(
+    () =>
+      new Set(
+        listLoadedFiles(project).flatMap(({ how, paths }) => (how === 'lookup' ? paths : [])),
+      ),
+  );
+  const isCopied = ({ entry }: Variable): boolean =>
+    holdsAnchor(entry) || lookedUp().has(project.files.system.realPath(entry.source.path));
   const verdicts = new Map<string, boolean>();
   const isUnread = (name: string): boolean =>
     !wordsOfMissing.some((word) => isRelated(word, firstWord(name).toLowerCase())) &&
@@ -51,7 +61,7 @@ export function findUnreadVariables(
   return variables.flatMap((variable) => {
     const { name } = variable;
     const roles = name.includes('_') ? byPrefix.get(firstWord(name)) : undefined;
-    return roles !== undefined && memo(verdicts, name, isUnread) && !holdsAnchor(variable.entry)
+    return roles !== undefined && memo(verdicts, name, isUnread) && !isCopied(variable)
       ? report(variable, roles)
       : [];
   });
