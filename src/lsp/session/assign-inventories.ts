@@ -67,14 +67,15 @@ export function assignInventories(sessionState: SessionState): void {
 
 /** The files and upstreams of each open inventory, and the files of other candidates that contain an open file. */
 function describeStructure(sessionState: SessionState): string {
-  const { system, roots, closedRoots, buffers } = sessionState;
-  const open = new Set([...buffers.values()].flatMap(({ path, real }) => [path, real]));
+  const { roots, closedRoots, buffers } = sessionState;
+  const open = [...buffers.values()].flatMap(({ path, real }) => [path, real]);
   const describe = (index: InventoryIndex): unknown => [
     index.drafts.map(({ source }) => source.path),
     isInventory(sessionState, index),
   ];
-  const hasOpenFile = ({ drafts }: InventoryIndex): boolean =>
-    drafts.some(({ source }) => open.has(source.path) || open.has(system.realPath(source.path)));
+  // This runs for each request, so the disk is asked only about candidates that have read an open file.
+  const hasOpenFile = (index: InventoryIndex): boolean =>
+    open.some((path) => index.dependencies.has(path) && draftIn(sessionState, index, path));
   return JSON.stringify([
     [...roots.values()].map(({ analysis }) => [
       describe(analysis),
