@@ -3,7 +3,7 @@
  * formats in `ordinary/load-ordinary.ts`. `play-view.ts` adds the variables files to either.
  */
 import { once } from '../../base/data/memo.js';
-import { type Diagnostic, type Outcome, hasErrors } from '../../base/diagnostics/diagnostic.js';
+import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import { spanOf, nowhere } from '../../base/source/source.js';
 import type { ParseText } from '../../formats/yaml/read/parse.js';
@@ -62,10 +62,7 @@ export function openTyped(
   const resolveAll = once(() =>
     whole === undefined ? resolveHosts(loaded, everything) : { value: whole, diagnostics: [] },
   );
-  const carried = once(() => {
-    const { value, diagnostics } = resolveAll();
-    return hasErrors(diagnostics) ? undefined : carriedVariables(value);
-  });
+  const carried = once(() => carriedVariables(resolveAll().value));
   const readSettings = once(() => settings ?? readPlaySettings(system, [inventory.path]));
   const groupLayers = once(() => listGroupMaps(resolveAll().value));
   return {
@@ -82,7 +79,7 @@ export function openTyped(
     listGroupLayers: ({ name }, { mergesMaps }) =>
       mergesMaps && inventory.ansible.groupVariables ? (groupLayers().get(name) ?? []) : [],
     findCarried: (host) =>
-      (inventory.ansible.variables === 'hosts' ? undefined : carried()?.(host)) ?? new Map(),
+      (inventory.ansible.variables === 'hosts' ? undefined : carried()(host)) ?? new Map(),
     listHostLayers: (host, files) => splitLayers(host, files, inventory),
   };
 }

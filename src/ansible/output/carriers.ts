@@ -127,7 +127,7 @@ function isWorthGroup(entries: readonly string[]): boolean {
 }
 
 /** Derives a name from a hash of the entries, and lengthens it until it is unique. */
-function carrierName(entries: readonly string[], taken: ReadonlySet<string>): string {
+export function carrierName(entries: readonly string[], taken: ReadonlySet<string>): string {
   const text = entries.map(onOneLine).join();
   let digest = '';
   for (let start = 0; ; start++) {

@@ -13,6 +13,7 @@ import { buildGroups, type Group } from './groups.js';
 import { HostEntries, variableOf } from './host-entries.js';
 import { entryMakers, interleave } from './host-variables.js';
 import { knownForAnsible } from './unknown.js';
+import { selectCarriers } from './select-carriers.js';
 
 const priority = 'ansible_group_priority';
 
@@ -27,12 +28,15 @@ export function carriersOf(
   const entries = entriesOfHosts(resolved, style, indent);
   const variables = new Set([priority]);
   if (inventory.upstreams.length > 0) for (const name of sensitiveNames(hosts)) variables.add(name);
-  const { carriers, ownEntries } = shareValues(entries, {
-    // Ansible removes a host from `ungrouped` if any other group lists it.
-    hosts: new Set(groups.find(({ name }) => name === 'ungrouped')?.hosts),
-    variables,
-    names: new Set([...groups.map(({ name }) => name), ...entries.names]),
-  });
+  const names = new Set([...groups.map(({ name }) => name), ...entries.names]);
+  const { carriers, ownEntries } = resolved.resolveAll
+    ? selectCarriers(carrierNames(resolved.resolveAll()), entries, names)
+    : shareValues(entries, {
+        // Ansible removes a host from `ungrouped` if any other group lists it.
+        hosts: new Set(groups.find(({ name }) => name === 'ungrouped')?.hosts),
+        variables,
+        names,
+      });
   const first = `"${priority}": 1000`;
   return {
     carriers: carriers.map(({ name, hosts: members, entries: shared }) => ({
@@ -107,7 +111,7 @@ export interface CarrierNames {
 }
 
 /**
- * The carrier groups that Ansible receives, by name; `resolved` must contain every host. Empty with `variables: hosts`.
+ * The carrier groups that Ansible receives, by name. Empty with `variables: hosts`.
  */
 export function carrierNames(resolved: ResolvedInventory): readonly CarrierNames[] {
   if (resolved.inventory.ansible.variables === 'hosts') return [];
@@ -125,7 +129,7 @@ export function carrierNames(resolved: ResolvedInventory): readonly CarrierNames
 /** Maps a host's variables to their carrier groups, using the names that Ansible receives. */
 export type CarriedVariables = (host: string) => ReadonlyMap<string, string>;
 
-/** Which variables are set on carrier groups instead of hosts; `resolved` must contain every host. */
+/** Which variables are set on carrier groups instead of hosts. */
 export function carriedVariables(resolved: ResolvedInventory): CarriedVariables {
   const byHost = new Map<string, Map<string, string>>();
   for (const { name, hosts, variables } of carrierNames(resolved)) {

@@ -14,7 +14,7 @@ import {
 import type { Host, HostDefinition, Inventory } from '../model/inventory.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { pushAll } from '../../base/data/arrays.js';
-import { memo } from '../../base/data/memo.js';
+import { memo, once } from '../../base/data/memo.js';
 import type { DeclaredVariable } from '../types/declared-variables.js';
 import type { ReferenceTypeOf } from '../upstream/as-references.js';
 import type { LacksLayer } from './broken-layers.js';
@@ -27,7 +27,7 @@ import { connectHosts, overrideComposedAliases } from './connect-hosts.js';
 import type { Path } from './overlay.js';
 import { variablePath } from './path-text.js';
 import type { ComposedVariable, ResolvedHost, ResolvedInventory } from './resolved-host.js';
-import { checkSelection, hostSelector, type Selection } from './select.js';
+import { checkSelection, hostSelector, type Selection, everything } from './select.js';
 import { assignServices, checkAssignments, type Members } from './services.js';
 import { tagSetsOf, type TagSet } from './tag-sets.js';
 import { createMerger, type Variable, type VariableMerger } from './variables.js';
@@ -103,7 +103,12 @@ export function resolveInventory(
       diagnostics.push(diagnostic);
   const { groups } = construction;
   const resolved = { inventory, hosts: complete, names: merger.names, groups, effective };
-  return { value: resolved, diagnostics };
+  const isPart = selection.hosts.length + selection.tags.length + selection.services.length > 0;
+  if (!isPart || inventory.ansible.variables === 'hosts') return { value: resolved, diagnostics };
+  const resolveAll = once(
+    () => resolveInventory(original, { ...options, selection: everything }).value,
+  );
+  return { value: { ...resolved, resolveAll }, diagnostics };
 }
 
 /** Whether any host may have a jump host, or a transport that meets one of the variables `names`. */

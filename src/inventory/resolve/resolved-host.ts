@@ -57,6 +57,8 @@ export interface ResolvedInventory {
   readonly groups: ConstructedGroups;
   /** The marked values (`!append` …) that had a lower value to act on for at least one host. */
   readonly effective: ReadonlySet<Node>;
+  /** With `variables: groups`, set for a selection: resolves all hosts and services, whatever their errors. */
+  readonly resolveAll?: () => ResolvedInventory;
   /** Set if the hosts include `group_vars` and `host_vars`: the inventory as `--list` prints it. */
   readonly listed?: ResolvedInventory;
   /** Set for an inventory in Ansible's own formats: its groups in Ansible's order, which the tags stand for. */
