@@ -3,7 +3,7 @@
  * (all variables of every host) and `--list --export` (the variables of groups, and those set on hosts directly).
  */
 import type { Node } from '../../formats/yaml/node.js';
-import type { AnsibleReading } from './session.js';
+import type { AnsibleReading, PlaysReading } from './session.js';
 import { entriesOf, printed, readExactJson, textsOf, valueAt } from './exact-json.js';
 import type { Owner } from './outline/outline.js';
 
@@ -43,8 +43,8 @@ export interface AnsibleInventory {
 
 /** What only a play would notice about an inventory. */
 export interface PlayFacts {
-  /** Group → its hosts in the order of a play. A group with grandchildren has only its direct hosts. */
-  readonly members: ReadonlyMap<string, readonly string[]>;
+  /** Group → its hosts in the order of a play. Within an inner list, Ansible's order varies between runs. */
+  readonly members: ReadonlyMap<string, readonly (readonly string[])[]>;
   /** Group → the variables of a new host in it; `implicitHost` → those of `localhost`, unless it is listed. */
   readonly added: ReadonlyMap<string, Variables>;
 }
@@ -52,14 +52,14 @@ export interface PlayFacts {
 /** No group has this name. */
 export const implicitHost = '';
 
-export function parsePlayFacts(text: string | undefined): PlayFacts | undefined {
-  const document = parseAnsibleDocument(text);
-  if (document === undefined) return undefined;
-  const groups = [...document.groups.values()].filter(({ hosts }) => hosts.length > 1);
-  return {
-    members: new Map(groups.map(({ name, hosts }) => [name, hosts])),
-    added: document.hostvars,
-  };
+export function parsePlayFacts(reading: PlaysReading | undefined): PlayFacts | undefined {
+  const document = parseAnsibleDocument(reading?.added);
+  return document && { members: new Map(reading?.members), added: document.hostvars };
+}
+
+/** Host → its step in the order of a play. */
+export function numberSteps(order: readonly (readonly string[])[]): ReadonlyMap<string, number> {
+  return new Map(order.flatMap((hosts, step) => hosts.map((host) => [host, step])));
 }
 
 export const noVariables: Variables = new Map();

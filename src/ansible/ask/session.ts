@@ -30,6 +30,8 @@ export interface LogEntry {
   readonly plugin?: string | null;
   /** The number of the last line that the `ini` plugin read, counting from 1. */
   readonly iniLine?: number;
+  /** The signal that ended Ansible before it could answer. */
+  readonly signal?: string;
   /** True if Ansible ended after printing this. */
   readonly isFatal?: true;
   /** True if Ansible read the source through a temporary script. */
@@ -48,6 +50,13 @@ export interface AnsibleReading {
   readonly exported: string;
   readonly hosts: readonly string[];
   readonly groups: readonly string[];
+}
+
+/** The input of `parsePlayFacts`. */
+export interface PlaysReading {
+  readonly members: readonly (readonly [group: string, order: readonly (readonly string[])[]])[];
+  /** JSON in the form of `--list`. */
+  readonly added: string;
 }
 
 /** A call by which a source sets a variable. */
@@ -93,8 +102,8 @@ export interface AnsibleSession {
   readRecords(args: readonly string[]): Promise<DriverAnswer<string>>;
   /** Adds those of the groups that have variables files to the sources. Returns them as `--export` does. */
   addGroups(names: readonly string[]): Promise<DriverAnswer<string>>;
-  /** Returns the JSON for `parsePlayFacts`, about the sources or else the last result that was read. */
-  readPlays(): Promise<DriverAnswer<string>>;
+  /** What plays see of the sources, or else of the last result that was read. */
+  readPlays(): Promise<DriverAnswer<PlaysReading>>;
   /**
    * Runs `--list` on an executable inventory with extra environment variables. Returns the JSON. If
    * `isReduced`, hosts do not get the variables of their groups.
@@ -131,7 +140,8 @@ export async function withAnsible<T>(
       const failure = system.makeFolder(dirname(path)) ?? system.createFile(path, text, 0o600);
       if (failure !== undefined) return fail(temporaryFileFault(failure));
     }
-    const start = await startDriver(overlay(system, { env: environment(folder.path) }), script);
+    const env = { ...environment(folder.path), ANSIBLE_LOCAL_TEMP: join(folder.path, 'tmp') };
+    const start = await startDriver(overlay(system, { env }), script);
     if (!('connection' in start)) return fail(startFault(system, start));
     const { result: settings } = JSON.parse(start.greeting) as { result: AnsibleSettings };
     try {
@@ -156,7 +166,9 @@ function createSession(
 ): AnsibleSession {
   const ask = async <T>(request: object): Promise<DriverAnswer<T>> => {
     const line = await connection.ask(JSON.stringify(request));
-    return line === undefined ? { log: [] } : (JSON.parse(line) as DriverAnswer<T>);
+    if (line !== undefined) return JSON.parse(line) as DriverAnswer<T>;
+    const run = await connection.close();
+    return { log: 'signal' in run ? [{ stderr: '', signal: run.signal }] : [] };
   };
   return {
     settings,
@@ -175,7 +187,8 @@ function createSession(
 
 function startFault(system: System, run: ProgramRun): Diagnostic {
   if (!('failure' in run)) {
-    const reason = readMessages(run.stderr).at(-1)?.text ?? `exit code ${run.exitCode}`;
+    const reason =
+      readMessages(run.stderr).at(-1)?.text ?? run.signal ?? `exit code ${run.exitCode}`;
     return diagnostic('import/no-ansible', nowhere, `cannot load Ansible: ${reason}`, {
       help: 'check that `ansible-inventory --version` works and runs on this machine, not in a container',
     });

@@ -109,6 +109,8 @@ export type ProgramRun =
       readonly stdout: string;
       readonly stderr: string;
       readonly output?: Uint8Array;
+      /** The signal that ended it, such as `SIGKILL`. */
+      readonly signal?: string;
       /** Set if the program was ended at one of its `limits`. */
       readonly exceeded?: ExceededLimit;
     }
@@ -250,6 +252,9 @@ export const nodeSystem: System = {
 /** The temporary folders that still exist. They may contain secrets. */
 const temporaryFolders = new Set<string>();
 
+/** The running programs with a `dialogue`. They work in the temporary folders, and would create them again. */
+const partners = new Set<{ kill(signal: 'SIGKILL'): unknown }>();
+
 function removeSignalHandlers(): void {
   if (temporaryFolders.size === 0)
     for (const signal of terminationSignals) process.off(signal, cleanUpAndExit);
@@ -257,6 +262,7 @@ function removeSignalHandlers(): void {
 
 /** Removes all temporary folders, then raises the signal again to terminate the process. */
 function cleanUpAndExit(signal: NodeJS.Signals): void {
+  for (const child of partners) child.kill('SIGKILL');
   for (const path of [...temporaryFolders]) nodeSystem.removeFolder(path);
   process.kill(process.pid, signal);
 }
@@ -303,7 +309,9 @@ function run(
           : { failure: failure === 'exists' ? 'io-error' : failure, detail },
       );
     });
-    child.on('close', (code) => {
+    if (dialogue) partners.add(child);
+    child.on('close', (code, signal) => {
+      partners.delete(child);
       const exceeded = findExceeded?.();
       const output = Buffer.concat(exceeded === undefined ? stdoutChunks : []);
       resolve({
@@ -311,6 +319,7 @@ function run(
         stdout: asBytes ? '' : textOf(output),
         stderr: Buffer.concat(stderrChunks).toString(),
         ...(asBytes ? { output } : {}),
+        ...(signal && { signal }),
         ...(exceeded && { exceeded }),
       });
     });

@@ -5,7 +5,11 @@
 import type { MapNode, Node } from '../../formats/yaml/node.js';
 import { settle } from '../../inventory/resolve/overlay.js';
 import { memo } from '../../base/data/memo.js';
-import { noVariables, type AnsibleInventory } from '../../ansible/ask/ansible-document.js';
+import {
+  noVariables,
+  type AnsibleInventory,
+  numberSteps,
+} from '../../ansible/ask/ansible-document.js';
 import { findContests, merged, type Contest, type HashBehaviour } from './contests.js';
 import { nowhere } from '../../ansible/ask/exact-json.js';
 import {
@@ -118,8 +122,9 @@ function planLayers(
   const moved: MovedVariable[] = [];
   const hostVariablesOf = ownVariables(inventory, layers, behaviour, moved);
   const groups = [...inventory.groups.values()].filter(({ name }) => name !== 'all');
+  const steps = numberSteps(inventory.plays?.members.get('all') ?? []);
   const hosts = orderToFit(
-    [...new Set([...(inventory.plays?.members.get('all') ?? []), ...inventory.hosts])],
+    inventory.hosts.toSorted((a, b) => (steps.get(a) ?? 0) - (steps.get(b) ?? 0)),
     groups.map((group) => group.hosts),
   );
   const tagNames = orderToFit(

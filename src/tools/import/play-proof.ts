@@ -12,6 +12,7 @@ import {
   type AnsibleDocument,
   type PlayFacts,
   type Variables,
+  numberSteps,
 } from '../../ansible/ask/ansible-document.js';
 import { buildGroupTree } from './group-tree.js';
 import type { Sources } from './read-sources.js';
@@ -24,14 +25,15 @@ import { isSameInOrder } from '../../inventory/resolve/key-order.js';
 export function comparePlays(sources: Sources, actual: PlayFacts): Diagnostic[] {
   const expected = sources.inventory.plays;
   if (expected === undefined) return [];
-  // `all` also has hosts that the sources do not list in it directly.
-  const reordered = [...expected.members].filter(([group, hosts]) => {
-    const compared = new Set(hosts);
+  const reordered = [...expected.members].filter(([group, order]) => {
+    const steps = numberSteps(order);
+    const now = (actual.members.get(group) ?? []).map((hosts) =>
+      hosts.flatMap((host) => steps.get(host) ?? []),
+    );
+    // Hosts that come in any order now must have done so before.
     return (
-      actual.members
-        .get(group)
-        ?.filter((host) => compared.has(host))
-        .join() !== hosts.join()
+      now.some((each) => new Set(each).size > 1) ||
+      now.flat().some((step, index, all) => step < (all[index - 1] ?? 0))
     );
   });
   return [

@@ -88,10 +88,26 @@ def exporting(export: bool) -> Any:
     return replaced(context, "CLIARGS", arguments)
 
 
-def ordered_hosts(group: Any) -> list[str]:
-    # The order of grandchildren depends on memory addresses.
-    is_deep = any(child.child_groups for child in group.child_groups)
-    return [host.name for host in (group.hosts if is_deep else group.get_hosts())]
+def ordered_hosts(group: Any) -> list[list[str]]:
+    """The hosts in the order of a play. The order within each inner list is left to chance.
+
+    Ansible goes through the descendants level by level. On each level, it takes the children of
+    one parent after another, but the parents come from a set.
+    """
+    steps: list[list[str]] = []
+    seen_groups, seen_hosts = {group}, set[str]()
+    level = [[group]]
+    while level:
+        blocks = [[host.name for each in siblings for host in each.hosts] for siblings in level]
+        orders = {tuple(dict.fromkeys(h for h in names if h not in seen_hosts)) for names in blocks}
+        orders.discard(())
+        hosts = sorted(set().union(*orders))
+        steps += [hosts] if len(orders) > 1 else [[name] for order in orders for name in order]
+        seen_hosts.update(hosts)
+        parents = set(chain.from_iterable(level))
+        seen_groups |= parents
+        level = [[c for c in parent.child_groups if c not in seen_groups] for parent in parents]
+    return steps
 
 
 def source_variables(host: Any) -> Any:
@@ -189,7 +205,7 @@ class Driver(InventoryCLI):
                     groups[name] = {"vars": variables}
         return self.to_json(groups)
 
-    def read_plays(self) -> str:
+    def read_plays(self) -> object:
         groups = self.inventory.groups
         hosts = {name: Host("(added)") for name in groups if name != "all"}
         localhost = self.inventory.get_host("localhost")
@@ -201,8 +217,8 @@ class Driver(InventoryCLI):
             # A vars plugin may reject a host that it does not know.
             with exporting(False), suppress(AnsibleError):
                 hostvars[name] = self._get_host_variables(host)
-        members = {name: {"hosts": ordered_hosts(group)} for name, group in groups.items()}
-        return self.to_json({**members, "_meta": {"hostvars": hostvars}})
+        members = [[str(name), ordered_hosts(group)] for name, group in groups.items()]
+        return {"members": members, "added": self.to_json({"_meta": {"hostvars": hostvars}})}
 
     def read_result(self, path: str, env: dict[str, str], is_reduced: bool) -> str:
         os.environ.update(env)
