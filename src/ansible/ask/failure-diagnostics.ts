@@ -12,6 +12,7 @@ import { findEncodingFault } from './encoding-fault.js';
 import { fileStart, logDiagnostics } from './log-diagnostics.js';
 import type { AnsibleSession, LogEntry } from './session.js';
 import { allVarsFiles, findSourceFiles, vaultedFiles } from './source-files.js';
+import { parseAnsibleYaml } from '../../formats/yaml/read/ansible-yaml.js';
 
 export interface NamedSources {
   /** The arguments of `-i`. */
@@ -42,6 +43,19 @@ export function failureDiagnostics(
   log: readonly LogEntry[],
 ): Diagnostic[] {
   const span = startOfSources(system, request);
+  const signal = log.at(-1)?.signal;
+  if (signal !== undefined) {
+    const help =
+      signal === 'SIGKILL' ? 'check whether the machine has run out of memory' : undefined;
+    return [
+      diagnostic(
+        'import/ansible-failed',
+        span,
+        `Ansible was ended by ${signal} while it read the sources`,
+        { help },
+      ),
+    ];
+  }
   const varsFiles = allVarsFiles(
     openVarsFolders(system, foldersOf(system, session, request), session.settings.varsExtensions),
   );
@@ -106,15 +120,17 @@ function passwordFault(
   );
 }
 
-/** Codes of syntax errors that Ansible tolerates. It also accepts most non-string keys. */
-const tolerated = /empty|vault|duplicate-key|not-finite/;
-
+/** Ansible accepts most keys that are not strings, so they count only if the message is about keys. */
 function firstFault(system: System, paths: readonly string[], message: string): Span | undefined {
   const isAboutKeys = /\bkeys?\b/i.test(message);
   return paths
     .filter((path) => /\.ya?ml$/.test(path))
     .flatMap((path) => readSource(system, path).value ?? [])
-    .flatMap((source) => parseDocument(source).diagnostics)
-    .filter(({ severity, code }) => severity === 'error' && !tolerated.test(code))
-    .find(({ code }) => isAboutKeys || code !== 'syntax/key-not-string')?.span;
+    .flatMap((source) => {
+      const root = parseAnsibleYaml(source);
+      if (!root.ok) return root.error;
+      const { diagnostics } = parseDocument(source);
+      return diagnostics.filter(({ code }) => isAboutKeys && code === 'syntax/key-not-string');
+    })
+    .find(({ code }) => code !== 'syntax/whole-file-vault')?.span;
 }

@@ -18,6 +18,7 @@ import { entriesOf, printed, readExactJson, valueAt } from './exact-json.js';
 import { shorten } from '../../base/text/shorten.js';
 import { withoutWrittenSecrets } from '../../base/diagnostics/conceal-plain.js';
 import { hasShebang } from '../../base/text/shebang.js';
+import { locateYamlFault } from './yaml-groups.js';
 
 /** Finds the name that a message is about. */
 export type Locate = (message: string) => Span | undefined;
@@ -55,7 +56,12 @@ export function logDiagnostics(
       messageDiagnostic(
         system,
         message,
-        originOf(system, message) ?? locate?.(message.text) ?? span,
+        originOf(system, message) ??
+          (entry.plugin === 'yaml' && reportsSkipping(message)
+            ? locateInYaml(system, span, message.text)
+            : undefined) ??
+          locate?.(message.text) ??
+          span,
       ),
     );
   });
@@ -163,7 +169,7 @@ function unreadSource(
     );
   const message = ownMessage ?? messages.at(-1);
   const detail = (message?.text ?? 'no enabled inventory plugin accepts it').replace(
-    /^Failed to parse .*? plugin[:.] (?:Failed to parse inventory: |We were unable .*?(?=Syntax Error))?/,
+    /^Failed to parse .*? plugin[:.] (?:Failed to parse inventory: )?/,
     '',
   );
   // Older versions of ansible-core prefix INI errors with their location.
@@ -174,9 +180,22 @@ function unreadSource(
       : [message, ...messages].find((candidate) => candidate?.origin?.path === path)?.origin;
   return diagnostic(
     'import/ansible-failed',
-    originOf(system, { origin }) ?? span,
+    (plugin === 'yaml' ? locateInYaml(system, span, detail, origin) : undefined) ??
+      originOf(system, { origin }) ??
+      span,
     `Ansible cannot read \`${name}\`: ${detail.slice(prefix.length).replaceAll(path, name)}`,
   );
+}
+
+/** Undefined if Ansible's own `origin` names a line. */
+function locateInYaml(
+  system: System,
+  { source: { path } }: Span,
+  message: string,
+  origin?: AnsibleMessage['origin'],
+): Span | undefined {
+  const source = (origin?.line ?? 1) === 1 ? readSource(system, path).value : undefined;
+  return source && locateYamlFault(source, message);
 }
 
 function misencodedSource(system: System, span: Span, text = ''): Diagnostic | undefined {

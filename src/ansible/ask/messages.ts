@@ -18,6 +18,9 @@ export interface AnsibleMessage {
 }
 
 const start = /^(?:\[(WARNING|DEPRECATION WARNING|ERROR)\]: |(ERROR!|fatal:) )/;
+/** Older versions first report why a YAML file is not JSON. */
+const jsonAttempt =
+  /We were unable to read either as JSON nor YAML,[^]{0,400}?(?=Syntax Error while)/g;
 const originLine = /^Origin: (.+?)(?::([0-9]+))?(?::([0-9]+))?$/;
 
 /**
@@ -30,7 +33,7 @@ export function readMessages(
 ): AnsibleMessage[] {
   const messages = new Map<string, AnsibleMessage>();
   const fingerprints = new Set<string>();
-  const lines = stderr.split('\n');
+  const lines = stderr.replace(jsonAttempt, '').split('\n');
   for (let index = 0; index < lines.length; index++) {
     const begin = start.exec(lines[index] ?? '');
     if (begin === null) continue;

@@ -44,6 +44,7 @@ import { copyRevision } from './copy-revision.js';
 import { readUsedFiles, type UsedFiles } from './used-files.js';
 import { checkSettings } from '../vars-files/check-settings.js';
 import { findAnsible } from '../ask/start-driver.js';
+import { checkLimits } from '../ask/check-limits.js';
 
 export interface OrdinaryRequest {
   /** Absolute paths, or lists of hosts such as `web1,web2`. */
@@ -69,6 +70,8 @@ export interface AnsibleAnswer extends UsedFiles {
 interface Setup {
   readonly config: AnsibleConfig;
   readonly play: PlaySettings & { readonly playbookFolder: string };
+  /** What precedes the absolute path of a file in the copy of a revision; otherwise empty. */
+  readonly prefix: string;
 }
 
 /** The value is undefined if there is an error. */
@@ -94,7 +97,13 @@ export async function askAnsible(
   };
   const answer = await withAnsible(
     system,
-    (session) => ask(system, session, request, { config, play }),
+    async (session) => {
+      const prefix = tree ? join(session.folder, 'revision') : '';
+      const failure = tree && (await copyRevision(system, tree, { ...request, play, prefix }));
+      return failure
+        ? refuse([temporaryFileFault(failure)])
+        : await ask(files, session, request, { config, play, prefix });
+    },
     (folder) => ({
       ...(runsSources ? system.env : confineEnvironment(system, config, folder)),
       ...describeSettings(config, play),
@@ -122,18 +131,17 @@ export async function readConfig(
 }
 
 async function ask(
-  system: System,
+  files: System,
   session: AnsibleSession,
   request: OrdinaryRequest,
-  { config, play }: Setup,
+  { config, play, prefix }: Setup,
 ): Promise<Outcome<AnsibleAnswer | undefined>> {
-  const { sources, runsSources, tree, vault } = request;
-  const files = tree?.system ?? system;
-  const prefix = tree ? join(session.folder, 'revision') : '';
-  const failure = tree && (await copyRevision(system, tree, { ...request, play, prefix }));
-  if (failure !== undefined) return refuse([temporaryFileFault(failure)]);
+  const { sources, runsSources, vault } = request;
   const { read, skipped } = findSourceFiles(files, sources, session.settings);
-  const refusals = runsSources ? [] : refuseRunning(files, read);
+  const refusals = [
+    ...(runsSources ? [] : refuseRunning(files, read)),
+    ...checkLimits(files, session, { sources, playbookDir: play.playbookFolder }),
+  ];
   if (refusals.length > 0) return refuse(refusals);
   const idle = runsSources ? { vars: [], inventory: [] } : nameIdlePlugins(files, config, play);
   const playbookDir = prefix + play.playbookFolder;

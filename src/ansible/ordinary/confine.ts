@@ -123,7 +123,7 @@ export function refuseRunning(system: System, paths: readonly string[]): readonl
     const named = /^[ \t]*["']?([^\s"']+)/.exec(readSections(text).get('inventory') ?? '')?.[1];
     const inventory = displayName(system.cwd, resolve(dirname(path), named ?? '.'));
     return refuse(
-      'only tells the plugin which inventory to read',
+      "is the plugin's configuration file, not an inventory",
       `pass that inventory instead: \`-i ${fileWord(inventory)}\``,
     );
   });

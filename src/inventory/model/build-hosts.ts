@@ -5,7 +5,7 @@
 import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
 import { writeName } from '../../formats/yaml/advice.js';
 import { isIPv6 } from '../../base/text/address.js';
-import { expandRange, hasRange, countRange } from './host-range.js';
+import { expandRange, hasRange, countRange, maxHostsOfRanges } from './host-range.js';
 import type { Host, HostDefinition, Name, TextNode, Transport } from './inventory.js';
 import { counted } from '../../base/text/counted.js';
 import { unicodePattern } from '../../base/text/unicode-pattern.js';
@@ -41,9 +41,6 @@ export function expandHosts(definitions: readonly HostDefinition[]): Outcome<Hos
   }
   return { value: hosts, diagnostics };
 }
-
-/** The maximum number of hosts that all ranges of an inventory may expand to. */
-const maxHostsOfRanges = 5_000_000;
 
 /** Reports the range that exceeds the limit for all ranges, before any of them is expanded. */
 function findExcessRange(definitions: readonly HostDefinition[]): Diagnostic | undefined {

@@ -5,7 +5,10 @@
 import { fail, ok, type Result } from '../../base/data/result.js';
 
 /** The maximum number of hosts that one name may expand to. */
-const maxHostsOfRange = 1_000_000;
+export const maxHostsOfRange = 1_000_000;
+
+/** The maximum number of hosts that all ranges of an inventory may expand to. */
+export const maxHostsOfRanges = 5_000_000;
 
 const letters = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ';
 
@@ -35,6 +38,12 @@ export function expandRange(pattern: string): Result<readonly string[]> {
 
 /** How many names a pattern stands for, without building them. A faulty pattern counts as one. */
 export function countRange(pattern: string): number {
+  const count = measureRange(pattern);
+  return count >= 1 && count <= maxHostsOfRange ? count : 1;
+}
+
+/** Like `countRange`, but without a limit. For a faulty pattern, the result means nothing. */
+export function measureRange(pattern: string): number {
   let count = 1;
   for (const [, begin = '', end = '', step = '1'] of pattern.matchAll(
     /\[(\w*):(\w+)(?::(\d+))?\]/g,
@@ -43,7 +52,7 @@ export function countRange(pattern: string): number {
       /^\d*$/.test(bound) ? Number(bound) : letters.indexOf(bound);
     count *= Math.floor((place(end) - place(begin)) / Number(step)) + 1;
   }
-  return count >= 1 && count <= maxHostsOfRange ? count : 1;
+  return count;
 }
 
 /** Returns the values of `begin:end[:step]`. */

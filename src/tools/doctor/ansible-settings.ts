@@ -12,6 +12,7 @@ import type { CommandFor } from '../../base/text/own-command.js';
 import { ok, type CheckResult } from './finding.js';
 import { findProgram } from '../../base/platform/find-program.js';
 import { findBesideWheel } from '../../base/platform/wheel.js';
+import { findRefusedSetting } from '../../formats/ansible-config/refused-settings.js';
 
 const program = 'ansible-config';
 const configVariable = 'ANSIBLE_CONFIG';
@@ -30,15 +31,15 @@ export function inspectAnsible(system: System, command: CommandFor): readonly Ch
     ];
   }
   const config = readAnsibleConfig(system);
-  if (config.file?.rejection === undefined)
-    return [inspectUnparsed(config), inspectPlugins(config), ...ignored];
+  const refused = findRefusedSetting(config);
+  if (refused === undefined) return [inspectUnparsed(config), inspectPlugins(config), ...ignored];
   return [
     ...ignored,
     {
       subject: 'ansible-settings',
       level: 'warning',
-      message: `Ansible cannot read \`${config.file.path}\`: ${config.file.rejection}`,
-      remedy: 'correct the file, until `ansible-config dump` succeeds',
+      message: `Ansible cannot read ${refused.path === undefined ? 'its settings' : `\`${refused.path}\``}: ${refused.reason}`,
+      remedy: refused.help ?? 'correct the file, until `ansible-config dump` succeeds',
     },
   ];
 }

@@ -37,6 +37,7 @@ import { emptyFolders, skippedFiles, unusedVarsFiles } from '../../ansible/ask/u
 import { findSourceFiles, findVarsFiles, type VarsFiles } from '../../ansible/ask/source-files.js';
 import { openVarsFolders } from '../../ansible/vars-files/vars-folder.js';
 import { addPlayGroups, findMisspeltGroups } from './play-groups.js';
+import { checkLimits } from '../../ansible/ask/check-limits.js';
 
 export interface SourcesRequest extends NamedSources {
   /** Ansible's options for vault passwords. */
@@ -73,6 +74,8 @@ export async function readSources(
   request: SourcesRequest,
 ): Promise<Outcome<Sources | undefined>> {
   const { sources, json, playbookDir } = request;
+  const excess = checkLimits(system, session, request);
+  if (excess.length > 0) return { value: undefined, diagnostics: excess };
   const script = join(session.folder, 'script');
   const served = json === undefined ? undefined : serveJson(system, json, script);
   if (served !== undefined && served.value === undefined) return { ...served, value: undefined };

@@ -82,7 +82,8 @@ async function readRecords(
     const run = await lastRun;
     if (run === undefined || 'failure' in run || run.exceeded === undefined) throw error;
   });
-  if (answer?.ok === true && answer.value.log.length > 0) return answer;
+  if (answer?.ok === true && answer.value.log.some(({ signal }) => signal === undefined))
+    return answer;
   const run = await lastRun;
   return fail(
     run
@@ -101,7 +102,7 @@ function reportNoAnswer(hostSource: HostSource, run: ProgramRun): Diagnostic {
   return run.exceeded === undefined
     ? reportFailedFetch(
         hostSource,
-        `Ansible ended without an answer: ${lastLines(run.stderr) || `exit code ${run.exitCode}`}`,
+        `Ansible ended without an answer: ${run.signal ?? (lastLines(run.stderr) || `exit code ${run.exitCode}`)}`,
         'check that `ansible-inventory --version` works',
       )
     : reportExceeded(hostSource, run.exceeded);

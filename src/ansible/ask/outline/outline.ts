@@ -150,7 +150,7 @@ function moveHeadToFirstItem(root: Item): void {
 }
 
 /** The name or range of a host line, without its port. */
-export function patternOf({ key = '' }: Item): string {
+export function patternOf({ key = '' }: { readonly key?: string | undefined }): string {
   const match = /^\[([^\]]*:[^\]]*:[^\]]*)\]:\d+$|^((?:[^:[\]]|\[[^\]]*\])+):\d+$/.exec(key);
   return match?.[1] ?? match?.[2] ?? key;
 }

@@ -1,0 +1,88 @@
+/**
+ * Applies the limits on aliases and ranges to Ansible's own formats, before Ansible reads them. It
+ * has no limits itself, and would run until the memory ends.
+ */
+import type { Source, Span } from '../../base/source/source.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { entriesOf, valueAt } from './exact-json.js';
+import { foldersOf, type NamedSources } from './failure-diagnostics.js';
+import { pushAll } from '../../base/data/arrays.js';
+import { type Diagnostic, diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { readBytes } from '../../base/platform/read-bytes.js';
+import type { System } from '../../base/platform/system.js';
+import { decodeLeniently } from '../../base/source/decode.js';
+import { hasShebang } from '../../base/text/shebang.js';
+import { scanIni } from '../../formats/inventory-text/scan-ini.js';
+import { parseAnsibleYaml } from '../../formats/yaml/read/ansible-yaml.js';
+import {
+  measureRange,
+  maxHostsOfRange,
+  maxHostsOfRanges,
+} from '../../inventory/model/host-range.js';
+import { openVarsFolders } from '../vars-files/vars-folder.js';
+import { fileStart } from './log-diagnostics.js';
+import { patternOf } from './outline/outline.js';
+import type { AnsibleSession } from './session.js';
+import { findSourceFiles, allVarsFiles } from './source-files.js';
+import { listYamlGroups } from './yaml-groups.js';
+
+type Pattern = Span & { readonly key?: string | undefined };
+
+/** Reports at most one error. */
+export function checkLimits(
+  system: System,
+  session: AnsibleSession,
+  request: NamedSources,
+): readonly Diagnostic[] {
+  const { settings } = session;
+  const inventories = new Set(findSourceFiles(system, request.sources, settings).read);
+  const folders = openVarsFolders(
+    system,
+    foldersOf(system, session, request),
+    settings.varsExtensions,
+  );
+  const patterns: Pattern[] = [];
+  for (const path of [...inventories, ...allVarsFiles(folders)]) {
+    const read = readBytes(system, path);
+    const text = read.ok ? decodeLeniently(read.value) : '';
+    const hasRanges =
+      inventories.has(path) && /\[\w*:\w+(?::\d+)?\]/.test(text) && !hasShebang(text);
+    if (!hasRanges && !(/&[\w-]/.test(text) && /\*[\w-]/.test(text))) continue;
+    const source = { ...fileStart(system, path).source, text };
+    const root = parseAnsibleYaml(source);
+    if (!root.ok && /too-many-aliases|too-deep/.test(root.error.code)) return [root.error];
+    if (hasRanges) pushAll(patterns, listPatterns(source, root.ok ? root.value : undefined));
+  }
+  return findExcessRange(patterns);
+}
+
+function listPatterns(source: Source, root: Node | undefined): readonly Pattern[] {
+  if (root?.kind !== 'map')
+    return scanIni(source).root.children.flatMap(({ key = '', children }) =>
+      key.includes(':') ? [] : children,
+    );
+  return listYamlGroups(root).flatMap<Pattern>(([group]) => {
+    const hosts = valueAt(group.value, 'hosts');
+    return hosts?.kind === 'string' ? [{ ...hosts, key: hosts.value }] : entriesOf(hosts);
+  });
+}
+
+function findExcessRange(patterns: readonly Pattern[]): readonly Diagnostic[] {
+  let total = 0;
+  // Unlike our own format, these repeat a range in each of its groups.
+  for (const pattern of new Map(patterns.map((each) => [each.key, each])).values()) {
+    const count = Math.max(measureRange(patternOf(pattern)) || 1, 1);
+    total += count;
+    if (count <= maxHostsOfRange && total <= maxHostsOfRanges) continue;
+    const message =
+      count > maxHostsOfRange
+        ? `\`${pattern.key ?? ''}\` expands to more than ${maxHostsOfRange} hosts`
+        : `with \`${pattern.key ?? ''}\`, the ranges expand to more than ${maxHostsOfRanges} hosts`;
+    return [
+      diagnostic('check/host-range', pattern, message, {
+        help: 'use smaller ranges, or several inventories',
+      }),
+    ];
+  }
+  return [];
+}
