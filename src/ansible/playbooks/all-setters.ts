@@ -13,18 +13,19 @@ const anyHost = {
   lookUp: () => undefined,
 };
 
-/** Role defaults count too. Files that cannot be read are among the gaps of the project. */
+/** Role defaults count only `withDefaults`. Files that cannot be read are among the gaps of the project. */
 export function findPlaySetters(
   project: Project,
   name: string,
   plays = project.plays,
+  withDefaults = true,
 ): readonly Span[] {
   const readVars = playVarsReader(project, [name]);
   const spans = plays.flatMap((play) => {
     const { scopes } = contentsOf(project, play);
     const maps = scopes.flatMap((scope) => {
       const { below, above } = readVars(scope, anyHost);
-      return [...below, ...above].map(({ vars }) => vars);
+      return [...(withDefaults ? below : []), ...above].map(({ vars }) => vars);
     });
     const setters = [
       ...findSetters(project, play, name),

@@ -38,7 +38,7 @@ export function evaluateValue(
     if (evaluation.kind !== 'unknown')
       return evaluation.kind === 'omit' ? undefined : evaluation.value;
     obstacles.push(evaluation.obstacle);
-    return unknownAt(node, evaluation.obstacle);
+    return unknownAt(node, evaluation.obstacle.message);
   };
   const visit = (node: Node, path: Path): Node | undefined => {
     if (!reveals && (isSensitive(node) || !containsTemplate(node))) return node;
@@ -66,13 +66,13 @@ function hiddenAt(node: Node): Node {
   return { ...spanOf(node), kind: 'null', sensitive: true };
 }
 
-function unknownAt(node: Node, { message }: Obstacle): UnknownNode {
+export function unknownAt(node: Node, message: string): UnknownNode {
   return {
     ...spanOf(node),
     kind: 'unknown',
     obstacle: message,
     references: [{ name: '', reason: message }],
-    text: '',
+    text: message,
     type: { kind: 'unknown-type' },
     typeName: 'any',
     isText: false,

@@ -51,7 +51,8 @@ export function createFrame(path: Path, host: string | undefined): Frame {
 export function addNotes(frame: Frame, notes: readonly string[]): void {
   if (notes.length === 0 || notes === frame.notes) return;
   if (frame.notes.length === 0) frame.notes = notes;
-  else if (frame.notes.length < maxNotes) frame.notes = [...new Set([...frame.notes, ...notes])];
+  else if (frame.notes.length < maxNotes && notes.some((note) => !frame.notes.includes(note)))
+    frame.notes = [...new Set([...frame.notes, ...notes])];
 }
 
 export function inherit(reader: Frame, read: Frame): void {

@@ -21,6 +21,8 @@ export function findMagicValue(
       return commonValue(inventory.files);
     case 'inventory_dir':
       return commonValue(inventory.files.map((file) => dirname(file)));
+    case 'playbook_dir':
+      return inventory.playbookDir;
     case 'group_names':
       return groupsByHost(inventory.read()).get(host) ?? [];
     default:

@@ -12,13 +12,10 @@ import { carrierNames } from '../output/host-carriers.js';
 import { readBack } from '../output/read-back.js';
 import type { HostVariables, TemplateInventory } from './template-inventory.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
+import { passwordHelp } from '../vars-files/read-vars-file.js';
 
-export interface VariableOptions {
-  /** Sentences about what a play may do to a variable. */
-  readonly listPlayNotes?:
-    | ((name: string, value: Node | undefined) => readonly string[])
-    | undefined;
-}
+/** Sentences about what a play may do to a variable, whose `value` is that of the host. */
+export type ListPlayNotes = (name: string, value: Node | undefined) => readonly string[];
 
 const rankNames = /* @__PURE__ */ oncePerObject(
   (names: readonly string[]) => new Map(names.map((name, rank) => [name, rank])),
@@ -28,7 +25,7 @@ const rankNames = /* @__PURE__ */ oncePerObject(
 export function variablesOfHost(
   { names, inventory }: Pick<ResolvedInventory, 'names' | 'inventory'>,
   host: ResolvedHost,
-  { listPlayNotes }: VariableOptions = {},
+  listPlayNotes?: ListPlayNotes,
 ): HostVariables {
   const ranks = rankNames(names);
   let merged: readonly Variable[] | undefined;
@@ -49,8 +46,11 @@ export function variablesOfHost(
     return memo(generated, name, () => foldValue(listLayers(), name));
   };
   const unread = host.files === undefined ? [] : describeUnread(host.files.sources);
-  const listNotes = (name: string): readonly string[] =>
-    listPlayNotes === undefined ? unread : [...unread, ...listPlayNotes(name, get(name))];
+  const listNotes = (name: string): readonly string[] => {
+    const ofFiles = name === 'groups' || name === 'group_names' ? [] : unread;
+    const ofPlays = listPlayNotes?.(name, get(name)) ?? [];
+    return ofPlays.length === 0 ? ofFiles : [...ofFiles, ...ofPlays];
+  };
   return {
     get,
     listLayers,
@@ -61,29 +61,30 @@ export function variablesOfHost(
 const describeUnread = /* @__PURE__ */ oncePerObject((sources: HostFiles['sources']): string[] =>
   listFiles({ sources })
     .filter(({ unread }) => unread !== undefined)
-    .map(
-      ({ vars, isEncrypted }) =>
-        `\`${vars.source.name}\` ${isEncrypted ? 'is encrypted' : 'cannot be read'}, and may set other values`,
+    .map(({ vars: { source }, isEncrypted }) =>
+      isEncrypted
+        ? `\`${source.name}\` is encrypted, and may set other values; ${passwordHelp}`
+        : `\`${source.name}\` cannot be read, and may set other values`,
     ),
 );
 
 /** Each function is called at most once, and only if a template needs it. */
-export interface WholeInventory {
+export interface WholeInventory extends Pick<TemplateInventory, 'files' | 'playbookDir'> {
   /** All hosts, with or without their variables files. */
   readonly listAll: () => ResolvedInventory;
   /** All hosts with their variables files, but without the layers of a play. */
   readonly viewAll: () => ResolvedInventory;
-  readonly files: TemplateInventory['files'];
 }
 
 export function toTemplateInventory(
-  { listAll, viewAll, files }: WholeInventory,
-  options: VariableOptions = {},
+  { listAll, viewAll, files, playbookDir }: WholeInventory,
+  listPlayNotes?: ListPlayNotes,
 ): TemplateInventory {
   const view = once(viewAll);
   const hosts = once(() => new Map(view().hosts.map((host) => [host.host.name, host])));
   return {
     files,
+    playbookDir,
     read: once(() => {
       const all = listAll();
       const listed = all.listed ?? all;
@@ -91,7 +92,9 @@ export function toTemplateInventory(
     }),
     variablesOf: (name) => {
       const host = hosts().get(name);
-      return host === undefined ? { get: () => undefined } : variablesOfHost(view(), host, options);
+      return host === undefined
+        ? { get: () => undefined }
+        : variablesOfHost(view(), host, listPlayNotes);
     },
   };
 }

@@ -101,19 +101,20 @@ function record({ current }: Machinery, lookup: Lookup): void {
 
 /** With `isEager`, a variable that is a template is evaluated at once. */
 function find(context: Context, scope: Scope, name: string, isEager: boolean): Raw | undefined {
+  const frame = context.current();
+  const { get, listNotes } = scope.variables;
+  if (name === 'groups' || name === 'group_names') addNotes(frame, listNotes?.(name) ?? []);
   if (name === 'groups') return context.groups;
   const magic = findMagicValue(context.inventory, scope.host, name);
   if (magic !== undefined) return typeof magic === 'string' ? magic : list(magic);
-  const frame = context.current();
   if (scope.isTask && (name === 'hostvars' || name === 'vars')) {
     frame.hasOpaqueType = true;
     return name === 'vars' ? allVariables(context, scope) : context.hostvars;
   }
-  const { get, listNotes } = scope.variables;
   const node = get(name);
   if (node === undefined && globalNames.has(name)) return undefined;
-  if (listNotes !== undefined) addNotes(frame, listNotes(name));
   if (node === undefined) return findUnset(scope, name, frame);
+  if (listNotes !== undefined) addNotes(frame, listNotes(name));
   if (isCommonFact(name)) addNotes(frame, [`gathering facts replaces \`${name}\``]);
   if (isEager && isTemplate(node)) return scope.resolve(node, [name]);
   const convert = (): Raw => context.convert(node, [name], scope.resolve);
@@ -125,6 +126,7 @@ function find(context: Context, scope: Scope, name: string, isEager: boolean): R
 function findUnset(scope: Scope, name: string, frame: Frame): string | undefined {
   const value = describeUnset(scope, name);
   if (typeof value === 'object') stopAt(unknownBecause(value));
+  addNotes(frame, scope.variables.listNotes?.(name) ?? []);
   if (value === undefined) addNotes(frame, [assumption(`\`${name}\` is not defined`)]);
   return value;
 }

@@ -19,6 +19,8 @@ export interface TemplateInventory {
   readonly read: () => ReadInventory;
   /** The absolute paths of the files that Ansible reads as inventories. */
   readonly files: readonly string[];
+  /** The folder of the playbook, if one is named. */
+  readonly playbookDir?: string | undefined;
 }
 
 /** Why a result is not known. */

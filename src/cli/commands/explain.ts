@@ -4,16 +4,20 @@
  * still explained, but the errors are printed too and the exit code is 1.
  */
 import { resolve } from 'node:path';
+import { holdsTemplate } from '@inventory-script/jinja/template-markers';
+import { describeTemplates, type Subject } from '../inventory/evaluate-templates.js';
 import { codes } from '../../base/diagnostics/codes.js';
 import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
 import { safeName } from '../../inventory/model/safe-name.js';
 import { inReadingOrder } from '../../pipeline.js';
-import { explainLeaves, spelledKeys } from '../../ansible/layers/fold.js';
+import { explainLeaves, spelledKeys, type Leaf } from '../../ansible/layers/fold.js';
 import {
   explainText,
+  nodeText,
   type CarrierOf,
   explanationToJson,
   explainData,
+  type ExplainContext,
 } from '../../tools/query/explain/explain-text.js';
 import {
   membershipJson,
@@ -152,17 +156,12 @@ async function runExplain(
   request: ExplainRequest,
   { value: inventory, diagnostics: early }: Outcome<OpenInventory>,
 ): Promise<CommandResult> {
-  const { host = '', path } = request;
+  const { host = '', path, play } = request;
   const { loaded } = inventory;
   const isKnown = loaded.inventory.hosts.some((candidate) => candidate.name === host);
   if (!isKnown) rejectPath(system, request);
   const { value: listed, diagnostics } = inventory.select({ ...everything, hosts: [host] });
-  const inPlays = await explainInPlays(
-    inventory,
-    listed,
-    findAskedKeys(listed, path),
-    request.play,
-  );
+  const inPlays = await explainInPlays(inventory, listed, findAskedKeys(listed, path), play);
   const { value: resolved, diagnostics: unread } = inPlays.played;
   if (!isKnown) rejectVariable(host, resolved.names);
   const [resolvedHost] = resolved.hosts;
@@ -185,6 +184,7 @@ async function runExplain(
     originsAt: loaded.workspace.upstreams?.originsAt,
     recordsAt: recordOriginFinder(resolvedHost.host.definition),
     carrierOf: carrierFinder(inventory.findCarried(host)),
+    additions: await explainTemplates({ inventory, shown: resolved, play }, leaves, path),
   };
   const renderLeaves = (): string =>
     request.json
@@ -204,6 +204,17 @@ async function runExplain(
         stderr: notAppliedText(system, [...early, ...(kind ? [] : unread)], request.colour),
       }
     : { ...failure(system, faults, request.colour), stdout };
+}
+
+/** Loads the evaluator only if there is a template. */
+async function explainTemplates(
+  subject: Subject,
+  leaves: readonly Leaf[],
+  path: string | undefined,
+): Promise<ExplainContext['additions']> {
+  return leaves.some(({ value }) => value !== undefined && holdsTemplate(nodeText(value)))
+    ? await describeTemplates(subject, leaves, path !== undefined)
+    : undefined;
 }
 
 /** Throws if the HOST operand is actually the path of an inventory. */

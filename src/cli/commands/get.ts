@@ -13,7 +13,7 @@ import { isMisplaced, MisplacedInventory } from '../arguments/misuse.js';
 import { flags, printsByFormat, formatFlag } from '../flags.js';
 import { diagnosticsText, failure } from '../terminal/report-failure.js';
 import { withResolvedInventory, type OpenResolution } from '../inventory/with-inventory.js';
-import { readPlayFlags, playbooksFlag } from '../inventory/play-flags.js';
+import { readPlayFlags, playbooksFlag, evaluateFlag } from '../inventory/play-flags.js';
 import { viewAsPlayDecrypted } from '../../ansible/layers/play-view.js';
 import { detectOrdinary, narrowToHost, ordinaryFlags } from '../inventory/ordinary-flags.js';
 import { type PlaybookOptions, openNamedPlays } from '../../ansible/playbooks/named-plays.js';
@@ -21,6 +21,7 @@ import type { Result } from '../../base/data/result.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { ResolvedInventory, ResolvedHost } from '../../inventory/resolve/resolved-host.js';
 import { lookUpInPlays, agreeOn } from '../../tools/query/show/look-up-in-plays.js';
+import { getEvaluated } from '../inventory/evaluate-templates.js';
 
 export const getCommand = defineCommand({
   name: 'get',
@@ -33,6 +34,7 @@ export const getCommand = defineCommand({
   },
   flags: {
     reveal: { kind: 'switch', description: 'print the value even if it is sensitive' },
+    ...evaluateFlag,
     ...playbooksFlag,
     ...ordinaryFlags,
     format: formatFlag('text', 'json'),
@@ -41,6 +43,7 @@ export const getCommand = defineCommand({
   examples: [
     'inventory-script get web1 nginx.workers',
     'inventory-script get web1 app_port --playbook site.yml',
+    'inventory-script get web1 app_url --evaluate',
   ],
   prints: printsByFormat({ text: 'verbatim', json: 'json' }),
   async run(given, options) {
@@ -54,13 +57,17 @@ export const getCommand = defineCommand({
       if (!resolution.valid) return failure(system, resolution.diagnostics, colour);
       const [listed] = resolution.resolved.hosts;
       if (listed === undefined) return failure(system, resolution.diagnostics, colour);
-      const lookUp = ({
-        hosts: [host = listed],
-        inventory,
-      }: ResolvedInventory): Result<Node, NoValue> => lookUpValue(host, inventory, path, reveal);
-      const { value, warnings } = await findAnswer(resolution, listed, { path, play }, lookUp);
+      const {
+        value,
+        warnings,
+        notes = '',
+      } = await (options.evaluate ? findResult : findAnswer)(resolution, listed, {
+        path,
+        play,
+        reveal,
+      });
       if (value.ok) {
-        const stderr = diagnosticsText(system, warnings, colour);
+        const stderr = diagnosticsText(system, warnings, colour) + notes;
         return { exitCode: 0, stdout: plainText(value.value, json), stderr };
       }
       const { message, help } = value.error;
@@ -68,29 +75,57 @@ export const getCommand = defineCommand({
       return {
         exitCode: 1,
         stdout: '',
-        stderr: diagnosticsText(system, [...warnings, error], colour),
+        stderr: diagnosticsText(system, [...warnings, error], colour) + notes,
       };
     });
   },
 });
 
-/** With `--playbook`, `lookUp` is called for each play that applies to the host. */
+interface Question {
+  readonly path: string;
+  readonly play: PlaybookOptions;
+  readonly reveal: boolean;
+}
+
+interface Answer {
+  readonly value: Result<Node, NoValue>;
+  readonly warnings: readonly Diagnostic[];
+  readonly notes?: string;
+}
+
+/** The value is looked up without evaluating it too, for the warnings about what may override it. */
+async function findResult(
+  resolution: OpenResolution,
+  listed: ResolvedHost,
+  question: Question,
+): Promise<Answer> {
+  const { inventory, resolved } = resolution;
+  const { path, play, reveal } = question;
+  const written = await findAnswer(resolution, listed, question);
+  const { value: shown } = await viewAsPlayDecrypted(inventory, resolved, play);
+  return {
+    ...written,
+    ...(await getEvaluated({ inventory, shown, play, warnings: written.warnings }, path, reveal)),
+  };
+}
+
+/** With `--playbook`, the value is looked up in each play that applies to the host. */
 async function findAnswer(
   { inventory, resolved }: OpenResolution,
   listed: ResolvedHost,
-  { path, play }: { readonly path: string; readonly play: PlaybookOptions },
-  lookUp: (view: ResolvedInventory) => Result<Node, NoValue> | Promise<Result<Node, NoValue>>,
-): Promise<{ readonly value: Result<Node, NoValue>; readonly warnings: readonly Diagnostic[] }> {
+  { path, play, reveal }: Question,
+): Promise<Answer> {
+  const lookUp = (view: ResolvedInventory): Result<Node, NoValue> =>
+    lookUpValue(view.hosts[0] ?? listed, view.inventory, path, reveal);
   if (play.playbooks.length === 0) {
     const { value: view, diagnostics } = await viewAsPlayDecrypted(inventory, resolved, play);
     const warnings = dropOutranked(diagnostics, view.hosts[0] ?? listed, view.inventory, path);
-    return { value: await lookUp(view), warnings };
+    return { value: lookUp(view), warnings };
   }
   const plays = openNamedPlays(inventory, resolved, play);
   const { views, warnings } = await plays.withDecrypted(play.openKeyring, () =>
     lookUpInPlays(plays, listed, path),
   );
-  const values: Result<Node, NoValue>[] = [];
-  for (const view of views) values.push(await lookUp(view.value));
+  const values = views.map((view) => lookUp(view.value));
   return { value: agreeOn(views, values, { host: listed.host.name, path }), warnings };
 }

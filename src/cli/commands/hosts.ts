@@ -33,14 +33,16 @@ import { isMisplaced, MisplacedInventory, Misuse } from '../arguments/misuse.js'
 import { terminalWidth, type CommandResult } from '../terminal/output.js';
 import { diagnosticsText, failure, notAppliedText } from '../terminal/report-failure.js';
 import { writeOutput } from '../files/write-output.js';
+import { evaluateShownHosts, type Subject } from '../inventory/evaluate-templates.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { flags, formatFlag, printsByFormat, selected, selection } from '../flags.js';
 import { originOf } from '../files/derived-file.js';
 import { withOpenInventory } from '../inventory/with-inventory.js';
-import { readPlayFlags, playbooksFlag } from '../inventory/play-flags.js';
+import { readPlayFlags, playbooksFlag, evaluateFlag } from '../inventory/play-flags.js';
 import { detectOrdinary, ordinaryFlags } from '../inventory/ordinary-flags.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { type PlaybookOptions, viewAsNamed } from '../../ansible/playbooks/named-plays.js';
+import { once } from '../../base/data/memo.js';
 
 export const hostsCommand = defineCommand({
   name: 'hosts',
@@ -93,6 +95,7 @@ export const hostsCommand = defineCommand({
       formats: ['json'],
       description: 'include the merged variables of each host',
     },
+    ...evaluateFlag,
     ...playbooksFlag,
     ...ordinaryFlags,
     output: flags.output,
@@ -143,6 +146,7 @@ interface HostsOptions {
   readonly columns: readonly string[];
   readonly port: string | undefined;
   readonly variables: boolean;
+  readonly evaluate: boolean;
   readonly output: string | undefined;
   readonly force: boolean;
   readonly play: PlaybookOptions;
@@ -173,6 +177,7 @@ async function runHosts(
     const stderr =
       (usesValues(request, options) ? notAppliedText(system, diagnostics, request.colour) : '') +
       diagnosticsText(system, warnings, request.colour) +
+      matches.notes +
       noMatchMessage;
     return await writeOutput(
       system,
@@ -214,6 +219,8 @@ interface FilteredHosts {
   readonly diagnostics: readonly Diagnostic[];
   /** Warnings about the filters. */
   readonly warnings: readonly Diagnostic[];
+  /** About the results of templates. */
+  readonly notes: string;
 }
 
 /** With a pattern, all hosts must resolve; otherwise only the selected ones. */
@@ -231,8 +238,6 @@ async function chooseHosts(
   const selectsAll = request.hosts.length + request.tags.length + request.services.length === 0;
   const fullOutcome = selectsAll || !hasPattern ? selected : inventory.select(everything);
   const resolved = fullOutcome.value;
-  let cached: ReadInventory | undefined;
-  const read = (): ReadInventory => (cached ??= readBack(resolved));
   const diagnostics = [
     ...selected.diagnostics,
     ...(fullOutcome === selected ? [] : fullOutcome.diagnostics),
@@ -263,18 +268,38 @@ async function chooseHosts(
   if (isValid && usesValues(request, options))
     shown = collect(await viewAsNamed(inventory, shown, options.play, findUsed(options)));
   const strict = loaded.inventory.ansible.strict || request.strict;
-  const filters = where !== undefined && isValid && !hasErrors(diagnostics);
+  const filtered =
+    isValid && !hasErrors(diagnostics)
+      ? await applyValues(
+          { inventory, shown, play: options.play, warnings },
+          { ...request, strict },
+          options,
+        )
+      : { value: shown.hosts, diagnostics: [] };
   return {
     resolved: shown,
-    hosts: filters
-      ? collect(hostsWhere(shown, argumentSource('--where', where), strict))
-      : shown.hosts,
-    read,
+    hosts: collect(filtered),
+    notes: filtered.notes ?? '',
+    read: once(() => readBack(resolved)),
     resolveAll: () => (selectsAll || hasPattern ? resolved : inventory.select(everything).value),
     isFiltered: hasPattern || !selectsAll || where !== undefined,
     diagnostics,
     warnings,
   };
+}
+
+/** Applies `--where` and `--evaluate`. */
+async function applyValues(
+  subject: Subject,
+  request: HostsRequest,
+  options: HostsOptions,
+): Promise<Outcome<readonly ResolvedHost[]> & { readonly notes?: string }> {
+  const where = options.where === undefined ? undefined : argumentSource('--where', options.where);
+  if (options.evaluate && usesValues(request, options))
+    return await evaluateShownHosts(subject, { ...options, ...request, where });
+  return where === undefined
+    ? { value: subject.shown.hosts, diagnostics: [] }
+    : hostsWhere(subject.shown, where, request.strict);
 }
 
 /** Wraps a command-line argument in a `Source`, so that messages can point into it. */

@@ -26,6 +26,10 @@ export const playbooksFlag = {
   },
 } as const satisfies Flags;
 
+export const evaluateFlag = {
+  evaluate: { kind: 'switch', description: 'use the results of templates instead of their text' },
+} as const satisfies Flags;
+
 export const playFlags = {
   ...playbookFlag,
   'vault-id': {

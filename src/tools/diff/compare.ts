@@ -61,7 +61,6 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
       pairs,
       readers,
       exposed,
-      options: {},
     });
   return {
     changes,

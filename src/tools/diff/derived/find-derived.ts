@@ -9,7 +9,6 @@ import { createEvaluator, type Evaluator } from '../../../ansible/templates/eval
 import {
   toTemplateInventory,
   variablesOfHost,
-  type VariableOptions,
 } from '../../../ansible/templates/resolved-variables.js';
 import type { Scope } from '../../../ansible/templates/scopes.js';
 import type { Evaluation } from '../../../ansible/templates/template-inventory.js';
@@ -39,7 +38,6 @@ export interface DerivedRequest {
   readonly readers: Readers;
   /** The sides whose values may be the plain text of a secret. */
   readonly exposed: readonly SideKey[];
-  readonly options: VariableOptions;
 }
 
 /** The variables of a host that follow from its name and its groups. */
@@ -114,7 +112,6 @@ interface EvaluatedSide {
 
 /** Both sides share the limits, and the paths of the newer one, so that `inventory_dir` is equal. */
 function openSides(request: DerivedRequest): Readonly<Record<SideKey, EvaluatedSide>> {
-  const { options } = request;
   const interpreter = createInterpreter();
   const { resolved: newer, documents } = request.new;
   const files =
@@ -123,11 +120,10 @@ function openSides(request: DerivedRequest): Readonly<Record<SideKey, EvaluatedS
       : documents.map(({ source }) => source.path);
   const open = ({ resolved }: Side): EvaluatedSide => {
     const whole = { listAll: () => resolved, viewAll: () => resolved, files };
-    const evaluator = createEvaluator(toTemplateInventory(whole, options), { interpreter });
+    const evaluator = createEvaluator(toTemplateInventory(whole), { interpreter });
     return {
       evaluator,
-      openScope: (host) =>
-        evaluator.openScope(host.host.name, variablesOfHost(resolved, host, options)),
+      openScope: (host) => evaluator.openScope(host.host.name, variablesOfHost(resolved, host)),
     };
   };
   return { old: open(request.old), new: open(request.new) };

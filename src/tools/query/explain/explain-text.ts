@@ -42,25 +42,41 @@ export type OriginsAt = (scalar: Span) => readonly ExportOrigin[];
  */
 export type CarrierOf = (variable: string) => string | undefined;
 
+/** Lines below a leaf, and more fields of its JSON. */
+export interface LeafAddition {
+  readonly lines: readonly string[];
+  readonly data: object;
+}
+
 /** Additional information for explanations, if it is known. */
 export interface ExplainContext {
   readonly originsAt?: OriginsAt | undefined;
   readonly carrierOf?: CarrierOf | undefined;
   readonly recordsAt?: RecordOriginsAt | undefined;
+  readonly additions?: ReadonlyMap<Leaf, LeafAddition> | undefined;
 }
 
 /** Prints explanations as text. `withLosers` adds overridden values and upstream origins. */
 export function explainText(
   leaves: readonly Leaf[],
   withLosers: boolean,
-  { originsAt = () => [], carrierOf = () => undefined, recordsAt = () => [] }: ExplainContext = {},
+  {
+    originsAt = () => [],
+    carrierOf = () => undefined,
+    recordsAt = () => [],
+    additions,
+  }: ExplainContext = {},
 ): string {
   const lines = (withLosers ? leaves : leaves.filter(isListedByDefault)).flatMap((leaf) => {
     const [first = '', ...rest] = withLosers
       ? linesWithLosers(leaf, originsAt, recordsAt)
       : [leafLine(leaf, recordsAt)];
     const carrier = carrierIn(leaf, carrierOf);
-    return [carrier === undefined ? first : `${first}  on the group ${carrier}`, ...rest];
+    return [
+      carrier === undefined ? first : `${first}  on the group ${carrier}`,
+      ...rest,
+      ...(additions?.get(leaf)?.lines ?? []),
+    ];
   });
   return lines.map((line) => `${escapeControls(line)}\n`).join('');
 }
@@ -83,7 +99,12 @@ export function explainData(
   host: string | readonly string[],
   leaves: readonly Leaf[],
   withLosers: boolean,
-  { originsAt = () => [], carrierOf = () => undefined, recordsAt = () => [] }: ExplainContext,
+  {
+    originsAt = () => [],
+    carrierOf = () => undefined,
+    recordsAt = () => [],
+    additions,
+  }: ExplainContext,
 ): object {
   const contributionData = (contribution: Contribution): object => ({
     ...dataOf(contribution, originsAt(contribution.span)),
@@ -107,6 +128,7 @@ export function explainData(
           })),
         }
       : {}),
+    ...additions?.get(leaf)?.data,
   }));
   return { [typeof host === 'string' ? 'host' : 'hosts']: host, leaves: data };
 }
@@ -209,7 +231,7 @@ function stateText({ location, serial, time, user, status }: StateOrigin): strin
 }
 
 /** The locations of contributions and their layers. */
-export function originText(contributions: readonly Contribution[]): string {
+export function originText(contributions: readonly Pick<Contribution, 'span' | 'layer'>[]): string {
   return contributions
     .map((contribution) => `${locationText(contribution)}  ${describeLayer(contribution.layer)}`)
     .join('  and  ');
@@ -220,7 +242,7 @@ function hasNoLine({ span, layer }: Pick<Contribution, 'span' | 'layer'>): boole
   return layer.rank !== undefined && layer.isUnread !== true && span.source.text === '';
 }
 
-function locationText(contribution: Contribution): string {
+function locationText(contribution: Pick<Contribution, 'span' | 'layer'>): string {
   const { span } = contribution;
   return hasNoLine(contribution) ? `${span.source.name} (no line)` : formatLocation(span);
 }
@@ -264,7 +286,7 @@ function valueData({ node }: Contribution): object {
   return node.kind === 'unset' ? {} : { value: rawJson(nodeText(node)) };
 }
 
-function dataOf(
+export function dataOf(
   { span, layer }: Pick<Contribution, 'span' | 'layer'>,
   origins: readonly ExportOrigin[],
 ): object {

@@ -2,13 +2,12 @@
 import { containsTemplate } from '../../../ansible/templates/convert-value.js';
 import {
   evaluateValue,
+  unknownAt,
   notesOf,
   withoutUnsafeMarks,
 } from '../../../ansible/templates/evaluate-value.js';
-import type { Evaluator } from '../../../ansible/templates/evaluator.js';
-import type { Scope } from '../../../ansible/templates/scopes.js';
 import type { Evaluation } from '../../../ansible/templates/template-inventory.js';
-import type { ScopeOpener } from '../../../ansible/templates/with-evaluator.js';
+import type { ListTasks, Task } from '../../../ansible/templates/with-tasks.js';
 import { memo } from '../../../base/data/memo.js';
 import { byCodePoint } from '../../../base/data/order.js';
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
@@ -21,21 +20,44 @@ import { ownValues } from '../../../inventory/resolve/received-values.js';
 import type { ResolvedHost, ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
 import { hostsWhere } from '../../../inventory/resolve/where.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
-import { pathText } from '../../../base/text/path-text.js';
+import { pathText, parsePath } from '../../../base/text/path-text.js';
 import { withValue } from '../../../inventory/resolve/overlay.js';
+import { listDistinct, listReaders } from '../../../ansible/templates/agree.js';
+import type { HostListFormat } from './host-lists.js';
 
 export interface HostsEvaluation {
   readonly where: Spanned<string> | undefined;
   /** True if a condition that cannot be decided is an error. */
   readonly strict: boolean;
-  /** The keys of the parts of a variable that the output shows; empty if it shows none. */
-  readonly listShown: (variable: string) => readonly (readonly string[])[];
+  readonly format: 'names' | HostListFormat;
+  readonly columns: readonly string[];
+  /** True if all variables are shown. */
+  readonly variables: boolean;
+}
+
+/** Gives the keys of the parts of a variable that the output shows; empty if it shows none. */
+type ListShown = (variable: string) => readonly (readonly string[])[];
+
+function findShown({ format, columns, variables }: HostsEvaluation): ListShown {
+  const paths = columns.map((column) => parsePath(column) ?? []);
+  const isInOutput = (name: string): boolean =>
+    format === 'ssh-config'
+      ? !/pass(?:word)?$/.test(name)
+      : format !== 'names' && /_(?:host|port|user|connection)$/.test(name);
+  return (name) =>
+    variables || (isConnectionVariable(name) && isInOutput(name))
+      ? [[]]
+      : paths.flatMap(([first, variable, ...keys]) =>
+          first === 'vars' && variable === name ? [keys] : [],
+        );
 }
 
 export interface EvaluatedHosts {
   readonly hosts: readonly ResolvedHost[];
   readonly diagnostics: readonly Diagnostic[];
   readonly notes: readonly string[];
+  /** False if no template was met. */
+  readonly isEvaluated: boolean;
 }
 
 interface Problem {
@@ -44,34 +66,47 @@ interface Problem {
 }
 
 interface Run {
-  readonly evaluator: Evaluator;
   readonly notes: Set<string>;
+  isEvaluated: boolean;
   /** By the sentence that describes them. */
   readonly unknownValues: Map<string, Problem>;
 }
 
 export function evaluateHosts(
-  evaluator: Evaluator,
-  openScope: ScopeOpener,
+  listTasks: ListTasks,
   view: ResolvedInventory,
-  { where, strict, listShown }: HostsEvaluation,
+  request: HostsEvaluation,
 ): EvaluatedHosts {
+  const { where, strict } = request;
+  const listShown = findShown(request);
   const parsed = where && conditionAt(where);
   if (where !== undefined && parsed?.ok === false)
-    return { hosts: [], diagnostics: hostsWhere(view, where, strict).diagnostics, notes: [] };
-  const run: Run = { evaluator, notes: new Set(), unknownValues: new Map() };
+    return {
+      hosts: [],
+      diagnostics: hostsWhere(view, where, strict).diagnostics,
+      notes: [],
+      isEvaluated: false,
+    };
+  const run: Run = { notes: new Set(), isEvaluated: false, unknownValues: new Map() };
   const undecided = new Map<string, Problem & { readonly isQuiet: boolean }>();
   const hosts = view.hosts.flatMap((host) => {
-    const scope = openScope(view, host);
-    if (where === undefined || parsed?.ok !== true) return withResults(run, scope, host, listShown);
-    const result = evaluator.evaluateExpression(scope, parsed.value, where.span);
-    const answer = decide(result);
-    for (const note of result.isSecret ? [] : notesOf(result)) run.notes.add(note);
-    if (typeof answer === 'boolean') return answer ? withResults(run, scope, host, listShown) : [];
+    const tasks = listTasks(host);
+    if (where === undefined || parsed?.ok !== true) return withResults(run, tasks, host, listShown);
+    const answer = decide(
+      run,
+      tasks.map(({ evaluator, scope }) =>
+        evaluator.evaluateExpression(scope, parsed.value, where.span),
+      ),
+    );
+    const hasTemplate = tasks.some(({ scope }) => scope.frames.size > 0);
+    run.isEvaluated ||= hasTemplate;
+    if (typeof answer === 'boolean') return answer ? withResults(run, tasks, host, listShown) : [];
     // As without templates, it is normal that only some hosts have a variable of the condition.
-    const isQuiet = !strict && scope.frames.size === 0 && answer.endsWith('is not defined');
+    const isQuiet = !strict && !hasTemplate && answer.endsWith('is not defined');
     const key = isQuiet ? `${answer} ` : answer;
-    memo(undecided, key, () => ({ span: where.span, hosts: [], isQuiet })).hosts.push(scope.host);
+    memo(undecided, key, () => ({ span: where.span, hosts: [], isQuiet })).hosts.push(
+      host.host.name,
+    );
     return [];
   });
   const describeHosts = hostDescriber(view.inventory.hosts);
@@ -92,28 +127,37 @@ export function evaluateHosts(
       diagnostic('report/omitted', span, `on ${describeHosts(names)}, ${text}`),
     ),
   ];
-  return { hosts, diagnostics, notes: [...run.notes] };
+  return { hosts, diagnostics, notes: [...run.notes], isEvaluated: run.isEvaluated };
 }
 
 /** The answer, or why there is none. */
-function decide(result: Evaluation): boolean | string {
-  if (result.isSecret) return 'it reads a secret, which the list of hosts would reveal';
-  if (result.kind === 'unknown') return result.obstacle.message;
-  return result.kind === 'value' && result.value.kind === 'bool'
-    ? result.value.value
-    : 'its result is neither true nor false';
+function decide({ notes }: Run, evaluations: readonly Evaluation[]): boolean | string {
+  if (evaluations.some(({ isSecret }) => isSecret))
+    return 'it reads a secret, which the list of hosts would reveal';
+  for (const note of evaluations.flatMap(notesOf)) notes.add(note);
+  const [result, other] = listDistinct(
+    evaluations.map((evaluation) => ({
+      value: evaluation.kind === 'value' ? evaluation.value : undefined,
+      obstacles: evaluation.kind === 'unknown' ? [evaluation.obstacle] : [],
+    })),
+  );
+  if (other !== undefined) return disagreement;
+  if (result?.value?.kind === 'bool') return result.value.value;
+  return result?.obstacles[0]?.message ?? 'its result is neither true nor false';
 }
+
+const disagreement = 'the plays disagree';
 
 function withResults(
   run: Run,
-  scope: Scope,
+  tasks: readonly Task[],
   host: ResolvedHost,
-  listShown: HostsEvaluation['listShown'],
+  listShown: ListShown,
 ): ResolvedHost {
   const evaluate = (name: string, node: Node): Node | undefined => {
     const shown = containsTemplate(node) ? listShown(name) : [];
     const value =
-      shown.length === 0 ? node : evaluateShown(run, scope, node, { path: [name], shown });
+      shown.length === 0 ? node : evaluateShown(run, tasks, node, { path: [name], shown });
     // The settings of the connection are read as templates once more, which the marks prevent.
     return value === node || isConnectionVariable(name)
       ? value
@@ -142,7 +186,7 @@ function withResults(
 /** Skips the entries of a map that are not shown, so that they cause no warnings. */
 function evaluateShown(
   run: Run,
-  scope: Scope,
+  tasks: readonly Task[],
   node: Node,
   {
     path,
@@ -155,16 +199,25 @@ function evaluateShown(
         .filter(([key = entry.key]) => key === entry.key)
         .map((keys) => keys.slice(1));
       const part = { path: [...path, entry.key], shown: below };
-      const value = below.length === 0 ? entry.value : evaluateShown(run, scope, entry.value, part);
+      const value = below.length === 0 ? entry.value : evaluateShown(run, tasks, entry.value, part);
       return value === undefined ? [] : withValue(entry, value);
     });
     return { ...node, entries };
   }
-  const { value, obstacles, notes } = evaluateValue(run.evaluator, scope, { node, path });
-  for (const note of notes) run.notes.add(note);
-  for (const message of new Set(obstacles.map((obstacle) => obstacle.message))) {
+  if (isSensitive(node) || !containsTemplate(node)) return node;
+  run.isEvaluated = true;
+  const [result, other] = listDistinct(
+    listReaders(tasks, path).map(({ evaluator, scope }) =>
+      evaluateValue(evaluator, scope, { node, path }),
+    ),
+  );
+  const messages = other ? [disagreement] : (result?.obstacles.map(({ message }) => message) ?? []);
+  for (const note of result?.notes ?? []) run.notes.add(note);
+  for (const message of new Set(messages)) {
     const text = `the value of \`${pathText(path)}\` is not known: ${message}`;
-    memo(run.unknownValues, text, () => ({ span: node, hosts: [] })).hosts.push(scope.host);
+    memo(run.unknownValues, text, () => ({ span: node, hosts: [] })).hosts.push(
+      tasks[0]?.scope.host ?? '',
+    );
   }
-  return value;
+  return other === undefined ? result?.value : unknownAt(node, disagreement);
 }

@@ -1,13 +1,10 @@
-/**
- * Looks up a host's value for `get`, in the form that Ansible receives. Does not evaluate
- * templates.
- */
+/** Looks up a host's value for `get`, in the form that Ansible receives, or with its templates evaluated. */
 import type { Inventory } from '../../../inventory/model/inventory.js';
 import { nodeToJson } from '../../../inventory/model/json.js';
 import { variableName } from '../../../inventory/model/safe-name.js';
 import { valuesByAnsibleName } from '../../../inventory/resolve/received-values.js';
 import type { ResolvedHost } from '../../../inventory/resolve/resolve.js';
-import { holdsSensitive, isSensitive } from '../../../base/secrecy/secrecy.js';
+import { holdsSensitive, isSensitive, holdsRedacted } from '../../../base/secrecy/secrecy.js';
 import { findEntry, unknownText, type Node, type UnknownNode } from '../../../formats/yaml/node.js';
 import { parsePath, pathText } from '../../../base/text/path-text.js';
 import { nearest, didYouMean } from '../../../base/text/suggest.js';
@@ -15,6 +12,7 @@ import { layersOf } from '../../../ansible/layers/host-layers.js';
 import { fail, ok, type Result } from '../../../base/data/result.js';
 import type { Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { withoutUnsafeMarks } from '../../../ansible/templates/evaluate-value.js';
+import { isTemplate } from '../../../ansible/templates/convert-value.js';
 
 /** Why there is no value to print. */
 export interface NoValue {
@@ -22,16 +20,24 @@ export interface NoValue {
   readonly help: string | undefined;
 }
 
+export interface Evaluating {
+  readonly reveals: boolean;
+  /** Gives a value with the results of its templates; undefined for `omit`. */
+  readonly evaluate: (value: Node, keys: readonly string[]) => Node | undefined;
+}
+
 /**
- * Looks up `path`, which may start with `vars.` and may contain list indexes. Unless `reveals` is
- * true, the result does not disclose whether a path inside a sensitive value exists.
+ * Looks up `path`, which may start with `vars.` and may contain list indexes. Unless `mode`
+ * is true or reveals, the result does not disclose whether a path inside a sensitive value exists.
  */
 export function lookUpValue(
   host: ResolvedHost,
   inventory: Inventory,
   path: string,
-  reveals: boolean,
+  mode: boolean | Evaluating,
 ): Result<Node, NoValue> {
+  const reveals = typeof mode === 'boolean' ? mode : mode.reveals;
+  let evaluate = typeof mode === 'boolean' ? undefined : mode.evaluate;
   let children = variablesOf(host, inventory);
   const keys = keysOf(path) ?? [];
   if (keys[0] === 'vars' && keys.length > 1 && !children.has('vars')) keys.shift();
@@ -47,6 +53,15 @@ export function lookUpValue(
         help: similar && didYouMean(pathText([...keys.slice(0, depth), similar])),
       });
     }
+    if (evaluate !== undefined && (isTemplate(value) || depth === keys.length - 1)) {
+      value = evaluate(value, keys.slice(0, depth + 1));
+      evaluate = undefined;
+      if (value === undefined)
+        return fail({
+          message: `\`${path}\` has no value: its result is \`omit\``,
+          help: undefined,
+        });
+    }
     if (value.kind === 'unknown' || (!reveals && isSensitive(value))) break;
     children = childrenOf(value);
   }
@@ -55,13 +70,31 @@ export function lookUpValue(
       message: `\`${path}\` is not a valid path`,
       help: 'join keys with dots, and put keys that contain dots in `["…"]`',
     });
+  return checkPrintable(value, path, mode);
+}
+
+function checkPrintable(
+  value: Node,
+  path: string,
+  mode: boolean | Evaluating,
+): Result<Node, NoValue> {
   const unknown = findUnknown(value);
+  if (unknown?.obstacle !== undefined)
+    return fail({
+      message: `\`${path}\` cannot be evaluated: ${unknown.obstacle}`,
+      help: '`explain` with the same host and path shows what it reads',
+    });
   if (unknown !== undefined)
     return fail({
       message: `\`${path}\` has no value yet ${unknownText(unknown)}`,
       help: 'apply the upstream first',
     });
-  if (!reveals && holdsSensitive(value))
+  // A play sees the plain text of a `!vault` value, which is secret. Without a play, it is only ciphertext.
+  const isHidden =
+    typeof mode === 'boolean'
+      ? !mode && holdsSensitive(value)
+      : !mode.reveals && holdsRedacted(value);
+  if (isHidden)
     return fail({
       message: `\`${path}\` contains a sensitive value`,
       help: 'add `--reveal` to print it',

@@ -1,0 +1,40 @@
+/**
+ * One result for the tasks of several plays. A play does not count if it lacks a variable that the
+ * template needs, while another has it: that play cannot use the value.
+ */
+import type { Task } from './with-tasks.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { identical } from '../../inventory/resolve/unify.js';
+import type { Obstacle } from './template-inventory.js';
+import { safeName } from '../../inventory/model/safe-name.js';
+
+interface Result {
+  readonly value: Node | undefined;
+  readonly obstacles: readonly Obstacle[];
+}
+
+/** The first of each kind of result that counts. If there are several, the plays disagree. */
+export function listDistinct<T extends Result>(results: readonly T[]): readonly T[] {
+  const usable = results.filter(
+    ({ obstacles }) => !obstacles.some(({ kind }) => kind === 'undefined'),
+  );
+  const distinct: T[] = [];
+  for (const result of usable.length > 0 ? usable : results.slice(0, 1))
+    if (!distinct.some((other) => isSame(other, result))) distinct.push(result);
+  return distinct;
+}
+
+function isSame({ value: left }: Result, { value: right }: Result): boolean {
+  return left === undefined || right === undefined ? left === right : identical(left, right);
+}
+
+/** The tasks that have the variable of a path. */
+export function listReaders(
+  tasks: readonly Task[],
+  [name = '']: readonly string[],
+): readonly Task[] {
+  const readers = tasks.filter(
+    ({ scope }) => (scope.variables.get(name) ?? scope.variables.get(safeName(name))) !== undefined,
+  );
+  return readers.length > 0 ? readers : tasks.slice(0, 1);
+}

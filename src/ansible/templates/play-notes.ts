@@ -1,0 +1,116 @@
+/** Notes on what the plays of a project may do to a variable that a template reads. */
+import { memo, once } from '../../base/data/memo.js';
+import type { Span } from '../../base/source/source.js';
+import { findEntry, type MapNode } from '../../formats/yaml/node.js';
+import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import { findPlaySetters } from '../playbooks/all-setters.js';
+import { describeGaps } from '../playbooks/gap-messages.js';
+import { lineOf, type Play, type Scope } from '../playbooks/model.js';
+import type { Plays } from '../playbooks/open-plays.js';
+import { findUncertainty } from '../playbooks/possible-values.js';
+import type { Gap } from '../playbooks/project-files.js';
+import { findSetters, listCreated } from '../playbooks/run-time.js';
+import { contentsOf } from '../playbooks/scopes.js';
+import type { ListPlayNotes } from './resolved-variables.js';
+import { listAllFiles } from '../../inventory/resolve/host-files.js';
+
+export interface PlayNotes {
+  /** For the values of the inventory: whatever a play that applies to one of the hosts sets. */
+  readonly inAnyPlay: ListPlayNotes;
+  /** For the values of one play: what only a run decides. */
+  readonly inPlay: (scope: Scope, host: ResolvedHost) => ListPlayNotes;
+  readonly inHostvars: ListPlayNotes;
+}
+
+/** `openPlays` is called when the first note is asked for. */
+export function createPlayNotes(openPlays: () => Plays, shown: ResolvedInventory): PlayNotes {
+  const applying = once(() =>
+    openPlays().project.plays.filter((play) =>
+      shown.hosts.some(({ host }) => openPlays().appliesTo(play, host.name) !== 'no'),
+    ),
+  );
+  const gaps = once(() => {
+    const { project } = openPlays();
+    return noteGaps(applying().flatMap((play) => contentsOf(project, play).gaps));
+  });
+  const inFolders = once(() => listFolderLayers(openPlays(), applying(), shown));
+  const onGroups = once(() => {
+    const spans = listCreated(openPlays().project).map(({ span }) => span);
+    return spans.length === 0 ? [] : [`a play changes the groups (${placesOf(spans)})`];
+  });
+  const orGroups =
+    (list: ListPlayNotes): ListPlayNotes =>
+    (name, value) =>
+      name === 'groups' || name === 'group_names' ? onGroups() : list(name, value);
+  const findAll = (name: string, isSet: boolean): readonly string[] => {
+    const spans = [
+      ...inFolders().flatMap((vars) => findEntry(vars, name)?.value ?? []),
+      ...findPlaySetters(openPlays().project, name, applying(), !isSet),
+    ];
+    return [...noteSetters(name, spans), ...gaps()];
+  };
+  const ofSet = new Map<string, readonly string[]>();
+  const ofUnset = new Map<string, readonly string[]>();
+  const ofHostvars = new Map<string, readonly string[]>();
+  return {
+    inAnyPlay: orGroups((name, value) =>
+      memo(value === undefined ? ofUnset : ofSet, name, () => findAll(name, value !== undefined)),
+    ),
+    inPlay: (scope, host) => {
+      const notes = new Map<string, readonly string[]>();
+      return orGroups((name) =>
+        memo(notes, name, () => {
+          const uncertainty = findUncertainty(openPlays(), scope, host, name);
+          const spans = uncertainty.values.map(({ span }) => span);
+          return [...noteSetters(name, spans), ...noteGaps(uncertainty.gaps)];
+        }),
+      );
+    },
+    inHostvars: orGroups((name) =>
+      memo(ofHostvars, name, () => {
+        const { project } = openPlays();
+        const setters = project.plays.flatMap((play) => findSetters(project, play, name));
+        return noteSetters(
+          name,
+          setters.flatMap(({ span, gap }) => (gap ? [] : span)),
+        );
+      }),
+    ),
+  };
+}
+
+/** The `group_vars` and `host_vars` that the plays add to those of the hosts. */
+function listFolderLayers(
+  plays: Plays,
+  applying: readonly Play[],
+  { hosts }: ResolvedInventory,
+): readonly MapNode[] {
+  const pathsOf = (all: readonly ResolvedHost[]): ReadonlyMap<string, MapNode> =>
+    new Map(
+      listAllFiles(all).map(({ vars }) => [
+        plays.inventory.system.realPath(vars.source.path),
+        vars,
+      ]),
+    );
+  const own = pathsOf(hosts);
+  const byFolder = new Map(applying.map((play) => [play.folder.path, play]));
+  return [...byFolder.values()].flatMap((play) => {
+    const [scope] = contentsOf(plays.project, play).scopes;
+    const seen = scope ? plays.view(scope, hosts, { playLayers: () => undefined }).value.hosts : [];
+    return [...pathsOf(seen)].flatMap(([path, vars]) => (own.has(path) ? [] : vars));
+  });
+}
+
+function noteSetters(name: string, spans: readonly Span[]): readonly string[] {
+  return spans.length === 0 ? [] : [`a play may set \`${name}\` (${placesOf(spans)})`];
+}
+
+function noteGaps(gaps: readonly Gap[]): readonly string[] {
+  return describeGaps(gaps).map(({ text }) => `plays may see other values, because ${text}`);
+}
+
+function placesOf(spans: readonly Span[]): string {
+  const places = [...new Set(spans.map(lineOf))];
+  const rest = places.length > 2 ? ` and ${places.length - 2} more` : '';
+  return places.slice(0, 2).join(', ') + rest;
+}

@@ -1,0 +1,134 @@
+/**
+ * Gives a command the scopes in which to evaluate the templates of its hosts: that of the inventory,
+ * or with `--playbook` one for each play. The other hosts, their files, the playbooks and the vault
+ * passwords are read only if a template needs them.
+ */
+import { memo, once } from '../../base/data/memo.js';
+import { createInterpreter } from '../../inventory/expr/expressions.js';
+import { listAllFiles } from '../../inventory/resolve/host-files.js';
+import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
+import { everything } from '../../inventory/resolve/select.js';
+import type { OpenInventory } from '../layers/open-inventory.js';
+import { viewAsPlay, viewAsPlayDecrypted } from '../layers/play-view.js';
+import type { Scope as PlayScope } from '../playbooks/model.js';
+import { viewEachPlay, type PlaybookOptions } from '../playbooks/named-plays.js';
+import { openPlays, openProjectOf } from '../playbooks/open-plays.js';
+import { createEvaluator, type Evaluator } from './evaluator.js';
+import { withVault } from './open-vault.js';
+import { createPlayNotes } from './play-notes.js';
+import { toTemplateInventory, variablesOfHost, type WholeInventory } from './resolved-variables.js';
+import type { Scope } from './scopes.js';
+
+/** A task outside any role, on one host. */
+export interface Task {
+  /** Undefined if the task has only the values of the inventory. */
+  readonly play: PlayScope | undefined;
+  readonly host: ResolvedHost;
+  readonly evaluator: Evaluator;
+  readonly scope: Scope;
+}
+
+/** Gives at least one task. A host to which no play applies has the values of the inventory. */
+export type ListTasks = (host: ResolvedHost) => readonly Task[];
+
+/**
+ * `shown` has the hosts in question, with their variables files. `attempt` is called again whenever
+ * something that it needs has been decrypted.
+ */
+export async function withTasks<T>(
+  inventory: OpenInventory,
+  shown: ResolvedInventory,
+  options: PlaybookOptions,
+  attempt: (listTasks: ListTasks) => T,
+): Promise<T> {
+  const { playbooks, openKeyring } = options;
+  const isNamed = playbooks.length > 0;
+  const plays = once(() =>
+    openPlays(
+      openProjectOf(inventory, isNamed ? { playbooks, services: [] } : {}),
+      inventory,
+      shown,
+    ),
+  );
+  const listed = shown.hosts.map((host) => host.files?.listed ?? host);
+  const views = isNamed
+    ? await plays().withDecrypted(openKeyring, () => viewEachPlay(plays(), listed))
+    : [];
+  const inPlays = new Map<
+    string,
+    { play: PlayScope; view: ResolvedInventory; host: ResolvedHost }[]
+  >();
+  for (const { scope: play, value: view } of views)
+    for (const host of view.hosts)
+      memo(inPlays, host.host.name, () => []).push({ play, view, host });
+  const notes = createPlayNotes(plays, shown);
+  const others = createOtherHosts(inventory, options);
+  const run = (): Promise<T> =>
+    withVault(openKeyring, (decrypt) => {
+      const interpreter = createInterpreter();
+      const evaluators = new Map<string | undefined, Evaluator>();
+      const open = (
+        play: PlayScope | undefined,
+        view: ResolvedInventory,
+        host: ResolvedHost,
+      ): Task => {
+        const evaluator = memo(evaluators, play?.play.folder.path, (folder) => {
+          const whole = toTemplateInventory(others.describe(folder), notes.inHostvars);
+          return createEvaluator(whole, { decrypt, interpreter });
+        });
+        const listNotes = play === undefined ? notes.inAnyPlay : notes.inPlay(play, host);
+        const scope = evaluator.openScope(host.host.name, variablesOfHost(view, host, listNotes));
+        return { play, host, evaluator, scope };
+      };
+      return attempt(
+        (own) =>
+          inPlays.get(own.host.name)?.map(({ play, view, host }) => open(play, view, host)) ?? [
+            open(undefined, shown, own),
+          ],
+      );
+    });
+  const result = await run();
+  return (await others.decrypt()) ? await run() : result;
+}
+
+interface OtherHosts {
+  /** `folder` is that of a named playbook. */
+  readonly describe: (folder: string | undefined) => WholeInventory;
+  /** Decrypts the variables files of the hosts that were asked for. False if there are none to try. */
+  readonly decrypt: () => Promise<boolean>;
+}
+
+function createOtherHosts(inventory: OpenInventory, options: PlaybookOptions): OtherHosts {
+  const { openKeyring } = options;
+  const { loaded, format } = inventory;
+  const files =
+    format === 'typed'
+      ? [loaded.inventory.path]
+      : loaded.workspace.documents.map(({ source }) => source.path);
+  const listAll = once(() => inventory.select(everything).value);
+  const views = new Map<string | undefined, ResolvedInventory>();
+  return {
+    describe: (folder) => ({
+      files,
+      playbookDir: folder,
+      listAll,
+      viewAll: () =>
+        memo(
+          views,
+          folder ?? options.playbookDir,
+          (playbookDir) => viewAsPlay(inventory, listAll(), { playbookDir }).value,
+        ),
+    }),
+    async decrypt() {
+      const closed = [...views].filter(([, { hosts }]) =>
+        listAllFiles(hosts).some(({ isEncrypted, unread }) => isEncrypted && unread !== undefined),
+      );
+      if (closed.length === 0 || !openKeyring().isConfigured) return false;
+      for (const [playbookDir] of closed) {
+        const view = await viewAsPlayDecrypted(inventory, listAll(), { playbookDir, openKeyring });
+        views.set(playbookDir, view.value);
+      }
+      return true;
+    },
+  };
+}

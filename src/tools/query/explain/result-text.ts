@@ -1,0 +1,126 @@
+/** Prints the result of a value's templates, and the variables that they read, as text or JSON. */
+import { counted } from '../../../base/text/counted.js';
+import { withoutUnsafeMarks } from '../../../ansible/templates/evaluate-value.js';
+import type { Read } from '../../../ansible/templates/reads.js';
+import { isSensitive } from '../../../base/secrecy/secrecy.js';
+import { pathText } from '../../../base/text/path-text.js';
+import { shorten } from '../../../base/text/shorten.js';
+import type { ExplainedRead, ExplainedResult, TaskResult } from './explain-templates.js';
+import {
+  dataOf,
+  nodeText,
+  originText,
+  rawJson,
+  type LeafAddition,
+  locationData,
+} from './explain-text.js';
+import { describePlay } from '../../../ansible/playbooks/model.js';
+
+/** A template may read a variable of thousands of hosts. JSON lists them all. */
+const maxOtherHosts = 10;
+const maxValueLength = 120;
+
+/** There are several results if the named plays disagree. */
+export function describeResults(results: readonly TaskResult[]): LeafAddition {
+  const data = results.map(({ play, ...result }) => ({
+    play: play ? { name: play.play.name ?? null, place: locationData(play.play.node) } : null,
+    ...resultData(result),
+  }));
+  return { lines: results.flatMap(resultLines), data: { evaluations: data } };
+}
+
+/** A list of all variables has no room for reads and notes. */
+function resultLines(result: TaskResult): readonly string[] {
+  const { play, reads, notes } = result;
+  const basis =
+    play === undefined ? "with the inventory's values" : `in ${describePlay(play.play)}`;
+  const head = `  evaluated  ${resultText(result)}  ${basis}`;
+  if (reads === undefined)
+    return [notes.length === 0 ? head : `${head}, with ${counted(notes.length, 'note')}`];
+  return [head, ...readLines(reads, '    '), ...notes.map((note) => `  note       ${note}`)];
+}
+
+function resultText({ value }: ExplainedResult): string {
+  return value === undefined ? '(omitted)' : nodeText(withoutUnsafeMarks(value), true);
+}
+
+function readLines(reads: readonly ExplainedRead[], indent: string): readonly string[] {
+  let others = 0;
+  const shown = reads.filter(({ host }) => host === undefined || ++others <= maxOtherHosts);
+  const lines = shown.flatMap((explained) => {
+    const { result } = explained;
+    const head = `${indent}${nameOf(explained)} ${describeRead(explained)}`;
+    if (result === undefined) return [head];
+    const isRepeated = result.reads === undefined;
+    return [
+      head,
+      `${indent}  evaluated  ${shorten(resultText(result), maxValueLength)}${isRepeated ? '  (not explained again)' : ''}`,
+      ...readLines(result.reads ?? [], `${indent}  `),
+    ];
+  });
+  const rest = reads.length - shown.length;
+  return rest === 0 ? lines : [...lines, `${indent}and ${rest} more from hostvars`];
+}
+
+function nameOf({ host, read }: ExplainedRead): string {
+  return pathText(host === undefined ? read.path : ['hostvars', host, ...read.path]);
+}
+
+function describeRead({ read, origins }: ExplainedRead): string {
+  switch (read.kind) {
+    case 'variable':
+      return `= ${shorten(nodeText(read.node, true), maxValueLength)}  ${originText(origins)}`.trimEnd();
+    case 'magic':
+      return `= ${shorten(magicJson(read.value), maxValueLength)}  set by Ansible`;
+    case 'whole':
+      return 'is set by Ansible';
+    case 'missing':
+      return read.obstacle?.message.replace(/^`.*?` /, '') ?? 'is not defined';
+  }
+}
+
+function magicJson(value: string | readonly string[]): string {
+  return typeof value === 'string'
+    ? JSON.stringify(value)
+    : `[${value.map((item) => JSON.stringify(item)).join(', ')}]`;
+}
+
+function resultData({ value, obstacles, notes, reads }: ExplainedResult): object {
+  const isWhole = value !== undefined && value.kind !== 'unknown';
+  return {
+    status: statusOf(value, obstacles.length > 0),
+    ...(isWhole && { value: rawJson(nodeText(withoutUnsafeMarks(value))) }),
+    ...(obstacles.length > 0 && { obstacles }),
+    notes,
+    ...(reads && { reads: reads.map(readData) }),
+  };
+}
+
+function statusOf(value: ExplainedResult['value'], hasObstacles: boolean): string {
+  if (value === undefined) return 'omitted';
+  if (hasObstacles) return 'unknown';
+  return isSensitive(value) ? 'secret' : 'known';
+}
+
+function readData({ read, host, origins, result }: ExplainedRead): object {
+  return {
+    path: pathText(read.path),
+    ...(host !== undefined && { host }),
+    ...valueData(read),
+    ...(origins.length > 0 && { winners: origins.map((origin) => dataOf(origin, [])) }),
+    ...(result && { evaluation: resultData(result) }),
+  };
+}
+
+function valueData(read: Read): object {
+  switch (read.kind) {
+    case 'variable':
+      return { kind: 'variable', value: rawJson(nodeText(read.node)) };
+    case 'magic':
+      return { kind: 'ansible', value: rawJson(magicJson(read.value)) };
+    case 'whole':
+      return { kind: 'ansible' };
+    case 'missing':
+      return { kind: read.obstacle?.kind ?? 'undefined' };
+  }
+}

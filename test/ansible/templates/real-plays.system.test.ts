@@ -1,0 +1,57 @@
+/** `get --evaluate` against real plays on the newest ansible-core. `TEMPLATE_PROJECTS` sets their number. */
+import { chmodSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect } from 'chai';
+import fc from 'fast-check';
+import { nodeSystem } from '../../../src/base/platform/system.js';
+import { ansibleVersions, isAtLeast, projectRoot, temporaryFolder } from '../../support/ansible.js';
+import { runCommandLine } from '../../support/command-line.js';
+import { writeFiles } from '../../support/repository.js';
+import { templateHosts, templateNames, templateProject } from '../../support/template-projects.js';
+
+const count = Number(process.env.TEMPLATE_PROJECTS ?? 10);
+const runner = join(projectRoot, 'test/support/run-plays.py');
+const inventory = ['-i', 'inventory/inventory.yaml'];
+
+/** `HOST NAME` → JSON, for each value that is known. The text tells `1` from `1.0`. */
+async function predict(cwd: string): Promise<Record<string, string>> {
+  const system = { ...nodeSystem, cwd, env: {} };
+  const values: Record<string, string> = {};
+  for (const host of templateHosts)
+    for (const name of templateNames) {
+      const args = ['get', host, name, '--evaluate', '--json', '--playbook', 'site.yml'];
+      const { exitCode, stdout, stderr } = await runCommandLine(system, [...args, ...inventory]);
+      if (exitCode === 0) values[`${host} ${name}`] = stdout.trimEnd();
+      else expect(stderr).to.include('cannot be evaluated');
+    }
+  return values;
+}
+
+describe('get --evaluate', function () {
+  this.timeout(30_000 + count * 20_000);
+
+  it('gives the values of a real play, and fails where the play does', async function () {
+    const ansible = (await ansibleVersions()).at(-1);
+    if (ansible === undefined || !isAtLeast(ansible, 2, 19)) this.skip();
+    const projects = [];
+    for (const files of fc.sample(templateProject, count)) {
+      const folder = temporaryFolder('project');
+      writeFiles(folder, files);
+      chmodSync(join(folder, 'inventory/inventory.yaml'), 0o755);
+      projects.push({ folder, files, values: await predict(folder) });
+    }
+    const input = JSON.stringify(
+      projects.map(({ folder }) => [folder, [...inventory, 'site.yml']]),
+    );
+    const { stdout, stderr } = await ansible.run('python', [runner], { input });
+    const outputs = stdout.split(/^PROJECT /m).slice(1);
+    expect(outputs, stderr).to.have.length(count);
+    for (const [index, { files, values }] of projects.entries()) {
+      const seen = [...(outputs[index] ?? '').matchAll(/"msg": "SAW (\S+ \w+) ([\w+/=]+)"/g)];
+      const played = Object.fromEntries(seen.map(([, key = '', text = '']) => [key, atob(text)]));
+      expect(values, Object.entries(files).flat().join('\n')).to.deep.equal(played);
+    }
+    const evaluated = projects.flatMap(({ values }) => Object.keys(values));
+    expect(evaluated.length).to.be.above((count * templateHosts.length * templateNames.length) / 2);
+  });
+});

@@ -1,0 +1,144 @@
+/** A result that has read a secret is a secret, in `explain`, `get`, `hosts` and `diff`. */
+import { expect } from 'chai';
+import { runCommandLine } from '../../support/command-line.js';
+import { testRepository } from '../../support/repository.js';
+import { vaultText } from '../../support/vault.js';
+
+/** Each template, and its result with the secret `hunter2`. */
+const readers = {
+  direct: ['{{ secret }}', 'hunter2'],
+  filtered: ['{{ secret | b64encode }}', 'aHVudGVyMg=='],
+  length: ['{{ secret | length + 7000 }}', '7007'],
+  chained: ['{{ filtered | lower }}', 'ahvudgvymg=='],
+  branch: ["{{ when_equal if secret[0] == 'h' else otherwise }}", 'EQUAL'],
+  as_key: ['{{ by_secret[secret[:2]] | upper }}', 'CHOSEN'],
+  in_map: ['{{ wrapper | to_json | upper }}', '{"INNER": "HUNTER2"}'],
+  other_host: ['{{ hostvars.web2.direct | reverse }}', '2retnuh'],
+  fallback: ["{{ by_secret[secret ~ '!'] | default('absent') | upper }}", 'ABSENT'],
+} as const;
+
+const failing = {
+  failure: '{{ by_secret[secret | upper] }}',
+  cycle: "{{ cycle if secret else '' }}",
+};
+
+function inventory(suffix: string): string {
+  const templates = [
+    ...Object.entries(readers).map(([name, [text]]) => [name, text]),
+    ...Object.entries(failing),
+  ];
+  return JSON.stringify({
+    vars: {
+      ...Object.fromEntries(
+        templates.map(([name = '', text]) => [name, `${text}{{ suffix }}`] as const),
+      ),
+      direct: '{{ secret }}',
+      suffix,
+      when_equal: "{{ 'equal' | upper }}",
+      otherwise: 'x',
+      by_secret: { hu: 'chosen' },
+      wrapper: { inner: '{{ secret }}' },
+      db: { name: 'app', key: '{{ secret }}' },
+      beside: '{{ db.name | upper }}',
+    },
+    hosts: [{ name: 'web[1:2]' }],
+  });
+}
+
+const inline = `secret: !vault |\n${vaultText('hunter2', 'pw').replace(/^(?=.)/gm, '  ')}`;
+const sources = {
+  'a !vault value': { 'group_vars/all.yml': inline },
+  'the encrypted file of a group': { 'group_vars/all.yml': vaultText('secret: hunter2\n', 'pw') },
+  'the encrypted files of hosts': {
+    'host_vars/web1.yml': vaultText('secret: hunter2\n', 'pw'),
+    'host_vars/web2.yml': vaultText('secret: hunter2\n', 'pw'),
+  },
+};
+
+for (const [title, files] of Object.entries(sources))
+  describe(`a template that reads ${title}`, () => {
+    let repository: ReturnType<typeof testRepository>;
+    const run = (...args: string[]) => runCommandLine(repository.system(), args);
+    const unlocked = (...args: string[]) => run(...args, '--vault-password-file', 'pw');
+    before(() => {
+      repository = testRepository({ ...files, 'inventory.yaml': inventory('x'), pw: 'pw' });
+      repository.write({ 'inventory.yaml': inventory('') });
+    });
+
+    it('has its result only with --reveal', async () => {
+      for (const [name, [, result]] of Object.entries(readers)) {
+        const { stdout } = await unlocked('get', 'web1', name, '--evaluate', '--reveal');
+        expect(stdout, name).to.equal(`${result}\n`);
+      }
+      for (const name of ['secret', ...Object.keys(readers), ...Object.keys(failing)]) {
+        const { exitCode, stderr } = await unlocked('get', 'web1', name, '--evaluate');
+        expect([exitCode, stderr.split(' (')[0]]).to.deep.equal([
+          1,
+          `error: \`${name}\` contains a sensitive value`,
+        ]);
+      }
+    });
+
+    it('shows nothing of it elsewhere', async () => {
+      const outputs = [
+        await unlocked('explain', 'web1'),
+        await unlocked('explain', 'web1', '--json'),
+        await unlocked('hosts', '--evaluate', '--format', 'json', '--vars'),
+        await unlocked('diff'),
+        await unlocked('diff', '--json'),
+        await unlocked('diff', '--markdown'),
+      ];
+      for (const name of ['chained', 'in_map', 'other_host', 'failure'])
+        outputs.push(await unlocked('explain', 'web1', name));
+      // `EQUAL` is also the result of a public template, which the outputs list.
+      const results = Object.values(readers)
+        .map(([, result]) => result)
+        .filter((result) => result !== 'EQUAL');
+      for (const { stdout, stderr } of outputs) {
+        expect(stdout).to.match(/<redacted>|secret, not shown/);
+        for (const result of [...results, 'HUNTER2'])
+          expect(stdout + stderr).to.not.include(result);
+      }
+    });
+
+    it('does not show which branch it took', async () => {
+      const { stdout } = await unlocked('explain', 'web1', 'branch');
+      expect(stdout)
+        .to.include('\n  evaluated  "<redacted>"')
+        .and.include('when_equal = ')
+        .and.include('otherwise = ');
+    });
+
+    it('cannot select hosts', async () => {
+      const ask = (letter: string) =>
+        unlocked('hosts', '--evaluate', '--where', `direct[0] == '${letter}'`);
+      const [right, wrong] = [await ask('h'), await ask('x')];
+      expect(right).to.deep.equal(wrong);
+      expect(right.stderr).to.include('it reads a secret');
+    });
+
+    it('does not hide the other entries of its map', async () => {
+      expect((await unlocked('get', 'web1', 'beside', '--evaluate')).stdout).to.equal('APP\n');
+    });
+
+    it('is not known without the password, and says so', async () => {
+      const { exitCode, stderr } = await run('get', 'web1', 'filtered', '--evaluate', '--reveal');
+      expect(exitCode).to.equal(1);
+      expect(stderr).to.include('encrypted').and.include('--vault-password-file');
+    });
+  });
+
+describe('diff', () => {
+  it('hides the old results if the change encrypts what they read', async () => {
+    const repository = testRepository({
+      'inventory.yaml': inventory(''),
+      'group_vars/all.yml': 'secret: hunter2\n',
+    });
+    for (const file of [inline, vaultText('secret: hunter2\n', 'pw')]) {
+      repository.write({ 'group_vars/all.yml': file });
+      const { stdout } = await runCommandLine(repository.system(), ['diff', '--json']);
+      expect(stdout).to.include('"name": "filtered"');
+      for (const [, result] of Object.values(readers)) expect(stdout).to.not.include(result);
+    }
+  });
+});
