@@ -114,7 +114,8 @@ export function parseSubscript(cursor: Cursor, object: Node): Node {
   if (is(cursor, 'operator', ','))
     throw new JinjaError('syntax', 'multiple indexes in one `[]` are not supported', peek(cursor));
   const { end } = expect(cursor, ']');
-  return inner.type === 'slice'
+  // In `a[b[1:]]`, the slice is the key.
+  return inner.type === 'slice' && inner.object === object
     ? { ...inner, end }
     : { type: 'item', object, key: inner, start: object.start, end };
 }

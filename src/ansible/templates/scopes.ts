@@ -99,18 +99,25 @@ function record({ current }: Machinery, lookup: Lookup): void {
   (current().indirect ??= []).push(lookup);
 }
 
-/** With `isEager`, a variable that is a template is evaluated at once. */
-function find(context: Context, scope: Scope, name: string, isEager: boolean): Raw | undefined {
-  const frame = context.current();
-  const { get, listNotes } = scope.variables;
-  if (name === 'groups' || name === 'group_names') addNotes(frame, listNotes?.(name) ?? []);
+/** The variables that Ansible adds, which no variable of the user can replace. */
+function findMagic(context: Context, scope: Scope, name: string): Raw | undefined {
+  if (name === 'groups' || name === 'group_names')
+    addNotes(context.current(), scope.variables.listNotes?.(name) ?? []);
   if (name === 'groups') return context.groups;
-  const magic = findMagicValue(context.inventory, scope.host, name);
-  if (magic !== undefined) return typeof magic === 'string' ? magic : list(magic);
   if (scope.isTask && (name === 'hostvars' || name === 'vars')) {
-    frame.hasOpaqueType = true;
+    context.current().hasOpaqueType = true;
     return name === 'vars' ? allVariables(context, scope) : context.hostvars;
   }
+  const magic = findMagicValue(context.inventory, scope.host, name);
+  return typeof magic === 'object' ? list(magic) : magic;
+}
+
+/** With `isEager`, a variable that is a template is evaluated at once. */
+function find(context: Context, scope: Scope, name: string, isEager: boolean): Raw | undefined {
+  const magic = findMagic(context, scope, name);
+  if (magic !== undefined) return magic;
+  const frame = context.current();
+  const { get, listNotes } = scope.variables;
   const node = get(name);
   if (node === undefined && globalNames.has(name)) return undefined;
   if (node === undefined) return findUnset(scope, name, frame);

@@ -267,14 +267,10 @@ async function chooseHosts(
   let shown: ResolvedInventory = { ...resolved, hosts };
   if (isValid && usesValues(request, options))
     shown = collect(await viewAsNamed(inventory, shown, options.play, findUsed(options)));
-  const strict = loaded.inventory.ansible.strict || request.strict;
+  const subject = { inventory, shown, play: options.play, warnings };
   const filtered =
     isValid && !hasErrors(diagnostics)
-      ? await applyValues(
-          { inventory, shown, play: options.play, warnings },
-          { ...request, strict },
-          options,
-        )
+      ? await applyValues(subject, request, options)
       : { value: shown.hosts, diagnostics: [] };
   return {
     resolved: shown,
@@ -295,11 +291,12 @@ async function applyValues(
   options: HostsOptions,
 ): Promise<Outcome<readonly ResolvedHost[]> & { readonly notes?: string }> {
   const where = options.where === undefined ? undefined : argumentSource('--where', options.where);
+  const strict = subject.shown.inventory.ansible.strict || request.strict;
   if (options.evaluate && usesValues(request, options))
-    return await evaluateShownHosts(subject, { ...options, ...request, where });
+    return await evaluateShownHosts(subject, { ...options, ...request, where, strict });
   return where === undefined
     ? { value: subject.shown.hosts, diagnostics: [] }
-    : hostsWhere(subject.shown, where, request.strict);
+    : hostsWhere(subject.shown, where, strict);
 }
 
 /** Wraps a command-line argument in a `Source`, so that messages can point into it. */

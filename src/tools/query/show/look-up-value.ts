@@ -36,8 +36,9 @@ export function lookUpValue(
   path: string,
   mode: boolean | Evaluating,
 ): Result<Node, NoValue> {
-  const reveals = typeof mode === 'boolean' ? mode : mode.reveals;
-  let evaluate = typeof mode === 'boolean' ? undefined : mode.evaluate;
+  const options = typeof mode === 'boolean' ? { reveals: mode, evaluate: undefined } : mode;
+  const { reveals } = options;
+  let { evaluate } = options;
   let children = variablesOf(host, inventory);
   const keys = keysOf(path) ?? [];
   if (keys[0] === 'vars' && keys.length > 1 && !children.has('vars')) keys.shift();
