@@ -19,34 +19,45 @@ export function textNode(value: string): Node {
 
 /** Returns the value as the type has it, or undefined if it does not fit. `isText` is true for a cell. */
 export function convertValue(node: Node, type: Type, isText: boolean): Node | undefined {
-  const readings = isText ? listReadings(node, type) : [node];
-  return readings.find((reading) => reading !== undefined && passes(reading, type));
+  if (!isText) return passes(node, type) ? node : undefined;
+  switch (type.kind) {
+    case 'named':
+      return convertValue(node, type.type, true);
+    case 'union':
+      return type.members.reduce<Node | undefined>(
+        (value, member) => value ?? convertValue(node, member, true),
+        undefined,
+      );
+    case 'refined': {
+      const { enum: values } = type.constraints;
+      const value = convertValue(node, values ? { kind: 'enum', values } : type.base, true);
+      return value && convertValue(value, type, false);
+    }
+    case 'list': {
+      const parts =
+        node.kind === 'string' ? splitCell(node.value) : node.kind === 'list' && node.items;
+      const items = parts && parts.map((part) => convertValue(part, type.item, true));
+      return items && items.every((item) => item !== undefined)
+        ? { kind: 'list', items, source, start, end }
+        : undefined;
+    }
+    default:
+      if (passes(node, type)) return node;
+      return node.kind === 'string' ? readCell(node.value, type) : undefined;
+  }
 }
 
-/** The values that a cell can stand for in a type, the preferred one first. */
-function listReadings(node: Node, type: Type): readonly (Node | undefined)[] {
-  if (type.kind === 'named') return listReadings(node, type.type);
-  if (type.kind === 'union') return type.members.map((member) => convertValue(node, member, true));
-  if (type.kind === 'refined') {
-    const { enum: values } = type.constraints;
-    return listReadings(node, values ? { kind: 'enum', values } : type.base);
-  }
-  if (type.kind === 'list') {
-    const parts =
-      node.kind === 'string' ? splitCell(node.value) : node.kind === 'list' && node.items;
-    const items = parts && parts.map((part) => convertValue(part, type.item, true));
-    return items && items.every((item) => item !== undefined)
-      ? [{ kind: 'list', items, source, start, end }]
-      : [];
-  }
-  if (node.kind !== 'string' || passes(node, type)) return [node];
-  const text = node.value;
-  // `Db` stands for `db`, unless two values differ only in case.
+/** The first value of a type that the text can stand for. `Db` is `db`, unless two values differ only in case. */
+function readCell(text: string, type: Type): Node | undefined {
   const [word, rival] = (type.kind === 'enum' ? enumTexts(type) : []).filter(
     (choice) => choice.toLowerCase() === text.toLowerCase(),
   );
-  const folded = word === undefined || rival !== undefined ? undefined : textNode(word);
-  return [folded, parseNumber(text), parseWhole(text), parseBoolean(text)];
+  if (word !== undefined && rival === undefined) return textNode(word);
+  for (const parse of [parseNumber, parseWhole, parseBoolean]) {
+    const value = parse(text);
+    if (value !== undefined && passes(value, type)) return value;
+  }
+  return undefined;
 }
 
 export function parseBoolean(text: string): Node | undefined {
