@@ -41,7 +41,7 @@ class Shebang(NamedTuple):
 def read_shebang(path: str) -> Shebang:
     """A file without a shebang stands for the bare name of the program."""
     with open(path, "rb") as file:
-        line = os.fsdecode(file.readline()).removeprefix("\ufeff")
+        line = os.fsdecode(file.readline()).removeprefix("\ufeff").partition("\r")[0]
     words = split_words(line[2:]) if line.startswith("#!") else []
     settings: list[str] = []
     if words and os.path.basename(words[0]) == "env":
