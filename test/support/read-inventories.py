@@ -15,11 +15,10 @@ from unittest import mock
 
 import ansible.plugins.loader
 import ansible.template
+from ansible import constants
 from ansible.inventory.manager import InventoryManager
 from ansible.parsing.dataloader import DataLoader
 from ansible.utils.display import Display
-
-from ansible import constants
 
 
 def is_template(text: str) -> bool:
