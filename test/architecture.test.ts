@@ -78,6 +78,7 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   'node:https': ['base/platform/http-request.ts', 'base/platform/proxy-request.ts'],
   'node:zlib': ['tools/cache', 'base/platform/http-request.ts'],
   'node:net': ['base/platform/network-route.ts', 'base/text/address.ts'],
+  'node:sea': ['base/platform/version.ts'],
   'node:module': ['base/platform/lazy-package.ts', 'cli/parts.ts'],
   'node:util': ['cli/arguments/quick-parse.ts', 'base/diagnostics', 'cli/terminal/painter.ts'],
   'node:os': ['tools/cache', 'base/platform/machine.ts'],
