@@ -7,10 +7,10 @@ workflow:
       when: never
     - when: always
 include:
-  - remote: https://raw.example.invalid/inventory-script/v0.1.0/templates/gitlab.yml
+  - remote: https://raw.example.invalid/inventory-script/main/templates/gitlab.yml
     inputs:
       repository: https://example.invalid/inventory-script
-      version: v0.1.0
+      version: main
       checks: validate lint
       strict: "true"
       comment: "true"

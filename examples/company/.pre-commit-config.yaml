@@ -1,7 +1,7 @@
 # Replace example.invalid with the place where you keep inventory-script.
 repos:
   - repo: https://example.invalid/inventory-script
-    rev: v0.1.0
+    rev: main
     hooks:
       - id: inventory-script
         args: [--strict]

@@ -15,7 +15,10 @@ const steps = ['build', 'docs', 'test:release', 'test:guides'];
  * of this repository.
  */
 const pinnedVersion =
-  /(inventory-script(?:\.git)?[@#/]v?|inventory-script.*\n[\s#]*(?:rev|version): v)\d+\.\d+\.\d+/g;
+  /(inventory-script(?:\.git)?[@#/]v?|inventory-script.*\n(?:.*inputs:\n)?[\s#]*(?:rev|version): v)\d+\.\d+\.\d+/g;
+/** Until there is a tag, the pages name the branch. */
+const pinnedBranch =
+  /(inventory-script(?:\.git)?[@#/]|inventory-script.*\n(?:.*inputs:\n)?[\s#]*(?:rev|version): )main\b/;
 
 const args = process.argv.slice(2);
 // npm consumes the flag if it comes before `--`.
@@ -89,13 +92,19 @@ function withVersion(path, text) {
       `$&\n\n## ${version} - ${new Date().toISOString().slice(0, 10)}`,
     );
   if (path.endsWith('/galaxy.yml')) return text.replace(/^version: .*/m, `version: ${version}`);
-  if (!path.endsWith('.json')) return text.replace(pinnedVersion, (_, prefix) => prefix + version);
+  if (!path.endsWith('.json')) return withPinnedVersion(text);
   const manifest = JSON.parse(text);
   if (manifest.version === undefined) return text;
   manifest.version = version;
   for (const [folder, entry] of Object.entries(manifest.packages ?? {}))
     if (!folder.includes('node_modules/') && 'version' in entry) entry.version = version;
   return `${JSON.stringify(manifest, null, 2)}\n`;
+}
+
+function withPinnedVersion(text) {
+  let pinned = text.replace(pinnedVersion, (_, prefix) => prefix + version);
+  while (pinnedBranch.test(pinned)) pinned = pinned.replace(pinnedBranch, `$1v${version}`);
+  return pinned;
 }
 
 function release(edits) {

@@ -13,6 +13,7 @@ import { projectRoot, temporaryFolder } from '../support/ansible.js';
 const json = (value: object): string => `${JSON.stringify(value, null, 2)}\n`;
 
 function versionedFiles(version: string): Record<string, string> {
+  const ref = version === '0.9.0' ? 'main' : `v${version}`;
   return {
     'package.json': json({ name: 'inventory-script', version }),
     'packages/vscode/package.json': json({ version }),
@@ -26,6 +27,7 @@ function versionedFiles(version: string): Record<string, string> {
       },
     }),
     'docs/guides/ci.md': `npm install inventory-script@${version}\nuses: a/inventory-script@v${version}\nrepo: a/inventory-script\n  rev: v${version}\nrepo: a/other\n  rev: v0.9.0\n`,
+    'docs/ci.md': `remote: a/inventory-script/${ref}/gitlab.yml\n  inputs:\n    version: ${ref}\nrepo: a/other\n  rev: main\n`,
     'man/inventory-script.1': '',
   };
 }

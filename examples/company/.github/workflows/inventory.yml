@@ -11,7 +11,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with: {fetch-depth: 0}
-      - uses: <owner>/inventory-script@v0.1.0
+      - uses: <owner>/inventory-script@main
         with:
           checks: validate lint
           strict: true

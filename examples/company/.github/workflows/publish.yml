@@ -15,7 +15,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with: {ref: main}
-      - run: npm install --global --install-links --allow-git=root git+https://example.invalid/inventory-script#v0.1.0
+      - run: npm install --global --install-links --allow-git=root git+https://example.invalid/inventory-script#main
       - name: Encrypt and apply
         env:
           DB_PASSWORD: ${{ secrets.DB_PASSWORD }}
