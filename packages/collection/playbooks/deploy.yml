@@ -51,4 +51,5 @@
   vars:
     services_is_checked: true
   roles:
-    - inventory_script.core.services
+    - role: inventory_script.core.services
+      when: inventory_services | default([]) | length > 0

@@ -14,8 +14,10 @@
     - services_unknown | length > 0
   run_once: true
 
+# Delegated, so that it does not depend on the connection settings of the first host.
 - name: Check the roles and task files of all hosts
   inventory_script.core.check_rollout:
     settings: "{{ services_settings }}"
   register: services_rollout
+  delegate_to: localhost
   run_once: true
