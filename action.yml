@@ -6,6 +6,9 @@ inputs:
   file:
     description: inventories, or folders that contain them, one on each line; sources in Ansible's own formats are merged into one
     default: .
+  playbook:
+    description: playbooks, one on each line; lint and the comment then use all variables of their plays and roles
+    default: ""
   checks:
     description: any of validate, lint, format and doctor, separated by spaces
     default: validate
@@ -55,6 +58,7 @@ runs:
       env:
         FOLDER: ${{ steps.locate.outputs.folder }}
         INPUT_FILE: ${{ inputs.file }}
+        INPUT_PLAYBOOK: ${{ inputs.playbook }}
         INPUT_CHECKS: ${{ inputs.checks }}
         INPUT_STRICT: ${{ inputs.strict }}
         INPUT_BASE: ${{ inputs.base }}

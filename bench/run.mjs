@@ -26,6 +26,7 @@ import { maxRepeatedSeconds, table } from './measure.mjs';
 import { measureNetbox } from './netbox.mjs';
 import { measureOrdinary } from './ordinary.mjs';
 import { drawPlays } from './picture.mjs';
+import { measurePlaybooks } from './playbooks.mjs';
 import { measureReclass } from './reclass.mjs';
 import { measureServices } from './services.mjs';
 import { measureSources } from './sources.mjs';
@@ -76,6 +77,7 @@ const parts = {
   sources: () => measureSources(bench, { sizes: sizes ?? [10_000, 100_000], rounds }),
   netbox: () => measureNetbox(bench, rounds),
   ordinary: () => measureOrdinary(bench, rounds),
+  playbooks: () => measurePlaybooks(bench, rounds),
   scaling: growth,
   report: () => reportTable(5000),
   diff: diffTable,

@@ -15,6 +15,9 @@ spec:
     file:
       description: inventories, or folders that contain them, one on each line
       default: .
+    playbook:
+      description: playbooks, one on each line; lint and the comment then use all variables of their plays and roles
+      default: ""
     checks:
       description: any of validate, lint, format and doctor, separated by spaces
       default: validate
@@ -33,6 +36,7 @@ inventory-script:
     INPUT_REPOSITORY: $[[ inputs.repository ]]
     INPUT_VERSION: $[[ inputs.version ]]
     INPUT_FILE: $[[ inputs.file ]]
+    INPUT_PLAYBOOK: $[[ inputs.playbook ]]
     INPUT_CHECKS: $[[ inputs.checks ]]
     INPUT_STRICT: $[[ inputs.strict ]]
     INPUT_COMMENT: $[[ inputs.comment ]]

@@ -15,6 +15,11 @@ const { env } = process;
 const isGithub = env.GITHUB_ACTIONS === 'true';
 
 const inventories = files.map((file) => `--inventory=${file}`);
+const playbooks = input('PLAYBOOK')
+  .split('\n')
+  .map((line) => line.trim())
+  .filter(Boolean)
+  .map((file) => `--playbook=${file}`);
 /** An inventory in Ansible's own formats has no `validate`, but `lint` reports its errors too. */
 const validate = isOrdinary ? 'lint' : 'validate';
 const strict = input('STRICT') === 'true' ? ['--strict'] : [];
@@ -47,7 +52,8 @@ if (input('COMMENT') === 'true' && env.CI_OPEN_MERGE_REQUESTS && !env.CI_MERGE_R
 process.exitCode = Math.max(0, ...exitCodes);
 
 function run(args, output) {
-  return runProgram([...args, '--recursive', ...inventories], output);
+  const ofPlays = args[0] === 'lint' || args[0] === 'diff' ? playbooks : [];
+  return runProgram([...args, '--recursive', ...inventories, ...ofPlays], output);
 }
 
 function runProgram(args, output) {
@@ -63,10 +69,9 @@ function runCheck(check) {
   if (flags === undefined)
     return fail(`unknown check ${check}; expected ${[...flagsByCheck.keys()].join(', ')}`);
   console.log(`inventory-script ${check}`);
-  return (
-    run([check, ...flags, ...(range === undefined ? [] : [`--affected=${range}`])], 'inherit')
-      .status ?? 1
-  );
+  // A change of a play or role can cause a finding in any inventory.
+  const checksAll = range === undefined || (check === 'lint' && playbooks.length > 0);
+  return run([check, ...flags, ...(checksAll ? [] : [`--affected=${range}`])], 'inherit').status ?? 1;
 }
 
 /** Always covers all inventories: code scanning treats alerts that are missing from the file as fixed. */

@@ -3,6 +3,7 @@
  * sets it. Every play and role prints `SAW PLAY ROLE HOST BASE64`, with `-` for a task outside roles.
  */
 import fc from 'fast-check';
+import type { Files } from './repository.js';
 
 export const hostNames = ['h1', 'h2', 'h3'];
 export const variableNames = ['v0', 'v1', 'v2', 'v3', 'v4', 'v5', 'm0', 'm1'];
@@ -20,7 +21,8 @@ interface Builder {
 
 /** Path → text. `inventory/` has the same hosts in both formats. */
 export const roleProject = fc.infiniteStream(fc.noBias(fc.nat(9999))).map((numbers) => {
-  const files: Record<string, string> = {
+  const files: Record<string, Files[string]> = {
+    'sub/roles': { linkTo: '../roles' },
     'inventory/hosts.ini': '[web]\nh1 size=small\nh2 size=large\n[db]\nh2\nh3\n',
     'inventory/inventory.yaml': `tags: {web: {}, db: {}}
 hosts:

@@ -8,6 +8,8 @@ import { isWithin } from '../../base/source/relative-path.js';
 import { nowhere } from '../../base/source/source.js';
 import type { AnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import { maxEntries, type ProjectFiles } from './project-files.js';
+import { oncePerObject, memo } from '../../base/data/memo.js';
+import { varsKinds } from '../vars-files/vars-folder.js';
 
 /** The Git working tree that holds the inventory, or the folder of `ansible.cfg`, or the working directory. */
 export function findRoot(system: System, folder: string, { file }: AnsibleConfig): string {
@@ -29,6 +31,15 @@ const skippedNames: ReadonlySet<string> = new Set([
   'ansible_collections',
 ]);
 
+/** Whether a folder holds other things than playbooks, or is another project. */
+export function isSkippedFolder(system: System, folder: string): boolean {
+  return (
+    skippedNames.has(basename(folder)) ||
+    system.kindOf(join(folder, 'ansible.cfg')) === 'file' ||
+    system.kindOf(join(folder, '.git')) !== undefined
+  );
+}
+
 const playKey = String.raw`["']?(?:hosts|(?:ansible\.\w+\.)?import_playbook)["']? *:`;
 const keyOfItem = new RegExp(String.raw`^(?: {0,2}- +| {2,4})${playKey}|[{,] *${playKey}`, 'm');
 const firstContent = /^[ \t]*(?!---|[#%\s])(.)/m;
@@ -49,10 +60,7 @@ export function findPlaybookFiles(files: ProjectFiles, search: Search): readonly
   const { system } = files;
   const { root, ownFolders, roleFolders } = search;
   const isForeign = (folder: string): boolean =>
-    (skippedNames.has(basename(folder)) ||
-      roleFolders.includes(folder) ||
-      system.kindOf(join(folder, 'ansible.cfg')) === 'file' ||
-      system.kindOf(join(folder, '.git')) !== undefined) &&
+    (isSkippedFolder(system, folder) || roleFolders.includes(folder)) &&
     !ownFolders.some((own) => isWithin(folder, own));
   const walk = walkFolders(system, [root], { maxEntries, skipsFolder: isForeign });
   if (!walk.isComplete) {
@@ -67,4 +75,29 @@ export function findPlaybookFiles(files: ProjectFiles, search: Search): readonly
       !(path.endsWith('.sample') && paths.has(path.slice(0, -'.sample'.length))) &&
       files.readIf(path, looksLikePlaybook) !== undefined,
   );
+}
+
+/** The files and folders of a project outside its roles and collections. */
+export interface Outline {
+  readonly files: readonly string[];
+  /** The folders that have `group_vars` or `host_vars`. */
+  readonly varsParents: readonly string[];
+}
+
+const outlines = oncePerObject((_system: System) => new Map<string, Outline>());
+
+/** Several inventories of a run share the walk. */
+export function outlineProject(system: System, root: string): Outline {
+  return memo(outlines(system), root, () => {
+    const folders = [root];
+    const skipsFolder = (folder: string): boolean => {
+      const isSkipped = basename(folder) === 'roles' || basename(folder) === 'ansible_collections';
+      if (!isSkipped) folders.push(folder);
+      return isSkipped;
+    };
+    const { files } = walkFolders(system, [root], { maxEntries, skipsFolder });
+    const hasVars = (folder: string): boolean =>
+      varsKinds.some((kind) => system.kindOf(join(folder, kind)) === 'folder');
+    return { files, varsParents: folders.filter(hasVars) };
+  });
 }

@@ -36,7 +36,7 @@ export function describeGaps(gaps: Iterable<Gap>): readonly { kind: Gap['kind'];
 
 export function warnOfGaps(gaps: Iterable<Gap>): readonly Diagnostic[] {
   return describeGaps(gaps).map(({ kind, text }) =>
-    diagnostic('ansible/unread-vars-file', nowhere, `plays may see other values, because ${text}`, {
+    diagnostic('ansible/unread-play-file', nowhere, `plays may see other values, because ${text}`, {
       help: kind === 'encrypted' ? passwordHelp : undefined,
     }),
   );

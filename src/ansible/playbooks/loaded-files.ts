@@ -5,14 +5,17 @@ import { scanJinja, type JinjaToken } from '../../inventory/expr/scan-jinja.js';
 import { listProjectFiles } from './all-files.js';
 import { fieldOf, itemsOf, textOf } from './fields.js';
 import { listSpellings, locate, locateForTask, type Located, type Place } from './locate-files.js';
-import type { Project, Scope } from './model.js';
-import { listDistinctScopes, listTasks, type PlacedTask } from './scope-files.js';
+import type { Project, Scope, Play } from './model.js';
+import { listDistinctScopes, listTasks, type PlacedTask, keyOfFiles } from './scope-files.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
 
 export interface FileReference extends Located {
   readonly how: 'vars_files' | 'include_vars' | 'lookup';
   readonly span: Span;
   /** The name as it is written. In a lookup, each part that is not a string is `{{ … }}`. */
   readonly text: string;
+  /** The plays that load it. Those of a lookup are not known. */
+  readonly plays: readonly Play[];
 }
 
 /** The paths are real paths of files. Lookups are listed only if they name a variables folder. */
@@ -27,29 +30,33 @@ export function listLoadedFiles(project: Project): readonly FileReference[] {
     how,
     span,
     text,
+    plays: [],
     isTemplated: located.isTemplated,
     paths: enterFolders(project, located.paths).map((path) => files.system.realPath(path)),
   });
-  const named = project.plays.flatMap(({ node, folder }) =>
-    itemsOf(fieldOf(node, 'vars_files'))
+  const named = project.plays.flatMap((play) =>
+    itemsOf(fieldOf(play.node, 'vars_files'))
       .flatMap(itemsOf)
       .map((item) => {
-        const text = textOf(item) ?? '';
-        return reference(
-          'vars_files',
-          item,
-          text,
-          locate({ project, folder, file: node.source.path }, 'vars', text),
-        );
+        const [text, place] = [
+          textOf(item) ?? '',
+          { project, folder: play.folder, file: item.source.path },
+        ];
+        return {
+          ...reference('vars_files', item, text, locate(place, 'vars', text)),
+          plays: [play],
+        };
       }),
   );
-  const included = listDistinctScopes(project)
-    .flatMap((scope) => listIncludeTasks(project, scope))
-    .flatMap((task) =>
-      listSpellings(includedName(task), task).map((text) =>
-        reference('include_vars', task.node, text, locate(task.place, 'vars', text)),
-      ),
-    );
+  const scopes = project.plays.flatMap((play) => listDistinctScopes(project, [play]));
+  const included = [...groupedBy(scopes, keyOfFiles).values()].flatMap((alike) =>
+    listIncludeTasks(project, alike[0]).flatMap((task) =>
+      listSpellings(includedName(task), task).map((text) => ({
+        ...reference('include_vars', task.node, text, locate(task.place, 'vars', text)),
+        plays: alike.map(({ play }) => play),
+      })),
+    ),
+  );
   const lookedUp = listLookups(project).map(({ span, text }) => {
     const places = [...new Set(project.plays.map(({ folder }) => folder))].map((folder): Place => ({
       project,
@@ -91,24 +98,28 @@ function enterFolders({ files }: Project, paths: readonly string[]): readonly st
 
 function listLookups(project: Project): readonly { span: Span; text: string }[] {
   const namesFolder = (text: string): boolean => /(?:group|host)_vars/.test(text);
-  return listProjectFiles(project).flatMap((path) => {
-    const source = project.files.readIf(
-      path,
-      (text) => namesFolder(text) && /\b(?:lookup|query|q) *\(/.test(text),
-    );
-    if (source === undefined) return [];
-    const tokens = scanJinja(source.text, 'template');
-    return tokens.flatMap(({ kind, text, start, end }, index) =>
-      kind === 'function' && /^(?:lookup|query|q)$/.test(text)
-        ? readArguments(tokens.slice(index + 2, index + 200))
-            .filter(namesFolder)
-            .map((name) => ({
-              span: { source, start, end },
-              text: name.replaceAll(/[*?]/g, '{{ … }}'),
-            }))
-        : [],
-    );
-  });
+  const mayHaveCode = (path: string): boolean =>
+    /\.(?:ya?ml|j2)$|[/\\](?:templates|group_vars|host_vars)[/\\]/.test(path);
+  return listProjectFiles(project)
+    .filter(mayHaveCode)
+    .flatMap((path) => {
+      const source = project.files.readIf(
+        path,
+        (text) => namesFolder(text) && /\b(?:lookup|query|q) *\(/.test(text),
+      );
+      if (source === undefined) return [];
+      const tokens = scanJinja(source.text, 'template');
+      return tokens.flatMap(({ kind, text, start, end }, index) =>
+        kind === 'function' && /^(?:lookup|query|q)$/.test(text)
+          ? readArguments(tokens.slice(index + 2, index + 200))
+              .filter(namesFolder)
+              .map((name) => ({
+                span: { source, start, end },
+                text: name.replaceAll(/[*?]/g, '{{ … }}'),
+              }))
+          : [],
+      );
+    });
 }
 
 /** The arguments of a call, as templates: `playbook_dir ~ '/a.yml'` is `{{ playbook_dir }}/a.yml`. */

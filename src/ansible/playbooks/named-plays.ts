@@ -81,7 +81,7 @@ export async function viewAsNamed(
       ? []
       : [
           diagnostic(
-            'ansible/unread-vars-file',
+            'ansible/uncertain-value',
             nowhere,
             message.replace('…', () => someNames(names)),
             { help },
@@ -141,7 +141,7 @@ function warnOfUncertainty(
     ...warnOfGaps([...plays.project.gaps, ...results.flatMap(({ gaps }) => gaps)]),
     ...(names.length === 0
       ? []
-      : [diagnostic('ansible/unread-vars-file', nowhere, message, { help: explainHelp })]),
+      : [diagnostic('ansible/uncertain-value', nowhere, message, { help: explainHelp })]),
   ];
 }
 

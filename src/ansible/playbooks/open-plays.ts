@@ -48,7 +48,7 @@ export interface Plays extends PlayMatches {
     request?: PlayRequest,
   ): Outcome<ResolvedInventory>;
   /** Computes something, and again if that met encrypted files which can be decrypted. */
-  withDecrypted<T>(openKeyring: () => Keyring, compute: () => T): Promise<T>;
+  withDecrypted<T>(openKeyring: () => Keyring, compute: () => T | Promise<T>): Promise<T>;
 }
 
 /** The project of an inventory, with its services as plays. */
@@ -112,7 +112,7 @@ export function openPlays(
     },
     async withDecrypted(openKeyring, compute) {
       for (;;) {
-        const result = compute();
+        const result = await compute();
         const opened = [
           await decryptFolders(openKeyring),
           await project.files.decrypt(openKeyring),

@@ -1,5 +1,5 @@
 /** What may override the value that the layers of a play give a host: all that only a run decides. */
-import { oncePerObject } from '../../base/data/memo.js';
+import { oncePerObject, memo } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
@@ -8,7 +8,7 @@ import { identical } from '../../inventory/resolve/unify.js';
 import { foldValue } from '../layers/fold.js';
 import { describeLayer, layersOf } from '../layers/host-layers.js';
 import { openPlayFolders } from '../vars-files/precedence.js';
-import { lineOf, type Play, type PlaybookFolder, type Scope } from './model.js';
+import { lineOf, type Play, type PlaybookFolder, type Scope, type Project } from './model.js';
 import type { Plays } from './open-plays.js';
 import type { Gap } from './project-files.js';
 import { findSetters, listCreated, runsBefore, type Setter } from './run-time.js';
@@ -104,13 +104,27 @@ function fromLayer(layer: Layer, condition: string, name: string): PossibleValue
   return isUnreadFile ? { kind: layer.kind, span: layer.vars, value, origin, isTask: false } : [];
 }
 
-/** The play itself, and those that can run before it. */
-function listPlaysUpTo({ project }: Plays, play: Play): readonly Play[] {
-  return project.plays.filter((other) => other === play || runsBefore(project, other, play));
+const selections = oncePerObject((_project: Project) => new Map<string, readonly Play[]>());
+
+/**
+ * The play itself and those that can run before it, as far as they pass a test. Few do, so each is
+ * tested once for `key`, and not again for every later play.
+ */
+function listPlaysUpTo(
+  project: Project,
+  play: Play,
+  key: string,
+  test: (play: Play) => boolean,
+): readonly Play[] {
+  return memo(selections(project), key, () => project.plays.filter(test)).filter(
+    (other) => other === play || runsBefore(project, other, play),
+  );
 }
 
 function listSetters(plays: Plays, play: Play, host: string, name: string): readonly Setter[] {
-  const setters = listPlaysUpTo(plays, play).flatMap((other) =>
+  const { project } = plays;
+  const hasSetters = (other: Play): boolean => findSetters(project, other, name).length > 0;
+  const setters = listPlaysUpTo(project, play, `sets ${name}`, hasSetters).flatMap((other) =>
     findSetters(plays.project, other, name).filter(({ how, isDelegated }) =>
       how === 'vars_prompt'
         ? other === play
@@ -125,7 +139,7 @@ export function listGaps(plays: Plays, play: Play, host: string): readonly Gap[]
   const { project } = plays;
   return [
     ...(project.isNamed ? project.gaps : []),
-    ...listPlaysUpTo(plays, play)
+    ...listPlaysUpTo(project, play, 'gaps', (other) => contentsOf(project, other).gaps.length > 0)
       .filter((other) => plays.appliesTo(other, host) !== 'no')
       .flatMap((other) => contentsOf(project, other).gaps),
   ];

@@ -23,6 +23,8 @@ export interface ProjectRequest {
   readonly inventories: readonly string[];
   /** The values of `--playbook`. Without any, the project is searched. */
   readonly playbooks?: readonly string[] | undefined;
+  /** False to skip the search, so that only the services remain. */
+  readonly isSearched?: boolean;
   readonly services?: readonly ServicePlay[];
   /** The folder of the project, if it is not to be found by the usual rules. */
   readonly root?: string | undefined;
@@ -40,7 +42,7 @@ export function openProject(system: System, request: ProjectRequest): Project {
   const files = openProjectFiles(system, [root, ...otherRoots]);
   const ownFolders = [...inventoryFolders, ...(config.file ? [dirname(config.file.path)] : [])];
   const paths =
-    named.length > 0
+    named.length > 0 || request.isSearched === false
       ? named
       : findPlaybookFiles(files, {
           root,
@@ -74,7 +76,7 @@ export function openProject(system: System, request: ProjectRequest): Project {
 
 /** How deeply playbooks, task files and roles may include each other. */
 export const maxDepth = 64;
-const maxImports = 10_000;
+const maxImports = 2000;
 
 /** Returns a function that lists the plays of a playbook. */
 function playReader(

@@ -7,26 +7,36 @@ import type { Service } from '../../inventory/model/inventory.js';
 import { everything } from '../../inventory/resolve/select.js';
 import type { OpenInventory } from '../layers/open-inventory.js';
 import type { ServicePlay } from './model.js';
+import type { ResolvedHost } from '../../inventory/resolve/resolved-host.js';
 
 export function listServices(inventory: OpenInventory): readonly ServicePlay[] {
   const { path, services } = inventory.loaded.inventory;
-  return [...services.values()].flatMap((service): ServicePlay | [] => {
+  const isPresent = (name: string, { services: assigned }: ResolvedHost): boolean =>
+    assigned.some(
+      ({ service, tagService }) => service.name === name && tagService.state === 'present',
+    );
+  return describeServices(path, [...services.values()], (name) =>
+    inventory
+      .select(everything)
+      .value.hosts.flatMap((host) => (isPresent(name, host) ? host.host.name : [])),
+  );
+}
+
+/** Omits the services that have neither roles nor task files. */
+export function describeServices(
+  inventoryPath: string,
+  services: readonly Service[],
+  listHosts: (service: string) => readonly string[],
+): readonly ServicePlay[] {
+  return services.flatMap((service): ServicePlay | [] => {
     const items = listTasks(service);
     if (items.length === 0) return [];
-    const hosts = inventory
-      .select(everything)
-      .value.hosts.filter((host) =>
-        host.services.some(
-          (assigned) =>
-            assigned.service.name === service.name && assigned.tagService.state === 'present',
-        ),
-      );
     return {
       name: service.name,
       node: mapOf(service, 'tasks', { ...spanOf(service), kind: 'list', items }),
-      folder: dirname(path),
+      folder: dirname(inventoryPath),
       importVars: [],
-      service: { hosts: new Set(hosts.map(({ host }) => host.name)) },
+      service: { hosts: new Set(listHosts(service.name)) },
     };
   });
 }

@@ -1,11 +1,11 @@
 /** Finds the variables files of a project that set a variable, whether or not anything reads them. */
 import { basename, join } from 'node:path';
-import { walkFolders } from '../../base/platform/walk-folders.js';
 import type { Span } from '../../base/source/source.js';
 import { findEntry } from '../../formats/yaml/node.js';
 import { varsKinds } from '../vars-files/vars-folder.js';
 import type { Project } from './model.js';
-import { maxEntries } from './project-files.js';
+import { outlineProject } from './find-playbooks.js';
+import { isTemplateFile } from './reads.js';
 
 /** Skips roles, and the files of other hosts, of which there may be thousands. */
 export function findFileSetters(
@@ -14,16 +14,8 @@ export function findFileSetters(
   host: string,
 ): readonly Span[] {
   const { system } = files;
-  const folders = [root];
-  const skipsFolder = (folder: string): boolean => {
-    const isSkipped = /^(?:roles|ansible_collections|molecule|templates|files)$/.test(
-      basename(folder),
-    );
-    if (!isSkipped) folders.push(folder);
-    return isSkipped;
-  };
-  const walked = walkFolders(system, [root], { maxEntries, skipsFolder }).files;
-  const inVarsFolders = folders
+  const { files: walked, varsParents } = outlineProject(system, root);
+  const inVarsFolders = varsParents
     .flatMap((folder) => varsKinds.map((kind) => join(folder, kind)))
     .filter((folder) => system.kindOf(folder) === 'folder' && files.admits(folder))
     .flatMap((folder) =>
@@ -33,7 +25,10 @@ export function findFileSetters(
     );
   const setsName = (text: string): boolean =>
     text.startsWith(`${name}:`) || text.includes(`\n${name}:`);
-  return [...inVarsFolders, ...walked.filter((path) => /\.ya?ml$/.test(path))].flatMap((path) => {
+  return [
+    ...inVarsFolders,
+    ...walked.filter((path) => /\.ya?ml$/.test(path) && !isTemplateFile(path)),
+  ].flatMap((path) => {
     const root = files.readIf(path, setsName) && files.parseIf(path).root;
     return (root?.kind === 'map' ? findEntry(root, name) : undefined) ?? [];
   });

@@ -258,6 +258,8 @@ export const codes = {
   'ansible/not-on-group': warning,
   'ansible/unread-vars-file': warning,
   'ansible/vars-file-type': warning,
+  'ansible/unread-play-file': warning,
+  'ansible/uncertain-value': warning,
 
   'report/no-value': error,
   'report/omitted': warning,

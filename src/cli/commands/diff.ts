@@ -6,7 +6,7 @@ import { defineCommand } from '../arguments/define-command.js';
 import { runDiff } from '../diff/run-diff.js';
 import { flags, formatFlag, printsByJson } from '../flags.js';
 import { filesOperand, scopeFlags } from '../several/scope.js';
-import { readPlayFlags } from '../inventory/play-flags.js';
+import { readPlayFlags, playbooksFlag } from '../inventory/play-flags.js';
 import { ordinaryFlags } from '../inventory/ordinary-flags.js';
 import { findOrdinarySides } from '../diff/ordinary-sides.js';
 
@@ -45,6 +45,7 @@ export const diffCommand = defineCommand({
       description: 'a folder of inventories: list those that use a changed or removed export',
       offers: 'folders',
     },
+    ...playbooksFlag,
     ...ordinaryFlags,
     format: formatFlag('text', 'json', 'markdown'),
     json: flags.json,
@@ -56,6 +57,7 @@ export const diffCommand = defineCommand({
   },
   examples: [
     'inventory-script diff main...HEAD',
+    'inventory-script diff main...HEAD --playbook site.yml',
     'inventory-script diff --recursive main...HEAD --markdown',
   ],
   prints: printsByJson,

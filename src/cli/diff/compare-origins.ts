@@ -1,4 +1,6 @@
 /** Loads both sides of one inventory, compares them, and reports their errors. */
+import { comparePlays } from '../../tools/diff/plays/compare-plays.js';
+import type { PlaybookOptions } from '../../ansible/playbooks/named-plays.js';
 import { join } from 'node:path';
 import { compareInventories } from '../../tools/diff/compare.js';
 import type { Compared } from '../../tools/diff/render-several.js';
@@ -10,12 +12,12 @@ import { escapeControls } from '../../base/text/terminal.js';
 import { diagnosticsText, notAppliedText } from '../terminal/report-failure.js';
 import { findUses } from '../../tools/diff/consumers.js';
 import { findEntry, loadSide, type LoadedSide, type SideOrigin } from '../../tools/diff/side.js';
-import type { PlayOptions } from '../../ansible/layers/play-view.js';
 import { ok, type Result } from '../../base/data/result.js';
 import { memo } from '../../base/data/memo.js';
 import type { RevisionTree } from '../../base/git/revision-tree.js';
 import { openUnignored } from '../../base/git/unignored-tree.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
+import type { OpenSide } from '../../tools/diff/plays/play-side.js';
 
 export interface Origins {
   readonly old: SideOrigin;
@@ -26,7 +28,7 @@ export interface CompareSettings {
   readonly parse: ParseText;
   /** Folders of inventories that may use the exports; undefined if not requested. */
   readonly consumers: readonly string[] | undefined;
-  readonly play: PlayOptions;
+  readonly play: PlaybookOptions;
   /** The work trees that were opened in this run, by their roots. */
   readonly workTrees: Map<string, Promise<RevisionTree | undefined>>;
   /** Loads a side of an inventory that is not in our format. */
@@ -47,7 +49,8 @@ export async function compareOrigins(
   origins: Origins,
   settings: CompareSettings,
 ): Promise<Result<ComparedSides, GitFailure> | undefined> {
-  const loaded = await loadSides(system, await withoutIgnored(system, origins, settings), settings);
+  const visible = await withoutIgnored(system, origins, settings);
+  const loaded = await loadSides(system, visible, settings);
   if (!loaded.ok) return loaded;
   const [before, after] = loaded.value;
   const path = after.path ?? before.path;
@@ -63,8 +66,20 @@ export async function compareOrigins(
     consumers &&
     (await findUses(system, { folders: consumers, tree: origins.new.tree }, path, parse));
   if (uses?.ok === false) return uses;
-  const diff = compareInventories(before.side, after.side, uses?.value);
-  return ok({ result: { diff, names: { old: before.name, new: after.name } }, sides });
+  const [old, current] = [openSide(before, visible.old), openSide(after, visible.new)];
+  const inPlays =
+    old && current && (await comparePlays(system, { old, new: current }, settings.play));
+  const listed = compareInventories(before.side, after.side, uses?.value);
+  const diff = inPlays?.amend(listed) ?? listed;
+  const warned = { name: after.name, valid: true, diagnostics: inPlays?.warnings ?? [] };
+  return ok({
+    result: { diff, names: { old: before.name, new: after.name } },
+    sides: [...sides, warned],
+  });
+}
+
+function openSide({ side, inventory }: LoadedSide, { tree }: SideOrigin): OpenSide | undefined {
+  return inventory && { side, inventory, tree };
 }
 
 /**

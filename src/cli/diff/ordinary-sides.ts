@@ -90,6 +90,7 @@ function describeSide(
   const shown = displayName(system.cwd, path ?? target);
   return {
     name: { kind, name, commit, path: shown, exists: path !== undefined },
+    inventory: path === undefined ? undefined : inventory,
     side: { resolved, documents: [], exports: [], uses: [], folder: dirname(path ?? target) },
     diagnostics: [...diagnostics, ...viewAsPlay(inventory, resolved).diagnostics],
     valid: !hasErrors(diagnostics),

@@ -4,6 +4,7 @@
  * because one side has errors.
  * Loads late: only `diff` needs it.
  */
+import type { PlaybookOptions } from '../../ansible/playbooks/named-plays.js';
 import { dirname, join, resolve } from 'node:path';
 import { pushAll } from '../../base/data/arrays.js';
 import { isWithin } from '../../base/source/relative-path.js';
@@ -52,7 +53,6 @@ import { locateInventory } from '../inventory/locate.js';
 import type { CommandResult } from '../terminal/output.js';
 import { painter } from '../terminal/painter.js';
 import { diagnosticsText } from '../terminal/report-failure.js';
-import type { PlayOptions } from '../../ansible/layers/play-view.js';
 import type { OrdinarySides } from './ordinary-sides.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import { displayName } from '../../base/source/display-name.js';
@@ -61,7 +61,7 @@ export interface DiffOptions extends PairOptions {
   readonly format: 'text' | 'json' | 'markdown';
   /** Folders of inventories that may use the exports of this one; undefined if not requested. */
   readonly consumers: readonly string[] | undefined;
-  readonly play: PlayOptions;
+  readonly play: PlaybookOptions;
   /** Set for an inventory in Ansible's own formats. */
   readonly ordinary?: OrdinarySides | undefined;
 }
@@ -81,7 +81,9 @@ export async function runDiff(
     load: ordinary?.load,
     workTrees: new Map(),
   };
-  const pairs = ordinary ? undefined : await pairInventories(system, options, parse);
+  const pairs = ordinary
+    ? undefined
+    : await pairInventories(system, { ...options, playbooks: options.play.playbooks }, parse);
   if (pairs !== undefined)
     return pairs.ok
       ? await diffSeveral(system, pairs.value, options, settings)
@@ -173,6 +175,7 @@ function textCommandLine(options: DiffOptions): string {
     ...otherFiles.flatMap((otherFile) => ['-i', fileWord(otherFile)]),
     ...consumers.flatMap((folder) => ['--consumers', shellWord(folder)]),
     ...(options.ordinary?.runsSources === true ? ['--run-sources'] : []),
+    ...play.playbooks.flatMap((playbook) => ['--playbook', shellWord(playbook)]),
     ...(play.playbookDir === undefined ? [] : ['--playbook-dir', shellWord(play.playbookDir)]),
   ];
   return commandFor(file)(words.join(' '));

@@ -93,6 +93,7 @@ function candidatesOf({
   resolved: { inventory, hosts },
   exports,
   templates,
+  otherVars = [],
 }: Side): readonly Candidate[] {
   const candidates: Candidate[] = [];
   const addSecret = (path: string): void => {
@@ -108,6 +109,8 @@ function candidatesOf({
     for (const { key, value } of vars.entries)
       collect(value, { variable: key, path: `${layer}\n${key}` }, candidates);
   }
+  for (const { key, value } of otherVars.flatMap(({ entries }) => entries))
+    collect(value, { variable: key, path: `play\n${key}` }, candidates);
   for (const { name, expression } of inventory.ansible.compose)
     collectWords(expression.value, { variable: name, path: `compose\n${name}` }, candidates);
   for (const { name, value, sensitive } of exports) {

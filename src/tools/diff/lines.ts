@@ -309,14 +309,14 @@ function consumerLines({ consumers }: Change): Block {
 }
 
 function variableBlock({ hosts, cause, changes, differ }: HostGroup, hostCount: number): Block {
-  const reason = cause === undefined ? '' : `, because of ${causeText(cause)}`;
+  const reason = cause === undefined ? '' : `, because of ${causeText(cause)}${reachText(cause)}`;
   const example =
     differ === 'nothing'
       ? ''
       : `; ${differ} differ by host, shown for ${changes[0]?.hosts?.[0] ?? ''}`;
   return [
     line('@', [`${hosts.length} of ${counted(hostCount, 'host')}${reason}${example}`]),
-    line(' ', [`  ${namesText(hosts)}`]),
+    ...(hosts.length === 0 ? [] : [line(' ', [`  ${namesText(hosts)}`])]),
     ...connectionsFirst(changes, (change) => [change]).flatMap((change) => [
       ...valueLines(
         change,
@@ -326,6 +326,13 @@ function variableBlock({ hosts, cause, changes, differ }: HostGroup, hostCount: 
       ...derivedLines([change]),
     ]),
   ];
+}
+
+function reachText({ where, plays = [] }: Cause): string {
+  const rest = plays.length > 2 ? ` and ${plays.length - 2} more` : '';
+  const inPlays =
+    plays.length === 0 ? '' : `, in ${plays.slice(0, 2).join(rest === '' ? ' and ' : ', ')}${rest}`;
+  return `${where === undefined ? '' : ` ${where}`}${inPlays}`;
 }
 
 /** The reason in words: "tag web (order 20), which they now have". */
@@ -342,7 +349,7 @@ function causeText(
     case 'left':
       return `${subject}, which they no longer have`;
     case 'silent':
-      return `${subject}, which no longer ${['inventory', 'host', 'group_vars', 'host_vars'].includes(kind) ? 'set' : sets} it`;
+      return `${subject}, which no longer ${/^(?:inventory|host)$|_vars$|_files$/.test(kind) ? 'set' : sets} it`;
     case 'wins':
       return `${subject}, which now wins over ${over ?? ''}`;
   }
@@ -356,6 +363,10 @@ function causeSubject(
   switch (kind) {
     case 'host':
       return "the host's own vars";
+    case 'include_vars':
+      return kind;
+    case 'lookup':
+      return 'a lookup';
     case 'upstream':
       return `the upstream value${name?.includes(', ') === true ? 's' : ''} ${name ?? ''}`;
     case 'groups':

@@ -5,7 +5,7 @@
  */
 import type { Layer } from '../../ansible/layers/host-layers.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
-import type { Document, Node } from '../../formats/yaml/node.js';
+import type { Document, Node, MapNode } from '../../formats/yaml/node.js';
 import type { Source, Span } from '../../base/source/source.js';
 import type { ExportOrigin } from '../../inventory/upstream/export-origins.js';
 import type { OwnExport } from '../../inventory/upstream/own-exports.js';
@@ -20,6 +20,8 @@ export interface Side {
   readonly exports: readonly OwnExport[];
   /** Every reference to an upstream, with its result. */
   readonly uses: readonly ReferenceUse[];
+  /** The variables of plays and of other files that are compared too. */
+  readonly otherVars?: readonly MapNode[];
   /** The folder of the entry file. Paths are compared relative to it. */
   readonly folder: string;
   /** The template files of its services that can be read, by absolute path. */
@@ -86,7 +88,7 @@ export interface Aspect {
 /** The reason why a value changed for some hosts. */
 export interface Cause {
   /** The kind of layer that sets the value. For `upstream`, `name` lists the changed references. */
-  readonly kind: Exclude<Layer['kind'], 'tool'> | 'upstream';
+  readonly kind: Exclude<Layer['kind'], 'tool'> | 'upstream' | 'include_vars' | 'lookup';
   readonly name: string | undefined;
   readonly order: number | undefined;
   /**
@@ -96,6 +98,10 @@ export interface Cause {
    */
   readonly reason: 'edited' | 'joined' | 'left' | 'silent' | 'wins';
   readonly over: string | undefined;
+  /** How a file reaches a play, if the hosts do not simply have it: "for an added host". */
+  readonly where?: string;
+  /** The plays and roles that see the change, if the inventory alone does not show it. */
+  readonly plays?: readonly string[];
 }
 
 /** A reference to an export. */

@@ -45,6 +45,8 @@ export interface PairOptions {
   readonly recursive: boolean;
   /** True if an operand that is both a revision and a path means the revision. */
   readonly git: boolean;
+  /** The values of `--playbook`. */
+  readonly playbooks?: readonly string[];
 }
 
 /**
@@ -73,6 +75,7 @@ export async function pairInventories(
   return await pairRevisions(
     { system, parse },
     { operands: paths.length === 0 ? ['.'] : paths, isRecursive: recursive, revisions },
+    options.playbooks,
   );
 }
 
@@ -133,6 +136,7 @@ type Snapshot = Omit<SideOrigin, 'target'>;
 async function pairRevisions(
   reader: SnapshotReader,
   { operands, isRecursive, revisions = [] }: Scope,
+  playbooks: readonly string[] = [],
 ): Promise<Result<readonly InventoryPair[], GitFailure>> {
   const { system } = reader;
   const resolved = await resolveRange(system, operands, revisions);
@@ -158,7 +162,7 @@ async function pairRevisions(
   }
   const targets = [...inventories].sort(byCodePoint);
   const causes = await readingFrom(reader, after.value, (sideStore) =>
-    affectedInventories(sideStore, targets, range.changed),
+    affectedInventories(sideStore, targets, range.changed, { playbooks, machine: system }),
   );
   const pairs = targets.map((target) => ({
     file: displayName(system.cwd, target),

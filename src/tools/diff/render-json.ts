@@ -126,13 +126,15 @@ function aspectJson({ name, type, value, span }: Aspect): string {
   ]);
 }
 
-function causeJson({ kind, name, order, reason, over }: Cause): string {
+function causeJson({ kind, name, order, reason, over, where, plays }: Cause): string {
   return object([
     ['kind', string(kind)],
     ...optional('name', name, string),
     ...optional('order', order, String),
     ['how', string(reason)],
     ...optional('over', over, string),
+    ...optional('where', where, string),
+    ...optional('plays', plays, JSON.stringify),
   ]);
 }
 

@@ -28,7 +28,7 @@ import { createEmptyInventory } from '../../inventory/model/empty-inventory.js';
 import { readTemplates } from './templates.js';
 import type { GitFailure } from '../../base/git/repository.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
-import { openTyped } from '../../ansible/layers/open-inventory.js';
+import { openTyped, type OpenInventory } from '../../ansible/layers/open-inventory.js';
 
 /** The origin of a side. */
 export interface SideOrigin {
@@ -44,6 +44,8 @@ export interface SideOrigin {
 export interface LoadedSide {
   readonly name: SideName;
   readonly side: Side;
+  /** Undefined if there is no inventory. */
+  readonly inventory?: OpenInventory | undefined;
   /** If the side is a revision, file names are prefixed with it. */
   readonly diagnostics: readonly Diagnostic[];
   readonly valid: boolean;
@@ -123,6 +125,7 @@ export async function loadSide(
   const { documents, upstreams } = loaded.value.workspace;
   return {
     name: sideName,
+    inventory,
     side: {
       resolved,
       documents,

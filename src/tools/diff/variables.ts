@@ -116,7 +116,9 @@ function keyOf(
 }
 
 export function causeKey(cause: Cause | undefined): string {
-  return cause === undefined ? '' : [cause.kind, cause.reason, cause.name, cause.over].join(' ');
+  return cause === undefined
+    ? ''
+    : [cause.kind, cause.reason, cause.name, cause.over, cause.where, cause.plays].join(' ');
 }
 
 /**

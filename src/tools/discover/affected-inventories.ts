@@ -23,6 +23,7 @@ import { startOf, type Spanned } from '../../base/source/source.js';
 import { listSourceFiles } from '../../inventory/model/source-files.js';
 import { listParentFolders, readPlaySettings } from '../../ansible/vars-files/play-settings.js';
 import { findIncludedTemplates } from '../../inventory/load/included-templates.js';
+import { playDependencyLister, type PlayDependencyLister } from './play-dependencies.js';
 
 /** How an inventory uses a file. */
 type Role =
@@ -34,12 +35,20 @@ type Role =
   | 'state'
   | 'hosts'
   | 'upstream'
-  | 'variables';
+  | 'variables'
+  | 'play';
 
 /** A changed file, by its display name. */
 export interface AffectingFile {
   readonly file: string;
   readonly role: Role;
+}
+
+interface PlayScope {
+  /** All variables of these playbooks count, and not only those in `group_vars` and `host_vars`. */
+  readonly playbooks?: readonly string[];
+  /** This machine, if the store reads a revision. */
+  readonly machine?: System;
 }
 
 /**
@@ -50,15 +59,22 @@ export function affectedInventories(
   store: FileStore,
   inventories: readonly string[],
   changed: readonly string[],
+  { playbooks = [], machine = store.system }: PlayScope = {},
 ): ReadonlyMap<string, readonly AffectingFile[]> {
   const affected = new Map<string, readonly AffectingFile[]>();
   if (changed.length === 0) return affected;
   const system = withRemovedFiles(store.system, changed);
   const changesAt = changeFinder(system, changed);
   const restored = { ...store, system };
+  const listOfPlays = playDependencyLister(
+    system,
+    machine,
+    playbooks,
+    (path) => changesAt(path).length > 0,
+  );
   for (const inventory of inventories) {
     const causes = new Map<string, AffectingFile>();
-    for (const [dependency, role] of dependenciesOf(restored, inventory))
+    for (const [dependency, role] of dependenciesOf(restored, inventory, listOfPlays))
       for (const path of [...changesAt(dependency), ...brokenLinksAt(system, dependency)])
         if (!causes.has(path)) causes.set(path, { file: displayName(system.cwd, path), role });
     if (causes.size > 0)
@@ -134,7 +150,11 @@ type Dependency = readonly [path: string, role: Role];
  * Lists the files and folders that an inventory depends on. If a path has several roles, the most
  * specific comes first.
  */
-function dependenciesOf(store: FileStore, inventory: string): readonly Dependency[] {
+function dependenciesOf(
+  store: FileStore,
+  inventory: string,
+  listOfPlays: PlayDependencyLister,
+): readonly Dependency[] {
   const { workspace, readPaths, missingFolders } = loadAndRecord(store, inventory);
   const services = workspace.files.flatMap((file) => file.services);
   const secretSources = workspace.files.flatMap((file) => file.secretSources);
@@ -142,6 +162,7 @@ function dependenciesOf(store: FileStore, inventory: string): readonly Dependenc
     .flatMap((file) => file.upstreams)
     .flatMap(({ directory }) => pathOf(directory));
   const upstreams = readPaths.filter((path) => path !== inventory && hasInventoryName(path));
+  const ofPlays = listOfPlays(inventory, services);
   const pathsByRole: readonly (readonly [Role, readonly string[]])[] = [
     ['inventory', [inventory]],
     ['include', workspace.inclusions.map(({ file }) => file)],
@@ -152,6 +173,8 @@ function dependenciesOf(store: FileStore, inventory: string): readonly Dependenc
     ['hosts', listSourceFiles(inventory, workspace.files)],
     ['state', stateOf(workspace.files[0])],
     ['variables', listVarsFolders(store.system, inventory)],
+    ['variables', ofPlays.variables],
+    ['play', ofPlays.others],
     ['upstream', readPaths],
     ['upstream', upstreamFolders.filter((folder) => store.system.kindOf(folder) !== 'folder')],
     ['upstream', upstreams.flatMap((path) => stateOf(readDeclarations(store, path).value[0]))],

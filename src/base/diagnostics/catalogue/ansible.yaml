@@ -110,3 +110,42 @@ ansible/vars-file-type:
   corrected:
     host_vars/web1.yml: |
       workers: 4
+
+ansible/unread-play-file:
+  cause: >-
+    A playbook, role or file that a play needs is missing, encrypted, invalid or outside the project. The play may set
+    variables there, and get other values than those shown.
+  example:
+    inventory.yaml: |
+      hosts:
+        - {name: web1, vars: {workers: 2}}
+    site.yml: |
+      - {hosts: all, roles: [tuning]}
+  command: get web1 workers --playbook site.yml
+  fix: >-
+    Install the role or collection with `ansible-galaxy`, or correct the file. For an encrypted file, pass
+    `--vault-password-file` or `--vault-id`.
+  corrected:
+    roles/tuning/defaults/main.yml: |
+      workers: 1
+
+ansible/uncertain-value:
+  cause: >-
+    With `--playbook`, a value depends on the play, on the version of Ansible, or on a task such as `set_fact`,
+    `include_vars` or `group_by`. Conditions are not evaluated, so only a run can decide.
+  example:
+    inventory.yaml: |
+      hosts:
+        - {name: web1, vars: {workers: 2}}
+    site.yml: |
+      - hosts: all
+        tasks:
+          - set_fact: {workers: 8}
+  command: get web1 workers --playbook site.yml
+  fix: >-
+    Run `explain` with the same arguments to see each candidate. If the value does not depend on the run, set it in
+    the inventory or in the play's `vars`.
+  corrected:
+    site.yml: |
+      - hosts: all
+        vars: {workers: 8}

@@ -44,7 +44,7 @@ export function lookUpInPlays(plays: Plays, listed: ResolvedHost, path: string):
         ? []
         : [
             diagnostic(
-              'ansible/unread-vars-file',
+              'ansible/uncertain-value',
               nowhere,
               `\`${name}\` may be ${withValue.length > 0 ? 'overridden' : 'set'} by ${places}`,
             ),

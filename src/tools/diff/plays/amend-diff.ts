@@ -1,0 +1,92 @@
+/** Adds the changes of plays to a diff, each once, and without the plain text of secrets. */
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { exposedSides } from '../exposed-sides.js';
+import { hidePlainText } from '../hide-plain-text.js';
+import type { Change, Diff, Side } from '../model.js';
+import type { Difference } from '../node-differences.js';
+import type { Both } from './play-side.js';
+
+interface Additions {
+  /** What the layers of plays show. */
+  readonly seen: readonly Change[];
+  /** What only the files show. */
+  readonly inFiles: readonly Change[];
+  /** The hosts for which `seen` replaces the changes of the inventory's variables. */
+  readonly played: ReadonlySet<string>;
+}
+
+export function amendDiff(
+  diff: Diff,
+  { seen, inFiles, played }: Additions,
+  sides: Both<Side>,
+  differences: readonly Difference[],
+): Diff {
+  // A file that cannot be read may have taken a secret from the other side.
+  const unread = [...seen, ...inFiles].filter(({ subject }) => subject === 'file');
+  const exposed = new Set([
+    ...diff.hiddenSides,
+    ...exposedSides(sides.old, sides.new, differences),
+    ...unread.flatMap((change) => [
+      ...(change.new ? ['old' as const] : []),
+      ...(change.old ? ['new' as const] : []),
+    ]),
+  ]);
+  const hiddenSides = new Set(diff.hiddenSides);
+  const hide = (changes: readonly Change[]): readonly Change[] =>
+    [...exposed].reduce((shown, key) => {
+      const hidden = hidePlainText(shown, sides[key], key);
+      if (shown.some((change, index) => change !== hidden[index])) hiddenSides.add(key);
+      return hidden;
+    }, changes);
+  const kept = hide(diff.changes.flatMap((change) => withoutHosts(change, played)));
+  const changes = [...kept, ...omitListed(kept, hide(seen))];
+  const places = new Set(changes.flatMap(placesOf));
+  const unlisted = hide(inFiles).filter(
+    (change) => !placesOf(change).some((place) => places.has(place)),
+  );
+  // A file can reach plays in several ways.
+  for (const [first] of groupedBy(unlisted, (change) =>
+    [change.name, ...placesOf(change)].join('\n'),
+  ).values())
+    changes.push(first);
+  const touched = new Set(changes.flatMap(({ hosts }) => hosts ?? []));
+  return {
+    ...diff,
+    changes,
+    hiddenSides: [...hiddenSides],
+    hosts: { ...diff.hosts, touched: touched.size },
+  };
+}
+
+/** With `--playbook`, the plays say what changes for their hosts. */
+function withoutHosts(change: Change, played: ReadonlySet<string>): Change | [] {
+  if (change.subject !== 'variable' || played.size === 0) return change;
+  const hosts = change.hosts?.filter((host) => !played.has(host)) ?? [];
+  return hosts.length === 0 ? [] : { ...change, hosts };
+}
+
+function placesOf({ subject, keys, old, new: current }: Change): readonly string[] {
+  const name = subject === 'variable' ? keys[0] : subject;
+  return [old, current].flatMap((aspect) =>
+    aspect?.span ? `${name ?? ''}\n${aspect.span.source.name}` : [],
+  );
+}
+
+/** Drops the hosts for which the inventory already shows the same change. */
+function omitListed(listed: readonly Change[], seen: readonly Change[]): readonly Change[] {
+  const keyOfValues = ({ name, old, new: current }: Change): string =>
+    [name, old?.value?.json, current?.value?.json].join('\n');
+  const byKey = groupedBy(
+    listed.filter(({ subject }) => subject === 'variable'),
+    keyOfValues,
+  );
+  const files = new Set(listed.flatMap(({ subject, name }) => (subject === 'file' ? name : [])));
+  return seen
+    .filter(({ subject, name }) => subject !== 'file' || !files.has(name))
+    .flatMap((change) =>
+      withoutHosts(
+        change,
+        new Set(byKey.get(keyOfValues(change))?.flatMap(({ hosts = [] }) => hosts)),
+      ),
+    );
+}

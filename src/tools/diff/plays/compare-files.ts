@@ -1,0 +1,119 @@
+/** Compares the variables of files directly, where no host's layers show them. */
+import { isWithin } from '../../../base/source/relative-path.js';
+import { basename } from 'node:path';
+import { mapsOf } from '../../../ansible/playbooks/fields.js';
+import { displayName } from '../../../base/source/display-name.js';
+import { spanOf, startOf } from '../../../base/source/source.js';
+import { pathText } from '../../../base/text/path-text.js';
+import type { MapNode, Node } from '../../../formats/yaml/node.js';
+import { displaySide, redactedDisplay } from '../display.js';
+import { actionOf, type Cause, type Change } from '../model.js';
+import { differences, type Difference } from '../node-differences.js';
+import { haveSameText } from './changed-folders.js';
+import { mapBoth, type Both, type PlaySide } from './play-side.js';
+import type { ParsedFile } from '../../../ansible/playbooks/project-files.js';
+import { readVarsFile } from '../../../ansible/vars-files/read-vars-file.js';
+import { asSensitive } from '../../../base/secrecy/secrecy.js';
+
+/** Changed files, and how they reach a play. */
+export interface ReachedFiles {
+  readonly paths: Both<readonly string[]>;
+  readonly hosts: readonly string[];
+  readonly cause: Cause;
+}
+
+export interface FileChanges {
+  readonly changes: readonly Change[];
+  readonly differences: readonly Difference[];
+}
+
+/** A file whose variables cannot be read is only named. */
+export function compareFiles(
+  sides: Both<PlaySide>,
+  { paths, hosts, cause }: ReachedFiles,
+): FileChanges {
+  const parsed = mapBoth(sides, (side, key) =>
+    paths[key].map((path) => ({ path, ...parseShown(side, path) })),
+  );
+  const vars = mapBoth(parsed, (files) => files.flatMap(({ root }) => mapsOf(root)));
+  const unread = [
+    ...new Set([...parsed.old, ...parsed.new].flatMap(({ gap, path }) => (gap ? path : []))),
+  ];
+  const fileChanges = nameUnread(sides, { paths, hosts, cause }, unread);
+  // The values of one side say nothing if they may have moved into a file that cannot be read.
+  if (fileChanges.length > 0) return { changes: fileChanges, differences: [] };
+  const values = mapBoth(
+    vars,
+    (maps) =>
+      new Map(
+        maps.flatMap(({ entries }) => entries.map(({ key, value }) => [key, value] as const)),
+      ),
+  );
+  const all = [...new Set([...values.new.keys(), ...values.old.keys()])].flatMap((name) =>
+    differences(values.old.get(name), values.new.get(name), [name]),
+  );
+  const changes = all.map(({ keys, old, new: current }): Change => {
+    const aspect = (node: Node | undefined, other: Node | undefined): Change['old'] =>
+      node && { value: displaySide(node, other, keys.at(-1)), span: spanOf(node) };
+    const isSameLayer = old !== undefined && current !== undefined;
+    return {
+      subject: 'variable',
+      action: actionOf(old, current),
+      name: pathText(keys),
+      keys,
+      old: aspect(old, current),
+      new: aspect(current, old),
+      hosts,
+      cause,
+      isSameLayer,
+    };
+  });
+  return { changes, differences: all };
+}
+
+function nameUnread(
+  sides: Both<PlaySide>,
+  { paths, hosts, cause }: ReachedFiles,
+  unread: readonly string[],
+): readonly Change[] {
+  return unread.flatMap((path): Change | [] => {
+    const own = mapBoth(paths, (list) =>
+      list.filter((other) => basename(other) === basename(path)),
+    );
+    const name = displayName(sides.new.inventory.system.cwd, path);
+    const aspects = mapBoth(own, ([other]) =>
+      other === undefined
+        ? undefined
+        : { value: redactedDisplay, span: startOf({ path: other, name, text: '' }) },
+    );
+    return haveSameText(sides, own)
+      ? []
+      : {
+          subject: 'file',
+          action: actionOf(aspects.old, aspects.new),
+          name,
+          keys: [],
+          ...aspects,
+          hosts,
+          cause,
+        };
+  });
+}
+
+export function readMaps(side: PlaySide, paths: readonly string[]): readonly MapNode[] {
+  return paths.flatMap((path) => mapsOf(parseShown(side, path).root));
+}
+
+/** The values of installed roles and collections are not shown. */
+function parseShown(side: PlaySide, path: string): ParsedFile {
+  const { files, inventoryFolders } = side.plays().project;
+  const isOwn = inventoryFolders.some((folder) =>
+    isWithin(side.inventory.system.realPath(folder), path),
+  );
+  const own = isOwn
+    ? readVarsFile(side.inventory.system, { kind: 'group_vars', owner: '', path })
+    : undefined;
+  if (own !== undefined && own.unread === undefined) return { root: own.vars };
+  const parsed = files.parseIf(path);
+  return parsed.root && files.isInstalled(path) ? { root: asSensitive(parsed.root) } : parsed;
+}

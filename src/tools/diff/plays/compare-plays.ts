@@ -1,0 +1,157 @@
+/**
+ * What `diff` learns from the playbooks. Without `--playbook`, they are read only if a variables
+ * folder has changed, to find out whom that reaches. With it, all layers of its plays are compared.
+ */
+import type { Scope } from '../../../ansible/playbooks/model.js';
+import { isWithin } from '../../../base/source/relative-path.js';
+import { warnOfGaps } from '../../../ansible/playbooks/gap-messages.js';
+import type { PlaybookOptions } from '../../../ansible/playbooks/named-plays.js';
+import { memo } from '../../../base/data/memo.js';
+import type { Diagnostic } from '../../../base/diagnostics/diagnostic.js';
+import type { System } from '../../../base/platform/system.js';
+import { matchHosts } from '../match-hosts.js';
+import { findTagRenames } from '../match-tags.js';
+import type { Change, Diff } from '../model.js';
+import { findChangedOwners, type OwnerFiles } from './changed-folders.js';
+import { compareFiles, readMaps } from './compare-files.js';
+import { compareViews, describeScopes, type SeenChange } from './compare-views.js';
+import { pairScopes } from './pair-scopes.js';
+import { mapBoth, openPlaySides, type Both, type OpenSide, type PlaySide } from './play-side.js';
+import type { Play } from '../../../ansible/playbooks/model.js';
+import type { Gap } from '../../../ansible/playbooks/project-files.js';
+import { contentsOf } from '../../../ansible/playbooks/scopes.js';
+import { listServices } from '../../../ansible/playbooks/service-plays.js';
+import { relativePath } from '../../../base/source/relative-path.js';
+import type { ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
+import { findReach, findLoaded, listUncompared, listInVarsFolders } from './find-reach.js';
+import { amendDiff } from './amend-diff.js';
+
+export interface PlayChanges {
+  /** Takes the changes that the inventory shows, and returns them with those of the plays. */
+  readonly amend: (diff: Diff) => Diff;
+  readonly warnings: readonly Diagnostic[];
+}
+
+const maxPrefetchedFiles = 20_000;
+
+/** Undefined if the playbooks have nothing to add. */
+export async function comparePlays(
+  system: System,
+  open: Both<OpenSide>,
+  { playbooks, openKeyring }: PlaybookOptions,
+): Promise<PlayChanges | undefined> {
+  const fetchMissing = async (): Promise<boolean> =>
+    [await open.old.tree?.fetchMissing(), await open.new.tree?.fetchMissing()].includes(true);
+  const isNamed = playbooks.length > 0;
+  for (;;) {
+    const sides = openPlaySides(system, open, playbooks);
+    const owners = findChangedOwners(sides);
+    if (await fetchMissing()) continue;
+    const hasServices =
+      listServices(open.old.inventory).length + listServices(open.new.inventory).length > 0;
+    if (!isNamed && !hasServices && owners.length === 0) return undefined;
+    for (const { tree, root } of [sides.old, sides.new])
+      await tree?.prefetch(
+        (path) => isWithin(root, path) && /\.(?:ya?ml|j2|cfg|sample)$/.test(path),
+        maxPrefetchedFiles,
+      );
+    const inner = (): Promise<PlayChanges> =>
+      sides.new.plays().withDecrypted(openKeyring, () => compareSides(sides, owners, isNamed));
+    const result = await sides.old.plays().withDecrypted(openKeyring, inner);
+    if (!(await fetchMissing())) return result;
+  }
+}
+
+function compareSides(
+  sides: Both<PlaySide>,
+  owners: readonly OwnerFiles[],
+  isNamed: boolean,
+): PlayChanges {
+  const { old, new: current } = mapBoth(sides, ({ side }) => side.resolved);
+  const { pairs, added } = matchHosts(old, current);
+  const comparison = { sides, pairs, renames: findTagRenames(old, current) };
+  const changedFolders = new Set(owners.map(({ side, parent }) => relativePath(side.root, parent)));
+  const isBesideChange = ({ folder }: Play): boolean =>
+    [sides.old, sides.new].some(({ root }) => changedFolders.has(relativePath(root, folder.path)));
+  const outsideRoles = (pair: Both<Scope | undefined>): boolean =>
+    (pair.old?.use ?? pair.new?.use) === undefined;
+  const whole = compareViews(
+    comparison,
+    pairScopes(sides, (play) => isNamed || play.service !== undefined),
+    true,
+  );
+  const inFolders = compareViews(
+    comparison,
+    isNamed
+      ? []
+      : pairScopes(sides, (play) => !play.service && isBesideChange(play)).filter(outsideRoles),
+    false,
+  );
+  const addedHosts = new Set(added.map(({ host }) => host.name));
+  const reached = [
+    ...owners.flatMap((files) => findReach(files, sides.new, addedHosts) ?? []),
+    ...(isNamed ? findLoaded(sides, listUncompared) : []),
+    ...(!isNamed && owners.length > 0 ? findLoaded(sides, listInVarsFolders) : []),
+  ];
+  const inFiles = reached.map((files) => compareFiles(sides, files));
+  const withVars = mapBoth(sides, ({ side }, key) => ({
+    ...side,
+    otherVars: [
+      ...whole.layers[key],
+      ...[...owners, ...reached].flatMap(({ paths }) => readMaps(sides[key], paths[key])),
+    ],
+  }));
+  const differences = [whole, inFolders, ...inFiles].flatMap((result) => result.differences);
+  const changes = {
+    seen: mergeSeen([...whole.changes, ...inFolders.changes], current),
+    inFiles: inFiles.flatMap((result) => result.changes),
+    played: isNamed ? whole.hosts : new Set<string>(),
+  };
+  return {
+    amend: (diff) => amendDiff(diff, changes, withVars, differences),
+    warnings: warnOfGaps(listWarnedGaps(sides.new, isNamed, whole.hosts)),
+  };
+}
+
+function listWarnedGaps(
+  side: PlaySide,
+  isNamed: boolean,
+  hosts: ReadonlySet<string>,
+): readonly Gap[] {
+  const plays = side.plays();
+  const { project } = plays;
+  if (!isNamed) return project.gaps.filter(({ kind }) => kind === 'invalid' || kind === 'limit');
+  const applied = project.plays.filter((play) =>
+    [...hosts].some((host) => plays.appliesTo(play, host) !== 'no'),
+  );
+  return [...project.gaps, ...applied.flatMap((play) => contentsOf(project, play).gaps)];
+}
+
+function keyOf({ name, old, new: current, cause }: Change): string {
+  const aspects = [old, current].flatMap((aspect) => [
+    aspect?.value?.json,
+    aspect?.span?.source.path,
+    aspect?.span?.start,
+  ]);
+  return [name, ...aspects, cause?.kind, cause?.reason].join('\n');
+}
+
+/** Joins what several plays see alike. */
+function mergeSeen(seen: readonly SeenChange[], { hosts }: ResolvedInventory): readonly Change[] {
+  const merged = new Map<string, { change: Change; hosts: Set<string>; scopes: Set<Scope> }>();
+  for (const { change, seenBy } of seen) {
+    const entry = memo(merged, keyOf(change), () => ({
+      change,
+      hosts: new Set<string>(),
+      scopes: new Set<Scope>(),
+    }));
+    for (const host of change.hosts ?? []) entry.hosts.add(host);
+    for (const scope of seenBy) entry.scopes.add(scope);
+  }
+  const order = new Map(hosts.map(({ host }, index) => [host.name, index]));
+  return [...merged.values()].map(({ change, hosts: names, scopes }) => ({
+    ...change,
+    hosts: [...names].sort((a, b) => (order.get(a) ?? 0) - (order.get(b) ?? 0)),
+    cause: change.cause && { ...change.cause, plays: describeScopes(scopes) },
+  }));
+}

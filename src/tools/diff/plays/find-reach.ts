@@ -1,0 +1,229 @@
+/**
+ * Finds the changed files that reach a play in a way that no host's layers show: through an added
+ * host, a group or host that a task creates, `localhost`, or a play that loads the file by its name.
+ */
+import { sep, join, dirname, resolve } from 'node:path';
+import { fieldOf, itemsOf, stringsIn } from '../../../ansible/playbooks/fields.js';
+import { listLoadedFiles } from '../../../ansible/playbooks/loaded-files.js';
+import { describePlay, lineOf, type Play } from '../../../ansible/playbooks/model.js';
+import { canCreate, listCreated, type Created } from '../../../ansible/playbooks/run-time.js';
+import { readBack } from '../../../ansible/output/read-back.js';
+import { oncePerObject } from '../../../base/data/memo.js';
+import type { Cause } from '../model.js';
+import { haveSameText, type OwnerFiles } from './changed-folders.js';
+import { mapBoth, type Both, type PlaySide } from './play-side.js';
+import { contentsOf } from '../../../ansible/playbooks/scopes.js';
+import { varsKinds } from '../../../ansible/vars-files/vars-folder.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { relativePath } from '../../../base/source/relative-path.js';
+import type { Layer } from '../../../inventory/resolve/layer.js';
+import type { ReachedFiles } from './compare-files.js';
+
+/** Undefined if the layers of the hosts on both sides show all that the files can do. */
+export function findReach(
+  files: OwnerFiles,
+  side: PlaySide,
+  added: ReadonlySet<string>,
+): ReachedFiles | undefined {
+  const { kind, owner, parent, paths } = files;
+  const plays = side.plays();
+  const { project } = plays;
+  const isBeside = (folder: string): boolean =>
+    side.identify(join(folder, kind, owner)) === files.side.identify(join(parent, kind, owner));
+  const isOwn = project.inventoryFolders.some((folder) =>
+    isBeside(side.inventory.system.realPath(folder)),
+  );
+  const readers = project.plays.filter(({ folder }) => isOwn || isBeside(folder.path));
+  const reach = (hosts: readonly string[], where: string): ReachedFiles => ({
+    paths,
+    hosts,
+    cause: {
+      kind,
+      name: kind === 'group_vars' ? owner : undefined,
+      order: undefined,
+      reason: 'edited',
+      over: undefined,
+      where,
+    },
+  });
+  const read = readInventory(side);
+  const members =
+    kind === 'group_vars' ? read.membersOf(owner) : [owner].filter((host) => read.hosts.has(host));
+  const isPlayed = (host: string): boolean =>
+    isOwn || readers.some((play) => plays.appliesTo(play, host) !== 'no');
+  const addedHosts = members.filter((host) => added.has(host) && isPlayed(host));
+  if (addedHosts.length > 0)
+    return reach(addedHosts, `for ${addedHosts.length === 1 ? 'an added host' : 'added hosts'}`);
+  const created =
+    readers.length === 0 ? undefined : findCreator(side, files, readers, new Set(members));
+  if (created !== undefined) return reach(created.hosts, created.where);
+  const isLocal =
+    !read.hosts.has('localhost') && owner === (kind === 'group_vars' ? 'all' : 'localhost');
+  const local = isLocal ? readers.find(targetsLocalhost) : undefined;
+  if (local !== undefined) return reach([], `for localhost in ${describePlay(local)}`);
+  const unread = project.gaps.find(
+    (gap) => gap.kind === 'invalid' && isBeside(dirname(gap.span.source.path)),
+  );
+  return unread && !isOwn
+    ? reach(members, `beside ${unread.name}, which cannot be read`)
+    : undefined;
+}
+
+const readInventory = oncePerObject(({ side }: PlaySide) => readBack(side.resolved));
+
+function targetsLocalhost({ node }: Play): boolean {
+  return stringsIn(itemsOf(fieldOf(node, 'hosts'))).some((text) =>
+    /\blocalhost\b|127\.0\.0\.1/.test(text),
+  );
+}
+
+/** A host that joins a group also joins its parents. */
+function findCreator(
+  side: PlaySide,
+  { kind, owner }: OwnerFiles,
+  readers: readonly Play[],
+  members: ReadonlySet<string>,
+): { readonly hosts: readonly string[]; readonly where: string } | undefined {
+  const plays = side.plays();
+  const read = readInventory(side);
+  const created = listCreated(plays.project);
+  const describe = ({ how, span }: Created): string =>
+    `if ${how} at ${lineOf(span)} adds ${kind === 'host_vars' ? owner : 'hosts to it'}`;
+  if (kind === 'host_vars') {
+    const task = created.find(
+      (each) =>
+        each.kind === 'host' && members.size === 0 && (each.isOpen || canCreate(each, owner)),
+    );
+    return task && { hosts: [], where: describe(task) };
+  }
+  if (created.length === 0) return undefined;
+  const groups = new Set([owner]);
+  for (const group of groups)
+    for (const child of read.groups.get(group)?.children ?? []) groups.add(child);
+  const joins = [...read.hosts]
+    .filter((host) => !members.has(host))
+    .flatMap((host) => {
+      for (const group of groups)
+        for (const play of readers) {
+          const task = plays.mayJoin(play, host, group);
+          if (task !== undefined) return { host, task };
+        }
+      return [];
+    });
+  const task =
+    joins[0]?.task ??
+    created.find(
+      (each) =>
+        each.how === 'add_host' &&
+        (owner === 'all' ||
+          (each.kind === 'group' &&
+            [...groups].some(
+              (group) => canCreate(each, group) || (each.isOpen && !read.groups.has(group)),
+            ))),
+    );
+  return task && { hosts: joins.map(({ host }) => host), where: describe(task) };
+}
+
+/** A file that plays load by its name. */
+interface Loaded {
+  readonly path: string;
+  readonly plays: readonly Play[];
+  readonly cause: Pick<Cause, 'kind' | 'name' | 'where'>;
+}
+
+function listNamedFiles({ plays }: PlaySide): readonly Loaded[] {
+  return listLoadedFiles(plays().project).flatMap(({ how, span, paths, plays: users }) => {
+    const cause = {
+      kind: how,
+      name: undefined,
+      ...(how !== 'vars_files' && { where: `at ${lineOf(span)}` }),
+    };
+    return paths.map((path) => ({ path, plays: users, cause }));
+  });
+}
+
+export function listInVarsFolders(side: PlaySide): readonly Loaded[] {
+  return listNamedFiles(side).filter(({ path }) =>
+    varsKinds.some((kind) => path.includes(sep + kind + sep)),
+  );
+}
+
+/** The files of the plays that are not among their certain and readable layers. */
+export function listUncompared(side: PlaySide): readonly Loaded[] {
+  const plays = side.plays();
+  const pathOf = ({ vars }: Layer): string => side.inventory.system.realPath(vars.source.path);
+  const layers = plays.project.plays.flatMap((play) => {
+    const hosts = side.side.resolved.hosts.filter(
+      ({ host }) => plays.appliesTo(play, host.name) !== 'no',
+    );
+    const lists = contentsOf(plays.project, play).scopes.flatMap((scope) =>
+      hosts
+        .slice(0, scope.use ? 1 : undefined)
+        .map((host) => plays.listLayers(scope, host).possible),
+    );
+    const own = new Set([...new Set(lists)].flatMap(({ below, above }) => [...below, ...above]));
+    return [...own].map((layer) => ({ layer, play }));
+  });
+  const uncertain = new Set(
+    layers.flatMap(({ layer }) =>
+      (layer.condition ?? layer.gap) === undefined ? [] : pathOf(layer),
+    ),
+  );
+  const compared = new Set(
+    layers.flatMap(({ layer }) =>
+      layer.kind === 'vars_files' && !uncertain.has(pathOf(layer)) ? pathOf(layer) : [],
+    ),
+  );
+  const ofRoles = layers.filter(
+    ({ layer }) => layer.kind !== 'vars_files' && layer.gap !== undefined,
+  );
+  return [
+    ...listNamedFiles(side).filter(
+      ({ path, cause }) => cause.kind !== 'vars_files' || !compared.has(path),
+    ),
+    ...ofRoles.map(({ layer, play }) => ({
+      path: pathOf(layer),
+      plays: [play],
+      cause: {
+        kind: layer.kind === 'role_vars' ? layer.kind : ('role_defaults' as const),
+        name: layer.name,
+      },
+    })),
+  ];
+}
+
+/** The files of `list` that differ between the sides, and that a play on this inventory loads. */
+export function findLoaded(
+  sides: Both<PlaySide>,
+  list: (side: PlaySide) => readonly Loaded[],
+): readonly ReachedFiles[] {
+  const loaded = mapBoth(sides, (side) => groupedBy(list(side), ({ path }) => side.identify(path)));
+  return [...new Map([...loaded.old, ...loaded.new])].flatMap(([id, uses]) => {
+    const [{ path, cause }] = uses;
+    const key = loaded.new.has(id) ? 'new' : 'old';
+    const paths = mapBoth(sides, (side, own) => {
+      const counterpart =
+        loaded[own].get(id)?.[0].path ?? resolve(side.root, relativePath(sides[key].root, path));
+      return side.inventory.system.kindOf(counterpart) === 'file' ? [counterpart] : [];
+    });
+    if (!sides[key].plays().project.files.admits(path) || haveSameText(sides, paths)) return [];
+    const hostsOf = (play: Play): readonly string[] =>
+      [...readInventory(sides.new).hosts].filter(
+        (host) => sides[key].plays().appliesTo(play, host) !== 'no',
+      );
+    const users = [...new Set(uses.flatMap(({ plays }) => plays))];
+    const played = users.filter((play) => hostsOf(play).length > 0 || targetsLocalhost(play));
+    if (played.length === 0 && users.length > 0) return [];
+    return {
+      paths,
+      hosts: [...new Set(played.flatMap(hostsOf))],
+      cause: {
+        ...cause,
+        order: undefined,
+        reason: 'edited',
+        over: undefined,
+        plays: played.map(describePlay),
+      },
+    };
+  });
+}

@@ -1,0 +1,58 @@
+/** Pairs the plays of both sides, and the uses of roles within them. */
+import { fieldOf, itemsOf, stringsIn } from '../../../ansible/playbooks/fields.js';
+import type { Play, Scope } from '../../../ansible/playbooks/model.js';
+import { contentsOf } from '../../../ansible/playbooks/scopes.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
+import { mapBoth, type Both, type PlaySide } from './play-side.js';
+
+type Pair<T> = Both<T | undefined>;
+
+/** Pairs by each key in turn, and equal keys in their order. What remains has no counterpart. */
+function pairBy<T>(
+  items: Both<readonly T[]>,
+  keys: readonly ((item: T, side: 'old' | 'new') => string)[],
+): readonly Pair<T>[] {
+  const counterparts = new Map<T, T>();
+  const unpaired = new Set(items.old);
+  for (const keyOf of keys) {
+    const groups = groupedBy(unpaired, (item) => keyOf(item, 'old'));
+    const waiting = new Map([...groups].map(([key, group]) => [key, group.toReversed()]));
+    for (const item of items.new.filter((candidate) => !counterparts.has(candidate))) {
+      const old = waiting.get(keyOf(item, 'new'))?.pop();
+      if (old === undefined) continue;
+      counterparts.set(item, old);
+      unpaired.delete(old);
+    }
+  }
+  return [
+    ...items.new.map((item) => ({ old: counterparts.get(item), new: item })),
+    ...[...unpaired].map((old) => ({ old, new: undefined })),
+  ];
+}
+
+/** A role that only one side uses is paired with the tasks outside roles of the other. */
+export function pairScopes(
+  sides: Both<PlaySide>,
+  isCompared: (play: Play) => boolean,
+): readonly Pair<Scope>[] {
+  const fileOf = (play: Play, side: 'old' | 'new'): string =>
+    play.service ? 'service' : sides[side].identify(play.node.source.path);
+  const hostsOf = ({ node }: Play): string => stringsIn(itemsOf(fieldOf(node, 'hosts'))).join();
+  const plays = pairBy(
+    mapBoth(sides, (side) => side.plays().project.plays.filter(isCompared)),
+    [
+      (play, side) => [fileOf(play, side), play.name, hostsOf(play)].join('\n'),
+      (play) => [play.name, hostsOf(play)].join('\n'),
+      (play, side) => [fileOf(play, side), hostsOf(play)].join('\n'),
+      (play, side) => [fileOf(play, side), play.name].join('\n'),
+    ],
+  );
+  return plays.flatMap((pair) => {
+    const scopes = mapBoth(pair, (play, key) =>
+      play ? contentsOf(sides[key].plays().project, play).scopes : [],
+    );
+    return pairBy(scopes, [({ use }) => use?.role.name ?? '']).map((own) =>
+      mapBoth(own, (scope, key) => scope ?? scopes[key][0]),
+    );
+  });
+}

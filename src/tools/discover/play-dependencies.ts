@@ -1,0 +1,102 @@
+/** The files and folders through which the playbooks of a project change what its hosts get. */
+import { dirname, join, sep } from 'node:path';
+import {
+  findRoot,
+  isSkippedFolder,
+  outlineProject,
+} from '../../ansible/playbooks/find-playbooks.js';
+import { listLoadedFiles } from '../../ansible/playbooks/loaded-files.js';
+import type { Project } from '../../ansible/playbooks/model.js';
+import { openProject } from '../../ansible/playbooks/project.js';
+import { contentsOf } from '../../ansible/playbooks/scopes.js';
+import { describeServices } from '../../ansible/playbooks/service-plays.js';
+import { varsKinds } from '../../ansible/vars-files/vars-folder.js';
+import { memo } from '../../base/data/memo.js';
+import type { System } from '../../base/platform/system.js';
+import { pathAndParents } from '../../base/source/path-and-parents.js';
+import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
+import type { Service } from '../../inventory/model/inventory.js';
+import { openProjectFiles } from '../../ansible/playbooks/project-files.js';
+
+export interface PlayDependencies {
+  /** The variables folders beside the playbooks, and the files of such folders that plays load by name. */
+  readonly variables: readonly string[];
+  /** The playbooks, roles and other files of the named playbooks and of the services. */
+  readonly others: readonly string[];
+}
+
+export type PlayDependencyLister = (
+  inventory: string,
+  services: readonly Service[],
+) => PlayDependencies;
+
+/**
+ * Playbooks are searched only if a variables folder has changed, and once for all inventories that
+ * see the same ones. Which hosts a play applies to is not checked.
+ */
+export function playDependencyLister(
+  system: System,
+  machine: System,
+  playbooks: readonly string[],
+  isChanged: (path: string) => boolean,
+): PlayDependencyLister {
+  const config = readAnsibleConfig(machine);
+  const results = new Map<string, PlayDependencies>();
+  const hasChangedVars = (root: string): boolean => {
+    const files = openProjectFiles(system, [root]);
+    return outlineProject(system, root)
+      .varsParents.flatMap((parent) => varsKinds.map((kind) => join(parent, kind)))
+      .some((folder) => isChanged(folder) || files.listFiles(folder).some(isChanged));
+  };
+  return (inventory, services) => {
+    const folder = machine.realPath(dirname(inventory));
+    const root = findRoot(machine, folder, config);
+    const request = { inventories: [inventory], root };
+    const skipped = pathAndParents(folder).find((parent) => isSkippedFolder(system, parent));
+    const { variables, others } = memo(results, `${root}\n${skipped ?? ''}`, () => {
+      if (playbooks.length === 0 && !hasChangedVars(root)) return { variables: [], others: [] };
+      const project = openProject(system, { ...request, playbooks });
+      return {
+        variables: listVariables(project),
+        others: project.isNamed ? listPlayFiles(project) : [],
+      };
+    });
+    const plays = describeServices(inventory, services, () => []);
+    const ofServices =
+      plays.length === 0
+        ? []
+        : listPlayFiles(openProject(system, { ...request, services: plays, isSearched: false }));
+    return { variables, others: [...others, ...ofServices] };
+  };
+}
+
+/** The files are listed beside their folders, because a link among them can lead elsewhere. */
+function listVariables(project: Project): readonly string[] {
+  const { files, plays, gaps } = project;
+  const unread = gaps
+    .filter(({ kind }) => kind === 'invalid')
+    .map(({ span }) => dirname(span.source.path));
+  const folders = [...new Set([...plays.map(({ folder }) => folder.path), ...unread])].flatMap(
+    (parent) => varsKinds.map((kind) => join(parent, kind)),
+  );
+  const loaded = listLoadedFiles(project).flatMap(({ paths }) => paths);
+  return [
+    ...folders,
+    ...folders.flatMap((folder) => files.listFiles(folder)),
+    ...loaded.filter((path) => varsKinds.some((kind) => path.includes(sep + kind + sep))),
+  ];
+}
+
+function listPlayFiles(project: Project): readonly string[] {
+  const scopes = project.plays.flatMap((play) => contentsOf(project, play).scopes);
+  return [
+    ...new Set([
+      ...project.playbooks.map(({ path }) => path),
+      ...project.plays.flatMap(({ node, importVars, service }) =>
+        service ? [] : [node, ...importVars].map(({ source }) => source.path),
+      ),
+      ...scopes.flatMap(({ use, taskFiles }) => [...taskFiles, ...(use ? [use.role.path] : [])]),
+      ...listLoadedFiles(project).flatMap(({ how, paths }) => (how === 'lookup' ? [] : paths)),
+    ]),
+  ];
+}

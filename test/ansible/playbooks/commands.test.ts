@@ -1,0 +1,336 @@
+/** Playbooks in `diff` and `affected`, their secrets, and what must not be read. */
+import { join } from 'node:path';
+import { expect } from 'chai';
+import { temporaryFolder } from '../../support/ansible.js';
+import { runCommandLine } from '../../support/command-line.js';
+import { memorySystem } from '../../support/memory-system.js';
+import { testRepository, writeFiles, type Files } from '../../support/repository.js';
+import { vaultText } from '../../support/vault.js';
+
+const inventory = `tags: {web: {}, db: {}}
+hosts:
+  - {name: web1, tags: [web], vars: {port: 1}}
+  - {name: web2, tags: [web]}
+  - {name: db1, tags: [db]}
+`;
+
+function project(files: Files, env: Record<string, string> = {}) {
+  const repository = testRepository({ 'fleet/inventory.yaml': inventory, ...files });
+  const system = repository.system();
+  const run = (...args: string[]) =>
+    runCommandLine({ ...system, env: { ...system.env, ...env } }, [...args, '-i', 'fleet']);
+  return { ...repository, run };
+}
+
+const site = (play: string): Files => ({ 'plays/site.yml': `- {hosts: web, ${play}}\n` });
+const role = { ...site('roles: [app]'), 'plays/roles/app/defaults/main.yml': 'port: 80\n' };
+const named = ['--playbook', 'plays/site.yml'];
+
+/** A title, the files before, the edit, the flags, and the lines after the summary. */
+const changes: readonly (readonly [string, Files, Files, readonly string[], string])[] = [
+  [
+    'group_vars beside a playbook, for the hosts of its plays',
+    { ...site('tasks: []'), 'plays/group_vars/all.yml': 'size: 1\n' },
+    { 'plays/group_vars/all.yml': 'size: 2\n' },
+    [],
+    '@@ 2 of 3 hosts, because of group_vars of all, in the play at plays/site.yml:1\n    web[1:2]\n~ size  1 → 2',
+  ],
+  [
+    'nothing if no play beside the folder applies to the group',
+    { ...site('tasks: []'), 'plays/group_vars/db.yml': 'size: 1\n' },
+    { 'plays/group_vars/db.yml': 'size: 2\n' },
+    [],
+    'no differences',
+  ],
+  [
+    'nothing if a value only moves between such files',
+    { ...site('tasks: []'), 'plays/group_vars/web.yml': 'size: 1\n' },
+    {
+      'plays/group_vars/web.yml': undefined,
+      'plays/group_vars/web/main.yml': '# Moved.\nsize: 1\n',
+    },
+    [],
+    'no differences',
+  ],
+  [
+    'a group that only group_by fills',
+    {
+      ...site('tasks: [{group_by: {key: "os_{{ os }}"}}]'),
+      'fleet/group_vars/os_bsd.yml': 'shell: sh\n',
+    },
+    { 'fleet/group_vars/os_bsd.yml': 'shell: ksh\n' },
+    [],
+    'group_vars of os_bsd if group_by at plays/site.yml:1 adds hosts to it\n    web[1:2]\n~ shell  "sh" → "ksh"',
+  ],
+  [
+    'a host that only add_host creates',
+    { ...site('tasks: [{add_host: name=vm}]'), 'fleet/host_vars/vm.yml': 'size: 1\n' },
+    { 'fleet/host_vars/vm.yml': 'size: 2\n' },
+    [],
+    'host_vars if add_host at plays/site.yml:1 adds vm\n~ size  1 → 2',
+  ],
+  [
+    'localhost',
+    { 'plays/site.yml': '- hosts: localhost\n', 'plays/group_vars/all.yml': 'size: 1\n' },
+    { 'plays/group_vars/all.yml': 'size: 2\n' },
+    [],
+    'group_vars of all for localhost in the play at plays/site.yml:1\n~ size  1 → 2',
+  ],
+  [
+    'the variables of an added host',
+    { 'fleet/group_vars/cache.yml': 'size: 1\n' },
+    {
+      'fleet/inventory.yaml': `${inventory.replace('db: {}', 'db: {}, cache: {}')}  - {name: c1, tags: [cache]}\n`,
+      'fleet/group_vars/cache.yml': 'size: 2\n',
+    },
+    [],
+    'group_vars of cache for an added host\n    c1\n~ size  1 → 2',
+  ],
+  [
+    'a file in group_vars that vars_files loads',
+    { ...site('vars_files: [group_vars/shared.yml]'), 'plays/group_vars/shared.yml': 'size: 1\n' },
+    { 'plays/group_vars/shared.yml': 'size: 2\n' },
+    [],
+    'because of vars_files, in the play at plays/site.yml:1\n    web[1:2]\n~ size  1 → 2',
+  ],
+  [
+    'the name of an encrypted file beside a playbook',
+    { ...site('tasks: []'), 'plays/group_vars/web.yml': vaultText('size: 1\n', 'pw') },
+    { 'plays/group_vars/web.yml': vaultText('size: 2\n', 'pw') },
+    [],
+    '~ file plays/group_vars/web.yml  different value (not shown)  on 2 hosts',
+  ],
+  [
+    'a folder beside a playbook that cannot be read',
+    { 'plays/site.yml': '- hosts: web\n tasks: []\n', 'plays/group_vars/web.yml': 'size: 1\n' },
+    { 'plays/group_vars/web.yml': 'size: 2\n' },
+    [],
+    'beside plays/site.yml, which cannot be read\n    web[1:2]\n~ size  1 → 2',
+  ],
+  [
+    'with --playbook, a default for exactly the hosts that do not override it',
+    role,
+    { 'plays/roles/app/defaults/main.yml': 'port: 81\n' },
+    named,
+    '@@ 1 of 3 hosts, because of default of role app, in the play at plays/site.yml:1\n    web2\n~ port  80 → 81',
+  ],
+  [
+    'with --playbook, the default of an included role',
+    { ...role, ...site('tasks: [{include_role: {name: app}}]') },
+    { 'plays/roles/app/defaults/main.yml': 'port: 81\n' },
+    named,
+    'in the role app in the play at plays/site.yml:1\n    web2\n~ port  80 → 81',
+  ],
+  [
+    'with --playbook, a parameter of a role',
+    role,
+    site('roles: [{role: app, size: 2}]'),
+    named,
+    'parameter of role app, in the role app in the play at plays/site.yml:1\n    web[1:2]\n+ size  2',
+  ],
+  [
+    'with --playbook, nothing for a value that the play replaces',
+    site('vars: {port: 5}'),
+    { 'fleet/inventory.yaml': inventory.replace('port: 1', 'port: 2') },
+    named,
+    'no differences',
+  ],
+  [
+    'with --playbook, a file of include_vars',
+    { ...site('tasks: [{include_vars: more.yml}]'), 'plays/vars/more.yml': 'size: 1\n' },
+    { 'plays/vars/more.yml': 'size: 2\n' },
+    named,
+    'include_vars at plays/site.yml:1, in the play at plays/site.yml:1\n    web[1:2]\n~ size  1 → 2',
+  ],
+  [
+    'the default of a role that a service names',
+    {
+      'fleet/inventory.yaml': `services: {app: {order: 1, roles: [app]}}\n${inventory.replace('web: {}', 'web: {services: {app: {}}}')}`,
+      'fleet/roles/app/defaults/main.yml': 'port: 80\n',
+    },
+    { 'fleet/roles/app/defaults/main.yml': 'port: 81\n' },
+    [],
+    'in the role app in the service app (fleet/inventory.yaml:1)\n    web2\n~ port  80 → 81',
+  ],
+];
+
+describe('with playbooks,', () => {
+  for (const [title, before, edit, flags, expected] of changes)
+    it(`diff shows ${title}`, async () => {
+      const { write, commit, run } = project(before);
+      write(edit);
+      const { exitCode, stdout } = await run('diff', ...flags);
+      expect(stdout).to.include(expected);
+      expect(exitCode).to.equal(expected === 'no differences' ? 0 : 1);
+      commit({});
+      if (exitCode === 1)
+        expect((await run('diff', 'HEAD~1...HEAD', '--recursive', ...flags)).stdout).to.include(
+          expected,
+        );
+    });
+
+  it('diff compares two copies of a project', async () => {
+    const copy = (name: string, size: number) => ({
+      [`/${name}/fleet/inventory.yaml`]: inventory,
+      [`/${name}/plays/site.yml`]: '- hosts: db\n',
+      [`/${name}/plays/group_vars/db.yml`]: `size: ${size}\n`,
+    });
+    const system = memorySystem({ ...copy('old', 1), ...copy('new', 2) });
+    for (const flags of [[], ['--playbook', 'new/plays/site.yml']])
+      expect(
+        (await runCommandLine(system, ['diff', 'old/fleet', 'new/fleet', ...flags])).stdout,
+      ).to.include('db1\n~ size  1 → 2');
+  });
+
+  it('affected follows a link in the variables folder of a playbook', async () => {
+    const { write, run } = project({
+      ...site('tasks: []'),
+      'plays/group_vars/web.yml': { linkTo: '../../shared.yml' },
+      'shared.yml': 'size: 1\n',
+      'other.yml': '',
+    });
+    write({ 'other.yml': 'size: 2\n' });
+    expect((await run('affected')).stdout).to.equal('');
+    write({ 'shared.yml': 'size: 2\n' });
+    expect((await run('affected', '--why')).stdout).to.equal(
+      'fleet/inventory.yaml\n  shared.yml (variables)\n',
+    );
+  });
+
+  it('secrets in vars_files and roles are decrypted, and shown only by get --reveal', async () => {
+    const { write, run } = project({
+      ...site('vars_files: [secrets.yml], roles: [app]'),
+      'plays/secrets.yml': vaultText('port: hunter2\n', 'pw'),
+      'plays/roles/app/defaults/main.yml': vaultText('port: hunter3\n', 'pw'),
+      pw: 'pw',
+    });
+    write({ 'plays/secrets.yml': vaultText('port: hunter4\n', 'pw') });
+    const flags = [...named, '--vault-password-file', 'pw'];
+    const commands = [
+      ['explain', 'web1', 'port'],
+      ['explain', 'web1', 'port', '--json'],
+      ['explain', 'web1'],
+      ['get', 'web1', 'port'],
+      ['hosts', '--format', 'json', '--vars'],
+      ['diff'],
+      ['diff', '--json'],
+    ];
+    for (const command of commands) {
+      const output = JSON.stringify(await run(...command, ...flags));
+      expect(output, command.join(' '))
+        .to.match(/redacted|sensitive|not shown/)
+        .and.not.include('hunter');
+    }
+    expect(await run('get', 'web1', 'port', '--reveal', ...flags)).to.include({
+      stdout: 'hunter4\n',
+      stderr: '',
+    });
+    expect((await run('diff', ...named)).stdout).to.include('~ file plays/secrets.yml');
+  });
+
+  it('diff hides a value that moves into a vault', async () => {
+    const { write, run } = project({
+      ...site('tasks: []'),
+      'plays/group_vars/web.yml': 'login: hunter2\n',
+    });
+    write({ 'plays/group_vars/web.yml': 'login: "{{ vault_login }}"\n' });
+    for (const flags of [[], named])
+      expect((await run('diff', ...flags)).stdout)
+        .to.include('~ login')
+        .and.not.include('hunter2');
+  });
+
+  it('an installed role is read, but diff does not print its values', async () => {
+    const installed = temporaryFolder('roles');
+    writeFiles(installed, { 'app/defaults/main.yml': 'port: 4242\n' });
+    const { write, run } = project(site('roles: []'), { ANSIBLE_ROLES_PATH: installed });
+    write(site('roles: [app]'));
+    expect((await run('get', 'web2', 'port', ...named)).stdout).to.equal('4242\n');
+    expect((await run('diff', '--json', ...named)).stdout)
+      .to.include('"name": "port"')
+      .and.not.include('4242');
+  });
+
+  it('nothing outside the project is read, by its path or through a link', async () => {
+    const outside = temporaryFolder('outside');
+    writeFiles(outside, {
+      'vars.yml': 'port: 4242\n',
+      'app/vars/main.yml': 'port: 4242\n',
+      'site.yml': '- {hosts: all, vars: {port: 4242}}\n',
+    });
+    const [file, folder] = [join(outside, 'vars.yml'), join(outside, 'app')];
+    const { run } = project({
+      'plays/site.yml': `- {hosts: web, vars_files: [${file}, link.yml], roles: [${folder}, linked, inner], tasks: [{include_vars: ${file}}, {debug: {var: port}}]}
+- import_playbook: ${outside}/site.yml\n`,
+      'plays/link.yml': { linkTo: file },
+      'plays/roles/linked': { linkTo: folder },
+      'plays/roles/inner/vars/main.yml': { linkTo: file },
+    });
+    const { exitCode, stdout } = await run('explain', 'web1', 'port');
+    expect(exitCode).to.equal(0);
+    expect(stdout).to.include('6 paths are outside the project').and.not.include('4242');
+  });
+});
+
+describe('explain ends quickly with a clear message', () => {
+  const repeat = (count: number, file: (index: number) => readonly [string, string]) =>
+    Object.fromEntries(Array.from({ length: count }, (_, index) => file(index)));
+  const play = (rest: string) => ({ '/site.yml': `- {hosts: all, ${rest}}\n` });
+  const cases: readonly (readonly [string, Record<string, string>, string])[] = [
+    [
+      'a long chain of task files',
+      {
+        ...play('tasks: [{import_tasks: t0.yml}]'),
+        ...repeat(500, (index) => [
+          `/t${index}.yml`,
+          `- import_tasks: t${index + 1}.yml\n`.repeat(2),
+        ]),
+      },
+      'task files are nested too deeply',
+    ],
+    [
+      'a long chain of dependencies',
+      {
+        ...play('roles: [r0]'),
+        ...repeat(500, (index) => [
+          `/roles/r${index}/meta/main.yml`,
+          `dependencies: [r${index + 1}, r${index + 1}]\n`,
+        ]),
+      },
+      'roles are nested too deeply',
+    ],
+    [
+      'roles that all include each other',
+      {
+        ...play('roles: [r0, absent]'),
+        ...repeat(12, (index) => [
+          `/roles/r${index}/tasks/main.yml`,
+          Array.from({ length: 12 }, (_, other) => `- include_role: {name: r${other}}\n`).join(''),
+        ]),
+      },
+      'the role `absent` is not installed',
+    ],
+    [
+      'imports that double with each level',
+      repeat(30, (index) => [
+        `/p${index}.yml`,
+        index === 29
+          ? '- hosts: all\n'
+          : `- {import_playbook: p${index + 1}.yml, vars: {a: 1}}\n`.repeat(2),
+      ]),
+      'too many imports',
+    ],
+    [
+      'a huge file',
+      { ...play('vars_files: [big.yml]'), '/big.yml': `port: 2\n${'# padding\n'.repeat(500_000)}` },
+      '`big.yml` is larger than 4 MiB',
+    ],
+  ];
+  for (const [title, files, message] of cases)
+    it(`on ${title}`, async () => {
+      const system = memorySystem({ '/inventory.yaml': inventory, ...files });
+      const { exitCode, stdout } = await runCommandLine(system, ['explain', 'web1', 'port']);
+      expect(stdout).to.include('port = 1').and.include(message);
+      expect(exitCode).to.equal(0);
+    });
+});
