@@ -71,7 +71,9 @@ function runCheck(check) {
   console.log(`inventory-script ${check}`);
   // A change of a play or role can cause a finding in any inventory.
   const checksAll = range === undefined || (check === 'lint' && playbooks.length > 0);
-  return run([check, ...flags, ...(checksAll ? [] : [`--affected=${range}`])], 'inherit').status ?? 1;
+  return (
+    run([check, ...flags, ...(checksAll ? [] : [`--affected=${range}`])], 'inherit').status ?? 1
+  );
 }
 
 /** Always covers all inventories: code scanning treats alerts that are missing from the file as fixed. */

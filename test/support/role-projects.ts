@@ -1,6 +1,7 @@
 /**
  * Random projects with roles, dependencies, imports and `vars_files`. Each value names the place that
- * sets it. Every play and role prints `SAW PLAY ROLE HOST BASE64`, with `-` for a task outside roles.
+ * sets it. Every play prints `SAW PLAY - HOST BASE64`. In some projects the roles do too, with their
+ * name in place of `-`: each such task costs Ansible a process.
  */
 import fc from 'fast-check';
 import type { Files } from './repository.js';
@@ -48,7 +49,8 @@ hosts:
   for (const folder of ['inventory/', '', 'sub/'])
     for (const owner of ['group_vars/all', 'group_vars/web', 'group_vars/late', 'host_vars/h2'])
       if (chance(50)) write(`${folder}${owner}.yml`, vars(folder + owner, 10));
-  for (let index = 0; index < roleCount; index++) writeRole(builder, index);
+  const printsInRoles = chance(25);
+  for (let index = 0; index < roleCount; index++) writeRole(builder, index, printsInRoles);
   const patterns =
     [['all'], ['h1', 'db'], ['web:!db', 'h[23]'], ['web', 'late:h3'], ['web:&db', 'all:!h2']][
       below(5)
@@ -114,7 +116,7 @@ function buildTasks(builder: Builder, count: number, folder: string, name: strin
   return tasks;
 }
 
-function writeRole(builder: Builder, index: number): void {
+function writeRole(builder: Builder, index: number, prints: boolean): void {
   const { below, chance, vars, write } = builder;
   const [name, path] = [`r${index}`, `roles/r${index}`];
   for (const [part, percent] of [
@@ -133,7 +135,7 @@ function writeRole(builder: Builder, index: number): void {
   write(`${path}/meta/main.yml`, { dependencies });
   const included = chance(5) ? [{ include_vars: 'other.yml' }] : [];
   write(`${path}/tasks/main.yml`, [
-    print(name),
+    ...(prints ? [print(name)] : []),
     ...included,
     ...buildTasks(builder, index, `${path}/tasks/`, 'more'),
   ]);
