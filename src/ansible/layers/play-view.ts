@@ -132,7 +132,11 @@ function finish(
 ): Outcome<ResolvedInventory> {
   const { resolved, hosts, files, settings } = plan;
   const unread = [...files.values()].flatMap((file) => file.unread ?? []);
-  const diagnostics = [...inventory.warnings, ...plan.unlisted, ...unread];
+  const refusal =
+    hosts.size > 0 && settings.refusal
+      ? [{ ...settings.refusal, severity: 'warning' as const }]
+      : [];
+  const diagnostics = [...refusal, ...inventory.warnings, ...plan.unlisted, ...unread];
   if (hosts.size === 0) return { value: resolved, diagnostics };
   const arrange = createArranger(inventory, settings, files);
   const { respell, nameInAnsible } = findSpellings(resolved.inventory);

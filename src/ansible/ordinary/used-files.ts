@@ -51,7 +51,8 @@ export async function readUsedFiles(
     varsFiles.set(planned.path, withoutText(await readFile(planned), positions));
   const inventoryFiles: Source[] = [];
   for (const [path, plugin] of inventories) {
-    const source = readSource(system, path).value;
+    // Ansible tolerates other encodings in the comments of an INI file.
+    const source = readSource(system, path, undefined, { windows1252: plugin === 'ini' }).value;
     if (source === undefined) continue;
     inventoryFiles.push(source);
     const isEncrypted = source.text.startsWith('$ANSIBLE_VAULT;');

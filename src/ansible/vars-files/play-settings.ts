@@ -4,6 +4,8 @@ import { readAnsibleConfig, type AnsibleConfig } from '../../formats/ansible-con
 import { expandPath } from '../../formats/ansible-config/expand-path.js';
 import { settings } from '../../formats/ansible-config/settings.js';
 import type { System } from '../../base/platform/system.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { checkSettings } from './check-settings.js';
 
 export interface PlaySettings {
   /** The folders of the sources, in Ansible's order. */
@@ -17,6 +19,8 @@ export interface PlaySettings {
   readonly extensions: readonly string[];
   /** Ansible's `precedence`: the stages in which it reads the variables of groups. */
   readonly precedence: readonly string[];
+  /** Set if Ansible refuses its settings, so that these may not be the intended ones. */
+  readonly refusal?: Diagnostic | undefined;
 }
 
 const defaultExtensions = ['.yml', '.yaml', '.json'];
@@ -52,6 +56,7 @@ export function readPlaySettings(
     readsVarsFiles: listVarsPlugins(config).includes('host_group_vars'),
     extensions: config.get(settings.YAML_FILENAME_EXTENSIONS)?.value ?? defaultExtensions,
     precedence: config.get(settings.VARIABLE_PRECEDENCE)?.value ?? defaultPrecedence,
+    refusal: checkSettings(system, config),
   };
 }
 

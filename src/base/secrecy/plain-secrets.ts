@@ -102,7 +102,7 @@ function findValue(
   const before = text.slice(Math.max(0, keyStart - maxKeyColumn), keyStart);
   const prefix = before.slice(before.lastIndexOf('\n') + 1);
   const startsLine = /^[\s"'-]*$/.test(prefix);
-  const inLine = sign === '=' ? /\s+[\w-]+=|\s#|$/gm : /[,}]|\s#|$/gm;
+  const inLine = sign === '=' ? /(?<!\s)\s+[\w-]+=|\s#|$/gm : /[,}]|\s#|$/gm;
   const ending = startsLine ? /\s#|$/gm : inLine;
   ending.lastIndex = start;
   const end = ending.exec(text)?.index ?? text.length;

@@ -34,6 +34,7 @@ export function diagnosticsText(
 const missingValueCodes = new Set([
   'upstream/no-state',
   'ansible/unread-vars-file',
+  'import/ansible-failed',
   'import/needs-running',
   'import/skipped-part',
 ]);

@@ -1,7 +1,7 @@
 /** Inventories in Ansible's own formats that cannot be read: the place, the cause and the limits. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { expect } from 'chai';
@@ -49,6 +49,33 @@ describe('a fault in a YAML inventory', () => {
     expect(stderr)
       .to.match(/^group_vars\/all.yml:3:.*Syntax Error/)
       .and.not.include('JSON');
+  });
+});
+
+describe('what Ansible tolerates or refuses', () => {
+  it('keeps the lines of an INI file with a Latin-1 comment', async () => {
+    const folder = createProject({});
+    writeFileSync(join(folder, 'hosts'), '# Zürich\na x=1\n', 'latin1');
+    const { stdout } = await runCommandLine(oldest.systemIn(folder), [
+      'explain',
+      'a',
+      'x',
+      '-i',
+      'hosts',
+    ]);
+    expect(stdout).to.include('hosts:2:5');
+  });
+
+  it('names an invalid setting beside a converted inventory too', async () => {
+    const folder = createProject({
+      'inventory.yaml': 'hosts: [{name: a}]\n',
+      'group_vars/all.yml': 'x: 1\n',
+      'ansible.cfg': '[defaults]\nhash_behaviour = merge # all\n',
+    });
+    for (const command of ['get', 'explain']) {
+      const { stderr } = await runCommandLine(oldest.realSystemIn(folder), [command, 'a', 'x']);
+      expect(stderr).to.include('`hash_behaviour` is `merge # all`');
+    }
   });
 });
 
