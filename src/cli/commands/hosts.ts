@@ -43,6 +43,7 @@ import { detectOrdinary, ordinaryFlags } from '../inventory/ordinary-flags.js';
 import type { OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { type PlaybookOptions, viewAsNamed } from '../../ansible/playbooks/named-plays.js';
 import { once } from '../../base/data/memo.js';
+import { escapeControls } from '../../base/text/terminal.js';
 
 export const hostsCommand = defineCommand({
   name: 'hosts',
@@ -338,12 +339,7 @@ function render(
 ): HostList {
   if (format === 'names')
     return {
-      text: hosts
-        .map(
-          ({ host }) => `${host.name}
-`,
-        )
-        .join(''),
+      text: hosts.map(({ host }) => `${escapeControls(host.name)}\n`).join(''),
       omissions: [],
     };
   return listHosts({

@@ -52,7 +52,8 @@ describe('names that look like syntax', () => {
       .and.not.match(/no address|"tags": ",/);
   });
 
-  it('stay on their line in an explanation', async () => {
+  it('stay on their line in a list and in an explanation', async () => {
+    expect((await run('hosts')).stdout).to.not.match(/^Host/m);
     expect((await run('explain', 'ansible_host', '--all')).stdout).to.not.match(/^Host/m);
   });
 });
