@@ -208,7 +208,9 @@ echo "$ANSIBLE_VAULT_PASSWORD_FILE $ANSIBLE_COLLECTIONS_PATH <$ANSIBLE_INVENTORY
     project.answer(fleet(20, 0));
     const { exitCode, stderr } = await project.run('refresh');
     expect(exitCode).to.equal(0);
-    expect(stderr).to.include('has lost all its hosts with the tag `db`: `db0`, `db1`');
+    expect(stderr)
+      .to.include('has lost all its hosts with the tag `db`: `db0`, `db1`')
+      .and.include('[source/all-lost]');
     expect(await project.hosts()).to.have.length(20);
   });
 
@@ -225,6 +227,13 @@ echo "$ANSIBLE_VAULT_PASSWORD_FILE $ANSIBLE_COLLECTIONS_PATH <$ANSIBLE_INVENTORY
     project.answer(fleet(20, 5));
     expect(await project.run('refresh')).to.include({ exitCode: 0, stderr: '' });
     expect(await project.hosts()).to.have.length(25);
+  });
+
+  it('only warns about a snapshot that is cut off if losses have no limit', async () => {
+    const project = await refreshed(', expect: {max_loss: 100%}');
+    project.write(snapshot, project.stored.slice(0, 400));
+    expect((await project.run('refresh')).stderr).to.include('[source/not-compared]');
+    expect(await project.hosts()).to.have.length(24);
   });
 
   it('replaces a snapshot that is cut off only on request, and never one of a later format', async () => {
