@@ -2,7 +2,7 @@
  * The same hosts for other tools: a static inventory in YAML or JSON, a script that prints only their
  * addresses, a tree for reclass.
  */
-import { chmodSync, mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { load } from 'js-yaml';
 import { describeShape } from './generate.mjs';
@@ -41,20 +41,6 @@ function staticYaml(shape, count) {
     for (const host of hosts) if (host.tags.includes(tag.name)) lines.push(`        ${host.name}:`);
   }
   return `${lines.join('\n')}\n`;
-}
-
-/** A script that prints ready-made hosts with only an address: what Ansible needs for the hosts alone. */
-export function writeBareHosts(path, count) {
-  const { hosts } = describeShape('fleet', count);
-  const hostvars = Object.fromEntries(
-    hosts.map(({ name, address }) => [name, { ansible_host: address }]),
-  );
-  writeFileSync(
-    `${path}.json`,
-    JSON.stringify({ all: { hosts: Object.keys(hostvars) }, _meta: { hostvars } }),
-  );
-  writeFileSync(path, `#!/bin/sh\nexec cat '${path}.json'\n`);
-  chmodSync(path, 0o755);
 }
 
 /** A tree for reclass: a class for each tag, a node for each host. */

@@ -1,19 +1,11 @@
 /**
  * `npm run bench -- [PART …] [OPTION …]`: runs the benchmarks in `parts` below, by default all of
- * them, and prints their tables. `--write` also replaces those that `docs/performance.md` has.
+ * them, and prints their tables. `docs/performance.md` quotes them, and `--chart` redraws its chart.
  * Commands run in turn, round by round, so that a busy machine affects all of them equally.
  * Requires a built `dist/`.
  */
 import { spawnSync } from 'node:child_process';
-import {
-  existsSync,
-  mkdirSync,
-  openSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, mkdirSync, openSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { availableParallelism, cpus } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -43,7 +35,7 @@ const { values: options, positionals } = parseArgs({
     sizes: { type: 'string' },
     shapes: { type: 'string' },
     rounds: { type: 'string', default: '3' },
-    write: { type: 'boolean' },
+    chart: { type: 'boolean' },
   },
 });
 const sizes = options.sizes?.split(',').map(Number);
@@ -89,33 +81,17 @@ if (positionals.some((name) => !Object.hasOwn(parts, name))) {
   console.error(`bench: expected any of ${Object.keys(parts).join(', ')}`);
   process.exit(2);
 }
-for (const name of positionals.length === 0 ? Object.keys(parts) : positionals) {
-  const section = await parts[name]();
-  console.log(section);
-  if (options.write) writeSection(section);
-}
-if (options.write)
-  writeSection(`## Test machine
-
-${availableParallelism()} cores (${cpus()[0].model}), ${process.platform}-${process.arch}, Node.js ${process.versions.node}. Unless a table says otherwise, figures are medians of ${rounds} rounds.
-Runs of more than ${maxRepeatedSeconds} seconds are measured once.
-`);
-
-/** Replaces the section with the same heading in the page, if it has one. */
-function writeSection(section) {
-  const page = join(root, 'docs', 'performance.md');
-  const sections = readFileSync(page, 'utf8').split(/\n(?=## )/);
-  const index = sections.findIndex((old) => old.split('\n')[0] === section.split('\n')[0]);
-  if (index === -1) return;
-  sections[index] = section;
-  writeFileSync(page, sections.join('\n'));
-}
+console.log(
+  `${availableParallelism()} cores (${cpus()[0].model}), Node.js ${process.versions.node}, medians of ${rounds} rounds. Runs of more than ${maxRepeatedSeconds} seconds are measured once.\n`,
+);
+for (const name of positionals.length === 0 ? Object.keys(parts) : positionals)
+  console.log(await parts[name]());
 
 /** The run fails if the plugin misses one of its limits. */
 async function playsTable() {
   const { section, rows, holds } = await measurePlugin(bench, { shapes, rounds });
   if (!holds) process.exitCode = 1;
-  if (options.write && rows.length > 0)
+  if (options.chart && rows.length > 0)
     writeFileSync(join(root, 'docs', 'performance.svg'), drawPlays(rows));
   return section;
 }

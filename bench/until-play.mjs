@@ -8,7 +8,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { commandOf, findAnsibles } from '../scripts/tools/ansible-core.mjs';
 import { cost, measure, measureInTurn, table } from './measure.mjs';
-import { writeBareHosts, writeStaticJson, writeStaticYaml } from './peers.mjs';
+import { writeStaticJson, writeStaticYaml } from './peers.mjs';
 
 const count = 10_000;
 const pluginName = 'inventory_script.core.inventory';
@@ -41,7 +41,6 @@ export async function measurePlugin(bench, { shapes, rounds }) {
     shapes.filter((shape) => shape !== 'vars'),
   );
   const lines = [
-    describeFloor(tools),
     ...(shapes.includes('vars') ? [compareWithScript(tools)] : []),
     ...(shapes.includes('fleet') ? [describeGrowth(tools, rows)] : []),
     ...missing.map((line) => `Not measured: ansible-core ${line}.`),
@@ -49,10 +48,8 @@ export async function measurePlugin(bench, { shapes, rounds }) {
   const headings = ['static YAML', 'static JSON', 'plugin', 'time / YAML', 'time / JSON'];
   const section = `## Time until a play starts
 
-![Time until a play starts](performance.svg)
-
 How long \`ansible-playbook\` takes to run one task on one of ${count.toLocaleString('en')} hosts without a cache, and the memory of the
-largest process, for each [shape](#method). The static inventories, measured once, have neither services nor merged maps.
+largest process, for each shape. The static inventories, measured once, have neither services nor merged maps.
 
 ${table(
   ['ansible-core', 'shape', ...headings, 'memory / YAML'],
@@ -92,17 +89,6 @@ function compareWithStatic({ bench, cores, play, rounds, judge }, shapes) {
       return { version: ansible.version, isNewest, shape, count, yaml, json, plugin, cells };
     }),
   );
-}
-
-function describeFloor({ bench, cores, play, rounds }) {
-  const path = join(bench.work, 'floor');
-  writeBareHosts(path, count);
-  const costs = measureInTurn(
-    cores.map((ansible) => play(ansible, path)),
-    rounds,
-  );
-  const figures = cores.map(({ version }, index) => `${cost(costs[index])} on ${version}`);
-  return `The floor, a script that prints ready-made hosts with only an address, takes ${figures.join(' and ')}.`;
 }
 
 /** The cases in which the plugin has nothing to share. Short runs vary most, so they get more rounds. */
