@@ -34,6 +34,8 @@ export interface FileUse {
   findReader(path: string): FileReader | undefined;
   /** Whether a play can create this group or host, or add hosts to the group. */
   findCreator(kind: VarsFolder['kind'], name: string): Use | undefined;
+  /** The groups or hosts that tasks create under a name that is written down. */
+  listCreatedNames(kind: VarsFolder['kind']): readonly string[];
   /** Whether the project expects a name from an inventory that is generated, or kept elsewhere. */
   findExpectation(name: string): Use | undefined;
   /** Whether another inventory that reads the folder has this group or host. */
@@ -88,6 +90,10 @@ export function openFileUse(
         }
       );
     },
+    listCreatedNames: (kind) =>
+      created()
+        .flatMap((task) => (`${task.kind}_vars` === kind ? task.patterns : []))
+        .flatMap((parts) => (parts.length === 1 ? parts : [])),
     findExpectation(name) {
       const span = expected().get(name);
       return span && { isCertain: false, reason: `${lineOf(span)} gets it from another inventory` };

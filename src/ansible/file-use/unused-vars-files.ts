@@ -74,7 +74,9 @@ function checkOwnerless(
   paths: readonly string[],
 ): readonly UnusedFile[] {
   const name = folder.findOwner(entry.replace(sopsEnding, ''));
-  const similar = findMisspelled(name, owners[folder.kind]);
+  const similar =
+    findMisspelled(name, owners[folder.kind]) ??
+    findMisspelled(name, use.listCreatedNames(folder.kind));
   const isForAnsible = (path: string): boolean =>
     !isNotForAnsible(path) &&
     (folder.findOwner(basename(path)) !== basename(path) ||

@@ -85,7 +85,11 @@ export function findMisspelled(name: string, names: NameCollection): string | un
   if (typed.replaceAll('_', '') === intended.replaceAll('_', '') || isSwap(typed, intended))
     return near;
   const limit = name.length < 8 ? 1 : 2;
-  return editsBetween(typed, intended) <= limit && !isSameSeries(name, near) ? near : undefined;
+  const isSeries =
+    name.length === near.length
+      ? isSameSeries(name, near)
+      : name.replace(/\D/g, '') !== near.replace(/\D/g, '');
+  return editsBetween(typed, intended) <= limit && !isSeries ? near : undefined;
 }
 
 function foldSpelling(name: string): string {

@@ -119,6 +119,19 @@ export const fileRows: readonly LintRow[] = [
     ],
   ],
   [
+    'typos of a short name and of a group that a task creates',
+    {
+      hosts: '[db]\ndb1\n',
+      'group_vars/dbs.yml': value,
+      'group_vars/clsuter.yml': value,
+      'site.yml': task('group_by: {key: "{{ item }}"}, loop: [cluster]'),
+    },
+    [
+      unused('group_vars/clsuter.yml', 'did you mean `cluster`?'),
+      unused('group_vars/dbs.yml', 'did you mean `db`?'),
+    ],
+  ],
+  [
     'a host that Packer creates',
     { 'host_vars/image.yml': value, 'base.pkr.hcl': 'host_alias = "image"\n' },
     ['host_vars/image.yml:1 hint import/unused-vars-file: base.pkr.hcl:1'],
