@@ -3,12 +3,13 @@
  * `lint`, `doctor` and `import` share this decision. Nothing is read before it is needed.
  * Loads late: only these commands need it.
  */
+import { join } from 'node:path';
 import { once, memo } from '../../base/data/memo.js';
 import { textAt, type Span } from '../../base/source/source.js';
 import { fieldOf } from '../playbooks/fields.js';
 import { lineOf, type Project } from '../playbooks/model.js';
 import { canCreate, listCreated } from '../playbooks/run-time.js';
-import type { VarsFolder } from '../vars-files/vars-folder.js';
+import { type VarsFolder, varsKinds } from '../vars-files/vars-folder.js';
 import { findFileReaders, type FileReader } from './file-readers.js';
 import { findOtherInventories } from './other-inventories.js';
 import { openProjectText, type ProjectText } from './project-text.js';
@@ -58,12 +59,7 @@ export function openFileUse(
   sources: readonly string[],
   { playbooks = [], importedHosts = [] }: FileUseOptions = {},
 ): FileUse {
-  const searched = openProject(system, { inventories: sources });
-  const paths = [...searched.playbooks.map(({ path }) => path), ...playbooks];
-  const project =
-    playbooks.length === 0
-      ? searched
-      : openProject(system, { inventories: sources, playbooks: paths });
+  const project = openWholeProject(system, sources, playbooks);
   const text = openProjectText(project);
   const listOthers = findOtherInventories(project, sources, importedHosts);
   const expected = once(() => listExpectedNames(project, text));
@@ -107,6 +103,32 @@ export function openFileUse(
       );
     },
   };
+}
+
+/** An inventory outside the project brings what lies beside its variables folders. */
+function openWholeProject(
+  system: System,
+  inventories: readonly string[],
+  named: readonly string[],
+): Project {
+  const searched = openProject(system, { inventories });
+  const outside = searched.inventoryFolders
+    .map((folder) => system.realPath(folder))
+    .filter(
+      (folder) =>
+        !searched.files.admits(folder) &&
+        varsKinds.some((kind) => system.kindOf(join(folder, kind))),
+    );
+  const others = outside.map((root) => openProject(system, { inventories, root }));
+  const listPaths = ({ playbooks }: Project): readonly string[] =>
+    playbooks.map(({ path }) => path);
+  const added = [...others.flatMap(listPaths), ...named];
+  const project =
+    added.length === 0
+      ? searched
+      : openProject(system, { inventories, playbooks: [...listPaths(searched), ...added] });
+  for (const folder of outside) project.files.addInstalled(folder);
+  return project;
 }
 
 /** These tools generate an inventory. */

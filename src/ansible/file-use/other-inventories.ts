@@ -42,7 +42,7 @@ export function findOtherInventories(
     listProjectFiles(project).flatMap((path): readonly OtherInventory[] => {
       const isForeign =
         foreignFolder.test(relativePath(root, path)) && !besideOwn.has(dirname(path));
-      if (isForeign || files.isInstalled(path) || foreignFile.test(basename(path))) return [];
+      if (isForeign || foreignFile.test(basename(path))) return [];
       const source = files.readIf(path, (content) => classify(path, content) !== undefined);
       if (source === undefined || own.some((ours) => isWithin(ours, path))) return [];
       const words = once(() => listWords(source));

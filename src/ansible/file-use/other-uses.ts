@@ -51,3 +51,9 @@ export function hasOtherUse(file: FileLayer, use: FileUse, groups: GroupRelation
     (file.kind === 'group_vars' && groups.mayGrow(file.owner))
   );
 }
+
+/** Whether the file is a link, or is in a linked folder, so that an edit changes the file of another group or host. */
+export function isLink(file: FileLayer, { project: { files } }: FileUse): boolean {
+  const [folder, { path }] = [findVarsFolder(file), file.vars.source];
+  return files.system.realPath(path) !== files.system.realPath(folder) + path.slice(folder.length);
+}

@@ -33,11 +33,12 @@ import {
   type InputFile,
 } from '../../ansible/ask/outline/read-outline.js';
 import { serveJson } from './serve-json.js';
-import { emptyFolders, skippedFiles, unusedVarsFiles } from '../../ansible/ask/unused-files.js';
+import { emptyFolders, skippedFiles } from '../../ansible/ask/unused-files.js';
 import { findSourceFiles, findVarsFiles, type VarsFiles } from '../../ansible/ask/source-files.js';
 import { openVarsFolders } from '../../ansible/vars-files/vars-folder.js';
 import { addPlayGroups, findMisspeltGroups } from './play-groups.js';
 import { checkLimits } from '../../ansible/ask/check-limits.js';
+import { reportUnimportedFiles } from './unimported-files.js';
 
 export interface SourcesRequest extends NamedSources {
   /** Ansible's options for vault passwords. */
@@ -132,7 +133,7 @@ async function readFiles(
   const span = startOfSources(system, request);
   const unused = [
     ...skippedFiles(system, skipped, request.force),
-    ...unusedVarsFiles(system, vars, inventory),
+    ...reportUnimportedFiles(system, { sources: read, folders: varsFolders }, vars, inventory),
   ];
   const origin = originOfImport(system, request, {
     read,

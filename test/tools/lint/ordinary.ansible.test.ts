@@ -70,6 +70,15 @@ const values: readonly LintRow[] = [
     [],
   ],
   [
+    'a value that is also read under the other name of its file',
+    {
+      'group_vars/web/a.yml': { linkTo: '../../host_vars/web1.yml' },
+      'group_vars/web/b.yml': 'port: 2\n',
+      'host_vars/web1.yml': value,
+    },
+    ["group_vars/web/b.yml:1 hint import/unused-value: today's hosts"],
+  ],
+  [
     'a value that an alias copies',
     { ...shadowed, 'group_vars/web/a.yml': 'port: &p 1\nother: *p\n' },
     [],
@@ -272,6 +281,17 @@ describe('lint of an ordinary inventory', function () {
         const system = systemWith(args.startsWith('hosts') ? { hosts: web, ...project } : project);
         expectFindings(await listFindings(system, args.split(' ')), expected);
       });
+
+  it('reads what lies beside an inventory outside the working directory', async () => {
+    const folder = createProject({
+      hosts: web,
+      staging: '[mail]\nmx1\n',
+      ...mail,
+      'group_vars/os_a.yml': value,
+      'site.yml': task('group_by: {key: "os_{{ os }}"}'),
+    });
+    expectFindings(await listFindings(systemWith({}), [`${folder}/hosts`]), []);
+  });
 
   it('says how to silence a warning, and then passes with --strict', async () => {
     const strict = ['lint', 'hosts', '--strict'];

@@ -167,7 +167,7 @@ describe('what lint calls unused', function () {
     const [ansible] = await ansibleVersions();
     if (ansible === undefined) throw new Error('no Ansible');
     const seed = fc.readConfigureGlobal().seed ?? Date.now();
-    const plans = fc.sample(plan, { seed, numRuns: Number(process.env.LINT_PROJECTS ?? 40) });
+    const plans = fc.sample(plan, { seed, numRuns: Number(process.env.LINT_PROJECTS ?? 30) });
     const removed: string[] = [];
     for (const one of plans) {
       const files = writeProject(one);

@@ -210,7 +210,7 @@ import/unused-value:
         vars: {tier: two}
   command: import -i hosts.yml --drop-losing
   fix: >-
-    No action is needed unless you expected the value to win.
+    If the value should win, move it to where the winning value is. Otherwise remove it, or keep it as a default for new hosts.
 
 import/host-variable:
   cause: >-
@@ -248,7 +248,7 @@ import/unused-vars-file:
       http_port: 80
   command: import -i hosts
   fix: >-
-    Rename the file, or remove it.
+    Rename the file, or remove it if the message calls it unused.
 
 import/printed-differently:
   cause: >-

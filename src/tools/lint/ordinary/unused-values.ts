@@ -16,7 +16,12 @@ import type { Foldable } from '../folding.js';
 import { holdsAnchor } from '../removal-edits.js';
 import { asHint } from '../seriousness.js';
 import type { Setting, UnusedValue } from './overrides.js';
-import { relateGroups, isFileLayer, findVarsFolder } from '../../../ansible/file-use/other-uses.js';
+import {
+  relateGroups,
+  isFileLayer,
+  isLink,
+  findVarsFolder,
+} from '../../../ansible/file-use/other-uses.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 
 export function reportUnusedValues(
@@ -28,7 +33,8 @@ export function reportUnusedValues(
   return values.flatMap((value) => {
     const { layer, entry, replacements } = value;
     const folder = varsFolderOf(layer);
-    if (isAliased(value) || (folder !== undefined && use.findReader(entry.source.path))) return [];
+    if (isAliased(value)) return [];
+    if (isFileLayer(layer) && (use.findReader(entry.source.path) || isLink(layer, use))) return [];
     const isShared =
       isFileLayer(layer) && use.findInOthers(findVarsFolder(layer), layer.owner) !== undefined;
     const findOnAll = (test: (high: Layer) => boolean): readonly Setting[] | undefined => {

@@ -42,7 +42,7 @@ export function openProjectRules(
   const project = openLintedProject(system, inventories, options);
   return {
     levels: readConfiguredLevels(system),
-    isPartial: project.named.isNamed,
+    isPartial: options.playbooks.length > 0,
     findTarget: findTargets(project.use),
     lintPlays({ loaded, resolved }) {
       const inventory = openTyped(system, loaded, { whole: resolved });

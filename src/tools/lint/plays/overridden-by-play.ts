@@ -26,6 +26,7 @@ import type { Foldable } from '../folding.js';
 import type { HostLayers, PlayViews } from '../play-views.js';
 import { asHint } from '../seriousness.js';
 import { identifyEntry, type Variable } from './inventory-variables.js';
+import { isFileLayer, isLink } from '../../../ansible/file-use/other-uses.js';
 
 export interface PlayContext {
   readonly project: Project;
@@ -78,7 +79,11 @@ export function findOverriddenByPlay(
       ?.some(({ line }) => textAt(line).includes('hostvars'));
     return fate.loss === undefined
       ? []
-      : report(fate, fate.loss, fate.isSeen || isReadElsewhere === true);
+      : report(
+          fate,
+          fate.loss,
+          fate.isSeen || isReadElsewhere === true || isLinked(use, fate.variable),
+        );
   });
 }
 
@@ -98,6 +103,13 @@ function listSetAbove(project: Project, variables: readonly Variable[]): Readonl
 
 function isLoadedAgain(use: FileUse, { layer, entry }: Variable): boolean {
   return layer.kind.endsWith('_vars') && use.findReader(entry.source.path)?.span !== undefined;
+}
+
+/** Other hosts may get the value through the other name of its file. */
+function isLinked(use: FileUse, { layer, entry }: Variable): boolean {
+  return (
+    isFileLayer(layer) && (isLink(layer, use) || use.findReader(entry.source.path) !== undefined)
+  );
 }
 
 function followVariable(
