@@ -118,7 +118,8 @@ export function findRole(files: ProjectFiles, name: string, search: RoleSearch):
     const isPlain = !isAbsolute(name) && !name.includes('..');
     if (isPlain && roleFolders.includes(place) && place !== join(folder.path, 'roles'))
       files.addInstalled(files.admits(place) ? place : path);
-    return { name: name.includes('/') ? basename(path) : name, path, collection: undefined };
+    const shortName = isPlain && !name.startsWith('roles/') ? name : basename(path);
+    return { name: shortName, path: files.system.realPath(path), collection: undefined };
   }
   return undefined;
 }

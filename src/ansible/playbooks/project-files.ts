@@ -5,6 +5,7 @@
  */
 import { join, sep } from 'node:path';
 import { memo } from '../../base/data/memo.js';
+import { openScanner, type FolderEntry } from '../../base/platform/scan-files.js';
 import type { System } from '../../base/platform/system.js';
 import { asSensitive } from '../../base/secrecy/secrecy.js';
 import { decodeText } from '../../base/source/decode.js';
@@ -77,13 +78,14 @@ type Content = string | { readonly kind: Gap['kind']; readonly reason: string };
 /** `roots` are the real paths of the project's folders. */
 export function openProjectFiles(system: System, roots: readonly string[]): ProjectFiles {
   const places = trackPlaces(system, roots);
+  const folders = openFolders(system, places.admits);
   const gaps = new Map<string, Gap>();
   const contents = new Map<string, Content>();
   const sources = new Map<string, Source>();
   const parsed = new Map<string, ParsedFile>();
   /** The encrypted files that were asked for, and whether decrypting them has been tried. */
   const encrypted = new Map<string, boolean>();
-  const contentOf = (path: string): Content => memo(contents, path, () => readText(system, path));
+  const contentOf = (path: string): Content => memo(contents, path, folders.readText);
   const note: ProjectFiles['note'] = (kind, name, span, message) =>
     memo(gaps, `${kind} ${name}`, () => ({ kind, name, span, message }));
   const unread = (kind: Gap['kind'], path: string, reason: string): ParsedFile => {
@@ -100,7 +102,7 @@ export function openProjectFiles(system: System, roots: readonly string[]): Proj
   };
   return {
     ...places,
-    ...listFolders(system, places.admits),
+    ...folders,
     system,
     note,
     gaps: () => [...gaps.values()],
@@ -172,23 +174,31 @@ function trackPlaces(
   };
 }
 
-function listFolders(
+function openFolders(
   system: System,
   admits: (path: string) => boolean,
-): Pick<ProjectFiles, 'listFiles' | 'listNames'> {
-  const names = new Map<string, readonly string[] | undefined>();
+): Pick<ProjectFiles, 'listFiles' | 'listNames'> & { readText: (path: string) => Content } {
+  const scanner = openScanner(system);
+  const entries = new Map<string, readonly FolderEntry[]>();
   const lists = new Map<string, readonly string[]>();
-  const namesIn = (folder: string): readonly string[] | undefined =>
-    memo(names, folder, () => system.listFolder(folder)?.filter((name) => !name.startsWith('.')));
+  const plainFiles = new Set<string>();
+  const list = (folder: string): readonly FolderEntry[] =>
+    (
+      scanner?.list(folder) ??
+      system.listFolder(folder)?.map((name) => ({ name, kind: undefined })) ??
+      []
+    )
+      .filter(({ name }) => !name.startsWith('.'))
+      .sort((a, b) => (a.name < b.name ? -1 : 1));
   const collect = (start: string): readonly string[] => {
     const [files, folders]: [string[], string[]] = [[], [start]];
     const entered = new Set<string>();
     for (const folder of folders)
-      for (const name of namesIn(folder) ?? []) {
+      for (const { name, kind } of memo(entries, folder, list)) {
         const path = folder + sep + name;
         if (files.length + folders.length > maxEntries) return files;
-        // The usual extensions save a system call for nearly every file.
-        if (/\.(?:ya?ml|j2)$/.test(name) || system.kindOf(path) === 'file') files.push(path);
+        if (kind === 'file') plainFiles.add(path);
+        if (kind === 'file' || system.kindOf(path) !== 'folder') files.push(path);
         else if (admits(path) && !entered.has(system.realPath(path))) {
           entered.add(system.realPath(path));
           folders.push(path);
@@ -197,7 +207,14 @@ function listFolders(
     return files;
   };
   return {
-    listNames: (folder) => namesIn(folder) ?? [],
+    listNames: (folder) => memo(entries, folder, list).map(({ name }) => name),
     listFiles: (folder) => memo(lists, folder, collect),
+    readText(path) {
+      const isText =
+        plainFiles.has(path) &&
+        (path.endsWith('.yml') || path.endsWith('.yaml') || path.endsWith('.j2'));
+      const text = isText ? scanner?.readText(path) : undefined;
+      return text === undefined || text.length > maxLength ? readText(system, path) : text;
+    },
   };
 }

@@ -131,7 +131,9 @@ export function* iterateReads(project: Project, scope: Scope, name: string): Gen
   const { play, use } = scope;
   for (const node of use === undefined ? [play.node, ...play.importVars] : [])
     if (node.source.text.includes(name)) yield* readsIn(node).get(name) ?? [];
-  for (const path of listScannedFiles(project, scope)) yield* readsInFile(project, path, name);
+  const test = mayRead(name);
+  for (const path of listScannedFiles(project, scope))
+    if (project.files.readIf(path, test)) yield* readsInFile(project, path, name);
 }
 
 export function findReads(project: Project, scope: Scope, name: string): readonly Span[] {

@@ -15,6 +15,7 @@ import {
 import type { Gap, ProjectFiles } from './project-files.js';
 import type { Task } from './tasks.js';
 import { relativePath } from '../../base/source/relative-path.js';
+import { memo } from '../../base/data/memo.js';
 
 /** The keys of an entry in `roles` that are not parameters. */
 const keywords: ReadonlySet<string> = new Set(
@@ -168,10 +169,16 @@ function inLoadOrder(paths: readonly string[], folder: string): readonly string[
     .map((names) => [folder, ...names.split('\0')].join(sep));
 }
 
+const partsOfRoles = new WeakMap<Role, Map<string, readonly string[]>>();
+
 /** All files in these folders of a role. */
 export function listPart(files: ProjectFiles, role: Role, ...parts: RolePart[]): readonly string[] {
-  const names = files.listNames(role.path);
-  return parts.flatMap((part) =>
-    names.includes(part) ? files.listFiles(role.path + sep + part) : [],
-  );
+  const lists = memo(partsOfRoles, role, () => new Map<string, readonly string[]>());
+  return memo(lists, parts.join(), () => {
+    const names = files.listNames(role.path);
+    let paths: readonly string[] = [];
+    for (const part of parts)
+      if (names.includes(part)) paths = paths.concat(files.listFiles(role.path + sep + part));
+    return paths;
+  });
 }

@@ -1,5 +1,5 @@
 /** The files and tasks that belong to a scope. All files of a role count, whichever of them run. */
-import { memo } from '../../base/data/memo.js';
+import { memo, oncePerObject } from '../../base/data/memo.js';
 import { fieldOf, itemsOf, stringsIn, textOf } from './fields.js';
 import { locate, locateForTask, type Place } from './locate-files.js';
 import type { Project, Scope } from './model.js';
@@ -22,9 +22,10 @@ export function listTaskFiles({ files }: Project, { use, taskFiles }: Scope): re
 export function listTasks(project: Project, scope: Scope, test: TextTest): readonly PlacedTask[] {
   const { play, use } = scope;
   const isInPlay = use === undefined && test(play.node.source.text);
-  const inFiles = listTaskFiles(project, scope).flatMap((path) => {
-    const isYaml = !/\.(?:j2|md|py|sh|txt)$/.test(path);
-    const { root } = isYaml && project.files.readIf(path, test) ? project.files.parseIf(path) : {};
+  const paths = listTaskFiles(project, scope).filter((path) => project.files.readIf(path, test));
+  if (!isInPlay && paths.length === 0) return [];
+  const inFiles = paths.flatMap((path) => {
+    const { root } = /\.(?:j2|md|py|sh|txt)$/.test(path) ? {} : project.files.parseIf(path);
     return root === undefined ? [] : readTasks(root);
   });
   return [...(isInPlay ? tasksOfPlay(play) : []), ...inFiles].map((task) => ({
@@ -43,9 +44,9 @@ export function listDistinctScopes(project: Project, plays = project.plays): rea
 }
 
 /** Equal for scopes with the same files. */
-export function keyOfFiles({ play, use, taskFiles }: Scope): unknown {
+export const keyOfFiles = oncePerObject(({ play, use, taskFiles }: Scope): unknown => {
   return use === undefined ? play.node : [play.folder.path, use.role.path, ...taskFiles].join('\n');
-}
+});
 
 /** The templates that the tasks outside roles render, and the files of the play's `vars_files`. */
 export function listPlayFiles(project: Project, scope: Scope): readonly string[] {

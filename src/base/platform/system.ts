@@ -249,6 +249,9 @@ export const nodeSystem: System = {
   machine: nodeMachine,
 };
 
+// A system that hides, adds or records files has its own `listFolder`, which lacks this mark.
+Object.assign(Reflect.get(nodeSystem, 'listFolder'), { listsDisk: true });
+
 /** The temporary folders that still exist. They may contain secrets. */
 const temporaryFolders = new Set<string>();
 

@@ -34,6 +34,8 @@ export function diagnosticsText(
 const missingValueCodes = new Set([
   'upstream/no-state',
   'ansible/unread-vars-file',
+  'ansible/unread-play-file',
+  'ansible/uncertain-value',
   'import/ansible-failed',
   'import/needs-running',
   'import/skipped-part',

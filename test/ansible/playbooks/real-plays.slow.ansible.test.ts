@@ -57,7 +57,8 @@ function listAllowed({ name, blocks }: Claim, play: string, role: string): unkno
   return blocks
     .filter((block) => block.seen_by.some(isInPlay))
     .flatMap(({ leaves, possible_values: possible }) => [
-      leaves.find(({ path }) => path === name || path === `${name}.last`)?.value ?? 'UNSET',
+      leaves.find(({ path, value }) => value !== undefined && [name, `${name}.last`].includes(path))
+        ?.value ?? 'UNSET',
       ...possible.map(({ value }) => labelOf(value)),
     ]);
 }

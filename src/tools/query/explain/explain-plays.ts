@@ -121,20 +121,15 @@ function addReaders(run: Run, scopes: readonly Scope[], name: string): boolean {
   let isRead = false;
   for (const scope of scopes) {
     const [outside = scope] = scopes;
-    const { key } = see(scope);
-    const isAsPlay = key === see(outside).key;
-    if (
-      isRead &&
-      isAsPlay &&
-      (results.get(key)?.reads.size ?? 0) > maxReads &&
-      results.get(key)?.scopes.includes(outside)
-    )
+    const isAsPlay = (): boolean => see(scope).key === see(outside).key;
+    const ofPlay = isRead ? results.get(see(outside).key) : undefined;
+    if (ofPlay && ofPlay.reads.size > maxReads && ofPlay.scopes.includes(outside) && isAsPlay())
       continue;
     const reads = iterateReads(plays.project, scope, name);
     const first = reads.next();
     if (first.done === true) continue;
     isRead = true;
-    if (isAsPlay) addScope(run, outside);
+    if (isAsPlay()) addScope(run, outside);
     const result = addScope(run, scope);
     for (const setter of findTaskVars(plays.project, scope, question.name))
       result.possible.set(setter.span, fromSetter(setter));
