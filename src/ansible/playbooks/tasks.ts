@@ -18,6 +18,7 @@ export interface Task {
 }
 
 const actions: ReadonlySet<string> = new Set([
+  'copy',
   'add_host',
   'group_by',
   'import_role',

@@ -26,6 +26,14 @@ export interface Side {
   readonly folder: string;
   /** The template files of its services that can be read, by absolute path. */
   readonly templates?: ReadonlyMap<string, TemplateFile>;
+  readonly serviceTasks?: ReadonlyMap<string, ServiceTasks>;
+}
+
+export interface ServiceTasks {
+  /** The files of each role, by their paths within it. */
+  readonly roles: ReadonlyMap<string, ServiceTasks['files']>;
+  /** The other files, by their paths from the inventory's folder; undefined for one that is missing. */
+  readonly files: ReadonlyMap<string, TemplateFile | undefined>;
 }
 
 export interface TemplateFile {

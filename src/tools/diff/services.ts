@@ -24,6 +24,7 @@ import { spanAtKeys } from './span-at-keys.js';
 import { samePath } from './same-path.js';
 import { displayData, displayJson, redactedDisplay, displayText } from './display.js';
 import { compareTemplates, findUnitEffects } from './templates.js';
+import { compareServiceTasks } from './service-tasks.js';
 
 export function compareServices(
   old: Side,
@@ -44,6 +45,7 @@ function compareDefinitions(old: Side, current: Side): Change[] {
       ...compareOrder(oldService, newService),
       ...compareComponents(old, current, oldService, newService),
       ...compareTemplates(old, current, oldService, newService),
+      ...compareServiceTasks(old, current, name),
     ];
     if (changes.length === 0) return [];
     const findHosts = (states: readonly string[]): readonly string[] =>
@@ -58,6 +60,8 @@ function compareDefinitions(old: Side, current: Side): Change[] {
     const [hosts, present] = [findHosts(['present', 'absent']), findHosts(['present'])];
     return changes.map((change) => {
       const effects = findUnitEffects(newService.components, change.keys);
+      if (/^(?:roles|(?:pre_|post_)?tasks)$/.test(change.keys[0] ?? ''))
+        return { ...change, hosts: present };
       return effects === undefined ? { ...change, hosts } : { ...change, hosts: present, effects };
     });
   });

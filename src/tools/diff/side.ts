@@ -29,6 +29,7 @@ import { readTemplates } from './templates.js';
 import type { GitFailure } from '../../base/git/repository.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import { openTyped, type OpenInventory } from '../../ansible/layers/open-inventory.js';
+import { readServiceTasks } from './service-tasks.js';
 
 /** The origin of a side. */
 export interface SideOrigin {
@@ -116,12 +117,8 @@ export async function loadSide(
   const { value: resolved, diagnostics: unread } = await readFully(tree, () =>
     viewAsPlayDecrypted(inventory, listed, play),
   );
-  const allDiagnostics = inReadingOrder(loaded.value, [
-    ...loaded.diagnostics,
-    ...diagnostics,
-    ...applied.diagnostics,
-    ...unread,
-  ]);
+  const unsorted = [...loaded.diagnostics, ...diagnostics, ...applied.diagnostics, ...unread];
+  const allDiagnostics = inReadingOrder(loaded.value, unsorted);
   const { documents, upstreams } = loaded.value.workspace;
   return {
     name: sideName,
@@ -132,6 +129,7 @@ export async function loadSide(
       exports: applied.exports,
       uses: upstreams?.uses ?? [],
       folder: dirname(path),
+      serviceTasks: await readFully(tree, () => readServiceTasks(files, listed.inventory)),
       templates: await readFully(tree, () =>
         readTemplates(files, listed.inventory, settings.playbookFolder),
       ),

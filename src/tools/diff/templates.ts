@@ -1,15 +1,13 @@
 /** Reads and compares the template files of services, and finds what a changed template sets off. */
 import { dirname } from 'node:path';
 import { ok } from '../../base/data/result.js';
+import { compareContents, toFile } from './contents.js';
 import { memo } from '../../base/data/memo.js';
 import type { Components, Config, Inventory, Service } from '../../inventory/model/inventory.js';
 import { serviceFiles, type ServiceFile } from '../../inventory/model/service-files.js';
 import type { System } from '../../base/platform/system.js';
-import { decodeLeniently } from '../../base/source/decode.js';
-import { displayName } from '../../base/source/display-name.js';
 import { pathFrom } from '../../base/source/path-from.js';
-import { displayData, redactedDisplay } from './display.js';
-import { actionOf, type Aspect, type Change, type Side, type TemplateFile } from './model.js';
+import type { Change, Side, TemplateFile } from './model.js';
 import { readBytes } from '../../base/platform/read-bytes.js';
 import { findIncludedTemplates } from '../../inventory/load/included-templates.js';
 
@@ -36,13 +34,6 @@ export function readTemplates(
       if (key !== undefined) memo(templates, key, () => read(config, key));
     }
   return new Map([...templates].flatMap(([path, file]) => (file ? [[path, file] as const] : [])));
-}
-
-export function toFile(system: System, path: string, bytes: Uint8Array): TemplateFile {
-  return {
-    source: { path, name: displayName(system.cwd, path), text: decodeLeniently(bytes) },
-    bytes,
-  };
 }
 
 /** The absolute path of the file. An inline template, of which only the includes are read, is known by its position. */
@@ -95,58 +86,6 @@ export function compareTemplates(
 
 function fieldOf({ copy }: Config): string {
   return copy === undefined ? 'template' : 'copy';
-}
-
-/** The change of one file of the service `name`, if there is one. */
-export function compareContents(
-  { name, keys, isSensitive }: Pick<Change, 'name' | 'keys'> & { readonly isSensitive: boolean },
-  left: TemplateFile | undefined,
-  right: TemplateFile | undefined,
-): Change[] {
-  if (isSame(left, right)) return [];
-  const isSecret = isSensitive || isOpaque(left) || isOpaque(right);
-  return [
-    {
-      subject: 'service',
-      action: actionOf(left, right),
-      name,
-      keys,
-      old: left && describe(left, right, isSecret),
-      new: right && describe(right, left, isSecret),
-      hosts: undefined,
-      cause: undefined,
-    },
-  ];
-}
-
-function describe(
-  { source }: TemplateFile,
-  other: TemplateFile | undefined,
-  isSecret: boolean,
-): Aspect {
-  const start = other === undefined ? 0 : findFirstDifference(source.text, other.source.text);
-  const value = isSecret ? redactedDisplay : { ...displayData(source.text), holdsPlainText: true };
-  return { value, span: { source, start, end: start } };
-}
-
-function isSame(left: TemplateFile | undefined, right: TemplateFile | undefined): boolean {
-  return left === undefined || right === undefined
-    ? left === right
-    : Buffer.compare(left.bytes, right.bytes) === 0;
-}
-
-/** Whether a file is encrypted, or is not text. */
-function isOpaque(file: TemplateFile | undefined): boolean {
-  return (
-    file !== undefined && (file.source.text.startsWith('$ANSIBLE_VAULT;') || file.bytes.includes(0))
-  );
-}
-
-/** The start of the first line of `text` that differs. */
-function findFirstDifference(text: string, other: string): number {
-  let length = 0;
-  while (length < text.length && text[length] === other[length]) length++;
-  return length === 0 ? 0 : text.lastIndexOf('\n', length - 1) + 1;
 }
 
 /** What happens to the units of a service if the content of the file at `keys` changes; undefined for other keys. */

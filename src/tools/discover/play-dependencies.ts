@@ -17,6 +17,7 @@ import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import type { Service } from '../../inventory/model/inventory.js';
 import { openProjectFiles } from '../../ansible/playbooks/project-files.js';
+import { listOwnFiles } from '../../ansible/playbooks/service-code.js';
 
 export interface PlayDependencies {
   /** The variables folders beside the playbooks, and the files of such folders that plays load by name. */
@@ -96,6 +97,7 @@ function listPlayFiles(project: Project): readonly string[] {
         service ? [] : [node, ...importVars].map(({ source }) => source.path),
       ),
       ...scopes.flatMap(({ use, taskFiles }) => [...taskFiles, ...(use ? [use.role.path] : [])]),
+      ...scopes.flatMap((scope) => (scope.play.service ? listOwnFiles(project, scope) : [])),
       ...listLoadedFiles(project).flatMap(({ how, paths }) => (how === 'lookup' ? [] : paths)),
     ]),
   ];

@@ -33,7 +33,7 @@ lint/unused-service:
 
 lint/missing-template:
   cause: >-
-    The template file of a config, unit file or override cannot be read. A play fails when it writes that file.
+    A template, a file to copy or a task file of a service cannot be read. A deployment fails before it changes the host.
   example: |
     tags: {web: {services: {app: {}}}}
     hosts:
