@@ -56,6 +56,7 @@ const forms: Readonly<Record<string, readonly unknown[]>> = {
     '{{ <L>[:1] }}',
     '{{ group_names }}',
     '{{ groups.base }}',
+    '{{ groups.all }}',
     "{{ groups['web'] | map('extract', hostvars, '<A>') }}",
     '{{ <M> | dict2items }}',
     '{{ ports | list }}',
@@ -109,6 +110,7 @@ export const templateProject = fc
   )
   .map(([carrier, all, [base, web, own, ofGroup, ofHost, ofPlay, ofRole]]) => ({
     'inventory/inventory.yaml': `#!/usr/bin/env inventory-script
+plugin: inventory-script
 ansible: {variables: ${carrier}}
 vars: ${all}
 tags:
@@ -129,8 +131,13 @@ hosts:
   vars: ${ofPlay}
   roles: [app]
   tasks:
-    - debug: {msg: "SAW {{ inventory_hostname }} {{ wanted }} {{ lookup('vars', wanted) | to_json | b64encode }}"}
+    - debug: {msg: ["{{ lookup('vars', wanted) }}"]}
+      register: seen
+      ignore_errors: true
       loop: [${templateNames.join(', ')}]
       loop_control: {loop_var: wanted}
+    - debug: {msg: "SAW {{ inventory_hostname }} {{ item.wanted }} {{ item.msg[0] | to_json | b64encode }}"}
+      loop: "{{ seen.results | rejectattr('failed') }}"
+      loop_control: {label: result}
 `,
   }));

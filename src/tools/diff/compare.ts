@@ -44,6 +44,9 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
     ...compareUnreadFiles(old, current),
     ...variables.changes,
   ];
+  const readers = changes.length === 0 ? undefined : findReaders(current.resolved);
+  if (readers !== undefined && readers.size > 0)
+    changes = withDerivedValues(changes, { old, new: current, pairs, readers });
   const hiddenSides: SideKey[] = [];
   const exposed = changes.length === 0 ? [] : exposedSides(old, current, variables.differences);
   for (const key of exposed) {
@@ -52,18 +55,8 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
     changes = hidden;
   }
   const touched = new Set(changes.flatMap(({ hosts }) => hosts ?? []));
-  changes = withRecordPlaces(changes, old, current);
-  const readers = changes.length === 0 ? undefined : findReaders(current.resolved);
-  if (readers !== undefined && readers.size > 0)
-    changes = withDerivedValues(changes, {
-      old,
-      new: current,
-      pairs,
-      readers,
-      exposed,
-    });
   return {
-    changes,
+    changes: withRecordPlaces(changes, old, current),
     hiddenSides,
     ...(isOrdinary && { isOrdinary }),
     hosts: {

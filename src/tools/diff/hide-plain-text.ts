@@ -7,7 +7,7 @@ import { holdsTemplate } from '@inventory-script/jinja/template-markers';
 import { tagGroup } from '../../inventory/model/safe-name.js';
 import { redacted } from '../../base/secrecy/secrecy.js';
 import { redactedDisplay } from './display.js';
-import type { Change, DisplayValue, Side, SideKey } from './model.js';
+import type { Change, DisplayValue, Side, SideKey, DerivedValue } from './model.js';
 
 /** A change with nothing to hide is returned as the same object. */
 export function hidePlainText(
@@ -17,7 +17,8 @@ export function hidePlainText(
 ): readonly Change[] {
   const computed = computedNames(side);
   const composed = new Set(side.resolved.inventory.ansible.compose.map(({ name }) => name));
-  return changes.map((change) => {
+  return changes.map((original) => {
+    const change = hideResults(original, key);
     const { subject, name, keys, cause, [key]: aspect } = change;
     if (aspect === undefined) return change;
     const counterpart = key === 'old' ? change.new : change.old;
@@ -31,6 +32,19 @@ export function hidePlainText(
     if (cause?.kind === 'groups') shown = { ...shown, cause: { ...cause, name: redacted } };
     return shown;
   });
+}
+
+/** A template may read the plain text, whichever change it is listed under. */
+function hideResults(change: Change, key: SideKey): Change {
+  const isShown = ({ results }: DerivedValue): boolean =>
+    results.some((result) => result[key].kind !== 'secret');
+  if (change.derived?.some(isShown) !== true) return change;
+  const derived = change.derived.map((value) => ({
+    ...value,
+    results: value.results.map((result) => ({ ...result, [key]: { kind: 'secret' } })),
+    notes: key === 'new' ? [] : value.notes,
+  }));
+  return { ...change, derived };
 }
 
 /** Whether `counterpart` is a literal of the same kind, and not just `value` with text cut out. */

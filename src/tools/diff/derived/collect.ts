@@ -6,7 +6,7 @@ import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { pathText } from '../../../base/text/path-text.js';
 import { isConnectionVariable } from '../../../inventory/model/connection.js';
 import { nodeToJson, type JsonStyle } from '../../../inventory/model/json.js';
-import type { Change, DerivedResult, DerivedValue, TemplateResult, SideKey } from '../model.js';
+import type { Change, DerivedResult, DerivedValue, TemplateResult } from '../model.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { pushAll } from '../../../base/data/arrays.js';
 
@@ -32,10 +32,8 @@ const secret: TemplateResult = { kind: 'secret' };
 const omitted: TemplateResult = { kind: 'omit' };
 const style: JsonStyle = { unit: '', redact: true, markTemplates: false };
 
-/** Results on the `exposed` sides are hidden. */
-export function createCollector(exposed: readonly SideKey[]): Collector {
+export function createCollector(): Collector {
   const byCause = new Map<Change, Map<unknown, Collected>>();
-  const [hidesOld, hidesNew] = [exposed.includes('old'), exposed.includes('new')];
   return {
     add(cause, host, path, [before, after]) {
       const byPath = memo(byCause, cause, () => new Map<unknown, Collected>());
@@ -52,8 +50,8 @@ export function createCollector(exposed: readonly SideKey[]): Collector {
       }
       // The plain text on one side may be the secret of the other.
       const isSecret = involvesSecret(before) || involvesSecret(after);
-      const old = isSecret || hidesOld ? secret : toResult(before);
-      const current = isSecret || hidesNew ? secret : toResult(after);
+      const old = isSecret ? secret : toResult(before);
+      const current = isSecret ? secret : toResult(after);
       const hasPassword = before.hasPassword || after.hasPassword;
       const hosts = [host];
       collected.last = { before, after, hosts };

@@ -17,7 +17,7 @@ import { isSensitive } from '../../../base/secrecy/secrecy.js';
 import { findEntry, type Node } from '../../../formats/yaml/node.js';
 import { createInterpreter } from '../../../inventory/expr/expressions.js';
 import { variableName } from '../../../inventory/model/safe-name.js';
-import type { ResolvedHost } from '../../../inventory/resolve/resolved-host.js';
+import type { ResolvedHost, ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
 import type { HostPair } from '../match-hosts.js';
 import type { Change, Side, SideKey } from '../model.js';
 import { sameValue } from '../node-differences.js';
@@ -30,14 +30,18 @@ import {
 } from './causes.js';
 import { createCollector, type Collector } from './collect.js';
 import { followReaders, type Readers } from './reach.js';
+import { once } from '../../../base/data/memo.js';
 
 export interface DerivedRequest {
   readonly old: Side;
   readonly new: Side;
   readonly pairs: readonly HostPair[];
   readonly readers: Readers;
-  /** The sides whose values may be the plain text of a secret. */
-  readonly exposed: readonly SideKey[];
+  /**
+   * Set if the sides have only the hosts of one play. It gives all hosts of a side, for `hostvars`
+   * and `groups`. The changes are then not all that can reach a template.
+   */
+  readonly viewAll?: (key: SideKey) => ResolvedInventory;
 }
 
 /** The variables of a host that follow from its name and its groups. */
@@ -73,14 +77,14 @@ export function withDerivedValues(
   const sides = openSides(request);
   const [old, current] = [sides.old.evaluator.inventory, sides.new.evaluator.inventory];
   const findCause = createCauseFinder({ index, old, new: current, roots });
-  const collector = createCollector(request.exposed);
+  const collector = createCollector();
   const touched = listOwnChanges(changes);
   const run: Run = {
     index,
     findCause,
     collector,
     sides,
-    fallback: index.structure[0] ?? changes[0],
+    fallback: request.viewAll ? undefined : (index.structure[0] ?? changes[0]),
   };
   for (const pair of request.pairs) {
     const own = touched.get(pair.new.host.name);
@@ -88,7 +92,8 @@ export function withDerivedValues(
     if (names.length === 0) continue;
     const scopes = { old: sides.old.openScope(pair.old), new: sides.new.openScope(pair.new) };
     for (const name of names) {
-      const onlyCause = hasStructure || ofOthers.has(name) ? undefined : (own ?? undefined);
+      const onlyCause =
+        hasStructure || request.viewAll || ofOthers.has(name) ? undefined : (own ?? undefined);
       const [before, after] = [scopes.old.variables.get(name), scopes.new.variables.get(name)];
       compareValues({ run, scopes, onlyCause }, [name], before, after);
     }
@@ -118,15 +123,17 @@ function openSides(request: DerivedRequest): Readonly<Record<SideKey, EvaluatedS
     newer.ordinaryGroups === undefined
       ? [newer.inventory.path]
       : documents.map(({ source }) => source.path);
-  const open = ({ resolved }: Side): EvaluatedSide => {
-    const whole = { listAll: () => resolved, viewAll: () => resolved, files };
+  const open = (key: SideKey): EvaluatedSide => {
+    const { resolved } = request[key];
+    const viewAll = once(() => request.viewAll?.(key) ?? resolved);
+    const whole = { listAll: viewAll, viewAll, files };
     const evaluator = createEvaluator(toTemplateInventory(whole), { interpreter });
     return {
       evaluator,
       openScope: (host) => evaluator.openScope(host.host.name, variablesOfHost(resolved, host)),
     };
   };
-  return { old: open(request.old), new: open(request.new) };
+  return { old: open('old'), new: open('new') };
 }
 
 interface Run {
