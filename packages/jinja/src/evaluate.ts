@@ -188,9 +188,12 @@ function evaluateCompare(names: Names, node: Extract<Node, { type: 'compare' }>)
 }
 
 export function concatenate(run: Run, values: readonly Value[]): string {
-  const parts = values.map((value) => str(run, requireDefined(value)));
-  checkText(parts.reduce((sum, part) => sum + part.length, 0));
-  return parts.join('');
+  let text = '';
+  for (const value of values) {
+    text += typeof value === 'string' ? value : str(run, requireDefined(value));
+    checkText(text.length);
+  }
+  return text;
 }
 
 function evaluateConditional(names: Names, node: Extract<Node, { type: 'conditional' }>): Value {

@@ -16,14 +16,22 @@ export function renderStatements(
   text: string,
 ): Value {
   const { run, lookup, locals } = names;
-  const frame: Frame = { run, lookup, locals: new Map(locals), output: [] };
+  // Most templates set no names, and need no map of their own.
+  const isPlain = locals.size === 0 && statements.every(isOutput);
+  const frame: Frame = { run, lookup, locals: isPlain ? noLocals : new Map(locals), output: [] };
   renderBody(frame, statements);
   const value = joinOutput(names.run, frame.output);
   return typeof value === 'string' ? withNewlines(value, text) : value;
 }
 
+const noLocals = new Map<string, Value>();
+
+function isOutput({ type }: Statement): boolean {
+  return type === 'text' || type === 'output';
+}
+
 function joinOutput(run: Run, output: readonly Value[]): Value {
-  const parts = output.filter((part) => part !== null);
+  const parts = output.includes(null) ? output.filter((part) => part !== null) : output;
   const [only] = parts;
   if (only === undefined) return null;
   return parts.length === 1 ? only : concatenate(run, parts);

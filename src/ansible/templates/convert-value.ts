@@ -26,6 +26,7 @@ export interface Placeholders {
   /** Called whenever an expression reads a sensitive value or an unencrypted password. */
   readonly mark: (flag: 'isSecret' | 'hasPassword') => void;
   readonly decrypt: (ciphertext: string) => Value;
+  readonly isPasswordName: (path: Path) => boolean;
 }
 
 /** Evaluates a template in the scope of one host. */
@@ -73,8 +74,15 @@ export function deferred(resolve: () => Value): Raw {
   return { kind: 'template', text: '', resolve };
 }
 
+/** Returns a function that tests once for each key whether it may hold a password. */
+export function createPasswordTest(): (path: Path) => boolean {
+  const answers = new Map<unknown, boolean>();
+  const test = (key: unknown): boolean => isPlainSecret(String(key), { kind: 'int' });
+  return (path) => memo(answers, path[path.length - 1], test);
+}
+
 /** Lists and maps without templates are converted once for all hosts. */
-export function createConverter({ mark, decrypt }: Placeholders): Converter {
+export function createConverter({ mark, decrypt, isPasswordName }: Placeholders): Converter {
   const shared = new WeakMap<Node, Raw>();
   const convertPublic: Converter = (node, path, resolve) => {
     switch (node.kind) {
@@ -95,7 +103,8 @@ export function createConverter({ mark, decrypt }: Placeholders): Converter {
   const convertAny: Converter = (node, path, resolve) => {
     const raw = convertPublic(node, path, resolve);
     const isSecret = isSensitive(node) && node.kind !== 'unknown';
-    if (!isSecret && !isPlainSecret(String(path.at(-1)), node)) return raw;
+    if (!isSecret && !(isPasswordName(path) && isPlainSecret(String(path.at(-1)), node)))
+      return raw;
     return deferred(() => {
       mark(isSecret ? 'isSecret' : 'hasPassword');
       // The engine resolves a placeholder that a placeholder returns.

@@ -20,6 +20,7 @@ import {
   isTemplate,
   unknownBecause,
   type Path,
+  createPasswordTest,
 } from './convert-value.js';
 import { addNotes, createFrame, inherit, type Frame } from './frames.js';
 import {
@@ -59,6 +60,7 @@ interface State {
   readonly interpreter: Interpreter;
   readonly parse: (text: string) => ParsedTemplate;
   readonly scopes: Scopes;
+  readonly isPasswordName: (path: Path) => boolean;
   /** The first frame stands for the caller. */
   readonly stack: Frame[];
   /** The last evaluation of each template, on any host. */
@@ -71,7 +73,9 @@ export function createEvaluator(
 ): Evaluator {
   const stack: Frame[] = [];
   const current = (): Frame => stack.at(-1) ?? createFrame([], undefined);
+  const isPasswordName = createPasswordTest();
   const convert = createConverter({
+    isPasswordName,
     mark: (flag) => void (current()[flag] = true),
     decrypt: (ciphertext) => {
       const text = decrypt(ciphertext);
@@ -87,7 +91,7 @@ export function createEvaluator(
     resolve: (scope, node, path) => resolve(state, scope, node, path),
   });
   const { parse, listPaths } = createTemplateReader();
-  const state: State = { interpreter, parse, scopes, stack, latest: new Map() };
+  const state: State = { interpreter, parse, scopes, isPasswordName, stack, latest: new Map() };
   return {
     inventory,
     openScope: scopes.openScope,
@@ -157,7 +161,7 @@ function resolve(state: State, scope: Scope, node: StringNode, path: Path): Valu
   }
   inherit(reader, frame);
   const { value = null, unknown } = frame;
-  if (typeof value === 'string' || typeof value === 'bigint')
+  if ((typeof value === 'string' || typeof value === 'bigint') && state.isPasswordName(path))
     reader.hasPassword ||= isPlainSecret(String(path.at(-1)), {
       kind: 'unsafe',
       value: String(value),

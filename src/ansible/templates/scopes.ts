@@ -124,10 +124,11 @@ function find(context: Context, scope: Scope, name: string, isEager: boolean): R
   if (listNotes !== undefined) addNotes(frame, listNotes(name));
   if (isCommonFact(name)) addNotes(frame, [`gathering facts replaces \`${name}\``]);
   if (isEager && isTemplate(node)) return scope.resolve(node, [name]);
-  const convert = (): Raw => context.convert(node, [name], scope.resolve);
-  return node.kind === 'map' || node.kind === 'list'
-    ? memo((scope.converted ??= new Map<string, Raw>()), name, convert)
-    : convert();
+  if (node.kind !== 'map' && node.kind !== 'list')
+    return context.convert(node, [name], scope.resolve);
+  return memo((scope.converted ??= new Map<string, Raw>()), name, () =>
+    context.convert(node, [name], scope.resolve),
+  );
 }
 
 function findUnset(scope: Scope, name: string, frame: Frame): string | undefined {

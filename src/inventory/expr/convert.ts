@@ -85,10 +85,16 @@ export function rawOfData(data: Data): Raw {
  */
 export function nodeOfResult(result: Final, span: Span): Node | undefined {
   const { source, start, end } = span;
+  if (typeof result === 'string')
+    return {
+      kind: mayBecomeTemplate(result) ? 'unsafe' : 'string',
+      value: result,
+      source,
+      start,
+      end,
+    };
   const bareSpan = { source, start, end };
   if (result === null) return { kind: 'null', ...bareSpan };
-  if (typeof result === 'string')
-    return { kind: mayBecomeTemplate(result) ? 'unsafe' : 'string', value: result, ...bareSpan };
   if (typeof result === 'boolean') return { kind: 'bool', value: result, ...bareSpan };
   if (typeof result === 'bigint')
     return { kind: 'int', value: isSafe(result) ? Number(result) : result, ...bareSpan };

@@ -19,8 +19,7 @@ import { compareUnreadFiles } from './unread-files.js';
 import { compareUpstreams } from './upstreams.js';
 import { compareVariables } from './variables.js';
 import { withRecordPlaces } from './record-places.js';
-import { withDerivedValues } from './derived/find-derived.js';
-import { findReaders } from './derived/reach.js';
+import { addDerivedValues } from './derived/add-derived.js';
 
 /** `uses` are the references from other inventories to the exports, if they were looked up. */
 export function compareInventories(old: Side, current: Side, uses?: readonly ExportUse[]): Diff {
@@ -44,9 +43,7 @@ export function compareInventories(old: Side, current: Side, uses?: readonly Exp
     ...compareUnreadFiles(old, current),
     ...variables.changes,
   ];
-  const readers = changes.length === 0 ? undefined : findReaders(current.resolved);
-  if (readers !== undefined && readers.size > 0)
-    changes = withDerivedValues(changes, { old, new: current, pairs, readers });
+  changes = addDerivedValues(changes, { old, new: current, pairs });
   const hiddenSides: SideKey[] = [];
   const exposed = changes.length === 0 ? [] : exposedSides(old, current, variables.differences);
   for (const key of exposed) {

@@ -9,6 +9,7 @@ import { nodeToJson, type JsonStyle } from '../../../inventory/model/json.js';
 import type { Change, DerivedResult, DerivedValue, TemplateResult } from '../model.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { pushAll } from '../../../base/data/arrays.js';
+import { groupedBy } from '../../../base/data/grouped-by.js';
 
 export interface Collector {
   readonly add: (
@@ -32,7 +33,7 @@ const secret: TemplateResult = { kind: 'secret' };
 const omitted: TemplateResult = { kind: 'omit' };
 const style: JsonStyle = { unit: '', redact: true, markTemplates: false };
 
-export function createCollector(): Collector {
+export function createCollector(isOfPlay: boolean): Collector {
   const byCause = new Map<Change, Map<unknown, Collected>>();
   return {
     add(cause, host, path, [before, after]) {
@@ -61,7 +62,12 @@ export function createCollector(): Collector {
     attach(change) {
       const collected = byCause.get(change);
       if (collected === undefined) return change;
-      return { ...change, derived: [...collected.values()].map(toDerived).sort(connectionFirst) };
+      return {
+        ...change,
+        derived: [...collected.values()]
+          .map((value) => toDerived(value, isOfPlay))
+          .sort(connectionFirst),
+      };
     },
   };
 }
@@ -92,7 +98,8 @@ export function joinResults(
     pushAll(memo(joined, key, () => ({ ...result, hosts: [] })).hosts, result.hosts);
     if (joined.size > limit) return undefined;
   }
-  return [...joined.values()];
+  // Several plays may report the same result for a host.
+  return [...joined.values()].map((result) => ({ ...result, hosts: [...new Set(result.hosts)] }));
 }
 
 /** A large result is usually the same object on many hosts. */
@@ -104,20 +111,32 @@ function keyOf(result: TemplateResult): string {
   return result.node.kind === 'string' ? `'${result.node.value}` : keyOfNode(result.node);
 }
 
-function toDerived({ path, results, notes }: Collected): DerivedValue {
+function toDerived({ path, results, notes }: Collected, isOfPlay: boolean): DerivedValue {
   const keys = path.map(String);
   return {
     name: pathText(keys),
     keys,
+    isOfPlay,
     isConnection: isConnectionVariable(keys[0] ?? ''),
     results,
     notes: [...notes],
   };
 }
 
-export function connectionFirst(
+function connectionFirst(
   left: Pick<DerivedValue, 'isConnection'>,
   right: Pick<DerivedValue, 'isConnection'>,
 ): number {
   return Number(right.isConnection) - Number(left.isConnection);
+}
+
+/** Joins the values with the same name. */
+export function joinDerived(values: readonly DerivedValue[]): readonly DerivedValue[] {
+  return [...groupedBy(values, ({ name }) => name).values()]
+    .map((same) => ({
+      ...same[0],
+      results: same.flatMap(({ results }) => results),
+      notes: [...new Set(same.flatMap(({ notes }) => notes))],
+    }))
+    .sort(connectionFirst);
 }

@@ -1,5 +1,4 @@
 /** Formats the values that change through templates, as lines below the change that causes them. */
-import { groupedBy } from '../../../base/data/grouped-by.js';
 import { redacted } from '../../../base/secrecy/secrecy.js';
 import { counted } from '../../../base/text/counted.js';
 import { namesText } from '../../../base/text/fold-ranges.js';
@@ -7,7 +6,7 @@ import { shorten } from '../../../base/text/shorten.js';
 import { displayNode } from '../display.js';
 import { contrast, line, maxValueLength, type Block } from '../change-line.js';
 import type { Change, DerivedResult, DerivedValue, TemplateResult } from '../model.js';
-import { connectionFirst, joinResults } from './collect.js';
+import { joinResults, joinDerived } from './collect.js';
 import { withoutUnsafeMarks } from '../../../ansible/templates/evaluate-value.js';
 
 /** With more different results than this, one of them is shown as an example. */
@@ -15,12 +14,15 @@ const maxResults = 3;
 
 /** The lines for changes that are shown as one. */
 export function derivedLines(changes: readonly Change[]): Block {
-  const values = mergeDerived(changes.flatMap(({ derived = [] }) => derived));
-  if (values.length === 0) return [];
+  const values = joinDerived(changes.flatMap(({ derived = [] }) => derived));
+  const [first] = values;
+  if (first === undefined) return [];
   const notes = new Set(values.flatMap((value) => value.notes));
   return [
-    line(' ', [`  through templates, with the inventory's values:`]),
-    ...values.flatMap(valueLines),
+    line(' ', [
+      `  through templates, with the ${first.isOfPlay ? "plays'" : "inventory's"} values:`,
+    ]),
+    ...values.flatMap((value) => valueLines(value, changes.some(({ cause }) => cause?.plays))),
     ...[...notes].map((note) => line(' ', [`  note: ${note}`])),
   ];
 }
@@ -41,17 +43,7 @@ export function movesConnection({ derived }: Change): boolean {
   return derived?.some(({ isConnection }) => isConnection) === true;
 }
 
-function mergeDerived(values: readonly DerivedValue[]): readonly DerivedValue[] {
-  return [...groupedBy(values, ({ name }) => name).values()]
-    .map((same) => ({
-      ...same[0],
-      results: same.flatMap(({ results }) => results),
-      notes: same.flatMap(({ notes }) => notes),
-    }))
-    .sort(connectionFirst);
-}
-
-function valueLines({ name, keys, results }: DerivedValue): Block {
+function valueLines({ name, keys, results }: DerivedValue, isShared: boolean): Block {
   const [first] = results;
   const lines = (result: DerivedResult, hosts: string): Block =>
     resultLines(`  ${name}`, result, keys.at(-1), hosts);
@@ -60,7 +52,10 @@ function valueLines({ name, keys, results }: DerivedValue): Block {
     return (joined ?? []).flatMap((result) =>
       lines(result, `on ${counted(result.hosts.length, 'host')}: ${namesText(result.hosts, 3)}`),
     );
-  const count = results.reduce((sum, { hosts }) => sum + hosts.length, 0);
+  // Several plays may report a host.
+  const count = isShared
+    ? new Set(results.flatMap(({ hosts }) => hosts)).size
+    : results.reduce((sum, { hosts }) => sum + hosts.length, 0);
   return lines(first, `on ${counted(count, 'host')}, shown for ${first.hosts[0] ?? ''}`);
 }
 

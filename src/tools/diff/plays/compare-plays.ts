@@ -25,6 +25,7 @@ import { relativePath } from '../../../base/source/relative-path.js';
 import type { ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
 import { findReach, findLoaded, listUncompared, listInVarsFolders } from './find-reach.js';
 import { amendDiff } from './amend-diff.js';
+import { joinDerived } from '../derived/collect.js';
 
 export interface PlayChanges {
   /** Takes the changes that the inventory shows, and returns them with those of the plays. */
@@ -146,6 +147,11 @@ function mergeSeen(seen: readonly SeenChange[], { hosts }: ResolvedInventory): r
       scopes: new Set<Scope>(),
     }));
     for (const host of change.hosts ?? []) entry.hosts.add(host);
+    if (change.derived !== undefined && change !== entry.change)
+      entry.change = {
+        ...entry.change,
+        derived: joinDerived([...(entry.change.derived ?? []), ...change.derived]),
+      };
     for (const scope of seenBy) entry.scopes.add(scope);
   }
   const order = new Map(hosts.map(({ host }, index) => [host.name, index]));

@@ -19,6 +19,8 @@ import { mapBoth, type Both, type PlaySide } from './play-side.js';
 import { relativePath } from '../../../base/source/relative-path.js';
 import { safeName } from '../../../inventory/model/safe-name.js';
 import { compareUnreadFiles } from '../unread-files.js';
+import type { ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
+import { addDerivedValues } from '../derived/add-derived.js';
 
 export interface Comparison {
   readonly sides: Both<PlaySide>;
@@ -75,7 +77,7 @@ export function compareViews(
   );
   const hosts = new Set(entries.map((entry) => entry.hosts.new.host.name));
   const inFolders = collectCases(entries, () => undefined).map((each) =>
-    compareCase(comparison, each),
+    compareCase(comparison, each, withLayers ? undefined : 'inventory'),
   );
   if (!withLayers) return { ...joinResults(inFolders), hosts, layers: { old: [], new: [] } };
   const names = new Set(
@@ -102,7 +104,22 @@ export function compareViews(
   ]);
   const results =
     cases.length === 0 ? inFolders : cases.map((each) => compareCase(comparison, each));
-  return { ...joinResults(results), hosts, layers };
+  const joined = joinResults(results);
+  const derived = joined.changes.length === 0 ? [] : followTemplates(comparison, entries);
+  return { ...joined, changes: [...joined.changes, ...derived], hosts, layers };
+}
+
+/** The changes that reach templates, once more. A template may read any variable of its play. */
+function followTemplates(comparison: Comparison, entries: readonly Entry[]): readonly SeenChange[] {
+  const concealers = mapBoth(comparison.sides, (side) =>
+    layerRestrictor(side, { has: () => true }),
+  );
+  return collectCases(
+    entries.filter(({ scope }) => scope.use === undefined),
+    (layers, key) => concealers[key](layers),
+  )
+    .flatMap((each) => compareCase(comparison, each, 'play').changes)
+    .filter(({ change }) => change.derived !== undefined);
 }
 
 interface Entry {
@@ -193,7 +210,7 @@ function findChangedNames(old: PlayLayers, current: PlayLayers): readonly string
 /** Returns a function that keeps only some variables of the layers. Those of installed roles become secrets. */
 function layerRestrictor(
   side: PlaySide,
-  names: ReadonlySet<string>,
+  names: Pick<ReadonlySet<string>, 'has'>,
 ): (layers: PlayLayers) => PlayLayers | undefined {
   const { files } = side.plays().project;
   const numbers = new Map<Layer, number>();
@@ -222,7 +239,12 @@ function layerRestrictor(
 
 type CaseResult = Pick<ViewChanges, 'changes' | 'differences'>;
 
-function compareCase({ sides, renames }: Comparison, { contexts, hosts }: Case): CaseResult {
+/** With a `basis`, the layers are complete, and templates are evaluated. */
+function compareCase(
+  { sides, renames }: Comparison,
+  { contexts, hosts }: Case,
+  basis?: 'inventory' | 'play',
+): CaseResult {
   const listed = [...hosts.keys()];
   const views = mapBoth(sides, ({ side, inventory }, key) => {
     const { playbookDir, joined, layers } = contexts[key];
@@ -239,7 +261,15 @@ function compareCase({ sides, renames }: Comparison, { contexts, hosts }: Case):
   const pairs = listed.map((pair, index) =>
     mapBoth(views, ({ resolved }, key) => resolved.hosts[index] ?? pair[key]),
   );
-  const { changes, differences } = compareVariables(views.old, views.new, pairs, renames);
+  const { changes: written, differences } = compareVariables(views.old, views.new, pairs, renames);
+  const viewAll = (key: SideKey): ResolvedInventory =>
+    viewAsPlay(sides[key].inventory, sides[key].side.resolved, {
+      playbookDir: contexts[key].playbookDir,
+    }).value;
+  const changes =
+    basis === undefined
+      ? written
+      : addDerivedValues(written, { ...views, pairs, viewAll, isOfPlay: basis === 'play' });
   const unread = compareUnreadFiles(views.old, views.new);
   const scopesByHost = new Map([...hosts].map(([pair, scopes]) => [pair.new.host.name, scopes]));
   const seenBy = oncePerObject((names: readonly string[]) => [

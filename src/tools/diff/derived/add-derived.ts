@@ -1,0 +1,13 @@
+/** Adds to changes the values that they change through templates. Without templates, the evaluator is not loaded. */
+import type { Change } from '../model.js';
+import { withDerivedValues, type DerivedRequest } from './find-derived.js';
+import { findReaders } from './reach.js';
+
+export function addDerivedValues(
+  changes: readonly Change[],
+  request: Omit<DerivedRequest, 'readers'>,
+): readonly Change[] {
+  if (changes.length === 0) return changes;
+  const readers = findReaders(request.new.resolved);
+  return readers.size === 0 ? changes : withDerivedValues(changes, { ...request, readers });
+}
