@@ -281,7 +281,8 @@ describe('jinja: conditions are true or false', () => {
 describe('a slice inside brackets', () => {
   it('is the key, and not a slice of the outer value', () => {
     const parsed = parseExpression("{'we': 1}['web'[:2]]");
-    const result = 'expression' in parsed && evaluate(parsed.expression, { lookup: () => undefined });
+    const result =
+      'expression' in parsed && evaluate(parsed.expression, { lookup: () => undefined });
     expect(result).to.deep.equal({ kind: 'value', value: 1n });
   });
 });

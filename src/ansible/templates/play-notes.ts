@@ -22,6 +22,11 @@ export interface PlayNotes {
   readonly inHostvars: ListPlayNotes;
 }
 
+/** Each name costs a search of all plays, and each name on a host a look at one play. */
+const maxSearches = { inProject: 40, inPlay: 2000 };
+
+const unchecked = ['plays may set variables that it reads; `explain` with its path names them'];
+
 /** `openPlays` is called when the first note is asked for. */
 export function createPlayNotes(openPlays: () => Plays, shown: ResolvedInventory): PlayNotes {
   const applying = once(() =>
@@ -34,15 +39,12 @@ export function createPlayNotes(openPlays: () => Plays, shown: ResolvedInventory
     return noteGaps(applying().flatMap((play) => contentsOf(project, play).gaps));
   });
   const inFolders = once(() => listFolderLayers(openPlays(), applying(), shown));
-  const onGroups = once(() => {
-    const spans = listCreated(openPlays().project).map(({ span }) => span);
-    return spans.length === 0 ? [] : [`a play changes the groups (${placesOf(spans)})`];
-  });
-  const orGroups =
-    (list: ListPlayNotes): ListPlayNotes =>
-    (name, value) =>
-      name === 'groups' || name === 'group_names' ? onGroups() : list(name, value);
+  const orGroups = createGroupNotes(openPlays);
+  const searches = { inProject: 0, inPlay: 0 };
+  const isExhausted = (kind: keyof typeof searches): boolean =>
+    ++searches[kind] > maxSearches[kind] && applying().length > 0;
   const findAll = (name: string, isSet: boolean): readonly string[] => {
+    if (isExhausted('inProject')) return unchecked;
     const spans = [
       ...inFolders().flatMap((vars) => findEntry(vars, name)?.value ?? []),
       ...findPlaySetters(openPlays().project, name, applying(), !isSet),
@@ -60,6 +62,7 @@ export function createPlayNotes(openPlays: () => Plays, shown: ResolvedInventory
       const notes = new Map<string, readonly string[]>();
       return orGroups((name) =>
         memo(notes, name, () => {
+          if (isExhausted('inPlay')) return unchecked;
           const uncertainty = findUncertainty(openPlays(), scope, host, name);
           const spans = uncertainty.values.map(({ span }) => span);
           return [...noteSetters(name, spans), ...noteGaps(uncertainty.gaps)];
@@ -68,6 +71,7 @@ export function createPlayNotes(openPlays: () => Plays, shown: ResolvedInventory
     },
     inHostvars: orGroups((name) =>
       memo(ofHostvars, name, () => {
+        if (isExhausted('inProject')) return unchecked;
         const { project } = openPlays();
         const setters = project.plays.flatMap((play) => findSetters(project, play, name));
         return noteSetters(
@@ -77,6 +81,16 @@ export function createPlayNotes(openPlays: () => Plays, shown: ResolvedInventory
       }),
     ),
   };
+}
+
+/** Returns a function that adds the note on `groups` and `group_names` to the notes on variables. */
+function createGroupNotes(openPlays: () => Plays): (list: ListPlayNotes) => ListPlayNotes {
+  const notes = once(() => {
+    const spans = listCreated(openPlays().project).map(({ span }) => span);
+    return spans.length === 0 ? [] : [`a play changes the groups (${placesOf(spans)})`];
+  });
+  return (list) => (name, value) =>
+    name === 'groups' || name === 'group_names' ? notes() : list(name, value);
 }
 
 /** The `group_vars` and `host_vars` that the plays add to those of the hosts. */

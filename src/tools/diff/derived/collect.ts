@@ -33,7 +33,8 @@ const secret: TemplateResult = { kind: 'secret' };
 const omitted: TemplateResult = { kind: 'omit' };
 const style: JsonStyle = { unit: '', redact: true, markTemplates: false };
 
-export function createCollector(isOfPlay: boolean): Collector {
+/** Every value gets the notes in `common`. */
+export function createCollector(common: readonly string[]): Collector {
   const byCause = new Map<Change, Map<unknown, Collected>>();
   return {
     add(cause, host, path, [before, after]) {
@@ -41,7 +42,7 @@ export function createCollector(isOfPlay: boolean): Collector {
       const collected = memo(byPath, path.length === 1 ? path[0] : pathText(path), () => ({
         path,
         results: [],
-        notes: new Set<string>(),
+        notes: new Set(common),
       }));
       const { last, results, notes } = collected;
       // Neighbouring hosts often share their evaluations.
@@ -64,9 +65,7 @@ export function createCollector(isOfPlay: boolean): Collector {
       if (collected === undefined) return change;
       return {
         ...change,
-        derived: [...collected.values()]
-          .map((value) => toDerived(value, isOfPlay))
-          .sort(connectionFirst),
+        derived: [...collected.values()].map(toDerived).sort(connectionFirst),
       };
     },
   };
@@ -111,12 +110,11 @@ function keyOf(result: TemplateResult): string {
   return result.node.kind === 'string' ? `'${result.node.value}` : keyOfNode(result.node);
 }
 
-function toDerived({ path, results, notes }: Collected, isOfPlay: boolean): DerivedValue {
+function toDerived({ path, results, notes }: Collected): DerivedValue {
   const keys = path.map(String);
   return {
     name: pathText(keys),
     keys,
-    isOfPlay,
     isConnection: isConnectionVariable(keys[0] ?? ''),
     results,
     notes: [...notes],

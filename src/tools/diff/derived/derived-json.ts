@@ -15,8 +15,8 @@ export function derivedJson(
   const resultJson = ({ old, new: current, hosts }: DerivedResult): string =>
     `{"old": ${sideJson(old)}, "new": ${sideJson(current)}, "host_count": ${hosts.length}, "host_set": ${numberOf(hosts)}}`;
   const texts = values.map(
-    ({ name, keys, isConnection, isOfPlay, results, notes }) =>
-      `{"name": ${JSON.stringify(name)}, "keys": ${JSON.stringify(keys)}, "connection": ${String(isConnection)}, "basis": "${isOfPlay ? 'play' : 'inventory'}", "notes": ${JSON.stringify(notes)}, "results": [${(joinResults(results) ?? []).map(resultJson).join(', ')}]}`,
+    ({ name, keys, isConnection, results, notes }) =>
+      `{"name": ${JSON.stringify(name)}, "keys": ${JSON.stringify(keys)}, "connection": ${String(isConnection)}, "notes": ${JSON.stringify(notes)}, "results": [${(joinResults(results) ?? []).map(resultJson).join(', ')}]}`,
   );
   return `[${texts.join(', ')}]`;
 }

@@ -15,14 +15,14 @@ const maxResults = 3;
 /** The lines for changes that are shown as one. */
 export function derivedLines(changes: readonly Change[]): Block {
   const values = joinDerived(changes.flatMap(({ derived = [] }) => derived));
-  const [first] = values;
-  if (first === undefined) return [];
+  if (values.length === 0) return [];
+  const isInPlays = changes.some(({ cause }) => cause?.plays !== undefined);
   const notes = new Set(values.flatMap((value) => value.notes));
   return [
     line(' ', [
-      `  through templates, with the ${first.isOfPlay ? "plays'" : "inventory's"} values:`,
+      isInPlays ? '  through templates:' : "  through templates, with the inventory's values:",
     ]),
-    ...values.flatMap((value) => valueLines(value, changes.some(({ cause }) => cause?.plays))),
+    ...values.flatMap((value) => valueLines(value, isInPlays)),
     ...[...notes].map((note) => line(' ', [`  note: ${note}`])),
   ];
 }

@@ -42,8 +42,8 @@ export interface DerivedRequest {
    * and `groups`. The changes are then not all that can reach a template.
    */
   readonly viewAll?: (key: SideKey) => ResolvedInventory;
-  /** True if the hosts have the layers of a play. */
-  readonly isOfPlay?: boolean;
+  /** Notes that hold for every result. */
+  readonly notes?: readonly string[];
 }
 
 /** The variables of a host that follow from its name and its groups. */
@@ -79,7 +79,7 @@ export function withDerivedValues(
   const sides = openSides(request);
   const [old, current] = [sides.old.evaluator.inventory, sides.new.evaluator.inventory];
   const findCause = createCauseFinder({ index, old, new: current, roots });
-  const collector = createCollector(request.isOfPlay === true);
+  const collector = createCollector(request.notes ?? []);
   const touched = listOwnChanges(changes);
   const run: Run = {
     index,

@@ -237,6 +237,8 @@ function layerRestrictor(
   });
 }
 
+const withoutPlayVars = "evaluated with the inventory's values; add --playbook for those of a play";
+
 type CaseResult = Pick<ViewChanges, 'changes' | 'differences'>;
 
 /** With a `basis`, the layers are complete, and templates are evaluated. */
@@ -269,7 +271,12 @@ function compareCase(
   const changes =
     basis === undefined
       ? written
-      : addDerivedValues(written, { ...views, pairs, viewAll, isOfPlay: basis === 'play' });
+      : addDerivedValues(written, {
+          ...views,
+          pairs,
+          viewAll,
+          notes: basis === 'play' ? [] : [withoutPlayVars],
+        });
   const unread = compareUnreadFiles(views.old, views.new);
   const scopesByHost = new Map([...hosts].map(([pair, scopes]) => [pair.new.host.name, scopes]));
   const seenBy = oncePerObject((names: readonly string[]) => [
