@@ -35,7 +35,7 @@ export const withCollection = { ANSIBLE_COLLECTIONS_PATH: collections };
 
 export const enabledPlugins = [pluginName, 'host_list', 'script', 'auto', 'yaml', 'ini', 'toml'];
 
-export const smallFile = `plugin: ${pluginName}\n`;
+export const pluginConfig = `plugin: ${pluginName}\n`;
 
 /** Reads all requests in one process. */
 export async function readInventories(

@@ -15,7 +15,7 @@ import { displayName } from '../../base/source/display-name.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { inventoryNames } from '../../base/text/inventory-names.js';
 import { recognizeFile } from '../../inventory/load/recognize.js';
-import { readSmallFile } from './plugin-use.js';
+import { readPluginConfig } from './plugin-use.js';
 
 /** The absolute paths of the listed inventories in our format, in Ansible's order. */
 export function findConfiguredInventories(system: System): readonly string[] {
@@ -40,7 +40,7 @@ export function findMissingSource(system: System): Setting<string> | undefined {
 
 /** The plugin's configuration file stands for its inventory. */
 function followPluginFile(system: System, path: string): string {
-  return readSmallFile(system, path)?.inventory ?? path;
+  return readPluginConfig(system, path)?.inventory ?? path;
 }
 
 /**

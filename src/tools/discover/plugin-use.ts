@@ -1,6 +1,6 @@
 /**
  * Finds out whether Ansible reads an inventory through the plugin: because its settings enable the
- * plugin, or because a small file next to the inventory names it.
+ * plugin, or because a configuration file next to the inventory names it.
  */
 import { dirname, join, resolve } from 'node:path';
 import { expandPath } from '../../formats/ansible-config/expand-path.js';
@@ -17,8 +17,8 @@ import { parseDocument } from '../../formats/yaml/read/parse.js';
 import { inventoryNames } from '../../base/text/inventory-names.js';
 import { pluginName } from '../../base/text/collection-names.js';
 
-/** A file from which Ansible's `auto` plugin loads ours. */
-export interface SmallFile {
+/** The plugin's configuration file, from which Ansible's `auto` plugin loads ours. */
+export interface PluginConfig {
   readonly path: string;
   /** The absolute path of the inventory that it stands for, which may not exist. */
   readonly inventory: string;
@@ -43,22 +43,22 @@ export function mayUsePlugin(system: System, inventory: string): boolean {
   if (enablesPlugin(readAnsibleConfig(system))) return true;
   for (let folder = dirname(inventory); ; folder = dirname(folder)) {
     if (enablesPlugin(readSettingsFile(system, join(folder, 'ansible.cfg')))) return true;
-    if (folder === dirname(folder)) return findSmallFile(system, inventory) !== undefined;
+    if (folder === dirname(folder)) return findPluginConfig(system, inventory) !== undefined;
   }
 }
 
-/** The first small file that stands for the inventory at this absolute path. */
-export function findSmallFile(system: System, inventory: string): SmallFile | undefined {
+/** The plugin's first configuration file that stands for the inventory at this absolute path. */
+export function findPluginConfig(system: System, inventory: string): PluginConfig | undefined {
   const folder = dirname(inventory);
   return (system.listFolder(folder) ?? [])
     .map((name) => join(folder, name))
     .filter((path) => /\.ya?ml$/.test(path) && path !== inventory)
-    .map((path) => readSmallFile(system, path))
+    .map((path) => readPluginConfig(system, path))
     .find((file) => file?.inventory === inventory);
 }
 
-/** Undefined if the file at this absolute path is not a small file. */
-export function readSmallFile(system: System, path: string): SmallFile | undefined {
+/** Undefined if the file at this absolute path is not a configuration file of the plugin. */
+export function readPluginConfig(system: System, path: string): PluginConfig | undefined {
   const read = system.readFile(path);
   const text = 'bytes' in read ? decodeLeniently(read.bytes) : '';
   if (!text.includes(pluginName)) return undefined;

@@ -22,8 +22,8 @@ import { counted } from '../../base/text/counted.js';
 import { readPlaySettings } from '../../ansible/vars-files/play-settings.js';
 import { inspectHostSources } from './host-sources.js';
 import { inspectConnections } from './connections.js';
-import { readSmallFile } from '../discover/plugin-use.js';
-import { refuseSmallFile } from './plugin.js';
+import { readPluginConfig } from '../discover/plugin-use.js';
+import { refusePluginConfig } from './plugin.js';
 import { openTyped } from '../../ansible/layers/open-inventory.js';
 import { viewAsPlay } from '../../ansible/layers/play-view.js';
 import { inspectSlowPlays } from './slow-plays.js';
@@ -95,12 +95,12 @@ export async function examineInventory(
   }: Omit<DoctorRequest, 'inventory' | 'node' | 'disk'>,
 ): Promise<readonly CheckResult[]> {
   const { system } = store;
-  const smallFile = readSmallFile(system, path);
-  if (smallFile !== undefined) {
-    const refusal = refuseSmallFile(system, smallFile);
+  const pluginConfig = readPluginConfig(system, path);
+  if (pluginConfig !== undefined) {
+    const refusal = refusePluginConfig(system, pluginConfig);
     if (refusal !== undefined) return [refusal];
     const request = { named: undefined, playbookFolder, otherInventories };
-    return examineInventory(store, smallFile.inventory, request);
+    return examineInventory(store, pluginConfig.inventory, request);
   }
   const settings = readPlaySettings(system, [path], playbookFolder);
   const source = store.open(path).value?.source;

@@ -14,10 +14,10 @@ import {
 import { collectionName } from '../../base/text/collection-names.js';
 import {
   enablesPlugin,
-  findSmallFile,
+  findPluginConfig,
   hasPluginKey,
-  readSmallFile,
-  type SmallFile,
+  readPluginConfig,
+  type PluginConfig,
 } from '../discover/plugin-use.js';
 import type { Source } from '../../base/source/source.js';
 import { displayName } from '../../base/source/display-name.js';
@@ -47,13 +47,13 @@ export function withPluginFindings(
   ofScript: readonly CheckResult[],
 ): readonly CheckResult[] {
   const config = readAnsibleConfig(system);
-  const smallFile = findSmallFile(system, file.path);
+  const pluginConfig = findPluginConfig(system, file.path);
   const isEnabled = enablesPlugin(config);
-  if (!isEnabled && smallFile === undefined) return ofScript;
+  if (!isEnabled && pluginConfig === undefined) return ofScript;
   const isClaimed = isEnabled && hasPluginKey(file.text);
   const copies = findCopies(system, config, file);
   const collection = inspectCollection(system, copies, file);
-  if (!isClaimed && smallFile === undefined) return [...ofScript, collection, unclaimed(file)];
+  if (!isClaimed && pluginConfig === undefined) return [...ofScript, collection, unclaimed(file)];
   const isForScript = ({ subject }: CheckResult): boolean =>
     subject === 'exec-bit' || subject === 'shebang';
   return [
@@ -65,34 +65,34 @@ export function withPluginFindings(
             : finding,
         )),
     ...(isClaimed ? [ok('plugin', `the inventory plugin reads \`${file.name}\``)] : []),
-    ...(smallFile === undefined ? [] : [describeSmallFile(system, smallFile, file)]),
+    ...(pluginConfig === undefined ? [] : [describePluginConfig(system, pluginConfig, file)]),
     collection,
     inspectPluginProgram(system, file, {
-      executable: smallFile?.executable ?? config.get(executableSetting)?.value,
+      executable: pluginConfig?.executable ?? config.get(executableSetting)?.value,
       ofWheel: copies.used && findProgramOfWheel(system, copies.used),
     }),
   ];
 }
 
-function describeSmallFile(system: System, { path }: SmallFile, file: Source): CheckResult {
+function describePluginConfig(system: System, { path }: PluginConfig, file: Source): CheckResult {
   const name = displayName(system.cwd, path);
   return ok('plugin', `\`-i ${name}\` reads \`${file.name}\` through the inventory plugin`);
 }
 
-/** The error for a small file that does not lead to an inventory in its own folder. */
-export function refuseSmallFile(
+/** The error for a configuration file that leads to no inventory in its own folder. */
+export function refusePluginConfig(
   system: System,
-  { path, inventory }: SmallFile,
+  { path, inventory }: PluginConfig,
 ): CheckResult | undefined {
   const refuse = (reason: string, remedy: string): CheckResult => ({
     subject: 'plugin',
     level: 'error',
-    message: `\`${displayName(system.cwd, path)}\` is the plugin's small file for \`${displayName(system.cwd, inventory)}\`, ${reason}`,
+    message: `\`${displayName(system.cwd, path)}\` is the plugin's configuration file for \`${displayName(system.cwd, inventory)}\`, ${reason}`,
     remedy,
   });
   if (system.realPath(dirname(path)) !== system.realPath(dirname(inventory)))
     return refuse('but is not in the same folder', 'move it next to the inventory');
-  return system.kindOf(inventory) === 'file' && readSmallFile(system, inventory) === undefined
+  return system.kindOf(inventory) === 'file' && readPluginConfig(system, inventory) === undefined
     ? undefined
     : refuse('which is not an inventory', 'set its `inventory` to the name of the inventory file');
 }

@@ -7,7 +7,7 @@ import { about, bad, findingsIn } from '../../support/doctor.js';
 import {
   enabledPlugins,
   runIn,
-  smallFile,
+  pluginConfig,
   withCollection,
   writeFolder,
 } from '../../support/plugin.js';
@@ -42,8 +42,8 @@ describe('doctor, about the plugin,', () => {
   const notExecutable = `#!/usr/bin/env inventory-script\n${inventory}`;
   for (const [title, files, env, expected] of [
     ['needs no executable bit', { 'ansible.cfg': enabled }, withCollection, []],
-    ['accepts a small file', { 'small.yml': smallFile }, withCollection, []],
-    ['misses the collection', { 'small.yml': smallFile }, {}, ['error plugin']],
+    ['accepts a configuration file', { 'plugin.yml': pluginConfig }, withCollection, []],
+    ['misses the collection', { 'plugin.yml': pluginConfig }, {}, ['error plugin']],
     [
       'finds another version next to the playbooks',
       { 'ansible.cfg': enabled, [`collections/${plugin}`]: '' },
@@ -51,8 +51,8 @@ describe('doctor, about the plugin,', () => {
       ['warning plugin'],
     ],
     [
-      'misses the program of the small file',
-      { 'small.yml': `${smallFile}executable: ./missing\n` },
+      'misses the program of the configuration file',
+      { 'plugin.yml': `${pluginConfig}executable: ./missing\n` },
       withCollection,
       ['error plugin'],
     ],
@@ -63,8 +63,8 @@ describe('doctor, about the plugin,', () => {
       ['warning guard', 'warning plugin'],
     ],
     [
-      'ignores the small file of another inventory',
-      { 'small.yml': `${smallFile}inventory: other.yaml\n` },
+      'ignores the configuration file of another inventory',
+      { 'plugin.yml': `${pluginConfig}inventory: other.yaml\n` },
       {},
       ['error exec-bit'],
     ],
@@ -74,19 +74,19 @@ describe('doctor, about the plugin,', () => {
       expect(bad(await findingsIn(folder, { env }))).to.deep.equal(expected);
     });
 
-  it('leads from the small file to its inventory', async () => {
+  it('leads from the configuration file to its inventory', async () => {
     const folder = writeFolder({
       'inventory.yaml': inventory,
-      'small.yml': smallFile,
-      'a/small.yml': `${smallFile}inventory: ../inventory.yaml\n`,
-      'loop.yml': `${smallFile}inventory: loop.yml\n`,
+      'plugin.yml': pluginConfig,
+      'a/plugin.yml': `${pluginConfig}inventory: ../inventory.yaml\n`,
+      'loop.yml': `${pluginConfig}inventory: loop.yml\n`,
     });
     const advise = async (named: string) => about(await findingsIn(folder, { named }), 'plugin');
-    const findings = await findingsIn(folder, { named: 'small.yml', env: withCollection });
+    const findings = await findingsIn(folder, { named: 'plugin.yml', env: withCollection });
     expect(bad(findings)).to.deep.equal([]);
     expect(about(findings, 'inventory').message).to.equal('`inventory.yaml` is valid');
     expect((await advise('loop.yml')).message).to.include('which is not an inventory');
-    expect((await advise('a/small.yml')).remedy).to.equal('move it next to the inventory');
+    expect((await advise('a/plugin.yml')).remedy).to.equal('move it next to the inventory');
   });
 
   it('finds the collection in the folder of the playbooks', async () => {
@@ -115,7 +115,7 @@ describe('lint and doctor suggest the plugin', () => {
   for (const [name, text] of [
     ['ansible.cfg', enabled],
     ['a/ansible.cfg', enabled],
-    ['a/b/small.yml', smallFile],
+    ['a/b/plugin.yml', pluginConfig],
   ] as const)
     it(`until ${name} sets it up`, async () => {
       const folder = writeFolder({ 'a/b/inventory.yaml': large });

@@ -11,12 +11,17 @@ import { nodeSystem, overlay } from '../../../src/base/platform/system.js';
 import { ansibleVersions, moreAnsibleVersions, projectRoot } from '../../support/ansible.js';
 import { draft, draftText } from '../../support/arbitrary-inventories.js';
 import { runCommandLine } from '../../support/command-line.js';
-import { readInventories, smallFile, writeFolder, type ReadRequest } from '../../support/plugin.js';
+import {
+  readInventories,
+  pluginConfig,
+  writeFolder,
+  type ReadRequest,
+} from '../../support/plugin.js';
 
 interface Case {
   readonly title: string;
   readonly folder: string;
-  /** The sources; `OURS` stands for the script or the small file. */
+  /** The sources; `OURS` stands for the script or the configuration file. */
   readonly sources: readonly string[];
   readonly hashBehaviour: 'replace' | 'merge';
 }
@@ -98,7 +103,7 @@ async function writeOutputs(path: string): Promise<string | undefined> {
     'program*': printer,
     'program.txt': stdout,
     'inventory.yaml': '',
-    'small.yml': `${smallFile}executable: ./program\n`,
+    'plugin.yml': `${pluginConfig}executable: ./program\n`,
   });
 }
 
@@ -164,7 +169,7 @@ describe('the plugin and the script give the same inventory', function () {
         expect(all.length).to.be.greaterThan(minCount);
         const read = await readInventories(
           ansible,
-          all.flatMap((each) => [toRequest(each, 'script'), toRequest(each, 'small.yml')]),
+          all.flatMap((each) => [toRequest(each, 'script'), toRequest(each, 'plugin.yml')]),
         );
         for (const [index, { title }] of all.entries()) {
           const [script, plugin] = read.slice(index * 2, index * 2 + 2);

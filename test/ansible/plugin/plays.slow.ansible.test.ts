@@ -12,7 +12,7 @@ import {
   tool,
 } from '../../support/ansible.js';
 import { hostileTexts } from '../../support/hostile-texts.js';
-import { smallFile, withCollection, writeFolder } from '../../support/plugin.js';
+import { pluginConfig, withCollection, writeFolder } from '../../support/plugin.js';
 import { runTool } from '../../support/tool.js';
 import { vaultText } from '../../support/vault.js';
 
@@ -43,7 +43,7 @@ hosts: [{name: two, tags: [web]}, {name: one, tags: [web], vars: {nested: {own: 
 `,
     'network/inventory.yaml': 'exports: {texts: {type: any}}\nhosts: []\n',
     'texts.json': JSON.stringify({ texts: [...hostileTexts(ran).values()] }),
-    'small.yml': smallFile,
+    'plugin.yml': pluginConfig,
     'group_vars/web.yml': 'of_group: 1\nhuge: 0\n',
     'host_vars/one.yml': 'ports: [80]\n',
     password: 'password\n',
@@ -67,7 +67,7 @@ for (const ansible of versions)
       const options = { cwd: await writeFleet(ran), env: withCollection };
       const runBoth = async (program: string, ...args: string[]): Promise<string> => {
         const script = await quietly(ansible, program, ['-i', 'inventory.yaml', ...args], options);
-        expect(await quietly(ansible, program, ['-i', 'small.yml', ...args], options)).to.equal(
+        expect(await quietly(ansible, program, ['-i', 'plugin.yml', ...args], options)).to.equal(
           script,
         );
         return script;

@@ -5,7 +5,7 @@ import { ansibleVersions, tool } from '../../support/ansible.js';
 import {
   enabledPlugins,
   readInventories,
-  smallFile,
+  pluginConfig,
   writeFolder,
   type ReadInventory,
 } from '../../support/plugin.js';
@@ -34,7 +34,7 @@ const passed = (...flags: string[]): string =>
 
 function withProgram(program: string, options = ''): Row['files'] {
   return {
-    'small.yml': `${smallFile}executable: ./program\n${options}`,
+    'plugin.yml': `${pluginConfig}executable: ./program\n${options}`,
     'inventory.yaml': key + body,
     'program*': program,
   };
@@ -107,7 +107,7 @@ const rows: Readonly<Record<string, Row>> = {
     hosts: '',
     prints: /ended with exit code 1.*plugin has just failed/,
   },
-  'does not let `auto` try a small file again': {
+  'does not let `auto` try a configuration file again': {
     files: withProgram(`#!/bin/sh\nif mkdir "$0.ran" 2>/dev/null; then exit 3; fi\n${echoing}`),
     hosts: '',
     prints: /ended with exit code 3.*plugin has just failed/,
@@ -117,11 +117,11 @@ const rows: Readonly<Record<string, Row>> = {
     env: { PATH: `${join(process.execPath, '..')}:/usr/bin:/bin` },
     hosts: 'two',
   },
-  'finds inventory.yml from the small file, and selects its tags': {
-    files: { 'small.yml': `${smallFile}tags: [b]\n`, 'inventory.yml': key + body },
+  'finds inventory.yml from the configuration file, and selects its tags': {
+    files: { 'plugin.yml': `${pluginConfig}tags: [b]\n`, 'inventory.yml': key + body },
     hosts: 'two',
   },
-  'lets the small file replace only the same kind of selection': {
+  'lets the configuration file replace only the same kind of selection': {
     files: {
       ...withProgram(echoing, 'tags: [c]\n'),
       'inventory.yaml': '#!/usr/bin/env -S inventory-script --tag a --service=s --tag=b\n',
@@ -177,20 +177,20 @@ const rows: Readonly<Record<string, Row>> = {
     hosts: '',
     prints: misfit,
   },
-  'rejects an inventory that names the plugin of the small file': {
-    files: { 'inventory.yaml': smallFile + body },
+  'rejects an inventory that names the plugin of the configuration file': {
+    files: { 'inventory.yaml': pluginConfig + body },
     hosts: '',
     prints: /unknown key `hosts`.*write `plugin: inventory-script`/,
   },
-  'rejects a small file without an inventory': {
-    files: { 'inventory.yaml': smallFile },
+  'rejects a configuration file without an inventory': {
+    files: { 'inventory.yaml': pluginConfig },
     hosts: '',
     prints: /there is no inventory/,
   },
-  'rejects a small file in another folder': {
-    files: { 'a/small.yml': `${smallFile}inventory: ../b.yaml\n`, 'b.yaml': key + body },
+  'rejects a configuration file in another folder': {
+    files: { 'a/plugin.yml': `${pluginConfig}inventory: ../b.yaml\n`, 'b.yaml': key + body },
     hosts: '',
-    prints: /small\.yml is not in the folder of/,
+    prints: /plugin\.yml is not in the folder of/,
   },
 };
 

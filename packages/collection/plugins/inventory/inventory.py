@@ -12,25 +12,25 @@ description:
     script. Hosts share equal values, so plays on large inventories start much sooner.
   - If the plugin is listed in C(enable_plugins), it reads an inventory that has the key
     C(plugin) with the value C(inventory-script). The file does not have to be executable.
-  - Otherwise, the C(auto) plugin loads it from a small YAML file with the options below. That file
-    must be in the same folder as the inventory.
+  - Otherwise, the C(auto) plugin loads it from a configuration file with the options below. That
+    file must be in the same folder as the inventory.
 requirements:
   - the program inventory-script
 options:
   plugin:
-    description: Marks the small file.
+    description: Marks the plugin's configuration file.
     type: str
     required: true
     choices: [inventory_script.core.inventory]
   inventory:
     description:
-      - The name of the inventory, in the folder of the small file.
+      - The name of the inventory, in the folder of the configuration file.
       - The default is C(inventory.yaml), or C(inventory.yml) if only that exists.
     type: str
   executable:
     description:
-      - The program, as a path or as a name on the E(PATH). A path in the small file is relative to
-        that file.
+      - The program, as a path or as a name on the E(PATH). A path in the configuration file is
+        relative to that file.
       - It replaces only the word that names the program in the shebang of the inventory.
       - The default is that word, or else C(inventory-script). This bare name stands for the program
         that pip installed with the collection, or else for the one on the E(PATH).
@@ -111,7 +111,7 @@ from ..plugin_utils.inventory_file import read_plugin_key
 from ..plugin_utils.program import MissingProgram, UnusableProgram, run_program
 from ..plugin_utils.shebang import PROGRAM, read_shebang, replace_flag
 
-SMALL_FILE_KEYS = "plugin", "inventory", "executable", "tags", "services", "cache", "cache_timeout"
+CONFIG_FILE_KEYS = "plugin", "inventory", "executable", "tags", "services", "cache", "cache_timeout"
 
 
 class InventoryModule(BaseInventoryPlugin):
@@ -141,7 +141,7 @@ class InventoryModule(BaseInventoryPlugin):
         if read_plugin_key(path) == PROGRAM:
             self.set_options(direct={"plugin": self.NAME})
         else:
-            self.set_options(direct=read_small_file(loader, path))
+            self.set_options(direct=read_config_file(loader, path))
             path = find_inventory(path, self.get_option("inventory"))
         with collector_paused():
             fill_inventory(inventory, run_program(*self._build_command(path, renew), loader))
@@ -173,13 +173,13 @@ def collector_paused() -> Iterator[None]:
             gc.enable()
 
 
-def read_small_file(loader: DataLoader, path: str) -> dict[str, Any]:
+def read_config_file(loader: DataLoader, path: str) -> dict[str, Any]:
     with open(path, encoding="utf-8-sig") as file:
         options = dict(loader.load(file.read(), file_name=path))
     for key in options:
-        if key not in SMALL_FILE_KEYS:
+        if key not in CONFIG_FILE_KEYS:
             raise AnsibleParserError(
-                f"{path} has the unknown key `{key}`; use {', '.join(SMALL_FILE_KEYS)}."
+                f"{path} has the unknown key `{key}`; use {', '.join(CONFIG_FILE_KEYS)}."
                 f" If this file is the inventory itself, write `plugin: {PROGRAM}`"
             )
     executable = options.get("executable")
@@ -188,24 +188,24 @@ def read_small_file(loader: DataLoader, path: str) -> dict[str, Any]:
     return options
 
 
-def find_inventory(small_file: str, name: str | None) -> str:
-    """Returns the path of the inventory that a small file stands for."""
-    folder = os.path.dirname(small_file)
+def find_inventory(config_file: str, name: str | None) -> str:
+    """Returns the path of the inventory that a configuration file stands for."""
+    folder = os.path.dirname(config_file)
     paths = [
         os.path.join(folder, each)
         for each in ([name] if name else ["inventory.yaml", "inventory.yml"])
     ]
     found = [
-        path for path in paths if os.path.isfile(path) and not os.path.samefile(path, small_file)
+        path for path in paths if os.path.isfile(path) and not os.path.samefile(path, config_file)
     ]
     if not found:
         raise AnsibleParserError(
-            f"there is no inventory {paths[0]}; set `inventory` in {small_file} to the name of the"
+            f"there is no inventory {paths[0]}; set `inventory` in {config_file} to the name of the"
             " inventory in that folder"
         )
     if not os.path.samefile(os.path.dirname(found[0]) or ".", folder or "."):
         raise AnsibleParserError(
-            f"{small_file} is not in the folder of {found[0]}, so Ansible would miss its"
+            f"{config_file} is not in the folder of {found[0]}, so Ansible would miss its"
             " `group_vars` and `host_vars`; move the file there"
         )
     return found[0]
