@@ -142,7 +142,8 @@ function folderViewer(
   const withUnread: (readonly [ResolvedInventory, PlayRequest & { playbookDir: string }])[] = [];
   return {
     viewFolder(play, hosts, request) {
-      const selected = { ...resolved, hosts };
+      // A host that is already seen through a play must not bring that play's layers.
+      const selected = { ...resolved, hosts: hosts.map((host) => host.files?.listed ?? host) };
       const addedGroups =
         request?.addedGroups ?? ((host: string) => matches().listJoined(play, host));
       const folders = { playbookDir: play.folder.path, addedGroups };
