@@ -50,7 +50,11 @@ export function playsText(report: PlaysReport): string {
     ...(elsewhere.length === 0
       ? []
       : [`it is set in ${listSome(elsewhere.map(lineOf))}, which nothing reads for ${host}`]),
-    ...(gaps.length === 0 ? [] : ['may be overridden in what could not be read:']),
+    ...(gaps.length === 0
+      ? []
+      : [
+          `may be ${results.some(({ leaves }) => leaves.length > 0) || report.shown.length > 0 ? 'overridden' : 'set'} in what could not be read:`,
+        ]),
     ...describeGaps(gaps).map(({ text }) => `  ${text}`),
   ];
   return lines.map((line) => `${escapeControls(line)}\n`).join('');
