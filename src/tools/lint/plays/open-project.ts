@@ -4,7 +4,7 @@
  */
 import { dirname } from 'node:path';
 import { openFileUse } from '../../../ansible/file-use/file-use.js';
-import { openTyped } from '../../../ansible/layers/open-inventory.js';
+import { openTyped, type OpenInventory } from '../../../ansible/layers/open-inventory.js';
 import { openProject } from '../../../ansible/playbooks/project.js';
 import type { System } from '../../../base/platform/system.js';
 import type { ProjectRules } from '../linted.js';
@@ -15,10 +15,14 @@ import { readConfiguredLevels } from '../settings.js';
 import { lintPlays, type LintedProject } from './lint-plays.js';
 import { findTargets } from './targeted-groups.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
+import type { Project } from '../../../ansible/playbooks/model.js';
+import { listServices } from '../../../ansible/playbooks/service-plays.js';
 import { memo } from '../../../base/data/memo.js';
 import { workTreeOf } from '../../../base/git/work-tree.js';
 import { findNearestConfig } from '../../discover/configured-sources.js';
 import type { PlaybookOptions } from '../../../ansible/playbooks/named-plays.js';
+import { openPlaybookFolder } from '../../../ansible/playbooks/locations.js';
+import { readAnsibleConfig } from '../../../formats/ansible-config/read-config.js';
 
 export type PlaybookChoice = Pick<PlaybookOptions, 'playbooks' | 'playbookDir'>;
 
@@ -46,13 +50,9 @@ export function openProjectRules(
     findTarget: findTargets(project.use),
     lintPlays({ loaded, resolved }) {
       const inventory = openTyped(system, loaded, { whole: resolved });
-      const views = openPlayViews(
-        inventory,
-        resolved,
-        project.use.project.plays,
-        project.playbookDir,
-      );
-      const findings = lintPlays(inventory, resolved, project, views);
+      const whole = withServices(system, project, inventory);
+      const views = openPlayViews(inventory, resolved, whole.use.project.plays, whole.playbookDir);
+      const findings = lintPlays(inventory, resolved, whole, views);
       const own = new Set(loaded.workspace.documents.map(({ source }) => source.path));
       const others = new Set(findings.map(({ diagnostic }) => diagnostic.span.source));
       const files = [...others].flatMap((source) =>
@@ -60,6 +60,35 @@ export function openProjectRules(
       );
       return createSilencer(system, files).filter(findings, ({ diagnostic }) => diagnostic);
     },
+  };
+}
+
+/** Several inventories share a project, but each has its own services, whose roles and task files count like plays. */
+function withServices(
+  system: System,
+  linted: LintedProject,
+  inventory: OpenInventory,
+): LintedProject {
+  const { use, named } = linted;
+  const services = listServices(inventory).map((play) => ({
+    ...play,
+    folder: openPlaybookFolder(
+      system,
+      system.realPath(play.folder),
+      use.project.root,
+      readAnsibleConfig(system),
+    ),
+  }));
+  if (services.length === 0) return linted;
+  const extend = (project: Project): Project => ({
+    ...project,
+    plays: [...project.plays, ...services],
+  });
+  const project = extend(use.project);
+  return {
+    ...linted,
+    use: { ...use, project },
+    named: named === use.project ? project : extend(named),
   };
 }
 
