@@ -148,6 +148,7 @@ const unread: readonly LintRow[] = [
     { ...misspelled, ...site('roles: [app, acme.app-server]') },
     ['site.yml:1 hint lint/not-checked: `acme.app-server`'],
   ],
+  ['the role for services', site('roles: [app, inventory_script.core.services]'), []],
   ['another prefix', inventory('relay_host: a'), []],
   [
     'a role with too few defaults',

@@ -83,7 +83,8 @@ function reportGaps(project: Project): readonly Foldable[] {
   listRoles(project);
   return project.files.gaps().flatMap(({ kind, name, span, message }) => {
     const [plural, help] = reportedGaps[kind] ?? [];
-    if (plural === undefined) return [];
+    // This program's own roles read no variable that users name.
+    if (plural === undefined || name.startsWith('inventory_script.core.')) return [];
     const describe = (names: readonly string[]): string => `${someNames(names)} ${plural}`;
     return {
       diagnostic: diagnostic('lint/not-checked', span, message, { help }),
