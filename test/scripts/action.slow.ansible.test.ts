@@ -207,6 +207,25 @@ describe('in the CI of examples/company,', function () {
     expect(await runAction({ ...inputs, strict: 'true' })).to.include({ exitCode: 1 });
   });
 
+  it('GitHub passes the playbooks to lint and to the comment', async () => {
+    repository.git('rm', '-rq', '.');
+    repository.commit({
+      'inventory.yaml': 'hosts: [{name: web1}]\n',
+      'site.yml': '- {hosts: all, roles: [app]}\n',
+      'roles/app/defaults/main.yml': 'workers: 2\n',
+    });
+    repository.commit({ 'roles/app/defaults/main.yml': 'workers: 3\n' });
+    const { exitCode, log } = await runAction({
+      base: 'HEAD~1',
+      checks: 'lint',
+      comment: 'true',
+      playbook: 'site.yml',
+    });
+    expect(exitCode, log).to.equal(0);
+    expect(log).to.not.include('not affected');
+    expect(server.comments[0]?.body).to.include('workers  2 → 3');
+  });
+
   it('GitHub reports a SARIF file that cannot be written', async () => {
     const { exitCode, log } = await runAction({ checks: '', sarif: 'web' });
     expect(exitCode).to.equal(2);

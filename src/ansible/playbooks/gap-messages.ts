@@ -6,6 +6,9 @@ import { passwordHelp } from '../vars-files/read-vars-file.js';
 import { lineOf } from './model.js';
 import type { Gap } from './project-files.js';
 
+/** Starts a sentence about what could not be read. */
+export const gapLead = 'plays may see other values, because';
+
 const maxNames = 10;
 const maxSeparateLines = 3;
 
@@ -36,7 +39,7 @@ export function describeGaps(gaps: Iterable<Gap>): readonly { kind: Gap['kind'];
 
 export function warnOfGaps(gaps: Iterable<Gap>): readonly Diagnostic[] {
   return describeGaps(gaps).map(({ kind, text }) =>
-    diagnostic('ansible/unread-play-file', nowhere, `plays may see other values, because ${text}`, {
+    diagnostic('ansible/unread-play-file', nowhere, `${gapLead} ${text}`, {
       help: kind === 'encrypted' ? passwordHelp : undefined,
     }),
   );

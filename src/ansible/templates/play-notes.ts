@@ -4,7 +4,7 @@ import type { Span } from '../../base/source/source.js';
 import { findEntry, type MapNode } from '../../formats/yaml/node.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { findPlaySetters } from '../playbooks/all-setters.js';
-import { describeGaps } from '../playbooks/gap-messages.js';
+import { describeGaps, gapLead } from '../playbooks/gap-messages.js';
 import { lineOf, type Play, type Scope } from '../playbooks/model.js';
 import type { Plays } from '../playbooks/open-plays.js';
 import { findUncertainty } from '../playbooks/possible-values.js';
@@ -120,7 +120,7 @@ function noteSetters(name: string, spans: readonly Span[]): readonly string[] {
 }
 
 function noteGaps(gaps: readonly Gap[]): readonly string[] {
-  return describeGaps(gaps).map(({ text }) => `plays may see other values, because ${text}`);
+  return describeGaps(gaps).map(({ text }) => `${gapLead} ${text}`);
 }
 
 function placesOf(spans: readonly Span[]): string {

@@ -1,4 +1,5 @@
 /** Prints the result of a value's templates, and the variables that they read, as text or JSON. */
+import { gapLead } from '../../../ansible/playbooks/gap-messages.js';
 import { counted } from '../../../base/text/counted.js';
 import { withoutUnsafeMarks } from '../../../ansible/templates/evaluate-value.js';
 import type { Read } from '../../../ansible/templates/reads.js';
@@ -37,7 +38,9 @@ function resultLines(result: TaskResult): readonly string[] {
   const head = `  evaluated  ${resultText(result)}  ${basis}`;
   if (reads === undefined)
     return [notes.length === 0 ? head : `${head}, with ${counted(notes.length, 'note')}`];
-  return [head, ...readLines(reads, '    '), ...notes.map((note) => `  note       ${note}`)];
+  // What plays could not read is listed below the explanation.
+  const own = notes.filter((note) => !note.startsWith(gapLead));
+  return [head, ...readLines(reads, '    '), ...own.map((note) => `  note       ${note}`)];
 }
 
 function resultText({ value }: ExplainedResult): string {
