@@ -43,7 +43,7 @@ export function contentsOf(project: Project, play: Play): PlayContents {
   return memo(contents, play, () => {
     const scopes: Scope[] = [];
     const gaps = new Set<Gap>();
-    const entered = new Set<RoleUse>();
+    const entered = new Map<RoleUse, Set<string>>();
     const enter = (use: RoleUse | undefined, parents: readonly RoleUse[]): void => {
       const links = linksOf(project, play, use);
       scopes.push({ play, use, parents, taskFiles: links.taskFiles });
@@ -52,14 +52,24 @@ export function contentsOf(project: Project, play: Play): PlayContents {
       for (const next of [...links.entries, ...links.calls.map((call) => call.use)]) {
         const gap = checkChain(project, chain, next);
         if (gap !== undefined) gaps.add(gap);
-        if (gap !== undefined || entered.has(next)) continue;
-        entered.add(next);
+        const ways = memo(entered, next, () => new Set<string>());
+        const way = describeGiven(chain);
+        if (gap !== undefined || ways.has(way) || ways.size >= maxWays) continue;
+        ways.add(way);
         enter(next, chain);
       }
     };
     enter(undefined, []);
     return { scopes, gaps: [...gaps] };
   });
+}
+
+/** A use is entered once for each set of parameters that it inherits, up to this number. */
+const maxWays = 8;
+
+function describeGiven(chain: readonly RoleUse[]): string {
+  const givers = chain.filter(({ params, vars }) => params !== undefined || vars.length > 0);
+  return [...new Set(givers.map(({ node }) => `${node.source.path}:${node.start}`))].join('\n');
 }
 
 /** A role may include itself, since a condition can end that, but it cannot depend on itself. */
