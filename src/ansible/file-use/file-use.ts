@@ -41,6 +41,8 @@ export interface FileUse {
   findExpectation(name: string): Use | undefined;
   /** Whether another inventory that reads the folder has this group or host. */
   findInOthers(folder: string, name: string): Use | undefined;
+  /** The inventory that reads the folder, but is taken for the source of an import; see `importedHosts`. */
+  findReplaced(folder: string): string | undefined;
 }
 
 export interface FileUseOptions {
@@ -94,8 +96,9 @@ export function openFileUse(
       const span = expected().get(name);
       return span && { isCertain: false, reason: `${lineOf(span)} gets it from another inventory` };
     },
+    findReplaced: (folder) => listOthers(folder).replaced?.source.name,
     findInOthers(folder, name) {
-      const others = listOthers(folder);
+      const { others } = listOthers(folder);
       const certain = others.find((other) => name === 'all' || other.mentions(name));
       const other = certain ?? others.find(({ isDynamic }) => isDynamic);
       return (

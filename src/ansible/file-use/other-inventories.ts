@@ -20,6 +20,12 @@ export interface OtherInventory {
   mentions(name: string): boolean;
 }
 
+export interface Sharing {
+  readonly others: readonly OtherInventory[];
+  /** The inventory that seems to be the source of an import. It is not among `others`. */
+  readonly replaced?: OtherInventory | undefined;
+}
+
 const foreignFolder =
   /(?:^|\/)(?:roles|templates|files|ansible_collections|group_vars|host_vars)\//;
 const foreignFile =
@@ -33,7 +39,7 @@ export function findOtherInventories(
   project: Project,
   sources: readonly string[],
   importedHosts: readonly string[],
-): (folder: string) => readonly OtherInventory[] {
+): (folder: string) => Sharing {
   const { root, files, plays } = project;
   const { system } = files;
   const own = sources.map((source) => system.realPath(source));
@@ -50,7 +56,7 @@ export function findOtherInventories(
       return [{ source, isDynamic, mentions: (name) => words().has(name) }];
     }),
   );
-  const sharing = new Map<string, readonly OtherInventory[]>();
+  const sharing = new Map<string, Sharing>();
   return (folder) =>
     memo(sharing, system.realPath(folder), (target) => {
       const hasFolder = (parent: string): boolean =>
@@ -59,7 +65,9 @@ export function findOtherInventories(
         ? listAll()
         : listAll().filter(({ source }) => pathAndParents(dirname(source.path)).some(hasFolder));
       const [replaced, ...rivals] = others.filter((other) => mayBeSourceOf(other, importedHosts));
-      return rivals.length > 0 ? others : others.filter((other) => other !== replaced);
+      return rivals.length > 0
+        ? { others }
+        : { others: others.filter((other) => other !== replaced), replaced };
     });
 }
 

@@ -55,13 +55,26 @@ export function inspectVarsFiles(
     ...unreadable,
     ...inspectRepeated(system, folders, values),
     ...byPath.map(({ finding }) => finding),
-  ];
+  ].map((finding) => withCondition(finding, folders, use));
   const hasGroupVars = folders.some(
     ({ kind, entries }) => kind === 'group_vars' && entries.length > 0,
   );
   return hasGroupVars && !findings.some(({ subject }) => subject === 'group-vars')
     ? [...findings, ok('group-vars', 'no variable in `group_vars` is also set in the inventory')]
     : findings;
+}
+
+/** An inventory with the same hosts may be the source of an import, but it may also still be in use. */
+function withCondition(
+  finding: CheckResult,
+  folders: readonly VarsFolder[],
+  use: () => FileUse,
+): CheckResult {
+  if (finding.remedy?.startsWith('remove ') !== true) return finding;
+  const [replaced] = folders.flatMap(({ path }) => use().findReplaced(path) ?? []);
+  return replaced === undefined
+    ? finding
+    : { ...finding, remedy: `if \`${replaced}\` is no longer in use, ${finding.remedy}` };
 }
 
 /** An unreadable file is an error, because Ansible aborts on it. */

@@ -326,6 +326,7 @@ describe('doctor, after an import,', () => {
     expect(findings.map(({ level, message }) => `${level} ${message}`)).to.deep.equal([
       'warning `group_vars/all.yml`, `group_vars/prod.yml`, `group_vars/web/main.yml` and 1 more repeat values that the inventory already sets',
     ]);
+    expect(findings[0]?.remedy).to.match(/^if `hosts` is no longer in use, remove them/);
   });
 });
 
