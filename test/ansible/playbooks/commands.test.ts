@@ -169,6 +169,26 @@ describe('with playbooks,', () => {
         );
     });
 
+  it('diff lists a result beside other hosts only if no play answers for it', async () => {
+    const { write, run } = project({
+      ...site('vars: {path: /shop, fixed: 1}'),
+      'fleet/group_vars/all.yml': 'domain: org\n',
+      'fleet/host_vars/db1.yml': 'size: 1\nown: "db.{{ domain }}"\n',
+      'fleet/group_vars/web.yml':
+        'url: "{{ domain }}{{ path }}"\nfixed: "{{ domain }}"\npeer: "{{ hostvars.db1.size }}"\n',
+    });
+    write({
+      'fleet/group_vars/all.yml': 'domain: net\n',
+      'fleet/host_vars/db1.yml': 'size: 2\nown: "db.{{ domain }}"\n',
+    });
+    const { stdout } = await run('diff', ...named);
+    expect(stdout.match(/(?<=^~ {3})\w.*/gm)).to.have.members([
+      'own  "db.org" → "db.net"  on 1 host: db1',
+      'peer  1 → 2  on 2 hosts: web[1:2]',
+      'url  "org/shop" → "net/shop"  on 2 hosts: web[1:2]',
+    ]);
+  });
+
   it('diff compares two copies of a project', async () => {
     const copy = (name: string, size: number) => ({
       [`/${name}/fleet/inventory.yaml`]: inventory,

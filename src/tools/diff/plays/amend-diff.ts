@@ -1,5 +1,7 @@
 /** Adds the changes of plays to a diff, each once, and without the plain text of secrets. */
 import { groupedBy } from '../../../base/data/grouped-by.js';
+import { once } from '../../../base/data/memo.js';
+import { findReaders, followReaders } from '../derived/reach.js';
 import { exposedSides } from '../exposed-sides.js';
 import { hidePlainText } from '../hide-plain-text.js';
 import type { Change, Diff, Side } from '../model.js';
@@ -38,7 +40,10 @@ export function amendDiff(
       if (shown.some((change, index) => change !== hidden[index])) hiddenSides.add(key);
       return hidden;
     }, changes);
-  const kept = hide(diff.changes.flatMap((change) => withoutHosts(change, played)));
+  const remaining = diff.changes.flatMap((change) => withoutHosts(change, played));
+  const kept = hide(
+    played.size === 0 ? remaining : withoutPlayedResults(remaining, { seen, played }, sides.new),
+  );
   const changes = [...kept, ...omitListed(kept, hide(seen))];
   const places = new Set(changes.flatMap(placesOf));
   const unlisted = hide(inFiles).filter(
@@ -63,6 +68,36 @@ function withoutHosts(change: Change, played: ReadonlySet<string>): Change | [] 
   if (change.subject !== 'variable' || played.size === 0) return change;
   const hosts = change.hosts?.filter((host) => !played.has(host)) ?? [];
   return hosts.length === 0 ? [] : { ...change, hosts };
+}
+
+/**
+ * Drops the results of templates that the plays answer for. A play does not follow a change of its
+ * groups, or one that it reads from another host, so these results stay unless it lists them.
+ */
+function withoutPlayedResults(
+  changes: readonly Change[],
+  { seen, played }: Pick<Additions, 'seen' | 'played'>,
+  { resolved }: Side,
+): readonly Change[] {
+  const inPlays = groupedBy(
+    seen.flatMap(({ derived = [] }) => derived),
+    ({ name }) => name,
+  );
+  const readsOthers = once(() => followReaders(findReaders(resolved), ['hostvars']));
+  return changes.map((change) => {
+    if (change.derived === undefined) return change;
+    const { derived: all, ...rest } = change;
+    const derived = all.flatMap((value) => {
+      const isOwn = change.subject === 'variable' && !readsOthers().has(value.keys[0] ?? '');
+      const listed = inPlays.get(value.name)?.flatMap(({ results }) => results);
+      const covered = isOwn ? played : new Set(listed?.flatMap(({ hosts }) => hosts));
+      const results = value.results
+        .map((result) => ({ ...result, hosts: result.hosts.filter((host) => !covered.has(host)) }))
+        .filter(({ hosts }) => hosts.length > 0);
+      return results.length === 0 ? [] : { ...value, results };
+    });
+    return derived.length === 0 ? rest : { ...rest, derived };
+  });
 }
 
 function placesOf({ subject, keys, old, new: current }: Change): readonly string[] {
