@@ -115,8 +115,13 @@ function listFolderLayers(
   });
 }
 
+/** How the note on the places that set a variable starts. */
+export function setterLead(name: string): string {
+  return `a play may set \`${name}\``;
+}
+
 function noteSetters(name: string, spans: readonly Span[]): readonly string[] {
-  return spans.length === 0 ? [] : [`a play may set \`${name}\` (${placesOf(spans)})`];
+  return spans.length === 0 ? [] : [`${setterLead(name)} (${placesOf(spans)})`];
 }
 
 function noteGaps(gaps: readonly Gap[]): readonly string[] {

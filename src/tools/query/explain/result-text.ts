@@ -2,6 +2,7 @@
 import { gapLead } from '../../../ansible/playbooks/gap-messages.js';
 import { counted } from '../../../base/text/counted.js';
 import { withoutUnsafeMarks } from '../../../ansible/templates/evaluate-value.js';
+import { setterLead } from '../../../ansible/templates/play-notes.js';
 import type { Read } from '../../../ansible/templates/reads.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
 import { pathText } from '../../../base/text/path-text.js';
@@ -40,7 +41,19 @@ function resultLines(result: TaskResult): readonly string[] {
     return [notes.length === 0 ? head : `${head}, with ${counted(notes.length, 'note')}`];
   // What plays could not read is listed below the explanation.
   const own = notes.filter((note) => !note.startsWith(gapLead));
+  if (play === undefined && lacksPlayVariable(reads, notes))
+    own.push('add --playbook FILE to evaluate it with the values of a play');
   return [head, ...readLines(reads, '    '), ...own.map((note) => `  note       ${note}`)];
+}
+
+/** Whether a play or role sets a variable that is read, at any depth, and is not defined. */
+function lacksPlayVariable(reads: readonly ExplainedRead[], notes: readonly string[]): boolean {
+  return reads.some(({ read, host, result }) => {
+    if (host !== undefined) return false;
+    return read.kind === 'missing'
+      ? notes.some((note) => note.startsWith(setterLead(String(read.path[0]))))
+      : lacksPlayVariable(result?.reads ?? [], notes);
+  });
 }
 
 function resultText({ value }: ExplainedResult): string {
