@@ -2,7 +2,7 @@
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { fieldOf, itemsOf, stringsIn, textOf } from './fields.js';
 import { locate, locateForTask, type Place } from './locate-files.js';
-import type { Project, Scope } from './model.js';
+import type { Play, Project, Scope } from './model.js';
 import type { TextTest } from './project-files.js';
 import { listPart } from './roles.js';
 import { contentsOf } from './scopes.js';
@@ -50,15 +50,18 @@ export const keyOfFiles = oncePerObject(({ play, use, taskFiles }: Scope): unkno
 
 /** The templates that the tasks outside roles render, and the files of the play's `vars_files`. */
 export function listPlayFiles(project: Project, scope: Scope): readonly string[] {
-  const { node, folder } = scope.play;
   const templates = listTasks(project, scope, (text) => text.includes('template'))
     .filter(({ action }) => action === 'template')
     .flatMap(
       (task) =>
         locateForTask(task.place, 'templates', textOf(fieldOf(task.args, 'src')) ?? '', task).paths,
     );
-  const varsFiles = stringsIn(itemsOf(fieldOf(node, 'vars_files'))).flatMap(
+  const varsFiles = listVarsFiles(project, scope.play);
+  return [...new Set([...templates, ...varsFiles])].filter((path) => project.files.admits(path));
+}
+
+export function listVarsFiles(project: Project, { node, folder }: Play): readonly string[] {
+  return stringsIn(itemsOf(fieldOf(node, 'vars_files'))).flatMap(
     (name) => locate({ project, folder, file: node.source.path }, 'vars', name).paths,
   );
-  return [...new Set([...templates, ...varsFiles])].filter((path) => project.files.admits(path));
 }

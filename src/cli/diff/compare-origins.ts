@@ -41,6 +41,8 @@ interface ComparedSides {
   readonly result: Compared | 'errors';
   /** The old side comes first. */
   readonly sides: readonly SideOutcome[];
+  /** The paths of the inventory's own files. */
+  readonly files: readonly string[];
 }
 
 /** Undefined if the inventory does not exist on either side. */
@@ -61,7 +63,7 @@ export async function compareOrigins(
     valid,
     diagnostics,
   }));
-  if (!before.valid || !after.valid) return ok({ result: 'errors', sides });
+  if (!before.valid || !after.valid) return ok({ result: 'errors', sides, files: [] });
   const uses =
     consumers &&
     (await findUses(system, { folders: consumers, tree: origins.new.tree }, path, parse));
@@ -75,6 +77,7 @@ export async function compareOrigins(
   return ok({
     result: { diff, names: { old: before.name, new: after.name } },
     sides: [...sides, warned],
+    files: [before, after].flatMap(({ side }) => side.documents.map(({ source }) => source.path)),
   });
 }
 

@@ -45,6 +45,7 @@ import {
   type PairOptions,
   pathOrigin,
 } from '../../tools/diff/pair-inventories.js';
+import { listChangedYaml, noteUncompared } from '../../tools/diff/plays/uncompared-files.js';
 import { commitsOf, failureText } from '../../tools/diff/revision-range.js';
 import { cachingParser, type SideOrigin } from '../../tools/diff/side.js';
 import { fileVariable } from '../../tools/discover/find-inventory.js';
@@ -98,10 +99,13 @@ export async function runDiff(
     comparison,
   );
   if (!origins.ok) return failureResult(origins.error);
-  const compared = await compareOrigins(system, origins.value, settings);
+  const [changed, compared] = await Promise.all([
+    options.play.playbooks.length > 0 ? [] : listChangedYaml(system, origins.value),
+    compareOrigins(system, origins.value, settings),
+  ]);
   if (compared === undefined) return notFoundResult(system, request, comparison, origins.value);
   if (!compared.ok) return failureResult(compared.error);
-  const { result, sides } = compared.value;
+  const { result, sides, files } = compared.value;
   const stderr = sideMessages(system, sides, request.colour);
   if (result === 'errors') return { exitCode: 2, stdout: '', stderr };
   const { diff, names } = result;
@@ -111,7 +115,12 @@ export async function runDiff(
     markdown: () => renderDiffMarkdown(diff, names, { command: textCommandLine(options) }),
   };
   const exitCode = diff.changes.length === 0 ? 0 : 1;
-  return { exitCode, exitCodeOnWriteError: 2, stdout: render[options.format](), stderr };
+  return {
+    exitCode,
+    exitCodeOnWriteError: 2,
+    stdout: render[options.format](),
+    stderr: stderr + noteUncompared(system, origins.value.new.target, changed, files),
+  };
 }
 
 /** An inventory with errors does not prevent the comparison of the others. */
@@ -138,13 +147,24 @@ async function diffSeveral(
     json: () => renderSeveralJson(inventories),
     markdown: () => renderSeveralMarkdown(inventories, textCommandLine(options)),
   };
-  const stderr = sideMessages(system, sides, settings.colour);
+  const stderr =
+    sideMessages(system, sides, settings.colour) +
+    (options.play.playbooks.length > 0 ? '' : await noteForSeveral(system, pairs));
   return {
     exitCode: exitCodeOf(inventories),
     exitCodeOnWriteError: 2,
     stdout: render[options.format](),
     stderr,
   };
+}
+
+async function noteForSeveral(system: System, pairs: readonly InventoryPair[]): Promise<string> {
+  const [first] = pairs;
+  if (first === undefined) return '';
+  const compared = pairs.flatMap(({ causes = [] }) =>
+    causes.map(({ file }) => resolve(system.cwd, file)),
+  );
+  return noteUncompared(system, first.new.target, await listChangedYaml(system, first), compared);
 }
 
 /**
