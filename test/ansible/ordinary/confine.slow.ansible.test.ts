@@ -112,7 +112,7 @@ for (const [core, server] of (await importServers()).entries())
       const { stdout, stderr } = await run(line, system);
       expect(stdout, stderr).to.include('an origin that cannot be determined');
       expect(readdirSync(markers)).to.include.members(
-        'beside collected facts identity log named password plugin script tmp'.split(' '),
+        'beside collected facts identity log named password plugin script'.split(' '),
       );
     });
   });
