@@ -16,8 +16,8 @@ tags:
       vmango:
         listen: "127.0.0.1:8080"
         libvirt_uri: qemu:///system
-        # Ansible templates are passed on unchanged. This one reads the secret source below, during the play.
-        token: "{{ lookup('inventory_script.core.secret', 'vmango_token') }}"
+      # Ansible templates are passed on unchanged. This one reads the secret source below, during the play.
+      vmango_token: "{{ lookup('inventory_script.core.secret', 'vmango_token') }}"
 
   home:
     order: 20

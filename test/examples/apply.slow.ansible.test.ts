@@ -101,7 +101,7 @@ for (const ansible of await exampleVersions()) {
     it('does not print sensitive content', () => {
       expect(read('gena', 'etc/vmango/token')).to.equal(`${token}\n`);
       expect(first).to.include('+listen = "127.0.0.1:8080"');
-      expect(first).to.not.include(token).and.to.not.include('vmango.token }}');
+      expect(first).to.not.include(token).and.to.not.include('vmango_token }}');
     });
 
     it('reports what it skips and why', () => {

@@ -29,13 +29,13 @@ const build = (): ReturnType<typeof run> => run(join(projectRoot, 'scripts/build
 const schema = {
   type: 'object',
   properties: { plugin: { type: 'string', minLength: 2 } },
-  definitions: { part_file: { type: 'array' }, part: { type: 'string' } },
+  definitions: { part_file: { type: 'object', properties: {} }, part: { type: 'string' } },
 };
 const main = `
   import { inventory, part_file } from '../inventory/schema/inventory-validator.generated.js';
   function describe(): string {
     const ok = inventory({ plugin: 'gena' });
-    return JSON.stringify([ok, inventory({ plugin: 'g' }), inventory.errors?.[0]?.instancePath, part_file([]), part_file({})]);
+    return JSON.stringify([ok, inventory({ plugin: 'g' }), inventory.errors?.[0]?.instancePath, part_file({}), part_file([])]);
   }
   console.log(describe());
 `;

@@ -26,7 +26,7 @@ configs:
     sensitive: true   # neither shown with --diff nor logged
     template:
       inline: |
-        {{ vmango.token }}
+        {{ vmango_token }}
   banner:
     path: /etc/vmango/banner.txt
     mode: "0644"

@@ -54,11 +54,13 @@ export interface Search {
   /** A folder that holds one of these is searched, whatever its name. */
   readonly ownFolders: readonly string[];
   readonly roleFolders: readonly string[];
+  /** Files that are known to be something else, and need not be read again. */
+  readonly otherFiles: ReadonlySet<string>;
 }
 
 export function findPlaybookFiles(files: ProjectFiles, search: Search): readonly string[] {
   const { system } = files;
-  const { root, ownFolders, roleFolders } = search;
+  const { root, ownFolders, roleFolders, otherFiles } = search;
   const isForeign = (folder: string): boolean =>
     (isSkippedFolder(system, folder) || roleFolders.includes(folder)) &&
     !ownFolders.some((own) => isWithin(folder, own));
@@ -73,6 +75,7 @@ export function findPlaybookFiles(files: ProjectFiles, search: Search): readonly
     (path) =>
       /\.ya?ml(?:\.sample)?$/.test(path) &&
       !(path.endsWith('.sample') && paths.has(path.slice(0, -'.sample'.length))) &&
+      !otherFiles.has(path) &&
       files.readIf(path, looksLikePlaybook) !== undefined,
   );
 }

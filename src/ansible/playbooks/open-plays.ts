@@ -59,6 +59,7 @@ export function openProjectOf(
   const inventories = inventory.readSettings(undefined).inventoryFolders;
   return openProject(inventory.system, {
     inventories,
+    inventoryFiles: inventory.loaded.workspace.documents.map(({ source }) => source.path),
     services: listServices(inventory),
     ...request,
   });

@@ -25,6 +25,8 @@ export interface ProjectRequest {
   readonly playbooks?: readonly string[] | undefined;
   /** False to skip the search, so that only the services remain. */
   readonly isSearched?: boolean;
+  /** The files of the inventory itself. */
+  readonly inventoryFiles?: readonly string[];
   readonly services?: readonly ServicePlay[];
   /** The folder of the project, if it is not to be found by the usual rules. */
   readonly root?: string | undefined;
@@ -48,6 +50,7 @@ export function openProject(system: System, request: ProjectRequest): Project {
           root,
           ownFolders: ownFolders.map((folder) => system.realPath(folder)),
           roleFolders: listRolesPaths(system, config),
+          otherFiles: new Set(request.inventoryFiles),
         });
   const folders = new Map<string, PlaybookFolder>();
   const openFolder = (path: string): PlaybookFolder =>

@@ -63,6 +63,8 @@ const assignment =
 const quoted = /"(?:[^"\\\r\n]|\\.)*"(?![^\s,}\]])|'(?:[^'\r\n]|'')*'(?![^\s,}\]])/y;
 /** A bracket that is not just the first character of a word. */
 const collection = /^[[{](?![^\s,:\]}]+(?:[\r\n]|$))/;
+/** Such as `${network.token}`, which names an export. */
+const reference = /^\$\{[\w-]+\.[^{}]*\}$/;
 const notSecret = /^(?:true|false|yes|no|on|off|null|none|~|[[{]|\$(?:\{|ANSIBLE_VAULT).*)$/is;
 
 /**
@@ -79,7 +81,9 @@ export function findWrittenSecrets(text: string): readonly WrittenSecret[] {
     const { start, end, isQuoted } = findValue(text, match.index, pattern.lastIndex, sign);
     const value = text.slice(start, end);
     const kind = properties.includes('!unsafe') ? 'unsafe' : 'string';
-    const isLiteral = isQuoted || !(notSecret.test(value) || anchors.has(value));
+    const isLiteral = isQuoted
+      ? !reference.test(value)
+      : !(notSecret.test(value) || anchors.has(value));
     if (isLiteral && isPlainSecret(key, { kind, value })) secrets.push({ key, start, end });
     pattern.lastIndex = Math.max(end, pattern.lastIndex);
   }

@@ -185,7 +185,7 @@ for (const ansible of await exampleVersions()) {
 
       it('a warning for a secret that everybody can read', () => {
         expect(
-          result.output.replace(/\s+/g, ' ').match(/holds a secret, and every user/g),
+          result.output.replace(/\s+/g, ' ').match(/may hold a secret, and every user/g),
         ).to.have.length(1);
       });
     });

@@ -51,7 +51,7 @@ describe('with declared variables,', () => {
     expect([typed.code, typed.stderr, typed.stdout]).to.deep.equal([0, '', plain.stdout]);
   });
 
-  it("ajv's compiler is loaded only if something is declared", async () => {
+  it('the code for types is loaded only if something is declared', async () => {
     const hook = join(folder, 'hook.cjs');
     const log = join(folder, 'loaded');
     writeFileSync(
@@ -69,12 +69,12 @@ describe('with declared variables,', () => {
       expect([code, stderr]).to.deep.equal([0, '']);
       return readFileSync(log, 'utf8')
         .split('\n')
-        .filter((path) => /(?:check-value|types|declared-variables)\.cjs$/.test(path));
+        .filter((path) => path.endsWith('/types.cjs'));
     };
     expect(await loaded('hosts:\n  - {name: gena, vars: {vpc_id: vpc-1}}\n')).to.deep.equal([]);
     expect(
       await loaded(`${declared}hosts:\n  - {name: gena, vars: {vpc_id: vpc-1}}\n`),
-    ).to.have.length(3);
+    ).to.have.length(1);
   });
 
   it('an expression or a transport may set a required variable; composed values are checked', () => {

@@ -42,7 +42,7 @@ def warn_of_readable_secrets(run: Run, service: Service) -> None:
         if run.render(file).is_secret and (mode is None or mode & stat.S_IROTH):
             fix = "change its `mode`" if file.mode else "add `sensitive: true`, or set its `mode`"
             run.warn(
-                f"{service.name}, {file.component}: {file.path} holds a secret, "
+                f"{service.name}, {file.component}: {file.path} may hold a secret, "
                 f"and every user of the host can read it; {fix}"
             )
 
