@@ -4,7 +4,8 @@
  */
 import type { Node } from '../../formats/yaml/node.js';
 import type { AnsibleReading, PlaysReading } from './session.js';
-import { entriesOf, printed, readExactJson, textsOf, valueAt } from './exact-json.js';
+import { printed, readExactJson, textsOf } from './exact-json.js';
+import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
 import type { Owner } from './outline/outline.js';
 
 export type Variables = ReadonlyMap<string, Node>;
@@ -75,15 +76,15 @@ export function parseAnsibleDocument(text: string | undefined): AnsibleDocument 
     if (name === '_meta') continue;
     groups.set(name, {
       name,
-      hosts: textsOf(valueAt(value, 'hosts')),
-      children: textsOf(valueAt(value, 'children')),
+      hosts: textsOf(nodeAt(value, 'hosts')),
+      children: textsOf(nodeAt(value, 'children')),
     });
-    groupVars.set(name, variablesIn(valueAt(value, 'vars')));
+    groupVars.set(name, variablesIn(nodeAt(value, 'vars')));
   }
   const named = [...groups.values()].flatMap((group) => group.children);
   for (const name of ['all', 'ungrouped', ...named])
     if (!groups.has(name)) groups.set(name, { name, hosts: [], children: [] });
-  const hostvars = entriesOf(valueAt(valueAt(root, '_meta'), 'hostvars'));
+  const hostvars = entriesOf(nodeAt(nodeAt(root, '_meta'), 'hostvars'));
   return {
     groups,
     groupVars,

@@ -4,7 +4,7 @@
  */
 import type { Source, Span } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { entriesOf, valueAt } from './exact-json.js';
+import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
 import { foldersOf, type NamedSources } from './failure-diagnostics.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { type Diagnostic, diagnostic } from '../../base/diagnostics/diagnostic.js';
@@ -62,7 +62,7 @@ function listPatterns(source: Source, root: Node | undefined): readonly Pattern[
       key.includes(':') ? [] : children,
     );
   return listYamlGroups(root).flatMap<Pattern>(([group]) => {
-    const hosts = valueAt(group.value, 'hosts');
+    const hosts = nodeAt(group.value, 'hosts');
     return hosts?.kind === 'string' ? [{ ...hosts, key: hosts.value }] : entriesOf(hosts);
   });
 }

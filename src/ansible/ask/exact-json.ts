@@ -3,7 +3,7 @@
  * values get the same location, because they do not come from a file.
  */
 import { readPythonJson, type JsonFault } from '../../formats/yaml/read/json.js';
-import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
+import type { Node } from '../../formats/yaml/node.js';
 import type { Source, Span } from '../../base/source/source.js';
 import type { Result } from '../../base/data/result.js';
 
@@ -27,16 +27,6 @@ export function readExactJson(source: Source): Result<Node, JsonFault> {
 /** Whether the node is NaN or infinite, which JSON cannot represent. */
 export function isNotFinite(node: Node): boolean {
   return node.kind === 'float' && !Number.isFinite(node.value);
-}
-
-/** The value of a key; undefined if it is absent or `node` is not a map. */
-export function valueAt(node: Node | undefined, key: string): Node | undefined {
-  return node?.kind === 'map' ? findEntry(node, key)?.value : undefined;
-}
-
-/** The entries of a map; none for anything else. */
-export function entriesOf(node: Node | undefined): MapNode['entries'] {
-  return node?.kind === 'map' ? node.entries : [];
 }
 
 /** The strings of a list; other items are skipped. */

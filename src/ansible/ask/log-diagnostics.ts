@@ -14,7 +14,8 @@ import { startOf, type Span } from '../../base/source/source.js';
 import { readMessages, reportsSkipping, type AnsibleMessage } from './messages.js';
 import type { LogEntry } from './session.js';
 import { findEncodingFault, findMisreadIni } from './encoding-fault.js';
-import { entriesOf, printed, readExactJson, valueAt } from './exact-json.js';
+import { printed, readExactJson } from './exact-json.js';
+import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
 import { shorten } from '../../base/text/shorten.js';
 import { withoutWrittenSecrets } from '../../base/diagnostics/conceal-plain.js';
 import { hasShebang } from '../../base/text/shebang.js';
@@ -220,7 +221,7 @@ function isScriptOutput(text: string): boolean {
     entriesOf(json.value).some(
       ({ key, value }) =>
         key === '_meta' ||
-        [value, valueAt(value, 'hosts'), valueAt(value, 'children')].some(
+        [value, nodeAt(value, 'hosts'), nodeAt(value, 'children')].some(
           (node) => node?.kind === 'list',
         ),
     )

@@ -2,7 +2,7 @@
 import { textAt, type Source, type Span } from '../../base/source/source.js';
 import type { Entry, Node } from '../../formats/yaml/node.js';
 import { plainType } from '../../formats/yaml/read/plain-scalars.js';
-import { entriesOf, valueAt } from './exact-json.js';
+import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
 import { parseAnsibleYaml } from '../../formats/yaml/read/ansible-yaml.js';
 import { expandRange } from '../../inventory/model/host-range.js';
 import { patternOf } from './outline/outline.js';
@@ -14,7 +14,7 @@ export function listYamlGroups(
 ): readonly (readonly [group: Entry, parent: string])[] {
   return entriesOf(node).flatMap((group) => [
     [group, parent] as const,
-    ...listYamlGroups(valueAt(group.value, 'children'), group.key),
+    ...listYamlGroups(nodeAt(group.value, 'children'), group.key),
   ]);
 }
 
@@ -53,8 +53,8 @@ function findRefused(group: Entry, parent: string, message: string): Entry | und
     entriesOf(group.value).find(
       ({ key, value }) => sections.has(key) && !isMap(value) && value.kind !== 'string',
     ) ??
-    entriesOf(valueAt(group.value, 'hosts')).find(isBadHost) ??
-    entriesOf(valueAt(group.value, 'vars')).find(
+    entriesOf(nodeAt(group.value, 'hosts')).find(isBadHost) ??
+    entriesOf(nodeAt(group.value, 'vars')).find(
       ({ key, value }) =>
         key === 'ansible_group_priority' && message.includes(`'${textAt(value)}'`),
     )

@@ -6,7 +6,7 @@
 import { join } from 'node:path';
 import { once, memo } from '../../base/data/memo.js';
 import { textAt, type Span } from '../../base/source/source.js';
-import { fieldOf } from '../playbooks/fields.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 import { lineOf, type Project } from '../playbooks/model.js';
 import { canCreate, listCreated } from '../playbooks/run-time.js';
 import { type VarsFolder, varsKinds } from '../vars-files/vars-folder.js';
@@ -140,7 +140,7 @@ const provisioning = /(?:Vagrantfile|molecule\.yml|\.(?:hcl|tf))$/;
 /** The words in the patterns of plays, in conditions on hosts and groups, and in the files of provisioning tools. */
 function listExpectedNames(project: Project, text: ProjectText): ReadonlyMap<string, Span> {
   const lines = [
-    ...project.plays.flatMap(({ node }) => fieldOf(node, 'hosts') ?? []),
+    ...project.plays.flatMap(({ node }) => nodeAt(node, 'hosts') ?? []),
     ...text.findLines(/\binventory_hostname\w* *[=!]=|\bin +group_names\b/),
     ...text.findLines(/\w/, provisioning),
   ];

@@ -11,7 +11,7 @@ import {
   type Diagnostic,
   type Outcome,
 } from '../../base/diagnostics/diagnostic.js';
-import type { RevisionTree } from '../../base/git/revision-tree.js';
+import { type RevisionTree, readFully } from '../../base/git/revision-tree.js';
 import {
   temporaryFileFault,
   withAnsible,
@@ -124,10 +124,7 @@ export async function readConfig(
   system: System,
   tree: RevisionTree | undefined,
 ): Promise<AnsibleConfig> {
-  let config: AnsibleConfig;
-  do config = readAnsibleConfig(tree?.withUntracked ?? system);
-  while ((await tree?.fetchMissing()) === true);
-  return config;
+  return await readFully(tree, () => readAnsibleConfig(tree?.withUntracked ?? system));
 }
 
 async function ask(

@@ -3,7 +3,8 @@
  * layers together produce another, a last layer holds it as unattributed.
  */
 import { memo, once } from '../../base/data/memo.js';
-import { entriesOf, nowhere, printed, readExactJson, valueAt } from '../ask/exact-json.js';
+import { nowhere, printed, readExactJson } from '../ask/exact-json.js';
+import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
 import { fileStart } from '../ask/log-diagnostics.js';
 import type { System } from '../../base/platform/system.js';
 import { listFiles } from '../../inventory/resolve/host-files.js';
@@ -46,7 +47,7 @@ function collectInline(
   system: System,
   { reading, positions }: AnsibleAnswer,
 ): ReadonlyMap<string, readonly Entry[]> {
-  const list = valueAt(parse(reading.values), 'values');
+  const list = nodeAt(parse(reading.values), 'values');
   const values = list?.kind === 'list' ? list.items : [];
   const secretSources = new Set(reading.secretSources);
   const starts = new Map<string, Span>();

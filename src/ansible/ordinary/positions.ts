@@ -5,7 +5,7 @@
 import { memo } from '../../base/data/memo.js';
 import { createItem, type Item } from '../../formats/inventory-text/item.js';
 import { hostsOf, patternOf } from '../ask/outline/outline.js';
-import { entriesOf } from '../ask/exact-json.js';
+import { entriesOf } from '../../formats/yaml/look-up.js';
 import { spanOf, type Source, type Span } from '../../base/source/source.js';
 import type { MapNode, Node } from '../../formats/yaml/node.js';
 

@@ -1,10 +1,6 @@
 /** Lenient access to the fields of plays and tasks: a value of the wrong kind counts as absent. */
-import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
+import type { MapNode, Node } from '../../formats/yaml/node.js';
 import { collectFromNodes } from '../../formats/yaml/walk.js';
-
-export function fieldOf(node: Node | undefined, key: string): Node | undefined {
-  return node?.kind === 'map' ? findEntry(node, key)?.value : undefined;
-}
 
 export function textOf(node: Node | undefined): string | undefined {
   if (node?.kind === 'string' || node?.kind === 'unsafe') return node.value;

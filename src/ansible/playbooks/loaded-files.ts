@@ -3,7 +3,8 @@
 import type { Span } from '../../base/source/source.js';
 import { scanJinja, type JinjaToken } from '../../inventory/expr/scan-jinja.js';
 import { listProjectFiles } from './all-files.js';
-import { fieldOf, itemsOf, textOf } from './fields.js';
+import { itemsOf, textOf } from './fields.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 import { listSpellings, locate, locateForTask, type Located, type Place } from './locate-files.js';
 import type { Project, Scope, Play } from './model.js';
 import { listDistinctScopes, listTasks, type PlacedTask, keyOfFiles } from './scope-files.js';
@@ -35,7 +36,7 @@ export function listLoadedFiles(project: Project): readonly FileReference[] {
     paths: enterFolders(project, located.paths).map((path) => files.system.realPath(path)),
   });
   const named = project.plays.flatMap((play) =>
-    itemsOf(fieldOf(play.node, 'vars_files'))
+    itemsOf(nodeAt(play.node, 'vars_files'))
       .flatMap(itemsOf)
       .map((item) => {
         const [text, place] = [
@@ -76,13 +77,13 @@ export function listIncludeTasks(project: Project, scope: Scope): readonly Place
 }
 
 export function includedName({ operand, args }: PlacedTask): string {
-  return operand ?? textOf(fieldOf(args, 'file') ?? fieldOf(args, 'dir')) ?? '';
+  return operand ?? textOf(nodeAt(args, 'file') ?? nodeAt(args, 'dir')) ?? '';
 }
 
 /** The files that an `include_vars` task can load, also those outside the project. */
 export function locateIncluded(task: PlacedTask): Located {
   const located = locateForTask(task.place, 'vars', includedName(task), task);
-  const hasFolders = fieldOf(task.args, 'dir') !== undefined;
+  const hasFolders = nodeAt(task.args, 'dir') !== undefined;
   const { project } = task.place;
   const paths = hasFolders
     ? enterFolders(project, located.paths)

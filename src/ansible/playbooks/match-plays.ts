@@ -8,7 +8,8 @@ import { compileGlob } from '../output/glob.js';
 import { matchHosts } from '../output/host-pattern.js';
 import type { ReadInventory } from '../output/read-back.js';
 import { splitPattern } from '../output/split-pattern.js';
-import { fieldOf, itemsOf, stringsIn } from './fields.js';
+import { itemsOf, stringsIn } from './fields.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Play, Project } from './model.js';
 import { isTemplated, replaceTemplates, wildcard } from './name-pattern.js';
 import { canCreate, listCreated, runsBefore, type Created } from './run-time.js';
@@ -140,7 +141,7 @@ function listAdded(
 }
 
 const readPattern = oncePerObject(({ node }: Play) => {
-  const texts = stringsIn(itemsOf(fieldOf(node, 'hosts')));
+  const texts = stringsIn(itemsOf(nodeAt(node, 'hosts')));
   const parts = texts.flatMap((text) =>
     splitPattern({ value: replaceTemplates(text, guessPattern), span: nowhere }),
   );

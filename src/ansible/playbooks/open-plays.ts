@@ -18,7 +18,8 @@ import {
 } from '../layers/play-view.js';
 import { readBack } from '../output/read-back.js';
 import { rankGroups } from '../vars-files/precedence.js';
-import { fieldOf, itemsOf, stringsIn } from './fields.js';
+import { itemsOf, stringsIn } from './fields.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 import { matchPlays, type PlayMatches } from './match-plays.js';
 import type { Play, Project, Scope } from './model.js';
 import { isTemplated } from './name-pattern.js';
@@ -203,5 +204,5 @@ function layerLister(
 }
 
 export const dependsOnHost = oncePerObject(({ node }: Play): boolean =>
-  stringsIn(itemsOf(fieldOf(node, 'vars_files'))).some(isTemplated),
+  stringsIn(itemsOf(nodeAt(node, 'vars_files'))).some(isTemplated),
 );

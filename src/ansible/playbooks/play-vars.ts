@@ -5,7 +5,8 @@
 import { memo } from '../../base/data/memo.js';
 import { startOf } from '../../base/source/source.js';
 import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
-import { fieldOf, mapsOf } from './fields.js';
+import { mapsOf } from './fields.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Play, Project, Scope } from './model.js';
 import type { Gap, ProjectFiles, TextTest } from './project-files.js';
 import {
@@ -85,7 +86,7 @@ function addSources(lower: readonly PlayVars[], higher: readonly PlayVars[]): re
 
 function ownSources({ node, importVars }: Play): readonly VarsSource[] {
   return [
-    ...mapsOf(fieldOf(node, 'vars')).map((from) => ({ kind: 'play_vars' as const, from })),
+    ...mapsOf(nodeAt(node, 'vars')).map((from) => ({ kind: 'play_vars' as const, from })),
     ...importVars.map((from) => ({ kind: 'import_vars' as const, from })),
   ];
 }

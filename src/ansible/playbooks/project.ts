@@ -11,7 +11,8 @@ import { isWithin } from '../../base/source/relative-path.js';
 import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import type { MapNode, Node } from '../../formats/yaml/node.js';
 import { findSourceFolders } from '../vars-files/play-settings.js';
-import { fieldOf, mapsOf, shortName, textOf } from './fields.js';
+import { mapsOf, shortName, textOf } from './fields.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 import { findPlaybookFiles, findRoot } from './find-playbooks.js';
 import { findCollection, listRolesPaths, openPlaybookFolder } from './locations.js';
 import type { Play, PlaybookFolder, Project, ServicePlay } from './model.js';
@@ -100,9 +101,9 @@ function playReader(
       const plays = (root?.kind === 'list' ? mapsOf(root) : []).flatMap((node): readonly Play[] => {
         const target = node.entries.find((entry) => shortName(entry.key) === 'import_playbook');
         if (target !== undefined)
-          return follow(target.value, folder, [...mapsOf(fieldOf(node, 'vars')), ...importVars]);
-        const name = textOf(fieldOf(node, 'name'));
-        return fieldOf(node, 'hosts') === undefined ? [] : [{ name, node, folder, importVars }];
+          return follow(target.value, folder, [...mapsOf(nodeAt(node, 'vars')), ...importVars]);
+        const name = textOf(nodeAt(node, 'name'));
+        return nodeAt(node, 'hosts') === undefined ? [] : [{ name, node, folder, importVars }];
       });
       open.delete(system.realPath(path));
       // A play that runs several times keeps its first and its last position.

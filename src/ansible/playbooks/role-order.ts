@@ -4,7 +4,8 @@
  */
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { MapNode } from '../../formats/yaml/node.js';
-import { fieldOf, flagOf, textOf } from './fields.js';
+import { flagOf, textOf } from './fields.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 import { locate } from './locate-files.js';
 import { privateRoleVars } from './locations.js';
 import { lineOf, type Play, type Project, type RoleUse, type Scope } from './model.js';
@@ -37,7 +38,7 @@ export function listExposed(project: Project, play: Play): RoleSources {
   const { entries } = linksOf(project, play, undefined);
   const calls = listNestedCalls(project, play);
   const expose = ({ use, isStatic }: RoleCall): RoleSources => {
-    const isPublic = flagOf(fieldOf(use.args, 'public'));
+    const isPublic = flagOf(nodeAt(use.args, 'public'));
     const { defaults, vars } = sourcesOf(project, play, use);
     const isIncluded = use.how === 'include_role';
     if (isIncluded && !(isPublic ?? isPrivate === false)) return { defaults: [], vars: [] };
@@ -159,7 +160,7 @@ function ownSources(
   part: 'defaults' | 'vars',
 ): readonly VarsSource[] {
   const kind = part === 'defaults' ? 'role_defaults' : 'role_vars';
-  const name = textOf(fieldOf(args, `${part}_from`)) ?? '';
+  const name = textOf(nodeAt(args, `${part}_from`)) ?? '';
   if (!isTemplated(name))
     return findRoleFiles(project.files, role, part, args).map((from) => ({
       kind,

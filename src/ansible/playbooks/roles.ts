@@ -1,7 +1,8 @@
 /** Reads a role: the places that name it, its dependencies, and the paths of its files. */
 import { extname, join, sep } from 'node:path';
 import type { MapNode, Node } from '../../formats/yaml/node.js';
-import { fieldOf, itemsOf, mapsOf, stringsIn, textOf } from './fields.js';
+import { itemsOf, mapsOf, stringsIn, textOf } from './fields.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 import { listSpellings, expandPattern } from './locate-files.js';
 import { findRole, type RoleSearch, listRoleFolders } from './locations.js';
 import type { Role, RoleUse } from './model.js';
@@ -32,7 +33,7 @@ export function readRoleEntries(
 ): readonly (RoleUse | Gap)[] {
   return itemsOf(list).flatMap((node): RoleUse | Gap | [] => {
     const name = textOf(
-      fieldOf(node, 'role') ?? fieldOf(node, 'name') ?? fieldOf(node, 'src') ?? node,
+      nodeAt(node, 'role') ?? nodeAt(node, 'name') ?? nodeAt(node, 'src') ?? node,
     );
     if (name === undefined) return [];
     const role = locateRole(files, name, node, search);
@@ -43,7 +44,7 @@ export function readRoleEntries(
       how: search.parent === undefined ? 'roles' : 'dependency',
       node,
       params: node.kind === 'map' && entries.length > 0 ? { ...node, entries } : undefined,
-      vars: mapsOf(fieldOf(node, 'vars')),
+      vars: mapsOf(nodeAt(node, 'vars')),
       args: undefined,
     };
   });
@@ -57,7 +58,7 @@ export function readRoleTask(
 ): readonly (RoleUse | Gap)[] {
   const { node, args, vars } = task;
   const how = task.action === 'import_role' ? 'import_role' : 'include_role';
-  const written = textOf(fieldOf(args, 'name') ?? fieldOf(args, 'role')) ?? '';
+  const written = textOf(nodeAt(args, 'name') ?? nodeAt(args, 'role')) ?? '';
   const use = (role: Role): RoleUse => ({ role, how, node, params: undefined, vars, args });
   const candidates =
     how === 'include_role' && isTemplated(written) ? guessRoles(files, written, task, search) : [];
@@ -117,9 +118,9 @@ export interface RoleMeta {
 export function readMeta(files: ProjectFiles, role: Role): RoleMeta {
   const [path] = findRoleFiles(files, role, 'meta');
   const { root, gap } = path === undefined ? {} : files.parseIf(path, namesOthers);
-  const collections = stringsIn(itemsOf(fieldOf(root, 'collections')));
+  const collections = stringsIn(itemsOf(nodeAt(root, 'collections')));
   return {
-    dependencies: fieldOf(root, 'dependencies'),
+    dependencies: nodeAt(root, 'dependencies'),
     collections: role.collection === undefined ? collections : [role.collection, ...collections],
     gap,
   };
@@ -140,7 +141,7 @@ export function findRoleFiles(
   args?: MapNode,
 ): readonly string[] {
   const all = listPart(files, role, part);
-  const from = textOf(fieldOf(args, `${part}_from`));
+  const from = textOf(nodeAt(args, `${part}_from`));
   const stem =
     from === undefined ? [role.path, part, 'main'].join(sep) : join(role.path, part, from);
   for (const end of from === undefined ? [...extensions, ''] : ['', ...extensions]) {

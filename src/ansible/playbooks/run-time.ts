@@ -2,7 +2,8 @@
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';
-import { fieldOf, flagOf, itemsOf, mapsOf, stringsIn, textOf } from './fields.js';
+import { flagOf, itemsOf, mapsOf, stringsIn, textOf } from './fields.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 import { includedName, listIncludeTasks, locateIncluded } from './loaded-files.js';
 import type { Play, Project, Scope } from './model.js';
 import {
@@ -69,7 +70,7 @@ function readCreated(task: Task): readonly Omit<Created, 'play'>[] {
   const how = task.action === 'group_by' ? 'group_by' : 'add_host';
   const read = (kind: Created['kind'], keys: readonly string[]): readonly Omit<Created, 'play'>[] =>
     keys
-      .flatMap((key) => stringsIn(itemsOf(fieldOf(task.args, key))))
+      .flatMap((key) => stringsIn(itemsOf(nodeAt(task.args, key))))
       .flatMap((text) => (isTemplated(text) ? text : text.split(',').map((name) => name.trim())))
       .map((text) => {
         const isOpen = !hasFixedText(toPattern(text));
@@ -112,8 +113,8 @@ export function findSetters(project: Project, play: Play, name: string): readonl
 const settersByPlay = new WeakMap<Play, Map<string, readonly Setter[]>>();
 
 function collectSetters(project: Project, play: Play, name: string): readonly Setter[] {
-  const prompts = mapsOf(fieldOf(play.node, 'vars_prompt'))
-    .filter((prompt) => textOf(fieldOf(prompt, 'name')) === name)
+  const prompts = mapsOf(nodeAt(play.node, 'vars_prompt'))
+    .filter((prompt) => textOf(nodeAt(prompt, 'name')) === name)
     .map((span): Setter => ({ how: 'vars_prompt', span }));
   const inScopes = listDistinctScopes(project, [play]).flatMap((scope) => [
     ...memo(settersByName(project, scope), name, () =>
@@ -145,11 +146,11 @@ function maySet(name: string): (text: string) => boolean {
 }
 
 function readSetters({ node, action, args }: Task, name: string): readonly Setter[] {
-  const registered = fieldOf(node, 'register');
+  const registered = nodeAt(node, 'register');
   if (registered !== undefined && textOf(registered) === name)
     return [{ how: 'register', span: registered }];
   if (action !== 'set_fact' && action !== 'add_host') return [];
-  const isDelegated = action === 'add_host' || flagOf(fieldOf(node, 'delegate_facts')) === true;
+  const isDelegated = action === 'add_host' || flagOf(nodeAt(node, 'delegate_facts')) === true;
   return args.entries
     .filter(
       ({ key }) =>
@@ -196,13 +197,13 @@ function findIncluded(
   name: string,
 ): readonly Setter[] {
   const [how, span] = ['include_vars' as const, task.node];
-  const holder = textOf(fieldOf(task.args, 'name'));
+  const holder = textOf(nodeAt(task.args, 'name'));
   if (holder !== undefined) return fitsPattern(toPattern(holder), name) ? [{ how, span }] : [];
   if (gap !== undefined) return [{ how, span, gap }];
   return paths.flatMap((path): Setter | [] => {
     const parsed = files.parseIf(path, mentions([name]));
     if (parsed.gap !== undefined) return { how, span, gap: parsed.gap };
-    const value = fieldOf(parsed.root, name);
+    const value = nodeAt(parsed.root, name);
     return value === undefined ? [] : { how, span: value, value };
   });
 }

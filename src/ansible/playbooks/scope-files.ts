@@ -1,6 +1,7 @@
 /** The files and tasks that belong to a scope. All files of a role count, whichever of them run. */
 import { memo, oncePerObject } from '../../base/data/memo.js';
-import { fieldOf, itemsOf, stringsIn, textOf } from './fields.js';
+import { itemsOf, stringsIn, textOf } from './fields.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 import { locate, locateForTask, type Place } from './locate-files.js';
 import type { Play, Project, Scope } from './model.js';
 import type { TextTest } from './project-files.js';
@@ -54,14 +55,14 @@ export function listPlayFiles(project: Project, scope: Scope): readonly string[]
     .filter(({ action }) => action === 'template')
     .flatMap(
       (task) =>
-        locateForTask(task.place, 'templates', textOf(fieldOf(task.args, 'src')) ?? '', task).paths,
+        locateForTask(task.place, 'templates', textOf(nodeAt(task.args, 'src')) ?? '', task).paths,
     );
   const varsFiles = listVarsFiles(project, scope.play);
   return [...new Set([...templates, ...varsFiles])].filter((path) => project.files.admits(path));
 }
 
 export function listVarsFiles(project: Project, { node, folder }: Play): readonly string[] {
-  return stringsIn(itemsOf(fieldOf(node, 'vars_files'))).flatMap(
+  return stringsIn(itemsOf(nodeAt(node, 'vars_files'))).flatMap(
     (name) => locate({ project, folder, file: node.source.path }, 'vars', name).paths,
   );
 }

@@ -5,7 +5,8 @@
 import { basename, sep } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { displayName } from '../../base/source/display-name.js';
-import { fieldOf, itemsOf, stringsIn, textOf } from './fields.js';
+import { itemsOf, stringsIn, textOf } from './fields.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 import { locate, locateForTask, type Place } from './locate-files.js';
 import type { Play, PlaybookFolder, Project, Role, RoleUse, Scope } from './model.js';
 import { isTemplated } from './name-pattern.js';
@@ -95,16 +96,16 @@ const linksOfRoles = oncePerObject((_folder: PlaybookFolder) => new Map<string, 
 export function linksOf(project: Project, play: Play, use: RoleUse | undefined): Links {
   const { folder, node } = play;
   if (use !== undefined) {
-    const from = ['tasks_from', 'handlers_from'].map((key) => textOf(fieldOf(use.args, key)));
+    const from = ['tasks_from', 'handlers_from'].map((key) => textOf(nodeAt(use.args, key)));
     const key = [use.role.path, ...from].join('\n');
     return memo(linksOfRoles(folder), key, () => readRoleLinks(project, folder, use));
   }
   return memo(linksOfPlays, play, () => {
-    const collections = stringsIn(itemsOf(fieldOf(node, 'collections')));
+    const collections = stringsIn(itemsOf(nodeAt(node, 'collections')));
     const place = { project, folder, file: node.source.path };
     const walk = startWalk(place, collections);
     const entries = walk.keep(
-      readRoleEntries(project.files, fieldOf(node, 'roles'), { folder, collections }),
+      readRoleEntries(project.files, nodeAt(node, 'roles'), { folder, collections }),
     );
     walk.followTasks(tasksOfPlay(play), place.file);
     return { entries, ...walk.finish() };
@@ -122,7 +123,7 @@ function readRoleLinks(project: Project, folder: PlaybookFolder, { role, args }:
   ]);
   if (mayLeaveRole(project, role))
     for (const part of ['tasks', 'handlers'] as const) {
-      const from = textOf(fieldOf(args, `${part}_from`)) ?? '';
+      const from = textOf(nodeAt(args, `${part}_from`)) ?? '';
       const paths = isTemplated(from)
         ? locate(place, part, from).paths
         : findRoleFiles(files, role, part, args);
@@ -230,7 +231,7 @@ function locateTasks(
   task: Task,
 ): { paths: readonly string[]; isTemplated: boolean; gap?: Gap } {
   const { files } = place.project;
-  const name = task.operand ?? textOf(fieldOf(task.args, 'file')) ?? '';
+  const name = task.operand ?? textOf(nodeAt(task.args, 'file')) ?? '';
   const part = place.file.includes(`${sep}handlers${sep}`) ? 'handlers' : 'tasks';
   const located = locateForTask(place, part, name, task);
   const existing = located.paths.filter((path) => files.system.kindOf(path) === 'file');

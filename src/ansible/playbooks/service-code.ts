@@ -6,7 +6,8 @@ import { isWithin } from '../../base/source/relative-path.js';
 import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import type { Service } from '../../inventory/model/inventory.js';
 import { taskFiles } from '../../inventory/model/service-files.js';
-import { fieldOf, textOf } from './fields.js';
+import { textOf } from './fields.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 import { findRoot } from './find-playbooks.js';
 import { locateForTask } from './locate-files.js';
 import type { Project, Role, Scope } from './model.js';
@@ -63,7 +64,7 @@ export function findServiceCode(
 export function listOwnFiles(project: Project, scope: Scope): readonly string[] {
   if (scope.use !== undefined) return scope.taskFiles;
   const sources = listTasks(project, scope, (text) => text.includes('src')).flatMap((task) => {
-    const name = textOf(fieldOf(task.args, 'src'));
+    const name = textOf(nodeAt(task.args, 'src'));
     const part = task.action === 'template' ? 'templates' : 'files';
     return name !== undefined && /^(?:template|copy)$/.test(task.action)
       ? locateForTask(task.place, part, name, task).paths

@@ -1,7 +1,8 @@
 /** Reads lists of tasks: their blocks are flattened, and each way to write an action is accepted. */
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
-import { fieldOf, mapsOf, shortName, textOf } from './fields.js';
+import { mapsOf, shortName, textOf } from './fields.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Play } from './model.js';
 import { replaceTemplates } from './name-pattern.js';
 
@@ -39,9 +40,9 @@ export const readTasks = oncePerObject((list: Node): readonly Task[] => {
     if (items?.kind !== 'list' || entered.has(items)) return;
     entered.add(items);
     for (const node of mapsOf(items)) {
-      const vars = [...outer, ...mapsOf(fieldOf(node, 'vars'))];
-      if (fieldOf(node, 'block') === undefined) tasks.push({ node, vars, ...readAction(node) });
-      else for (const key of ['block', 'rescue', 'always']) enter(fieldOf(node, key), vars);
+      const vars = [...outer, ...mapsOf(nodeAt(node, 'vars'))];
+      if (nodeAt(node, 'block') === undefined) tasks.push({ node, vars, ...readAction(node) });
+      else for (const key of ['block', 'rescue', 'always']) enter(nodeAt(node, key), vars);
     }
   };
   enter(list, []);
@@ -51,7 +52,7 @@ export const readTasks = oncePerObject((list: Node): readonly Task[] => {
 /** In the order in which Ansible loads them, which decides between two imported roles. */
 export function tasksOfPlay({ node }: Play): readonly Task[] {
   return ['handlers', 'pre_tasks', 'post_tasks', 'tasks'].flatMap((key) => {
-    const list = fieldOf(node, key);
+    const list = nodeAt(node, key);
     return list === undefined ? [] : readTasks(list);
   });
 }
@@ -64,11 +65,11 @@ export function inputsOf({ node, vars }: Task): readonly Node[] {
 
 function readAction(node: MapNode): Pick<Task, 'action' | 'args' | 'operand'> {
   const own = node.entries.find(({ key }) => actions.has(shortName(key)));
-  const given = own?.value ?? fieldOf(node, 'action') ?? fieldOf(node, 'local_action');
-  const line = own === undefined ? (fieldOf(given, 'module') ?? given) : given;
+  const given = own?.value ?? nodeAt(node, 'action') ?? nodeAt(node, 'local_action');
+  const line = own === undefined ? (nodeAt(given, 'module') ?? given) : given;
   const { words, entries } = splitLine(line);
   const action = shortName(own?.key ?? words.shift() ?? '');
-  const maps = [...mapsOf(given), ...mapsOf(fieldOf(node, 'args'))];
+  const maps = [...mapsOf(given), ...mapsOf(nodeAt(node, 'args'))];
   const written = maps
     .flatMap((map) => map.entries)
     .filter(({ key }) => own !== undefined || key !== 'module');

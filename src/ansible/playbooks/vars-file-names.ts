@@ -7,7 +7,8 @@ import { holdsRedacted } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { rawOfData, rawOfNode } from '../../inventory/expr/convert.js';
 import { render, templateAt, type Raw } from '../../inventory/expr/expressions.js';
-import { fieldOf, itemsOf, textOf } from './fields.js';
+import { itemsOf, textOf } from './fields.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 import { locate, type Located } from './locate-files.js';
 import type { Play, Project } from './model.js';
 import { isTemplated } from './name-pattern.js';
@@ -34,7 +35,7 @@ export function resolveVarsFiles(
   const [sources, gaps]: [VarsSource[], Gap[]] = [[], []];
   const lookup = (name: string): Raw | undefined =>
     magicValue(project, play, host, name) ?? toRaw(name, lookUp(name, sources));
-  for (const entry of itemsOf(fieldOf(play.node, 'vars_files'))) {
+  for (const entry of itemsOf(nodeAt(play.node, 'vars_files'))) {
     // Of a nested list, Ansible loads the first file that exists.
     let condition: string | undefined;
     let gap: Gap | undefined;

@@ -57,13 +57,6 @@ export function createNameIndex(names: Iterator<string>): NameIndex {
   };
 }
 
-/** The index of `names`. */
-export function indexNames(names: readonly string[]): NameIndex {
-  const index = createNameIndex(names.values());
-  index.grow(names.length);
-  return index;
-}
-
 /** A batch of names, both sorted and keyed by their lower-case form. */
 interface NameBucket {
   readonly sorted: readonly string[];

@@ -12,14 +12,14 @@ import { serviceGroup, tagGroup } from '../model/safe-name.js';
 import { secretSourceData } from '../model/secret-source-data.js';
 import { holdsSensitive } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { pushAll } from '../../base/data/arrays.js';
+import { pushAll, countBefore } from '../../base/data/arrays.js';
 import { byCodePoint } from '../../base/data/order.js';
 import type { ResolvedHost } from './resolved-host.js';
 import { servicesData } from './service-data.js';
 import { transportVariables } from './transport.js';
 import type { Variable } from './variables.js';
 import { hasSensitiveTemplate, redactTemplates } from '../model/sensitive-templates.js';
-import { oncePerObject } from '../../base/data/memo.js';
+import { oncePerObject, once } from '../../base/data/memo.js';
 import { definitionData } from '../model/definition-data.js';
 
 /** The values that `compose` set on a host. */
@@ -115,17 +115,8 @@ function transportValue(name: string, { host }: ResolvedHost): Node | undefined 
 
 /** Binary search in a list sorted by rank. */
 export function findVariable(variables: readonly Variable[], rank: number): Variable | undefined {
-  let low = 0;
-  let high = variables.length - 1;
-  while (low <= high) {
-    const middle = (low + high) >> 1;
-    const variable = variables[middle];
-    const distance = variable === undefined ? 0 : variable.rank - rank;
-    if (distance === 0) return variable;
-    if (distance < 0) low = middle + 1;
-    else high = middle - 1;
-  }
-  return undefined;
+  const variable = variables[countBefore(variables, (other) => other.rank < rank)];
+  return variable?.rank === rank ? variable : undefined;
 }
 
 /** Looks up the variables that Ansible and this tool provide, including those of service groups. */
@@ -202,9 +193,4 @@ export function shortName(host: string): string {
   return host.includes(':') || /^\d+(?:\.\d+){3}$/.test(host)
     ? host
     : (host.split('.', 1)[0] ?? '');
-}
-
-function once<T>(make: () => T): () => T {
-  let cached: { readonly value: T } | undefined;
-  return () => (cached ??= { value: make() }).value;
 }

@@ -9,6 +9,7 @@ import { textAt } from '../../base/source/source.js';
 import { nearest, didYouMean } from '../../base/text/suggest.js';
 import { fieldsOf, type DataLocation } from './locate.js';
 import { fitsPointer, inlineText } from './inline-text.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 
 interface FieldAlias {
   /** The JSON pointer of the map that has the field; a `*` is any one key or index. */
@@ -161,9 +162,5 @@ function allFields({ oneOf = [] }: DataLocation['schema']): readonly string[] {
 }
 
 function hasField(node: Node, name: string): boolean {
-  return entryValue(node, name) !== undefined;
-}
-
-function entryValue(node: Node, name: string): Node | undefined {
-  return node.kind === 'map' ? findEntry(node, name)?.value : undefined;
+  return nodeAt(node, name) !== undefined;
 }

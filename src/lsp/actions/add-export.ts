@@ -10,7 +10,7 @@ import { addToSection, fileForSection, type QuickFix } from './edits.js';
 import { expectedTypeAt } from '../language/expected-type.js';
 import { nameAt } from '../navigate/navigate.js';
 import type { LocatedDocument } from '../session/session.js';
-import { nodeAt } from '../language/tree.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 
 /** `span` is the name of the export in a reference. */
 export function addExport(

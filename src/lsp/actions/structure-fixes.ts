@@ -17,7 +17,7 @@ import {
   type QuickFix,
 } from './edits.js';
 import { fieldsAt, schemasAt, wordsAt } from '../language/schema-at.js';
-import { itemsOf, nodeAt } from '../language/tree.js';
+import { itemsOf, nodeAt } from '../../formats/yaml/look-up.js';
 
 /** The field that a diagnostic is about. */
 interface LocatedField {

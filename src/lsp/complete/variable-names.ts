@@ -3,7 +3,7 @@ import type { ValueKeys } from '../../inventory/expr/scan-jinja.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
 import type { InventoryIndex } from '../session/analysis.js';
-import { entriesOf, itemsOf, nodeAt } from '../language/tree.js';
+import { entriesOf, itemsOf, nodeAt } from '../../formats/yaml/look-up.js';
 
 /** Each layer's value at a path. Sensitive values are omitted, since even their keys are secret. */
 function assignedValues({ definitions }: InventoryIndex, keys: ValueKeys): readonly Node[] {

@@ -8,7 +8,7 @@ import { declaredTypeAt, membersOf } from '../../inventory/types/type-at.js';
 import { plainType, type Field, type Type } from '../../inventory/types/type.js';
 import type { Analysis, InventoryIndex } from '../session/analysis.js';
 import { ansibleVariables } from './ansible-variables.js';
-import { nodeAt } from './tree.js';
+import { nodeAt } from '../../formats/yaml/look-up.js';
 
 /** Joins the non-empty strings as paragraphs; undefined if there are none. */
 export function paragraphs(...texts: readonly (string | undefined)[]): string | undefined {

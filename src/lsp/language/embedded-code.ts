@@ -16,7 +16,7 @@ import { memo } from '../../base/data/memo.js';
 import { wordSpan } from '../../base/source/word-span.js';
 import type { Span } from '../../base/source/source.js';
 import { mayHoldReferences } from '../../inventory/upstream/reference-text.js';
-import { entriesOf, itemsOf, nodeAt } from './tree.js';
+import { entriesOf, itemsOf, nodeAt } from '../../formats/yaml/look-up.js';
 
 export interface JinjaText {
   readonly node: StringNode;

@@ -7,7 +7,7 @@ import { exportsOf } from '../session/exports-of.js';
 import type { LocatedDocument } from '../session/session.js';
 import { exportDescription } from './descriptions.js';
 import type { Member } from './parts.js';
-import { itemsOf, nodeAt } from './tree.js';
+import { itemsOf, nodeAt } from '../../formats/yaml/look-up.js';
 
 export interface Referable {
   readonly name: string;

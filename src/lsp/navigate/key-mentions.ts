@@ -16,7 +16,7 @@ import { parseReferences, type Reference } from '../../inventory/upstream/refere
 import type { Draft, InventoryIndex } from '../session/analysis.js';
 import { embeddedCode, tokensWithSpans } from '../language/embedded-code.js';
 import { scopeOfUpstream, type KeyMention, type KeyPath } from './mentions.js';
-import { entriesOf, itemsOf, nodeAt } from '../language/tree.js';
+import { entriesOf, itemsOf, nodeAt } from '../../formats/yaml/look-up.js';
 
 export interface KeySearch {
   /** Whether a key or string could contain a match. */

@@ -20,7 +20,7 @@ import { spanInScalar } from '../../inventory/upstream/span-in-scalar.js';
 import { parseReferences } from '../../inventory/upstream/reference-text.js';
 import { embeddedCode, type JinjaText } from '../language/embedded-code.js';
 import { lookedUpNames } from '../language/looked-up-names.js';
-import { entriesOf, itemsOf, nodeAt } from '../language/tree.js';
+import { entriesOf, itemsOf, nodeAt } from '../../formats/yaml/look-up.js';
 import { findSourceMentions, listFieldTypes } from './source-mentions.js';
 
 export type NameKind =

@@ -9,7 +9,7 @@ import { fieldDescription } from '../language/descriptions.js';
 import { findEachAt, listNamedSource, listUpstreams } from '../language/referables.js';
 import { partBelow, partOfExport, type Member, type ValuePart } from '../language/parts.js';
 import type { LocatedDocument } from '../session/session.js';
-import { entriesOf } from '../language/tree.js';
+import { entriesOf } from '../../formats/yaml/look-up.js';
 
 export interface ReferencePart extends ValuePart {
   /** The text of the reference up to this part. */

@@ -4,7 +4,7 @@ import type { Span } from '../../base/source/source.js';
 import type { Node, StringNode } from '../../formats/yaml/node.js';
 import { mayHoldReferences, parseReferences } from '../../inventory/upstream/reference-text.js';
 import { spanInScalar } from '../../inventory/upstream/span-in-scalar.js';
-import { entriesOf, itemsOf, nodeAt } from '../language/tree.js';
+import { entriesOf, itemsOf, nodeAt } from '../../formats/yaml/look-up.js';
 
 /** Fits `Mention`. */
 export interface SourceMention {

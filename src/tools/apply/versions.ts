@@ -5,7 +5,7 @@
 import { fail, ok, type Result } from '../../base/data/result.js';
 import { diagnostic, type Diagnostic, type Outcome } from '../../base/diagnostics/diagnostic.js';
 import { newestFirst } from '../../inventory/state/change-state.js';
-import { changesBetween, type ExportChange } from '../../inventory/state/changes.js';
+import { changesBetween } from '../../inventory/state/changes.js';
 import { locationOfState } from '../../inventory/state/declaration.js';
 import { readEnvelope } from '../../inventory/state/envelope.js';
 import { readState } from '../../inventory/state/read-state.js';
@@ -13,6 +13,7 @@ import { reportFault, type Backend, type History } from '../../inventory/state/s
 import type { State } from '../../inventory/state/state.js';
 import { failed, underLock } from '../../inventory/state/under-lock.js';
 import { openBackend, type StateContext } from './state-context.js';
+import { actionOf } from '../diff/model.js';
 
 /** The version with this serial, or the reason why it cannot be read. */
 export async function readVersion(
@@ -93,13 +94,8 @@ function changesSince(
   if (before === undefined && after.serial !== 1) return undefined;
   return changesBetween(before?.exports ?? new Map(), after.exports).map((change) => ({
     name: change.name,
-    action: actionOf(change),
+    action: actionOf(change.before, change.after),
   }));
-}
-
-function actionOf({ before, after }: ExportChange): ExportAction {
-  if (before === undefined) return 'added';
-  return after === undefined ? 'removed' : 'changed';
 }
 
 export interface Purged {

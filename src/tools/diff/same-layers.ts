@@ -3,12 +3,11 @@
  * Each tag and each shared list of tags is compared only once.
  */
 import type { Inventory, Tag } from '../../inventory/model/inventory.js';
-import { identical } from '../../inventory/resolve/unify.js';
-import type { MapNode } from '../../formats/yaml/node.js';
 import { memoizePairs } from './host-sets.js';
 import type { HostPair } from './match-hosts.js';
 import type { TagRenames } from './match-tags.js';
 import type { Side } from './model.js';
+import { sameNode } from './same-transport.js';
 
 export function sameLayers(
   old: Side,
@@ -18,7 +17,7 @@ export function sameLayers(
   const [before, after] = [old.resolved.inventory.vars, current.resolved.inventory.vars];
   if (
     before.length !== after.length ||
-    !before.every((vars, index) => sameVars(vars, after[index]))
+    !before.every((vars, index) => sameNode(vars, after[index]))
   )
     return () => false;
   const tagPairs = sameTags(old.resolved.inventory, current.resolved.inventory, renames);
@@ -29,7 +28,7 @@ export function sameLayers(
   return ({ old: oldHost, new: newHost }) =>
     (oldHost.files ?? newHost.files) === undefined &&
     (oldHost.isAlone ? compare : cachedCompare)(oldHost.tags, newHost.tags) &&
-    sameVars(oldHost.host.definition.vars, newHost.host.definition.vars);
+    sameNode(oldHost.host.definition.vars, newHost.host.definition.vars);
 }
 
 /** Tags with the same content and order: old → new. */
@@ -41,12 +40,8 @@ function sameTags(
   const tagPairs = new Map<Tag, Tag>();
   for (const [name, oldTag] of before) {
     const newTag = after.get(renames.get(name) ?? name);
-    if (newTag?.order === oldTag.order && sameVars(oldTag.vars, newTag.vars))
+    if (newTag?.order === oldTag.order && sameNode(oldTag.vars, newTag.vars))
       tagPairs.set(oldTag, newTag);
   }
   return tagPairs;
-}
-
-function sameVars(left: MapNode | undefined, right: MapNode | undefined): boolean {
-  return left === undefined || right === undefined ? left === right : identical(left, right);
 }

@@ -46,6 +46,6 @@ function sameFields(before: Transport, after: Transport): boolean {
   return before.type === after.type;
 }
 
-function sameNode(before: Node | undefined, after: Node | undefined): boolean {
+export function sameNode(before: Node | undefined, after: Node | undefined): boolean {
   return before === undefined || after === undefined ? before === after : identical(before, after);
 }

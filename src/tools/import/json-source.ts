@@ -7,13 +7,8 @@
  */
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 import type { Source, Span } from '../../base/source/source.js';
-import {
-  entriesOf,
-  isNotFinite,
-  nowhere,
-  readExactJson,
-  valueAt,
-} from '../../ansible/ask/exact-json.js';
+import { isNotFinite, nowhere, readExactJson } from '../../ansible/ask/exact-json.js';
+import { entriesOf, nodeAt } from '../../formats/yaml/look-up.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 
 export interface ScriptOutput {
@@ -51,7 +46,7 @@ export function readScriptOutput(
   if (someLeaf(root, hasLoneSurrogate))
     return fail({ message: 'it contains half of a surrogate pair' });
   const builder: InventoryBuilder = { groups: new Map(), hostvars: new Map(), fault: undefined };
-  const hostvars = valueAt(valueAt(root, '_meta'), 'hostvars');
+  const hostvars = nodeAt(nodeAt(root, '_meta'), 'hostvars');
   for (const { key, value } of entriesOf(hostvars)) addHostvars(builder, key, value);
   for (const { key, value } of root.entries) if (key !== '_meta') addGroup(builder, key, value);
   if (builder.fault !== undefined) return fail({ message: builder.fault });

@@ -9,6 +9,7 @@ import type { Span, Spanned } from '../../base/source/source.js';
 import { removable, type Finding, plain } from './finding.js';
 import { hasHosts, inventoryOf, type Linted } from './linted.js';
 import { unknownNamesIn } from './unknown-names.js';
+import { countBefore } from '../../base/data/arrays.js';
 
 export function findEmptyGroups(linted: Linted): Finding[] {
   const { ansible, upstreams } = inventoryOf(linted);
@@ -51,12 +52,7 @@ function containsStartOf(spans: readonly Span[]): (span: Span) => boolean {
   for (const sorted of starts.values()) sorted.sort((left, right) => left - right);
   return ({ source, start, end }) => {
     const sorted = starts.get(source) ?? [];
-    let [low, high] = [0, sorted.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((sorted[middle] ?? 0) < start) low = middle + 1;
-      else high = middle;
-    }
+    const low = countBefore(sorted, (other) => other < start);
     return (sorted[low] ?? Infinity) <= end;
   };
 }

@@ -7,7 +7,7 @@ import { variablePath } from '../../../src/inventory/resolve/path-text.js';
 import { parsePath, pathText } from '../../../src/base/text/path-text.js';
 import { findClashes, identical, unify } from '../../../src/inventory/resolve/unify.js';
 import type { Node } from '../../../src/formats/yaml/node.js';
-import { indexNames } from '../../../src/base/text/name-index.js';
+import { createNameIndex } from '../../../src/base/text/name-index.js';
 import { nearest, suggestion } from '../../../src/base/text/suggest.js';
 import {
   compatibleNodes,
@@ -254,7 +254,8 @@ describe('suggestions', () => {
   });
   it('find transpositions, case differences and small edits among many names', () => {
     const names = Array.from({ length: 500 }, (_, number) => `web-${number}`);
-    const index = indexNames([...names, 'edge', 'Cache']);
+    const index = createNameIndex([...names, 'edge', 'Cache'].values());
+    index.grow(names.length + 2);
     expect(index.nearest('egde', 1)).to.equal('edge');
     expect(index.nearest('cache', 1)).to.equal('Cache');
     expect(index.nearest('wbe-77', 2)).to.equal('web-77');

@@ -3,7 +3,8 @@
  * host, a group or host that a task creates, `localhost`, or a play that loads the file by its name.
  */
 import { sep, join, dirname, resolve } from 'node:path';
-import { fieldOf, itemsOf, stringsIn } from '../../../ansible/playbooks/fields.js';
+import { itemsOf, stringsIn } from '../../../ansible/playbooks/fields.js';
+import { nodeAt } from '../../../formats/yaml/look-up.js';
 import { listLoadedFiles } from '../../../ansible/playbooks/loaded-files.js';
 import { describePlay, lineOf, type Play } from '../../../ansible/playbooks/model.js';
 import { canCreate, listCreated, type Created } from '../../../ansible/playbooks/run-time.js';
@@ -72,7 +73,7 @@ export function findReach(
 const readInventory = oncePerObject(({ side }: PlaySide) => readBack(side.resolved));
 
 function targetsLocalhost({ node }: Play): boolean {
-  return stringsIn(itemsOf(fieldOf(node, 'hosts'))).some((text) =>
+  return stringsIn(itemsOf(nodeAt(node, 'hosts'))).some((text) =>
     /\blocalhost\b|127\.0\.0\.1/.test(text),
   );
 }

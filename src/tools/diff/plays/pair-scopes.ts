@@ -1,5 +1,6 @@
 /** Pairs the plays of both sides, and the uses of roles within them. */
-import { fieldOf, itemsOf, stringsIn } from '../../../ansible/playbooks/fields.js';
+import { itemsOf, stringsIn } from '../../../ansible/playbooks/fields.js';
+import { nodeAt } from '../../../formats/yaml/look-up.js';
 import type { Play, Scope } from '../../../ansible/playbooks/model.js';
 import { contentsOf } from '../../../ansible/playbooks/scopes.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
@@ -37,7 +38,7 @@ export function pairScopes(
 ): readonly Pair<Scope>[] {
   const fileOf = (play: Play, side: 'old' | 'new'): string =>
     play.service ? 'service' : sides[side].identify(play.node.source.path);
-  const hostsOf = ({ node }: Play): string => stringsIn(itemsOf(fieldOf(node, 'hosts'))).join();
+  const hostsOf = ({ node }: Play): string => stringsIn(itemsOf(nodeAt(node, 'hosts'))).join();
   const plays = pairBy(
     mapBoth(sides, (side) => side.plays().project.plays.filter(isCompared)),
     [

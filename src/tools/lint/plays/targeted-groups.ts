@@ -1,7 +1,8 @@
 /** Finds where playbooks, roles and templates rely on a group, although it may have no hosts. */
 import type { FileUse } from '../../../ansible/file-use/file-use.js';
 import { compileGlob } from '../../../ansible/output/glob.js';
-import { fieldOf, itemsOf, stringsIn } from '../../../ansible/playbooks/fields.js';
+import { itemsOf, stringsIn } from '../../../ansible/playbooks/fields.js';
+import { nodeAt } from '../../../formats/yaml/look-up.js';
 import { canCreate, listCreated } from '../../../ansible/playbooks/run-time.js';
 import { once } from '../../../base/data/memo.js';
 import { textAt, type Span } from '../../../base/source/source.js';
@@ -11,7 +12,7 @@ import { regexMatcher } from '../../../inventory/expr/expressions.js';
 export function findTargets({ project, text }: FileUse): (group: string) => Span | undefined {
   const patterns = once(() =>
     project.plays.flatMap(({ node }) =>
-      stringsIn(itemsOf(fieldOf(node, 'hosts')))
+      stringsIn(itemsOf(nodeAt(node, 'hosts')))
         .flatMap((pattern) =>
           pattern.startsWith('~') ? pattern : pattern.split(/[^\p{L}\w.*?-]+/u),
         )

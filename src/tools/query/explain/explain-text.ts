@@ -25,6 +25,7 @@ import {
   type RecordOriginsAt,
 } from './record-origins.js';
 import { explainLoss } from '../../../ansible/layers/loss-rules.js';
+import { mapParts } from '../../../formats/yaml/walk.js';
 
 const reasons: Readonly<Record<LossReason, string>> = {
   replaced: 'replaced',
@@ -273,12 +274,7 @@ function displayText(node: Node): string {
 /** A source value may contain `!unset`, which has no equivalent in JSON. */
 function withUnsetAsString(node: Node): Node {
   if (node.kind === 'unset') return { ...node, kind: 'string', value: '!unset' };
-  return node.kind === 'map'
-    ? {
-        ...node,
-        entries: node.entries.map((entry) => ({ ...entry, value: withUnsetAsString(entry.value) })),
-      }
-    : node;
+  return node.kind === 'map' ? mapParts(node, withUnsetAsString) : node;
 }
 
 /** The overridden value; `!unset` has none. */

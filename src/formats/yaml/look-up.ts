@@ -1,7 +1,7 @@
 /**
- * Lenient accessors for trees that are being edited. A node of the wrong kind is treated as empty.
+ * Lenient access to nodes of any kind. A node of the wrong kind is treated as empty.
  */
-import { findEntry, type Entry, type Node } from '../../formats/yaml/node.js';
+import { findEntry, type Entry, type Node } from './node.js';
 
 export function entriesOf(node: Node | undefined): readonly Entry[] {
   return node?.kind === 'map' ? node.entries : [];
@@ -13,8 +13,7 @@ export function itemsOf(node: Node | undefined): readonly Node[] {
 
 /** The value at a path of keys. */
 export function nodeAt(root: Node | undefined, ...keys: readonly string[]): Node | undefined {
-  return keys.reduce(
-    (node, key) => (node?.kind === 'map' ? findEntry(node, key)?.value : undefined),
-    root,
-  );
+  let node = root;
+  for (const key of keys) node = node?.kind === 'map' ? findEntry(node, key)?.value : undefined;
+  return node;
 }
