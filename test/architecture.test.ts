@@ -202,6 +202,10 @@ describe('in the sources,', () => {
     expect(files.filter((file) => /\bconsole\./.test(code(file)))).to.deep.equal([]);
   });
 
+  it('no export can be reassigned, because the build copies the exports of shared files', () => {
+    expect(files.filter((file) => /^export (?:let|var) /m.test(code(file)))).to.deep.equal([]);
+  });
+
   it('no array is spread into a built-in function, where a large one would overflow the stack', () => {
     const calls = [root, ...readdirSync(packages).map((name) => join(packages, name, 'src'))]
       .filter((folder) => existsSync(folder))

@@ -12,6 +12,7 @@ import { lineOf } from '../playbooks/model.js';
 import type { VarsFolder } from '../vars-files/vars-folder.js';
 import type { FileUse } from './file-use.js';
 import { isNotForAnsible } from './project-text.js';
+import { controllerNames } from '../../base/text/ansible-names.js';
 
 export interface OwnerNames {
   readonly group_vars: ReadonlySet<string>;
@@ -29,8 +30,6 @@ interface Search {
   readonly folder: VarsFolder;
 }
 
-/** Ansible gives these hosts to every inventory. */
-const localNames = new Set(['localhost', '127.0.0.1', '::1']);
 const sopsEnding = /\.sops\.(?:ya?ml|json)$/;
 /** Endings that people give to variables files, and that are not part of a host's name. */
 const wrongEnding = /(?:\.(?:ya?ml|json|ini|toml|cfg|conf|vars|vault|enc|j2))+$/i;
@@ -55,7 +54,7 @@ function checkEntry(search: Search, entry: string): readonly UnusedFile[] {
   const stem = folder.kind === 'group_vars' ? plain.replace(/\.[^.]*$/, '') : plain;
   const names = [entry, folder.findOwner(entry), plain, stem];
   const exists = (name: string): boolean =>
-    owners[folder.kind].has(name) || (folder.kind === 'host_vars' && localNames.has(name));
+    owners[folder.kind].has(name) || (folder.kind === 'host_vars' && controllerNames.has(name));
   const owner = names.find(exists);
   if (owner === undefined) return checkOwnerless(search, entry, paths);
   const read = new Set(names.filter(exists).flatMap((name) => folder.findFiles(name)));

@@ -18,6 +18,7 @@ import { displayName } from '../../base/source/display-name.js';
 import { pluginName } from '../../base/text/collection-names.js';
 import { hasShebang } from '../../base/text/shebang.js';
 import { fileWord } from '../../base/text/shell-word.js';
+import { shortPluginName } from '../../base/text/ansible-names.js';
 
 /** The settings that change values and name no code, besides those of `PlaySettings`. */
 const harmlessSettings = {
@@ -82,12 +83,8 @@ export function confineEnvironment(
   };
 }
 
-function shortenName(plugin: string): string {
-  return plugin.replace(/^ansible\.(?:builtin|legacy)\./, '');
-}
-
 function listInventoryPlugins(config: AnsibleConfig): readonly string[] {
-  return config.get(settings.INVENTORY_ENABLED)?.value.map(shortenName) ?? defaultParsers;
+  return config.get(settings.INVENTORY_ENABLED)?.value.map(shortPluginName) ?? defaultParsers;
 }
 
 export function readsVarsFiles(config: AnsibleConfig): boolean {
@@ -100,7 +97,7 @@ function listVarsPlugins(config: AnsibleConfig): readonly string[] {
     env: ['ANSIBLE_VARS_ENABLED'],
     ini: ['defaults.vars_plugins_enabled'],
   });
-  return enabled?.value.map(shortenName).filter((name) => name !== '') ?? [filesPlugin];
+  return enabled?.value.map(shortPluginName).filter((name) => name !== '') ?? [filesPlugin];
 }
 
 /** An error for each inventory file that is a program, or the configuration of a plugin. */

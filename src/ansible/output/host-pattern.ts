@@ -14,6 +14,7 @@ import { nearest, didYouMean } from '../../base/text/suggest.js';
 import { carrierPrefix } from './carriers.js';
 import { compileGlob } from './glob.js';
 import type { ReadInventory } from './read-back.js';
+import { controllerNames } from '../../base/text/ansible-names.js';
 
 type HostPattern = Spanned<string>;
 
@@ -198,11 +199,8 @@ function matcherOf(
   };
 }
 
-/** Names that Ansible uses for the local machine, even if the inventory does not define them. */
-const local: ReadonlySet<string> = new Set(['localhost', '127.0.0.1', '::1']);
-
 function noMatch({ groups, hosts }: ReadInventory, { value, span }: HostPattern): Diagnostic {
-  if (local.has(value))
+  if (controllerNames.has(value))
     return diagnostic('ansible/no-match', span, `\`${value}\` is not a host in the inventory`, {
       help: 'Ansible creates it implicitly, without variables; to include it here, add it to `hosts`',
     });

@@ -30,8 +30,3 @@ export function stringsIn(nodes: readonly Node[], withKeys = false): readonly st
     [withKeys ? entry?.key : undefined, textOf(node)].filter((text) => text !== undefined),
   ).flat();
 }
-
-/** Drops `ansible.builtin.` and `ansible.legacy.`. */
-export function shortName(action: string): string {
-  return action.replace(/^ansible\.(?:builtin|legacy)\./, '');
-}

@@ -11,13 +11,14 @@ import { isWithin } from '../../base/source/relative-path.js';
 import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import type { MapNode, Node } from '../../formats/yaml/node.js';
 import { findSourceFolders } from '../vars-files/play-settings.js';
-import { mapsOf, shortName, textOf } from './fields.js';
+import { mapsOf, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { findPlaybookFiles, findRoot } from './find-playbooks.js';
 import { findCollection, listRolesPaths, openPlaybookFolder } from './locations.js';
 import type { Play, PlaybookFolder, Project, ServicePlay } from './model.js';
 import { isTemplated, replaceTemplates } from './name-pattern.js';
 import { openProjectFiles, type ProjectFiles } from './project-files.js';
+import { shortPluginName } from '../../base/text/ansible-names.js';
 
 export interface ProjectRequest {
   /** The sources of the inventory, as after `-i`. */
@@ -99,7 +100,9 @@ function playReader(
       open.add(system.realPath(path));
       const { root } = files.parseIf(path);
       const plays = (root?.kind === 'list' ? mapsOf(root) : []).flatMap((node): readonly Play[] => {
-        const target = node.entries.find((entry) => shortName(entry.key) === 'import_playbook');
+        const target = node.entries.find(
+          (entry) => shortPluginName(entry.key) === 'import_playbook',
+        );
         if (target !== undefined)
           return follow(target.value, folder, [...mapsOf(nodeAt(node, 'vars')), ...importVars]);
         const name = textOf(nodeAt(node, 'name'));

@@ -9,11 +9,12 @@ import { wordSpan } from '../../base/source/word-span.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { walkNodes } from '../../formats/yaml/walk.js';
 import { scanJinja, type JinjaForm, type JinjaToken } from '../../inventory/expr/scan-jinja.js';
-import { itemsOf, shortName } from './fields.js';
+import { itemsOf } from './fields.js';
 import type { Project, Scope } from './model.js';
 import type { TextTest } from './project-files.js';
 import { listPart } from './roles.js';
 import { keyOfFiles, listPlayFiles } from './scope-files.js';
+import { shortPluginName } from '../../base/text/ansible-names.js';
 
 /** The keys whose values are expressions without braces. */
 const expressionKeys: ReadonlySet<string> = new Set([
@@ -40,7 +41,9 @@ export function visitCode(
           visit(item.value, 'expression', item);
     if (node.kind !== 'string') return;
     const isDebug =
-      entry !== undefined && shortName(entry.key) === 'debug' && /^var=[^{]*$/.test(node.value);
+      entry !== undefined &&
+      shortPluginName(entry.key) === 'debug' &&
+      /^var=[^{]*$/.test(node.value);
     visit(node.value, isDebug ? 'expression' : 'template', node);
   });
 }

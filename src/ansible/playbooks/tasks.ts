@@ -1,10 +1,11 @@
 /** Reads lists of tasks: their blocks are flattened, and each way to write an action is accepted. */
 import { oncePerObject } from '../../base/data/memo.js';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
-import { mapsOf, shortName, textOf } from './fields.js';
+import { mapsOf, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Play } from './model.js';
 import { replaceTemplates } from './name-pattern.js';
+import { shortPluginName } from '../../base/text/ansible-names.js';
 
 export interface Task {
   readonly node: MapNode;
@@ -64,11 +65,11 @@ export function inputsOf({ node, vars }: Task): readonly Node[] {
 }
 
 function readAction(node: MapNode): Pick<Task, 'action' | 'args' | 'operand'> {
-  const own = node.entries.find(({ key }) => actions.has(shortName(key)));
+  const own = node.entries.find(({ key }) => actions.has(shortPluginName(key)));
   const given = own?.value ?? nodeAt(node, 'action') ?? nodeAt(node, 'local_action');
   const line = own === undefined ? (nodeAt(given, 'module') ?? given) : given;
   const { words, entries } = splitLine(line);
-  const action = shortName(own?.key ?? words.shift() ?? '');
+  const action = shortPluginName(own?.key ?? words.shift() ?? '');
   const maps = [...mapsOf(given), ...mapsOf(nodeAt(node, 'args'))];
   const written = maps
     .flatMap((map) => map.entries)

@@ -16,6 +16,7 @@ import { addNotes, type Frame } from './frames.js';
 import { findMagicValue, hasFixedOrder } from './magic-variables.js';
 import { findRunTimeObstacle, hasAlias, isCommonFact } from './run-time-names.js';
 import type { HostVariables, Lookup, Obstacle, TemplateInventory } from './template-inventory.js';
+import { controllerNames } from '../../base/text/ansible-names.js';
 
 /** One host, as a task or `hostvars` sees it. */
 export interface Scope {
@@ -186,7 +187,7 @@ function createHostvars(
   return lazyDict(
     (host) => {
       if (read().hosts.has(host)) return variablesOf(host);
-      if (['localhost', '127.0.0.1', '::1'].includes(host))
+      if (controllerNames.has(host))
         stopAtRunTime('the implicit `localhost` only exists while a play runs');
       addNotes(current(), [assumption(`no play adds the host \`${host}\``)]);
       return undefined;

@@ -6,6 +6,7 @@ import { settings } from '../../formats/ansible-config/settings.js';
 import type { System } from '../../base/platform/system.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { checkSettings } from './check-settings.js';
+import { shortPluginName } from '../../base/text/ansible-names.js';
 
 export interface PlaySettings {
   /** The folders of the sources, in Ansible's order. */
@@ -76,9 +77,7 @@ export function listVarsPlugins(config: AnsibleConfig): readonly string[] {
     env: ['ANSIBLE_VARS_ENABLED'],
     ini: ['defaults.vars_plugins_enabled'],
   });
-  return (enabled?.value ?? ['host_group_vars'])
-    .map((name) => name.replace(/^ansible\.(?:builtin|legacy)\./, ''))
-    .filter((name) => name !== '');
+  return (enabled?.value ?? ['host_group_vars']).map(shortPluginName).filter((name) => name !== '');
 }
 
 /** The folders that may contain `group_vars` and `host_vars`, lowest precedence first. */

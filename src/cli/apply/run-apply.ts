@@ -18,7 +18,7 @@ import { commandForPath, ownCommand } from '../inventory/own-command.js';
 import { withInventoryPath } from '../inventory/with-inventory.js';
 import type { CommandResult } from '../terminal/output.js';
 import { painter } from '../terminal/painter.js';
-import { diagnosticsText, failure } from '../terminal/report-failure.js';
+import { diagnosticsText, failure, failureMessage } from '../terminal/report-failure.js';
 import { appliedJson, appliedText, summaryText } from './print-applied.js';
 
 /** The options of `apply` in addition to the inventory. */
@@ -50,7 +50,7 @@ export function runApply(
     });
     return results.ok
       ? resultOf(system, request, options, results.value)
-      : { exitCode: 1, stdout: '', stderr: `inventory-script: ${escapeControls(results.error)}\n` };
+      : failureMessage(escapeControls(results.error));
   });
 }
 

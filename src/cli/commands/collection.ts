@@ -20,6 +20,7 @@ import { escapeControls } from '../../base/text/terminal.js';
 import { defineCommand } from '../arguments/define-command.js';
 import type { TextResult } from '../terminal/output.js';
 import { listPackageFolders } from '../../ansible/plugin-setup/python-packages.js';
+import { failureMessage } from '../terminal/report-failure.js';
 
 export const collectionCommand = defineCommand({
   name: 'collection',
@@ -71,11 +72,9 @@ export function runInstall(
     };
   const installed = installCollection(system, collectionFolder(path));
   if (!installed.ok)
-    return {
-      exitCode: 1,
-      stdout: '',
-      stderr: `inventory-script: \`${show(collectionFolder(path))}\` cannot be written: ${installed.error}\n`,
-    };
+    return failureMessage(
+      `\`${show(collectionFolder(path))}\` cannot be written: ${installed.error}`,
+    );
   const what = `${collectionName} ${version}`;
   const lines = [
     installed.value

@@ -23,6 +23,7 @@ import { excludeFromLint } from '../init/exclude-from-lint.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { choosePlayFolder, warnOfNewConfig } from '../init/choose-config.js';
 import { findExistingInventories, type Existing } from '../init/find-existing.js';
+import { failureMessage } from '../terminal/report-failure.js';
 
 export const initCommand = defineCommand({
   name: 'init',
@@ -111,7 +112,7 @@ function adviseOnExisting(system: System, { paths, areOrdinary }: Existing): Tex
   });
   if (skipped === undefined) return { exitCode: 0, stdout: '', stderr: '' };
   const name = escapeControls(displayName(system.cwd, skipped));
-  return failed(
+  return failureMessage(
     areOrdinary
       ? `the plugin skips \`${name}\`, which is in one of Ansible's own formats; convert it with \`inventory-script import\``
       : `the plugin skips \`${name}\`; add \`plugin: inventory-script\` as its first key`,
@@ -126,7 +127,9 @@ export async function runInit(system: System, directory = '.'): Promise<TextResu
   const folder = resolve(system.cwd, directory);
   const failure = system.makeFolder(folder);
   if (failure !== undefined)
-    return failed(`folder \`${escapeControls(directory)}\` cannot be created: ${failure.detail}`);
+    return failureMessage(
+      `folder \`${escapeControls(directory)}\` cannot be created: ${failure.detail}`,
+    );
   const existing = findExisting(system, folder);
   const inventory =
     existing === undefined
@@ -229,8 +232,4 @@ function nextSteps(system: System, folder: string): string {
     'ansible-inventory -i inventory.yaml --graph',
   ];
   return `\nnext:\n${steps.map((step) => `  ${step}\n`).join('')}`;
-}
-
-function failed(cause: string): TextResult {
-  return { exitCode: 1, stdout: '', stderr: `inventory-script: ${cause}\n` };
 }

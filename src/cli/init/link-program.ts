@@ -8,6 +8,7 @@ import { displayName } from '../../base/source/display-name.js';
 import { shellWord } from '../../base/text/shell-word.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import type { TextResult } from '../terminal/output.js';
+import { failureMessage } from '../terminal/report-failure.js';
 
 const linkName = 'inventory-script';
 
@@ -27,10 +28,10 @@ export function linkProgram(system: System, folder: string, scriptPath: string):
     };
   }
   if (failure.failure !== 'exists')
-    return failed(`the link \`${name}\` cannot be created: ${failure.detail}`);
+    return failureMessage(`the link \`${name}\` cannot be created: ${failure.detail}`);
   if (system.kindOf(link) === 'file' && system.realPath(link) === system.realPath(program))
     return { exitCode: 0, stdout: `${name} already links to the program\n`, stderr: '' };
-  return failed(
+  return failureMessage(
     `\`${name}\` already exists and ${describeObstacle(system, link)}; move or remove it, then run \`init --link\` again`,
   );
 }
@@ -54,8 +55,4 @@ function describeObstacle(system: System, path: string): string {
     return `links to \`${escapeControls(target)}\`, ${isDangling ? 'which does not exist' : 'not to this program'}`;
   }
   return system.kindOf(path) === 'folder' ? 'is a folder' : 'is not a link to this program';
-}
-
-function failed(cause: string): TextResult {
-  return { exitCode: 1, stdout: '', stderr: `inventory-script: ${cause}\n` };
 }

@@ -6,7 +6,7 @@ import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { renderText } from '../../base/diagnostics/render-text.js';
 import type { System } from '../../base/platform/system.js';
 import { decideColour } from './colour.js';
-import { isTerminal, terminalWidth, type CommandResult } from './output.js';
+import { isTerminal, terminalWidth, type CommandResult, type TextResult } from './output.js';
 
 /** The maximum number of diagnostics printed in one run; the others are only counted. */
 const defaultMaxDiagnostics = 50;
@@ -64,4 +64,9 @@ export function failure(
 ): CommandResult {
   const errors = diagnostics.filter((diagnostic) => diagnostic.severity === 'error');
   return { exitCode: 1, stdout: '', stderr: diagnosticsText(system, errors, colour) };
+}
+
+/** The result of a run that failed for a cause that has no place in a file. */
+export function failureMessage(cause: string): TextResult {
+  return { exitCode: 1, stdout: '', stderr: `inventory-script: ${cause}\n` };
 }

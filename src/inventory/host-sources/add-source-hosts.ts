@@ -23,12 +23,8 @@ import { checkEntries } from './check-entries.js';
 import { compileEntry } from './compile-entry.js';
 import { declareSources } from './declare-sources.js';
 import { loadRecords, type LoadedRecords, type RecordContext } from './load-records.js';
-import {
-  controllerNames,
-  findTakenNames,
-  type NameOwner,
-  type RecordDefinition,
-} from './unique-names.js';
+import { findTakenNames, type NameOwner, type RecordDefinition } from './unique-names.js';
+import { controllerNames } from '../../base/text/ansible-names.js';
 
 /** The definitions of an inventory with the hosts of its sources. */
 export interface SourcedDefinitions {

@@ -18,9 +18,6 @@ export interface NameOwner {
   readonly span?: Span | undefined;
 }
 
-/** The names by which Ansible knows the machine that it runs on. */
-export const controllerNames: readonly string[] = ['localhost', '127.0.0.1', '::1'];
-
 /** Returns the definitions to drop. */
 export function findTakenNames(
   definitions: readonly RecordDefinition[],

@@ -3,6 +3,7 @@
  * Nothing else knows that a setting has several names. A test compares the table with `ansible-doc`.
  */
 import { oncePerObject } from '../../base/data/memo.js';
+import { shortPluginName } from '../../base/text/ansible-names.js';
 
 /** A setting of a connection plugin. */
 export type Setting =
@@ -84,7 +85,7 @@ export type PluginName = keyof typeof connectionPlugins | 'other';
 
 /** Identifies the plugin that a value of `ansible_connection` names. */
 export function identifyPlugin(connection: string): PluginName {
-  const name = connection.replace(/^ansible\.(?:builtin|legacy)\./, '');
+  const name = shortPluginName(connection);
   if (name === 'paramiko') return 'paramiko_ssh';
   if (Object.hasOwn(connectionPlugins, name)) return name as PluginName;
   // Plugins such as `mitogen_ssh` stand in for `ssh`, and read its variables.

@@ -21,7 +21,7 @@ export interface ResolvedHost {
   readonly tags: readonly Tag[];
   /** Its selected services, sorted by order. Hosts may share the list. */
   readonly services: readonly Assignment[];
-  /** True if no other selected host has the same tags, so its lists are not shared. */
+  /** True if its lists are not shared: no other selected host has its tags, or it has `host_vars`. */
   readonly isAlone: boolean;
   /**
    * Returns its merged variables sorted by name, excluding transport variables. They are merged on

@@ -24,7 +24,6 @@ import { samePath } from './same-path.js';
 import { sameLayers } from './same-layers.js';
 import { sameTransport } from './same-transport.js';
 import { displayNode, displaySide } from './display.js';
-import { listFiles } from '../../inventory/resolve/host-files.js';
 
 /** A difference of one variable, with its name on both sides. */
 interface VariableDifference extends Difference {
@@ -350,10 +349,8 @@ function listComparer(
     return variableDifferences.length === 0 ? noDifferences : variableDifferences;
   };
   const shared = memoizePairs(compute);
-  const hasOwnList = ({ isAlone, host, files }: ResolvedHost): boolean =>
-    isAlone ||
-    host.definition.vars !== undefined ||
-    listFiles(files).some(({ kind }) => kind === 'host_vars');
+  const hasOwnList = ({ isAlone, host }: ResolvedHost): boolean =>
+    isAlone || host.definition.vars !== undefined;
   return (pair) =>
     (hasOwnList(pair.old) || hasOwnList(pair.new) ? compute : shared)(
       pair.old.variables(),

@@ -13,6 +13,7 @@ import { ok, type CheckResult } from './finding.js';
 import { findProgram } from '../../base/platform/find-program.js';
 import { findBesideWheel } from '../../base/platform/wheel.js';
 import { findRefusedSetting } from '../../formats/ansible-config/refused-settings.js';
+import { shortPluginName } from '../../base/text/ansible-names.js';
 
 const program = 'ansible-config';
 const configVariable = 'ANSIBLE_CONFIG';
@@ -64,7 +65,7 @@ function inspectUnparsed(config: AnsibleConfig): CheckResult {
 function inspectPlugins(config: AnsibleConfig): CheckResult {
   const setting = config.get(settings.INVENTORY_ENABLED);
   if (setting === undefined) return ok('enable-plugins', '`enable_plugins` has its default value');
-  const names = setting.value.map((plugin) => plugin.replace(/^ansible\.(?:builtin|legacy)\./, ''));
+  const names = setting.value.map(shortPluginName);
   const settingLabel = `\`enable_plugins\` (set in \`${setting.origin}\`)`;
   const usesPlugin = names.includes(pluginName);
   if (usesPlugin && names.slice(0, names.indexOf(pluginName)).includes('script'))

@@ -10,6 +10,7 @@ import { type FileLayer, listFiles } from '../../inventory/resolve/host-files.js
 import type { Layer } from '../../inventory/resolve/layer.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { identical } from '../../inventory/resolve/unify.js';
+import { controllerNames } from '../../base/text/ansible-names.js';
 
 export interface FileValue {
   readonly file: FileLayer;
@@ -28,12 +29,6 @@ export interface FileValue {
   isRemovable: boolean;
   /** Whether only the implicit `localhost` would notice. */
   isForLocalhost: boolean;
-}
-
-const localNames = new Set(['localhost', '127.0.0.1', '::1']);
-
-export function isLocalhost(name: string): boolean {
-  return localNames.has(name);
 }
 
 /** `hasOtherUse` is true for a file that also matters to other hosts, or in another place of the order. */
@@ -108,7 +103,7 @@ function isPartOf(value: Node | undefined, container: Node | undefined): boolean
 function listLocalhostLayers(view: ResolvedInventory): readonly Layer[] {
   const { inventory, hosts, listed = view } = view;
   const files = hosts.find((host) => host.files)?.files;
-  if (files === undefined || hosts.some(({ host }) => isLocalhost(host.name))) return [];
+  if (files === undefined || hosts.some(({ host }) => controllerNames.has(host.name))) return [];
   const values = inventory.ansible.groupVariables && findGroupVariables(listed).get('all');
   const entries = [...files.names].flatMap(([key, name]) => {
     const value = values?.get(name);

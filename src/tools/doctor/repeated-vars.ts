@@ -33,6 +33,7 @@ export function inspectRepeated(
   for (const [, ofFile] of [...byFile].sort(([a], [b]) => byCodePoint(a, b))) {
     const [{ file }] = ofFile;
     const repeated = ofFile.filter(isReportedAsRepeated);
+    if (repeated.length === 0) continue;
     const removable = repeated.filter(({ isRemovable }) => isRemovable);
     // A layer may show fewer variables than its file has.
     const written = readVarsFile(system, { ...file, path: file.vars.source.path }).vars.entries;

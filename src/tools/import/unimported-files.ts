@@ -8,8 +8,7 @@ import { findUnusedVarsFiles } from '../../ansible/file-use/unused-vars-files.js
 import type { VarsFolder } from '../../ansible/vars-files/vars-folder.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
-
-const localNames = new Set(['localhost', '127.0.0.1', '::1']);
+import { controllerNames } from '../../base/text/ansible-names.js';
 
 /** `sources` are the absolute paths of the inventory's files. */
 export function reportUnimportedFiles(
@@ -35,7 +34,7 @@ export function reportUnimportedFiles(
     if (isNotForAnsible(path)) return [];
     const span = fileStart(system, path);
     const start = `\`${span.source.name}\` is not imported`;
-    return kind === 'host' && localNames.has(name) && !owners.host_vars.has(name)
+    return kind === 'host' && controllerNames.has(name) && !owners.host_vars.has(name)
       ? diagnostic(
           'import/unused-vars-file',
           span,

@@ -4,11 +4,11 @@
  */
 import { isDamagedAddress } from '../../base/text/address.js';
 import { counted } from '../../base/text/counted.js';
-import { controllerNames } from '../../inventory/host-sources/unique-names.js';
 import { isHostName } from '../../inventory/model/build-hosts.js';
 import { textOf } from '../../inventory/model/read.js';
 import { countFitting, listKeys, type Survey, type SurveyedKey } from './survey-records.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
+import { controllerNames } from '../../base/text/ansible-names.js';
 
 export interface Choice {
   readonly key: SurveyedKey;
@@ -144,8 +144,7 @@ function isShared(key: SurveyedKey): boolean {
 }
 
 function countNames(key: SurveyedKey): number {
-  return listTexts(key).filter((name) => isHostName(name) && !controllerNames.includes(name))
-    .length;
+  return listTexts(key).filter((name) => isHostName(name) && !controllerNames.has(name)).length;
 }
 
 function countDamaged(key: SurveyedKey): number {
