@@ -31,7 +31,7 @@ import type { System } from '../../base/platform/system.js';
 import { nowhere } from '../../base/source/source.js';
 import { suggestion } from '../../base/text/suggest.js';
 import type { CommandRequest } from '../arguments/context.js';
-import { diagnosticsText, failure, notAppliedText } from '../terminal/report-failure.js';
+import { failure, notAppliedText, besideValuesText } from '../terminal/report-failure.js';
 import { MisplacedInventory, Misuse } from '../arguments/misuse.js';
 import type { CommandResult } from '../terminal/output.js';
 import { defineCommand } from '../arguments/define-command.js';
@@ -178,7 +178,7 @@ async function runExplain(
   const leaves = keys === undefined || inPlays.isDisputed ? [] : explainLeaves(layers, keys);
   if (kind === undefined && path !== undefined && leaves.length === 0 && !inPlays.isDisputed) {
     const messages = [...faults, ...unread, unknownPath(host, path, layers)];
-    return withoutValue(diagnosticsText(system, messages, request.colour), request, inPlays);
+    return withoutValue(besideValuesText(system, messages, request.colour), request, inPlays);
   }
   const explainContext = {
     originsAt: loaded.workspace.upstreams?.originsAt,

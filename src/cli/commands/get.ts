@@ -11,7 +11,7 @@ import { nowhere } from '../../base/source/source.js';
 import { defineCommand } from '../arguments/define-command.js';
 import { isMisplaced, MisplacedInventory } from '../arguments/misuse.js';
 import { flags, printsByFormat, formatFlag } from '../flags.js';
-import { diagnosticsText, failure } from '../terminal/report-failure.js';
+import { failure, besideValuesText } from '../terminal/report-failure.js';
 import { withResolvedInventory, type OpenResolution } from '../inventory/with-inventory.js';
 import { readPlayFlags, playbooksFlag, evaluateFlag } from '../inventory/play-flags.js';
 import { viewAsPlayDecrypted } from '../../ansible/layers/play-view.js';
@@ -67,7 +67,7 @@ export const getCommand = defineCommand({
         reveal,
       });
       if (value.ok) {
-        const stderr = diagnosticsText(system, warnings, colour) + notes;
+        const stderr = besideValuesText(system, warnings, colour) + notes;
         return { exitCode: 0, stdout: plainText(value.value, json), stderr };
       }
       const { message, help } = value.error;
@@ -75,7 +75,7 @@ export const getCommand = defineCommand({
       return {
         exitCode: 1,
         stdout: '',
-        stderr: diagnosticsText(system, [...warnings, error], colour) + notes,
+        stderr: besideValuesText(system, [...warnings, error], colour) + notes,
       };
     });
   },

@@ -31,7 +31,7 @@ import type { Source, Spanned } from '../../base/source/source.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { isMisplaced, MisplacedInventory, Misuse } from '../arguments/misuse.js';
 import { terminalWidth, type CommandResult } from '../terminal/output.js';
-import { diagnosticsText, failure, notAppliedText } from '../terminal/report-failure.js';
+import { failure, notAppliedText, besideValuesText } from '../terminal/report-failure.js';
 import { writeOutput } from '../files/write-output.js';
 import { evaluateShownHosts, type Subject } from '../inventory/evaluate-templates.js';
 import { defineCommand } from '../arguments/define-command.js';
@@ -177,7 +177,7 @@ async function runHosts(
       matches.hosts.length === 0 && matches.isFiltered ? 'inventory-script: no hosts match\n' : '';
     const stderr =
       (usesValues(request, options) ? notAppliedText(system, diagnostics, request.colour) : '') +
-      diagnosticsText(system, warnings, request.colour) +
+      besideValuesText(system, warnings, request.colour) +
       matches.notes +
       noMatchMessage;
     return await writeOutput(

@@ -21,7 +21,7 @@ import { nearest, didYouMean, suggestion } from '../../base/text/suggest.js';
 import type { Context } from '../arguments/context.js';
 import { Misuse } from '../arguments/misuse.js';
 import type { CommandResult } from '../terminal/output.js';
-import { diagnosticsText, failure, notAppliedText } from '../terminal/report-failure.js';
+import { failure, notAppliedText, besideValuesText } from '../terminal/report-failure.js';
 import { withResolvedInventory } from '../inventory/with-inventory.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { type PlaybookOptions, viewAsNamed } from '../../ansible/playbooks/named-plays.js';
@@ -83,7 +83,7 @@ async function explainInventory(
     const stdout = explain({ ...resolution, resolved: played?.value ?? resolution.resolved });
     if (typeof stdout !== 'string')
       return valid
-        ? { exitCode: 1, stdout: '', stderr: diagnosticsText(system, [...unread, stdout], colour) }
+        ? { exitCode: 1, stdout: '', stderr: besideValuesText(system, [...unread, stdout], colour) }
         : failure(system, diagnostics, colour);
     return valid
       ? { exitCode: 0, stdout, stderr: notAppliedText(system, diagnostics, colour) }

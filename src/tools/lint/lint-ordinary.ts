@@ -15,7 +15,7 @@ import { isWithin } from '../../base/source/relative-path.js';
 import { counted } from '../../base/text/counted.js';
 import { someNames } from '../../base/text/some-names.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
-import { foldFindings, type Foldable } from './folding.js';
+import { foldFindings, type Foldable } from '../../base/diagnostics/folding.js';
 import { findDuplicateKeys } from './ordinary/duplicate-keys.js';
 import { findIgnoredPorts } from './ordinary/ignored-ports.js';
 import { findMisreadLines } from './ordinary/ini-values.js';

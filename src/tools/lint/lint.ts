@@ -16,7 +16,7 @@ import { elsewhereFinder, lintedOf, sharedFinder, type LintedOptions } from './l
 import { lintRules } from './rules.js';
 import { withLintLevel, readSettings, type LintSettings } from './settings.js';
 import { checkIgnoreComments, withSilencingHelp } from './silencing.js';
-import { foldFindings } from './folding.js';
+import { foldFindings } from '../../base/diagnostics/folding.js';
 
 /** Returns all findings of an inventory. */
 export function lint(resolution: Resolution, options: LintedOptions): Finding[] {

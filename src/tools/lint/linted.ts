@@ -5,7 +5,7 @@
 import { dirname, join } from 'node:path';
 import type { FileDefinitions, Inventory, Service, Tag } from '../../inventory/model/inventory.js';
 import type { Resolution } from '../../pipeline.js';
-import type { Foldable } from './folding.js';
+import type { Foldable } from '../../base/diagnostics/folding.js';
 import { memo } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
 import type { LintSettings } from './settings.js';

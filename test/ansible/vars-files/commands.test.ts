@@ -43,6 +43,30 @@ describe('with group_vars and host_vars,', () => {
     expect(JSON.stringify([unread, read])).to.not.include('hunter2');
   });
 
+  for (const [count, lines, text] of [
+    [5, 5, '`fleet/group_vars/web/5.yml` is encrypted'],
+    [
+      6,
+      1,
+      '6 encrypted files were not read, and may override values: `fleet/group_vars/web/1.yml`',
+    ],
+  ] as const)
+    it(`diff, hosts and get print ${lines === 1 ? 'one warning' : 'a warning each'} for ${count} encrypted files`, async () => {
+      const { run } = project(
+        Object.fromEntries(
+          Array.from({ length: count }, (_, index) => [
+            `fleet/group_vars/web/${index + 1}.yml`,
+            vaultText('a: 1\n', 'pw'),
+          ]),
+        ),
+      );
+      for (const command of ['diff', 'hosts --json --vars', 'get web1 ansible_user']) {
+        const { stderr } = await run(...command.split(' '));
+        expect(stderr.match(/unread-vars-file/g), command).to.have.length(lines);
+        expect(stderr).to.include(text).and.include('--vault-password-file');
+      }
+    });
+
   it('the report has the values of each host', async () => {
     const { run } = project({
       'fleet/host_vars/web1.yml': 'workers: 9876\n',

@@ -3,7 +3,7 @@ import { someNames, agreeing } from '../../../base/text/some-names.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { textAt } from '../../../base/source/source.js';
 import { checkEntries } from '../doubtful-values.js';
-import type { Foldable } from '../folding.js';
+import type { Foldable } from '../../../base/diagnostics/folding.js';
 import type { HostLayers } from '../play-views.js';
 import { asWarning } from '../seriousness.js';
 import type { LintedFile } from './scanned-file.js';

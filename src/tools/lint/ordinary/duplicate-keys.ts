@@ -4,7 +4,7 @@ import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnosti
 import { spanOf, textAt } from '../../../base/source/source.js';
 import { agreeing, someNames } from '../../../base/text/some-names.js';
 import { subtreeOf, type Item } from '../../../formats/inventory-text/item.js';
-import type { Foldable } from '../folding.js';
+import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { asHint } from '../seriousness.js';
 import type { LintedFile } from './scanned-file.js';
 import { oncePerObject } from '../../../base/data/memo.js';

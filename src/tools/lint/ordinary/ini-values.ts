@@ -4,7 +4,7 @@ import { textAt, type Span } from '../../../base/source/source.js';
 import { shellWords } from '../../../base/text/shell-words.js';
 import type { Item } from '../../../formats/inventory-text/item.js';
 import { isVersionName } from '../doubtful-values.js';
-import type { Foldable } from '../folding.js';
+import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { asHint, asWarning } from '../seriousness.js';
 import { type FlagUse, judgeFlagUses } from './flag-uses.js';
 import type { LintedFile } from './scanned-file.js';

@@ -1,7 +1,7 @@
 /** The findings about the values that the hosts of an ordinary inventory get. */
 import type { FileUse } from '../../../ansible/file-use/file-use.js';
 import type { GroupLinks } from '../../../ansible/vars-files/precedence.js';
-import type { Foldable } from '../folding.js';
+import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { identify, type Overrides } from './overrides.js';
 import { checkAlphabet, checkReplacedMap } from './surprising-winners.js';
 import { reportUnusedValues } from './unused-values.js';

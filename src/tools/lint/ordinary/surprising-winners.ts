@@ -8,7 +8,7 @@ import { spanOf } from '../../../base/source/source.js';
 import { pathText } from '../../../base/text/path-text.js';
 import { agreeing, someNames } from '../../../base/text/some-names.js';
 import { findEntry, type Node } from '../../../formats/yaml/node.js';
-import type { Foldable } from '../folding.js';
+import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { asHint } from '../seriousness.js';
 import type { Override } from './overrides.js';
 

@@ -12,7 +12,7 @@ import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { spanOf, type Source } from '../../../base/source/source.js';
 import { agreeing, someNames } from '../../../base/text/some-names.js';
 import type { Layer } from '../../../inventory/resolve/layer.js';
-import type { Foldable } from '../folding.js';
+import type { Foldable } from '../../../base/diagnostics/folding.js';
 import { holdsAnchor } from '../removal-edits.js';
 import { asHint } from '../seriousness.js';
 import type { Setting, UnusedValue } from './overrides.js';

@@ -14,7 +14,7 @@ import { once } from '../../../base/data/memo.js';
 import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { someNames } from '../../../base/text/some-names.js';
 import type { ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
-import type { Foldable } from '../folding.js';
+import type { Foldable } from '../../../base/diagnostics/folding.js';
 import type { PlayViews } from '../play-views.js';
 import { listVariables } from './inventory-variables.js';
 import { findOverriddenByPlay } from './overridden-by-play.js';

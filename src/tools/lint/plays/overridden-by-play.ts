@@ -22,7 +22,7 @@ import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { spanOf, textAt, type Span } from '../../../base/source/source.js';
 import { agreeing, someNames } from '../../../base/text/some-names.js';
 import { findEntry, type Entry, type Node } from '../../../formats/yaml/node.js';
-import type { Foldable } from '../folding.js';
+import type { Foldable } from '../../../base/diagnostics/folding.js';
 import type { HostLayers, PlayViews } from '../play-views.js';
 import { asHint } from '../seriousness.js';
 import { identifyEntry, type Variable } from './inventory-variables.js';

@@ -11,7 +11,7 @@ import { diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import { spanOf } from '../../../base/source/source.js';
 import { agreeing, someNames } from '../../../base/text/some-names.js';
 import { didYouMean, nearest } from '../../../base/text/suggest.js';
-import type { Foldable } from '../folding.js';
+import type { Foldable } from '../../../base/diagnostics/folding.js';
 import type { Variable } from './inventory-variables.js';
 import { holdsAnchor } from '../removal-edits.js';
 import { listLoadedFiles } from '../../../ansible/playbooks/loaded-files.js';

@@ -1,6 +1,6 @@
 /** Folds findings that have the same cause into one, such as all values that one file loses to another. */
-import { groupedBy } from '../../base/data/grouped-by.js';
-import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { groupedBy } from '../data/grouped-by.js';
+import type { Diagnostic } from './diagnostic.js';
 
 export interface Foldable {
   readonly diagnostic: Diagnostic;
