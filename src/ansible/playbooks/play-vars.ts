@@ -5,10 +5,10 @@
 import { memo } from '../../base/data/memo.js';
 import { startOf } from '../../base/source/source.js';
 import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
-import { mapsOf } from './fields.js';
+import { itemsOf, mapsOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import type { Play, Project, Scope } from './model.js';
-import type { Gap, ProjectFiles, TextTest } from './project-files.js';
+import { noteWrongKind, type Gap, type ProjectFiles, type TextTest } from './project-files.js';
 import {
   dropRepeats,
   listExposed,
@@ -105,6 +105,8 @@ function sourceLoader(
   const load = ({ from, ...source }: VarsSource): readonly PlayVars[] => {
     const { root, gap } = typeof from === 'string' ? files.parseIf(from, test) : { root: from };
     if (gap !== undefined) return [unreadVars(source, gap)];
+    if (root !== undefined && itemsOf(root).some(({ kind }) => kind !== 'map'))
+      return [unreadVars(source, noteWrongKind(files, root, 'a map of variables'))];
     return mapsOf(root)
       .filter((vars) => names?.some((name) => findEntry(vars, name)) ?? vars.entries.length > 0)
       .map((vars) => ({ ...source, vars }));

@@ -46,6 +46,17 @@ export interface ParsedFile {
 /** Decides from its text whether a file can matter. */
 export type TextTest = (text: string) => boolean;
 
+/** Ansible refuses a file whose content is of the wrong kind. `expected` is such as "a list of plays". */
+export function noteWrongKind(files: ProjectFiles, { source }: Node, expected: string): Gap {
+  const { name } = source;
+  return files.note(
+    'invalid',
+    name,
+    startOf({ ...source, text: '' }),
+    `\`${name}\` is not ${expected}`,
+  );
+}
+
 export interface ProjectFiles {
   readonly system: System;
   /** The file, if its text passes the test and it may be read. */

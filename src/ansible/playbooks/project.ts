@@ -17,8 +17,8 @@ import { findPlaybookFiles, findRoot } from './find-playbooks.js';
 import { findCollection, listRolesPaths, openPlaybookFolder } from './locations.js';
 import type { Play, PlaybookFolder, Project, ServicePlay } from './model.js';
 import { isTemplated, replaceTemplates } from './name-pattern.js';
-import { openProjectFiles, type ProjectFiles } from './project-files.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
+import { noteWrongKind, openProjectFiles, type ProjectFiles } from './project-files.js';
 
 export interface ProjectRequest {
   /** The sources of the inventory, as after `-i`. */
@@ -99,6 +99,8 @@ function playReader(
     return memo(results, [...key, ...varsKey].join('\n'), () => {
       open.add(system.realPath(path));
       const { root } = files.parseIf(path);
+      if (root !== undefined && root.kind !== 'list' && root.kind !== 'null')
+        noteWrongKind(files, root, 'a list of plays');
       const plays = (root?.kind === 'list' ? mapsOf(root) : []).flatMap((node): readonly Play[] => {
         const target = node.entries.find(
           (entry) => shortPluginName(entry.key) === 'import_playbook',

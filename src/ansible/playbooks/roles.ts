@@ -1,5 +1,5 @@
 /** Reads a role: the places that name it, its dependencies, and the paths of its files. */
-import { extname, join, sep } from 'node:path';
+import { basename, dirname, extname, join, sep } from 'node:path';
 import type { MapNode, Node } from '../../formats/yaml/node.js';
 import { itemsOf, mapsOf, stringsIn, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
@@ -149,8 +149,14 @@ export function findRoleFiles(
     const below = all.filter((path) => path.startsWith(stem + end + sep));
     if (below.length > 0 && (part === 'defaults' || part === 'vars'))
       return inLoadOrder(below, stem + end);
+    // A link to a folder outside the project is not listed. Reading it records the gap.
+    if (leadsOutside(files, stem + end)) return [stem + end];
   }
   return [];
+}
+
+function leadsOutside(files: ProjectFiles, path: string): boolean {
+  return files.listNames(dirname(path)).includes(basename(path)) && !files.admits(path);
 }
 
 /** Ansible sorts the names of each folder, and skips backups and folders with an extension. */

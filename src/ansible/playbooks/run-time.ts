@@ -15,7 +15,14 @@ import {
 } from './name-pattern.js';
 import { mentions } from './play-vars.js';
 import type { Gap } from './project-files.js';
-import { keyOfFiles, listDistinctScopes, listTasks, type PlacedTask } from './scope-files.js';
+import {
+  keyOfFiles,
+  listDistinctScopes,
+  listTaskFiles,
+  listTasks,
+  type PlacedTask,
+} from './scope-files.js';
+import { isTaskFile } from './scopes.js';
 import { inputsOf, type Task } from './tasks.js';
 
 /** A group or host that `group_by` or `add_host` creates. */
@@ -97,7 +104,7 @@ export interface Setter {
   readonly value?: Node | undefined;
   /** True if the task can set it for other hosts than those of its play. */
   readonly isDelegated?: boolean;
-  /** Set for a file of `include_vars` that cannot be read. */
+  /** Set for a task file, or a file of `include_vars`, that cannot be read. */
   readonly gap?: Gap | undefined;
 }
 
@@ -117,12 +124,24 @@ function collectSetters(project: Project, play: Play, name: string): readonly Se
     .filter((prompt) => textOf(nodeAt(prompt, 'name')) === name)
     .map((span): Setter => ({ how: 'vars_prompt', span }));
   const inScopes = listDistinctScopes(project, [play]).flatMap((scope) => [
-    ...memo(settersByName(project, scope), name, () =>
-      listTasks(project, scope, maySet(name)).flatMap((task) => readSetters(task, name)),
-    ),
+    ...memo(settersByName(project, scope), name, () => [
+      ...listTasks(project, scope, maySet(name)).flatMap((task) => readSetters(task, name)),
+      ...listUnparsed(project, scope, name),
+    ]),
     ...includedFiles(project, scope).flatMap((included) => findIncluded(project, included, name)),
   ]);
   return [...prompts, ...inScopes];
+}
+
+/** The task files whose text may set the variable, but which have an error or are outside the project. */
+function listUnparsed(project: Project, scope: Scope, name: string): readonly Setter[] {
+  const test = (text: string): boolean => maySet(name)(text) || text.includes('include_vars');
+  return listTaskFiles(project, scope)
+    .filter(isTaskFile)
+    .flatMap((path): Setter | [] => {
+      const { gap } = project.files.parseIf(path, test);
+      return gap === undefined ? [] : { how: 'set_fact', span: gap.span, gap };
+    });
 }
 
 /** The `vars` of blocks and tasks in a scope, which apply only to those tasks. */

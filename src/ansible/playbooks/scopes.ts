@@ -119,6 +119,7 @@ function readRoleLinks(project: Project, folder: PlaybookFolder, { role, args }:
   const walk = startWalk(place, collections);
   const entries = walk.keep([
     ...(gap === undefined ? [] : [gap]),
+    ...listUnopened(project, role),
     ...readRoleEntries(files, dependencies, { folder, collections, parent: role }),
   ]);
   if (mayLeaveRole(project, role))
@@ -130,6 +131,18 @@ function readRoleLinks(project: Project, folder: PlaybookFolder, { role, args }:
       for (const path of paths) walk.followFile(path, !isTemplated(from));
     }
   return { entries, ...walk.finish() };
+}
+
+/** The task files of a role whose text cannot be searched, such as encrypted ones. Parses none. */
+function listUnopened({ files }: Project, role: Role): readonly Gap[] {
+  return listPart(files, role, 'tasks', 'handlers')
+    .filter(isTaskFile)
+    .flatMap((path) => files.parseIf(path, () => false).gap ?? []);
+}
+
+/** Other files lie among those of tasks too, such as scripts and backups. */
+export function isTaskFile(path: string): boolean {
+  return /\.(?:ya?ml|json)$/.test(path) || basename(path) === 'main';
 }
 
 const namesRole = /(?:import|include)_role\b/;

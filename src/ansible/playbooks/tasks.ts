@@ -1,5 +1,6 @@
 /** Reads lists of tasks: their blocks are flattened, and each way to write an action is accepted. */
 import { oncePerObject } from '../../base/data/memo.js';
+import { isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Entry, MapNode, Node } from '../../formats/yaml/node.js';
 import { mapsOf, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
@@ -101,6 +102,7 @@ function splitLine(node: Node | undefined): { words: string[]; entries: Entry[] 
       start,
       end,
       kind: 'string' as const,
+      ...(isSensitive(node) && { sensitive: true as const }),
       value: unmask(word.slice(equals + 1)),
     };
     if (equals < 0) words.push(value.value);

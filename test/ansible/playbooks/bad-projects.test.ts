@@ -3,6 +3,7 @@ import { expect } from 'chai';
 import { temporaryFolder } from '../../support/ansible.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { testRepository, writeFiles, type Files } from '../../support/repository.js';
+import { vaultText } from '../../support/vault.js';
 
 /** Returns a function that asks for `port`, which is 1 in the inventory. */
 function project(files: Files, env: Record<string, string> = {}) {
@@ -57,5 +58,63 @@ describe('outside the project,', () => {
       'collections/ansible_collections/a/b': { linkTo: checkout },
     });
     expect((await get()).stdout).to.equal('4242\n');
+  });
+});
+
+describe('get warns of', () => {
+  const setsPort = '- set_fact: port=hunter2\n';
+  const role = (file: string, content: Files[string]): Files => ({
+    ...site('roles: [app]'),
+    [`roles/app/${file}`]: content,
+  });
+  const cases: readonly (readonly [string, (outside: string) => Files, string])[] = [
+    [
+      'encrypted tasks of a role',
+      () => role('tasks/main.yml', vaultText(setsPort, 'pw')),
+      'is encrypted',
+    ],
+    [
+      'tasks of a role with an error',
+      () => role('tasks/main.yml', `${setsPort}- [\n`),
+      'has an error',
+    ],
+    [
+      'included tasks with an error',
+      () => ({ ...site('tasks: [{include_tasks: a.yml}]'), 'a.yml': '- include_vars: [\n' }),
+      '`a.yml` has an error',
+    ],
+    [
+      'tasks of a role that link outside',
+      (outside) => role('tasks', { linkTo: outside }),
+      'is outside the project',
+    ],
+    [
+      'variables of a role that link outside',
+      (outside) => role('vars/main', { linkTo: outside }),
+      '`roles/app/vars/main`',
+    ],
+    [
+      'variables that are a text',
+      () => role('vars/main.yml', 'port=2\n'),
+      'is not a map of variables',
+    ],
+    [
+      'a playbook that is a map',
+      () => ({ 'site.yml': 'hosts: all\n' }),
+      '`site.yml` is not a list of plays',
+    ],
+  ];
+  for (const [title, files, message] of cases)
+    it(title, async () => {
+      const outside = temporaryFolder('outside');
+      writeFiles(outside, { 'main.yml': setsPort });
+      expect((await project(files(outside))()).stderr).to.include(message);
+    });
+
+  it('encrypted tasks also with their password, and explain shows nothing of them', async () => {
+    const ask = project({ ...role('tasks/main.yml', vaultText(setsPort, 'pw')), pw: 'pw' });
+    const flags = ['--playbook', 'site.yml', '--vault-password-file', 'pw'];
+    expect((await ask('get', flags)).stderr).to.include('is encrypted');
+    expect((await ask('explain', flags)).stdout).to.not.include('hunter2');
   });
 });
