@@ -115,13 +115,15 @@ function listWords({ path, text }: Source): ReadonlySet<string> {
   // Ansible may replace the characters that a group's name must not have.
   for (const word of [...words]) words.add(word.replace(/\W/g, '_'));
   if (path.endsWith('.toml')) for (const word of code.split(/[^\w-]+/)) words.add(word);
-  for (const token of code.match(/[\w.[\]:-]+/g) ?? []) {
-    if (!/\[\w{1,8}:\w{1,8}[:\]]/.test(token) || words.size > maxWords) continue;
+  let expanded = 0;
+  for (const token of new Set(code.match(/[\w.[\]:-]+/g))) {
+    if (!/\[\w{1,8}:\w{1,8}[:\]]/.test(token) || expanded > maxWords) continue;
     const hosts = expandRange(token.replace(/:\d*$/, ''));
     for (const host of hosts.ok ? hosts.value : []) words.add(host);
+    expanded += hosts.ok ? hosts.value.length : 0;
   }
   return words;
 }
 
-/** No more ranges are expanded after this many names. */
+/** No more ranges are expanded after this many names, counted with their repeats. */
 const maxWords = 1_000_000;

@@ -15,11 +15,13 @@ export function compileGlob(glob: string): Matches {
   const characters = Array.from(glob);
   if (!characters.some((character) => character === '*' || character === '?' || character === '['))
     return (text) => text === glob;
+  const lastClosing = characters.lastIndexOf(']');
   let pattern = '';
   for (let index = 0; index < characters.length; index++) {
     const character = characters[index] ?? '';
-    const end = character === '[' ? endOfClass(characters, index + 1) : undefined;
-    if (character === '*') pattern += pattern.endsWith(anything) ? '' : anything;
+    const end =
+      character === '[' && index < lastClosing ? endOfClass(characters, index + 1) : undefined;
+    if (character === '*') pattern += characters[index - 1] === '*' ? '' : anything;
     else if (character === '?') pattern += '[^]';
     else if (end === undefined) pattern += escaped(character);
     else {

@@ -6,7 +6,7 @@ import type { Spanned } from '../../base/source/source.js';
 
 /** The patterns with their positions, in written order. */
 export function splitPattern({ value, span }: Spanned<string>): Spanned<string>[] {
-  return [...value.matchAll(partOf(value))].flatMap((match) => {
+  return [...matchParts(value)].flatMap((match) => {
     const pattern = match[0].trim();
     if (pattern === '') return [];
     const start = span.start + match.index + match[0].indexOf(pattern);
@@ -14,9 +14,13 @@ export function splitPattern({ value, span }: Spanned<string>): Spanned<string>[
   });
 }
 
-function partOf(text: string): RegExp {
-  if (text.includes(',')) return /[^,]+/g;
-  return isOneAddress(text) ? /.+/gs : /(?:[^\s:[\]]|\[[^\]]*\])+/gu;
+function matchParts(text: string): Iterable<RegExpExecArray> {
+  if (text.includes(',')) return text.matchAll(/[^,]+/g);
+  if (isOneAddress(text)) return text.matchAll(/.+/gs);
+  // A bracket that is never closed separates. Searching for the end of each takes quadratic time.
+  const end = text.lastIndexOf(']') + 1;
+  const closed = text.slice(0, end) + text.slice(end).replaceAll('[', ' ');
+  return closed.matchAll(/(?:[^\s:[\]]|\[[^\]]*\])+/gu);
 }
 
 const step = '(?::[0-9]+)?';

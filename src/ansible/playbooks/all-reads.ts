@@ -70,7 +70,7 @@ function listComputedNames(tokens: readonly JinjaToken[]): readonly NamePattern[
 
 /** Keeps the longest word of a regular expression, which each match contains. */
 function patternOfExpression(expression: string): NamePattern {
-  const words = expression.replaceAll(/\\.|\[[^\]]*\]|\w[?*]/g, ' ').match(/\w+/g) ?? [];
+  const words = expression.replaceAll(/\\.|\[[^\]]{0,200}\]|\w[?*]/g, ' ').match(/\w+/g) ?? [];
   return [
     '',
     words.reduce((longest, word) => (word.length > longest.length ? word : longest), ''),

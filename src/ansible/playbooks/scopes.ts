@@ -2,7 +2,7 @@
  * Follows a play to the roles and task files that it uses. Conditions are not evaluated, and a task
  * file is parsed only if its text can lead to another role or to a file outside its own.
  */
-import { basename, sep } from 'node:path';
+import { basename, dirname, join, sep } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import { displayName } from '../../base/source/display-name.js';
 import { itemsOf, stringsIn, textOf } from './fields.js';
@@ -50,11 +50,11 @@ export function contentsOf(project: Project, play: Play): PlayContents {
       scopes.push({ play, use, parents, taskFiles: links.taskFiles });
       for (const gap of links.gaps) gaps.add(gap);
       const chain = use === undefined ? [] : [...parents, use];
+      const way = describeGiven(chain);
       for (const next of [...links.entries, ...links.calls.map((call) => call.use)]) {
         const gap = checkChain(project, chain, next);
         if (gap !== undefined) gaps.add(gap);
         const ways = memo(entered, next, () => new Set<string>());
-        const way = describeGiven(chain);
         if (gap !== undefined || ways.has(way) || ways.size >= maxWays) continue;
         ways.add(way);
         enter(next, chain);
@@ -169,6 +169,7 @@ function startWalk(place: Place, collections: readonly string[]): Walk {
   const gaps = new Set<Gap>();
   const callsByFile = new Map<string, readonly RoleCall[]>();
   const taskFiles = new Set<string>();
+  const firstPaths = new Map<string, string>();
   const open = new Map<string, boolean>();
   let calls: readonly RoleCall[] = [];
   const keep: Walk['keep'] = (items) => {
@@ -190,7 +191,10 @@ function startWalk(place: Place, collections: readonly string[]): Walk {
         return paths.flatMap((path) => callsOfFile(path, isImport && !isGuess));
       }),
     );
-  const callsOfFile = (path: string, isStatic: boolean): readonly RoleCall[] => {
+  const callsOfFile = (written: string, isStatic: boolean): readonly RoleCall[] => {
+    // Links to folders give a file endlessly many paths. The first stands for all.
+    const key = join(files.system.realPath(dirname(written)), basename(written));
+    const path = memo(firstPaths, key, () => written);
     const gap = checkNesting(project, open, path, isStatic);
     if (gap !== undefined) gaps.add(gap);
     if (gap !== undefined || open.has(path)) return [];

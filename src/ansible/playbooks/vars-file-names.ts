@@ -77,13 +77,18 @@ function describeGap(span: Node, name: string, exists: boolean): Gap {
     : { kind: 'missing-file', name, span, message: `\`${name}\` does not exist` };
 }
 
+/** The names that have used up the budget of an evaluation, which each host and role would do again. */
+const tooCostly = new WeakSet<Node>();
+
 function evaluateName(
   span: Node,
   value: string,
   lookup: (name: string) => Raw | undefined,
 ): string | undefined {
+  if (tooCostly.has(span)) return undefined;
   const template = templateAt({ value, span });
   const result = template.ok ? render(template.value, { lookup }) : undefined;
+  if (result?.kind === 'error' && result.error.kind === 'limit') tooCostly.add(span);
   return result?.kind === 'value' && typeof result.value === 'string' ? result.value : undefined;
 }
 

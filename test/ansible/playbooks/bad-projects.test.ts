@@ -118,3 +118,39 @@ describe('get warns of', () => {
     expect((await ask('explain', flags)).stdout).to.not.include('hunter2');
   });
 });
+
+describe('explain finds', () => {
+  const setsPort = 'vars: {port: 5}';
+  const reads = 'tasks: [{debug: {var: port}}]';
+  const cases: readonly (readonly [string, Files, string])[] = [
+    [
+      'the tasks of a file that includes itself through links',
+      {
+        ...site('tasks: [{include_tasks: t.yml}, {debug: {var: port}}]'),
+        't.yml': '- include_tasks: a/t.yml\n- include_tasks: b/t.yml\n- set_fact: {port: 5}\n',
+        a: { linkTo: '.' },
+        b: { linkTo: '.' },
+      },
+      'may be overridden by  5  t.yml:3',
+    ],
+    [
+      'a play with thousands of open brackets in its patterns',
+      site(
+        `${setsPort}, ${reads}}\n- {hosts: ["${'[1'.repeat(50_000)}", "x,${'[1'.repeat(50_000)}"]`,
+      ),
+      'sees 5',
+    ],
+    [
+      'the candidates for a name in vars_files that is too costly to evaluate',
+      {
+        ...site(`vars_files: ["v{{ 'a' * 10**10 }}.yml"], ${reads}`),
+        'v1.yml': 'port: 5\n',
+      },
+      'may apply  5',
+    ],
+  ];
+  for (const [title, files, text] of cases)
+    it(title, async () => {
+      expect((await project(files)('explain', [])).stdout).to.include(text);
+    });
+});
