@@ -46,7 +46,16 @@ const firstContent = /^[ \t]*(?!---|[#%\s])(.)/m;
 
 function looksLikePlaybook(text: string): boolean {
   const first = firstContent.exec(text)?.[1];
-  return (first === '-' || first === '[') && keyOfItem.test(text);
+  if (first !== '-' && first !== '[') return false;
+  return keyOfItem.test(text) || hasIndentedPlayKey(text);
+}
+
+/** The first item of a list shows how far its dashes and keys are indented. */
+function hasIndentedPlayKey(text: string): boolean {
+  const [start = '', indent = ''] = /^( {0,80})-(?:\r?\n)? {1,80}(?=\S)/m.exec(text) ?? [];
+  const column = start.length - start.lastIndexOf('\n') - 1;
+  if (indent.length <= 2 && column <= 4) return false;
+  return new RegExp(`^(?:${indent}- +| {${column}})${playKey}`, 'm').test(text);
 }
 
 export interface Search {

@@ -3,6 +3,7 @@
  * text or `default()` fits, or if it names a group that an earlier task can create.
  */
 import { memo, oncePerObject } from '../../base/data/memo.js';
+import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import { nowhere } from '../../base/source/source.js';
 import { compileGlob } from '../output/glob.js';
 import { matchHosts } from '../output/host-pattern.js';
@@ -30,7 +31,7 @@ interface Matched {
 
 export function matchPlays(project: Project, inventory: ReadInventory): PlayMatches {
   const results = new Map<Play, Matched>();
-  const { hostsOf, creatorsOf } = indexGroups(project, inventory);
+  const { hostsOf, isUndecided, creatorsOf } = indexGroups(project, inventory);
   const reachOf = oncePerObject((created: Created): ReadonlySet<string> =>
     created.how === 'group_by'
       ? match(created.play).possible
@@ -38,6 +39,7 @@ export function matchPlays(project: Project, inventory: ReadInventory): PlayMatc
   );
   const matchPart = (play: Play, part: string): Matched => {
     const glob = part.replaceAll(wildcard, '*');
+    if (isUndecided(glob)) return { certain: new Set(), possible: inventory.hosts };
     const creators = creatorsOf(withoutSubscript(glob)).filter((created) =>
       runsBefore(project, created.play, play),
     );
@@ -98,18 +100,27 @@ function indexGroups(
   inventory: ReadInventory,
 ): {
   hostsOf: (part: string) => ReadonlySet<string>;
+  /** True for a regular expression that is too slow, or has syntax that only Python may know. */
+  isUndecided: (part: string) => boolean;
   creatorsOf: (part: string) => readonly Created[];
 } {
-  const hosts = new Map<string, ReadonlySet<string>>();
+  const hosts = new Map<string, Outcome<ReadonlySet<string>>>();
   const creators = new Map<string, readonly Created[]>();
-  const hostsOf = (value: string): ReadonlySet<string> =>
-    memo(hosts, value, () => new Set(matchHosts(inventory, [{ value, span: nowhere }]).value));
+  const select = (value: string): Outcome<ReadonlySet<string>> =>
+    memo(hosts, value, () => {
+      const outcome = matchHosts(inventory, [{ value, span: nowhere }]);
+      return { ...outcome, value: new Set(outcome.value) };
+    });
+  const hostsOf = (part: string): ReadonlySet<string> => select(part).value;
   const findCreators = (glob: string): readonly Created[] => {
     const isLacking = !inventory.groups.has(glob) && hostsOf(glob).size === 0;
     return listCreated(project).filter((created) => fitsGroup(created, glob, isLacking));
   };
   return {
     hostsOf,
+    isUndecided: (part) =>
+      part.startsWith('~') &&
+      select(part).diagnostics.some(({ code }) => code === 'ansible/host-pattern'),
     creatorsOf: (glob) =>
       glob === 'all' || glob === 'localhost' ? [] : memo(creators, glob, findCreators),
   };

@@ -146,7 +146,9 @@ function listUnparsed(project: Project, scope: Scope, name: string): readonly Se
 
 /** The `vars` of blocks and tasks in a scope, which apply only to those tasks. */
 export function findTaskVars(project: Project, scope: Scope, name: string): readonly Setter[] {
-  const maps = listTasks(project, scope, (text) => text.includes(`${name}:`))
+  const maps = listTasks(project, scope, (text) =>
+    ['', '"', "'", ' '].some((end) => text.includes(`${name}${end}:`)),
+  )
     .filter(({ action }) => !action.endsWith('_role'))
     .flatMap(({ vars }) => vars);
   return [...new Set(maps)].flatMap((vars) => {

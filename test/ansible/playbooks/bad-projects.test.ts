@@ -124,6 +124,26 @@ describe('explain finds', () => {
   const reads = 'tasks: [{debug: {var: port}}]';
   const cases: readonly (readonly [string, Files, string])[] = [
     [
+      'a play whose regular expression it cannot decide',
+      { 'site.yml': `- {hosts: "~(?i:WEB)1++", ${setsPort}, ${reads}}\n` },
+      'sees 5, if it runs on web1',
+    ],
+    [
+      'a playbook that is indented',
+      { 'site.yml': `---\n    - name: A\n      hosts: all\n      ${setsPort}\n      ${reads}\n` },
+      'sees 5',
+    ],
+    [
+      'a playbook with wide gaps after its dashes',
+      { 'site.yml': `-     name: A\n      hosts: all\n      ${setsPort}\n      ${reads}\n` },
+      'sees 5',
+    ],
+    [
+      'the vars of a task in JSON',
+      site('tasks: [{"debug": {"var": "port"}, "vars": {"port": 5}}]'),
+      'may be overridden by  5',
+    ],
+    [
       'the tasks of a file that includes itself through links',
       {
         ...site('tasks: [{include_tasks: t.yml}, {debug: {var: port}}]'),
