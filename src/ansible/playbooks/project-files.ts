@@ -16,6 +16,7 @@ import type { Node } from '../../formats/yaml/node.js';
 import { parseAnsibleYaml } from '../../formats/yaml/read/ansible-yaml.js';
 import type { Decrypter } from '../vars-files/read-vars-file.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { shorten } from '../../base/text/shorten.js';
 
 /** Something that a play needs, and that could not be read. */
 export interface Gap {
@@ -98,7 +99,7 @@ export function openProjectFiles(system: System, roots: readonly string[]): Proj
   const encrypted = new Map<string, boolean>();
   const contentOf = (path: string): Content => memo(contents, path, folders.readText);
   const note: ProjectFiles['note'] = (kind, name, span, message) =>
-    memo(gaps, `${kind} ${name}`, () => ({ kind, name, span, message }));
+    memo(gaps, `${kind} ${name}`, () => withShortName({ kind, name, span, message }));
   const unread = (kind: Gap['kind'], path: string, reason: string): ParsedFile => {
     const name = displayName(system.cwd, path);
     return { gap: note(kind, name, startOf({ path, name, text: '' }), `\`${name}\` ${reason}`) };
@@ -228,4 +229,11 @@ function openFolders(
       return text === undefined || text.length > maxLength ? readText(system, path) : text;
     },
   };
+}
+
+const maxNameLength = 300;
+
+function withShortName(gap: Gap): Gap {
+  const name = shorten(gap.name, maxNameLength);
+  return { ...gap, name, message: gap.message.replace(gap.name, () => name) };
 }

@@ -174,3 +174,21 @@ describe('explain finds', () => {
       expect((await project(files)('explain', [])).stdout).to.include(text);
     });
 });
+
+describe('the warning about a missing file', () => {
+  for (const [vars, name] of [
+    ['{db_password: hunter2}', 'db_password'],
+    ['{db: {password: hunter2}}', 'db.password'],
+  ])
+    it(`does not show the unencrypted \`${name}\``, async () => {
+      const { stderr } = await project(
+        site(`vars: ${vars}, vars_files: ["x/{{ ${name} }}.yml"]`),
+      )();
+      expect(stderr).to.include('only a run decides').and.not.include('hunter2');
+    });
+
+  it('shortens a huge name', async () => {
+    const { stderr } = await project(site(`vars_files: [${'a/'.repeat(5000)}b.yml]`))();
+    expect(stderr).to.include('…` does not exist').and.have.length.below(500);
+  });
+});
