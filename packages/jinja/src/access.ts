@@ -5,6 +5,7 @@
 import { hashKey } from './compare.js';
 import { durationParts } from './datetime.js';
 import { failWithSafeMessage } from './error.js';
+import { checkInt, spendText, spendVisits } from './limits.js';
 import { hasAttribute } from './methods/names.js';
 import {
   failBlank,
@@ -130,6 +131,7 @@ function item(run: Run, object: Value, key: Value): Value | undefined {
   }
   if (!isInt(key)) return undefined;
   const index = BigInt(key);
+  spendText(run.budget, object);
   if (typeof object === 'string') return characters(object).at(Number(index));
   if (isSequence(object)) {
     const raw: Raw | undefined = object.items.at(Number(index));
@@ -145,13 +147,13 @@ function item(run: Run, object: Value, key: Value): Value | undefined {
 
 /** Evaluates `value[from:to:step]`. */
 export function getSlice(
+  run: Run,
   object: Value,
-  from: Value | undefined,
-  to: Value | undefined,
-  step: Value | undefined,
+  [from, to, step]: readonly (Value | undefined)[],
 ): Value {
   if (isUndefined(object)) return object;
   if (isBlank(object)) return failBlank(object);
+  spendText(run.budget, object);
   const length = lengthOf(object);
   if (length === undefined)
     return failWithSafeMessage('type', `'${typeName(object)}' object is not subscriptable`);
@@ -169,7 +171,9 @@ export function getSlice(
   };
   const start = position(from, stride > 0n ? 0n : length - 1n);
   const stop = position(to, stride > 0n ? length : -1n);
-  return sliceItems(object, start, stop, stride);
+  const result = sliceItems(object, start, stop, stride);
+  spendVisits(run.budget, itemsOf(result).length);
+  return result;
 }
 
 function lengthOf(object: Value): bigint | undefined {
@@ -186,7 +190,7 @@ function sliceItems(object: Value, start: bigint, stop: bigint, stride: bigint):
       kind: 'range',
       start: valueAt(start),
       stop: valueAt(stop),
-      step: stride * object.step,
+      step: checkInt(stride * object.step),
     };
   }
   const source = typeof object === 'string' ? characters(object) : itemsOf(object);

@@ -6,6 +6,7 @@
 import { toFloat } from './floats.js';
 import { truthy } from './compare.js';
 import { fail, failWithSafeMessage, JinjaError } from './error.js';
+import { spendText } from './limits.js';
 import { str } from './repr.js';
 import { requireDefined, type Arguments, type Run } from './run.js';
 import { isInt, isNumber, isUndefined, typeName, type Scalar, type Value } from './values.js';
@@ -123,6 +124,9 @@ export function bind(run: Run, name: string, signature: string, args: Arguments)
   const expected = parameters(signature);
   const { names, required, rest } = expected;
   const { positional } = args;
+  for (const argument of positional) spendText(run.budget, argument);
+  if (args.named.size > 0)
+    for (const argument of args.named.values()) spendText(run.budget, argument);
   if (positional.length > names.length && !rest) {
     failWithSafeMessage(
       'type',

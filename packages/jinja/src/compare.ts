@@ -1,5 +1,6 @@
 /** Truth, equality, order, membership and dict keys by Python's rules. */
 import { failWithSafeMessage } from './error.js';
+import { checkSearch, spendEntries, spendText, visit } from './limits.js';
 import { deeper } from './repr.js';
 import { force, items, rangeLength, requireDefined, vaultErrorMessage, type Run } from './run.js';
 import {
@@ -173,7 +174,11 @@ function orderItems(run: Run, a: List | Tuple, b: List | Tuple, operator: string
 export function contains(run: Run, container: Value, needle: Value): boolean {
   const haystack = requireDefined(container);
   if (typeof haystack === 'string') {
-    if (typeof needle === 'string') return haystack.includes(needle);
+    if (typeof needle === 'string') {
+      checkSearch(haystack, needle);
+      visit(run.budget, haystack);
+      return haystack.includes(needle);
+    }
     return failWithSafeMessage(
       'type',
       `'in <string>' requires string as left operand, not ${typeName(requireDefined(needle))}`,
@@ -209,7 +214,9 @@ export function hashKey(run: Run, value: Value): Key {
   if (resolved.kind === 'tuple') {
     const parts = resolved.items.map((item) => {
       const key = hashKey(run, requireDefined(force(run, item)));
-      return `${typeof key}:${String(key).length}:${String(key)}`;
+      const part = `${typeof key}:${String(key).length}:${String(key)}`;
+      spendText(run.budget, part);
+      return part;
     });
     return `\0tuple:${parts.join(',')}`;
   }
@@ -230,6 +237,7 @@ export function dictFrom(run: Run, pairs: Iterable<readonly [Value, Raw]>): Dict
   const entries = new Map<Key, Entry>();
   for (const [key, value] of pairs) {
     const hash = hashKey(run, key);
+    spendEntries(run.budget, 1);
     entries.set(hash, { key: entries.get(hash)?.key ?? key, value });
   }
   return { kind: 'dict', entries };

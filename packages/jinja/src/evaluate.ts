@@ -44,7 +44,7 @@ export interface Names {
 export function evaluateNode(names: Names, node: Node): Value {
   const { run } = names;
   spend(run.budget);
-  if (node.type === 'constant') return node.value;
+  if (node.type === 'constant') return force(run, node.value);
   if (node.type === 'name') return evaluateName(names, node.name, node);
   run.depth += 1;
   if (run.depth > limits.valueDepth) fail('limit', 'the expression is nested too deeply');
@@ -84,10 +84,9 @@ function evaluateType(names: Names, node: Exclude<Node, { type: 'constant' | 'na
     case 'slice':
       return withSpan(node, () =>
         getSlice(
+          run,
           value(node.object),
-          optional(names, node.from),
-          optional(names, node.to),
-          optional(names, node.step),
+          [node.from, node.to, node.step].map((bound) => optional(names, bound)),
         ),
       );
     case 'call':
@@ -135,7 +134,7 @@ function optional(names: Names, node: Node | undefined): Value | undefined {
 
 function evaluateName(names: Names, name: string, span: Span): Value {
   const local = names.locals.get(name);
-  if (local !== undefined) return local;
+  if (local !== undefined) return force(names.run, local);
   const raw = names.lookup(name);
   if (raw !== undefined)
     return attachSpan(
@@ -235,5 +234,6 @@ export function callValue(run: Run, callee: Value, args: Arguments): Value {
   const definition = self === undefined ? findFunction(name) : findMethod(self, name);
   if (definition === undefined)
     return fail('unsupported', `the method \`${name}\` is not supported in expressions`);
+  spendText(run.budget, self);
   return definition.run(run, self ?? null, bind(run, name, definition.signature, args));
 }

@@ -4,7 +4,7 @@
  */
 import { formatDateTime } from './datetime.js';
 import { failWithSafeMessage } from './error.js';
-import { spend, spendText } from './limits.js';
+import { spend, spendCharacters, spendText } from './limits.js';
 import { deeper } from './repr.js';
 import { failBlank, force, requireDefined, type Run } from './run.js';
 import {
@@ -32,6 +32,8 @@ export function finalize(run: Run, value: Value): Final {
   spend(run.budget);
   const resolved = requireDefined(force(run, value));
   spendText(run.budget, resolved);
+  // Each level indents the value when it is printed.
+  spendCharacters(run.budget, run.depth);
   if (!isObject(resolved)) return resolved;
   switch (resolved.kind) {
     case 'vault':
@@ -50,6 +52,7 @@ export function finalize(run: Run, value: Value): Final {
               'unsupported',
               `a dict with keys of type ${typeName(entry.key)} cannot be stored in a variable`,
             );
+          spendText(run.budget, entry.key);
           entries.set(hash, { key: entry.key, value: finalize(run, inner) });
         }
         return { kind: 'dict', entries };

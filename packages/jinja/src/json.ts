@@ -5,7 +5,7 @@
 import { compareText, dictFrom } from './compare.js';
 import { fail, failWithSafeMessage } from './error.js';
 import { formatDateTime } from './datetime.js';
-import { checkInt, checkText } from './limits.js';
+import { checkInt, checkText, spendCharacters, spendText } from './limits.js';
 import { deeper, floatText } from './repr.js';
 import { force, requireDefined, vaultErrorMessage, type Run } from './run.js';
 import { isDict, isObject, isSequence, list, typeName, type Value } from './values.js';
@@ -20,9 +20,7 @@ export interface DumpOptions {
 
 export function dumpJson(run: Run, value: Value, options: DumpOptions): string {
   const separators = options.separators ?? [options.indent === undefined ? ', ' : ',', ': '];
-  const text = dump(run, value, { ...options, separators }, '');
-  checkText(text.length);
-  return text;
+  return dump(run, value, { ...options, separators }, '');
 }
 
 type Settings = Omit<DumpOptions, 'separators'> & {
@@ -33,13 +31,23 @@ const listBrackets = ['[', ']'] as const;
 const dictBrackets = ['{', '}'] as const;
 
 function dump(run: Run, value: Value, options: Settings, margin: string): string {
+  const text = dumpValue(run, value, options, margin);
+  checkText(text.length);
+  // The items of a container have been counted already.
+  if (!isObject(value)) spendText(run.budget, text);
+  return text;
+}
+
+function dumpValue(run: Run, value: Value, options: Settings, margin: string): string {
   const resolved = requireDefined(value);
   if (typeof resolved === 'string') return quoteJson(resolved, options.ascii);
   if (typeof resolved === 'number') return jsonFloat(resolved);
   if (resolved === null || typeof resolved !== 'object')
     return resolved === null ? 'null' : String(resolved);
   const inner = options.indent === undefined ? '' : margin + options.indent;
+  const spacing = inner.length + options.separators[0].length + options.separators[1].length;
   if (isSequence(resolved)) {
+    spendCharacters(run.budget, resolved.items.length * spacing);
     return deeper(run, () =>
       enclose(
         listBrackets,
@@ -54,6 +62,7 @@ function dump(run: Run, value: Value, options: Settings, margin: string): string
       key: keyText(entry.key),
       value: entry.value,
     }));
+    for (const { key } of fields) spendCharacters(run.budget, key.length + spacing);
     if (options.sortKeys) fields.sort((a, b) => compareText(a.key, b.key));
     return deeper(run, () =>
       enclose(

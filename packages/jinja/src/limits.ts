@@ -11,8 +11,16 @@ export const limits = {
   valueDepth: 200,
   /** Nodes evaluated and items visited per evaluation. */
   steps: 500_000,
+  /** Values compared or copied per evaluation. Much cheaper than steps, so they have their own limit. */
+  visits: 20_000_000,
+  /** Characters read and produced per evaluation. */
+  characters: 20_000_000,
   /** Length of a string, in UTF-16 code units. */
   text: 1_000_000,
+  /** Characters that one search for a substring may compare, in the worst case. */
+  search: 1_000_000_000,
+  /** Length of a format for reading a time. */
+  timeFormat: 1_000,
   /** Number of items in a list. */
   items: 100_000,
   /** Decimal digits in an int. Python has the same limit for printing. */
@@ -31,6 +39,9 @@ export const limits = {
   /** With `pooledWork`: the same for the characters of the strings that are read and produced. */
   charactersForEach: 2_000,
   sharedCharacters: 100_000_000,
+  /** With `pooledWork`: the same for visits. */
+  visitsForEach: 5_000,
+  sharedVisits: 200_000_000,
 } as const;
 
 const intLimit = 10n ** BigInt(limits.digits);
@@ -41,6 +52,11 @@ export function checkText(length: number): void {
       'limit',
       `the text would have ${Math.round(length)} characters, more than the limit of ${limits.text}`,
     );
+}
+
+export function checkSearch(text: string, part: string): void {
+  if ((text.length - part.length) * part.length > limits.search)
+    fail('limit', 'the text and the substring are too long to search');
 }
 
 export function checkItems(count: number | bigint): void {
@@ -58,6 +74,7 @@ export function checkInt(value: bigint): bigint {
 export interface Budget extends RegexBudget {
   steps: number;
   characters: number;
+  visits: number;
 }
 
 /** Counts the work of regular expressions. */
@@ -67,7 +84,8 @@ export interface RegexBudget {
 
 /** Creates a full budget. */
 export function freshBudget(): Budget {
-  return { steps: limits.steps, regexSteps: limits.regexSteps, characters: Infinity };
+  const { steps, regexSteps, characters, visits } = limits;
+  return { steps, regexSteps, characters, visits };
 }
 
 /**
@@ -86,6 +104,8 @@ export function sharedWork(): SharedWork {
     refill: (budget) => {
       budget.regexSteps = regexSteps(last?.regexSteps);
       budget.steps = limits.steps;
+      budget.characters = limits.characters;
+      budget.visits = limits.visits;
       last = budget;
     },
   };
@@ -95,13 +115,15 @@ export function sharedWork(): SharedWork {
 export function pooledWork(): SharedWork {
   const regexSteps = pool(limits.stepsForEach * 10, limits.sharedRegexSteps, limits.regexSteps);
   const steps = pool(limits.stepsForEach, limits.sharedSteps, limits.steps);
-  const characters = pool(limits.charactersForEach, limits.sharedCharacters, Infinity);
+  const characters = pool(limits.charactersForEach, limits.sharedCharacters, limits.characters);
+  const visits = pool(limits.visitsForEach, limits.sharedVisits, limits.visits);
   let last: Budget | undefined;
   return {
     refill: (budget) => {
       budget.regexSteps = regexSteps(last?.regexSteps);
       budget.steps = steps(last?.steps);
       budget.characters = characters(last?.characters);
+      budget.visits = visits(last?.visits);
       last = budget;
     },
   };
@@ -112,7 +134,8 @@ function pool(forEach: number, shared: number, maximum: number): (left?: number)
   let remaining = shared;
   let allowance = 0;
   return (left = 0) => {
-    remaining -= Math.max(0, allowance - left - forEach);
+    // Work that was refused has overdrawn the allowance, but was not done.
+    remaining -= Math.max(0, allowance - Math.max(0, left) - forEach);
     allowance = Math.min(maximum, Math.max(0, remaining) + forEach);
     return allowance;
   };
@@ -123,11 +146,40 @@ export function spend(budget: Budget, steps = 1): void {
   if (budget.steps < 0) fail('limit', `the evaluation takes more than ${limits.steps} steps`);
 }
 
-/** Deducts the length of a string from the budget. Other values cost nothing. */
+const longInt = 2n ** 128n;
+const negativeLongInt = -longInt;
+
+/** The length of a string, or roughly that of a long int. It is 0 for other values. */
+function textSize(value: unknown): number {
+  if (typeof value === 'string') return value.length;
+  return typeof value === 'bigint' && (value > longInt || value < negativeLongInt)
+    ? value.toString(16).length
+    : 0;
+}
+
+/** Deducts the length of a string or a long int from the budget. Other values cost nothing. */
 export function spendText(budget: Budget, value: unknown): void {
-  if (typeof value !== 'string') return;
-  budget.characters -= value.length;
+  spendCharacters(budget, textSize(value));
+}
+
+export function spendCharacters(budget: Budget, count: number): void {
+  budget.characters -= count;
   if (budget.characters < 0) fail('limit', 'the evaluations handle too much text');
+}
+
+export function spendVisits(budget: Budget, count: number): void {
+  budget.visits -= count;
+  if (budget.visits < 0) fail('limit', 'the evaluation compares or copies too many values');
+}
+
+/** Counts entries that are put into a map, which takes several times as long as a visit. */
+export function spendEntries(budget: Budget, count: number): void {
+  spendVisits(budget, 4 * count);
+}
+
+/** Counts one visit of a value, and more for a long text, which takes longer to compare. */
+export function visit(budget: Budget, value: unknown): void {
+  spendVisits(budget, 1 + (textSize(value) >> 4));
 }
 
 /** Deducts regex steps from the budget, and fails if it is exhausted. */

@@ -4,7 +4,7 @@ import { between } from './datetime.js';
 import { failWithSafeMessage } from './error.js';
 import { toFloat } from './floats.js';
 import { formatPercent } from './format/percent.js';
-import { checkInt, checkItems, checkText, limits } from './limits.js';
+import { checkInt, checkItems, checkText, limits, spendVisits } from './limits.js';
 import type { BinaryOperator, CompareOperator } from './nodes.js';
 import { failBlank, requireDefined, type Run } from './run.js';
 import {
@@ -17,6 +17,7 @@ import {
   tuple,
   typeName,
   type List,
+  type Raw,
   type Tuple,
   type Value,
 } from './values.js';
@@ -27,10 +28,10 @@ export function binary(run: Run, operator: BinaryOperator, a: Value, b: Value): 
   if (isNumber(left) && isNumber(right)) return arithmetic(operator, left, right);
   if (operator === '%' && typeof left === 'string') return formatPercent(run, left, right);
   if (operator === '*' && isInt(right))
-    return repeat(left, BigInt(right)) ?? unsupported(operator, left, right);
+    return repeat(run, left, BigInt(right)) ?? unsupported(operator, left, right);
   if (operator === '*' && isInt(left))
-    return repeat(right, BigInt(left)) ?? unsupported(operator, left, right);
-  if (operator === '+') return add(left, right);
+    return repeat(run, right, BigInt(left)) ?? unsupported(operator, left, right);
+  if (operator === '+') return add(run, left, right);
   if (operator === '-' && isObject(left) && isObject(right)) {
     if (left.kind === 'datetime' && right.kind === 'datetime') return between(left, right);
     if (left.kind === 'timedelta' && right.kind === 'timedelta')
@@ -59,14 +60,15 @@ function unsupported(operator: string, left: Value, right: Value): never {
   );
 }
 
-function add(left: Value, right: Value): Value {
+function add(run: Run, left: Value, right: Value): Value {
   if (typeof left === 'string' && typeof right === 'string') {
     checkText(left.length + right.length);
     return left + right;
   }
   if (isSequence(left) && isSequence(right) && left.kind === right.kind) {
     checkItems(left.items.length + right.items.length);
-    const items = [...left.items, ...right.items];
+    spendVisits(run.budget, left.items.length + right.items.length);
+    const items = left.items.concat(right.items);
     return left.kind === 'list' ? list(items) : tuple(items);
   }
   if (
@@ -80,9 +82,9 @@ function add(left: Value, right: Value): Value {
   return unsupported('+', left, right);
 }
 
-function repeat(value: Value, times: bigint): Value | undefined {
+function repeat(run: Run, value: Value, times: bigint): Value | undefined {
   if (typeof value === 'string') return repeatText(value, times);
-  return isSequence(value) ? repeatItems(value, times) : undefined;
+  return isSequence(value) ? repeatItems(run, value, times) : undefined;
 }
 
 export function repeatText(text: string, times: bigint): string {
@@ -91,13 +93,13 @@ export function repeatText(text: string, times: bigint): string {
   return text.repeat(Number(times));
 }
 
-function repeatItems(value: List | Tuple, times: bigint): Value {
+function repeatItems(run: Run, value: List | Tuple, times: bigint): Value {
   const count = times < 0n ? 0n : times;
   checkItems(count * BigInt(value.items.length));
-  const items = Array.from(
-    { length: value.items.length === 0 ? 0 : Number(count) },
-    () => value.items,
-  ).flat();
+  const length = Number(count * BigInt(value.items.length));
+  spendVisits(run.budget, length);
+  const items: Raw[] = [];
+  while (items.length < length) for (const item of value.items) items.push(item);
   return value.kind === 'list' ? list(items) : tuple(items);
 }
 

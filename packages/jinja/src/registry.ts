@@ -1,6 +1,7 @@
 /** Every filter and test by name. The table entries define their parameters and implementation. */
 import { bind, firstUndefined, type Definition, type Definitions } from './bind.js';
 import { fail, type PluginKind } from './error.js';
+import { spendText, spendVisits } from './limits.js';
 import { choiceFilters } from './filters/choice.js';
 import { combinationFilters } from './filters/combinations.js';
 import { dictFilters } from './filters/dicts.js';
@@ -86,10 +87,12 @@ export function callDefinition(run: Run, { kind, name, value, args }: PluginCall
     const { message, help } = unknownPlugin(kind, name);
     return fail('value', message, help);
   }
+  spendVisits(run.budget, 1 + args.positional.length + args.named.size);
   if (definition.undefinedArguments !== true) {
     const missing = isUndefined(value) ? value : firstUndefined(args);
     if (missing !== undefined) return missing;
   }
+  spendText(run.budget, value);
   const result = definition.run(run, value, bind(run, short, definition.signature, args));
   return isObject(result) && result.kind === 'range' ? toList(run, result) : result;
 }

@@ -5,7 +5,7 @@
 import { truthy } from './compare.js';
 import { withSpan, fail } from './error.js';
 import { concatenate, evaluateNode, type Names } from './evaluate.js';
-import { spend } from './limits.js';
+import { spend, spendEntries } from './limits.js';
 import type { Statement, Target } from './nodes.js';
 import { items, requireDefined, type Run } from './run.js';
 import { dictOf, isUndefined, list, typeName, undefinedValue, type Value } from './values.js';
@@ -103,18 +103,23 @@ function renderFor(frame: Frame, statement: Extract<Statement, { type: 'for' }>)
   const elements = withSpan(statement.iterable, () => items(frame.run, iterable, true));
   const loopItems = elements.filter((item) => {
     if (statement.condition === undefined) return true;
-    const inner: Frame = { ...frame, locals: new Map(frame.locals) };
-    assign(inner, statement.targets, item);
+    const inner = frameOfItem(frame, statement.targets, item);
     return truthy(evaluateNode(inner, statement.condition));
   });
   for (const [index, item] of loopItems.entries()) {
-    const inner: Frame = { ...frame, locals: new Map(frame.locals) };
-    assign(inner, statement.targets, item);
+    const inner = frameOfItem(frame, statement.targets, item);
     inner.locals.set('loop', loopValue(loopItems, index));
     renderBody(inner, statement.body);
   }
   if (loopItems.length === 0 && statement.otherwise !== undefined)
     renderBody(frame, statement.otherwise);
+}
+
+function frameOfItem(frame: Frame, targets: Target, item: Value): Frame {
+  spendEntries(frame.run.budget, frame.locals.size);
+  const inner: Frame = { ...frame, locals: new Map(frame.locals) };
+  assign(inner, targets, item);
+  return inner;
 }
 
 function loopValue(loopItems: readonly Value[], index: number): Value {

@@ -1,9 +1,9 @@
 /** Formats values like Python's `str()` and `repr()`, with a limited size. */
 import { failWithSafeMessage } from './error.js';
-import { checkText, limits } from './limits.js';
+import { checkText, limits, spendCharacters, spendText } from './limits.js';
 import { formatDateTime, formatDuration } from './datetime.js';
 import { force, requireDefined, vaultErrorMessage, type Run } from './run.js';
-import { isBlank, isObject, type Raw, type Value } from './values.js';
+import { isBlank, isDict, isObject, isSequence, type Raw, type Value } from './values.js';
 
 /** `str(value)`. */
 export function str(run: Run, value: Value): string {
@@ -13,6 +13,13 @@ export function str(run: Run, value: Value): string {
 
 /** `repr(value)`. */
 export function repr(run: Run, value: Value): string {
+  const text = reprValue(run, value);
+  // The items of a container have been counted already.
+  if (!isSequence(value) && !isDict(value)) spendText(run.budget, text);
+  return text;
+}
+
+function reprValue(run: Run, value: Value): string {
   if (typeof value === 'string') return quoteText(value);
   if (typeof value === 'bigint') return value.toString();
   if (typeof value === 'number') return floatText(value);
@@ -32,7 +39,7 @@ function reprObject(run: Run, value: Value): string {
       const fields = [...value.entries.values()].map(
         (entry) => `${repr(run, entry.key)}: ${element(run, entry.value)}`,
       );
-      return `{${joinWithinLimit(fields)}}`;
+      return `{${joinWithinLimit(run, fields)}}`;
     }
     case 'range': {
       const step = value.step === 1n ? '' : `, ${value.step}`;
@@ -60,17 +67,21 @@ function reprObject(run: Run, value: Value): string {
 }
 
 function reprItems(run: Run, raws: readonly Raw[]): string {
-  return joinWithinLimit(raws.map((raw) => element(run, raw)));
+  return joinWithinLimit(
+    run,
+    raws.map((raw) => element(run, raw)),
+  );
 }
 
 function element(run: Run, raw: Raw): string {
   return repr(run, requireDefined(force(run, raw)));
 }
 
-function joinWithinLimit(parts: readonly string[]): string {
+function joinWithinLimit(run: Run, parts: readonly string[]): string {
   let length = 0;
   for (const part of parts) length += part.length + 2;
   checkText(length);
+  spendCharacters(run.budget, 2 * parts.length);
   return parts.join(', ');
 }
 

@@ -1,6 +1,6 @@
 /**
  * The context of an evaluation for filters, tests and operators. Only `force` and `items` convert a `Raw` to a `Value`.
- * Both count steps and stop at unknown values; `items` also stops at undefined ones.
+ * Both count their work and stop at unknown values; `items` also stops at undefined ones.
  */
 import {
   withSpan,
@@ -10,7 +10,7 @@ import {
   UnknownSignal,
   type PluginKind,
 } from './error.js';
-import { limits, spend, type Budget } from './limits.js';
+import { limits, spend, visit, type Budget } from './limits.js';
 import {
   isObject,
   list,
@@ -63,6 +63,7 @@ export interface Arguments {
 export const noArguments: Arguments = { positional: [], named: new Map() };
 
 export function force(run: Run, raw: Raw): Value {
+  visit(run.budget, raw);
   if (!isObject(raw)) return raw;
   if (raw.kind === 'template') return force(run, run.resolve(raw));
   if (raw.kind === 'unknown') throw new UnknownSignal(raw);

@@ -2,6 +2,7 @@
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { evaluate, parseExpression, parseTemplate, render } from '../src/jinja.js';
+import { freshBudget, type Budget } from '../src/limits.js';
 import { filters, tests } from '../src/registry.js';
 import type { Raw } from '../src/values.js';
 import { evaluateLine, fromTagged, scopeOf, toTagged, type Tagged } from './engine.js';
@@ -69,6 +70,74 @@ describe('jinja: every evaluation has limits', () => {
       scope,
     );
     expect('error' in outcome && outcome.error).to.equal('limit');
+  });
+});
+
+describe('jinja: work inside one step counts too', () => {
+  const scope = scopeOf(variables);
+  // A smaller budget keeps the tests quick.
+  const refill = (budget: Budget): void => {
+    Object.assign(budget, freshBudget(), { visits: 1_000_000, characters: 5_000_000 });
+  };
+  const doubled = (wrapper: string, result: string): string => {
+    const step = ['a', 'b'].map((name) => `{% set ${name} = ${wrapper.replaceAll('X', name)} %}`);
+    return `{% set a = 1 %}{% set b = 1 %}${step.join('').repeat(40)}{{ ${result} }}`;
+  };
+  const repeated = (expression: string): string =>
+    `{% set s = 'x' * 999999 %}{% set l = [1] * 99999 %}{% for i in range(50000) %}{% set z = ${expression} %}{% endfor %}`;
+  for (const text of [
+    doubled('[X, X]', 'a == b'),
+    doubled('[X, X]', 'a | to_json'),
+    doubled('(X, X)', '{a: 1}'),
+    doubled("{'a': X, 'b': X}", 'a | combine(b, recursive=true)'),
+    repeated('s[0]'),
+    repeated('s[:1]'),
+    repeated('s | length'),
+    repeated("s.startswith('y')"),
+    repeated("'y' in s"),
+    repeated('l + []'),
+    repeated('[1] * 99999'),
+    'range(99999) | batch(1) | unique',
+    'range(99999) | batch(1) | sum(start=[])',
+    'range(99999) | zip_longest(*([[]] * 50000))',
+    "range(99999) | map(attribute='a.' * 400000)",
+    "(['x' * 999999] * 99999) | string",
+    "(['x' * 999999] * 99999) | map('upper')",
+    "(['X' * 999999] * 99999) | sort",
+    "(['x'] * 99999) | map('center', 999999)",
+    "[{'x' * 999999: 1}] * 99999",
+    '[10 ** 4000] * 99999',
+    "('%999999s' * 99999) % (('x',) * 99999)",
+    "('{0:999999}' * 99999).format('x')",
+    "('x' * 99999) | regex_replace('()', '\\\\1' * 400000)",
+    "('a' * 999999).rfind('a' * 500000 ~ 'b')",
+    "('a\\n' * 400) | wordwrap(1, wrapstring='x' * 999999)",
+    "'x' | to_datetime('<!--' * 12000)",
+  ])
+    it(text.slice(-70), () => {
+      const outcome = evaluateLine(text, { lookup: scope.lookup, work: { refill } });
+      expect('error' in outcome && outcome.error).to.equal('limit');
+    });
+
+  for (const [text, length] of [
+    ["('a' ~ ' ' * 400000 ~ 'b ') | trim", 400_002],
+    ["(' ' * 400000 ~ 'a b c').rsplit(None, 1)", 2],
+    ["('a ' * 400000).rsplit(None, 99998)", 99_999],
+    ["('<' * 900000) | striptags", 900_000],
+    ["('<!--' * 200000) | striptags", 800_000],
+    ["('/' * 900000 ~ 'a/b') | dirname", 900_001],
+    ["('a' ~ '/' * 900000 ~ 'a/b') | win_dirname", 900_002],
+    ["(['abcdefghi'] * 99999) | path_join", 999_989],
+    ["(['a/' * 400000] * 2) | commonpath", 799_999],
+  ] as const)
+    it(`is linear in ${text}`, () => {
+      const outcome = evaluateLine(`(${text}) | length`, scope);
+      expect(outcome).to.deep.equal({ value: { int: String(length) } });
+    });
+
+  it('keeps the whitespace around the remainder of a split, as Python does', () => {
+    const outcome = evaluateLine("' a b '.split(None, 1) + ' a b '.rsplit(None, 1)", scope);
+    expect(outcome).to.deep.equal({ value: { list: ['a', 'b ', ' a', 'b'] } });
   });
 });
 

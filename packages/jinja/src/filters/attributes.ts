@@ -1,5 +1,6 @@
 /** The `attribute` argument of Jinja2's filters: `a.b.0`, or several of them separated by commas for `sort`. */
 import { getItem } from '../access.js';
+import { spendVisits, visit } from '../limits.js';
 import { isUndefined, list, type Value } from '../values.js';
 import { requireDefined, type Run } from '../run.js';
 
@@ -18,6 +19,7 @@ function parts(attribute: Value): readonly Value[] {
 export function getter(run: Run, attribute: Value | undefined, missing?: Value): Getter {
   const steps = attribute === undefined ? [] : parts(requireDefined(attribute));
   return (item) => {
+    spendVisits(run.budget, 1 + steps.length);
     let value = item;
     for (const step of steps) {
       value = getItem(run, value, step);
@@ -28,7 +30,8 @@ export function getter(run: Run, attribute: Value | undefined, missing?: Value):
 }
 
 /** Lower-cases a string, and returns any other value unchanged. */
-export function foldCase(value: Value): Value {
+export function foldCase(run: Run, value: Value): Value {
+  visit(run.budget, value);
   return typeof value === 'string' ? value.toLowerCase() : value;
 }
 
@@ -40,7 +43,7 @@ export function comparisonKey(
 ): Getter {
   const get = getter(run, attribute);
   return (item) =>
-    caseSensitive ? requireDefined(get(item)) : foldCase(requireDefined(get(item)));
+    caseSensitive ? requireDefined(get(item)) : foldCase(run, requireDefined(get(item)));
 }
 
 /** The key of `sort`. It is a list even for a single attribute, so that equal values do not have to be ordered. */

@@ -5,7 +5,7 @@
 import { namedOr, type BoundArguments, type Definition, type Definitions } from '../bind.js';
 import { contains, hashKey, order } from '../compare.js';
 import { fail, isFatal, JinjaError } from '../error.js';
-import { checkItems, limits, spend } from '../limits.js';
+import { checkItems, limits, spend, spendVisits } from '../limits.js';
 import { getItem } from '../access.js';
 import { binary } from '../operators.js';
 import { isIterable, items, requireDefined, type Run } from '../run.js';
@@ -92,6 +92,7 @@ function zip(run: Run, value: Value, args: BoundArguments, fill?: Value): Value 
   const lists = [value, ...args.rest].map((iterable) => items(run, iterable));
   const lengths = lists.map((list) => list.length);
   const length = lengths.reduce((a, b) => (fill === undefined ? Math.min(a, b) : Math.max(a, b)));
+  spendVisits(run.budget, length * lists.length);
   return list(
     Array.from({ length }, (_, index) =>
       tuple(lists.map((list) => (index < list.length ? (list[index] ?? null) : (fill ?? null)))),
@@ -109,6 +110,9 @@ function product(run: Run, value: Value, args: BoundArguments): Value {
   const total = lists.reduce((count, { length }) => count * BigInt(length), 1n);
   checkItems(total);
   spend(run.budget, Number(total) * lists.length);
+  if (total === 0n) return list([]);
+  // Each factor copies the rows.
+  spendVisits(run.budget, Math.floor((Number(total) * lists.length ** 2) / 16));
   let rows: Value[][] = [[]];
   for (const factor of lists) rows = rows.flatMap((row) => factor.map((item) => [...row, item]));
   return list(rows.map((row) => tuple(row)));

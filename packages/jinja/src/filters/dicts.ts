@@ -3,6 +3,7 @@ import { getItem, subscript } from '../access.js';
 import { namedOr, type BoundArguments, type Definitions } from '../bind.js';
 import { dictFrom, equals, hashKey, truthy } from '../compare.js';
 import { fail } from '../error.js';
+import { spendEntries, spendVisits } from '../limits.js';
 import { deeper, repr } from '../repr.js';
 import { force, isIterable, items, requireDefined, type Run } from '../run.js';
 import {
@@ -76,6 +77,7 @@ function mergeDicts(run: Run, low: Value, high: Value, options: MergeOptions): D
         : mergeValues(run, lowEntry.value, entry.value, options);
     entries.set(key, { key: lowEntry?.key ?? entry.key, value: mergedValue });
   }
+  spendEntries(run.budget, 4 + entries.size);
   return { kind: 'dict', entries };
 }
 
@@ -85,6 +87,7 @@ function mergeValues(run: Run, lowRaw: Raw, highRaw: Raw, options: MergeOptions)
   if (isDict(low) && isDict(high))
     return options.recursive ? deeper(run, () => mergeDicts(run, low, high, options)) : high;
   if (!isList(low) || !isList(high)) return high;
+  spendVisits(run.budget, low.items.length + high.items.length);
   const lowOnly = (): readonly Raw[] => {
     const highItems = items(run, high);
     return items(run, low).filter(

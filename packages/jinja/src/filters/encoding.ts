@@ -115,7 +115,7 @@ function base64Decode(run: Run, value: Value, args: BoundArguments): Value {
     ? encoded.replaceAll('-', '+').replaceAll('_', '/')
     : encoded;
   const alphabet = standard.replace(/[^A-Za-z0-9+/=]/g, '');
-  const data = alphabet.replace(/=+$/, '');
+  const data = alphabet.replace(/(?<!=)=+$/, '');
   if (data.includes('='))
     return fail('unsupported', 'base64 text with padding in the middle is not supported');
   const rest = data.length % 4;

@@ -32,8 +32,11 @@ const namedEntities: Readonly<Record<string, string>> = {
 };
 
 function stripTags(run: Run, value: Value): string {
-  let rest = str(run, value).replace(/<!--[^]*?-->/g, '');
-  rest = rest.replace(/<[^>]*>/g, '');
+  // One that is not closed matches too, and stays. Otherwise each would search the rest again.
+  const removeClosed = (tag: string, end: string): string => (end === '' ? tag : '');
+  const rest = str(run, value)
+    .replace(/<!--[^]*?(-->|$)/g, removeClosed)
+    .replace(/<[^>]*(>|$)/g, removeClosed);
   const collapsedText = rest
     .split(/\s+/u)
     .filter((word) => word !== '')

@@ -3,6 +3,7 @@ import type { BoundArguments, Definition, Definitions } from '../bind.js';
 import { attribute } from '../access.js';
 import { sorted, truthy, equals } from '../compare.js';
 import { fail } from '../error.js';
+import { spendText } from '../limits.js';
 import { items, requireDefined, type Arguments, type Run } from '../run.js';
 import { list, tuple, typeName, undefinedValue, type Value } from '../values.js';
 import { foldCase, getter } from './attributes.js';
@@ -33,9 +34,16 @@ function map(run: Run, value: Value, args: BoundArguments): Value {
     return fail('type', `\`map\` expects the name of a filter, got ${typeName(filter)}`);
   const filterArgs: Arguments = { positional: rest, named: args.named };
   return list(
-    elements.map((item) =>
-      run.plugins.call(run, { kind: 'filter', name: filter, value: item, args: filterArgs }),
-    ),
+    elements.map((value) => {
+      const result = run.plugins.call(run, {
+        kind: 'filter',
+        name: filter,
+        value,
+        args: filterArgs,
+      });
+      spendText(run.budget, result);
+      return result;
+    }),
   );
 }
 
@@ -70,7 +78,7 @@ function groupBy(run: Run, value: Value, args: BoundArguments): Value {
   const exact = getter(run, args.value('attribute'));
   const key = args.flag('case_sensitive')
     ? exact
-    : (item: Value): Value => foldCase(requireDefined(exact(item)));
+    : (item: Value): Value => foldCase(run, requireDefined(exact(item)));
   const ordered = sorted(run, items(run, value), (item) => requireDefined(key(item)));
   const groups: Value[][] = [];
   for (const item of ordered) {

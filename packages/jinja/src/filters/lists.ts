@@ -2,7 +2,7 @@
 import type { BoundArguments, Definition, Definitions } from '../bind.js';
 import { equals, hashKey, order, sorted, truthy } from '../compare.js';
 import { fail, failWithSafeMessage, isFatal, JinjaError } from '../error.js';
-import { checkItems, checkText } from '../limits.js';
+import { checkItems, checkText, spend, spendVisits } from '../limits.js';
 import { binary } from '../operators.js';
 import { str } from '../repr.js';
 import {
@@ -26,7 +26,7 @@ import {
   undefinedValue,
   type Value,
 } from '../values.js';
-import { comparisonKey, getter, sortKey } from './attributes.js';
+import { comparisonKey, foldCase, getter, sortKey } from './attributes.js';
 
 function length(_run: Run, value: Value): Value {
   if (typeof value === 'string') return BigInt(textLength(value));
@@ -169,6 +169,7 @@ function batch(run: Run, value: Value, args: BoundArguments): Value {
     group.push(item);
   }
   if (group.length > 0) groups.push(group);
+  if (fill !== null) spendVisits(run.budget, Math.max(0, size));
   while (fill !== null && group.length > 0 && group.length < size) group.push(fill);
   return list(groups.map((group) => list(group)));
 }
@@ -178,6 +179,7 @@ function slice(run: Run, value: Value, args: BoundArguments): Value {
   const elements = items(run, value);
   if (count === 0) return failWithSafeMessage('value', 'integer division or modulo by zero');
   checkItems(count);
+  spend(run.budget, Math.max(0, count));
   const fill = args.or('fill_with', null);
   const size = Math.floor(elements.length / count);
   const extra = elements.length - size * count;
@@ -201,9 +203,7 @@ function dictSort(run: Run, value: Value, args: BoundArguments): Value {
     return failWithSafeMessage('value', 'You can only sort by either "key" or "value"');
   const key = (item: { key: Value; value: Value }): Value => {
     const sortValue = item[by];
-    return typeof sortValue === 'string' && !args.flag('case_sensitive')
-      ? sortValue.toLowerCase()
-      : sortValue;
+    return args.flag('case_sensitive') ? sortValue : foldCase(run, sortValue);
   };
   const pairs = [...value.entries.values()].map((entry) => ({
     key: entry.key,

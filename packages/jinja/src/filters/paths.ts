@@ -1,6 +1,7 @@
 /** Ansible's filters for POSIX and Windows paths that do not access the file system. */
 import type { Definition, Definitions } from '../bind.js';
 import { fail } from '../error.js';
+import { spendText } from '../limits.js';
 import { items } from '../run.js';
 import { isSequence, list, tuple, typeName, type Value } from '../values.js';
 
@@ -21,7 +22,7 @@ function pathFilter(
 
 function dirname(path: string): string {
   const head = path.slice(0, path.lastIndexOf('/') + 1);
-  return /^\/*$/.test(head) ? head : head.replace(/\/+$/, '');
+  return /^\/*$/.test(head) ? head : head.replace(/(?<!\/)\/+$/, '');
 }
 
 function splitext(path: string): Value {
@@ -54,13 +55,14 @@ function rootOf(path: string): '' | '/' | '//' {
 }
 
 function joinPaths(parts: readonly string[]): string {
-  const [first, ...rest] = parts;
-  if (first === undefined)
-    return fail('type', "join() missing 1 required positional argument: 'a'");
-  return rest.reduce((path, part) => {
-    if (part.startsWith('/') || path === '') return part;
-    return path.endsWith('/') ? path + part : `${path}/${part}`;
-  }, first);
+  if (parts.length === 0) return fail('type', "join() missing 1 required positional argument: 'a'");
+  let path = '';
+  let separator = '';
+  for (const part of parts) {
+    path = part.startsWith('/') ? part : path + separator + part;
+    separator = part === '' || part.endsWith('/') ? '' : '/';
+  }
+  return path;
 }
 
 function expectStrings(values: readonly Value[], context: string): string[] {
@@ -89,6 +91,7 @@ const commonPath: Definition = {
     if (!isSequence(value))
       return fail('type', `|commonpath expects sequence, got ${typeName(value)} instead.`);
     const paths = expectStrings(items(run, value), 'commonpath');
+    for (const path of paths) spendText(run.budget, path);
     const [first] = paths;
     if (first === undefined) return fail('value', 'commonpath() arg is an empty sequence');
     const absolute = first.startsWith('/');
@@ -97,11 +100,9 @@ const commonPath: Definition = {
     const split = paths.map((path) =>
       path.split('/').filter((part) => part !== '' && part !== '.'),
     );
-    const common = (split[0] ?? []).filter((_part, index, parts) =>
-      split.every((segments) =>
-        parts.slice(0, index + 1).every((part, index) => segments[index] === part),
-      ),
-    );
+    const [parts = []] = split;
+    const end = parts.findIndex((part, index) => split.some((other) => other[index] !== part));
+    const common = end < 0 ? parts : parts.slice(0, end);
     return (absolute ? '/' : '') + common.join('/');
   },
 };
@@ -152,7 +153,10 @@ function windowsSplit(path: string): [string, string] {
   const [drive, rest] = splitDrive(path);
   const cut = Math.max(rest.lastIndexOf('\\'), rest.lastIndexOf('/')) + 1;
   const head = rest.slice(0, cut);
-  return [drive + (/^[\\/]*$/.test(head) ? head : head.replace(/[\\/]+$/, '')), rest.slice(cut)];
+  return [
+    drive + (/^[\\/]*$/.test(head) ? head : head.replace(/(?<![\\/])[\\/]+$/, '')),
+    rest.slice(cut),
+  ];
 }
 
 export const pathFilters: Definitions = {

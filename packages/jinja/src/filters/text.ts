@@ -106,12 +106,12 @@ function wordWrap(self: string, args: BoundArguments): string {
   const breakWords = args.flag('break_long_words', true);
   const hyphens = args.flag('break_on_hyphens', true);
   const joiner = optional(args, 'wrapstring') ?? '\n';
-  const lines = text
-    .splitLines(self)
-    .map((line) => wrapLine(line, width, breakWords, hyphens).join(joiner));
-  const result = lines.join(joiner);
-  checkText(result.length);
-  return result;
+  const lines = text.splitLines(self).flatMap((line) => {
+    const wrapped = wrapLine(line, width, breakWords, hyphens);
+    return wrapped.length === 0 ? '' : wrapped;
+  });
+  checkText(lines.reduce((sum, line) => sum + line.length + joiner.length, -joiner.length));
+  return lines.join(joiner);
 }
 
 /** Python's textwrap for one line: words and spaces are packed greedily. */
@@ -183,14 +183,12 @@ function format(run: Run, value: Value, args: BoundArguments): Value {
 
 function replace(self: string, args: BoundArguments): string {
   const count = args.or('count', null);
-  const result = text.replace(
+  return text.replace(
     self,
     args.asText('old'),
     args.asText('new'),
     count === null ? -1 : Number(args.int('count')),
   );
-  checkText(result.length);
-  return result;
 }
 
 function center(self: string, args: BoundArguments): string {
@@ -238,8 +236,8 @@ function comment(self: string, args: BoundArguments): string {
   const beginning = option('beginning', '');
   const end = option('end', '');
   const line = ['', newline].includes(prefix.text) ? prefix.text : prefix.text + newline;
-  const lines = newline === '' ? self : self.replaceAll(newline, newline + decoration);
-  const body = (decoration + lines).replaceAll(decoration + newline, bare + newline);
+  const lines = newline === '' ? self : text.replace(self, newline, newline + decoration, -1);
+  const body = text.replace(decoration + lines, decoration + newline, bare + newline, -1);
   return [
     beginning === '' ? '' : beginning + newline,
     line.repeat(prefix.count),

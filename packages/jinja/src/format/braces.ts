@@ -1,5 +1,6 @@
 /** `text.format(…)`: fields with attributes, items, conversions and format specifications. */
 import { fail } from '../error.js';
+import { spendText } from '../limits.js';
 import { toFloat } from '../floats.js';
 import { floatText, repr, str } from '../repr.js';
 import { requireDefined, type Arguments, type Run } from '../run.js';
@@ -28,7 +29,9 @@ function formatFields(state: FormatState, text: string, depth: number): string {
       position += 2;
     } else if (char === '{') {
       const end = findClosingBrace(text, position);
-      result += field(state, text.slice(position + 1, end), depth);
+      const filled = field(state, text.slice(position + 1, end), depth);
+      spendText(state.run.budget, filled);
+      result += filled;
       position = end + 1;
     } else if (char === '}') {
       return fail('value', "Single '}' encountered in format string");
@@ -79,7 +82,10 @@ function fieldValue(state: FormatState, path: string): Value {
     if (value === undefined)
       return fail('value', `the format string uses the argument \`${head}\`, which is missing`);
   }
-  for (const [, name, key] of path.slice(head.length).matchAll(/\.([^.[]+)|\[([^\]]+)\]/g)) {
+  for (const [, name, key] of path
+    .slice(head.length)
+    .matchAll(/\.([^.[]+)|\[([^\]]+)\]|\[[^\]]*$/g)) {
+    if ((name ?? key) === undefined) return fail('value', "Missing ']' in format string");
     if (name !== undefined) {
       const attributeValue = state.run.access.attribute(value, name);
       if (attributeValue === undefined)
@@ -202,9 +208,7 @@ function pythonGeneral(value: number, precision: number): string {
 function grouping(text: string, separator: string, type: string | undefined): string {
   const size = type !== undefined && 'boxX'.includes(type) ? 4 : 3;
   const [, sign = '', integerPart = '', rest = ''] = /^(-?)([0-9a-fA-F]+)(.*)$/.exec(text) ?? [];
-  return (
-    sign +
-    integerPart.replace(new RegExp(`\\B(?=(?:[0-9a-fA-F]{${size}})+$)`, 'g'), separator) +
-    rest
-  );
+  const head = integerPart.length % size || size;
+  const groups = integerPart.slice(head).replace(new RegExp(`.{${size}}`, 'g'), `${separator}$&`);
+  return sign + integerPart.slice(0, head) + groups + rest;
 }

@@ -1,5 +1,6 @@
 /** Python's printf-style formatting: `text % values`. */
 import { fail } from '../error.js';
+import { spendText } from '../limits.js';
 import { toFloat } from '../floats.js';
 import { asciiOnly, repr, str } from '../repr.js';
 import { force, requireDefined, type Run } from '../run.js';
@@ -25,6 +26,7 @@ interface Spec {
 }
 
 export function formatPercent(run: Run, text: string, values: Value): string {
+  spendText(run.budget, text);
   const positional =
     isObject(values) && values.kind === 'tuple'
       ? values.items.map((item) => requireDefined(force(run, item)))
@@ -46,9 +48,11 @@ export function formatPercent(run: Run, text: string, values: Value): string {
       width: Math.abs(signedWidth),
       precision: sizeOf(precision, nextArgument),
     };
-    if (key === undefined) return convert(run, type, nextArgument(), spec);
-    state.mapped = true;
-    return convert(run, type, lookUp(run, values, key), spec);
+    state.mapped ||= key !== undefined;
+    const value = key === undefined ? nextArgument() : lookUp(run, values, key);
+    const field = convert(run, type, value, spec);
+    spendText(run.budget, field);
+    return field;
   });
   if (!state.mapped && used < positional.length && !isContainer(values))
     fail('type', 'not all arguments converted during string formatting');

@@ -161,6 +161,8 @@ const digits: Readonly<Record<string, string>> = {
 
 /** Implements `datetime.strptime`. Times with a time zone are not supported. */
 export function strptime(text: string, format: string): DateTime {
+  if (format.length > limits.timeFormat)
+    fail('limit', `the time format has more than ${limits.timeFormat} characters`);
   const expanded = format.replace(/%([DFRTrcxX])/g, (fullMatch, letter: string) =>
     letter === 'c' ? '%a %b %d %H:%M:%S %Y' : (composed[letter] ?? fullMatch),
   );

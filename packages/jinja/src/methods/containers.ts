@@ -34,8 +34,8 @@ const dictMethods: Definitions = {
       ),
     ),
   ),
-  keys: dictMethod('', 'the keys', (self) =>
-    list([...self.entries.values()].map((entry) => entry.key)),
+  keys: dictMethod('', 'the keys', (self, _args, run) =>
+    list([...self.entries.values()].map((entry) => force(run, entry.key))),
   ),
   values: dictMethod('', 'the values', (self, _args, run) =>
     list([...self.entries.values()].map((entry) => requireDefined(force(run, entry.value)))),

@@ -3,7 +3,7 @@ import type { BoundArguments, Definition, Definitions } from '../bind.js';
 import { fail } from '../error.js';
 import { formatBraces } from '../format/braces.js';
 import { pad } from '../format/number.js';
-import { checkText } from '../limits.js';
+import { checkSearch, checkText } from '../limits.js';
 import { characters, force, items, textLength, requireDefined, type Run } from '../run.js';
 import { isDict, isInt, isObject, list, tuple, typeName, type Value } from '../values.js';
 import { str } from '../repr.js';
@@ -65,6 +65,7 @@ function partition(fromRight: boolean): Definition {
     (self, args) => {
       const sep = args.text('sep');
       if (sep === '') return fail('value', 'empty separator');
+      checkSearch(self, sep);
       const index = fromRight ? self.lastIndexOf(sep) : self.indexOf(sep);
       if (index < 0) return tuple(fromRight ? ['', '', self] : [self, '', '']);
       return tuple([self.slice(0, index), sep, self.slice(index + sep.length)]);
@@ -90,6 +91,7 @@ function findMethod(fromRight: boolean, mustFind: boolean): Definition {
     const { chars, offset } = window(self, args);
     const part = chars.join('');
     const sub = args.text('sub');
+    checkSearch(part, sub);
     const index = fromRight ? part.lastIndexOf(sub) : part.indexOf(sub);
     if (index < 0) return mustFind ? fail('value', 'substring not found') : -1n;
     return BigInt(offset + textLength(part.slice(0, index)));
@@ -191,16 +193,9 @@ export const stringMethods: Definitions = {
       ? self.slice(0, -args.text('suffix').length)
       : self,
   ),
-  replace: method('old new count?', 'with a substring replaced', (self, args) => {
-    const result = text.replace(
-      self,
-      args.text('old'),
-      args.text('new'),
-      Number(args.int('count', -1n)),
-    );
-    checkText(result.length);
-    return result;
-  }),
+  replace: method('old new count?', 'with a substring replaced', (self, args) =>
+    text.replace(self, args.text('old'), args.text('new'), Number(args.int('count', -1n))),
+  ),
   rfind: findMethod(true, false),
   rindex: findMethod(true, true),
   rjust: justify('>'),

@@ -1,11 +1,11 @@
 /** Python's string operations: splitting, stripping, case conversion and character tests. */
 import { fail } from '../error.js';
+import { checkSearch, checkText } from '../limits.js';
 import { characters } from '../run.js';
 
 const spaceClass =
   '\\t-\\r\\x1c-\\x20\\x85\\xa0\\u1680\\u2000-\\u200a\\u2028\\u2029\\u202f\\u205f\\u3000';
 const leading = new RegExp(`^[${spaceClass}]+`, 'u');
-const trailing = new RegExp(`[${spaceClass}]+$`, 'u');
 const allSpace = new RegExp(`^[${spaceClass}]+$`, 'u');
 const someSpace = new RegExp(`[${spaceClass}]`, 'u');
 
@@ -30,7 +30,7 @@ export function strip(
 function trimEnd(text: string): string {
   let end = text.length;
   while (end > 0 && someSpace.test(text[end - 1] ?? '')) end -= 1;
-  return end === text.length ? text : text.slice(0, end).replace(trailing, '');
+  return text.slice(0, end);
 }
 
 /** Implements `str.split` and `str.rsplit`. A negative `maxSplits` means no limit. */
@@ -41,9 +41,10 @@ export function split(
   fromRight = false,
 ): string[] {
   if (separator === '') fail('value', 'empty separator');
-  const parts = separator === undefined ? words(text) : text.split(separator);
-  if (maxSplits < 0 || parts.length <= maxSplits + 1) return parts;
   if (separator === undefined) return splitWords(text, maxSplits, fromRight);
+  checkSearch(text, separator);
+  const parts = text.split(separator);
+  if (maxSplits < 0 || parts.length <= maxSplits + 1) return parts;
   return fromRight
     ? [
         parts.slice(0, parts.length - maxSplits).join(separator),
@@ -52,25 +53,19 @@ export function split(
     : [...parts.slice(0, maxSplits), parts.slice(maxSplits).join(separator)];
 }
 
-function words(text: string): string[] {
-  return text.split(new RegExp(`[${spaceClass}]+`, 'u')).filter((word) => word !== '');
-}
+const word = new RegExp(`[^${spaceClass}]+`, 'g');
 
 /** Splits at whitespace up to `maxSplits` times. Whitespace inside the remainder is preserved. */
 function splitWords(text: string, maxSplits: number, fromRight: boolean): string[] {
-  let rest = strip(text, undefined, fromRight ? 'right' : 'left');
-  const parts: string[] = [];
-  const pattern = fromRight
-    ? new RegExp(`[${spaceClass}]+([^${spaceClass}]+)$`, 'u')
-    : new RegExp(`^([^${spaceClass}]+)[${spaceClass}]+`, 'u');
-  while (parts.length < maxSplits) {
-    const match = pattern.exec(rest);
-    if (match === null) break;
-    parts.push(match[1] ?? '');
-    rest = fromRight ? rest.slice(0, match.index) : rest.slice(match[0].length);
-  }
-  const last = strip(rest, undefined, fromRight ? 'right' : 'left');
-  return fromRight ? [last, ...parts.reverse()] : [...parts, last];
+  if (maxSplits < 0) return text.match(word) ?? [];
+  const matches = [...text.matchAll(word)];
+  const words = matches.map(([match]) => match);
+  const index = fromRight ? matches.length - 1 - maxSplits : maxSplits;
+  const edge = matches[index];
+  if (edge === undefined) return words;
+  return fromRight
+    ? [text.slice(0, edge.index + edge[0].length), ...words.slice(index + 1)]
+    : [...words.slice(0, index), text.slice(edge.index)];
 }
 
 const breaks = '\\n\\r\\v\\f\\x1c-\\x1e\\x85\\u2028\\u2029';
@@ -150,6 +145,7 @@ export function isTitle(text: string): boolean {
 
 /** `str.count` without overlaps. */
 export function count(text: string, part: string): number {
+  checkSearch(text, part);
   return part === '' ? characters(text).length + 1 : text.split(part).length - 1;
 }
 
@@ -161,9 +157,11 @@ export function replace(
   maxReplacements: number,
 ): string {
   if (maxReplacements === 0) return text;
+  checkSearch(text, old);
   const parts = old === '' ? ['', ...characters(text), ''] : text.split(old);
   const changes =
     maxReplacements < 0 ? parts.length - 1 : Math.min(maxReplacements, parts.length - 1);
+  checkText(text.length + changes * (replacement.length - old.length));
   const head = parts.slice(0, changes + 1).join(replacement);
   const rest = parts.slice(changes + 1);
   return rest.length === 0 ? head : head + (old === '' ? rest.join('') : old + rest.join(old));
@@ -171,12 +169,14 @@ export function replace(
 
 export function expandTabs(text: string, size: number): string {
   let column = 0;
+  let added = 0;
   return characters(text)
     .map((char) => {
       if (char === '\n' || char === '\r') column = 0;
       else if (char === '\t') {
         const spaces = size <= 0 ? 0 : size - (column % size);
         column += spaces;
+        checkText((added += spaces));
         return ' '.repeat(spaces);
       } else column += 1;
       return char;

@@ -1,6 +1,6 @@
 /** Python's `re` for filters and tests: compile, search, match, fullmatch, findall, sub. Offsets are code points. */
 import { fail } from '../error.js';
-import { limits, type RegexBudget } from '../limits.js';
+import { limits, spendRegex, type RegexBudget } from '../limits.js';
 import { machine, type Captures, type Machine } from './machine.js';
 import { noFlags } from './pattern.js';
 import { parseRegex } from './syntax.js';
@@ -43,10 +43,12 @@ function codes(text: string): number[] {
   return Array.from(text, (char) => char.codePointAt(0) ?? 0);
 }
 
-function toMatch(input: readonly number[], captures: Captures): Match {
+function toMatch(input: readonly number[], captures: Captures, budget: RegexBudget): Match {
   const groups: (string | undefined)[] = [];
   for (let index = 0; index < captures.length; index += 2) {
     const [start = -1, end = -1] = [captures[index], captures[index + 1]];
+    // Nested groups copy the same text again.
+    if (index > 2) spendRegex(budget, Math.max(0, end - start));
     groups.push(end < 0 ? undefined : slice(input, start, end));
   }
   return { start: captures[0] ?? 0, end: captures[1] ?? 0, groups };
@@ -71,7 +73,7 @@ export function firstMatch(
     advance: false,
     budget,
   });
-  return captures === undefined ? undefined : toMatch(input, captures);
+  return captures === undefined ? undefined : toMatch(input, captures, budget);
 }
 
 /** All matches from left to right. After an empty match, the next one must end later. `maxMatches` 0 means no limit. */
@@ -94,7 +96,7 @@ export function allMatches(
     });
     if (captures === undefined) break;
     if (matches.length >= limits.items) fail('limit', 'the regular expression matches too often');
-    const match = toMatch(input, captures);
+    const match = toMatch(input, captures, budget);
     matches.push(match);
     advance = match.start === match.end;
     from = match.end;
@@ -163,6 +165,7 @@ export function substitute(
   let result = '';
   let position = 0;
   for (const match of matches) {
+    spendRegex(budget, parts.length);
     result += slice(input, position, match.start);
     for (const part of parts)
       result += typeof part === 'number' ? (match.groups[part] ?? '') : part;
