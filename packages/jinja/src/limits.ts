@@ -7,6 +7,8 @@ import { fail } from './error.js';
 export const limits = {
   /** Nesting depth of brackets, calls and templates. */
   depth: 100,
+  /** Depth of a syntax tree. A chain such as `a + b + c` has one level for each operator. */
+  treeDepth: 500,
   /** Nesting depth of values and evaluations. */
   valueDepth: 200,
   /** Nodes evaluated and items visited per evaluation. */

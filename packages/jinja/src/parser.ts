@@ -12,6 +12,7 @@ import {
   type CompareOperator,
   type Node,
 } from './nodes.js';
+import { partsOf } from './parts.js';
 import type { Token } from './tokens.js';
 import { parseCallArguments, parsePrimary, parseSubscript } from './parse-primary.js';
 
@@ -36,7 +37,17 @@ export function parseExpressionAt(cursor: Cursor): Node {
     );
   const node = parseConditional(cursor);
   cursor.depth -= 1;
+  if (cursor.depth === 0 && cursor.tokens.length > limits.treeDepth) checkDepth(node, 1);
   return node;
+}
+
+/** Chains are parsed in loops, but whatever reads the tree is recursive. */
+function checkDepth(node: Node, depth: number): void {
+  if (depth > limits.treeDepth) {
+    const { start, end } = node;
+    throw new JinjaError('limit', 'the expression is nested too deeply', { start, end });
+  }
+  for (const part of partsOf(node)) checkDepth(part, depth + 1);
 }
 
 function parseConditional(cursor: Cursor): Node {

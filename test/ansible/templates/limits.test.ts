@@ -52,6 +52,14 @@ describe('templates that take much work', () => {
     expect(stdout.split('\n').length).to.be.below(400);
   });
 
+  for (const link of ['+1', '.a', '|e', '()', ' or 1', ' if 1'])
+    it(`stop at a long chain of \`${link}\`, also in a branch that is not taken`, async () => {
+      const vars = { s: 1, v: `{{ 1 if s else s${link.repeat(19_000)} }}` };
+      const { exitCode, stdout } = await run(vars, 'explain', 'web1', 'v', '--json');
+      expect(exitCode).to.equal(0);
+      expect(stdout).to.include('"kind": "limit"').and.include('nested too deeply');
+    });
+
   it('stop at text that doubles, and at a chain that is too long', async () => {
     const doubling = await run(
       chain(60, (name) => `{{ ${name} }}{{ ${name} }}`),
