@@ -28,6 +28,7 @@ import {
   describeFailure,
   encrypted,
   findEndlessValue,
+  hideValues,
   tooDeep,
 } from './obstacles.js';
 import type { Span } from '../../base/source/source.js';
@@ -60,6 +61,7 @@ interface State {
   readonly interpreter: Interpreter;
   readonly parse: (text: string) => ParsedTemplate;
   readonly scopes: Scopes;
+  readonly isWritten: (name: string) => boolean;
   readonly isPasswordName: (path: Path) => boolean;
   /** The first frame stands for the caller. */
   readonly stack: Frame[];
@@ -90,8 +92,16 @@ export function createEvaluator(
     spend: interpreter.spend,
     resolve: (scope, node, path) => resolve(state, scope, node, path),
   });
-  const { parse, listPaths } = createTemplateReader();
-  const state: State = { interpreter, parse, scopes, isPasswordName, stack, latest: new Map() };
+  const { parse, listPaths, noteWritten, isWritten } = createTemplateReader();
+  const state: State = {
+    interpreter,
+    parse,
+    isWritten,
+    scopes,
+    isPasswordName,
+    stack,
+    latest: new Map(),
+  };
   return {
     inventory,
     openScope: scopes.openScope,
@@ -108,12 +118,14 @@ export function createEvaluator(
       if (evaluation.kind !== 'unknown' || evaluation.obstacle !== tooDeep) return evaluation;
       return { ...evaluation, obstacle: findEndlessValue(scope, node, path) ?? tooDeep };
     },
-    evaluateExpression: (scope, { text, node }, span) =>
-      finish(state, span, () =>
+    evaluateExpression: (scope, { text, node }, span) => {
+      noteWritten(text);
+      return finish(state, span, () =>
         interpreter.render({ text, statements: [{ type: 'output', value: node }] }, (name) =>
           scopes.lookUp(scope, name),
         ),
-      ),
+      );
+    },
   };
 }
 
@@ -131,7 +143,11 @@ function evaluateTemplate(state: State, scope: Scope, node: StringNode, path: Pa
   return isLimited ? evaluation : (frame.evaluation ??= evaluation);
 }
 
-function finish({ interpreter, stack }: State, span: Span, start: () => Raw): Evaluation {
+function finish(
+  { interpreter, stack, isWritten }: State,
+  span: Span,
+  start: () => Raw,
+): Evaluation {
   const caller = createFrame([], undefined);
   while (stack.length > 0) stack.pop();
   stack.push(caller);
@@ -140,7 +156,8 @@ function finish({ interpreter, stack }: State, span: Span, start: () => Raw): Ev
   if (result.kind === 'omit') return { kind: 'omit', isSecret, hasPassword, notes };
   const node = result.kind === 'value' ? nodeOfResult(result.value, span) : undefined;
   if (node === undefined) {
-    const obstacle = describeFailure(result, hasPassword);
+    const failure = describeFailure(result);
+    const obstacle = hasPassword ? hideValues(failure, isWritten) : failure;
     return { kind: 'unknown', obstacle, isSecret, hasPassword, notes };
   }
   const value = isSecret ? asSensitive(node) : node;

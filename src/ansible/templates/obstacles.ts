@@ -20,8 +20,27 @@ const tooMuchWork: Obstacle = {
   message: 'it exceeds the limits on the work and size of templates',
 };
 
-/** With `hidesValues`, a message that may quote a value is replaced. */
-export function describeFailure(result: EvalResult, hidesValues: boolean): Obstacle {
+/** For each kind whose message may quote a value, the message that takes its place. */
+const withoutValues: Partial<Record<Obstacle['kind'], string>> = {
+  error: 'the template fails',
+  undefined: 'a variable or key is not defined',
+  unsupported: 'it is only evaluated by Ansible',
+  'run-time': 'it needs a value that is only set while a play runs',
+};
+
+/**
+ * For a template that has read a password. Even the name of a variable or a filter may be computed
+ * from it, so a message stays only if it quotes one name that is written in a template.
+ */
+export function hideValues(obstacle: Obstacle, isWritten: (text: string) => boolean): Obstacle {
+  const { kind, message } = obstacle;
+  const name = /^(?:unknown (?:filter|test) )?`([^`]+)`[\w ]*$/.exec(message)?.[1];
+  if (name !== undefined && kind !== 'error' && isWritten(name)) return obstacle;
+  const replacement = withoutValues[kind];
+  return replacement === undefined ? obstacle : { kind, message: replacement };
+}
+
+export function describeFailure(result: EvalResult): Obstacle {
   if (result.kind === 'unknown') {
     const { from, reason } = result.unknown;
     return (
@@ -34,7 +53,6 @@ export function describeFailure(result: EvalResult, hidesValues: boolean): Obsta
   const name = /^'(\w+)' is undefined$/.exec(message)?.[1];
   if (name !== undefined) return { kind: 'undefined', message: `\`${name}\` is not defined` };
   if (kind === 'limit') return message.includes('nested too deeply') ? tooDeep : tooMuchWork;
-  if (hidesValues) return { kind: 'error', message: 'the template fails' };
   return kind === 'unsupported' || kind === 'undefined'
     ? { kind, message }
     : { kind: 'error', message: `the template fails: ${message}` };

@@ -22,11 +22,28 @@ export type NamedPaths = ReadonlyMap<string, readonly (readonly string[])[]>;
 export function createTemplateReader(): {
   readonly parse: (text: string) => ParsedTemplate;
   readonly listPaths: (text: string) => NamedPaths;
+  /** Adds a text that is not parsed here to those that `isWritten` knows. */
+  readonly noteWritten: (text: string) => void;
+  /** Whether each part of a dotted name is a word in a text that was parsed or noted. */
+  readonly isWritten: (name: string) => boolean;
 } {
   const parsed = new Map<string, ParsedTemplate>();
   const paths = new Map<string, NamedPaths>();
+  const texts = new Set<string>();
+  const words = new Set<string>();
+  const noteWritten = (text: string): void => {
+    if (texts.has(text)) return;
+    texts.add(text);
+    for (const word of text.split(/\W+/)) if (word !== '') words.add(word);
+  };
+  const noteAndParse = (text: string): ParsedTemplate => {
+    noteWritten(text);
+    return parse(text);
+  };
   return {
-    parse: (text) => memo(parsed, text, parse),
+    noteWritten,
+    isWritten: (name) => name.split('.').every((part) => words.has(part)),
+    parse: (text) => memo(parsed, text, noteAndParse),
     listPaths: (text) => memo(paths, text, listPaths),
   };
 }

@@ -128,6 +128,41 @@ for (const [title, files] of Object.entries(sources))
     });
   });
 
+describe('a template that fails on an unencrypted password', () => {
+  const templates = {
+    as_filter: '[1] | map(db_password)',
+    as_test: '[1] | select(db_password | reverse)',
+    as_fact: "vars['ansible_' ~ db_password]",
+    as_hint: `undef("'" ~ db_password ~ "' is undefined")`,
+    as_encoding: "'a' | b64encode(db_password)",
+    as_key: '{}[db_password]',
+    beside_fact: 'db_password ~ ansible_fqdn',
+  };
+  const inventoryWith = (prefix: string): string => {
+    const vars = Object.entries(templates).map(
+      ([name, text]) => [name, `{{ prefix }}{{ ${text} }}`] as const,
+    );
+    return JSON.stringify({
+      vars: { prefix, db_password: 'hunter2', ...Object.fromEntries(vars) },
+      hosts: [{ name: 'web1' }],
+    });
+  };
+
+  it('does not quote it in diff or in a warning, but names what the template names', async () => {
+    const repository = testRepository({ 'inventory.yaml': inventoryWith('a') });
+    repository.write({ 'inventory.yaml': inventoryWith('b') });
+    const run = (...args: string[]) => runCommandLine(repository.system(), args);
+    for (const output of [
+      (await run('diff')).stdout,
+      (await run('diff', '--markdown')).stdout,
+      (await run('hosts', '--evaluate', '--format', 'json', '--vars')).stderr,
+    ])
+      expect(output)
+        .to.include('`ansible_fqdn` is a fact')
+        .and.not.match(/hunter2|2retnuh/);
+  });
+});
+
 describe('diff', () => {
   it('hides the old results if the change encrypts what they read', async () => {
     const repository = testRepository({
