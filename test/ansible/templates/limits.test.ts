@@ -44,6 +44,14 @@ describe('templates that take much work', () => {
     expect(stdout.trimEnd().split('\n')).to.have.length(300);
   });
 
+  it('are not printed for every host if that is too much text', async () => {
+    const vars = { large: { shown: "{{ {'text': ['x' * 900000] * 15, 'port': 22} }}" } };
+    const columns = ['--format', 'csv', '--columns', 'vars.large.shown.port'];
+    const { stdout, stderr } = await run(vars, 'hosts', '--evaluate', ...columns);
+    expect(stdout.split('\n')[1]).to.equal('22');
+    expect(stderr).to.include('too large to print');
+  });
+
   it('are explained once, however many routes lead to them', async () => {
     const vars = chain(40, (name) => `{{ ${name} }}{{ ${name}_again[:0] }}`);
     for (const name of Object.keys(vars)) vars[`${name}_again`] = `{{ ${name} }}`;

@@ -68,8 +68,14 @@ interface Problem {
 interface Run {
   readonly notes: Set<string>;
   isEvaluated: boolean;
+  /** What is left of `maxOutput`. */
+  room: number;
   /** By the sentence that describes them. */
   readonly unknownValues: Map<string, Problem>;
+}
+
+function startRun(): Run {
+  return { notes: new Set(), isEvaluated: false, room: maxOutput, unknownValues: new Map() };
 }
 
 export function evaluateHosts(
@@ -87,7 +93,7 @@ export function evaluateHosts(
       notes: [],
       isEvaluated: false,
     };
-  const run: Run = { notes: new Set(), isEvaluated: false, unknownValues: new Map() };
+  const run = startRun();
   const undecided = new Map<string, Problem & { readonly isQuiet: boolean }>();
   const hosts = view.hosts.flatMap((host) => {
     const tasks = listTasks(host);
@@ -211,7 +217,8 @@ function evaluateShown(
       evaluateValue(evaluator, scope, { node, path }),
     ),
   );
-  const messages = other ? [disagreement] : (result?.obstacles.map(({ message }) => message) ?? []);
+  const refusal = other ? disagreement : takeRoom(run, result?.value);
+  const messages = refusal ? [refusal] : (result?.obstacles.map(({ message }) => message) ?? []);
   for (const note of result?.notes ?? []) run.notes.add(note);
   for (const message of new Set(messages)) {
     const text = `the value of \`${pathText(path)}\` is not known: ${message}`;
@@ -219,5 +226,28 @@ function evaluateShown(
       tasks[0]?.scope.host ?? '',
     );
   }
-  return other === undefined ? result?.value : unknownAt(node, disagreement);
+  return refusal === undefined ? result?.value : unknownAt(node, refusal);
+}
+
+/** A result that many hosts share is evaluated once, but printed for each. In characters. */
+const maxOutput = 200_000_000;
+/** A result of this size is printed even after `maxOutput` is used up. */
+const smallResult = 2_000;
+const tooLarge = 'the results for all hosts are too large to print';
+
+/** Deducts roughly the printed size of a result. If it does not fit, returns the reason. */
+function takeRoom(run: Run, result: Node | undefined): string | undefined {
+  let left = run.room + smallResult;
+  const fits = (node: Node, depth: number, key = ''): boolean => {
+    const value = 'value' in node ? String(node.value) : '';
+    left -= 8 + 2 * depth + key.length + value.length;
+    if (left < 0) return false;
+    if (node.kind === 'list') return node.items.every((item) => fits(item, depth + 1));
+    return (
+      node.kind !== 'map' || node.entries.every((entry) => fits(entry.value, depth + 1, entry.key))
+    );
+  };
+  const isFitting = result === undefined || fits(result, 0);
+  run.room = Math.max(0, Math.min(run.room, left));
+  return isFitting ? undefined : tooLarge;
 }
