@@ -1,6 +1,6 @@
 /** Truth, equality, order, membership and dict keys by Python's rules. */
 import { failWithSafeMessage } from './error.js';
-import { checkSearch, spendEntries, spendText, visit } from './limits.js';
+import { checkSearch, spendEntries, spendText, spendVisits, visit } from './limits.js';
 import { deeper } from './repr.js';
 import { force, items, rangeLength, requireDefined, vaultErrorMessage, type Run } from './run.js';
 import {
@@ -207,6 +207,8 @@ export function contains(run: Run, container: Value, needle: Value): boolean {
 /** The key of `value` in a dict or set; lists and dicts are not hashable. */
 export function hashKey(run: Run, value: Value): Key {
   const resolved = requireDefined(value);
+  // V8 hashes only the lowest 64 bits, so finding such a key may take a pass over all others.
+  if (isNumber(resolved) && Math.abs(Number(resolved)) >= 2 ** 64) spendVisits(run.budget, 5_000);
   if (typeof resolved === 'string' || typeof resolved === 'bigint' || resolved === null)
     return resolved;
   if (typeof resolved === 'boolean') return BigInt(resolved);

@@ -99,12 +99,12 @@ export function failBlank({ span }: Blank): never {
  * Iterates like Python's `iter()`. Undefined elements are errors unless `allowUndefined` is set.
  */
 export function items(run: Run, iterable: Value, allowUndefined = false): readonly Value[] {
-  const raws = rawItems(requireDefined(iterable));
+  const raws = rawItems(run, requireDefined(iterable));
   spend(run.budget, raws.length + 1);
   return raws.map((raw) => (allowUndefined ? force(run, raw) : requireDefined(force(run, raw))));
 }
 
-function rawItems(value: Value): readonly Raw[] {
+function rawItems(run: Run, value: Value): readonly Raw[] {
   if (typeof value === 'string') return characters(value);
   if (isObject(value)) {
     switch (value.kind) {
@@ -114,7 +114,7 @@ function rawItems(value: Value): readonly Raw[] {
       case 'dict':
         return [...value.entries.values()].map((entry) => entry.key);
       case 'range':
-        return rangeItems(value);
+        return rangeItems(run, value);
       case 'blank':
         return [];
       case 'vault':
@@ -143,10 +143,12 @@ export function rangeLength(range: Range): bigint {
   return span <= 0n ? 0n : (span + stride - 1n) / stride;
 }
 
-function rangeItems(range: Range): bigint[] {
+function rangeItems(run: Run, range: Range): bigint[] {
   const length = rangeLength(range);
   if (length > limits.items)
     fail('limit', `the range has ${length} items, more than the limit of ${limits.items}`);
+  // Fails before the items are made, if the steps will not suffice.
+  if (length > run.budget.steps) spend(run.budget, Number(length));
   return Array.from(
     { length: Number(length) },
     (_, index) => range.start + BigInt(index) * range.step,

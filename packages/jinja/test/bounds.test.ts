@@ -98,6 +98,7 @@ describe('jinja: work inside one step counts too', () => {
     repeated('l + []'),
     repeated('[1] * 99999'),
     'range(99999) | batch(1) | unique',
+    'range(0, 99999 * 2 ** 64, 2 ** 64) | unique',
     'range(99999) | batch(1) | sum(start=[])',
     'range(99999) | zip_longest(*([[]] * 50000))',
     "range(99999) | map(attribute='a.' * 400000)",
