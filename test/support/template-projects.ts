@@ -34,6 +34,7 @@ const forms: Readonly<Record<string, readonly unknown[]>> = {
     '{{ text_only }}!',
     '{{ ports[80] | default(<T>) }}',
     '{{ none }}',
+    '{% for pair in <L> | zip(<L>) %}{{ pair }};{% endfor %}',
   ],
   n: [
     1,

@@ -9,6 +9,7 @@ import { deeper } from './repr.js';
 import { failBlank, force, requireDefined, type Run } from './run.js';
 import {
   isObject,
+  isOmit,
   typeName,
   type Key,
   type Raw,
@@ -46,7 +47,7 @@ export function finalize(run: Run, value: Value): Final {
         const entries = new Map<Key, { key: Scalar; value: Final }>();
         for (const [hash, entry] of resolved.entries) {
           const inner = requireDefined(force(run, entry.value));
-          if (isObject(inner) && inner.kind === 'omit') continue;
+          if (isOmit(inner)) continue;
           if (isObject(entry.key))
             failWithSafeMessage(
               'unsupported',
@@ -84,7 +85,7 @@ function finalizeItems(run: Run, raws: readonly Raw[]): Final[] {
   const items: Final[] = [];
   for (const raw of raws) {
     const value = requireDefined(force(run, raw));
-    if (!isObject(value) || value.kind !== 'omit') items.push(finalize(run, value));
+    if (!isOmit(value)) items.push(finalize(run, value));
   }
   return items;
 }

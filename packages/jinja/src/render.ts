@@ -7,8 +7,21 @@ import { withSpan, fail } from './error.js';
 import { concatenate, evaluateNode, type Names } from './evaluate.js';
 import { spend, spendEntries } from './limits.js';
 import type { Statement, Target } from './nodes.js';
-import { items, requireDefined, type Run } from './run.js';
-import { dictOf, isUndefined, list, typeName, undefinedValue, type Value } from './values.js';
+import { deeper } from './repr.js';
+import { force, items, requireDefined, type Run } from './run.js';
+import {
+  dictOf,
+  isDict,
+  isObject,
+  isOmit,
+  isSequence,
+  isUndefined,
+  list,
+  typeName,
+  undefinedValue,
+  type Raw,
+  type Value,
+} from './values.js';
 
 export function renderStatements(
   names: Names,
@@ -34,7 +47,25 @@ function joinOutput(run: Run, output: readonly Value[]): Value {
   const parts = output.includes(null) ? output.filter((part) => part !== null) : output;
   const [only] = parts;
   if (only === undefined) return null;
-  return parts.length === 1 ? only : concatenate(run, parts);
+  if (parts.length === 1) return only;
+  return concatenate(run, parts.some(isObject) ? asOutputs(run, parts) : parts);
+}
+
+/** Before Ansible joins the outputs, it drops `omit` and turns tuples into lists, at every depth. */
+function asOutputs(run: Run, raws: readonly Raw[]): readonly Value[] {
+  return raws.flatMap((raw) => {
+    const value = force(run, raw);
+    return isOmit(value) ? [] : [asOutput(run, value)];
+  });
+}
+
+function asOutput(run: Run, value: Value): Value {
+  if (isSequence(value)) return deeper(run, () => list(asOutputs(run, value.items)));
+  if (!isDict(value)) return value;
+  const entries = [...value.entries].flatMap(([hash, { key, value: raw }]) =>
+    deeper(run, () => asOutputs(run, [raw])).map((kept) => [hash, { key, value: kept }] as const),
+  );
+  return { kind: 'dict', entries: new Map(entries) };
 }
 
 /** Restores the template's trailing newlines. */

@@ -57,7 +57,7 @@ function reprObject(run: Run, value: Value): string {
     case 'blank':
       return 'Undefined';
     case 'omit':
-      return failWithSafeMessage('value', '`omit` cannot be converted to text');
+      return '<<Omit>>';
     case 'vault':
       return failWithSafeMessage('unsupported', vaultErrorMessage);
     case 'undefined':

@@ -114,6 +114,10 @@ export interface Entry {
 
 export const omit: Omit = { kind: 'omit' };
 
+export function isOmit(value: Value): boolean {
+  return isObject(value) && value.kind === 'omit';
+}
+
 export function list(items: readonly Raw[]): List {
   return { kind: 'list', items };
 }

@@ -13,18 +13,23 @@ const count = Number(process.env.TEMPLATE_PROJECTS ?? 10);
 const runner = join(projectRoot, 'test/support/run-plays.py');
 const inventory = ['-i', 'inventory/inventory.yaml'];
 
-/** `HOST NAME` → JSON, for each value that is known. The text tells `1` from `1.0`. */
-async function predict(cwd: string): Promise<Record<string, string>> {
+/**
+ * `values` maps `HOST NAME` to JSON, for each value that is known. The text tells `1` from `1.0`. Nothing is claimed about
+ * `cycles`: Ansible follows one until Python's stack is full, and still has a result if a filter drops that error.
+ */
+async function predict(cwd: string) {
   const system = { ...nodeSystem, cwd, env: {} };
   const values: Record<string, string> = {};
+  const cycles = new Set<string>();
   for (const host of templateHosts)
     for (const name of templateNames) {
       const args = ['get', host, name, '--evaluate', '--json', '--playbook', 'site.yml'];
       const { exitCode, stdout, stderr } = await runCommandLine(system, [...args, ...inventory]);
       if (exitCode === 0) values[`${host} ${name}`] = stdout.trimEnd();
       else expect(stderr).to.include('cannot be evaluated');
+      if (stderr.includes('the templates form a cycle')) cycles.add(`${host} ${name}`);
     }
-  return values;
+  return { values, cycles };
 }
 
 describe('get --evaluate', function () {
@@ -38,7 +43,7 @@ describe('get --evaluate', function () {
       const folder = temporaryFolder('project');
       writeFiles(folder, files);
       chmodSync(join(folder, 'inventory/inventory.yaml'), 0o755);
-      projects.push({ folder, files, values: await predict(folder) });
+      projects.push({ folder, files, ...(await predict(folder)) });
     }
     const input = JSON.stringify(
       projects.map(({ folder }) => [folder, [...inventory, 'site.yml']]),
@@ -46,9 +51,11 @@ describe('get --evaluate', function () {
     const { stdout, stderr } = await ansible.run('python', [runner], { input });
     const outputs = stdout.split(/^PROJECT /m).slice(1);
     expect(outputs, stderr).to.have.length(count);
-    for (const [index, { files, values }] of projects.entries()) {
+    for (const [index, { files, values, cycles }] of projects.entries()) {
       const seen = [...(outputs[index] ?? '').matchAll(/"msg": "SAW (\S+ \w+) ([\w+/=]+)"/g)];
-      const played = Object.fromEntries(seen.map(([, key = '', text = '']) => [key, atob(text)]));
+      const played = Object.fromEntries(
+        seen.flatMap(([, key = '', text = '']) => (cycles.has(key) ? [] : [[key, atob(text)]])),
+      );
       expect(values, Object.entries(files).flat().join('\n')).to.deep.equal(played);
     }
     const evaluated = projects.flatMap(({ values }) => Object.keys(values));
