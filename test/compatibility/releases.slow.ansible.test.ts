@@ -34,6 +34,7 @@ const digests = {
   e76b492: 'c09226beed3670c810215ce741333fb7',
   '09c6eed1': '9e36e8dfdf5dbc15c3cd939db57e8b61',
   '2c15739f': '70f9aa0ffd8e9c3f3a5d8dd45b08551f',
+  '194a1258': '1fc497693049ddfbcc615eededa8b752',
 };
 
 /**
