@@ -30,6 +30,7 @@ import {
   findEndlessValue,
   hideValues,
   tooDeep,
+  allowForUnread,
 } from './obstacles.js';
 import type { Span } from '../../base/source/source.js';
 import { createScopes, type Scope, type Scopes } from './scopes.js';
@@ -157,7 +158,7 @@ function finish(
   const node = result.kind === 'value' ? nodeOfResult(result.value, span) : undefined;
   if (node === undefined) {
     const failure = describeFailure(result);
-    const obstacle = hasPassword ? hideValues(failure, isWritten) : failure;
+    const obstacle = allowForUnread(hasPassword ? hideValues(failure, isWritten) : failure, notes);
     return { kind: 'unknown', obstacle, isSecret, hasPassword, notes };
   }
   const value = isSecret ? asSensitive(node) : node;

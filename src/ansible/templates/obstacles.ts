@@ -40,6 +40,16 @@ export function hideValues(obstacle: Obstacle, isWritten: (text: string) => bool
   return replacement === undefined ? obstacle : { kind, message: replacement };
 }
 
+/** Part of each note about a variables file that was not read. */
+export const maySetOthers = 'and may set other values';
+
+/** A variable such as `vault_password` is not known to be missing while its host has an unread file. */
+export function allowForUnread(obstacle: Obstacle, notes: readonly string[]): Obstacle {
+  return obstacle.kind === 'undefined' && notes.some((note) => note.includes(maySetOthers))
+    ? { ...obstacle, message: `${obstacle.message}, unless a file that was not read sets it` }
+    : obstacle;
+}
+
 export function describeFailure(result: EvalResult): Obstacle {
   if (result.kind === 'unknown') {
     const { from, reason } = result.unknown;

@@ -13,6 +13,7 @@ import { readBack } from '../output/read-back.js';
 import type { HostVariables, TemplateInventory } from './template-inventory.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import { passwordHelp } from '../vars-files/read-vars-file.js';
+import { maySetOthers } from './obstacles.js';
 
 /** Sentences about what a play may do to a variable, whose `value` is that of the host. */
 export type ListPlayNotes = (name: string, value: Node | undefined) => readonly string[];
@@ -63,8 +64,8 @@ const describeUnread = /* @__PURE__ */ oncePerObject((sources: HostFiles['source
     .filter(({ unread }) => unread !== undefined)
     .map(({ vars: { source }, isEncrypted }) =>
       isEncrypted
-        ? `\`${source.name}\` is encrypted, and may set other values; ${passwordHelp}`
-        : `\`${source.name}\` cannot be read, and may set other values`,
+        ? `\`${source.name}\` is encrypted, ${maySetOthers}; ${passwordHelp}`
+        : `\`${source.name}\` cannot be read, ${maySetOthers}`,
     ),
 );
 

@@ -101,6 +101,15 @@ describe('with group_vars and host_vars,', () => {
       expect(JSON.stringify(outputs)).to.not.match(/4242|s3cr3t/);
     });
 
+    it('may define what a template lacks', async () => {
+      const { run } = project({ ...files, 'fleet/group_vars/web.yml': 'key: "{{ vault_key }}"\n' });
+      const reason = async (host: string) => (await run('get', host, 'key', '--evaluate')).stderr;
+      expect(await reason('web1')).to.include(
+        '`vault_key` is not defined, unless a file that was not read sets it (',
+      );
+      expect(await reason('web2')).to.include('`vault_key` is not defined (');
+    });
+
     it('does not start a password script that only ansible.cfg names', async () => {
       const { root, run } = project({
         ...files,

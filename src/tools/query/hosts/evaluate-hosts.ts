@@ -108,7 +108,7 @@ export function evaluateHosts(
     run.isEvaluated ||= hasTemplate;
     if (typeof answer === 'boolean') return answer ? withResults(run, tasks, host, listShown) : [];
     // As without templates, it is normal that only some hosts have a variable of the condition.
-    const isQuiet = !strict && !hasTemplate && answer.endsWith('is not defined');
+    const isQuiet = !strict && !hasTemplate && answer.includes('is not defined');
     const key = isQuiet ? `${answer} ` : answer;
     memo(undecided, key, () => ({ span: where.span, hosts: [], isQuiet })).hosts.push(
       host.host.name,
