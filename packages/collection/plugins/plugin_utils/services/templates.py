@@ -90,11 +90,16 @@ def render_path(
     # The action passes its result to the action `copy`, which it gets from this loader.
     action._shared_loader_obj = SimpleNamespace(action_loader=SimpleNamespace(get=CopyReceiver))
     action.TRANSFERS_FILES = False
-    search_path = list_search_folders(modules, file)
+    variables = {**modules.variables, "ansible_search_path": list_search_folders(modules, file)}
+    # Older cores give lookups the variables of this templar, not those that the action gets.
+    templar = action._templar
+    original, templar.available_variables = templar.available_variables, variables
     try:
-        result = action.run(task_vars={**modules.variables, "ansible_search_path": search_path})
+        result = action.run(task_vars=variables)
     except AnsibleError as error:
         result = {"msg": str(error)}
+    finally:
+        templar.available_variables = original
     if "rendered" not in result:
         raise ServiceError(describe_error(str(result.get("msg")), file, path, has_read_secret()))
     return keep_final_newline(str(result["rendered"]), Path(path).read_bytes())
