@@ -37,13 +37,13 @@ export function listExposed(project: Project, play: Play): RoleSources {
   const isPrivate = play.folder.config.get(privateRoleVars)?.value;
   const { entries } = linksOf(project, play, undefined);
   const calls = listNestedCalls(project, play);
-  const expose = ({ use, isStatic }: RoleCall): RoleSources => {
+  const expose = ({ use, isStatic, isRepeated = false }: NestedCall): RoleSources => {
     const isPublic = flagOf(nodeAt(use.args, 'public'));
     const { defaults, vars } = sourcesOf(project, play, use);
     const isIncluded = use.how === 'include_role';
     if (isIncluded && !(isPublic ?? isPrivate === false)) return { defaults: [], vars: [] };
     const isHidden = isPublic === false || isPrivate === true;
-    const inSomeVersions = isHidden ? byVersion : undefined;
+    const inSomeVersions = isHidden || isRepeated ? byVersion : undefined;
     const condition = isStatic ? inSomeVersions : `after the task at ${lineOf(use.node)}`;
     return {
       defaults: onCondition(defaults, condition),
@@ -87,16 +87,37 @@ export function listInside(project: Project, { play, use, parents }: Scope): Rol
   };
 }
 
+interface NestedCall extends RoleCall {
+  /** True if the role that has this import was loaded before. Older versions then skip the import. */
+  readonly isRepeated?: boolean;
+}
+
+const asRepeated = /* @__PURE__ */ oncePerObject((use: RoleUse): NestedCall => ({
+  use,
+  isStatic: true,
+  isRepeated: true,
+}));
+
+/** Of an import, keeps the first occurrence and the last repeat. Of an include, keeps the last. */
+function markRepeats(calls: readonly NestedCall[]): readonly NestedCall[] {
+  const firsts = new Map<RoleUse, number>();
+  return keepLast(
+    calls.map((call, index) =>
+      call.isStatic && memo(firsts, call.use, () => index) < index ? asRepeated(call.use) : call,
+    ),
+  );
+}
+
 /** A role that a role imports is added to the play before the role that imports it. */
-function listNestedCalls(project: Project, play: Play): readonly RoleCall[] {
-  const results = new Map<Links, readonly RoleCall[]>();
+function listNestedCalls(project: Project, play: Play): readonly NestedCall[] {
+  const results = new Map<Links, readonly NestedCall[]>();
   const asDynamic = oncePerObject((use: RoleUse): RoleCall => ({ use, isStatic: false }));
-  const collect = (use: RoleUse | undefined, depth: number): readonly RoleCall[] => {
+  const collect = (use: RoleUse | undefined, depth: number): readonly NestedCall[] => {
     const links = linksOf(project, play, use);
     if (depth > maxDepth) return [];
     return memo(results, links, () => {
       results.set(links, []);
-      return keepLast([
+      return markRepeats([
         ...links.entries.flatMap((entry) => collect(entry, depth + 1)),
         ...links.calls.flatMap((call) => [
           ...collect(call.use, depth + 1).map((inner) =>
