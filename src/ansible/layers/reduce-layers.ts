@@ -33,7 +33,12 @@ export function reduceLayers<T extends Layer>(
       const last = layers.findLast(({ vars }) => findEntry(vars, entry.key) !== undefined);
       return layer === last ? withValue(entry, resultOf(entry.key) ?? entry.value) : [];
     });
-    return { ...layer, vars: { ...layer.vars, entries } };
+    const written = layer.vars.entries.filter(({ key }) => reduced.has(key));
+    return {
+      ...layer,
+      vars: { ...layer.vars, entries },
+      reduced: [...(layer.reduced ?? []), ...written],
+    };
   });
 }
 

@@ -5,6 +5,7 @@ import { spanOf } from '../../base/source/source.js';
 import { isSameInOrder } from '../../inventory/resolve/key-order.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import { foldValue } from './fold.js';
+import { reduceLayers } from './reduce-layers.js';
 
 /** Bounds the work, which doubles with each value that is tried in every combination. */
 const maxCombined = 4;
@@ -20,26 +21,29 @@ export function findNeeded(
   const removable = layers
     .filter(({ combines }) => combines !== undefined)
     .flatMap((layer) => layer.vars.entries.filter(isRemovable).map((entry) => ({ layer, entry })));
-  return [...groupedBy(removable, ({ entry }) => entry.key)].flatMap(([name, candidates]) => {
-    const lastWhole = layers.findLastIndex(({ vars, combines }) => {
-      const entry = findEntry(vars, name);
-      if (entry === undefined || (combines !== undefined && isRemovable(entry))) return false;
-      const { kind } = entry.value;
-      return candidates[0].layer.combines === 'replace'
-        ? kind !== 'unset'
-        : !/^(?:map|unset)$/.test(kind);
-    });
-    let selections: readonly (readonly Layer[])[] = [[]];
-    return candidates.flatMap(({ layer, entry }) => {
-      if (layers.indexOf(layer) < lastWhole) return [];
-      const more = selections.map((selection) => [...selection, layer]);
-      const isSafe =
-        more.length < 2 ** maxCombined &&
-        more.every((removed) => isSameWithout(layers, name, removed));
-      if (isSafe) selections = [...selections, ...more];
-      return isSafe ? [] : [entry];
-    });
-  });
+  const needed = [...groupedBy(removable, ({ entry }) => entry.key)].flatMap(
+    ([name, candidates]) => {
+      const lastWhole = layers.findLastIndex(({ vars, combines }) => {
+        const entry = findEntry(vars, name);
+        if (entry === undefined || (combines !== undefined && isRemovable(entry))) return false;
+        const { kind } = entry.value;
+        return candidates[0].layer.combines === 'replace'
+          ? kind !== 'unset'
+          : !/^(?:map|unset)$/.test(kind);
+      });
+      let selections: readonly (readonly Layer[])[] = [[]];
+      return candidates.flatMap(({ layer, entry }) => {
+        if (layers.indexOf(layer) < lastWhole) return [];
+        const more = selections.map((selection) => [...selection, layer]);
+        const isSafe =
+          more.length < 2 ** maxCombined &&
+          more.every((removed) => isSameWithout(layers, name, removed));
+        if (isSafe) selections = [...selections, ...more];
+        return isSafe ? [] : [entry];
+      });
+    },
+  );
+  return [...needed, ...layers.flatMap(({ reduced = [] }) => reduced.filter(isRemovable))];
 }
 
 /** Whether a variable keeps its value without some layers, whatever the files that cannot be read hold. */
@@ -61,5 +65,20 @@ export function isSameWithout(
     const vars = { ...unread.vars, entries: [{ ...spanOf(value), key: name, value }] };
     return layers.map((layer) => (layer === unread ? { ...layer, vars } : layer));
   };
-  return isSame(layers) && layers.every((layer) => !layer.isUnread || isSame(withValueIn(layer)));
+  return (
+    isFoldExact(layers, name, removed) &&
+    isSame(layers) &&
+    layers.every((layer) => !layer.isUnread || isSame(withValueIn(layer)))
+  );
+}
+
+/** Where a map replaces another kind of value, the result depends on which files Ansible combines first. */
+function isFoldExact(layers: readonly Layer[], name: string, removed: readonly Layer[]): boolean {
+  const remaining = layers.filter(
+    (layer) => layer.combines === 'merge' && !removed.includes(layer),
+  );
+  return (
+    !removed.some(({ reduced }) => reduced?.some(({ key }) => key === name)) &&
+    reduceLayers(remaining, (key) => key === name) === remaining
+  );
 }

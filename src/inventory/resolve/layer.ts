@@ -1,4 +1,4 @@
-import type { MapNode } from '../../formats/yaml/node.js';
+import type { MapNode, Entry } from '../../formats/yaml/node.js';
 
 export type VarsKind = 'group_vars' | 'host_vars';
 
@@ -38,6 +38,8 @@ export interface Layer {
    * no peers. With `replace`, its variables replace lower ones whole, and are replaced whole.
    */
   readonly combines?: 'replace' | 'merge';
+  /** The written entries that `vars` lacks, or has with a result of several layers (see `reduce-layers.ts`). */
+  readonly reduced?: readonly Entry[];
   /** True for a file that cannot be read, and may therefore set any variable. */
   readonly isUnread?: boolean;
   /** Set in an ordinary Ansible inventory. `group` is undefined for the values of a host. */

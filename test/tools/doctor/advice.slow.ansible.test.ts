@@ -79,6 +79,21 @@ function follow(files: Files, advice: Awaited<ReturnType<typeof listAdvice>>): F
   return Object.fromEntries(changed);
 }
 
+it('doctor keeps a merged map that hides a number in the same folder', async () => {
+  const files = {
+    'inventory.yaml': `#!/usr/bin/env inventory-script
+plugin: inventory-script
+ansible: {variables: groups}
+tags: {eu: {vars: {a: 1, m: {p: 1}}}}
+hosts: [{name: "h[1:3]", tags: [eu]}]
+`,
+    'group_vars/eu/b.yml': 'm: {p: 1}\n',
+  };
+  const env = { ANSIBLE_HASH_BEHAVIOUR: 'merge' };
+  expect(await listAdvice(files, env)).to.deep.equal([{ path: 'group_vars/eu/b.yml' }]);
+  expect(await listAdvice({ ...files, 'group_vars/eu/a.yml': 'm: 3\n' }, env)).to.deep.equal([]);
+});
+
 describe('the advice of doctor to remove values changes nothing that plays see,', function () {
   this.timeout(60_000 + count * 10_000);
 
