@@ -39,6 +39,17 @@ for (const ansible of await exampleVersions()) {
       expect(steps).to.deep.equal(['skipped: role two (the service is absent)']);
     });
 
+    it('do not run the handlers of a later role that another host has already loaded', async () => {
+      // With one fork, `b` always starts its service before `a` does.
+      const a = '  - {name: a, tags: [first, plain, second]}\n';
+      const b = '  - {name: b, tags: [second]}\n';
+      change('inventory.yaml', a + b, b + a);
+      const { output } = await deploy(0, ['-l', 'b,a', '--forks=1']).finally(() => {
+        change('inventory.yaml', b + a, a + b);
+      });
+      expect(listEvents(output, 'a').slice(0, first.length)).to.deep.equal(first);
+    });
+
     it('are applied in batches, which a failed host ends but an unreachable one does not', async () => {
       change(
         'inventory.yaml',

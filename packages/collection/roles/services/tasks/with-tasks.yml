@@ -4,12 +4,17 @@
 - name: Prepare the service
   when: services_current in services_plan.tasks
   block:
+    # Other hosts may already have loaded the handlers of a role that this host gets later.
+    - name: Note the roles that the host has reached
+      ansible.builtin.set_fact:
+        services_reached_roles: >-
+          {{ services_reached_roles | default([]) + services_plan.tasks[services_current].roles }}
     - name: Run pre_tasks
       ansible.builtin.include_tasks: "{{ services_plan.tasks[services_current].pre_tasks }}"
       when: services_plan.tasks[services_current].pre_tasks is defined
 
 - name: Run the roles of the service
-  when: services_role in services_plan.roles
+  when: services_role in services_plan.roles and services_role in services_reached_roles | default([])
   block:
     - name: Run roles
       ansible.builtin.include_role:
