@@ -35,6 +35,7 @@ const digests = {
   '09c6eed1': '9e36e8dfdf5dbc15c3cd939db57e8b61',
   '2c15739f': '70f9aa0ffd8e9c3f3a5d8dd45b08551f',
   '194a1258': '1fc497693049ddfbcc615eededa8b752',
+  '636b1fe3': '3d3909aaee5aa0b641ed1c0d02f7af08',
 };
 
 /**
