@@ -96,6 +96,7 @@ export const codes = {
   'source/similar-key': warning,
   'source/comparison': warning,
   'source/no-effect': warning,
+  'source/numeric-name': warning,
   'source/invalid-record': error,
   'source/duplicate-name': error,
   'source/skipped-record': warning,

@@ -43,7 +43,7 @@ export function checkSerial(files: readonly FileDefinitions[]): Diagnostic[] {
     .flatMap((layer) => findEntry(layer, 'services_serial') ?? [])
     .map((entry) =>
       diagnostic(
-        'check/reserved-variable',
+        'check/ignored-variable',
         entry,
         '`services_serial` has no effect in an inventory: all hosts would change at once',
         {

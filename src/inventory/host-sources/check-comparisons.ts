@@ -30,8 +30,6 @@ type Comparison =
 interface Finding {
   readonly message: string;
   readonly help: string;
-  /** True if it is wrong for any table, whatever its cells are. */
-  readonly isCertain?: boolean;
 }
 
 export function checkComparisons(
@@ -46,12 +44,19 @@ export function checkComparisons(
   for (const each of comparisons)
     if (each.how !== 'truth' && typeof each.constant === 'string' && each.constant !== '')
       memo(spellings, nameOf(each.subject), () => new Set<string>()).add(each.constant);
+  const testedForNull = new Set([
+    ...listNullTests(root).map(nameOf),
+    ...comparisons.flatMap(({ how, subject }) => (how === 'truth' ? nameOf(subject) : [])),
+  ]);
   const reported = new Set<JinjaNode>();
   return comparisons.flatMap((comparison) => {
     const { subject } = comparison;
     const name = nameOf(subject);
     // In `size and size | int > 5`, the first part only excludes a missing value.
     if (comparison.how === 'truth' && text.value.split(name).length > 2) return [];
+    // In `ip is not none and ip != ''`, the second part is needless, but the result is right.
+    if (comparison.how === 'equals' && comparison.constant === '' && testedForNull.has(name))
+      return [];
     const [key, ...steps] = parseKeyPath(name) ?? [];
     const values = (key === undefined || reported.has(subject) ? [] : records)
       .flatMap((record) => followKeys(record.get(key ?? ''), steps) ?? [])
@@ -67,10 +72,21 @@ export function checkComparisons(
             : checkContained(name, comparison.constant, values)));
     if (finding === undefined || reported.has(subject)) return [];
     reported.add(subject);
-    const isError = finding.isCertain === true && !spellings.has(name);
-    const code = isError ? 'source/declaration' : 'source/comparison';
-    return diagnostic(code, spanWithin(text, subject), finding.message, { help: finding.help });
+    const { message, help } = finding;
+    return diagnostic('source/comparison', spanWithin(text, subject), message, { help });
   });
+}
+
+/** What is tested with `is none`, or compared with `none` or a list that has it. */
+function listNullTests(node: JinjaNode): JinjaNode[] {
+  const isNull = (part: JinjaNode): boolean =>
+    part.type === 'list' || part.type === 'tuple'
+      ? part.items.some(isNull)
+      : part.type === 'constant' && part.value === null;
+  const parts = partsOf(node);
+  const isTest =
+    node.type === 'test' ? node.name === 'none' : node.type === 'compare' && parts.some(isNull);
+  return [...(isTest ? parts : []), ...parts.flatMap(listNullTests)];
 }
 
 function listComparisons(node: JinjaNode): Comparison[] {
@@ -154,13 +170,11 @@ function checkEqual(
     return {
       message: `\`${name}\` never equals ${shown}: an empty cell is null`,
       help: `write \`${name} is none\` or \`${name} is not none\``,
-      isCertain: true,
     };
   if (isCell && typeof constant !== 'string')
     return {
       message: `\`${name}\` never equals ${shown}: a cell is text in an expression`,
       help: asText,
-      isCertain: true,
     };
   const others = values.filter(
     (value) => isText(value) !== (typeof constant === 'string') || !('value' in value),

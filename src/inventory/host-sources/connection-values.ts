@@ -5,12 +5,12 @@ import { noNames, textOf } from '../model/read.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { shorten } from '../../base/text/shorten.js';
 import type { RecordError } from './answer.js';
-import { describeValue, describeDamagedAddress } from './describe-mismatch.js';
+import { checkAddress } from './damaged-addresses.js';
+import { describeValue } from './describe-mismatch.js';
 import { scalarText, type CompiledText, type Fill } from './field-references.js';
 import { alternativesOf } from './field-values.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { spanOf } from '../../base/source/source.js';
-import { isDamagedAddress } from '../../base/text/address.js';
 
 /** What a record may insert into a setting, and the reason that a message gives. */
 interface Rule {
@@ -60,7 +60,8 @@ export function guardSetting(name: string, text: CompiledText): Fill {
         ),
     ),
   );
-  if (rule === undefined || untrusted.length === 0) return text.fill;
+  const isAddress = rule?.settings === addressSettings;
+  if (rule === undefined || (untrusted.length === 0 && !isAddress)) return text.fill;
   return (record, errors) => {
     const count = errors.length;
     for (const { read, name: reference, span } of untrusted) {
@@ -74,9 +75,9 @@ export function guardSetting(name: string, text: CompiledText): Fill {
       });
     }
     const value = text.fill(record, errors);
-    const address = rule.settings === addressSettings ? scalarText(value) : undefined;
-    if (address !== undefined && errors.length === count && isDamagedAddress(address))
-      errors.push(describeDamagedAddress(name, address));
+    const address = isAddress && errors.length === count ? scalarText(value) : undefined;
+    const damage = address === undefined ? undefined : checkAddress(name, address);
+    if (damage !== undefined) errors.push(damage);
     return value;
   };
 }

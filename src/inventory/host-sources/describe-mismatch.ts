@@ -18,13 +18,6 @@ export function describeMismatch(field: SourceField, value: Node, isText: boolea
   };
 }
 
-export function describeDamagedAddress(name: string, text: string): RecordError {
-  return {
-    message: `: \`${name}\`: \`${shorten(text, 60)}\` is a number, not an IP address or a host name`,
-    help: 'a spreadsheet may have changed it: format the column as text, and enter the address again',
-  };
-}
-
 /** Finds the innermost part that does not fit, and the type that it was meant to have. */
 function narrow(type: Type, node: Node, isText: boolean): { type: Type; node: Node } {
   if (type.kind === 'named') return narrow(type.type, node, isText);

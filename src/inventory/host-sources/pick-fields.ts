@@ -17,14 +17,9 @@ import { nowhere, type Span, type Spanned } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { reportInvalidRecord, type Answer, type RecordError, type RawRecord } from './answer.js';
 import { checkPaths } from './check-paths.js';
-import { describeMismatch, describeValue, describeDamagedAddress } from './describe-mismatch.js';
-import {
-  findForbidden,
-  nullNode,
-  withoutMarks,
-  convertValue,
-  alternativesOf,
-} from './field-values.js';
+import { describeDamagedField, warnOfNumericNames } from './damaged-addresses.js';
+import { describeMismatch, describeValue } from './describe-mismatch.js';
+import { findForbidden, nullNode, withoutMarks, convertValue } from './field-values.js';
 import { followKeys, parseKeyPath, type KeyPath } from './key-path.js';
 import {
   compileRecordExpression,
@@ -32,9 +27,6 @@ import {
   type RecordReader,
 } from './record-expressions.js';
 import { passes } from '../types/find-mismatches.js';
-import { isDamagedAddress } from '../../base/text/address.js';
-import { textOf } from '../model/read.js';
-import { type Type, builtIn } from '../types/type.js';
 
 /** A fault of one record, or of the declaration, which no other record is read after. */
 type Fault = RecordError | Diagnostic;
@@ -110,7 +102,10 @@ export function pickFields(
       diagnostics.push(reportInvalidRecord({ hostSource, id, source, start, end }, fault));
     }
   }
-  return { value: records, diagnostics };
+  return {
+    value: records,
+    diagnostics: [...diagnostics, ...warnOfNumericNames(declaredFields, records)],
+  };
 }
 
 /** The values of a record; undefined if it is not selected. */
@@ -184,17 +179,6 @@ function describeFault(
   };
 }
 
-function mentionsHostname(type: Type): boolean {
-  return alternativesOf(type).some((member) =>
-    member.kind === 'list' ? mentionsHostname(member.item) : member === builtIn('hostname'),
-  );
-}
-
-function findDamagedAddress(node: Node): string | undefined {
-  const texts = node.kind === 'list' ? node.items.map(textOf) : [textOf(node)];
-  return texts.find((text) => text !== undefined && isDamagedAddress(text));
-}
-
 /** Results are remembered for this many different cells of a column. */
 const maxRemembered = 256;
 
@@ -208,17 +192,15 @@ function fieldPicker(
   const convert = (node: Node): Node | undefined => convertValue(node, field.type, isText);
   const emptyList: Node = { kind: 'list', items: [], ...nowhere };
   const asNull = convert(nullNode) ?? (isText ? convert(emptyList) : undefined);
-  const takesHostname = mentionsHostname(field.type);
   const fit = (node: Node): Result<Node, Fault> => {
     const forbidden = findForbidden(node);
     if (forbidden !== undefined) return fail({ message: `: \`${field.name}\` ${forbidden}` });
     const plain = withoutMarks(node);
-    const damaged = takesHostname ? findDamagedAddress(plain) : undefined;
-    if (damaged !== undefined) return fail(describeDamagedAddress(field.name, damaged));
     const isBlank = plain.kind === 'string' && plain.value === '';
     const converted = isBlank && isBlankNull ? (asNull ?? convert(plain)) : convert(plain);
     const value = converted ?? (isBlank || plain.kind === 'null' ? asNull : undefined);
-    return value === undefined ? fail(describeMismatch(field, plain, isText)) : ok(value);
+    if (value !== undefined) return ok(value);
+    return fail(describeDamagedField(field, plain) ?? describeMismatch(field, plain, isText));
   };
   const results = new Map<string, Result<Node, Fault>>();
   const subject = { name: field.name, span: field.from?.span ?? field };

@@ -20,6 +20,7 @@ export function listSourceWarnings(
   const warnings = diagnostics.filter(
     ({ code, span }) =>
       code === 'source/comparison' ||
+      code === 'source/numeric-name' ||
       (code === 'source/skipped-record' && files.has(span.source.path)),
   );
   const comments = warnings.length === 0 ? [] : documents.flatMap(findIgnoreComments);

@@ -632,8 +632,7 @@ check/merge-overlap:
 
 check/reserved-variable:
   cause: >-
-    A variable has a name that this program sets itself, or that Ansible reserves for its own values. `services_serial` only
-    works with `-e`.
+    A variable has a name that this program sets itself, or that Ansible reserves for its own values.
   example: |
     vars: {inventory_tags: [web]}
     hosts: []
@@ -646,6 +645,7 @@ check/reserved-variable:
 check/ignored-variable:
   cause: >-
     A variable has a name that Ansible reserves. Plays see Ansible's own value, or Ansible prints a warning on every run.
+    `services_serial` only works with `-e`.
   example: |
     vars: {environment: production}
     hosts: []

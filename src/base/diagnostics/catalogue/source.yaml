@@ -317,6 +317,28 @@ source/no-effect:
       hosts:
         - {each: racks, name: "${racks.name}"}
 
+source/numeric-name:
+  cause: >-
+    A field of the type `hostname` has a number such as `198051100200`, which is what a spreadsheet makes of the address
+    `198.51.100.200`.
+  example:
+    inventory.yaml: |
+      host_sources:
+        racks: {type: csv, file: hosts.csv, fields: {name: hostname}}
+      hosts:
+        - {each: racks, name: "${racks.name}"}
+    hosts.csv: |
+      name
+      198051100200
+  fix: >-
+    Format the column as text, and enter the address again. If the number is an ID, give the field the type `string`.
+  corrected:
+    inventory.yaml: |
+      host_sources:
+        racks: {type: csv, file: hosts.csv, fields: {name: string}}
+      hosts:
+        - {each: racks, name: "${racks.name}"}
+
 source/invalid-record:
   cause: >-
     A record does not fit the type of a field, or cannot be used as a host's name or connection.
