@@ -26,16 +26,16 @@ import { addNotes, createFrame, inherit, type Frame } from './frames.js';
 import {
   describeCycle,
   describeFailure,
-  encrypted,
   findEndlessValue,
   hideValues,
   tooDeep,
   allowForUnread,
 } from './obstacles.js';
 import type { Span } from '../../base/source/source.js';
+import { createSecretReader, type SecretOptions } from './read-secret.js';
 import { createScopes, type Scope, type Scopes } from './scopes.js';
 import { createTemplateReader, type NamedPaths, type ParsedTemplate } from './parse-template.js';
-import type { Evaluation, Lookup, Obstacle, TemplateInventory } from './template-inventory.js';
+import type { Evaluation, Lookup, TemplateInventory } from './template-inventory.js';
 import { isPlainSecret } from '../../base/secrecy/plain-secrets.js';
 
 export interface Evaluator extends Pick<Scopes, 'openScope' | 'scopeInHostvars'> {
@@ -47,13 +47,11 @@ export interface Evaluator extends Pick<Scopes, 'openScope' | 'scopeInHostvars'>
   /** What a template has looked up when it was evaluated in this scope, in order. */
   readonly listLookups: (scope: Scope, node: StringNode) => readonly Lookup[];
   readonly listPaths: (text: string) => NamedPaths;
+  /** Whether a name is written in a template that was evaluated, and so not computed from a value. */
+  readonly isWritten: (name: string) => boolean;
 }
 
-/** Returns the plain text of a `!vault` value, or why it cannot be read. */
-export type Decrypt = (ciphertext: string) => string | Obstacle;
-
-export interface EvaluatorOptions {
-  readonly decrypt?: Decrypt | undefined;
+export interface EvaluatorOptions extends SecretOptions {
   /** Pass the same one to evaluators that are to share their limits. */
   readonly interpreter?: Interpreter | undefined;
 }
@@ -64,6 +62,7 @@ interface State {
   readonly scopes: Scopes;
   readonly isWritten: (name: string) => boolean;
   readonly isPasswordName: (path: Path) => boolean;
+  readonly readSecret: () => void;
   /** The first frame stands for the caller. */
   readonly stack: Frame[];
   /** The last evaluation of each template, on any host. */
@@ -72,21 +71,13 @@ interface State {
 
 export function createEvaluator(
   inventory: TemplateInventory,
-  { decrypt = () => encrypted, interpreter = createInterpreter() }: EvaluatorOptions = {},
+  { interpreter = createInterpreter(), ...options }: EvaluatorOptions = {},
 ): Evaluator {
   const stack: Frame[] = [];
   const current = (): Frame => stack.at(-1) ?? createFrame([], undefined);
   const isPasswordName = createPasswordTest();
-  const convert = createConverter({
-    isPasswordName,
-    mark: (flag) => void (current()[flag] = true),
-    decrypt: (ciphertext) => {
-      const text = decrypt(ciphertext);
-      if (typeof text !== 'string') return unknownBecause(text);
-      Object.assign(current(), { isSecret: true, hasOpaqueType: true });
-      return text;
-    },
-  });
+  const { readSecret, ...marks } = createSecretReader(current, options);
+  const convert = createConverter({ isPasswordName, ...marks });
   const scopes = createScopes(inventory, {
     current,
     convert,
@@ -100,6 +91,7 @@ export function createEvaluator(
     isWritten,
     scopes,
     isPasswordName,
+    readSecret,
     stack,
     latest: new Map(),
   };
@@ -108,6 +100,7 @@ export function createEvaluator(
     openScope: scopes.openScope,
     scopeInHostvars: scopes.scopeInHostvars,
     listPaths,
+    isWritten,
     listLookups: (scope, node) => {
       const { lookups = [], indirect = [] } = scope.frames.get(node) ?? {};
       return [...lookups, ...indirect];
@@ -196,10 +189,10 @@ function evaluateFrame(
 ): Frame {
   const { interpreter, stack, latest } = state;
   const frame = createFrame(path, scope.isTask ? undefined : scope.host);
-  frame.isSecret = isSensitive(node);
   scope.frames.set(node, frame);
   const depth = stack.push(frame) - 1;
   try {
+    if (isSensitive(node)) state.readSecret();
     const earlier = latest.get(node);
     if (earlier !== undefined && hasSameInput(state, scope, frame, earlier)) {
       scope.frames.set(node, earlier);

@@ -4,7 +4,7 @@
  */
 import type { Decrypted, Keyring } from '../../formats/vault/keyring.js';
 import { passwordHelp } from '../vars-files/read-vars-file.js';
-import type { Decrypt } from './evaluator.js';
+import type { Decrypt } from './read-secret.js';
 import { encrypted } from './obstacles.js';
 import type { Obstacle } from './template-inventory.js';
 

@@ -13,7 +13,7 @@ import { viewAsPlay, viewAsPlayDecrypted } from '../layers/play-view.js';
 import type { Scope as PlayScope } from '../playbooks/model.js';
 import { viewEachPlay, type PlaybookOptions } from '../playbooks/named-plays.js';
 import { openPlays, openProjectOf } from '../playbooks/open-plays.js';
-import { createEvaluator, type Evaluator } from './evaluator.js';
+import { createEvaluator, type Evaluator, type EvaluatorOptions } from './evaluator.js';
 import { withVault } from './open-vault.js';
 import { createPlayNotes } from './play-notes.js';
 import { toTemplateInventory, variablesOfHost, type WholeInventory } from './resolved-variables.js';
@@ -38,10 +38,10 @@ export type ListTasks = (host: ResolvedHost) => readonly Task[];
 export async function withTasks<T>(
   inventory: OpenInventory,
   shown: ResolvedInventory,
-  options: PlaybookOptions,
+  options: PlaybookOptions & Pick<EvaluatorOptions, 'reveals'>,
   attempt: (listTasks: ListTasks) => T,
 ): Promise<T> {
-  const { playbooks, openKeyring } = options;
+  const { playbooks, openKeyring, reveals } = options;
   const isNamed = playbooks.length > 0;
   const plays = once(() =>
     openPlays(
@@ -74,7 +74,7 @@ export async function withTasks<T>(
       ): Task => {
         const evaluator = memo(evaluators, play?.play.folder.path, (folder) => {
           const whole = toTemplateInventory(others.describe(folder), notes.inHostvars);
-          return createEvaluator(whole, { decrypt, interpreter });
+          return createEvaluator(whole, { decrypt, interpreter, reveals });
         });
         const listNotes = play === undefined ? notes.inAnyPlay : notes.inPlay(play, host);
         const scope = evaluator.openScope(host.host.name, variablesOfHost(view, host, listNotes));

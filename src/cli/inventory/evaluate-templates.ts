@@ -57,7 +57,7 @@ export async function getEvaluated(
   reveals: boolean,
 ): Promise<EvaluatedAnswer> {
   const { inventory, shown, play } = subject;
-  const answers = await withTasks(inventory, shown, play, (listTasks) =>
+  const answers = await withTasks(inventory, shown, { ...play, reveals }, (listTasks) =>
     shown.hosts.flatMap(listTasks).map((task) => askTask(task, shown, path, reveals)),
   );
   if (play.playbooks.length > 0 && answers[0]?.task.play === undefined) return { notes: '' };

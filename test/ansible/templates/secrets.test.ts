@@ -128,6 +128,46 @@ for (const [title, files] of Object.entries(sources))
     });
   });
 
+describe('the limits of a public template', () => {
+  const loop = '{{ ([0] * 99000) | list | list | list | length }}';
+  const long = "(inventory_hostname * 150000) | length if pin[0] == 'A' else 0";
+  const probes = {
+    'what a secret one has cached': {
+      first: "{{ costly if pin[0] == 'A' else '' }}{{ edited }}",
+      probe: `${loop}{{ costly }}{{ edited }}`,
+      costly: `${loop}x`,
+    },
+    'the work that a secret one has left': {
+      first: `{{ ${long} }}{{ edited }}`,
+      probe: '{{ ((inventory_hostname * 1000) | length) + edited }}',
+    },
+  };
+  for (const [title, vars] of Object.entries(probes))
+    it(`do not depend on ${title}`, async () => {
+      const hosts = [{ name: 'costly' in vars ? 'web1' : 'web[1:150]' }];
+      const outputsWith = async (pin: string): Promise<readonly string[]> => {
+        const repository = testRepository({
+          'old.yaml': JSON.stringify({ vars: { ...vars, edited: 1 }, hosts }),
+          'inventory.yaml': JSON.stringify({ vars: { ...vars, edited: 2 }, hosts }),
+          'group_vars/all.yml': vaultText(`pin: ${pin}\n`, 'pw'),
+          pw: 'pw',
+        });
+        const outputs: string[] = [];
+        for (const line of [
+          'diff old.yaml inventory.yaml',
+          'hosts --evaluate --format csv --columns vars.first,vars.probe',
+        ]) {
+          const args = [...line.split(' '), '--vault-password-file', 'pw'];
+          outputs.push((await runCommandLine(repository.system(), args)).stdout);
+        }
+        return outputs;
+      };
+      const outputs = await outputsWith('Apple');
+      expect(outputs[0]).to.include('first  may change (secret').and.include('probe');
+      expect(outputs).to.deep.equal(await outputsWith('Berry'));
+    });
+});
+
 describe('a template that fails on an unencrypted password', () => {
   const templates = {
     as_filter: '[1] | map(db_password)',
