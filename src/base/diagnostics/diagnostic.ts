@@ -59,7 +59,8 @@ export function hasErrors(diagnostics: readonly Diagnostic[]): boolean {
   return diagnostics.some((diagnostic) => diagnostic.severity === 'error');
 }
 
-const severityRanks: Readonly<Record<Severity, number>> = { error: 0, warning: 1, hint: 2 };
+/** The most severe has the lowest number. */
+export const severityRanks: Readonly<Record<Severity, number>> = { error: 0, warning: 1, hint: 2 };
 
 /** Sorts by path, offset and code; at the same location errors come before warnings, and hints last. Stable. */
 export function inFileOrder(

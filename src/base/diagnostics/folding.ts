@@ -2,8 +2,13 @@
 import { groupedBy } from '../data/grouped-by.js';
 import type { Diagnostic } from './diagnostic.js';
 
-export interface Foldable {
+export interface Explainable {
   readonly diagnostic: Diagnostic;
+  /** Findings about the same mistake. This one is needless if one of them is printed, and is as severe. */
+  readonly explainedBy?: readonly Diagnostic[];
+}
+
+export interface Foldable extends Explainable {
   readonly fold?: {
     /** Findings with the same code, severity and key are folded. */
     readonly key: string;
@@ -18,7 +23,7 @@ export interface Foldable {
 
 const maxRelated = 10;
 
-/** The first finding of each kind stands for the others, and points at them. */
+/** The first finding of each kind stands for the others, and points at them. Levels must be applied first. */
 export function foldFindings(findings: readonly Foldable[]): readonly Diagnostic[] {
   const kinds = groupedBy(findings, (finding) => {
     const { diagnostic, fold } = finding;

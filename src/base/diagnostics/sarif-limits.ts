@@ -2,8 +2,7 @@
  * Limits of GitHub code scanning, which rejects a whole SARIF file that exceeds them. Excess results are omitted, the least
  * severe first, and a note says so.
  */
-import type { Severity } from './codes.js';
-import type { Diagnostic } from './diagnostic.js';
+import { severityRanks, type Diagnostic } from './diagnostic.js';
 
 /** The maximum number of results in a run. GitHub shows the 5,000 most severe. */
 export const maxResults = 25_000;
@@ -22,8 +21,6 @@ export interface LimitedResults {
   readonly results: readonly Diagnostic[];
   readonly note: string | undefined;
 }
-
-const ranks: Readonly<Record<Severity, number>> = { error: 0, warning: 1, hint: 2 };
 
 export function limitForSarif(diagnostics: readonly Diagnostic[]): LimitedResults {
   const length = diagnostics.reduce((sum, diagnostic) => sum + lengthOf(diagnostic), 0);
@@ -45,7 +42,7 @@ export function limitForSarif(diagnostics: readonly Diagnostic[]): LimitedResult
   };
 
   function rankAt(index: number): number {
-    return ranks[diagnostics[index]?.severity ?? 'hint'];
+    return severityRanks[diagnostics[index]?.severity ?? 'hint'];
   }
 }
 

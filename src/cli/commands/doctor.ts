@@ -117,8 +117,9 @@ async function examineSeveral(
     inventories.push({ file, findings, ...countsOf(findings) });
     lines.push(`${escapeControls(file)}: ${countsText(findings)}`);
     for (const finding of findings) {
-      if (finding.level === 'ok' || problems.has(finding.message)) continue;
-      problems.set(finding.message, finding);
+      const key = `${finding.level} ${finding.message}`;
+      if (finding.level === 'ok' || problems.has(key)) continue;
+      problems.set(key, finding);
       pushAll(
         lines,
         linesOf([finding]).map((line) => `  ${line}`),

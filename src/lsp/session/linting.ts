@@ -2,7 +2,7 @@
  * Lints open inventories in small steps while the server is idle. While a file is being edited or
  * has errors, earlier findings move with the text, and those in the edited range are dropped.
  */
-import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import { severityRanks, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { isLintCode } from '../../base/diagnostics/lint-codes.js';
 import type { Finding } from '../../tools/lint/finding.js';
 import { lintOptionSteps } from '../../tools/lint/neighbours.js';
@@ -60,12 +60,18 @@ export function createLinting(): Linting {
         const { resolution, path } = analysis;
         if (current.has(analysis) || !resolution.valid) continue;
         const options = yield* lintOptionSteps(system, resolution, { consumers: [], parse });
-        const findings = (yield* lintSteps(resolution, options)).slice(0, maxFindings);
+        const findings = mostSevere(yield* lintSteps(resolution, options));
         current.set(analysis, findings);
         last.set(path, findings);
       }
     },
   };
+}
+
+function mostSevere(findings: readonly Finding[]): readonly Finding[] {
+  if (findings.length <= maxFindings) return findings;
+  const rank = ({ diagnostic }: Finding): number => severityRanks[diagnostic.severity];
+  return findings.toSorted((a, b) => rank(a) - rank(b)).slice(0, maxFindings);
 }
 
 /**

@@ -1,6 +1,7 @@
 /** A lint finding: a diagnostic and, optionally, a fix that does not affect any host. */
 import type { Code } from '../../base/diagnostics/codes.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { Explainable } from '../../base/diagnostics/folding.js';
 import type { Span } from '../../base/source/source.js';
 
 /** A map entry to remove, identified by its key, or a range of text. */
@@ -14,8 +15,7 @@ export interface Fix {
   readonly removals: readonly Removal[];
 }
 
-export interface Finding {
-  readonly diagnostic: Diagnostic;
+export interface Finding extends Explainable {
   readonly fix: Fix | undefined;
 }
 

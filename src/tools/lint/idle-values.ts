@@ -46,6 +46,11 @@ export function* findIdleValues(linted: Linted): Generator<Finding | undefined> 
   const isInTag = tagTester(linted);
   for (const idle of idleValues) {
     const warning = diagnosticOf(idle, trace, isInTag);
+    for (const lost of listLostParts(idle, effectOf))
+      yield {
+        ...plain(diagnosticOf({ ...idle, ...lost }, trace, isInTag)),
+        explainedBy: [warning],
+      };
     if (resolved.inventory.ansible.groupVariables !== undefined && !idle.isHostValue) {
       yield plain({
         ...warning,
@@ -97,6 +102,18 @@ function* idleIn(
   else if (value.kind === 'map')
     for (const childEntry of value.entries)
       if (isWrittenInside(childEntry, value)) yield* idleIn(childEntry, keys, effectOf);
+}
+
+/** The overridden values in a map that is reported as redundant. */
+function listLostParts(
+  { entry: { value }, keys, effect }: IdleEntry,
+  effectOf: (entry: Entry) => ValueEffect,
+): readonly IdleEntry[] {
+  if (effect !== 'repeats' || value.kind !== 'map') return [];
+  return value.entries
+    .filter((entry) => isWrittenInside(entry, value))
+    .map((entry) => ({ entry, keys: [...keys, entry.key], effect: effectOf(entry) }))
+    .flatMap((part) => (part.effect === 'loses' ? part : listLostParts(part, effectOf)));
 }
 
 /**

@@ -28,7 +28,8 @@ import { findDoubtfulSettings } from './ordinary/doubtful-settings.js';
 import { openPlayViews, type HostLayers, type PlayViews } from './play-views.js';
 import { lintPlays, type LintedProject } from './plays/lint-plays.js';
 import { asHint } from './seriousness.js';
-import { readConfiguredLevels, withLintLevel } from './settings.js';
+import { applyLevels } from './apply-levels.js';
+import { readConfiguredLevels } from './settings.js';
 import type { VarsFolder } from '../../ansible/vars-files/vars-folder.js';
 import { listAllFiles } from '../../inventory/resolve/host-files.js';
 
@@ -68,17 +69,20 @@ export function lintOrdinary(
   ];
   const silencer = createSilencer(system, files);
   const levels = readConfiguredLevels(system);
-  const reported = [
-    ...foldFindings(silencer.filter(findings, ({ diagnostic }) => diagnostic)).map(silencer.advise),
+  const unsilenced = silencer
+    .filter(findings, ({ diagnostic }) => diagnostic)
+    .map((finding) => ({ ...finding, diagnostic: silencer.advise(finding.diagnostic) }));
+  const ofSettings = [
     ...silencer.checkComments(({ source: { path } }) =>
       folders.some((folder) => isWithin(folder.path, path) && use.findInOthers(folder.path, 'all')),
     ),
     ...levels.diagnostics,
-  ];
+  ].map((diagnostic) => ({ diagnostic }));
   const secrets = [secretsOf(doubtful.map(({ diagnostic }) => diagnostic))];
-  return reported
-    .flatMap((finding) => withLintLevel(finding, levels) ?? [])
-    .map((finding) => ({ ...finding, secrets: [...(finding.secrets ?? []), ...secrets] }));
+  return foldFindings(applyLevels([...unsilenced, ...ofSettings], levels)).map((finding) => ({
+    ...finding,
+    secrets: [...(finding.secrets ?? []), ...secrets],
+  }));
 }
 
 /** Those beside the inventory, beside each playbook, and in the working directory. */

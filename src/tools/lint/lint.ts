@@ -11,6 +11,7 @@ import { withoutSilenced } from '../../formats/yaml/ignore-comments.js';
 import { textAt, type Span } from '../../base/source/source.js';
 import { runSteps } from '../../base/data/steps.js';
 import { fixOfAdopted } from './adopted.js';
+import { applyLevels } from './apply-levels.js';
 import { plain, type Finding } from './finding.js';
 import { elsewhereFinder, lintedOf, sharedFinder, type LintedOptions } from './linted.js';
 import { lintRules } from './rules.js';
@@ -48,8 +49,11 @@ export function* lintSteps(
   const used = new Set<Span>(resolution.silencing?.used);
   const reported = withoutSilenced(findings, ({ diagnostic }) => diagnostic, comments, used);
   const inPlays = options.project?.lintPlays(resolution) ?? [];
-  const folded = foldFindings(
-    withoutSilenced(inPlays, ({ diagnostic }) => diagnostic, comments, used),
+  const advised = withoutSilenced(inPlays, ({ diagnostic }) => diagnostic, comments, used).map(
+    (finding) => {
+      const isJson = finding.diagnostic.span.source.path.endsWith('.json');
+      return { ...finding, diagnostic: withSilencingHelp(finding.diagnostic, !isJson) };
+    },
   );
   const commentFindings = checkIgnoreComments(
     comments,
@@ -57,14 +61,12 @@ export function* lintSteps(
     (code) =>
       linted.mayBeUsedElsewhere(code) || isShared(code) || needsOtherPlaybooks(code, options),
   );
-  const allFindings = [
-    ...reported,
-    ...folded.map((finding) =>
-      plain(withSilencingHelp(finding, !finding.span.source.path.endsWith('.json'))),
-    ),
-    ...withoutSilenced(commentFindings, ({ diagnostic }) => diagnostic, comments),
-  ];
-  return inOrder(resolution, allFindings, settings);
+  const ofComments = withoutSilenced(commentFindings, ({ diagnostic }) => diagnostic, comments);
+  const adopted = adoptedFrom(resolution, options.project?.levels);
+  return inOrder(resolution, [
+    ...applyLevels([...reported, ...ofComments], settings, adopted),
+    ...foldFindings(applyLevels(advised, settings)).map(plain),
+  ]);
 }
 
 /** Whether an ignored code may be reported by a run that reads other playbooks than this one. */
@@ -107,16 +109,10 @@ export function adoptedFrom(resolution: Resolution, levels?: LintSettings): Diag
   );
 }
 
-function inOrder(
-  { loaded }: Resolution,
-  findings: readonly Finding[],
-  settings: LintSettings,
-): Finding[] {
+function inOrder({ loaded }: Resolution, findings: readonly Finding[]): Finding[] {
   // Sorting copies the diagnostics but keeps their span objects, so those serve as unique keys.
   const fixes = new Map(findings.map(({ diagnostic, fix }) => [diagnostic.span, fix]));
-  const diagnostics = findings.flatMap(
-    ({ diagnostic }) => withLintLevel(diagnostic, settings) ?? [],
-  );
+  const diagnostics = findings.map(({ diagnostic }) => diagnostic);
   return inReadingOrder(loaded, diagnostics).map((diagnostic) => ({
     diagnostic,
     fix: fixes.get(diagnostic.span),

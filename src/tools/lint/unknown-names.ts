@@ -15,6 +15,7 @@ import {
   variableName,
 } from '../../inventory/model/safe-name.js';
 import { asWord, nearestName, unknownNameHelp } from '../../formats/yaml/advice.js';
+import { groupedBy } from '../../base/data/grouped-by.js';
 import { memo } from '../../base/data/memo.js';
 import { wordSpan } from '../../base/source/word-span.js';
 import type { Spanned } from '../../base/source/source.js';
@@ -32,11 +33,13 @@ export function findUnknownNames(linted: Linted): Finding[] {
     ...ansible.keyedGroups.map(({ key }) => key),
   ];
   // `validate` already reports a variable that makes an expression fail.
-  const reported = new Set(diagnostics.map(({ span }) => linted.locationKey(span)));
+  const reported = groupedBy(diagnostics, ({ span }) => linted.locationKey(span));
   return expressions
     .flatMap((expression) => unknownNamesIn(expression, linted))
-    .filter(({ span }) => !reported.has(linted.locationKey(span)))
-    .map((finding) => plain(finding));
+    .map((finding) => ({
+      ...plain(finding),
+      explainedBy: reported.get(linted.locationKey(finding.span)) ?? [],
+    }));
 }
 
 /** A diagnostic for each unknown name in an expression. */

@@ -267,6 +267,53 @@ const silencing: readonly LintRow[] = [
   ],
 ];
 
+const withLevel = (files: Files, level: string): Files => ({
+  ...files,
+  'ansible.cfg': `[inventory_script_lint]\n${level}\n`,
+});
+const bothInFiles = { ...twoGroups, 'group_vars/web.yml': 'port: 1\nuser: b\n' };
+const alphabet = 'group_vars/web.yml:1 warning import/alphabetical-order: `port`';
+const hostInVars = { hosts: `${web}[web:vars]\nweb2 user=a # new\n` };
+
+const levels: readonly LintRow[] = [
+  ['a finding that another explains', bothInFiles, [alphabet]],
+  [
+    'the same as an error',
+    withLevel(bothInFiles, 'import/unused-value = error'),
+    ['group_vars/db.yml:1 error import/unused-value: `port` and `user`', alphabet],
+  ],
+  [
+    'the same as a warning, if its cause is a hint',
+    withLevel(bothInFiles, 'import/unused-value = warning\nimport/alphabetical-order = hint'),
+    [
+      'group_vars/db.yml:1 warning import/unused-value: `port` and `user`',
+      alphabet.replace('warning', 'hint'),
+    ],
+  ],
+  [
+    'the same, if its cause is off',
+    withLevel(bothInFiles, 'import/alphabetical-order = off'),
+    ['group_vars/db.yml:1 hint import/unused-value: `port` and `user`'],
+  ],
+  [
+    'the same as a warning, if its cause is silenced',
+    withLevel(
+      {
+        ...twoGroups,
+        'group_vars/web.yml': 'port: 1 # inventory-script: ignore import/alphabetical-order\n',
+      },
+      'import/unused-value = warning',
+    ),
+    ['group_vars/db.yml:1 warning import/unused-value: `port`'],
+  ],
+  ['a comment after a misplaced host', hostInVars, ['hosts:4 warning lint/host-in-vars: `web2`']],
+  [
+    'the comment as an error',
+    withLevel(hostInVars, 'lint/comment-in-value = error'),
+    ['hosts:4 error lint/comment-in-value: `#`', 'hosts:4 warning lint/host-in-vars: `web2`'],
+  ],
+];
+
 function systemWith(project: Files): System {
   const system = oldest.systemIn(createProject(project));
   return { ...system, env: { ...system.env, ANSIBLE_CONFIG: undefined } };
@@ -275,7 +322,13 @@ function systemWith(project: Files): System {
 describe('lint of an ordinary inventory', function () {
   this.timeout(120_000);
 
-  for (const [subject, rows] of Object.entries({ files: fileRows, values, mistakes, silencing }))
+  for (const [subject, rows] of Object.entries({
+    files: fileRows,
+    values,
+    mistakes,
+    silencing,
+    levels,
+  }))
     for (const [title, project, expected, args = 'hosts'] of rows)
       it(`${subject}: ${title}`, async () => {
         const system = systemWith(args.startsWith('hosts') ? { hosts: web, ...project } : project);

@@ -31,9 +31,7 @@ export function findMisreadLines(
   const judged = new Map<string, FlagUse>();
   const judge = (name: string): FlagUse => judgeFlagUses(uses.get(name) ?? []);
   return [
-    ...groupLines
-      .flatMap(({ group, item }) => checkName(item, group) ?? checkComment(item) ?? [])
-      .map((finding) => ({ diagnostic: finding })),
+    ...groupLines.flatMap(({ group, item }) => checkGroupLine(item, group)),
     ...assignments.flatMap(checkVersion),
     ...flags.flatMap((flag) => reportFlag(flag, memo(judged, flag.item.key ?? '', judge))),
   ];
@@ -47,6 +45,14 @@ interface Assignment {
 
 function valueOf({ source, valueStart: start, valueEnd: end }: Item): Span {
   return { source, start, end };
+}
+
+function checkGroupLine(line: Item, group: string): readonly Foldable[] {
+  const [host, comment] = [checkName(line, group), checkComment(line)];
+  return [
+    ...(host ? [{ diagnostic: host }] : []),
+    ...(comment ? [{ diagnostic: comment, explainedBy: host ? [host] : [] }] : []),
+  ];
 }
 
 function checkName(line: Item, group: string): Diagnostic | undefined {

@@ -24,13 +24,12 @@ import {
 } from '../../../ansible/file-use/other-uses.js';
 import { oncePerObject } from '../../../base/data/memo.js';
 
-export function reportUnusedValues(
-  values: readonly UnusedValue[],
+export function unusedValueChecker(
   groups: readonly GroupLinks[],
   use: FileUse,
-): readonly Foldable[] {
+): (value: UnusedValue) => readonly Foldable[] {
   const { contains, mayGrow } = relateGroups(groups, use);
-  return values.flatMap((value) => {
+  return (value) => {
     const { layer, entry, replacements } = value;
     const folder = varsFolderOf(layer);
     if (isAliased(value)) return [];
@@ -56,7 +55,7 @@ export function reportUnusedValues(
         !contains(layer.name ?? '', high.name ?? ''),
     );
     return report(value, byFile ?? findOnAll(() => true) ?? [], byFile !== undefined);
-  });
+  };
 }
 
 function varsFolderOf(layer: Layer): string | undefined {
