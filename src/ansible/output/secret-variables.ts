@@ -38,5 +38,5 @@ export function variablesIn(node: Node): readonly ComposedVariable[] {
   if (node.kind === 'string')
     return Array.from(node.variables ?? [], ([name, value]) => ({ name, value }));
   if (node.kind === 'map') return node.entries.flatMap(({ value }) => variablesIn(value));
-  return node.kind === 'list' && node.words === undefined ? node.items.flatMap(variablesIn) : [];
+  return node.kind === 'list' ? node.items.flatMap(variablesIn) : [];
 }

@@ -125,7 +125,6 @@ function splitValue(value: Node): SplitValue {
 }
 
 function splitList(list: Extract<Node, { kind: 'list' }>): SplitValue {
-  if (list.words !== undefined) return { value: list, waiting: [], gaps: [] };
   const items = list.items.map(splitValue);
   const waiting = items.flatMap((item) => item.waiting);
   if (waiting.length > 0) return { value: list, waiting, gaps: [] };

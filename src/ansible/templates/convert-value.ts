@@ -47,7 +47,7 @@ const hasTemplateInside = /* @__PURE__ */ oncePerObject(
   (node: Extract<Node, { kind: 'map' | 'list' }>): boolean =>
     node.kind === 'map'
       ? node.entries.some(({ value }) => containsTemplate(value))
-      : (node.words?.some(holdsTemplate) ?? node.items.some(containsTemplate)),
+      : node.items.some(containsTemplate),
 );
 
 export interface FoundTemplate {

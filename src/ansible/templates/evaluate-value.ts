@@ -45,7 +45,7 @@ export function evaluateValue(
     if (isTemplate(node) || node.kind === 'vault') return evaluate(node, path);
     if (node.kind === 'list') {
       const items = node.items.flatMap((item, index) => visit(item, [...path, index]) ?? []);
-      return { ...node, kind: 'list', items, words: undefined };
+      return { ...node, kind: 'list', items };
     }
     if (node.kind !== 'map') return node;
     const entries = node.entries.flatMap((entry) => {

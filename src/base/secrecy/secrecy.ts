@@ -15,8 +15,6 @@ export interface InspectedValue {
   readonly value?: unknown;
   readonly sensitive?: boolean | undefined;
   readonly items?: readonly InspectedValue[];
-  /** Set on lists of plain strings, which contain no secrets. */
-  readonly words?: readonly string[] | undefined;
   readonly entries?: readonly { readonly value: InspectedValue }[];
 }
 
@@ -81,7 +79,7 @@ export function asSensitive<T extends InspectedValue>(value: T): T {
     ...value,
     kind,
     sensitive: true,
-    ...(items && { items: items.map(asSensitive), words: undefined }),
+    ...(items && { items: items.map(asSensitive) }),
     ...(entries && {
       entries: entries.map((entry) => ({ ...entry, value: asSensitive(entry.value) })),
     }),
@@ -103,6 +101,5 @@ export function holdsUnencrypted(value: InspectedValue): boolean {
 const noParts: readonly InspectedValue[] = [];
 
 function partsOf(value: InspectedValue): readonly InspectedValue[] {
-  if (value.words !== undefined) return noParts;
   return value.entries?.map((entry) => entry.value) ?? value.items ?? noParts;
 }

@@ -139,7 +139,7 @@ export interface ListNode extends NodeBase {
   readonly items: readonly Node[];
   /** `!append`: adds to the lower list. */
   readonly marker?: MarkerFor<'list'> | undefined;
-  /** The values of `items` if the list is known to hold only strings. */
+  /** @deprecated Never set: read `items`. */
   readonly words?: readonly string[] | undefined;
 }
 

@@ -67,8 +67,7 @@ function candidates(root: Node): Span[] {
         visit(entry.value);
         if (startsLikeNumber(entry) && plainType(entry.key) === 'string') spans.push(entry);
       }
-    } else if (node.words?.some((word) => isLikeNumber(word.charCodeAt(0))) !== false)
-      node.items.forEach(visit);
+    } else node.items.forEach(visit);
   }
   return spans;
 }
@@ -106,10 +105,7 @@ function mayDiffer(node: Exclude<Node, Collection>): boolean {
 
 /** True for plain text that starts with a digit, a sign or a dot: all other strings are strings in YAML 1.2 too. */
 function startsLikeNumber({ source, start, end }: Span): boolean {
-  return start < end && isLikeNumber(source.text.charCodeAt(start));
-}
-
-function isLikeNumber(code: number): boolean {
+  const code = start < end ? source.text.charCodeAt(start) : 0;
   return (code >= 48 && code <= 57) || code === 45 || code === 46 || code === 43;
 }
 

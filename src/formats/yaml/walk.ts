@@ -44,8 +44,7 @@ export function listParts(node: Node): readonly Node[] {
 
 /** A copy of a list or map with its items or values replaced. Anything else is returned as it is. */
 export function mapParts(node: Node, change: (part: Node) => Node): Node {
-  if (node.kind === 'list')
-    return { ...node, items: node.items.map((item) => change(item)), words: undefined };
+  if (node.kind === 'list') return { ...node, items: node.items.map((item) => change(item)) };
   if (node.kind !== 'map') return node;
   return {
     ...node,

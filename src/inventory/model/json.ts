@@ -50,8 +50,7 @@ export function nodeToJson(node: Node, style: JsonStyle, indent: string): string
       return wrapped('__ansible_unsafe', node.value, style, indent);
     case 'list':
       return jsonList(
-        node.words?.map((word) => quoted(word, style)) ??
-          node.items.map((item) => memberToJson(item, style, indent + style.unit)),
+        node.items.map((item) => memberToJson(item, style, indent + style.unit)),
         style,
         indent,
       );

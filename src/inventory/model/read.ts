@@ -56,7 +56,7 @@ class ListedNames implements NameList {
   readonly names: readonly string[];
 
   constructor(private readonly list: ListNode) {
-    this.names = list.words ?? list.items.flatMap((item) => textOf(item) ?? []);
+    this.names = list.items.map(textOf).filter((name) => name !== undefined);
   }
 
   withSpans(): readonly Name[] {

@@ -29,7 +29,6 @@ export function toPlain(node: Node, role: FieldRole | undefined): Plain {
     case 'unknown':
       return null;
     case 'list': {
-      if (node.words !== undefined) return [...node.words];
       const itemRole = roleAt(role, '*');
       if (role === hostList)
         return node.items.map((item) =>

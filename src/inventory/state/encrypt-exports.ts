@@ -102,7 +102,7 @@ async function encryptPart(task: Task, node: Node, part: ExportPart): Promise<No
     const items: Node[] = [];
     for (const item of node.items)
       items.push(await encryptPart(task, item, partAt(part, items.length)));
-    return { ...node, items, words: undefined };
+    return { ...node, items };
   }
   if (node.kind === 'null' || !isCovered([], part.secretPaths)) return node;
   const isString = node.kind === 'string' || node.kind === 'unsafe';

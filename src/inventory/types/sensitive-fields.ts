@@ -93,7 +93,7 @@ function markParts(value: Node, paths: readonly PartPath[]): Node {
         value: markParts(entry.value, pathsBelow(paths, entry.key)),
       })),
     };
-  if (value.kind !== 'list' || value.words !== undefined) return value;
+  if (value.kind !== 'list') return value;
   return {
     ...value,
     items: value.items.map((item) => markParts(item, pathsBelow(paths, undefined))),

@@ -37,7 +37,7 @@ export function asReferences(node: Node, referenceTypeOf: ReferenceTypeOf): Node
   }
   if (node.kind === 'map')
     return withEntries(node, (entry) => asReferences(entry.value, referenceTypeOf));
-  if (node.kind !== 'list' || node.words !== undefined) return node;
+  if (node.kind !== 'list') return node;
   const items = mapped(node.items, (item) => asReferences(item, referenceTypeOf));
   const { source, start, end, marker, sensitive } = node;
   return items === node.items

@@ -55,7 +55,6 @@ export function substituteDeep(
       ? memo(done, node, () => substituteText(substitution, node))
       : node;
   if (node.kind === 'list') {
-    if (node.words?.some(mayHoldReferences) === false) return node;
     return memo(done, node, () => {
       const items = mapped(node.items, (item) => substituteDeep(substitution, item, done));
       const { source, start, end, marker } = node;

@@ -74,7 +74,7 @@ function collect(node: Node, scanned: Scanned | undefined, strings: Set<StringNo
   if (scanned === undefined) return;
   if (node.kind === 'string' && node.value.includes('{')) strings.add(node);
   for (const { key, value } of entriesOf(node)) collect(value, scannedBelow(scanned, key), strings);
-  if (node.kind === 'list' && node.words?.some((word) => word.includes('{')) !== false)
+  if (node.kind === 'list')
     for (const item of node.items) collect(item, scannedBelow(scanned, '*'), strings);
 }
 

@@ -88,7 +88,7 @@ function searchLayers(walk: KeyWalk, { root }: Draft): void {
 
 function searchValue(walk: KeyWalk, node: Node | undefined, path: KeyPath, strength: number): void {
   if (node?.kind === 'string') linkValue(walk, node, path);
-  if (node?.kind === 'list' && node.words?.some((word) => word.includes('{')) !== false)
+  if (node?.kind === 'list')
     for (const item of node.items) searchValue(walk, item, childPath(walk, path, null), strength);
   for (const entry of entriesOf(node)) {
     const { key: name, value } = entry;

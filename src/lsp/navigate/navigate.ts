@@ -169,10 +169,7 @@ export function linksIn(system: System, { draft }: LocatedDocument): readonly Fi
       if (pathKindAt(draft.kind, path) === undefined) return;
       const [target, second] = filesOf(system, draft, node.value);
       if (target !== undefined && second === undefined) links.push({ span: node, target });
-    } else if (node.kind === 'list' && node.words === undefined)
-      for (const item of node.items) visit(item, [...path, 0]);
-    else if (node.kind === 'list' && path[0] === 'include')
-      for (const item of node.items) visit(item, [...path, 0]);
+    } else if (node.kind === 'list') for (const item of node.items) visit(item, [...path, 0]);
     else if (node.kind === 'map')
       for (const entry of node.entries)
         if (

@@ -57,7 +57,7 @@ export function displaySide(
 function holdsPlainText(node: Node): boolean {
   if (isRedacted(node)) return false;
   if (node.kind === 'map') return node.entries.length > 0;
-  if (node.kind === 'list') return node.words !== undefined || node.items.some(holdsPlainText);
+  if (node.kind === 'list') return node.items.some(holdsPlainText);
   return 'value' in node && node.kind !== 'bool';
 }
 

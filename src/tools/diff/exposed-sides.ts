@@ -176,8 +176,6 @@ function collect(node: Node, position: Position, candidates: Candidate[]): void 
   else if (node.kind === 'map')
     for (const { key, value } of node.entries)
       collect(value, { variable, path: `${path}\n${key}` }, candidates);
-  else if (node.kind === 'list' && node.words !== undefined)
-    for (const text of node.words) collectTemplate(text, position, candidates);
   else if (node.kind === 'list') for (const item of node.items) collect(item, position, candidates);
 }
 

@@ -34,7 +34,6 @@ export function mirrorSecrets(node: Node, counterpart: Node | undefined): Node {
       return {
         ...value,
         kind: 'list',
-        words: undefined,
         items: value.items.map((item) => mirror(item, path)),
       };
     if (value.kind === 'map' && !secretPaths.includes(path))

@@ -66,7 +66,7 @@ function visit(node: Node, scanned: Scanned, unread: Map<string, UnreadReference
   if (node.kind === 'string' && (scanned === 'deep' || scanned === 'field')) add(node, unread);
   if (node.kind === 'list') {
     const childScan = scannedAt('*');
-    if (childScan === undefined || node.words?.some(mayHoldReferences) === false) return;
+    if (childScan === undefined) return;
     for (const item of node.items) visit(item, childScan, unread);
   }
   if (node.kind !== 'map') return;

@@ -9,7 +9,6 @@ import {
   noResult,
   isRepeated,
   keysOf,
-  internString,
   readKey,
   readPlain,
   readQuoted,
@@ -18,7 +17,6 @@ import {
   skipSpaces,
   type Reader,
 } from './quick-line.js';
-import { wordList } from './word-list.js';
 
 const plainKey = /[A-Za-z0-9_][A-Za-z0-9_./-]*(?=:[ \n])/y;
 /** A quoted key without escapes. As in JSON, the space after its colon is optional. */
@@ -50,11 +48,6 @@ export function readInline(reader: Reader, indent: number): Node | undefined {
 function readList(reader: Reader): Node | undefined {
   if (++reader.depth > maxDepth) return noResult;
   const { source, text, offset: start } = reader;
-  const words = readWords(reader);
-  if (words !== undefined) {
-    reader.depth--;
-    return wordList(source, start, reader.offset, words);
-  }
   const items: Node[] = [];
   reader.offset = start + 1;
   if (!passBlanks(reader)) return noResult;
@@ -72,32 +65,6 @@ function readList(reader: Reader): Node | undefined {
     items: items.slice(),
     marker: undefined,
   };
-}
-
-/** Reads a one-line list of plain words. Does not advance if the list contains anything else. */
-function readWords(reader: Reader): readonly string[] | undefined {
-  const { text, offset: start, lastWords } = reader;
-  if (lastWords !== undefined && text.startsWith(lastWords.rawText, start)) {
-    reader.offset = start + lastWords.rawText.length;
-    return lastWords.words;
-  }
-  const words: string[] = [];
-  for (let offset = skipSpaces(text, start + 1); ; offset = skipSpaces(text, offset + 1)) {
-    word.lastIndex = offset;
-    if (!word.test(text)) return undefined;
-    const item = internString(reader, text.slice(offset, word.lastIndex));
-    if (item === undefined) return undefined;
-    words.push(item);
-    offset = word.lastIndex;
-    const stop = text.charCodeAt(offset);
-    if (stop === 93) {
-      reader.offset = offset + 1;
-      const compactWords = words.slice();
-      reader.lastWords = { rawText: text.slice(start, reader.offset), words: compactWords };
-      return compactWords;
-    }
-    if (stop !== 44) return undefined;
-  }
 }
 
 /** Reads the flow map at the current offset. */

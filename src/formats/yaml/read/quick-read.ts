@@ -69,7 +69,6 @@ function readerAt(
     strings,
     last: [],
     lastFlow: [],
-    lastWords: undefined,
   };
 }
 
