@@ -33,6 +33,11 @@ export interface OpenInventory {
   /** The variables files that have been read so far, by path. */
   readonly varsFiles: Map<string, VarsFile>;
   readonly parse?: ParseText | undefined;
+  /**
+   * Present if Ansible has confirmed the values of one host only. Those of the others lack what is
+   * in a file that Ansible can read and we cannot.
+   */
+  readonly loadWhole?: (() => Promise<OpenInventory>) | undefined;
   select(selection: Selection): Outcome<ResolvedInventory>;
   /** All groups, whatever is selected. */
   listGroups(): readonly GroupLinks[];

@@ -54,8 +54,8 @@ export interface OrdinaryRequest {
   readonly vault: readonly string[];
   /** Allows scripts, plugins and everything else that `ansible.cfg` names. */
   readonly runsSources: boolean;
-  /** If set, other hosts get no values, which saves most of the time. */
-  readonly host?: string;
+  /** If set, Ansible confirms the values of this host only, which saves most of the time. */
+  readonly host?: string | undefined;
   /** The revision to read; undefined for the files on this machine. */
   readonly tree?: RevisionTree | undefined;
 }

@@ -56,7 +56,10 @@ export async function loadOrdinary(
   const sound = answer !== undefined || first === undefined;
   const rest = { declarations: undefined, exports: [], sound, lacksLayer: () => false };
   const [files, loaded] = [request.tree?.system ?? system, { workspace, inventory, ...rest }];
-  const value = answer === undefined ? openTyped(files, loaded) : open(files, loaded, answer);
+  const loadWhole = once(
+    async () => (await loadOrdinary(system, { ...request, host: undefined })).value,
+  );
+  const value = answer ? open(files, loaded, answer, loadWhole) : openTyped(files, loaded);
   return { value, diagnostics };
 }
 
@@ -100,10 +103,19 @@ function defineMembers(
   return { hosts, tags: new Map(tags.map((tag) => [tag.name, tag])) };
 }
 
-function open(system: System, loaded: LoadedInventory, answer: AnsibleAnswer): OpenInventory {
+function open(
+  system: System,
+  loaded: LoadedInventory,
+  answer: AnsibleAnswer,
+  loadWhole: () => Promise<OpenInventory>,
+): OpenInventory {
   const { reading, play } = answer;
   const listInline = createInlineLister(system, answer);
-  const names = reading.names.toSorted(byCodePoint);
+  const finals = new Map(reading.hosts.filter(([, json]) => json !== null));
+  const isWhole = finals.size === reading.hosts.length;
+  // Templates can read the inline variables of the hosts that Ansible was not asked about.
+  const inline = isWhole ? [] : reading.assignments.map(([, , , name]) => name);
+  const names = [...new Set([...reading.names, ...inline])].sort(byCodePoint);
   const list = (selection: Selection): Outcome<ResolvedInventory> => {
     const { value, diagnostics } = resolveInventory(loaded.inventory, { ...asComplete, selection });
     const hosts = value.hosts.map((host) => ({ ...host, isAlone: true }));
@@ -115,6 +127,7 @@ function open(system: System, loaded: LoadedInventory, answer: AnsibleAnswer): O
     loaded,
     warnings: answer.warnings,
     varsFiles: new Map(answer.varsFiles),
+    loadWhole: isWhole ? undefined : loadWhole,
     select: list,
     listGroups: () => reading.groups,
     readSettings: (playbookDir) => withPlaybookFolder(system, play, playbookDir),
@@ -122,7 +135,6 @@ function open(system: System, loaded: LoadedInventory, answer: AnsibleAnswer): O
     findCarried: () => new Map(),
     listHostLayers: ({ host }) => ({ host: listInline(host.name) }),
   };
-  const finals = new Map(reading.hosts.filter(([, json]) => json !== null));
   const predicted = once(() => {
     const { value } = list(everything);
     const hosts = value.hosts.filter(({ host }) => finals.has(host.name));

@@ -3,7 +3,7 @@
  * or with `--playbook` one for each play. The other hosts, their files, the playbooks and the vault
  * passwords are read only if a template needs them.
  */
-import { memo, once } from '../../base/data/memo.js';
+import { memo, once, oncePerObject } from '../../base/data/memo.js';
 import { createInterpreter } from '../../inventory/expr/expressions.js';
 import { listAllFiles } from '../../inventory/resolve/host-files.js';
 import type { ResolvedHost, ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
@@ -88,24 +88,26 @@ export async function withTasks<T>(
       );
     });
   const result = await run();
-  return (await others.decrypt()) ? await run() : result;
+  return (await others.complete()) ? await run() : result;
 }
 
 interface OtherHosts {
   /** `folder` is that of a named playbook. */
   readonly describe: (folder: string | undefined) => WholeInventory;
-  /** Decrypts the variables files of the hosts that were asked for. False if there are none to try. */
-  readonly decrypt: () => Promise<boolean>;
+  /** Gets the values in the variables files that were met but not read. False if there are none to try. */
+  readonly complete: () => Promise<boolean>;
 }
 
-function createOtherHosts(inventory: OpenInventory, options: PlaybookOptions): OtherHosts {
+function createOtherHosts(start: OpenInventory, options: PlaybookOptions): OtherHosts {
   const { openKeyring } = options;
-  const { loaded, format } = inventory;
+  const { loaded, format } = start;
   const files =
     format === 'typed'
       ? [loaded.inventory.path]
       : loaded.workspace.documents.map(({ source }) => source.path);
-  const listAll = once(() => inventory.select(everything).value);
+  let inventory = start;
+  const selectAll = oncePerObject((own: OpenInventory) => own.select(everything).value);
+  const listAll = (): ResolvedInventory => selectAll(inventory);
   const views = new Map<string | undefined, ResolvedInventory>();
   return {
     describe: (folder) => ({
@@ -119,12 +121,15 @@ function createOtherHosts(inventory: OpenInventory, options: PlaybookOptions): O
           (playbookDir) => viewAsPlay(inventory, listAll(), { playbookDir }).value,
         ),
     }),
-    async decrypt() {
-      const closed = [...views].filter(([, { hosts }]) =>
-        listAllFiles(hosts).some(({ isEncrypted, unread }) => isEncrypted && unread !== undefined),
-      );
-      if (closed.length === 0 || !openKeyring().isConfigured) return false;
-      for (const [playbookDir] of closed) {
+    async complete() {
+      const unread = [...views.values()]
+        .flatMap(({ hosts }) => listAllFiles(hosts))
+        .filter((file) => file.unread !== undefined);
+      if (unread.some(({ isEncrypted }) => !isEncrypted))
+        inventory = (await start.loadWhole?.()) ?? start;
+      const decrypts = unread.some(({ isEncrypted }) => isEncrypted) && openKeyring().isConfigured;
+      if (!decrypts && inventory === start) return false;
+      for (const playbookDir of views.keys()) {
         const view = await viewAsPlayDecrypted(inventory, listAll(), { playbookDir, openKeyring });
         views.set(playbookDir, view.value);
       }

@@ -57,10 +57,15 @@ export function detectOrdinary(context: Context, options: OrdinaryFlagValues): C
   return { ...context, system: overlay(system, { readFile }) };
 }
 
-/** For a command that shows the values of one host. */
+/**
+ * For a command that shows the values of one host. With `--run-sources`, plugins may give other
+ * hosts values that only Ansible knows, and a prompt must not be repeated, so all are read at once.
+ */
 export function narrowToHost(context: Context, host: string): Context {
   const { ordinary } = context;
-  return ordinary === undefined ? context : { ...context, ordinary: { ...ordinary, host } };
+  if (ordinary === undefined || ordinary.runsSources) return context;
+  const isAsked = ordinary.vault.some((option) => /^--ask-|[=@]prompt$/.test(option));
+  return isAsked ? context : { ...context, ordinary: { ...ordinary, host } };
 }
 
 function listVaultOptions(options: OrdinaryFlagValues): readonly string[] {

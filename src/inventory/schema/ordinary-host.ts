@@ -32,7 +32,6 @@ export function isOrdinaryHost(node: Node): boolean {
 }
 
 function holdsStrings(list: ListNode): boolean {
-  if (list.words !== undefined) return true;
   for (const item of list.items) if (item.kind !== 'string') return false;
   return true;
 }
