@@ -6,6 +6,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { redacted } from '../../src/base/secrecy/secrecy.js';
 import { parsePath, pathText } from '../../src/base/text/path-text.js';
 import { chooseVariables, type Leaf, type Question, type Variables } from './choose-variables.js';
 import { writeProbes } from './probes.js';
@@ -89,7 +90,8 @@ function checkExplain(output: Output, results: Variables): readonly string[] {
 
 /** False for a value that is omitted, or that has an unknown or a secret part. */
 function isPlain(value: unknown): boolean {
-  return value !== undefined && !/"\$(?:unknown|sensitive)":/.test(JSON.stringify(value));
+  const text = value === undefined ? redacted : JSON.stringify(value);
+  return !text.includes(redacted) && !text.includes('"$unknown":');
 }
 
 function readHosts({ stdout }: Output): ReadonlyMap<string, Variables> {

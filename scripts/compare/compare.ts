@@ -11,9 +11,9 @@ import { compareCommands, type RunCommand } from './compare-commands.js';
 
 const [folder, ...flags] = process.argv.slice(2);
 const tool =
-  process.env['TOOL'] ?? fileURLToPath(new URL('../../bin/inventory-script', import.meta.url));
+  process.env.TOOL ?? fileURLToPath(new URL('../../bin/inventory-script', import.meta.url));
 // npm starts a script in the folder of the package.
-const cwd = resolve(process.env['INIT_CWD'] ?? '.', folder ?? '.');
+const cwd = resolve(process.env.INIT_CWD ?? '.', folder ?? '.');
 
 const run: RunCommand = (args) => {
   const { status, stdout, stderr, error } = spawnSync(tool, args, {

@@ -11,8 +11,8 @@ export function fullTree(text: string): unknown {
   return diagnostics.length > 0 || value.root === undefined ? undefined : bare(value.root);
 }
 
-/** A tree without its sources, for comparing. */
-export function bare(node: Node): unknown {
+/** A tree without its sources, for comparing. It looks at copies, as a getter would not survive one. */
+export function bare({ ...node }: Node): unknown {
   const span = [node.start, node.end];
   switch (node.kind) {
     case 'map':
