@@ -4,7 +4,7 @@
  */
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { MapNode } from '../../formats/yaml/node.js';
-import { flagOf, textOf } from './fields.js';
+import { flagOf, mapsOf, textOf } from './fields.js';
 import { nodeAt } from '../../formats/yaml/look-up.js';
 import { locate } from './locate-files.js';
 import { privateRoleVars } from './locations.js';
@@ -61,30 +61,52 @@ export function listExposed(project: Project, play: Play): RoleSources {
   };
 }
 
-/** What the tasks of a role see on top of what is exposed. Its parameters end `vars`. */
+/** What the tasks of a role see on top of what is exposed. Its parameters come last in `vars`. */
 export function listInside(project: Project, { play, use, parents }: Scope): RoleSources {
   if (use === undefined) return { defaults: [], vars: [] };
   const own = (part: 'defaults' | 'vars', user: RoleUse): readonly VarsSource[] =>
     ownSources(project, play, user, part);
   const chain = [...parents, use];
   const inherited = dependencySources(project, play, use, 0);
-  const varsOf = (how: RoleUse['how'], kind: PlayVarsKind): readonly VarsSource[] =>
-    chain.flatMap((user) => (user.how === how ? entrySources(user, kind, user.vars) : []));
+  // Older versions give a role that a task calls only the values of the two roles above it.
+  const firstCertain = chain.findLastIndex(isCall) - 2;
+  const handDown = (read: (user: RoleUse) => readonly VarsSource[]): readonly VarsSource[] =>
+    parents.flatMap((user, index) =>
+      onCondition(read(user), index < firstCertain ? byVersion : undefined),
+    );
   return {
-    defaults: [...inherited.defaults, ...chain.flatMap((user) => own('defaults', user))],
+    defaults: [
+      ...inherited.defaults,
+      ...handDown((user) => own('defaults', user)),
+      ...own('defaults', use),
+    ],
     vars: [
-      ...parents.flatMap((user) => [...entryVars(user), ...own('vars', user)]),
+      ...handDown((user) => [...entryVars(user), ...own('vars', user)]),
       ...inherited.vars,
       ...entryVars(use),
       ...own('vars', use),
       ...onCondition(entryVars(use), byVersion),
-      ...varsOf('import_role', 'role_entry_vars'),
-      ...chain.flatMap((user) =>
-        entrySources(user, 'role_params', user.params ? [user.params] : []),
-      ),
-      ...varsOf('include_role', 'role_params'),
+      ...chain.filter(isCall).flatMap(entryVars),
+      ...handDown(parameters),
+      ...parameters(use),
+      ...chain.flatMap((user, index) => callParameters(user, chain[index - 1])),
     ],
   };
+}
+
+function isCall({ how }: RoleUse): boolean {
+  return how === 'import_role' || how === 'include_role';
+}
+
+function parameters(use: RoleUse): readonly VarsSource[] {
+  return entrySources(use, 'role_params', use.params ? [use.params] : []);
+}
+
+/** The `vars` of `include_role`, without those of its blocks, and then the parameters of the caller. */
+function callParameters(use: RoleUse, caller: RoleUse | undefined): readonly VarsSource[] {
+  if (!isCall(use)) return [];
+  const vars = use.how === 'include_role' ? mapsOf(nodeAt(use.node, 'vars')) : [];
+  return [...entrySources(use, 'role_params', vars), ...(caller ? parameters(caller) : [])];
 }
 
 interface NestedCall extends RoleCall {

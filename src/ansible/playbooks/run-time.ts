@@ -22,7 +22,7 @@ import {
   listTasks,
   type PlacedTask,
 } from './scope-files.js';
-import { isTaskFile } from './scopes.js';
+import { isTaskFile, linksOf } from './scopes.js';
 import { inputsOf, type Task } from './tasks.js';
 
 /** A group or host that `group_by` or `add_host` creates. */
@@ -144,13 +144,24 @@ function listUnparsed(project: Project, scope: Scope, name: string): readonly Se
     });
 }
 
-/** The `vars` of blocks and tasks in a scope, which apply only to those tasks. */
+/**
+ * The `vars` of blocks and tasks in a scope, which apply only to those tasks, and of the
+ * `include_tasks` and `import_tasks` that may lead to its role.
+ */
 export function findTaskVars(project: Project, scope: Scope, name: string): readonly Setter[] {
-  const maps = listTasks(project, scope, (text) =>
-    ['', '"', "'", ' '].some((end) => text.includes(`${name}${end}:`)),
-  )
-    .filter(({ action }) => !action.endsWith('_role'))
-    .flatMap(({ vars }) => vars);
+  const { play, use, parents } = scope;
+  const test = (text: string): boolean =>
+    ['', '"', "'", ' '].some((end) => text.includes(`${name}${end}:`));
+  const leading = [...parents, ...(use ? [use] : [])].flatMap(({ args, node }, index) => {
+    if (args === undefined) return [];
+    const caller = parents[index - 1];
+    const { taskFiles } = linksOf(project, play, caller);
+    return listTasks(project, { play, use: caller, parents: [], taskFiles }, test).filter(
+      (task) => task.action.endsWith('_tasks') && task.node.source.path !== node.source.path,
+    );
+  });
+  const own = listTasks(project, scope, test).filter(({ action }) => !action.endsWith('_role'));
+  const maps = [...leading, ...own].flatMap(({ vars }) => vars);
   return [...new Set(maps)].flatMap((vars) => {
     const value = findEntry(vars, name)?.value;
     return value === undefined ? [] : { how: 'task vars', span: value, value };

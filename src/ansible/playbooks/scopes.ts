@@ -44,20 +44,19 @@ export function contentsOf(project: Project, play: Play): PlayContents {
   return memo(contents, play, () => {
     const scopes: Scope[] = [];
     const gaps = new Set<Gap>();
-    const entered = new Map<RoleUse, Set<string>>();
+    const [hasNewValues, hasNewFiles] = [wayCounter(), wayCounter()];
     const enter = (use: RoleUse | undefined, parents: readonly RoleUse[]): void => {
       const links = linksOf(project, play, use);
       scopes.push({ play, use, parents, taskFiles: links.taskFiles });
       for (const gap of links.gaps) gaps.add(gap);
       const chain = use === undefined ? [] : [...parents, use];
-      const way = describeGiven(chain);
+      const values = describeGiven(chain);
+      const files = [values, ...new Set(chain.map(describeVarsFiles))].join('\n');
       for (const next of [...links.entries, ...links.calls.map((call) => call.use)]) {
         const gap = checkChain(project, chain, next);
         if (gap !== undefined) gaps.add(gap);
-        const ways = memo(entered, next, () => new Set<string>());
-        if (gap !== undefined || ways.has(way) || ways.size >= maxWays) continue;
-        ways.add(way);
-        enter(next, chain);
+        else if ([hasNewValues(next, values), hasNewFiles(next, files)].includes(true))
+          enter(next, chain);
       }
     };
     enter(undefined, []);
@@ -65,8 +64,27 @@ export function contentsOf(project: Project, play: Play): PlayContents {
   });
 }
 
-/** A use is entered once for each set of parameters that it inherits, up to this number. */
+/**
+ * A use is entered once for each set of parameters that it inherits, and once for each set of
+ * `defaults/` and `vars/`. Each has this limit, so that many files do not hide a parameter.
+ */
 const maxWays = 8;
+
+/** Returns a function that records a way to a use, and says whether it is new and within the limit. */
+function wayCounter(): (use: RoleUse, way: string) => boolean {
+  const waysOf = oncePerObject((_use: RoleUse) => new Set<string>());
+  return (use, way) => {
+    const ways = waysOf(use);
+    if (ways.has(way) || ways.size >= maxWays) return false;
+    ways.add(way);
+    return true;
+  };
+}
+
+function describeVarsFiles({ role, args }: RoleUse): string {
+  const names = ['defaults_from', 'vars_from'].map((key) => textOf(nodeAt(args, key)));
+  return [role.path, ...names].join('\n');
+}
 
 function describeGiven(chain: readonly RoleUse[]): string {
   const givers = chain.filter(({ params, vars }) => params !== undefined || vars.length > 0);

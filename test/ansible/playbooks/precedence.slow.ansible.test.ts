@@ -1,0 +1,35 @@
+/** Real plays see what the table of precedence says. Ansible starts once for each core and setting. */
+import { expect } from 'chai';
+import { groupedBy } from '../../../src/base/data/grouped-by.js';
+import { ansibleVersions, isAtLeast, temporaryFolder } from '../../support/ansible.js';
+import { ordinaryRows, layerRows } from '../../support/precedence/layers.js';
+import { playRows } from '../../support/precedence/plays.js';
+import { roleRows } from '../../support/precedence/roles.js';
+import { writeFiles } from '../../support/repository.js';
+import { runPlays } from '../../support/seen-values.js';
+
+const batches = groupedBy(
+  [...layerRows, ...roleRows, ...playRows, ...ordinaryRows],
+  ({ env, inventory, playbook }) => [...Object.entries(env).flat(), inventory, playbook].join(' '),
+);
+
+for (const ansible of await ansibleVersions())
+  describe(`the table of precedence on ${ansible.label}`, function () {
+    this.timeout(600_000);
+
+    for (const [title, rows] of batches)
+      it(`holds with ${title}`, async () => {
+        const [{ env, inventory, playbook }] = rows;
+        const folders = rows.map(({ files }) => {
+          const folder = temporaryFolder('precedence');
+          writeFiles(folder, files);
+          return folder;
+        });
+        const args = ['-i', inventory, '-c', 'local', playbook];
+        const plays = await runPlays(ansible, folders, args, env);
+        const version = isAtLeast(ansible, 2, 15) ? 1 : 0;
+        expect(rows.map((row, index) => [row.title, plays[index]?.seen.h])).to.deep.equal(
+          rows.map((row) => [row.title, row.sees[version]]),
+        );
+      });
+  });

@@ -1,0 +1,174 @@
+/** The values that plays and tasks give, the files that they find, and what outlasts a play. */
+import {
+  defaults,
+  file,
+  play,
+  playsIn,
+  row,
+  setFact,
+  tasks,
+  typed,
+  vars,
+  type Part,
+  type PrecedenceRow,
+} from './row.js';
+
+const imported = (keys: string): Part => ({
+  'site.yml': '- {import_playbook: inner.yml, vars: {x: import}}',
+  ...playsIn('inner.yml', `${keys}, tasks: [SHOW]`),
+});
+
+const givenValues = [
+  row(
+    'a parameter stays in its role',
+    'UNSET',
+    tasks('a', ''),
+    play('roles: [{role: a, x: parameter}], tasks: [SHOW]'),
+  ),
+  row(
+    'the vars of an entry lose to set_fact',
+    'entry or fact: fact',
+    tasks('a'),
+    play(`pre_tasks: [${setFact}], roles: [{role: a, vars: {x: entry}}]`),
+  ),
+  row(
+    'the vars of an entry leak on older cores',
+    'UNSET or entry: entry, UNSET',
+    tasks('a', ''),
+    play('roles: [{role: a, vars: {x: entry}}], tasks: [SHOW]'),
+  ),
+  row(
+    'the vars of an entry beat role vars on newer cores',
+    'a/vars or entry: a/vars, entry',
+    vars('a'),
+    tasks('a'),
+    play('roles: [{role: a, vars: {x: entry}}]'),
+  ),
+  row(
+    'the vars of include_role beat set_fact',
+    'include',
+    tasks('a'),
+    play(`tasks: [${setFact}, {include_role: {name: a}, vars: {x: include}}]`),
+  ),
+  row(
+    'the vars of a block around include_role lose to set_fact',
+    'block or fact: fact',
+    tasks('a'),
+    play(`tasks: [${setFact}, {block: [{include_role: {name: a}}], vars: {x: block}}]`),
+  ),
+  row(
+    'the vars of include_tasks beat set_fact',
+    'UNSET or fact or include: include',
+    { 't.yml': '[SHOW]' },
+    play(`tasks: [${setFact}, {include_tasks: t.yml, vars: {x: include}}]`),
+  ),
+  row(
+    'the vars of import_role beat role vars',
+    'import',
+    vars('a'),
+    tasks('a'),
+    play('tasks: [{import_role: {name: a}, vars: {x: import}}]'),
+  ),
+  row(
+    'the vars of import_role lose to set_fact',
+    'import or fact: fact',
+    tasks('a'),
+    play(`tasks: [${setFact}, {import_role: {name: a}, vars: {x: import}}]`),
+  ),
+  row("the vars of import_playbook beat the play's vars", 'import', imported('vars: {x: play}')),
+  row(
+    'the vars of import_playbook lose to vars_files',
+    'f',
+    file('f'),
+    imported('vars_files: [f.yml]'),
+  ),
+];
+
+const template = "{{ hostvars.h.y | default('none') }}";
+const throughHostvars = `x: "${template}"`;
+const hostY = typed('', 'vars: {y: host}');
+
+const lookUps = [
+  row(
+    "hostvars ignores the play's vars",
+    `${template}: host`,
+    hostY,
+    play(`vars: {${throughHostvars}, y: play}, tasks: [SHOW]`),
+  ),
+  row(
+    'hostvars ignores role vars',
+    `${template}: host`,
+    hostY,
+    { 'roles/a/vars/main.yml': 'y: role' },
+    play(`vars: {${throughHostvars}}, roles: [a], tasks: [SHOW]`),
+  ),
+  row(
+    'hostvars ignores role defaults',
+    `${template}: none`,
+    { 'roles/a/defaults/main.yml': 'y: role' },
+    play(`vars: {${throughHostvars}}, roles: [a], tasks: [SHOW]`),
+  ),
+  row(
+    'a name in vars_files can use host variables',
+    'host',
+    hostY,
+    file('host'),
+    file('other'),
+    play('vars_files: ["{{ y }}.yml"], tasks: [SHOW]'),
+  ),
+  row(
+    'an entry of vars_files with an undefined name is skipped',
+    'f',
+    file('f'),
+    play('vars_files: [f.yml, "os/{{ nope }}.yml"], tasks: [SHOW]'),
+  ),
+  row(
+    'a file that fits an undefined name may apply',
+    'f or os/bsd: f',
+    file('f'),
+    file('os/bsd'),
+    play('vars_files: [f.yml, "os/{{ nope }}.yml"], tasks: [SHOW]'),
+  ),
+  row(
+    'vars/NAME is tried before NAME',
+    'vars/f',
+    file('f'),
+    file('vars/f'),
+    play('vars_files: [f.yml], tasks: [SHOW]'),
+  ),
+  row(
+    'a nested list loads the first file that exists',
+    'e',
+    file('e'),
+    file('f'),
+    play('vars_files: [[absent.yml, e.yml, f.yml]], tasks: [SHOW]'),
+  ),
+  row(
+    'a role is also looked up from the working directory',
+    'c/defaults',
+    defaults('c'),
+    playsIn('plays/site.yml', 'roles: [roles/c], tasks: [SHOW]'),
+  ),
+];
+
+const laterPlays = [
+  row(
+    'set_fact lasts into later plays',
+    'play or fact: fact',
+    play(`tasks: [${setFact}]`, 'vars: {x: play}, tasks: [SHOW]'),
+  ),
+  row(
+    'include_vars lasts into later plays',
+    'play or f: f',
+    file('f'),
+    play('tasks: [{include_vars: f.yml}]', 'vars: {x: play}, tasks: [SHOW]'),
+  ),
+  row(
+    'group_by lasts into later plays',
+    'UNSET or group_vars/late: group_vars/late',
+    file('group_vars/late'),
+    play('tasks: [{group_by: {key: late}}]', 'tasks: [SHOW]'),
+  ),
+];
+
+export const playRows: readonly PrecedenceRow[] = [...givenValues, ...lookUps, ...laterPlays];
