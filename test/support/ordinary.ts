@@ -17,6 +17,7 @@ import { textAt } from '../../src/base/source/source.js';
 import type { Node } from '../../src/formats/yaml/node.js';
 import { temporaryFolder } from './ansible.js';
 import { fixtureFolder } from './golden.js';
+import { varyNotation } from './vary-notation.js';
 
 const groups = ['all', 'a', 'B', 'g10', 'g9', 'z'];
 const hosts = ['h1', 'h2', 'h3'];
@@ -85,7 +86,10 @@ export const ordinaryProject = fc
       ([folder, owner, ending, names]) =>
         [folder + owner + ending, JSON.stringify(assign(names), null, 1)] as const,
     );
-    return Object.fromEntries([...inventories, ...texts]);
+    return varyNotation(
+      Object.fromEntries([...inventories, ...texts]),
+      (path, text) => !path.endsWith('.json') && !text.startsWith('[all]'),
+    );
   });
 
 /** The arguments of each import fixture whose sources Ansible reads, for `ansible-inventory`. */

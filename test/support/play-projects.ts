@@ -1,5 +1,6 @@
 /** Random projects with `group_vars` and `host_vars` beside the inventory, beside a second source and beside the playbook. */
 import fc from 'fast-check';
+import { varyNotation } from './vary-notation.js';
 
 export const hostNames = ['h1', 'h2.example.org', 'h3', 'h4'];
 /** As Ansible names them. The inventory writes `api_token` as `api-token`. */
@@ -123,4 +124,5 @@ export const playProject = fc
     'inventory/inventory.yaml': text,
     'more/hosts': '[ungrouped]\n',
     'playbooks/site.yml': playbook,
-  }));
+  }))
+  .map((files) => varyNotation(files));

@@ -5,6 +5,7 @@
  */
 import fc from 'fast-check';
 import type { Files } from './repository.js';
+import { varyNotation } from './vary-notation.js';
 
 export const hostNames = ['h1', 'h2', 'h3'];
 export const variableNames = ['v0', 'v1', 'v2', 'v3', 'v4', 'v5', 'm0', 'm1'];
@@ -63,7 +64,7 @@ hosts:
     return { import_playbook: `${folder}p${index}.yml`, vars: vars('import_playbook', 10) };
   });
   write('site.yml', plays);
-  return files;
+  return varyNotation(files);
 });
 
 function print(role: string): Data {

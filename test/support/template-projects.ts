@@ -1,5 +1,6 @@
 /** Random projects whose variables are chains of templates, in the inventory, in files and in a play. */
 import fc from 'fast-check';
+import { varyNotation } from './vary-notation.js';
 
 export const templateHosts = ['h1', 'h2.example.org', 'h3'];
 
@@ -141,4 +142,5 @@ hosts:
       loop: "{{ seen.results | rejectattr('failed') }}"
       loop_control: {label: result}
 `,
-  }));
+  }))
+  .map((files) => varyNotation(files));
