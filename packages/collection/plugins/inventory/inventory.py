@@ -93,10 +93,7 @@ cache: true
 cache_timeout: 600
 """
 
-import gc
 import os
-from collections.abc import Iterator
-from contextlib import contextmanager
 from typing import Any
 
 from ansible.errors import AnsibleParserError
@@ -105,6 +102,7 @@ from ansible.parsing.dataloader import DataLoader
 from ansible.plugins.inventory import BaseInventoryPlugin
 
 from ..plugin_utils.choose_program import choose_program
+from ..plugin_utils.collector import collector
 from ..plugin_utils.failure import last_failure
 from ..plugin_utils.fill import fill_inventory
 from ..plugin_utils.inventory_file import read_plugin_key
@@ -143,7 +141,7 @@ class InventoryModule(BaseInventoryPlugin):
         else:
             self.set_options(direct=read_config_file(loader, path))
             path = find_inventory(path, self.get_option("inventory"))
-        with collector_paused():
+        with collector.ignoring(inventory.hosts):
             fill_inventory(inventory, run_program(*self._build_command(path, renew), loader))
 
     def _build_command(self, path: str, renew: bool) -> tuple[list[str], list[str]]:
@@ -159,18 +157,6 @@ class InventoryModule(BaseInventoryPlugin):
         if renew:
             flags.append("--renew")
         return program, [*flags, os.path.abspath(path)]
-
-
-@contextmanager
-def collector_paused() -> Iterator[None]:
-    """Python would search the growing inventory for garbage again and again, and find none."""
-    was_enabled = gc.isenabled()
-    gc.disable()
-    try:
-        yield
-    finally:
-        if was_enabled:
-            gc.enable()
 
 
 def read_config_file(loader: DataLoader, path: str) -> dict[str, Any]:

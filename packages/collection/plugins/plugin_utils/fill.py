@@ -63,3 +63,6 @@ def add_members(group: Group, hosts: list[Host]) -> None:
             group.hosts.append(host)
             host.populate_ancestors(lineage)
     group.clear_hosts_cache()
+    if not group.child_groups and group.name != "all":
+        # Ansible would hash each host to get this list. It drops it if the group changes.
+        group._hosts_cache = list(group.hosts)

@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 import ansible.template
 from ansible.parsing.dataloader import DataLoader
 
-from .unshare import copier_finder
+from .unshare import IMMUTABLE, unsharer
 
 FORMAT = 1
 
@@ -41,10 +41,10 @@ class Listing(NamedTuple):
 
 
 def decode_listing(lines: Iterator[bytes], loader: DataLoader) -> Listing:
-    """Decodes the lines after the one with the format."""
+    """Decodes the lines after the one with the format, while the program writes the next."""
     parts: list[Any] = []
-    entries: list[Entry] = []
-    build = value_builder(parts, loader)
+    table = SharedEntries() if as_template else CopiedEntries()
+    build = value_builder(parts, table.hand_out, loader)
     groups = [
         Group(name, group["hosts"], build(group.get("vars", {})), group.get("children", []))
         for name, group in json.loads(next(lines, b""))["groups"].items()
@@ -54,26 +54,51 @@ def decode_listing(lines: Iterator[bytes], loader: DataLoader) -> Listing:
         batch = json.loads(line)
         for part in batch["parts"]:
             parts.append(build(part))
-        entries += [
-            (name, build(value)) for each in batch["entries"] for name, value in each.items()
-        ]
+        table.extend(
+            [(name, build(value)) for each in batch["entries"] for name, value in each.items()]
+        )
         for name, numbers in batch["hosts"].items():
-            hosts[name] = list(map(entries.__getitem__, numbers))
-    if as_template is None:
-        unshare_values(hosts)
+            hosts[name] = table.select(numbers)
     return Listing(groups, hosts)
 
 
-def unshare_values(hosts: dict[str, list[Entry]]) -> None:
-    find_copier = copier_finder()
-    for host, entries in dict(hosts).items():
-        hosts[host] = [
-            (entry[0], copier()) if (copier := find_copier(entry[1])) else entry
-            for entry in entries
+class SharedEntries:
+    """The numbered entries, for a version of Ansible in which hosts can share values."""
+
+    def __init__(self) -> None:
+        self.entries: list[Entry] = []
+        self.hand_out: Callable[[Any], Any] = lambda value: value
+
+    def extend(self, entries: list[Entry]) -> None:
+        self.entries += entries
+
+    def select(self, numbers: list[int]) -> list[Entry]:
+        return list(map(self.entries.__getitem__, numbers))
+
+
+class CopiedEntries(SharedEntries):
+    """Gives each host its own maps and lists."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.hand_out = unsharer()
+        self.immutable: list[Entry | None] = []
+
+    def extend(self, entries: list[Entry]) -> None:
+        super().extend(entries)
+        self.immutable += [entry if isinstance(entry[1], IMMUTABLE) else None for entry in entries]
+
+    def select(self, numbers: list[int]) -> list[Entry]:
+        entries, immutable, unshare = self.entries, self.immutable, self.hand_out
+        return [
+            immutable[number] or (entries[number][0], unshare(entries[number][1]))
+            for number in numbers
         ]
 
 
-def value_builder(parts: list[Any], loader: DataLoader) -> Callable[[Any], Any]:
+def value_builder(
+    parts: list[Any], hand_out: Callable[[Any], Any], loader: DataLoader
+) -> Callable[[Any], Any]:
     """Returns a function that turns decoded JSON into a value of Ansible."""
     texts: dict[str, str] = {}
 
@@ -89,7 +114,7 @@ def value_builder(parts: list[Any], loader: DataLoader) -> Callable[[Any], Any]:
         if kind is not dict:
             return value
         if "__ansible_part" in value:
-            return parts[value["__ansible_part"]]
+            return hand_out(parts[value["__ansible_part"]])
         if "__ansible_unsafe" in value:
             return as_literal(value["__ansible_unsafe"])
         if "__ansible_vault" in value:

@@ -15,28 +15,34 @@ Copier = Callable[[], Any]
 IMMUTABLE = str, int, float, type(None)
 
 
-def copier_finder() -> Callable[[Any], Copier | None]:
+def unsharer() -> Callable[[Any], Any]:
     """
-    Returns a function that prepares the deep copy of a value, which must stay alive. Each value is
-    analysed once, however many hosts have it. Texts and numbers need no copy, and give None.
+    Returns a function that gives a value to one more owner. The first owner gets the value itself,
+    and the others get a deep copy. The value must stay alive and unchanged until the last call.
     """
-    known: dict[int, Copier] = {}
+    owned: set[int] = set()
+    copiers: dict[int, Copier] = {}
 
-    def find_copier(value: Any) -> Copier | None:
-        if isinstance(value, IMMUTABLE):
-            return None
-        if id(value) not in known:
-            known[id(value)] = make_copier(value)
-        return known[id(value)]
+    def unshare(value: Any) -> Any:
+        key = id(value)
+        copier = copiers.get(key)
+        if copier is None:
+            if key not in owned:
+                owned.add(key)
+                return value
+            copier = copiers[key] = make_copier(value)
+        return copier()
 
-    def make_copier(value: Any) -> Copier:
-        if not isinstance(value, (dict, list)):
-            return partial(copy.copy, value)  # A value of Ansible Vault.
-        members = value.items() if isinstance(value, dict) else enumerate(value)
-        nested = [(key, copier) for key, member in members if (copier := find_copier(member))]
-        return partial(copy_nested, value, nested) if nested else value.copy
+    return unshare
 
-    return find_copier
+
+def make_copier(value: Any) -> Copier:
+    """Finds out what a deep copy has to do, once for all copies of a value."""
+    if not isinstance(value, (dict, list)):
+        return partial(copy.copy, value)  # A value of Ansible Vault.
+    members = value.items() if isinstance(value, dict) else enumerate(value)
+    nested = [(key, make_copier(each)) for key, each in members if not isinstance(each, IMMUTABLE)]
+    return partial(copy_nested, value, nested) if nested else value.copy
 
 
 def copy_nested(value: Any, nested: list[tuple[Any, Copier]]) -> Any:
