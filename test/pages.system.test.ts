@@ -3,7 +3,7 @@
  * `UPDATE_GOLDEN=1` writes output that differs into the page. `ALL_GUIDES=1` also installs the tools around Ansible, and runs the
  * parts that need them.
  */
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { findAnsibleTools } from '../scripts/tools/ansible-tools.mjs';
@@ -101,13 +101,6 @@ describe('the commands in the documentation', function () {
       if (faults.length > 0) expect.fail(faults.join('\n'));
     });
   }
-
-  it('refer only to tests that exist', () => {
-    const tests = pages.flatMap(({ steps }) =>
-      steps.flatMap((step) => (step.kind === 'tested by' ? step.value : [])),
-    );
-    expect(tests.filter((path) => !existsSync(join(projectRoot, path)))).to.deep.equal([]);
-  });
 
   it('are found in every kind of block, unless it is marked', () => {
     const page =

@@ -10,6 +10,7 @@ import { run as runProcess } from '../../scripts/tools/ansible-core.mjs';
 import { nodeSystem, overlay } from '../../src/base/platform/system.js';
 import { ansibleVersions, projectRoot, temporaryFolder, toolPath } from '../support/ansible.js';
 import { runCommandLine } from '../support/command-line.js';
+import { testedBlock } from '../support/pages/tested-blocks.js';
 
 const stages = ['staging', 'production'];
 const inventories = ['network', 'platform', 'web'].flatMap((team) =>
@@ -88,12 +89,13 @@ describe('examples/company', () => {
 
   it('publishes from its workflow, with the vault password in a pipe', async () => {
     const workflow = readFileSync(join(cwd, '.github/workflows/publish.yml'), 'utf8');
-    const { jobs } = parse(workflow) as {
-      jobs: { publish: { steps: { env?: object; run: string }[] } };
-    };
-    const script = jobs.publish.steps.find((step) => step.env !== undefined)?.run ?? '';
+    const { jobs } = parse(workflow) as { jobs: { publish: { steps: { env?: object }[] } } };
+    const [printed] = parse(testedBlock(import.meta.url, 'docs/secrets.md: In CI')) as [
+      { run: string },
+    ];
+    expect(jobs.publish.steps.find((step) => step.env !== undefined)).to.deep.include(printed);
     const secrets = { DB_PASSWORD: env.staging, VAULT_PASSWORD: 'open-sesame-staging' };
-    const { stdout, stderr } = await runProcess('bash', ['-ec', script], {
+    const { stdout, stderr } = await runProcess('bash', ['-ec', printed.run], {
       cwd,
       env: { PATH: toolPath(), STAGE: 'staging', ...secrets },
     });

@@ -13,6 +13,7 @@ import {
   toolPath,
 } from '../../support/ansible.js';
 import { fixtureFolder } from '../../support/golden.js';
+import { testedBlock } from '../../support/pages/tested-blocks.js';
 import { sourceProject } from '../../support/sources.js';
 
 describe('aws_ec2 against moto', function () {
@@ -32,8 +33,7 @@ describe('aws_ec2 against moto', function () {
     ]);
     const project = sourceProject(
       {
-        'prod.aws_ec2.yml':
-          'plugin: amazon.aws.aws_ec2\nregions: [us-east-1]\nhostnames: [instance-id]\n',
+        'prod.aws_ec2.yml': testedBlock(import.meta.url, "docs/guides/cloud.md: The plugin's file"),
         'inventory.yaml': `host_sources:
   ec2: {type: ansible, inventory: prod.aws_ec2.yml, where: "'Name' in ec2_tags", fields: {name: {type: hostname, from: ec2_tags.Name}}}
 hosts: [{each: ec2, name: "\${ec2.name}"}]
