@@ -7,7 +7,7 @@ import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { commandOf, findAnsibles } from '../scripts/tools/ansible-core.mjs';
-import { cost, measure, measureInTurn, table } from './measure.mjs';
+import { cost, measureInTurn, table } from './measure.mjs';
 import { writeStaticJson, writeStaticYaml } from './peers.mjs';
 
 const count = 10_000;
@@ -24,7 +24,7 @@ const limits = {
 
 /**
  * The plugin against static inventories and the script. Returns the section, the rows of the newest
- * core for the chart, and whether all limits hold. Each slow rival is measured once.
+ * core for the chart, and whether all limits hold. Static YAML is slow, and measured once.
  */
 export async function measurePlugin(bench, { shapes, rounds }) {
   const { cores, missing, play } = await preparePlays(bench);
@@ -49,7 +49,7 @@ export async function measurePlugin(bench, { shapes, rounds }) {
   const section = `## Time until a play starts
 
 How long \`ansible-playbook\` takes to run one task on one of ${count.toLocaleString('en')} hosts without a cache, and the memory of the
-largest process, for each shape. The static inventories, measured once, have neither services nor merged maps.
+largest process, for each shape. The static inventories have neither services nor merged maps. YAML is measured once.
 
 ${table(
   ['ansible-core', 'shape', ...headings, 'memory / YAML'],
@@ -68,15 +68,12 @@ function compareWithStatic({ bench, cores, play, rounds, judge }, shapes) {
     shapes.map((shape) => {
       const isNewest = ansible === cores.at(-1);
       const limit = isNewest ? limits.newest : limits.oldest;
-      const [yaml, json] = ['yaml', 'json'].map((form) => {
-        const { command, env, expected } = play(
-          ansible,
-          join(bench.work, `static-${shape}.${form}`),
-        );
-        return measure(command, env, expected);
-      });
-      const file = bench.inventoryFile(shape, count);
-      const [plugin] = measureInTurn([play(ansible, file, 'plugin')], rounds);
+      const playStatic = (form) => play(ansible, join(bench.work, `static-${shape}.${form}`));
+      const [yaml] = measureInTurn([playStatic('yaml')], 1);
+      const [json, plugin] = measureInTurn(
+        [playStatic('json'), play(ansible, bench.inventoryFile(shape, count), 'plugin')],
+        rounds,
+      );
       const cells = [
         ansible.version,
         `\`${shape}\``,
