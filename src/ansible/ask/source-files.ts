@@ -63,10 +63,12 @@ export interface SourceFiles {
   readonly skipped: readonly string[];
 }
 
+type IgnoredNames = Pick<AnsibleSettings, 'ignoredEnds' | 'ignoredPatterns'>;
+
 export function findSourceFiles(
   system: System,
   sources: readonly string[],
-  settings: AnsibleSettings,
+  settings: IgnoredNames,
 ): SourceFiles {
   const [read, skipped]: [string[], string[]] = [[], []];
   const visit = (path: string): void => {
@@ -87,7 +89,7 @@ export function findSourceFiles(
   return { read, skipped: skipped.filter((path) => !readPaths.has(path)) };
 }
 
-function isIgnored(name: string, { ignoredEnds, ignoredPatterns }: AnsibleSettings): boolean {
+function isIgnored(name: string, { ignoredEnds, ignoredPatterns }: IgnoredNames): boolean {
   return (
     name.startsWith('.') ||
     ignoredEnds.some((end) => name.endsWith(end)) ||

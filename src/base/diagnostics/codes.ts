@@ -111,6 +111,7 @@ export const codes = {
   'source/plugin-warning': warning,
   'source/sensitive': error,
   'source/tainted': warning,
+  'source/not-suggested': warning,
   'source/loss': error,
   'source/all-lost': warning,
   'source/other-state': error,

@@ -51,6 +51,16 @@ export const settings = {
     env: ['ANSIBLE_INVENTORY_ENABLED'],
     ini: ['inventory.enable_plugins'],
   },
+  INVENTORY_IGNORE_EXTS: {
+    type: 'list',
+    env: ['ANSIBLE_INVENTORY_IGNORE'],
+    ini: ['defaults.inventory_ignore_extensions', 'inventory.ignore_extensions'],
+  },
+  INVENTORY_IGNORE_PATTERNS: {
+    type: 'list',
+    env: ['ANSIBLE_INVENTORY_IGNORE_REGEX'],
+    ini: ['defaults.inventory_ignore_patterns', 'inventory.ignore_patterns'],
+  },
   PLAYBOOK_DIR: inDefaults('path', 'playbook_dir'),
   VARIABLE_PRECEDENCE: inDefaults('list', 'precedence'),
   YAML_FILENAME_EXTENSIONS: {

@@ -6,6 +6,10 @@ import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
 
 export interface Answer {
   readonly records: readonly RawRecord[];
+  /** Another reading, if the data is a list or map of plain values: each value is a record. */
+  readonly plainRecords?: readonly RawRecord[] | undefined;
+  /** Describes, in lines that are safe in a comment, the groups and variables that no record has. */
+  readonly listOmitted?: () => readonly string[];
   /** Set for a table. Its cells are text, which the declared types convert. */
   readonly columns?: Columns;
   /** True if an empty string stands for a value that is not set. */

@@ -9,6 +9,7 @@ import type { OtherEncodings } from '../../base/source/decode.js';
 import { pathFrom } from '../../base/source/path-from.js';
 import { spanOf, type Source, type Spanned } from '../../base/source/source.js';
 import type { Answer, TextFault } from './answer.js';
+import { chooseRecords } from './list-records.js';
 import { listReadKeys } from './pick-fields.js';
 import { readCsv } from './read-csv.js';
 import { readJsonRecords } from './read-json-records.js';
@@ -44,7 +45,9 @@ export function parseAnswer(hostSource: HostSource, text: Source): Result<Answer
     hostSource.type === 'csv'
       ? readCsv(text, listReadKeys(hostSource))
       : readJsonRecords(text, textAt(hostSource.options, 'records'));
-  return answer.ok ? answer : fail(reportUnreadable(hostSource, answer.error));
+  return answer.ok
+    ? ok(chooseRecords(hostSource, answer.value))
+    : fail(reportUnreadable(hostSource, answer.error));
 }
 
 export function reportUnreadable(

@@ -2,11 +2,12 @@
 import { fail, ok, type Result } from '../../base/data/result.js';
 import { whollySecret } from '../../base/secrecy/secret-sources.js';
 import { startOf, type Source, type Span, type Spanned } from '../../base/source/source.js';
-import type { MapNode, Node } from '../../formats/yaml/node.js';
+import { findEntry, type MapNode, type Node } from '../../formats/yaml/node.js';
 import { readJson } from '../../formats/yaml/read/json.js';
 import { knownNames } from '../../base/text/suggest.js';
-import { createRecord, type Answer, type RawRecord, type TextFault } from './answer.js';
+import { createRecord, type Answer, type TextFault } from './answer.js';
 import { writeKeyPath } from './key-path.js';
+import { keyField, listEntries, listItems, valueField } from './list-records.js';
 import { compileReader } from './pick-fields.js';
 
 /** `picker` is the option `records`: an expression that gives the list or map of records. */
@@ -29,30 +30,16 @@ export function readJsonRecords(
     node.source === source ? { source, start: node.start, end: node.start } : startOf(source);
   const isLine = picker === undefined && /\.(?:jsonl|ndjson)$/.test(source.path);
   if (only?.kind === 'map' && second === undefined && !isLine) {
-    if (only.entries.every(({ value }) => value.kind === 'map'))
-      return ok({ records: listKeyedRecords(only, place) });
-    const fault = picker === undefined ? findWrappedList(only, source) : undefined;
+    if (picker !== undefined || only.entries.every(({ value }) => value.kind === 'map'))
+      return ok(listEntries(only, place));
+    const fault = findWrappedList(only, source);
     if (fault !== undefined) return fail(fault);
-    if (picker !== undefined) return ok({ records: listKeyedRecords(only, place) });
+    const isRecord = [keyField, valueField].some((key) => findEntry(only, key) !== undefined);
+    const plainRecords = isRecord ? undefined : listEntries(only, place).plainRecords;
+    return ok({ ...listItems([only], place), plainRecords });
   }
   const items = collections.flatMap((node) => (node.kind === 'list' ? node.items : [node]));
-  return ok({ records: items.map((item, index) => createRecord(index, item, place(item))) });
-}
-
-/** The key under which a record of a map has its own key. */
-const keyField = 'record_key';
-
-/** The records of a map. Each also has its key, which is often the only name of the host. */
-export function listKeyedRecords({ entries }: MapNode, place: (node: Span) => Span): RawRecord[] {
-  return entries.map((entry) => {
-    const { key, value, source, start, end } = entry;
-    const name: Node = { kind: 'string', value: key, source, start, end };
-    const keyed: Node =
-      value.kind === 'map'
-        ? { ...value, entries: [...value.entries, { ...entry, key: keyField, value: name }] }
-        : value;
-    return createRecord(key, keyed, place(entry));
-  });
+  return ok(listItems(items, place));
 }
 
 /** One document, or one for each line that is not empty. */

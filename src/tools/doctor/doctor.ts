@@ -13,6 +13,7 @@ import type { System } from '../../base/platform/system.js';
 import { commandFor } from '../../base/text/own-command.js';
 import { inspectAnsible } from './ansible-settings.js';
 import { ok, subjects, type CheckResult } from './finding.js';
+import { inspectInventoryFolders } from './inventory-folder.js';
 import { inspectOwnState } from './own-state.js';
 import { inspectFile } from './source-file.js';
 import { inspectSources } from './shared-hosts.js';
@@ -61,6 +62,7 @@ export async function examine(
             message: inventory.missing,
             ...(inventory.remedy === undefined ? {} : { remedy: inventory.remedy }),
           } as const,
+          ...inspectInventoryFolders(system, findNamedFolder(system, request.named), undefined),
         ]),
     ...examineMachine(system, request),
   ];
@@ -104,9 +106,7 @@ export async function examineInventory(
   }
   const settings = readPlaySettings(system, [path], playbookFolder);
   const source = store.open(path).value?.source;
-  const namedPath = named === undefined ? undefined : resolve(system.cwd, named);
-  const namedFolder =
-    namedPath !== undefined && system.kindOf(namedPath) === 'folder' ? namedPath : undefined;
+  const namedFolder = findNamedFolder(system, named);
   const resolution = validatePath(system, path, everything, { store });
   const { loaded, resolved, valid } = resolution;
   const inventory = openTyped(system, loaded, { whole: resolved, settings });
@@ -126,6 +126,7 @@ export async function examineInventory(
           namedFolder,
           playbookFolder: settings.playbookFolder,
         })),
+    ...inspectInventoryFolders(system, namedFolder, loaded),
     ...(resolution.valid ? inspectSources(system, resolution, otherInventories) : []),
     ...inspectVarsFiles(system, settings, played),
     ...(played ? inspectConnections(resolution.resolved, played.view) : []),
@@ -134,6 +135,11 @@ export async function examineInventory(
     ...(await inspectUpstreams(store, path)),
     ...(await inspectOwnState(system, resolution.loaded)),
   ];
+}
+
+function findNamedFolder(system: System, named: string | undefined): string | undefined {
+  const path = named === undefined ? undefined : resolve(system.cwd, named);
+  return path !== undefined && system.kindOf(path) === 'folder' ? path : undefined;
 }
 
 function inspectValidity(name: string, { diagnostics }: Resolution, file: string): CheckResult {

@@ -6,7 +6,15 @@ import { isDamagedAddress } from '../../base/text/address.js';
 import { counted } from '../../base/text/counted.js';
 import { isHostName } from '../../inventory/model/build-hosts.js';
 import { textOf } from '../../inventory/model/read.js';
-import { countFitting, listKeys, type Survey, type SurveyedKey } from './survey-records.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { valueField } from '../../inventory/host-sources/list-records.js';
+import {
+  countFitting,
+  listKeys,
+  withoutPrefixLength,
+  type Survey,
+  type SurveyedKey,
+} from './survey-records.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
 
@@ -52,9 +60,13 @@ const otherMachine =
 export function chooseName(survey: Survey, declared: SurveyedKey | undefined): Choice | undefined {
   const ranked = declared
     ? [declared]
-    : rank(survey.keys, likelyNames).filter(
-        ({ words }) => /^dns_?name$/.test(words) || !otherMachine.test(words),
-      );
+    : [
+        ...rank(survey.keys, likelyNames).filter(
+          ({ words }) => /^dns_?name$/.test(words) || !otherMachine.test(words),
+        ),
+        // In a list of plain values, the value is all that there is.
+        ...(survey.keys.every(isPlainValue) ? survey.keys.filter(isPlainValue) : []),
+      ];
   const usable = ranked.filter((key) => findNameFault(survey, key) === undefined);
   const key =
     usable[0] ??
@@ -81,11 +93,14 @@ export function chooseAddress(
   const withIps = keys.filter(
     (key) => (countFitting(key, 'ip') + countDamaged(key)) * 2 > key.values.length,
   );
-  const named = rank(keys, namedAddresses).filter(
-    (key) =>
-      withIps.includes(key) ||
-      (countHostnames(key) + countFitting(key, 'ip')) * 2 > key.values.length,
-  );
+  const named = [
+    ...rank(keys, namedAddresses).filter(
+      (key) =>
+        withIps.includes(key) ||
+        (countHostnames(key) + countFitting(key, 'ip')) * 2 > key.values.length,
+    ),
+    ...keys.filter((key) => isPlainValue(key) && (withIps.includes(key) || holdsAddresses(key))),
+  ];
   const own = withIps.filter(
     (key) =>
       !otherMachine.test(key.words) &&
@@ -114,6 +129,31 @@ export function chooseAddress(
     ...(key === declared ? [] : describeRivals(key, [...ranked, ...distinct])),
   ];
   return { choice: { key, type: names === 0 ? 'ip' : 'hostname | ip', notes }, seen };
+}
+
+/** Whether one record is rather a map from the names of hosts to their addresses. */
+export function mapsNamesToAddresses({ keys }: Survey): boolean {
+  const areIps = keys.every((key) => countFitting(key, 'ip') > 0);
+  return (
+    keys.length > 0 &&
+    keys.every((key) => holdsAddresses(key) || key.values.every(hasPrefixLength)) &&
+    rank(keys, namedAddresses).length === 0 &&
+    (areIps || rank(keys, likelyNames).length === 0)
+  );
+}
+
+function hasPrefixLength(value: Node): boolean {
+  return withoutPrefixLength(textOf(value) ?? '') !== undefined;
+}
+
+function isPlainValue({ words }: SurveyedKey): boolean {
+  return words === valueField;
+}
+
+/** A name without a dot may just as well be an ID or a role. */
+function holdsAddresses(key: SurveyedKey): boolean {
+  const dotted = key.values.filter((value) => textOf(value)?.includes('.'));
+  return countFitting(key, 'ip') + countHostnames({ ...key, values: dotted }) === key.values.length;
 }
 
 function rank(keys: readonly SurveyedKey[], patterns: readonly RegExp[]): SurveyedKey[] {

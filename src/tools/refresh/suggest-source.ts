@@ -2,9 +2,11 @@
  * Writes the sections that turn the real records of a source into hosts. The text is a complete
  * inventory. Of the values of records, it shows only those that it proposes as tags or connections.
  */
-import { diagnostic, type Outcome, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import { foldColumn } from '../../inventory/host-sources/check-paths.js';
 import { compileReader } from '../../inventory/host-sources/pick-fields.js';
+import type { Answer, RawRecord } from '../../inventory/host-sources/answer.js';
+import { chooseRecords } from '../../inventory/host-sources/list-records.js';
 import type { HostSource } from '../../inventory/model/host-source.js';
 import { nodeToJson } from '../../inventory/model/json.js';
 import type { System } from '../../base/platform/system.js';
@@ -13,9 +15,12 @@ import type { Entry } from '../../formats/yaml/node.js';
 import { counted } from '../../base/text/counted.js';
 import { literalText } from '../../inventory/types/type.js';
 import { chooseFields, type ChosenField, type ChosenFields } from './choose-fields.js';
+import { mapsNamesToAddresses } from './choose-identity.js';
 import { fetchAnswer } from './source-types.js';
+import { reportEmpty, reportNameless, warnOfOmitted } from './suggest-messages.js';
 import {
   listKeys,
+  sortedByDepth,
   surveyRecords,
   type Survey,
   type SurveyedKey,
@@ -56,7 +61,8 @@ export async function suggestSource(
   const { value: answer, diagnostics } = await fetchAnswer(system, { ...hostSource, fields: [] });
   if (answer === undefined) return { value: undefined, diagnostics };
   const where = hostSource.where && compileReader(hostSource.where);
-  const records = answer.records.filter((record) => {
+  const all = listSuggested(hostSource, answer);
+  const records = all.filter((record) => {
     const selected = where?.read(record);
     return (
       record.fault === undefined &&
@@ -66,9 +72,29 @@ export async function suggestSource(
   });
   const survey = surveyRecords(records, answer.columns !== undefined);
   const chosen = chooseFields(survey, (name) => findDeclaredKey(hostSource, survey, name));
-  return chosen === undefined
-    ? { value: undefined, diagnostics: [...diagnostics, reportNameless(hostSource, survey)] }
-    : { value: writeSections(hostSource, survey, chosen, defined), diagnostics };
+  if (chosen === undefined) {
+    const obstacle =
+      survey.count === 0 ? reportEmpty(hostSource, all) : reportNameless(hostSource, survey);
+    return { value: undefined, diagnostics: [...diagnostics, obstacle] };
+  }
+  const sections = writeSections(hostSource, survey, chosen, defined);
+  const omitted = answer.listOmitted?.() ?? [];
+  if (omitted.length === 0) return { value: sections, diagnostics };
+  const comments = [
+    `\`${hostSource.name}\` does not read these resources; write their groups and variables as tags:`,
+    ...omitted.map((line) => `  ${line}`),
+  ];
+  return {
+    value: { ...sections, hosts: [...comments.map((line) => `# ${line}`), ...sections.hosts] },
+    diagnostics: [...diagnostics, warnOfOmitted(hostSource, omitted)],
+  };
+}
+
+/** A JSON document such as `{"web1": "192.0.2.1"}` can be one record, or one for each entry. */
+function listSuggested(hostSource: HostSource, answer: Answer): readonly RawRecord[] {
+  const { records, plainRecords } = chooseRecords(hostSource, answer);
+  if (plainRecords === undefined || plainRecords === records) return records;
+  return mapsNamesToAddresses(surveyRecords(records, false)) ? plainRecords : records;
 }
 
 /** The key that a field of the draft reads. */
@@ -83,32 +109,6 @@ function findDeclaredKey(
     if (path === undefined) return withSingleQuotes(key.from) === from;
     return isText ? key.word === foldColumn(path[0]) : key.from === writeKeyPath(path);
   });
-}
-
-function reportNameless(hostSource: HostSource, { keys, count, isText }: Survey): Diagnostic {
-  const { name, where } = hostSource;
-  if (count === 0)
-    return diagnostic(
-      'source/too-few',
-      hostSource,
-      `the source \`${name}\` has no records, so there is nothing to suggest`,
-      {
-        help: `check the source${where ? ' and its `where`' : ''}`,
-      },
-    );
-  // Without a header, the first row would be listed, and it may hold a password.
-  const isRow = isText && keys.some(({ path }) => /^[\d.:]+$/.test(path[0]));
-  const listed = isRow ? '' : `; its keys are ${listKeys(sortedByDepth(keys))}`;
-  return diagnostic(
-    'source/missing-key',
-    hostSource,
-    `no key of the source \`${name}\` clearly names its hosts${listed}`,
-    {
-      help: isRow
-        ? 'the columns must be named in a row above the hosts'
-        : 'add `fields: {name: {type: string, from: KEY}}` to the source, and run this command again',
-    },
-  );
 }
 
 export function joinSuggestions(suggestions: readonly SuggestedSections[]): string {
@@ -235,13 +235,6 @@ function writeField(
     : JSON.stringify(withSingleQuotes(expression));
   const declaration = expression === name ? written : `{type: ${written}, from: ${from}}`;
   return `${quote(name)}: ${declaration}${notes.length === 0 ? '' : `  # ${notes.join('; ')}`}`;
-}
-
-/** The first item of a list of maps stands for all of them. */
-function sortedByDepth(keys: readonly SurveyedKey[]): SurveyedKey[] {
-  return keys
-    .filter(({ path }) => typeof path.at(-1) === 'string' && path.every((step) => step !== 1))
-    .sort((a, b) => a.path.length - b.path.length);
 }
 
 /** Lists keys in lines that end after a comma. */

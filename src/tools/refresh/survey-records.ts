@@ -8,6 +8,7 @@ import {
   convertValue,
 } from '../../inventory/host-sources/field-values.js';
 import { writeKeyPath, type KeyPath } from '../../inventory/host-sources/key-path.js';
+import { valueField } from '../../inventory/host-sources/list-records.js';
 import { isSensitive } from '../../base/secrecy/secrecy.js';
 import type { Node } from '../../formats/yaml/node.js';
 import { builtIn, type BuiltInName } from '../../inventory/types/type.js';
@@ -46,9 +47,10 @@ export function surveyRecords(records: readonly RawRecord[], isText: boolean): S
   const add = (key: Omit<SurveyedKey, 'values'>, value: Node): void => {
     if (keys.size < maxKeys || keys.has(key.from))
       memo(keys, key.from, (): SurveyedKey => ({ ...key, values: [] })).values.push(value);
-    // NetBox writes an address with its prefix length.
-    if (key.word !== 'address' || value.kind !== 'string' || sensitive.has(key.from)) return;
-    const [, bare] = /^([\da-f.:]+)\/\d+$/.exec(value.value) ?? [];
+    // NetBox and Proxmox write an address with its prefix length.
+    const isAddress = key.word === 'address' || key.word === valueField;
+    if (!isAddress || value.kind !== 'string' || sensitive.has(key.from)) return;
+    const bare = withoutPrefixLength(value.value);
     if (bare) add({ ...key, from: `${key.from}.split('/')[0]` }, { ...value, value: bare });
   };
   const visit = (node: Node | undefined, path: KeyPath): void => {
@@ -86,6 +88,11 @@ export function surveyRecords(records: readonly RawRecord[], isText: boolean): S
   };
 }
 
+/** `192.0.2.1` for `192.0.2.1/24`; undefined for any other text. */
+export function withoutPrefixLength(text: string): string | undefined {
+  return /^([\da-f.:]+)\/\d+$/.exec(text)?.[1];
+}
+
 function splitWords(path: KeyPath): string {
   return foldColumn(
     path.join(' ').replace(/([a-z\d]{2})([A-Z])|(IP|DNS|VM)([A-Z][a-z])/g, '$1$3 $2$4'),
@@ -106,4 +113,11 @@ export function withSingleQuotes(expression: string): string {
 /** How many values of a key fit a built-in type. */
 export function countFitting({ values }: SurveyedKey, type: BuiltInName, isText = false): number {
   return values.filter((value) => convertValue(value, builtIn(type), isText) !== undefined).length;
+}
+
+/** The first item of a list of maps stands for all of them. */
+export function sortedByDepth(keys: readonly SurveyedKey[]): SurveyedKey[] {
+  return keys
+    .filter(({ path }) => typeof path.at(-1) === 'string' && path.every((step) => step !== 1))
+    .sort((a, b) => a.path.length - b.path.length);
 }

@@ -6,12 +6,17 @@ import { fail, ok, type Result } from '../../base/data/result.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import {
   createRecord,
+  type Answer,
   type RawRecord,
   type TextFault,
 } from '../../inventory/host-sources/answer.js';
 import { nullNode, textNode } from '../../inventory/host-sources/field-values.js';
 import { reportUnreadable } from '../../inventory/host-sources/read-file-answer.js';
-import { listKeyedRecords } from '../../inventory/host-sources/read-json-records.js';
+import {
+  chooseRecords,
+  listEntries,
+  listItems,
+} from '../../inventory/host-sources/list-records.js';
 import type { HostSource } from '../../inventory/model/host-source.js';
 import {
   boolOf,
@@ -33,6 +38,7 @@ import {
 import { findEntry, type Entry, type MapNode, type Node } from '../../formats/yaml/node.js';
 import { readJson } from '../../formats/yaml/read/json.js';
 import { suggestion } from '../../base/text/suggest.js';
+import { ansibleTypes, describeAnsibleResources, type Instance } from './ansible-resources.js';
 import { failedFetch, type Fetched } from './fetcher.js';
 import { readInput } from './read-input.js';
 import { findSecrets, markSecrets, readAttributes, type HoldsSecret } from './state-secrets.js';
@@ -49,7 +55,15 @@ export async function fetchTerraform(system: System, hostSource: HostSource): Pr
     ? listOutput(root, output, holdsSecret)
     : listInstances(root, hostSource, holdsSecret);
   if (!records.ok) return failedFetch(reportUnreadable(hostSource, records.error));
-  return { value: { records: records.value, isBlankNull: true, state: version }, diagnostics: [] };
+  const wanted = textAt(hostSource.options, 'resource')?.value;
+  const isOmitted = (type: string): boolean => type !== wanted && ansibleTypes.test(type);
+  const value: Answer = {
+    ...chooseRecords(hostSource, records.value),
+    listOmitted: () => describeAnsibleResources(readInstances(root, isOmitted, holdsSecret)),
+    isBlankNull: true,
+    state: version,
+  };
+  return { value, diagnostics: [] };
 }
 
 interface StateDocument {
@@ -97,7 +111,7 @@ function readState(source: Source, declaration: Span): Result<StateDocument, Tex
     : ok({ root, lineage, serial });
 }
 
-type Records = Result<readonly RawRecord[], TextFault>;
+type Records = Result<Answer, TextFault>;
 
 function place({ source, start }: Span): Span {
   return { source, start, end: start };
@@ -125,34 +139,55 @@ function listOutput(
       help: 'add an output without the secrets; a snapshot is not encrypted',
     });
   const value = markSecrets(findEntry(output, 'value')?.value ?? nullNode, holdsSecret);
-  if (value.kind === 'map') return ok(listKeyedRecords(value, place));
+  if (value.kind === 'map') return ok(listEntries(value, place));
   if (value.kind !== 'list')
-    return fail({ span, message: `the output \`${name}\` is not a list or a map of objects` });
-  return ok(value.items.map((item, index) => createRecord(index, item, place(item))));
+    return fail({ span, message: `the output \`${name}\` is not a list or a map` });
+  return ok(listItems(value.items, place));
 }
 
 function listInstances(root: MapNode, hostSource: HostSource, holdsSecret: HoldsSecret): Records {
   const wanted = textAt(hostSource.options, 'resource');
-  const managed = itemsOf(root, 'resources')
-    .filter((resource) => resource.kind === 'map')
-    .filter((resource) => textAt(resource, 'mode')?.value === 'managed');
-  const types = managed.map((resource) => textAt(resource, 'type')?.value ?? '');
-  const resources = managed.filter((_, index) => types[index] === wanted?.value);
-  if (resources.length === 0 && wanted !== undefined && hostSource.minRecords > 0)
+  const types = new Set(listManaged(root).map(typeOf));
+  if (wanted !== undefined && !types.has(wanted.value) && hostSource.minRecords > 0)
     return fail({
       span: wanted.span,
       message: `the state has no resource of the type \`${wanted.value}\``,
-      help: suggestion(wanted.value, new Set(types)),
+      help: suggestion(wanted.value, types),
     });
-  const records: RawRecord[] = [];
-  for (const resource of resources)
-    for (const instance of itemsOf(resource, 'instances')) {
-      if (instance.kind !== 'map' || findEntry(instance, 'deposed') !== undefined) continue;
-      const record = readInstance(resource, instance, holdsSecret);
-      const isTainted = textAt(instance, 'status')?.value === 'tainted';
-      records.push(isTainted ? { ...record, warning: warnOfTaint(hostSource, record) } : record);
-    }
-  return ok(records);
+  const records = readInstances(root, (type) => type === wanted?.value, holdsSecret).map(
+    ({ record, isTainted }) =>
+      isTainted ? { ...record, warning: warnOfTaint(hostSource, record) } : record,
+  );
+  return ok({ records });
+}
+
+function listManaged(root: MapNode): MapNode[] {
+  return itemsOf(root, 'resources')
+    .filter((resource) => resource.kind === 'map')
+    .filter((resource) => textAt(resource, 'mode')?.value === 'managed');
+}
+
+function typeOf(resource: MapNode): string {
+  return textAt(resource, 'type')?.value ?? '';
+}
+
+function readInstances(
+  root: MapNode,
+  isWanted: (type: string) => boolean,
+  holdsSecret: HoldsSecret,
+): (Instance & { readonly isTainted: boolean })[] {
+  return listManaged(root)
+    .filter((resource) => isWanted(typeOf(resource)))
+    .flatMap((resource) =>
+      itemsOf(resource, 'instances')
+        .filter((instance) => instance.kind === 'map')
+        .filter((instance) => findEntry(instance, 'deposed') === undefined)
+        .map((instance) => ({
+          type: typeOf(resource),
+          record: readInstance(resource, instance, holdsSecret),
+          isTainted: textAt(instance, 'status')?.value === 'tainted',
+        })),
+    );
 }
 
 function warnOfTaint(hostSource: HostSource, { id }: RawRecord): Diagnostic {

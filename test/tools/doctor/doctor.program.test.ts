@@ -282,6 +282,16 @@ describe('the doctor command', () => {
     expect((await runTool(['./inventory.yaml', 'doctor'], folder)).code).to.equal(1);
   });
 
+  it('names a table in an inventory folder, also beside an INI inventory', async () => {
+    const ordinary = temporaryFolder('ordinary');
+    writeFileSync(join(ordinary, 'hosts'), 'web1\n');
+    for (const folder of [fleet(), ordinary]) {
+      writeFileSync(join(folder, 'racks.csv'), 'name,ip\n');
+      const { stdout } = await runTool(['doctor', '-i', '.'], folder);
+      expect(stdout).to.include('with the inventory folder `.`, Ansible reads `racks.csv` as INI');
+    }
+  });
+
   it('prints the same findings as JSON, even without an inventory', async () => {
     const folder = temporaryFolder('none');
     const { code, stdout } = await runTool(['doctor', '--format', 'json'], folder);

@@ -57,6 +57,75 @@ describe('a Terraform source', () => {
     expect(await project.hosts()).to.deep.equal(['web1', 'web2']);
   });
 
+  const stateWith = (parts: object) =>
+    JSON.stringify({ version: 4, serial: 1, lineage: 'a', ...parts });
+
+  for (const [title, value, addresses] of [
+    [
+      'a map of addresses',
+      { web1: '192.0.2.1', web2: '192.0.2.2', web3: '' },
+      { web1: '192.0.2.1', web2: '192.0.2.2', web3: undefined },
+    ],
+    ['a list of addresses', ['192.0.2.1'], { '192.0.2.1': undefined }],
+    ['a list of names', ['web1', 'db1'], { web1: undefined, db1: undefined }],
+  ] as const)
+    it(`suggests hosts for an output that is ${title}`, async () => {
+      const project = withState(stateWith({ outputs: { vms: { value } } }), 'output: vms');
+      project.write('inventory.yaml', (await project.run('refresh', '--suggest')).stdout);
+      const { exitCode, stderr } = await project.run('refresh');
+      expect(exitCode, stderr).to.equal(0);
+      expect(await project.hosts()).to.have.members(Object.keys(addresses));
+      for (const [name, address] of Object.entries(addresses)) {
+        const variables = JSON.parse((await project.run('--host', name)).stdout) as object;
+        expect(new Map(Object.entries(variables)).get('ansible_host')).to.equal(address);
+      }
+    });
+
+  it('refuses a plain value that is a copy of a secret', async () => {
+    const outputs = {
+      vms: { value: { web1: 'example-secret' } },
+      password: { value: 'example-secret', sensitive: true },
+    };
+    const fields = 'fields: {name: {type: string, from: record_value}}';
+    const { stderr } = await withState(stateWith({ outputs }), `output: vms, ${fields}`).run(
+      'refresh',
+    );
+    expect(stderr).to.include('[source/sensitive]').and.not.include('example-secret');
+  });
+
+  it('names the groups and variables of the Ansible provider that a suggestion lacks', async () => {
+    const resource = (type: string, attributes: object, sensitive: object[] = []) => ({
+      mode: 'managed',
+      type,
+      name: 'main',
+      instances: [{ attributes, sensitive_attributes: sensitive }],
+    });
+    const variables = { ansible_port: '2222', db_password: 'hunter2' };
+    const resources = [
+      resource('ansible_host', { name: 'web1', groups: ['web'] }),
+      resource('ansible_group', { name: 'live\nhosts: []', children: ['web'], variables }),
+      resource('ansible_group', { name: 'db', variables: { ansible_port: '54321' } }, [
+        [{ type: 'get_attr', value: 'variables' }],
+      ]),
+      resource('ansible_group', { inventory_group_name: 'old', vars: { zone: 'a' } }),
+      resource('ansible_host_var', { inventory_hostname: 'web1', key: 'zone', value: 'b' }),
+    ];
+    const project = withState(stateWith({ resources }), 'resource: ansible_host');
+    const { exitCode, stdout, stderr } = await project.run('refresh', '--suggest');
+    expect(exitCode).to.equal(0);
+    expect(stderr).to.include('ansible_port=2222').and.include('[source/not-suggested]');
+    expect(stdout.match(/(?<=# {3}).*/g)).to.deep.equal([
+      'ansible_group live?hosts: []: children web; variables ansible_port=2222, db_password',
+      'ansible_group db: sensitive variables',
+      'ansible_group old: variables zone',
+      '1 resource of the type ansible_host_var',
+    ]);
+    expect(stdout + stderr).to.not.match(/hunter2|54321/);
+    project.write('inventory.yaml', stdout);
+    expect((await project.run('refresh')).stderr).to.equal('');
+    expect(await project.hosts()).to.deep.equal(['web1']);
+  });
+
   it('suggests an inventory that works, and passes on nothing else', async () => {
     const project = withState(saved('aws'), 'resource: aws_instance');
     const { stdout } = await project.run('refresh', '--suggest');

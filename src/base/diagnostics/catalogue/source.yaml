@@ -572,6 +572,15 @@ source/tainted:
   fix: >-
     Apply the configuration again, then refresh.
 
+source/not-suggested:
+  cause: >-
+    The Terraform state has resources of an Ansible provider, such as `ansible_group`, that the source does not read. The
+    inventory from `refresh --suggest` lacks their groups and variables.
+  situation: >-
+    An `ansible_group` sets the port of the hosts in its child groups.
+  fix: >-
+    Write each group as a tag with its variables, and let the tags of its children include it.
+
 source/loss:
   cause: >-
     A refresh would lose at least three hosts, and a larger share than `expect.max_loss`, in total or of one tag,
