@@ -28,6 +28,9 @@ import { listYamlGroups } from './yaml-groups.js';
 
 type Pattern = Span & { readonly key?: string | undefined };
 
+/** Higher than in our own format: Ansible reads a file in which many hosts share one large map. */
+const maxRepeatedValues = 2_000_000;
+
 /** Reports at most one error. */
 export function checkLimits(
   system: System,
@@ -49,7 +52,7 @@ export function checkLimits(
       inventories.has(path) && /\[\w*:\w+(?::\d+)?\]/.test(text) && !hasShebang(text);
     if (!hasRanges && !(/&[\w-]/.test(text) && /\*[\w-]/.test(text))) continue;
     const source = { ...fileStart(system, path).source, text };
-    const root = parseAnsibleYaml(source);
+    const root = parseAnsibleYaml(source, undefined, maxRepeatedValues);
     if (!root.ok && /too-many-aliases|too-deep/.test(root.error.code)) return [root.error];
     if (hasRanges) pushAll(patterns, listPatterns(source, root.ok ? root.value : undefined));
   }

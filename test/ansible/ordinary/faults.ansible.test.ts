@@ -84,13 +84,23 @@ describe("the limits for Ansible's own formats", () => {
     const item = level === 0 ? 'x' : `*a${level - 1}`;
     return `a${level}: &a${level} [${Array<string>(10).fill(item).join(', ')}]\n`;
   }).join('');
+
+  it('accept a large map that many hosts share', async () => {
+    const keys = Array.from({ length: 250 }, (_, index) => `k${index}: ${index}`).join(', ');
+    const hosts = Array.from({ length: 500 }, (_, index) => `    h${index}: *shared\n`).join('');
+    const files = { 'hosts.yml': `all:\n  hosts:\n    first: &shared {${keys}}\n${hosts}` };
+    const system = oldest.systemIn(createProject(files));
+    const { stdout, stderr } = await runCommandLine(system, ['-i', 'hosts.yml', 'get', 'h5', 'k7']);
+    expect(stdout, stderr).to.equal('7\n');
+  });
+
   const ranges = Array.from('abcdef', (name) => `${name}[1:999999]\n`).join('');
   for (const [files, expected] of [
     [
       { 'in/hosts': 'a\n', 'in/host_vars/a/b.yml': aliases },
-      /^in\/host_vars\/a\/b.yml:5:.*more than 100000 values/,
+      /^in\/host_vars\/a\/b.yml:7:.*more than 2000000 values/,
     ],
-    [{ 'in/hosts.yml': `${aliases}all: {}\n` }, /^in\/hosts.yml:5:.*more than 100000 values/],
+    [{ 'in/hosts.yml': `${aliases}all: {}\n` }, /^in\/hosts.yml:7:.*more than 2000000 values/],
     [
       { 'in/hosts': '[web]\nw[1:9999]x[1:9999]:22 a=1\n' },
       /^in\/hosts:2:1.*more than 1000000 hosts/,

@@ -19,6 +19,7 @@ import { parseDocument, type ParseText } from './parse.js';
 export function parseAnsibleYaml(
   source: Source,
   parse: ParseText = parseDocument,
+  minAliasBudget?: number,
 ): Result<Node, Diagnostic> {
   const json = /^\s*[{[]/.test(source.text) ? readLenientJson(source) : undefined;
   if (json?.ok === true) return json;
@@ -30,7 +31,7 @@ export function parseAnsibleYaml(
   const { value: document, diagnostics } =
     first === undefined && !strict.value.usesMarkers
       ? strict
-      : readText(source, source.text.replace(/[\x85\u2028\u2029]/g, '\n'), true);
+      : readText(source, source.text.replace(/[\x85\u2028\u2029]/g, '\n'), true, minAliasBudget);
   const error = diagnostics.find(({ code }) => code !== 'syntax/empty');
   return error === undefined
     ? ok(document.root ?? { kind: 'null', ...startOf(source) })

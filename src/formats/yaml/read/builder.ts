@@ -74,14 +74,17 @@ export interface Builder {
   hasReportedDepth: boolean;
 }
 
-export type BuildOptions = Partial<Pick<Builder, 'unfolded' | 'isLenient'>>;
+export type BuildOptions = Partial<Pick<Builder, 'unfolded' | 'isLenient'>> & {
+  /** How many values the aliases of even a small file may repeat. */
+  readonly minBudget?: number | undefined;
+};
 
 /** Starts a build at the first event. */
 export function newBuilder(
   source: Source,
   text: string,
   events: readonly Event[],
-  { unfolded = false, isLenient = false }: BuildOptions,
+  { unfolded = false, isLenient = false, minBudget = 100_000 }: BuildOptions,
 ): Builder {
   return {
     source,
@@ -95,7 +98,7 @@ export function newBuilder(
     oldLineBreaks: hasOldLineBreak(isLenient ? source.text : text),
     dates: new Set(),
     merges: [],
-    budget: Math.max(100_000, 50 * events.length),
+    budget: Math.max(minBudget, 50 * events.length),
     handles: new Map(),
     eventIndex: 0,
     end: 0,

@@ -20,9 +20,15 @@ import { errorContextOf } from '../errors/error-context.js';
 const maxYamlLength = 512 * 1024;
 
 /** Parses `text`, which has the offsets of `source`. */
-export function readText(source: Source, text: string, isLenient = false): Outcome<Document> {
+export function readText(
+  source: Source,
+  text: string,
+  isLenient = false,
+  minBudget?: number,
+): Outcome<Document> {
+  const options = { isLenient, minBudget };
   const events = readEvents(text);
-  if (!isRefusal(events)) return buildDocument(source, text, events, { isLenient });
+  if (!isRefusal(events)) return buildDocument(source, text, events, options);
   // Unfolding does not reduce the nesting depth.
   if (events.reason === tooDeep)
     return failedDocument(source, [
@@ -31,10 +37,10 @@ export function readText(source: Source, text: string, isLenient = false): Outco
   const layout = unfoldFlow(text, isLenient);
   const unfolded = layout.text === text ? events : readEvents(layout.text);
   if (!isRefusal(unfolded))
-    return buildDocument(source, text, unfolded, { unfolded: true, isLenient });
+    return buildDocument(source, text, unfolded, { ...options, unfolded: true });
   const yamlRefusal = shouldTryYaml(text, unfolded) ? readYamlEvents(text, loadYaml()) : undefined;
   if (yamlRefusal !== undefined && !isYamlRefusal(yamlRefusal))
-    return buildDocument(source, text, yamlRefusal, { isLenient });
+    return buildDocument(source, text, yamlRefusal, options);
   return failedDocument(source, [
     explainRefusal(source, errorContextOf(text, unfolded, layout, yamlRefusal)),
   ]);
