@@ -88,7 +88,7 @@ export function attribute(object: Value, name: string): Value | undefined {
     }
     if (object.kind === 'datetime') {
       const part = datePart(object.ms, object.micros, name);
-      if (part !== undefined) return part;
+      if (part !== undefined && (!object.isDate || /^(?:year|month|day)$/.test(name))) return part;
     }
     if (
       object.kind === 'timedelta' &&

@@ -72,7 +72,7 @@ function sameObject(run: Run, left: ValueObject, right: ValueObject): boolean {
   if (isSequence(left) && isSequence(right)) return deeper(run, () => sameItems(run, left, right));
   if (isDict(left) && isDict(right)) return deeper(run, () => sameEntries(run, left, right));
   if (left.kind === 'datetime' && right.kind === 'datetime')
-    return left.ms === right.ms && left.micros === right.micros;
+    return left.isDate === right.isDate && left.ms === right.ms && left.micros === right.micros;
   if (left.kind === 'timedelta' && right.kind === 'timedelta') return left.micros === right.micros;
   if (left.kind === 'range' && right.kind === 'range') {
     const length = rangeLength(left);
@@ -135,7 +135,7 @@ export function order(run: Run, a: Raw, b: Raw, operator = '<'): number {
     return deeper(run, () => orderItems(run, left, right, operator));
   }
   if (isObject(left) && isObject(right)) {
-    if (left.kind === 'datetime' && right.kind === 'datetime')
+    if (left.kind === 'datetime' && right.kind === 'datetime' && left.isDate === right.isDate)
       return left.ms - right.ms || left.micros - right.micros;
     if (left.kind === 'timedelta' && right.kind === 'timedelta')
       return compareNumbers(left.micros, right.micros);

@@ -3,9 +3,18 @@ import type { DateTime, Duration } from './values.js';
 
 export function formatDateTime(value: DateTime): string {
   const iso = new Date(value.ms).toISOString();
+  if (value.isDate) return iso.slice(0, 10);
   const micros = (((value.ms % 1000) + 1000) % 1000) * 1000 + value.micros;
   const fraction = micros === 0 ? '' : `.${String(micros).padStart(6, '0')}`;
   return `${iso.slice(0, 10)} ${iso.slice(11, 19)}${fraction}${value.zone ?? ''}`;
+}
+
+/** `repr(value)`; undefined for a time with a zone. */
+export function reprDateTime(value: DateTime): string | undefined {
+  if (value.zone !== undefined) return undefined;
+  const parts = formatDateTime(value).split(/\D/).map(Number);
+  if (parts.length === 6 && parts[5] === 0) parts.pop();
+  return `datetime.${value.isDate ? 'date' : 'datetime'}(${parts.join(', ')})`;
 }
 
 const day = 86_400_000_000n;

@@ -17,9 +17,10 @@ export {
   type TemplateText,
 } from './jinja.js';
 export { sharedWork, type SharedWork } from './limits.js';
-export { expressionsIn, partsOf } from './parts.js';
+export type { Node as ExpressionNode, Statement } from './nodes.js';
+export { bodiesOf, expressionsIn, expressionsOf, partsOf } from './parts.js';
 export { regexMatcher, type RegexMatcher } from './regex/matcher.js';
-export { pluginsOf } from './registry.js';
+export { pluginsOf, shortName } from './registry.js';
 export { quoteText } from './repr.js';
 export type { Scope } from './session.js';
 export { textOfResult } from './text.js';

@@ -33,7 +33,8 @@ export function binary(run: Run, operator: BinaryOperator, a: Value, b: Value): 
     return repeat(run, right, BigInt(left)) ?? unsupported(operator, left, right);
   if (operator === '+') return add(run, left, right);
   if (operator === '-' && isObject(left) && isObject(right)) {
-    if (left.kind === 'datetime' && right.kind === 'datetime') return between(left, right);
+    if (left.kind === 'datetime' && right.kind === 'datetime' && left.isDate === right.isDate)
+      return between(left, right);
     if (left.kind === 'timedelta' && right.kind === 'timedelta')
       return { kind: 'timedelta', micros: left.micros - right.micros };
   }

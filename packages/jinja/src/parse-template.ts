@@ -1,26 +1,14 @@
 /**
- * Parses a template into statements: text, `{{ }}`, `{# #}` and `{% if/for/set/raw %}` with whitespace control. As in
- * Ansible, a newline after a block is removed. Other statements are errors. Throws `JinjaError`.
+ * Parses a template into statements: text, `{{ }}` and `{% if/for/set %}`. Other statements are errors.
+ * Throws `JinjaError`.
  */
 import { describe, expectName, is, peek, skip, take, type Cursor } from './cursor.js';
 import { JinjaError, type Span } from './error.js';
 import { limits } from './limits.js';
 import type { Branch, Node, Statement, Target } from './nodes.js';
-import { cursor, parseExpressionAt } from './parser.js';
-import { tokenize, type Token } from './tokens.js';
-
-type Piece =
-  | { readonly kind: 'text'; readonly text: string }
-  | { readonly kind: 'output' | 'block'; readonly tokens: readonly Token[] };
-
-/** The whitespace to remove after a tag: all of it (`-`), one newline, or none. */
-type Trim = '' | '-' | '\n';
-
-/** Interprets the `-` or `+` that ends a block or comment. By default, one newline is removed. */
-function trimOf(sign: string | undefined): Trim {
-  if (sign === '-') return '-';
-  return sign === '+' ? '' : '\n';
-}
+import { cursor, parseBlockFilters, parseExpressionAt } from './parser.js';
+import { splitTemplate, type Piece } from './split-template.js';
+import type { Token } from './tokens.js';
 
 export function parseTemplateText(text: string): readonly Statement[] {
   if (text.startsWith('#jinja2:')) {
@@ -30,86 +18,13 @@ export function parseTemplateText(text: string): readonly Statement[] {
     });
   }
   const source: Source = {
-    pieces: pieces(text.replace(/\r?\n$|\r$/, '')),
+    pieces: splitTemplate(text.replace(/\r?\n$|\r$/, '')),
     index: 0,
     depth: 0,
     fullSpan: { start: 0, end: text.length },
   };
   const body = parseBody(source, []);
   return body.statements;
-}
-
-const opening = /\{\{|\{%|\{#/g;
-const raw = /\{%[-+]?\s*raw\s*([-+]?)%\}/y;
-const endraw = /\{%([-+]?)\s*endraw\s*([-+]?)%\}/g;
-
-function pieces(text: string): Piece[] {
-  const result: Piece[] = [];
-  let position = 0;
-  let trim: Trim = '';
-  const addText = (part: string, end: boolean): void => {
-    let content = part;
-    if (trim === '-') content = content.trimStart();
-    if (trim === '\n') content = content.replace(/^\r?\n/, '');
-    if (end) content = content.trimEnd();
-    if (content !== '') result.push({ kind: 'text', text: content.replace(/\r\n?/g, '\n') });
-  };
-  for (;;) {
-    opening.lastIndex = position;
-    const start = opening.exec(text)?.index ?? text.length;
-    const sign = text[start + 2] ?? '';
-    addText(text.slice(position, start), sign === '-');
-    if (start === text.length) return result;
-    const from = start + (sign === '-' || sign === '+' ? 3 : 2);
-    if (text[start + 1] === '#') {
-      ({ position, trim } = comment(text, start));
-      continue;
-    }
-    raw.lastIndex = start;
-    const opened = raw.exec(text);
-    if (opened !== null) {
-      trim = opened[1] === '-' ? '-' : '';
-      const verbatim = rawBlock(text, start, start + opened[0].length);
-      addText(verbatim.text, verbatim.trimEnd);
-      ({ position, trim } = verbatim);
-      continue;
-    }
-    const output = text[start + 1] === '{';
-    const lexed = tokenize(text, from, output ? 'literal' : 'escape', output ? '}}' : '%}');
-    result.push({ kind: output ? 'output' : 'block', tokens: lexed.tokens });
-    position = lexed.next;
-    trim = output && lexed.trim !== '-' ? '' : trimOf(lexed.trim);
-  }
-}
-
-function comment(text: string, start: number): { position: number; trim: Trim } {
-  const end = text.indexOf('#}', start + 2);
-  if (end < 0)
-    throw new JinjaError('syntax', 'the comment is not closed with `#}`', {
-      start,
-      end: text.length,
-    });
-  return { position: end + 2, trim: trimOf(text[end - 1]) };
-}
-
-function rawBlock(
-  text: string,
-  start: number,
-  from: number,
-): { text: string; trimEnd: boolean; position: number; trim: Trim } {
-  endraw.lastIndex = from;
-  const closed = endraw.exec(text);
-  if (closed === null)
-    throw new JinjaError('syntax', '`raw` is not closed with `{% endraw %}`', {
-      start,
-      end: text.length,
-    });
-  return {
-    text: text.slice(from, closed.index),
-    trimEnd: closed[1] === '-',
-    position: closed.index + closed[0].length,
-    trim: trimOf(closed[2]),
-  };
 }
 
 interface Source {
@@ -147,7 +62,7 @@ function parseBody(
       statements.push({ type: 'text', text: piece.text });
       continue;
     }
-    const tokenCursor = cursor(piece.tokens);
+    const tokenCursor = cursor(piece.kind === 'block' ? withoutColon(piece.tokens) : piece.tokens);
     if (piece.kind === 'output') {
       statements.push({
         type: 'output',
@@ -160,8 +75,17 @@ function parseBody(
       source.depth -= 1;
       return { statements, end: word.text, cursor: tokenCursor };
     }
-    statements.push(parseStatement(source, tokenCursor, word));
+    for (const statement of parseStatement(source, tokenCursor, word)) statements.push(statement);
   }
+}
+
+/** As in Python, a colon may end the line that opens a block. */
+function withoutColon(tokens: readonly Token[]): readonly Token[] {
+  const last = tokens.at(-2);
+  const isOpening = /^(?:if|elif|else|for)$/.test(tokens[0]?.text ?? '');
+  return isOpening && last?.kind === 'operator' && last.text === ':'
+    ? tokens.toSpliced(-2, 1)
+    : tokens;
 }
 
 const unsupportedStatements: ReadonlySet<string> = new Set([
@@ -179,14 +103,16 @@ const unsupportedStatements: ReadonlySet<string> = new Set([
   'do',
   'break',
   'continue',
+  'trans',
+  'debug',
 ]);
 
-function parseStatement(source: Source, cursor: Cursor, word: Token): Statement {
+function parseStatement(source: Source, cursor: Cursor, word: Token): readonly Statement[] {
   switch (word.text) {
     case 'if':
-      return parseIf(source, cursor, word);
+      return [parseIf(source, cursor, word)];
     case 'for':
-      return parseFor(source, cursor, word);
+      return [parseFor(source, cursor, word)];
     case 'set':
       return parseSet(source, cursor, word);
     default: {
@@ -270,18 +196,28 @@ function parseIterable(tokenCursor: Cursor): Node {
   return node;
 }
 
-function parseSet(source: Source, cursor: Cursor, word: Token): Statement {
+/** A block with filters becomes a plain block, followed by an assignment of the filtered value. */
+function parseSet(source: Source, cursor: Cursor, word: Token): readonly Statement[] {
   const targets = parseTarget(cursor);
   if (skip(cursor, 'operator', '='))
-    return { type: 'set', targets, value: completeNode(cursor, parseTuple(cursor)) };
-  const [name = ''] = targets.names;
-  expectEnd(cursor);
+    return [{ type: 'set', targets, value: completeNode(cursor, parseTuple(cursor)) }];
+  const name = targets.names.at(-1) ?? '';
+  const { start, end } = targets;
+  const output: Node = { type: 'name', name, start, end };
+  const value = completeNode(cursor, parseBlockFilters(cursor, output));
   const body = parseBody(source, ['endset'], word);
   expectEnd(body.cursor);
-  return { type: 'set block', name, body: body.statements };
+  const block: Statement = { type: 'set block', name, body: body.statements };
+  return value === output && !targets.unpack ? [block] : [block, { type: 'set', targets, value }];
 }
 
 function parseTarget(cursor: Cursor): Target {
+  const refuseNested = (mark: string): void => {
+    if (is(cursor, 'operator', mark))
+      throw new JinjaError('unsupported', 'nested targets are not supported', peek(cursor));
+  };
+  const isEnclosed = skip(cursor, 'operator', '(');
+  refuseNested('(');
   const first = expectName(cursor);
   const names = [first.text];
   let unpack = false;
@@ -292,6 +228,10 @@ function parseTarget(cursor: Cursor): Target {
     if (peek(cursor).kind !== 'name' || is(cursor, 'name', 'in')) break;
     names.push(take(cursor).text);
   }
+  refuseNested('(');
+  if (isEnclosed && !skip(cursor, 'operator', ')'))
+    throw new JinjaError('syntax', `unexpected ${describe(peek(cursor))}`, peek(cursor));
+  refuseNested(',');
   return { names, unpack, start: first.start, end: peek(cursor, -1).end };
 }
 

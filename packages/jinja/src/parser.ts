@@ -198,6 +198,26 @@ function parseFilters(cursor: Cursor, start: Node): Node {
   }
 }
 
+/** The filters of `{% set x | trim %}`. Jinja2 fails to compile most of those that read a variable. */
+export function parseBlockFilters(cursor: Cursor, output: Node): Node {
+  let node = output;
+  for (let count = 0; skip(cursor, 'operator', '|'); count++) {
+    if (count > limits.depth)
+      throw new JinjaError('limit', 'the expression is nested too deeply', node);
+    node = parseFilter(cursor, node);
+    const argument = partsOf(node)
+      .slice(1)
+      .find(({ type }) => type !== 'constant');
+    if (argument !== undefined)
+      throw new JinjaError(
+        'unsupported',
+        'the filter of a block may only have constant arguments here',
+        argument,
+      );
+  }
+  return node;
+}
+
 function parseDottedName(cursor: Cursor): {
   name: string;
   nameSpan: { start: number; end: number };

@@ -1,13 +1,24 @@
 /** Formats values like Python's `str()` and `repr()`, with a limited size. */
 import { failWithSafeMessage } from './error.js';
 import { checkText, limits, spendCharacters, spendText } from './limits.js';
-import { formatDateTime, formatDuration } from './datetime.js';
+import { formatDateTime, formatDuration, reprDateTime } from './datetime.js';
 import { force, requireDefined, vaultErrorMessage, type Run } from './run.js';
-import { isBlank, isDict, isObject, isSequence, type Raw, type Value } from './values.js';
+import {
+  isBlank,
+  isDict,
+  isObject,
+  isSequence,
+  type DateTime,
+  type Duration,
+  type Raw,
+  type Value,
+} from './values.js';
 
 /** `str(value)`. */
 export function str(run: Run, value: Value): string {
   if (typeof value === 'string') return value;
+  if (isObject(value) && value.kind === 'datetime') return formatDateTime(value);
+  if (isObject(value) && value.kind === 'timedelta') return formatDuration(value);
   return isBlank(value) ? '' : repr(run, value);
 }
 
@@ -46,9 +57,9 @@ function reprObject(run: Run, value: Value): string {
       return `range(${value.start}, ${value.stop}${step})`;
     }
     case 'datetime':
-      return formatDateTime(value);
+      return reprDateTime(value) ?? refuseRepr(value);
     case 'timedelta':
-      return formatDuration(value);
+      return refuseRepr(value);
     case 'callable':
       return failWithSafeMessage(
         'unsupported',
@@ -64,6 +75,13 @@ function reprObject(run: Run, value: Value): string {
     case 'unknown':
       return repr(run, requireDefined(force(run, value)));
   }
+}
+
+function refuseRepr({ kind }: DateTime | Duration): never {
+  return failWithSafeMessage(
+    'unsupported',
+    `printing a ${kind} inside a list or map is not supported`,
+  );
 }
 
 function reprItems(run: Run, raws: readonly Raw[]): string {

@@ -10,13 +10,15 @@ import {
   UnknownSignal,
   type PluginKind,
 } from './error.js';
-import { limits, spend, visit, type Budget } from './limits.js';
+import { limits, spend, spendVisits, visit, type Budget } from './limits.js';
 import {
   isObject,
   list,
   tuple,
   typeName,
   type Blank,
+  type Dict,
+  type List,
   type Range,
   type Raw,
   type Template,
@@ -74,6 +76,23 @@ export function force(run: Run, raw: Raw): Value {
 export function requireDefined(value: Value): Exclude<Value, Undefined> {
   if (!isObject(value) || value.kind !== 'undefined') return value;
   throw errorOf(value);
+}
+
+/**
+ * Fails if a list or dict has an undefined item, as when a filter of Ansible compares it with anything.
+ * Does not look inside the items.
+ */
+export function requireDefinedItems(run: Run, container: Dict | List): void {
+  const raws =
+    container.kind === 'list'
+      ? container.items
+      : Array.from(container.entries.values(), ({ value }) => value);
+  spendVisits(run.budget, raws.length);
+  for (const raw of raws) {
+    if (!isObject(raw)) continue;
+    if (raw.kind === 'undefined') requireDefined(raw);
+    if (raw.kind === 'template' && raw.mayFail?.() !== false) requireDefined(force(run, raw));
+  }
 }
 
 /** Returns the error to throw when an undefined value is used. */

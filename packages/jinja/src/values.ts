@@ -75,6 +75,8 @@ export interface DateTime {
   readonly ms: number;
   readonly micros: number;
   readonly zone?: string;
+  /** True for Python's `date`, which has no time and cannot be compared with a `datetime`. */
+  readonly isDate?: true;
 }
 export interface Duration {
   readonly kind: 'timedelta';
@@ -102,6 +104,8 @@ export interface Template {
   readonly text: string;
   /** Computes the value in place of the engine. Only an `Interpreter` calls it. */
   readonly resolve?: () => Value;
+  /** False if the caller knows that `resolve` need not be called only to see whether it fails. */
+  readonly mayFail?: () => boolean;
 }
 export type Raw = Value | Template;
 
@@ -186,15 +190,19 @@ export function typeName(value: Raw): string {
   if (typeof value === 'string') return 'str';
   if (typeof value === 'boolean') return 'bool';
   if (typeof value === 'bigint') return 'int';
-  if (typeof value === 'number') return 'float';
+  return typeof value === 'number' ? 'float' : objectTypeName(value);
+}
+
+function objectTypeName(value: Exclude<Raw, Scalar>): string {
   switch (value.kind) {
     case 'list':
     case 'tuple':
     case 'dict':
     case 'range':
-    case 'datetime':
     case 'timedelta':
       return value.kind;
+    case 'datetime':
+      return value.isDate ? 'date' : value.kind;
     case 'callable':
       return value.self === undefined ? 'function' : 'builtin_function_or_method';
     case 'undefined':

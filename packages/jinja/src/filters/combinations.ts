@@ -8,7 +8,7 @@ import { fail, isFatal, JinjaError } from '../error.js';
 import { checkItems, limits, spend, spendVisits } from '../limits.js';
 import { getItem } from '../access.js';
 import { binary } from '../operators.js';
-import { isIterable, items, requireDefined, type Run } from '../run.js';
+import { isIterable, items, requireDefined, requireDefinedItems, type Run } from '../run.js';
 import {
   isDict,
   isInt,
@@ -196,6 +196,7 @@ export function flat(
 ): Value[] {
   return elements.flatMap((item) => {
     if (skipNulls && (item === null || item === 'None' || item === 'null')) return [];
+    if (skipNulls && isDict(item)) requireDefinedItems(run, item);
     if (!isSequence(item)) return [item];
     if (levels === null) return flat(run, items(run, item), null, skipNulls);
     if (order(run, levels, 1n, '>=') < 0) return [item];

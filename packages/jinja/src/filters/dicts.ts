@@ -5,7 +5,7 @@ import { dictFrom, equals, hashKey, truthy } from '../compare.js';
 import { fail } from '../error.js';
 import { spendEntries, spendVisits } from '../limits.js';
 import { deeper, repr } from '../repr.js';
-import { force, isIterable, items, requireDefined, type Run } from '../run.js';
+import { force, isIterable, items, requireDefined, requireDefinedItems, type Run } from '../run.js';
 import {
   isDict,
   isList,
@@ -67,6 +67,7 @@ function mergeDicts(run: Run, low: Value, high: Value, options: MergeOptions): D
       `failed to combine variables, expected dicts but got a '${typeName(low)}' and a '${typeName(high)}'`,
     );
   }
+  compareAsAnsible(run, low, high);
   const replaces = !options.recursive && options.listMerge === 'replace';
   const entries = new Map<Key, Entry>(low.entries);
   for (const [key, entry] of high.entries) {
@@ -79,6 +80,20 @@ function mergeDicts(run: Run, low: Value, high: Value, options: MergeOptions): D
   }
   spendEntries(run.budget, 4 + entries.size);
   return { kind: 'dict', entries };
+}
+
+/**
+ * Ansible compares two dicts before it merges them, and fails on the undefined values that it meets.
+ * Follows that comparison until it finds a difference or a template, and returns false then.
+ */
+function compareAsAnsible(run: Run, low: Raw, high: Raw): boolean {
+  if (low === high) return true;
+  for (const raw of [low, high]) if (isDict(raw) || isList(raw)) requireDefinedItems(run, raw);
+  if (!isDict(low) || !isDict(high) || low.entries.size !== high.entries.size) return false;
+  return [...low.entries].every(([key, { value }]) => {
+    const other = high.entries.get(key);
+    return other !== undefined && deeper(run, () => compareAsAnsible(run, value, other.value));
+  });
 }
 
 function mergeValues(run: Run, lowRaw: Raw, highRaw: Raw, options: MergeOptions): Raw {

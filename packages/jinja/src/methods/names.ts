@@ -42,6 +42,7 @@ const refused: Readonly<Record<string, readonly string[]>> = {
     'utcoffset',
     'weekday',
   ],
+  date: ['ctime', 'isocalendar', 'isoweekday', 'replace', 'timetuple', 'toordinal', 'weekday'],
   timedelta: [],
 };
 
@@ -49,7 +50,8 @@ function typeOf(value: Value): keyof typeof refused {
   if (typeof value === 'string') return 'str';
   if (typeof value === 'bigint' || typeof value === 'boolean') return 'int';
   if (typeof value === 'number') return 'float';
-  return isObject(value) ? value.kind : '';
+  if (!isObject(value)) return '';
+  return value.kind === 'datetime' && value.isDate ? 'date' : value.kind;
 }
 
 const methods: Readonly<Record<string, Definitions>> = {

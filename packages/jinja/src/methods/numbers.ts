@@ -1,4 +1,4 @@
-/** The methods of int, float, datetime and timedelta. */
+/** The methods of int, float, date, datetime and timedelta. */
 import type { Definition, Definitions } from '../bind.js';
 import { fail } from '../error.js';
 import { formatDateTime } from '../datetime.js';
@@ -18,6 +18,19 @@ function bits(description: string, operation: (a: bigint, b: bigint) => bigint):
 function expectDateTime(value: Value): DateTime {
   return isObject(value) && value.kind === 'datetime' ? value : fail('type', 'not a datetime');
 }
+
+const dateMethods: Definitions = {
+  isoformat: {
+    signature: '',
+    description: 'the time in ISO 8601 format',
+    run: (_run, self) => formatDateTime(expectDateTime(self)).replace(' ', 'T'),
+  },
+  strftime: {
+    signature: 'format',
+    description: 'formatted',
+    run: (_run, self, args) => strftime(expectDateTime(self), args.text('format')),
+  },
+};
 
 export const numberMethods: Readonly<Record<string, Definitions>> = {
   int: {
@@ -54,17 +67,9 @@ export const numberMethods: Readonly<Record<string, Definitions>> = {
       run: (_run, self) => Number.isInteger(self),
     },
   },
+  date: dateMethods,
   datetime: {
-    isoformat: {
-      signature: '',
-      description: 'the time in ISO 8601 format',
-      run: (_run, self) => formatDateTime(expectDateTime(self)).replace(' ', 'T'),
-    },
-    strftime: {
-      signature: 'format',
-      description: 'formatted',
-      run: (_run, self, args) => strftime(expectDateTime(self), args.text('format')),
-    },
+    ...dateMethods,
     timestamp: {
       signature: '',
       description: 'seconds since the epoch',
