@@ -14,6 +14,8 @@ import { type Selection, everything } from '../../inventory/resolve/select.js';
 import { type LoadedInventory, resolveHosts } from '../../pipeline.js';
 import { findGroupVariables } from '../output/group-variables.js';
 import { buildGroups } from '../output/groups.js';
+import { renameGroups } from '../output/rename-groups.js';
+import { constructedGroup } from '../../inventory/model/safe-name.js';
 import { type CarriedVariables, carriedVariables } from '../output/host-carriers.js';
 import {
   type PlaySettings,
@@ -64,11 +66,17 @@ export function openTyped(
   { whole, settings, parse }: TypedOptions = {},
 ): OpenInventory {
   const { inventory } = loaded;
+  const readSettings = once(() => settings ?? readPlaySettings(system, [inventory.path]));
+  const withGroupNames = (outcome: Outcome<ResolvedInventory>): Outcome<ResolvedInventory> =>
+    inventory.ansible.groupNames === 'verbatim' && readSettings().renamesGroups
+      ? { ...outcome, value: { ...outcome.value, hasRenamedGroups: true } }
+      : outcome;
   const resolveAll = once(() =>
-    whole === undefined ? resolveHosts(loaded, everything) : { value: whole, diagnostics: [] },
+    withGroupNames(
+      whole === undefined ? resolveHosts(loaded, everything) : { value: whole, diagnostics: [] },
+    ),
   );
   const carried = once(() => carriedVariables(resolveAll().value));
-  const readSettings = once(() => settings ?? readPlaySettings(system, [inventory.path]));
   const groupLayers = once(() => listGroupMaps(resolveAll().value));
   return {
     format: 'typed',
@@ -78,8 +86,13 @@ export function openTyped(
     varsFiles: new Map(),
     parse,
     select: (selection) =>
-      selection === everything ? resolveAll() : resolveHosts(loaded, selection),
-    listGroups: once(() => buildGroups(resolveAll().value)),
+      selection === everything ? resolveAll() : withGroupNames(resolveHosts(loaded, selection)),
+    listGroups: once(() => {
+      const { value } = resolveAll();
+      return value.hasRenamedGroups === true
+        ? renameGroups(buildGroups(value))
+        : buildGroups(value);
+    }),
     readSettings: (playbookDir) => withPlaybookFolder(system, readSettings(), playbookDir),
     listGroupLayers: ({ name }, { mergesMaps }) =>
       mergesMaps && inventory.ansible.groupVariables ? (groupLayers().get(name) ?? []) : [],
@@ -101,7 +114,8 @@ function listGroupMaps(resolved: ResolvedInventory): ReadonlyMap<string, readonl
     ),
   );
   return new Map(
-    groups.map(([name, values]) => {
+    groups.map(([listed, values]) => {
+      const name = resolved.hasRenamedGroups === true ? constructedGroup(listed) : listed;
       const entries = [...values]
         .filter(([key]) => maps.has(key))
         .map(([key, value]) => ({ ...spanOf(value), key, value }));

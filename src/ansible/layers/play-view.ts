@@ -31,6 +31,7 @@ import { decryptVarsFile, type VarsPath, readVarsFile } from '../vars-files/read
 import { addValues } from './host-values.js';
 import type { OpenInventory } from './open-inventory.js';
 import { reduceLayers } from './reduce-layers.js';
+import { warnAboutSettings } from './setting-warnings.js';
 import { findSpellings } from './spellings.js';
 
 export interface PlayRequest {
@@ -84,7 +85,7 @@ interface PlayPlan {
   readonly settings: PlaySettings;
   readonly hosts: ReadonlyMap<string, HostPlan>;
   readonly files: Map<VarsPath, VarsFile>;
-  readonly unlisted: readonly Diagnostic[];
+  readonly warnings: readonly Diagnostic[];
 }
 
 function planPlay(
@@ -112,7 +113,11 @@ function planPlay(
     if (file.unread === undefined) varsFiles.set(planned.path, file);
     files.set(planned, file);
   }
-  return { resolved, settings, hosts, files, unlisted: reportUnlisted(system, folders) };
+  const warnings = [
+    ...warnAboutSettings(inventory, settings, folders.all.length > 0),
+    ...reportUnlisted(system, folders),
+  ];
+  return { resolved, settings, hosts, files, warnings };
 }
 
 function reportUnlisted(system: System, { all }: PlayFolders): readonly Diagnostic[] {
@@ -136,7 +141,7 @@ function finish(
     hosts.size > 0 && settings.refusal
       ? [{ ...settings.refusal, severity: 'warning' as const }]
       : [];
-  const diagnostics = [...refusal, ...inventory.warnings, ...plan.unlisted, ...unread];
+  const diagnostics = [...refusal, ...inventory.warnings, ...plan.warnings, ...unread];
   if (hosts.size === 0) return { value: resolved, diagnostics };
   const arrange = createArranger(inventory, settings, files);
   const { respell, nameInAnsible } = findSpellings(resolved.inventory);

@@ -173,7 +173,7 @@ async function ask(
     ...[...findComplaints(files, log).map(asWarning), ...messages].filter(isAboutSkipping),
   ];
   return {
-    value: { ...used, reading, play, warnings },
+    value: { ...used, reading, play: { ...play, coreVersion: session.settings.version }, warnings },
     diagnostics: [...messages.filter((message) => !isAboutSkipping(message)), ...ignored],
   };
 }

@@ -28,6 +28,7 @@ const harmlessSettings = {
   ANSIBLE_INVENTORY_IGNORE_REGEX: 'defaults.inventory_ignore_patterns inventory.ignore_patterns',
   ANSIBLE_INVENTORY_PLUGIN_EXTS: 'inventory_plugin_yaml.yaml_valid_extensions',
   ANSIBLE_RUN_VARS_PLUGINS: 'defaults.run_vars_plugins',
+  ANSIBLE_VARS_PLUGIN_STAGE: 'vars_host_group_vars.stage',
   ANSIBLE_VAULT_IDENTITY: 'defaults.vault_identity',
   ANSIBLE_VAULT_ID_MATCH: 'defaults.vault_id_match',
 };

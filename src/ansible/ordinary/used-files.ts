@@ -16,6 +16,7 @@ import {
   type VarsPath,
 } from '../vars-files/read-vars-file.js';
 import { Positions, type Written } from './positions.js';
+import { withPythonTypes } from './python-types.js';
 import { type Node, type Entry, findEntry } from '../../formats/yaml/node.js';
 
 export interface UsedFiles {
@@ -81,7 +82,10 @@ export function place(value: Node, written: Written, positions: Positions): Entr
     const own = 'kind' in text && text.kind === 'map' ? findEntry(text, key) : undefined;
     return place(inner, own ?? { ...written, key }, positions);
   };
-  const parts = value.kind === 'map' ? { ...value, entries: value.entries.map(placeInner) } : value;
+  const parts =
+    value.kind === 'map'
+      ? { ...value, entries: value.entries.map(placeInner) }
+      : withPythonTypes(value, text);
   return {
     ...positions.publish(written),
     key: written.key,

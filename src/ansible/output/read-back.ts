@@ -8,6 +8,7 @@ import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import { memo } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { buildGroups, groupOfAll } from './groups.js';
+import { renameGroups } from './rename-groups.js';
 import type { OrdinaryGroup } from '../../inventory/resolve/ordinary.js';
 
 /** A group with its direct hosts and child groups. */
@@ -43,7 +44,8 @@ export function readBack(
     })),
   ].sort((a, b) => byCodePoint(a.name, b.name));
   const allGroup = groupOfAll(resolved, outputGroups);
-  const sources = [...outputGroups, allGroup].sort((a, b) => byCodePoint(a.name, b.name));
+  const printed = [...outputGroups, allGroup].sort((a, b) => byCodePoint(a.name, b.name));
+  const sources = resolved.hasRenamedGroups === true ? renameGroups(printed) : printed;
   const byName = new Map(sources.map((group) => [group.name, group]));
   const groups = new Map<string, ReadGroup>();
   const add = (name: string): void => {

@@ -1,4 +1,6 @@
 /** What only a run decides: the groups and hosts that tasks create, and the variables that they set. */
+import { constructedGroup } from '../../inventory/model/safe-name.js';
+import { renamesGroups } from '../vars-files/play-settings.js';
 import { memo, oncePerObject } from '../../base/data/memo.js';
 import type { Span } from '../../base/source/source.js';
 import { findEntry, type Node } from '../../formats/yaml/node.js';
@@ -51,7 +53,9 @@ export function listCreated(project: Project, plays?: readonly Play[]): readonly
     memo(createdByPlay, play, () =>
       listDistinctScopes(project, [play])
         .flatMap((scope) => creatingTasks(project, scope))
-        .flatMap((task) => readCreated(task).map((created) => ({ ...created, play }))),
+        .flatMap((task) =>
+          readCreated(task).map((created) => ({ ...renamed(created, play), play })),
+        ),
     ),
   );
 }
@@ -72,6 +76,15 @@ const creatingTasks = oncePerFiles((project, scope) =>
     (text) => text.includes('group_by') || text.includes('add_host'),
   ).filter(({ action }) => action === 'group_by' || action === 'add_host'),
 );
+
+/** `force_valid_group_names` also applies to the groups that a play creates. */
+function renamed(created: Omit<Created, 'play'>, { folder }: Play): Omit<Created, 'play'> {
+  if (created.kind !== 'group' || !renamesGroups(folder.config)) return created;
+  // Only the first part can begin with the digit that Ansible replaces.
+  const rename = (part: string, index: number): string =>
+    index === 0 ? constructedGroup(part) : constructedGroup(`_${part}`).slice(1);
+  return { ...created, patterns: created.patterns.map((parts) => parts.map(rename)) };
+}
 
 function readCreated(task: Task): readonly Omit<Created, 'play'>[] {
   const how = task.action === 'group_by' ? 'group_by' : 'add_host';

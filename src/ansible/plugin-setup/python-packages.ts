@@ -16,7 +16,11 @@ const scanSetting = {
 } as const;
 
 export function listPackageFolders(system: System, config: AnsibleConfig): readonly string[] {
-  if (config.get(scanSetting)?.value === false) return [];
+  return config.get(scanSetting)?.value === false ? [] : listInstallationFolders(system);
+}
+
+/** The folders in which the Python of the installed Ansible finds its packages, in its order. */
+export function listInstallationFolders(system: System): readonly string[] {
   const named = (system.env.PYTHONPATH ?? '').split(delimiter).filter(Boolean);
   return [
     ...named.map((folder) => resolve(system.cwd, folder)),

@@ -29,10 +29,13 @@ export interface Placeholders {
   readonly isPasswordName: (path: Path) => boolean;
 }
 
-/** Evaluates a template in the scope of one host. */
-export type ResolveTemplate = (node: StringNode, path: Path) => Value;
+/** The templates in the scope of one host. */
+export interface Templates {
+  readonly resolve: (node: StringNode, path: Path) => Value;
+  readonly mayFail: (node: StringNode, path: Path) => boolean;
+}
 
-export type Converter = (node: Node, path: Path, resolve: ResolveTemplate) => Raw;
+export type Converter = (node: Node, path: Path, templates: Templates) => Raw;
 
 export function isTemplate(node: Node): node is StringNode {
   return node.kind === 'string' && holdsTemplate(node.value);
@@ -70,8 +73,8 @@ export function unknownBecause(obstacle: Obstacle): Unknown {
 }
 
 /** A value that is computed each time an expression reads it. */
-export function deferred(resolve: () => Value): Raw {
-  return { kind: 'template', text: '', resolve };
+export function deferred(resolve: () => Value, mayFail = (): boolean => false): Raw {
+  return { kind: 'template', text: '', resolve, mayFail };
 }
 
 /** Returns a function that tests once for each key whether it may hold a password. */
@@ -84,24 +87,31 @@ export function createPasswordTest(): (path: Path) => boolean {
 /** Lists and maps without templates are converted once for all hosts. */
 export function createConverter({ mark, decrypt, isPasswordName }: Placeholders): Converter {
   const shared = new WeakMap<Node, Raw>();
-  const convertPublic: Converter = (node, path, resolve) => {
+  const convertPublic: Converter = (node, path, templates) => {
+    if (node.kind !== 'unset' && node.pythonType !== undefined)
+      return convertPythonValue(node, node.pythonType);
     switch (node.kind) {
       case 'string':
-        return isTemplate(node) ? deferred(() => resolve(node, path)) : convertString(node);
+        return holdsTemplate(node.value)
+          ? deferred(
+              () => templates.resolve(node, path),
+              () => templates.mayFail(node, path),
+            )
+          : node.value;
       case 'vault':
         return deferred(() => decrypt(node.value));
       case 'unknown':
         return unknownBecause({ kind: 'upstream', message: unknownText(node).slice(1, -1) });
       case 'list':
-        return list(node.items.map((item, index) => convert(item, [...path, index], resolve)));
+        return list(node.items.map((item, index) => convert(item, [...path, index], templates)));
       case 'map':
-        return convertMap(node, (entry) => convert(entry.value, [...path, entry.key], resolve));
+        return convertMap(node, (entry) => convert(entry.value, [...path, entry.key], templates));
       default:
         return rawOfNode(node);
     }
   };
-  const convertAny: Converter = (node, path, resolve) => {
-    const raw = convertPublic(node, path, resolve);
+  const convertAny: Converter = (node, path, templates) => {
+    const raw = convertPublic(node, path, templates);
     const isSecret = isSensitive(node) && node.kind !== 'unknown';
     if (!isSecret && !(isPasswordName(path) && isPlainSecret(String(path.at(-1)), node)))
       return raw;
@@ -111,19 +121,22 @@ export function createConverter({ mark, decrypt, isPasswordName }: Placeholders)
       return raw as Value;
     });
   };
-  const convert: Converter = (node, path, resolve) =>
+  const convert: Converter = (node, path, templates) =>
     (node.kind === 'map' || node.kind === 'list') && !containsTemplate(node)
-      ? memo(shared, node, () => convertAny(node, path, resolve))
-      : convertAny(node, path, resolve);
+      ? memo(shared, node, () => convertAny(node, path, templates))
+      : convertAny(node, path, templates);
   return convert;
 }
 
-/** We keep an unquoted time as text, but in a variables file Python reads it as an object. */
-function convertString(node: StringNode): Raw {
-  const { value } = node;
-  return value[10] === 'T' && plainType(textAt(node)) === 'timestamp'
-    ? unknownBecause({ kind: 'unsupported', message: 'unquoted timestamps are not supported' })
-    : value;
+/** Of the types that YAML has beyond those of JSON, the engine only models dates. */
+function convertPythonValue(node: Node, pythonType: string): Raw {
+  if (node.kind === 'string' && pythonType === 'date')
+    return { kind: 'datetime', ms: Date.parse(node.value), micros: 0, isDate: true };
+  const message =
+    pythonType === 'datetime'
+      ? 'unquoted timestamps are not supported'
+      : `values of the type \`${pythonType}\` are not supported`;
+  return unknownBecause({ kind: 'unsupported', message });
 }
 
 function convertMap(node: MapNode, convertValue: (entry: Entry) => Raw): Raw {

@@ -22,6 +22,10 @@ import {
   type Path,
   createPasswordTest,
 } from './convert-value.js';
+import { assess } from './assess.js';
+import type { OldCore } from './controller.js';
+import { addOldCoreNote, isNumberOrNull } from './old-cores.js';
+import { createTrial } from './trial.js';
 import { addNotes, createFrame, inherit, type Frame } from './frames.js';
 import {
   describeCycle,
@@ -33,7 +37,7 @@ import {
 } from './obstacles.js';
 import type { Span } from '../../base/source/source.js';
 import { createSecretReader, type SecretOptions } from './read-secret.js';
-import { createScopes, type Scope, type Scopes } from './scopes.js';
+import { createScopes, type Scope, type Scopes, type Trial } from './scopes.js';
 import { createTemplateReader, type NamedPaths, type ParsedTemplate } from './parse-template.js';
 import type { Evaluation, Lookup, TemplateInventory } from './template-inventory.js';
 import { isPlainSecret } from '../../base/secrecy/plain-secrets.js';
@@ -63,6 +67,8 @@ interface State {
   readonly isWritten: (name: string) => boolean;
   readonly isPasswordName: (path: Path) => boolean;
   readonly readSecret: () => void;
+  readonly oldCore: OldCore | undefined;
+  readonly trial: Trial | undefined;
   /** The first frame stands for the caller. */
   readonly stack: Frame[];
   /** The last evaluation of each template, on any host. */
@@ -71,7 +77,16 @@ interface State {
 
 export function createEvaluator(
   inventory: TemplateInventory,
-  { interpreter = createInterpreter(), ...options }: EvaluatorOptions = {},
+  options: EvaluatorOptions = {},
+): Evaluator {
+  const trial = createTrial(inventory, (own) => openEvaluator(own, {}, undefined));
+  return openEvaluator(inventory, options, trial);
+}
+
+function openEvaluator(
+  inventory: TemplateInventory,
+  { interpreter = createInterpreter(), ...options }: EvaluatorOptions,
+  trial: Trial | undefined,
 ): Evaluator {
   const stack: Frame[] = [];
   const current = (): Frame => stack.at(-1) ?? createFrame([], undefined);
@@ -81,6 +96,7 @@ export function createEvaluator(
   const scopes = createScopes(inventory, {
     current,
     convert,
+    trial,
     spend: interpreter.spend,
     resolve: (scope, node, path) => resolve(state, scope, node, path),
   });
@@ -92,6 +108,8 @@ export function createEvaluator(
     scopes,
     isPasswordName,
     readSecret,
+    oldCore: inventory.controller?.oldCore,
+    trial,
     stack,
     latest: new Map(),
   };
@@ -108,9 +126,8 @@ export function createEvaluator(
     evaluate: (scope, node, path) => {
       const evaluation = isTemplate(node)
         ? evaluateTemplate(state, scope, node, path)
-        : finish(state, node, () => convert(node, path, scope.resolve));
-      if (evaluation.kind !== 'unknown' || evaluation.obstacle !== tooDeep) return evaluation;
-      return { ...evaluation, obstacle: findEndlessValue(scope, node, path) ?? tooDeep };
+        : finish(state, node, () => convert(node, path, scope));
+      return complete(state, evaluation, { scope, node, path });
     },
     evaluateExpression: (scope, { text, node }, span) => {
       noteWritten(text);
@@ -121,6 +138,21 @@ export function createEvaluator(
       );
     },
   };
+}
+
+/** Adds what only shows in the whole variable. An old core evaluates all of it to read any part. */
+function complete(
+  { oldCore, trial }: State,
+  evaluation: Evaluation,
+  { scope, node, path }: { readonly scope: Scope; readonly node: Node; readonly path: Path },
+): Evaluation {
+  if (evaluation.kind === 'unknown')
+    return evaluation.obstacle === tooDeep
+      ? { ...evaluation, obstacle: findEndlessValue(scope, node, path) ?? tooDeep }
+      : evaluation;
+  return oldCore !== undefined && trial?.failsAsWhole(scope, String(path[0])) === true
+    ? { ...evaluation, notes: addOldCoreNote(evaluation.notes, oldCore) }
+    : evaluation;
 }
 
 function evaluateTemplate(state: State, scope: Scope, node: StringNode, path: Path): Evaluation {
@@ -138,7 +170,7 @@ function evaluateTemplate(state: State, scope: Scope, node: StringNode, path: Pa
 }
 
 function finish(
-  { interpreter, stack, isWritten }: State,
+  { interpreter, stack, isWritten, oldCore }: State,
   span: Span,
   start: () => Raw,
 ): Evaluation {
@@ -146,7 +178,8 @@ function finish(
   while (stack.length > 0) stack.pop();
   stack.push(caller);
   const result = interpreter.finish(start);
-  const { isSecret, hasPassword, notes } = caller;
+  const { isSecret, hasPassword, readsDiffering } = caller;
+  const notes = oldCore && readsDiffering ? addOldCoreNote(caller.notes, oldCore) : caller.notes;
   if (result.kind === 'omit') return { kind: 'omit', isSecret, hasPassword, notes };
   const node = result.kind === 'value' ? nodeOfResult(result.value, span) : undefined;
   if (node === undefined) {
@@ -214,12 +247,22 @@ function evaluateFrame(
 }
 
 /** Repeats the lookups of an earlier evaluation, until one gives another value. */
-function hasSameInput({ scopes }: State, scope: Scope, frame: Frame, earlier: Frame): boolean {
+function hasSameInput(
+  { scopes, oldCore }: State,
+  scope: Scope,
+  frame: Frame,
+  earlier: Frame,
+): boolean {
+  // For an old core, it matters whether a copied number or null is written or comes from a template.
+  if (oldCore !== undefined && earlier.lookups.length === 1 && isNumberOrNull(earlier.value))
+    return false;
   for (const { name, value } of earlier.lookups)
     if (scopes.lookUp(scope, name) !== value) return false;
   return (
     !frame.isSecret &&
     frame.hasPassword === earlier.hasPassword &&
+    frame.readsEscaped === earlier.readsEscaped &&
+    frame.readsDiffering === earlier.readsDiffering &&
     frame.notes.length === earlier.notes.length &&
     frame.notes.every((note) => earlier.notes.includes(note))
   );
@@ -236,5 +279,6 @@ function render(state: State, scope: Scope, node: StringNode, frame: Frame): Val
   );
   if (parsed.inspectsTypes && frame.hasOpaqueType)
     stopAt(unknownBecause({ kind: 'unsupported', message: 'only Ansible knows this type' }));
+  assess(frame, { scope, node, template: parsed.template, value }, state.oldCore);
   return value;
 }

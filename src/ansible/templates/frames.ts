@@ -19,6 +19,12 @@ export interface Frame {
   hasPassword: boolean;
   /** True if it has read a value whose Python type this program does not model. */
   hasOpaqueType: boolean;
+  /** Whether a template that it has read may return escaped text, and whether it may itself. */
+  readsEscaped: boolean;
+  isEscaped: boolean;
+  /** Whether the installed old core may evaluate what it has read differently, or the template itself. */
+  readsDiffering: boolean;
+  differs: boolean;
   notes: readonly string[];
   /** Undefined until the template is evaluated. Templates inside the value are still placeholders. */
   value: Value | undefined;
@@ -41,6 +47,10 @@ export function createFrame(path: Path, host: string | undefined): Frame {
     isSecret: false,
     hasPassword: false,
     hasOpaqueType: false,
+    readsEscaped: false,
+    isEscaped: false,
+    readsDiffering: false,
+    differs: false,
     notes: noNotes,
     value: undefined,
     unknown: undefined,
@@ -59,5 +69,7 @@ export function inherit(reader: Frame, read: Frame): void {
   reader.isSecret ||= read.isSecret;
   reader.hasPassword ||= read.hasPassword;
   reader.hasOpaqueType ||= read.hasOpaqueType;
+  reader.readsEscaped ||= read.isEscaped;
+  reader.readsDiffering ||= read.readsDiffering || read.differs;
   addNotes(reader, read.notes);
 }

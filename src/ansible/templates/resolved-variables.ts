@@ -70,7 +70,10 @@ const describeUnread = /* @__PURE__ */ oncePerObject((sources: HostFiles['source
 );
 
 /** Each function is called at most once, and only if a template needs it. */
-export interface WholeInventory extends Pick<TemplateInventory, 'files' | 'playbookDir'> {
+export interface WholeInventory extends Pick<
+  TemplateInventory,
+  'files' | 'playbookDir' | 'controller'
+> {
   /** All hosts, with or without their variables files. */
   readonly listAll: () => ResolvedInventory;
   /** All hosts with their variables files, but without the layers of a play. */
@@ -78,7 +81,7 @@ export interface WholeInventory extends Pick<TemplateInventory, 'files' | 'playb
 }
 
 export function toTemplateInventory(
-  { listAll, viewAll, files, playbookDir }: WholeInventory,
+  { listAll, viewAll, files, playbookDir, controller }: WholeInventory,
   listPlayNotes?: ListPlayNotes,
 ): TemplateInventory {
   const view = once(viewAll);
@@ -86,6 +89,7 @@ export function toTemplateInventory(
   return {
     files,
     playbookDir,
+    controller,
     read: once(() => {
       const all = listAll();
       const listed = all.listed ?? all;

@@ -10,7 +10,7 @@ import {
   unknownBecause,
   type Converter,
   type Path,
-  type ResolveTemplate,
+  type Templates,
 } from './convert-value.js';
 import { addNotes, type Frame } from './frames.js';
 import { findMagicValue, hasFixedOrder } from './magic-variables.js';
@@ -19,13 +19,14 @@ import type { HostVariables, Lookup, Obstacle, TemplateInventory } from './templ
 import { controllerNames } from '../../base/text/ansible-names.js';
 
 /** One host, as a task or `hostvars` sees it. */
-export interface Scope {
+export interface Scope extends Templates {
   readonly host: string;
   readonly variables: HostVariables;
   /** False in `hostvars`, where a template can read neither `hostvars` nor the variables of a play. */
   readonly isTask: boolean;
   readonly frames: Map<Node, Frame>;
-  readonly resolve: ResolveTemplate;
+  /** For each variable that it gets from a setting of Ansible, the key of that setting. */
+  readonly fromSettings: ReadonlyMap<string, string> | undefined;
   /** Its lists and maps, and the dict of all its variables under the empty name. */
   converted: Map<string, Raw> | undefined;
 }
@@ -38,12 +39,21 @@ export interface Scopes {
   readonly lookUp: (scope: Scope, name: string, embedded?: Node) => Raw | undefined;
 }
 
+/** Answers that leave no trace in the evaluation that asks. They are false if they are not known. */
+export interface Trial {
+  readonly fails: (scope: Scope, node: Node, path: Path) => boolean;
+  /** Whether a variable is a list or map that reads itself, or of which any template fails. */
+  readonly failsAsWhole: (scope: Scope, name: string) => boolean;
+}
+
 /** What the evaluator provides. */
 interface Machinery {
   readonly current: () => Frame;
   readonly convert: Converter;
   readonly spend: (steps: number) => void;
   readonly resolve: (scope: Scope, node: StringNode, path: Path) => Value;
+  /** Undefined in the evaluator that makes the trials. */
+  readonly trial: Trial | undefined;
 }
 
 interface Context extends Machinery {
@@ -65,6 +75,8 @@ export function createScopes(inventory: TemplateInventory, machinery: Machinery)
       isTask,
       frames: new Map(),
       resolve: (node, path) => machinery.resolve(scope, node, path),
+      mayFail: (node, path) => machinery.trial?.fails(scope, node, path) ?? true,
+      fromSettings: isTask ? inventory.controller?.connectionDefaults : undefined,
       converted: undefined,
     };
     return scope;
@@ -91,7 +103,7 @@ export function createScopes(inventory: TemplateInventory, machinery: Machinery)
       return (lookup.value =
         embedded === undefined
           ? find(context, scope, name, true)
-          : machinery.convert(embedded, [name], scope.resolve));
+          : machinery.convert(embedded, [name], scope));
     },
   };
 }
@@ -125,10 +137,11 @@ function find(context: Context, scope: Scope, name: string, isEager: boolean): R
   if (listNotes !== undefined) addNotes(frame, listNotes(name));
   if (isCommonFact(name)) addNotes(frame, [`gathering facts replaces \`${name}\``]);
   if (isEager && isTemplate(node)) return scope.resolve(node, [name]);
-  if (node.kind !== 'map' && node.kind !== 'list')
-    return context.convert(node, [name], scope.resolve);
+  if (node.kind !== 'map' && node.kind !== 'list') return context.convert(node, [name], scope);
+  if (context.inventory.controller?.oldCore !== undefined)
+    frame.readsDiffering ||= context.trial?.failsAsWhole(scope, name) === true;
   return memo((scope.converted ??= new Map<string, Raw>()), name, () =>
-    context.convert(node, [name], scope.resolve),
+    context.convert(node, [name], scope),
   );
 }
 
@@ -142,9 +155,15 @@ function findUnset(scope: Scope, name: string, frame: Frame): string | undefined
 
 /** What a name that is not among a host's variables gives: a default of Ansible, an obstacle, or nothing. */
 export function describeUnset(
-  { host, variables, isTask }: Scope,
+  { host, variables, isTask, fromSettings }: Scope,
   name: string,
 ): string | Obstacle | undefined {
+  const key = fromSettings?.get(name);
+  if (key !== undefined && !hasAlias(name, variables))
+    return {
+      kind: 'run-time',
+      message: `\`${name}\` is only set while a play runs, by default from the setting \`${key}\``,
+    };
   return isTask && name === 'ansible_host' && !hasAlias(name, variables)
     ? host
     : findRunTimeObstacle(name, isTask ? variables : undefined);

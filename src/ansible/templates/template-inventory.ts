@@ -2,6 +2,7 @@
 import type { Node } from '../../formats/yaml/node.js';
 import type { Layer } from '../../inventory/resolve/layer.js';
 import type { ReadInventory } from '../output/read-back.js';
+import type { Controller } from './controller.js';
 
 /** The variables of one host, under their names in Ansible. */
 export interface HostVariables {
@@ -21,6 +22,7 @@ export interface TemplateInventory {
   readonly files: readonly string[];
   /** The folder of the playbook, if one is named. */
   readonly playbookDir?: string | undefined;
+  readonly controller?: Controller | undefined;
 }
 
 /** Why a result is not known. */

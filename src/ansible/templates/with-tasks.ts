@@ -13,6 +13,7 @@ import { viewAsPlay, viewAsPlayDecrypted } from '../layers/play-view.js';
 import type { Scope as PlayScope } from '../playbooks/model.js';
 import { viewEachPlay, type PlaybookOptions } from '../playbooks/named-plays.js';
 import { openPlays, openProjectOf } from '../playbooks/open-plays.js';
+import { readController } from './controller.js';
 import { createEvaluator, type Evaluator, type EvaluatorOptions } from './evaluator.js';
 import { withVault } from './open-vault.js';
 import { createPlayNotes } from './play-notes.js';
@@ -108,11 +109,13 @@ function createOtherHosts(start: OpenInventory, options: PlaybookOptions): Other
   let inventory = start;
   const selectAll = oncePerObject((own: OpenInventory) => own.select(everything).value);
   const listAll = (): ResolvedInventory => selectAll(inventory);
+  const controller = readController(start.system, start.readSettings(undefined));
   const views = new Map<string | undefined, ResolvedInventory>();
   return {
     describe: (folder) => ({
       files,
       playbookDir: folder,
+      controller,
       listAll,
       viewAll: () =>
         memo(

@@ -3,6 +3,10 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { readAnsibleConfig, type AnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import { expandPath } from '../../formats/ansible-config/expand-path.js';
 import { settings } from '../../formats/ansible-config/settings.js';
+import {
+  readTemplateSettings,
+  type TemplateSettings,
+} from '../../formats/ansible-config/template-settings.js';
 import type { System } from '../../base/platform/system.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { checkSettings } from './check-settings.js';
@@ -16,6 +20,15 @@ export interface PlaySettings {
   readonly mergesMaps: boolean;
   /** False if `vars_plugins_enabled` lacks the plugin that reads the folders. */
   readonly readsVarsFiles: boolean;
+  /** True if the folders are only read together with the inventory, and so not those of playbooks. */
+  readonly readsFilesEarly: boolean;
+  /** `playbook_vars_root`. Unless it is `top`, the folders beside roles and task files count. */
+  readonly varsRoot: string;
+  /** True if `force_valid_group_names` replaces characters in the names of groups. */
+  readonly renamesGroups: boolean;
+  readonly templates: TemplateSettings;
+  /** The version of ansible-core, if it has been started. */
+  readonly coreVersion?: string | undefined;
   /** The extensions of variables files. */
   readonly extensions: readonly string[];
   /** Ansible's `precedence`: the stages in which it reads the variables of groups. */
@@ -55,10 +68,31 @@ export function readPlaySettings(
         : resolve(system.cwd, playbookDir),
     mergesMaps: config.get(settings.DEFAULT_HASH_BEHAVIOUR)?.value === 'merge',
     readsVarsFiles: listVarsPlugins(config).includes('host_group_vars'),
+    readsFilesEarly: readsFilesEarly(config),
+    varsRoot: config.get(settings.PLAYBOOK_VARS_ROOT)?.value ?? 'top',
+    renamesGroups: renamesGroups(config),
+    templates: readTemplateSettings(config),
     extensions: config.get(settings.YAML_FILENAME_EXTENSIONS)?.value ?? defaultExtensions,
     precedence: config.get(settings.VARIABLE_PRECEDENCE)?.value ?? defaultPrecedence,
     refusal: checkSettings(system, config),
   };
+}
+
+/** The option `stage` of the plugin that reads the folders wins over `run_vars_plugins`. */
+function readsFilesEarly(config: AnsibleConfig): boolean {
+  const stage = config.get({
+    type: 'string',
+    env: ['ANSIBLE_VARS_PLUGIN_STAGE'],
+    ini: ['vars_host_group_vars.stage'],
+  });
+  return stage === undefined
+    ? config.get(settings.RUN_VARS_PLUGINS)?.value === 'start'
+    : stage.value === 'inventory';
+}
+
+export function renamesGroups(config: AnsibleConfig): boolean {
+  const value = config.get(settings.TRANSFORM_INVALID_GROUP_CHARS)?.value;
+  return value === 'always' || value === 'silently';
 }
 
 /** The settings for the playbooks in `folder`; unchanged without one. */

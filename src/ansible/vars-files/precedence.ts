@@ -123,7 +123,7 @@ export function openPlayFolders(system: System, settings: PlaySettings): PlayFol
     targets.includes(system.realPath(dirname(path)));
   const inventoryFolders = settings.inventoryFolders.map((folder) => system.realPath(folder));
   const inventory = all.filter((folder) => isIn(inventoryFolders, folder));
-  const play = all.filter((folder) => isIn([playFolder], folder));
+  const play = all.filter((folder) => !settings.readsFilesEarly && isIn([playFolder], folder));
   const paths = new Map<VarsFolder, Map<string, readonly VarsPath[]>>();
   const find = (folders: readonly VarsFolder[], kind: VarsKind, owners: readonly string[]): Stage =>
     folders

@@ -3,6 +3,7 @@
  * Loads late: only `diff` needs it.
  */
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
+import { readController } from '../../ansible/templates/controller.js';
 import { settings } from '../../formats/ansible-config/settings.js';
 import { hasErrors } from '../../base/diagnostics/diagnostic.js';
 import { revisionOf } from '../../tools/diff/operands.js';
@@ -91,7 +92,14 @@ function describeSide(
   return {
     name: { kind, name, commit, path: shown, exists: path !== undefined },
     inventory: path === undefined ? undefined : inventory,
-    side: { resolved, documents: [], exports: [], uses: [], folder: dirname(path ?? target) },
+    side: {
+      resolved,
+      documents: [],
+      exports: [],
+      uses: [],
+      folder: dirname(path ?? target),
+      controller: readController(system, inventory.readSettings(undefined)),
+    },
     diagnostics: [...diagnostics, ...viewAsPlay(inventory, resolved).diagnostics],
     valid: !hasErrors(diagnostics),
     path,

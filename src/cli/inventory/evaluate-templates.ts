@@ -8,6 +8,7 @@ import type { PlaybookOptions } from '../../ansible/playbooks/named-plays.js';
 import { listDistinct } from '../../ansible/templates/agree.js';
 import { containsTemplate } from '../../ansible/templates/convert-value.js';
 import { evaluateValue, type EvaluatedValue } from '../../ansible/templates/evaluate-value.js';
+import { isOldCoreNote } from '../../ansible/templates/old-cores.js';
 import { withTasks, type Task } from '../../ansible/templates/with-tasks.js';
 import { fail, type Result } from '../../base/data/result.js';
 import { escapeControls } from '../../base/text/terminal.js';
@@ -15,7 +16,7 @@ import type { Node } from '../../formats/yaml/node.js';
 import type { ResolvedInventory, ResolvedHost } from '../../inventory/resolve/resolved-host.js';
 import { explainResults } from '../../tools/query/explain/explain-templates.js';
 import type { LeafAddition } from '../../tools/query/explain/explain-text.js';
-import { describeResults } from '../../tools/query/explain/result-text.js';
+import { describeLeaves } from '../../tools/query/explain/result-text.js';
 import { evaluateHosts, type HostsEvaluation } from '../../tools/query/hosts/evaluate-hosts.js';
 import { lookUpValue, type NoValue } from '../../tools/query/show/look-up-value.js';
 import { describePlay } from '../../ansible/playbooks/model.js';
@@ -40,7 +41,7 @@ export async function describeTemplates(
   const results = await withTasks(inventory, shown, play, (listTasks) =>
     explainResults(shown.hosts.flatMap(listTasks), leaves, withReads),
   );
-  return new Map([...results].map(([leaf, own]) => [leaf, describeResults(own)]));
+  return describeLeaves(results);
 }
 
 export interface EvaluatedAnswer {
@@ -137,7 +138,9 @@ function notesText(
     warnings.some(
       ({ message, span }) => message === note || note.startsWith(`\`${span.source.name}\` `),
     );
-  const distinct = [...new Set(notes)].filter((note) => !isRepeated(note));
+  const distinct = [...new Set([...notes.filter(isOldCoreNote), ...notes])].filter(
+    (note) => !isRepeated(note),
+  );
   return [
     ...(isOfInventory
       ? ["evaluated with the inventory's values; add --playbook for those of a play"]

@@ -36,6 +36,7 @@ export const settings = {
   DEFAULT_ASK_VAULT_PASS: inDefaults('boolean', 'ask_vault_pass'),
   DEFAULT_HASH_BEHAVIOUR: inDefaults('string', 'hash_behaviour'),
   DEFAULT_HOST_LIST: inDefaults('pathlist', 'inventory'),
+  DEFAULT_JINJA2_NATIVE: inDefaults('boolean', 'jinja2_native'),
   DEFAULT_REMOTE_PORT: inDefaults('integer', 'remote_port'),
   DEFAULT_VAULT_ENCRYPT_IDENTITY: inDefaults('string', 'vault_encrypt_identity'),
   DEFAULT_VAULT_IDENTITY: inDefaults('string', 'vault_identity'),
@@ -62,6 +63,13 @@ export const settings = {
     ini: ['defaults.inventory_ignore_patterns', 'inventory.ignore_patterns'],
   },
   PLAYBOOK_DIR: inDefaults('path', 'playbook_dir'),
+  PLAYBOOK_VARS_ROOT: inDefaults('string', 'playbook_vars_root'),
+  RUN_VARS_PLUGINS: inDefaults('string', 'run_vars_plugins'),
+  TRANSFORM_INVALID_GROUP_CHARS: {
+    type: 'string',
+    env: ['ANSIBLE_TRANSFORM_INVALID_GROUP_CHARS'],
+    ini: ['defaults.force_valid_group_names'],
+  },
   VARIABLE_PRECEDENCE: inDefaults('list', 'precedence'),
   YAML_FILENAME_EXTENSIONS: {
     type: 'list',

@@ -20,6 +20,8 @@ interface NodeBase extends Span {
    * since its keys and length reveal part of the secret.
    */
   readonly sensitive?: boolean | undefined;
+  /** In Ansible's own files: the type that Python gives the value, if JSON has no such type. */
+  readonly pythonType?: 'date' | 'datetime' | 'bytes' | 'set' | 'tuple' | undefined;
 }
 
 export type ScalarNode =

@@ -61,6 +61,8 @@ export interface ResolvedInventory {
   readonly resolveAll?: () => ResolvedInventory;
   /** Set if the hosts include `group_vars` and `host_vars`: the inventory as `--list` prints it. */
   readonly listed?: ResolvedInventory;
+  /** True if a setting of Ansible replaces characters in the names of the groups that it receives. */
+  readonly hasRenamedGroups?: boolean;
   /** Set for an inventory in Ansible's own formats: its groups in Ansible's order, which the tags stand for. */
   readonly ordinaryGroups?: readonly OrdinaryGroup[];
 }

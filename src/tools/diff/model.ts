@@ -3,6 +3,7 @@
  * each difference, which lists all hosts that share it. Values are already formatted for display
  * and contain no secrets.
  */
+import type { Controller } from '../../ansible/templates/controller.js';
 import type { Layer } from '../../ansible/layers/host-layers.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
 import type { Document, Node, MapNode } from '../../formats/yaml/node.js';
@@ -24,6 +25,8 @@ export interface Side {
   readonly otherVars?: readonly MapNode[];
   /** The folder of the entry file. Paths are compared relative to it. */
   readonly folder: string;
+  /** The Ansible that would evaluate its templates. */
+  readonly controller?: Controller;
   /** The template files of its services that can be read, by absolute path. */
   readonly templates?: ReadonlyMap<string, TemplateFile>;
   readonly serviceTasks?: ReadonlyMap<string, ServiceTasks>;

@@ -22,6 +22,7 @@ import { startOf, type Source, type Span } from '../../base/source/source.js';
 import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import { markSecrets } from '../../inventory/types/sensitive-fields.js';
 import type { OwnExport } from '../../inventory/upstream/own-exports.js';
+import { readController } from '../../ansible/templates/controller.js';
 import { readPlaySettings } from '../../ansible/vars-files/play-settings.js';
 import { viewAsPlayDecrypted, type PlayOptions } from '../../ansible/layers/play-view.js';
 import { createEmptyInventory } from '../../inventory/model/empty-inventory.js';
@@ -115,7 +116,7 @@ export async function loadSide(
   const settings = await readFully(tree, () => readPlaySettings(states, [path], play.playbookDir));
   const inventory = openTyped(files, loaded.value, { whole: listed, settings, parse });
   const { value: resolved, diagnostics: unread } = await readFully(tree, () =>
-    viewAsPlayDecrypted(inventory, listed, play),
+    viewAsPlayDecrypted(inventory, inventory.select(everything).value, play),
   );
   const unsorted = [...loaded.diagnostics, ...diagnostics, ...applied.diagnostics, ...unread];
   const allDiagnostics = inReadingOrder(loaded.value, unsorted);
@@ -129,6 +130,7 @@ export async function loadSide(
       exports: applied.exports,
       uses: upstreams?.uses ?? [],
       folder: dirname(path),
+      controller: readController(system, settings),
       serviceTasks: await readFully(tree, () => readServiceTasks(files, listed.inventory)),
       templates: await readFully(tree, () =>
         readTemplates(files, listed.inventory, settings.playbookFolder),

@@ -13,7 +13,7 @@ from contextlib import contextmanager, suppress
 from itertools import chain
 from typing import IO, Any
 
-from ansible import constants, context
+from ansible import constants, context, release
 from ansible.cli.inventory import InventoryCLI
 from ansible.errors import AnsibleError
 from ansible.inventory.group import Group
@@ -40,6 +40,7 @@ def serve(lines: IO[bytes], answers: IO[str]) -> None:
         log.entries.clear()
 
     settings = {
+        "version": release.__version__,
         "hashBehaviour": constants.DEFAULT_HASH_BEHAVIOUR,
         "ignoredEnds": list(constants.INVENTORY_IGNORE_EXTS),
         "ignoredPatterns": list(constants.INVENTORY_IGNORE_PATTERNS),

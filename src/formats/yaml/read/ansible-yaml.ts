@@ -12,6 +12,8 @@ import { readText } from './full-parse.js';
 import { readLenientJson } from './json.js';
 import { parseDocument, type ParseText } from './parse.js';
 
+const mayHaveDate = /[\s,[]\d{4}-\d\d?-\d|!!timestamp/;
+
 /**
  * Returns the root, which is a null for an empty file, or the first reason why Ansible cannot read
  * the file. The error may quote the file.
@@ -27,9 +29,9 @@ export function parseAnsibleYaml(
   const [first] = strict.diagnostics;
   if (first?.code === 'syntax/control-character' || first?.code === 'syntax/whole-file-vault')
     return fail(first);
-  // What our own format accepts means the same to Ansible, and has the quicker readers.
+  // What our own format accepts means the same to Ansible, except for dates, and has the quicker readers.
   const { value: document, diagnostics } =
-    first === undefined && !strict.value.usesMarkers
+    first === undefined && !strict.value.usesMarkers && !mayHaveDate.test(source.text)
       ? strict
       : readText(source, source.text.replace(/[\x85\u2028\u2029]/g, '\n'), true, minAliasBudget);
   const error = diagnostics.find(({ code }) => code !== 'syntax/empty');

@@ -11,10 +11,10 @@ export function asPythonValue(node: Node, tag: string): Node | undefined {
       return node.kind === 'string' ? node : undefined;
     case '!!binary':
       return node.kind === 'string'
-        ? { ...node, value: Buffer.from(node.value, 'base64').toString() }
+        ? { ...node, value: Buffer.from(node.value, 'base64').toString(), pythonType: 'bytes' }
         : undefined;
     case '!!set':
-      return node.kind === 'map' ? listAt(node, node.entries.map(keyOf)) : undefined;
+      return node.kind === 'map' ? listAt(node, node.entries.map(keyOf), 'set') : undefined;
     case '!!omap':
     case '!!pairs':
       return node.kind === 'list' ? asPairs(node, node.items) : undefined;
@@ -26,7 +26,7 @@ export function asPythonValue(node: Node, tag: string): Node | undefined {
 function asPairs(list: Node, items: readonly Node[]): Node | undefined {
   const pairs = items.flatMap((item) =>
     item.kind === 'map' && item.entries.length === 1
-      ? item.entries.map((entry) => listAt(item, [keyOf(entry), entry.value]))
+      ? item.entries.map((entry) => listAt(item, [keyOf(entry), entry.value], 'tuple'))
       : [],
   );
   return pairs.length === items.length ? listAt(list, pairs) : undefined;
@@ -36,6 +36,6 @@ function keyOf(entry: Entry): Node {
   return { ...spanOf(entry), kind: 'string', value: entry.key };
 }
 
-function listAt(node: Node, items: readonly Node[]): Node {
-  return { ...spanOf(node), kind: 'list', items };
+function listAt(node: Node, items: readonly Node[], pythonType?: 'set' | 'tuple'): Node {
+  return { ...spanOf(node), kind: 'list', items, pythonType };
 }

@@ -139,7 +139,10 @@ export function dateNode(builder: Builder, start: number, end: number, text: str
       },
     );
   }
-  const node = stringNode(builder, start, end, iso ?? text);
+  const plain = stringNode(builder, start, end, iso ?? text);
+  const pythonType = iso?.includes('T') === true ? 'datetime' : 'date';
+  const node: Node =
+    builder.isLenient && plain.kind === 'string' ? { ...plain, pythonType } : plain;
   builder.dates.add(node);
   if (iso === undefined) builder.reported.add(node);
   return node;

@@ -1,6 +1,7 @@
 /** Collects the values that change through templates. */
 import type { Path } from '../../../ansible/templates/convert-value.js';
 import { notesOf } from '../../../ansible/templates/evaluate-value.js';
+import { isOldCoreNote } from '../../../ansible/templates/old-cores.js';
 import type { Evaluation } from '../../../ansible/templates/template-inventory.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { pathText } from '../../../base/text/path-text.js';
@@ -58,7 +59,9 @@ export function createCollector(common: readonly string[]): Collector {
       const hosts = [host];
       collected.last = { before, after, hosts };
       results.push({ old, new: current, hasPassword, hosts });
-      if (current !== secret && !hasPassword) for (const note of notesOf(after)) notes.add(note);
+      if (current !== secret && !hasPassword)
+        for (const note of [...before.notes.filter(isOldCoreNote), ...notesOf(after)])
+          notes.add(note);
     },
     attach(change) {
       const collected = byCause.get(change);

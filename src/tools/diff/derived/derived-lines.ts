@@ -8,6 +8,7 @@ import { contrast, line, maxValueLength, type Block } from '../change-line.js';
 import type { Change, DerivedResult, DerivedValue, TemplateResult } from '../model.js';
 import { joinResults, joinDerived } from './collect.js';
 import { withoutUnsafeMarks } from '../../../ansible/templates/evaluate-value.js';
+import { isOldCoreNote } from '../../../ansible/templates/old-cores.js';
 
 /** With more different results than this, one of them is shown as an example. */
 const maxResults = 3;
@@ -23,7 +24,9 @@ export function derivedLines(changes: readonly Change[]): Block {
       isInPlays ? '  through templates:' : "  through templates, with the inventory's values:",
     ]),
     ...values.flatMap((value) => valueLines(value, isInPlays)),
-    ...[...notes].map((note) => line(' ', [`  note: ${note}`])),
+    ...[...notes]
+      .filter((note) => !isOldCoreNote(note))
+      .map((note) => line(' ', [`  note: ${note}`])),
   ];
 }
 
@@ -35,7 +38,10 @@ export function summarizeDerived(changes: readonly Change[]): string {
     values.flatMap(({ name, isConnection }) => (isConnection ? name : [])),
   );
   const among = connections.size === 0 ? '' : ` (including ${[...connections].join(', ')})`;
-  return count === 0 ? '' : `; ${counted(count, 'value')} affected through templates${among}`;
+  const note = values.flatMap(({ notes }) => notes).find(isOldCoreNote);
+  return count === 0
+    ? ''
+    : `; ${counted(count, 'value')} affected through templates${among}${note ? `; ${note}` : ''}`;
 }
 
 /** Whether a change moves a connection variable through a template. */

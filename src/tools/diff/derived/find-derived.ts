@@ -128,7 +128,7 @@ function openSides(request: DerivedRequest): Readonly<Record<SideKey, EvaluatedS
   const open = (key: SideKey): EvaluatedSide => {
     const { resolved } = request[key];
     const viewAll = once(() => request.viewAll?.(key) ?? resolved);
-    const whole = { listAll: viewAll, viewAll, files };
+    const whole = { listAll: viewAll, viewAll, files, controller: request[key].controller };
     const evaluator = createEvaluator(toTemplateInventory(whole), { interpreter });
     return {
       evaluator,

@@ -4,6 +4,7 @@
  */
 import type { FileUse } from '../../../ansible/file-use/file-use.js';
 import type { OpenInventory } from '../../../ansible/layers/open-inventory.js';
+import { everything } from '../../../inventory/resolve/select.js';
 import { readBack } from '../../../ansible/output/read-back.js';
 import { listRoles } from '../../../ansible/playbooks/all-files.js';
 import { matchPlays } from '../../../ansible/playbooks/match-plays.js';
@@ -43,7 +44,7 @@ export function lintPlays(
     project: named,
     use,
     views,
-    matches: matchPlays(named, readBack(resolved)),
+    matches: matchPlays(named, readBack(inventory.select(everything).value)),
     listGroups: (host: string) => rank(host).map(({ name }) => name),
     mergesMaps: inventory.readSettings(undefined).mergesMaps,
   };

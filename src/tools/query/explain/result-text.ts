@@ -2,6 +2,7 @@
 import { gapLead } from '../../../ansible/playbooks/gap-messages.js';
 import { counted } from '../../../base/text/counted.js';
 import { withoutUnsafeMarks } from '../../../ansible/templates/evaluate-value.js';
+import { isOldCoreNote } from '../../../ansible/templates/old-cores.js';
 import { setterLead } from '../../../ansible/templates/play-notes.js';
 import type { Read } from '../../../ansible/templates/reads.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
@@ -22,8 +23,29 @@ import { describePlay } from '../../../ansible/playbooks/model.js';
 const maxOtherHosts = 10;
 const maxValueLength = 120;
 
+/** The note on an old core is printed once, below the first result that it is about. */
+export function describeLeaves<Leaf>(
+  results: ReadonlyMap<Leaf, readonly TaskResult[]>,
+): ReadonlyMap<Leaf, LeafAddition> {
+  const additions = new Map<Leaf, LeafAddition>();
+  let isNoted = false;
+  for (const [leaf, own] of results) {
+    const { lines, data } = describeResults(own);
+    const note: string | undefined = isNoted
+      ? undefined
+      : own.flatMap(({ notes }) => notes).find(isOldCoreNote);
+    isNoted ||= note !== undefined;
+    additions.set(leaf, { lines: note === undefined ? lines : [...lines, noteLine(note)], data });
+  }
+  return additions;
+}
+
+function noteLine(note: string): string {
+  return `  note       ${note}`;
+}
+
 /** There are several results if the named plays disagree. */
-export function describeResults(results: readonly TaskResult[]): LeafAddition {
+function describeResults(results: readonly TaskResult[]): LeafAddition {
   const data = results.map(({ play, ...result }) => ({
     play: play ? { name: play.play.name ?? null, place: locationData(play.play.node) } : null,
     ...resultData(result),
@@ -40,10 +62,10 @@ function resultLines(result: TaskResult): readonly string[] {
   if (reads === undefined)
     return [notes.length === 0 ? head : `${head}, with ${counted(notes.length, 'note')}`];
   // What plays could not read is listed below the explanation.
-  const own = notes.filter((note) => !note.startsWith(gapLead));
+  const own = notes.filter((note) => !note.startsWith(gapLead) && !isOldCoreNote(note));
   if (play === undefined && lacksPlayVariable(reads, notes))
     own.push('add --playbook FILE to evaluate it with the values of a play');
-  return [head, ...readLines(reads, '    '), ...own.map((note) => `  note       ${note}`)];
+  return [head, ...readLines(reads, '    '), ...own.map(noteLine)];
 }
 
 /** Whether a play or role sets a variable that is read, at any depth, and is not defined. */

@@ -1,0 +1,65 @@
+/**
+ * Finds out whether a template fails, where Ansible evaluates it although the result does not need it.
+ * A second evaluator does that, so that its secrets, reads and work stay out of the result.
+ */
+import { memo, once, oncePerObject } from '../../base/data/memo.js';
+import type { Node, StringNode } from '../../formats/yaml/node.js';
+import { containsTemplate, listTemplates, type Path } from './convert-value.js';
+import type { Scope, Scopes, Trial } from './scopes.js';
+import type { Evaluation, Lookup, Obstacle, TemplateInventory } from './template-inventory.js';
+
+interface SecondEvaluator extends Pick<Scopes, 'openScope' | 'scopeInHostvars'> {
+  readonly evaluate: (scope: Scope, node: Node, path: Path) => Evaluation;
+  readonly listLookups: (scope: Scope, node: StringNode) => readonly Lookup[];
+}
+
+const failures: ReadonlySet<Obstacle['kind']> = new Set(['undefined', 'error', 'cycle']);
+
+/** For each variable, the templates of other variables that are followed in search of a way back to it. */
+const maxFollowed = 100;
+
+export function createTrial(
+  inventory: TemplateInventory,
+  createEvaluator: (inventory: TemplateInventory) => SecondEvaluator,
+): Trial {
+  // Notes are left out, because a command may only search the plays for so many of them.
+  const evaluator = once(() =>
+    createEvaluator({
+      ...inventory,
+      variablesOf: (host) => ({ get: inventory.variablesOf(host).get }),
+    }),
+  );
+  const mirror = oncePerObject(({ host, isTask, variables: { get } }: Scope) =>
+    isTask ? evaluator().openScope(host, { get }) : evaluator().scopeInHostvars(host),
+  );
+  const fails: Trial['fails'] = (scope, node, path) => {
+    const result = evaluator().evaluate(mirror(scope), node, path);
+    return result.kind === 'unknown' && !result.isSecret && failures.has(result.obstacle.kind);
+  };
+  const failsAsWhole = (scope: Scope, name: string): boolean => {
+    const names = new Set([name]);
+    let followed = 0;
+    for (const next of names) {
+      const value = scope.variables.get(next);
+      for (const { node, path } of value === undefined ? [] : listTemplates(value, [next])) {
+        if (next !== name && ++followed > maxFollowed) return false;
+        if (fails(scope, node, path) && next === name) return true;
+        for (const read of evaluator().listLookups(mirror(scope), node)) {
+          if ((read.host ?? read.group) !== undefined) continue;
+          if (read.name === name) return true;
+          names.add(read.name);
+        }
+      }
+    }
+    return false;
+  };
+  const answers = oncePerObject((_scope: Scope) => new Map<string, boolean>());
+  return {
+    fails,
+    failsAsWhole(scope, name) {
+      const value = scope.variables.get(name);
+      if (value?.kind !== 'map' && value?.kind !== 'list') return false;
+      return containsTemplate(value) && memo(answers(scope), name, () => failsAsWhole(scope, name));
+    },
+  };
+}
