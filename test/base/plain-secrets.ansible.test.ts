@@ -1,6 +1,6 @@
 /** What may be published hides the unencrypted secrets that `lint` recognises; what prints values on request does not. */
 import { expect } from 'chai';
-import { findWrittenSecrets } from '../../src/base/secrecy/plain-secrets.js';
+import { findWrittenSecrets } from '../../src/base/secrecy/written-secrets.js';
 import { renderText } from '../../src/base/diagnostics/render-text.js';
 import { diagnostic } from '../../src/base/diagnostics/diagnostic.js';
 import { temporaryFolder } from '../support/ansible.js';
@@ -26,7 +26,13 @@ describe('unencrypted secrets', () => {
     ['a:\n  secret: |\n    one\n\n    two\n  b: x', 'one\n\n    two'],
     ['pass: "open\nb: 1', '"open'],
     ['secret:\n  token: one\n  b: 2\npass: {token: two}', 'one', 'two'],
-    ['pass: "{{ x }}"\ntoken: !vault |\n  00\nsecret: no\nbypass: x\nx: &a 1\napikey: *a\npasswd:'],
+    ['pass: "{{ x }}"\ntoken: !vault |\n  00\nsecret: no\nbypass: x\nx: &a 1\ny: *a\npasswd:'],
+    ['x: &a one\napikey: *a', 'one'],
+    ['tokens: [one, "t w o"]\ndb_passwords: {app: three, user: x}', 'one', 't w o', 'three'],
+    ['api_token:\n- one # c\n- name: x\nb:\n- x', 'one'],
+    ['db_passwords:\n  app: &a one\n\n  web: "two"\n  other: *a\nb: x', 'one', 'two'],
+    ['url: mysql://app:o@ne@db/x?ssl=1&password=two', 'o@ne', 'two', 'two'],
+    ['a: http://db:80/x@y\nb: ssh://git@db:22\nc: db://app:{{pw}}@db\nmax_tokens: 100'],
   ] as const)
     it(`are found in ${JSON.stringify(text)}`, () => {
       const written = findWrittenSecrets(text).map(({ start, end }) => text.slice(start, end));

@@ -14,7 +14,7 @@ import type { Play, Project } from './model.js';
 import { isTemplated } from './name-pattern.js';
 import type { Gap } from './project-files.js';
 import type { VarsSource } from './role-order.js';
-import { hidePlainSecrets } from '../../base/secrecy/plain-secrets.js';
+import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
 
 /** A host as the inventory and the variables folders of a play describe it. */
 export interface PlayHost {
@@ -107,6 +107,6 @@ function toRaw(name: string, value: Node | 'uncertain' | undefined): Raw | undef
   const unknown = { kind: 'unknown', reason: name } as const;
   if (value === undefined)
     return /^(?:ansible_|inventory_|(?:hostvars|groups|vars)$)/.test(name) ? unknown : undefined;
-  if (value === 'uncertain' || holdsRedacted(hidePlainSecrets(value, name))) return unknown;
+  if (value === 'uncertain' || holdsRedacted(hidePlainSecrets(value, [name]))) return unknown;
   return rawOfNode(value);
 }

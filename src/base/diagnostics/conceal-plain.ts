@@ -5,7 +5,7 @@
  */
 import type { Diagnostic } from './diagnostic.js';
 import { memo } from '../data/memo.js';
-import { findWrittenSecrets } from '../secrecy/plain-secrets.js';
+import { findWrittenSecrets } from '../secrecy/written-secrets.js';
 import { redactRanges } from '../secrecy/redact-text.js';
 import { redacted } from '../secrecy/secrecy.js';
 import { lineRange, positionAt } from '../source/position.js';

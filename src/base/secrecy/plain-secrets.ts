@@ -1,124 +1,64 @@
 /**
- * Recognises unencrypted secrets by the names of their keys, in values and in text that may not
- * parse. `lint` reports them, and whatever may be published hides them: diagnostics, reports and
- * the text of `diff`. Commands that print values on request do not.
+ * Recognises unencrypted secrets by the names of their keys. `lint` reports those that are certain
+ * enough. Whatever may be published hides these and more: see `hide-plain-secrets.ts` for values,
+ * and `written-secrets.ts` for text. Commands that print values on request hide nothing.
  */
-import { memo } from '../data/memo.js';
-import type { OffsetRange } from '../source/ranges.js';
-import { asSensitive, isSensitive, type InspectedValue } from './secrecy.js';
+import { isSensitive, type InspectedValue } from './secrecy.js';
+import { classifyName, isDescription } from './secret-names.js';
 
-const secretName =
-  /(?:^|[_-])(?:password|passwd|passphrase|pass|secret|token|api[_-]?key)$|^ansible_(?:\w+_)?(?:secret_access|session)_key$/i;
-
-/**
- * Whether the key suggests a secret, and the value is a number or a string. Empty strings and
- * templates do not count. Nor do paths and URLs, except in Ansible's own variables, which never
- * take one for a password.
- */
-export function isPlainSecret(key: string, node: InspectedValue): boolean {
-  if (!secretName.test(key) || isSensitive(node)) return false;
-  const { kind, value } = node;
-  if (kind === 'int' || kind === 'float') return true;
-  if ((kind !== 'string' && kind !== 'unsafe') || typeof value !== 'string') return false;
-  if (value === '' || (kind === 'string' && /\{[{%]/.test(value))) return false;
-  return key.startsWith('ansible_') || !/^(?:[~/]|\.\.?\/|https?:)/.test(value);
-}
-
-interface KeyedValue extends InspectedValue {
+export interface KeyedValue extends InspectedValue {
   readonly items?: readonly KeyedValue[];
   readonly entries?: readonly { readonly key: string; readonly value: KeyedValue }[];
 }
 
-const hiddenValues = new WeakMap<KeyedValue, KeyedValue>();
+/** Whether the key names a secret, and the value can be one. */
+export function isPlainSecret(key: string, node: InspectedValue): boolean {
+  return classifyName(key) === 'secret' && canBeSecret(node, key);
+}
+
+/** Like `isPlainSecret`, but also for a word under a name that only suggests a secret. */
+export function mayBePlainSecret(key: string, node: InspectedValue): boolean {
+  const name = classifyName(key);
+  if (name === undefined || !canBeSecret(node, key)) return false;
+  return name === 'secret' || !/^(?:[-\d.]+|yes|no|true|false|on|off)$/i.test(String(node.value));
+}
 
 /**
- * Marks the unencrypted secrets in a value as sensitive, so that they are displayed as redacted.
- * `key` is the value's own key. Returns the same object if there are none.
+ * Whether a value is a number or a string. Empty strings and templates do not count. Nor do paths
+ * and URLs, except in Ansible's own passwords.
  */
-export function hidePlainSecrets<T extends KeyedValue>(node: T, key = ''): T {
-  const { items, entries, words } = node;
-  if (isPlainSecret(key, node)) return asSensitive(node);
-  if (words !== undefined || (items ?? entries) === undefined) return node;
-  return memo(hiddenValues, node, () => {
-    const parts = entries ?? items?.map((value) => ({ key: '', value })) ?? [];
-    const hidden = parts.map((part) => ({
-      ...part,
-      value: hidePlainSecrets(part.value, part.key),
-    }));
-    if (hidden.every(({ value }, index) => value === parts[index]?.value)) return node;
-    return entries
-      ? { ...node, entries: hidden }
-      : { ...node, items: hidden.map(({ value }) => value) };
-  }) as T;
+export function canBeSecret(node: InspectedValue, key = ''): boolean {
+  if (isSensitive(node)) return false;
+  const { kind, value } = node;
+  if (kind === 'int' || kind === 'float') return true;
+  if ((kind !== 'string' && kind !== 'unsafe') || typeof value !== 'string') return false;
+  if (value === '' || (kind === 'string' && /\{[{%]/.test(value))) return false;
+  if (key.startsWith('ansible_') && classifyName(key) === 'secret') return true;
+  return !/^(?:[~/]|\.\.?\/|https?:)/.test(value) || isBase64(value);
 }
 
-/** The value of a secret in a text, without its quotes. */
-export interface WrittenSecret extends OffsetRange {
-  readonly key: string;
+/** One in 64 random values starts with a slash. Unlike a path, it has padding or mixes cases wildly. */
+function isBase64(text: string): boolean {
+  if (!/^[A-Za-z\d+/]{8,}={0,2}$/.test(text)) return false;
+  return /[+=]/.test(text) || (text.match(/[a-z\d][A-Z]|[A-Z][A-Z\d]|\d[a-z]/g)?.length ?? 0) > 2;
 }
 
-/** A name with its `:` or `=`, and the anchor and tag of the value. */
-const assignment =
-  /(?<![\w-])([\w-]+)["']?[ \t]*([:=])[ \t]*((?:(?:&[\w-]+|!(?:unsafe|vault|!\w+))(?:[ \t]+|$)){0,2})/gm;
-const quoted = /"(?:[^"\\\r\n]|\\.)*"(?![^\s,}\]])|'(?:[^'\r\n]|'')*'(?![^\s,}\]])/y;
-/** A bracket that is not just the first character of a word. */
-const collection = /^[[{](?![^\s,:\]}]+(?:[\r\n]|$))/;
-/** Such as `${network.token}`, which names an export. */
-const reference = /^\$\{[\w-]+\.[^{}]*\}$/;
-const notSecret = /^(?:true|false|yes|no|on|off|null|none|~|[[{]|\$(?:\{|ANSIBLE_VAULT).*)$/is;
+/** SOPS and eyaml write `ENC[METHOD,…]`. */
+const ciphertext = /^\s*(?:ENC\[\w+,[^\]]*\]\s*$|\$ANSIBLE_VAULT;)/;
 
 /**
- * Finds the secrets in YAML, JSON, INI or a message, from `NAME: VALUE` and `NAME=VALUE` alone. In
- * case of doubt, a value extends to the end of its line.
+ * The secrets that a key holds without any encryption: its value, or the items and values directly
+ * in it. A list or map called `secrets` usually has only their names.
  */
-export function findWrittenSecrets(text: string): readonly WrittenSecret[] {
-  const secrets: WrittenSecret[] = [];
-  const anchors = new Set(text.match(/&[\w-]+/g)?.map((anchor) => `*${anchor.slice(1)}`));
-  const pattern = new RegExp(assignment);
-  for (let match = pattern.exec(text); match !== null; match = pattern.exec(text)) {
-    const [, key = '', sign = '', properties = ''] = match;
-    if (!secretName.test(key) || properties.includes('!vault')) continue;
-    const { start, end, isQuoted } = findValue(text, match.index, pattern.lastIndex, sign);
-    const value = text.slice(start, end);
-    const kind = properties.includes('!unsafe') ? 'unsafe' : 'string';
-    const isLiteral = isQuoted
-      ? !reference.test(value)
-      : !(notSecret.test(value) || anchors.has(value));
-    if (isLiteral && isPlainSecret(key, { kind, value })) secrets.push({ key, start, end });
-    pattern.lastIndex = Math.max(end, pattern.lastIndex);
-  }
-  return secrets;
-}
-
-/** How far the start of a line is searched for. Only flow style makes lines this long. */
-const maxKeyColumn = 200;
-
-function findValue(
-  text: string,
-  keyStart: number,
-  start: number,
-  sign: string,
-): OffsetRange & { readonly isQuoted: boolean } {
-  quoted.lastIndex = start;
-  if (quoted.test(text)) return { start: start + 1, end: quoted.lastIndex - 1, isQuoted: true };
-  if (sign === ':' && collection.test(text.slice(start, start + maxKeyColumn)))
-    return { start, end: start + 1, isQuoted: false };
-  const before = text.slice(Math.max(0, keyStart - maxKeyColumn), keyStart);
-  const prefix = before.slice(before.lastIndexOf('\n') + 1);
-  const startsLine = /^[\s"'-]*$/.test(prefix);
-  const inLine = sign === '=' ? /(?<!\s)\s+[\w-]+=|\s#|$/gm : /[,}]|\s#|$/gm;
-  const ending = startsLine ? /\s#|$/gm : inLine;
-  ending.lastIndex = start;
-  const end = ending.exec(text)?.index ?? text.length;
-  if (sign === '=' || !startsLine) return { start, end, isQuoted: false };
-  // A scalar of YAML continues on the lines that are indented further than its key.
-  const continuation = new RegExp(String.raw`(?:[ \t\r]*\n)+ {${prefix.length + 1},}[^\r\n]*`, 'y');
-  let last = end;
-  for (continuation.lastIndex = end; continuation.test(text);) last = continuation.lastIndex;
-  const value = text.slice(start, last);
-  const isCollection = start === end && /^\s*(?:[-#[{!]|\S+:(?:\s|$))/.test(value);
-  const [header = ''] = /^(?:[|>][-+\d]*(?=\s))?\s*/.exec(value) ?? [];
-  return isCollection
-    ? { start, end, isQuoted: false }
-    : { start: start + header.length, end: last, isQuoted: false };
+export function listUnencrypted<T extends KeyedValue>(key: string, node: T): readonly T[] {
+  const name = classifyName(key);
+  if (name === undefined || name === 'possible' || isSensitive(node)) return [];
+  const values = node.entries?.flatMap((entry) =>
+    isDescription(entry.key) || classifyName(entry.key) === 'secret' ? [] : entry.value,
+  );
+  if (name === 'secrets' && /secrets/i.test(key)) return [];
+  const candidates = node.items ?? (name === 'secret' ? [node] : (values ?? []));
+  return (candidates as readonly T[]).filter(
+    (value) => canBeSecret(value, key) && !ciphertext.test(String(value.value)),
+  );
 }

@@ -15,7 +15,7 @@ import {
 import type { Node } from '../../formats/yaml/node.js';
 import { mirrorSecrets } from './mirror-secrets.js';
 import type { Parts, DisplayValue } from './model.js';
-import { hidePlainSecrets } from '../../base/secrecy/plain-secrets.js';
+import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
 
 const json: JsonStyle = { unit: '', redact: true, markTemplates: false };
 const words: JsonStyle = { ...json, inWords: true };
@@ -27,10 +27,10 @@ export const redactedDisplay: DisplayValue = {
   isSecret: true,
 };
 
-/** Formats a merged value, whose key is `key`. Only its words hide unencrypted secrets. */
-export function displayNode(node: Node, key?: string): DisplayValue {
+/** Formats a merged value, to which `keys` lead. Only its words hide unencrypted secrets. */
+export function displayNode(node: Node, keys?: readonly string[]): DisplayValue {
   const isSecret = holdsRedacted(node);
-  const hidden = hidePlainSecrets(node, key);
+  const hidden = hidePlainSecrets(node, keys);
   return {
     json: nodeToJson(node, json, ''),
     words: wordsOf(hidden),
@@ -44,14 +44,14 @@ export function displayNode(node: Node, key?: string): DisplayValue {
 export function displaySide(
   node: Node,
   counterpart: Node | undefined,
-  key: string | undefined,
+  keys: readonly string[],
 ): DisplayValue {
   const mayBeSecret =
     counterpart !== undefined &&
     holdsSensitive(counterpart) &&
     node.kind !== 'unknown' &&
     !holdsRedacted(node);
-  return mayBeSecret ? redactedDisplay : displayNode(mirrorSecrets(node, counterpart), key);
+  return mayBeSecret ? redactedDisplay : displayNode(mirrorSecrets(node, counterpart), keys);
 }
 
 function holdsPlainText(node: Node): boolean {

@@ -127,5 +127,5 @@ function displayType({ type }: OwnExport, otherExport: OwnExport): DisplayValue 
 }
 
 function displayValue(name: string, value: Node, isSecret: boolean): DisplayValue {
-  return isSecret ? redactedDisplay : displayNode(value, name);
+  return isSecret ? redactedDisplay : displayNode(value, [name]);
 }

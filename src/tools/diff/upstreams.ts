@@ -149,6 +149,6 @@ function displayResult(
     : displaySide(
         result.value,
         'value' in counterpart ? counterpart.value : undefined,
-        name.split('.').at(-1),
+        name.split('.').slice(1),
       );
 }

@@ -85,10 +85,10 @@ function changeOf({ difference, origin, hosts }: SharedDifference): Change {
     keys,
     old: old && {
       ...(before === name ? {} : { name: before }),
-      value: displaySide(old, current, oldKeys.at(-1)),
+      value: displaySide(old, current, oldKeys),
       span: origin.old,
     },
-    new: current && { value: displaySide(current, old, keys.at(-1)), span: origin.new },
+    new: current && { value: displaySide(current, old, keys), span: origin.new },
     hosts: namesOf(hosts),
     cause: origin.cause,
     isSameLayer: origin.isSameLayer,

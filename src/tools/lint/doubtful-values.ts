@@ -12,7 +12,7 @@ import { plain, type Finding } from './finding.js';
 import { filesOf, type Linted } from './linted.js';
 import { walkNodes } from '../../formats/yaml/walk.js';
 import { pushAll } from '../../base/data/arrays.js';
-import { isPlainSecret } from '../../base/secrecy/plain-secrets.js';
+import { listUnencrypted } from '../../base/secrecy/plain-secrets.js';
 
 export function* findDoubtfulValues(linted: Linted): Generator<Finding | undefined> {
   const files = filesOf(linted);
@@ -53,7 +53,8 @@ export function checkEntries(layer: Node, visited: Set<Node>): Diagnostic[] {
   const check = (_: Node, entry: Entry | undefined): void => {
     if (entry === undefined) return;
     pushAll(hints, versionFaults(entry));
-    if (isPlainSecret(entry.key, entry.value)) hints.push(plainSecret(entry));
+    const secrets = listUnencrypted(entry.key, entry.value);
+    if (secrets.length > 0) hints.push(plainSecret(entry, secrets));
   };
   walkNodes(layer, check, visited);
   return hints;
@@ -83,7 +84,7 @@ function versionFaults({ key, value }: Entry): Diagnostic[] {
 }
 
 /** The message does not contain the value, and the source excerpt hides it. */
-function plainSecret({ key, value, source, start, end }: Entry): Diagnostic {
+function plainSecret({ key, source, start, end }: Entry, secrets: readonly Node[]): Diagnostic {
   const finding = diagnostic(
     'lint/plain-secret',
     { source, start, end },
@@ -92,5 +93,5 @@ function plainSecret({ key, value, source, start, end }: Entry): Diagnostic {
       help: `run \`ansible-vault encrypt_string --stdin-name ${key}\` and use the \`!vault\` value that it prints`,
     },
   );
-  return { ...finding, secrets: [[value]] };
+  return { ...finding, secrets: [secrets] };
 }

@@ -26,7 +26,7 @@ import type {
   PageSetting,
   PageTag,
 } from '@inventory-script/report-page/shape';
-import { hidePlainSecrets } from '../../base/secrecy/plain-secrets.js';
+import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import { pathFrom } from '../../base/source/path-from.js';
 import { taskFiles } from '../../inventory/model/service-files.js';

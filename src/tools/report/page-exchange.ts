@@ -23,7 +23,7 @@ import type {
   PageValue,
 } from '@inventory-script/report-page/shape';
 import { walkNodes } from '../../formats/yaml/walk.js';
-import { hidePlainSecrets } from '../../base/secrecy/plain-secrets.js';
+import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
 
 /** The state of the inventory itself, if it exports anything. */
 export interface AppliedState {
@@ -89,7 +89,7 @@ export function pageExports(
         applied === undefined
           ? null
           : valueText(
-              hidePlainSecrets(markSecrets(applied.value, ownExport), ownExport.name),
+              hidePlainSecrets(markSecrets(applied.value, ownExport), [ownExport.name]),
               sensitive,
             );
       const value = declared.value ?? before;
@@ -138,7 +138,7 @@ function pageValue(
     value:
       value === undefined || !isKnown(value)
         ? null
-        : valueText(hidePlainSecrets(value, name), sensitive),
+        : valueText(hidePlainSecrets(value, [name]), sensitive),
   };
 }
 

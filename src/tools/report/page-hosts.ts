@@ -12,7 +12,7 @@ import { explainLeaves } from '../../ansible/layers/fold.js';
 import { layersOf, type Layer } from '../../ansible/layers/host-layers.js';
 import type { Ledger } from './page-ledger.js';
 import type { PageHost, PageKind } from '@inventory-script/report-page/shape';
-import { hidePlainSecrets } from '../../base/secrecy/plain-secrets.js';
+import { hidePlainSecrets } from '../../base/secrecy/hide-plain-secrets.js';
 
 /** The indexes that the page uses for names. */
 export interface NameIndexes {

@@ -54,7 +54,7 @@ export function compareFiles(
   );
   const changes = all.map(({ keys, old, new: current }): Change => {
     const aspect = (node: Node | undefined, other: Node | undefined): Change['old'] =>
-      node && { value: displaySide(node, other, keys.at(-1)), span: spanOf(node) };
+      node && { value: displaySide(node, other, keys), span: spanOf(node) };
     const isSameLayer = old !== undefined && current !== undefined;
     return {
       subject: 'variable',

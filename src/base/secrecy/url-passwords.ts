@@ -1,0 +1,22 @@
+/** Finds the credentials in the URLs of a text. */
+import type { OffsetRange } from '../source/ranges.js';
+import { classifyName } from './secret-names.js';
+
+/** A password may contain `@`, or `/` if it does not look like a port with a path. */
+const afterUser = /:\/\/[^\s/:"]*:(?!\d+[/,;?'])([^\s/"]+|[^\s@"]{1,200})@/dg;
+/** A long user name without a password is a token. */
+const asUser = /https?:\/\/([\w-]{20,})@/dg;
+const parameter = /[?&;]([\w-]+)=([^\s&;#"']+)/dg;
+/** A template, or a reference to an export. */
+const placeholder = /^(?:\{[{%]|\$\{)/;
+
+export function findUrlPasswords(text: string): readonly OffsetRange[] {
+  if (!text.includes('://')) return [];
+  const parameters = [...text.matchAll(parameter)].filter(
+    ([, name = '']) => classifyName(name) === 'secret',
+  );
+  return [...text.matchAll(afterUser), ...text.matchAll(asUser), ...parameters].flatMap((match) => {
+    const [start = 0, end = 0] = match.indices?.at(-1) ?? [];
+    return placeholder.test(text.slice(start, end)) ? [] : { start, end };
+  });
+}
