@@ -32,7 +32,10 @@ const allowedImporters: Readonly<Record<string, readonly string[]>> = {
   'js-yaml': ['formats/yaml'],
   '@inventory-script/report-page/shape': ['tools/report'],
   '@inventory-script/jinja': ['inventory/expr'],
-  '@inventory-script/jinja/open-templates': ['inventory/upstream/template-danger.ts'],
+  '@inventory-script/jinja/open-templates': [
+    'inventory/expr',
+    'inventory/upstream/template-danger.ts',
+  ],
   '@inventory-script/jinja/values': ['inventory/expr'],
   ajv: ['inventory/schema'],
   yargs: ['cli/arguments/yargs-parse.ts'],

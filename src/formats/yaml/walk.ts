@@ -43,12 +43,12 @@ export function listParts(node: Node): readonly Node[] {
 }
 
 /** A copy of a list or map with its items or values replaced. Anything else is returned as it is. */
-export function mapParts(node: Node, change: (part: Node) => Node): Node {
-  if (node.kind === 'list') return { ...node, items: node.items.map((item) => change(item)) };
+export function mapParts(node: Node, change: (part: Node, index: number) => Node): Node {
+  if (node.kind === 'list') return { ...node, items: node.items.map(change) };
   if (node.kind !== 'map') return node;
   return {
     ...node,
-    entries: node.entries.map((entry) => ({ ...entry, value: change(entry.value) })),
+    entries: node.entries.map((entry, index) => ({ ...entry, value: change(entry.value, index) })),
   };
 }
 

@@ -93,27 +93,45 @@ export function nodeOfResult(result: Final, span: Span): Node | undefined {
       start,
       end,
     };
-  const bareSpan = { source, start, end };
-  if (result === null) return { kind: 'null', ...bareSpan };
-  if (typeof result === 'boolean') return { kind: 'bool', value: result, ...bareSpan };
-  if (typeof result === 'bigint')
-    return { kind: 'int', value: isSafe(result) ? Number(result) : result, ...bareSpan };
+  if (result === null) return { kind: 'null', source, start, end };
+  if (typeof result === 'boolean') return { kind: 'bool', value: result, source, start, end };
+  if (typeof result === 'bigint') {
+    const number = Number(result);
+    return {
+      kind: 'int',
+      value: Number.isSafeInteger(number) ? number : result,
+      source,
+      start,
+      end,
+    };
+  }
   if (typeof result === 'number')
-    return Number.isFinite(result) ? { kind: 'float', value: result, ...bareSpan } : undefined;
-  if (result.kind === 'vault') return { kind: 'vault', value: result.ciphertext, ...bareSpan };
+    return Number.isFinite(result)
+      ? { kind: 'float', value: result, source, start, end }
+      : undefined;
+  if (result.kind === 'vault')
+    return { kind: 'vault', value: result.ciphertext, source, start, end };
   if (result.kind === 'list') {
     const items = result.items
       .map((item) => nodeOfResult(item, span))
       .filter((item) => item !== undefined);
-    return items.length < result.items.length ? undefined : { kind: 'list', items, ...bareSpan };
+    return items.length < result.items.length
+      ? undefined
+      : { kind: 'list', items, source, start, end };
   }
   const entries: Entry[] = [];
   for (const { key, value } of result.entries.values()) {
     const node = nodeOfResult(value, span);
     if (node === undefined) return undefined;
-    entries.push({ key: typeof key === 'string' ? key : jsonKey(key), value: node, ...bareSpan });
+    entries.push({
+      key: typeof key === 'string' ? key : jsonKey(key),
+      value: node,
+      source,
+      start,
+      end,
+    });
   }
-  return { kind: 'map', entries, ...bareSpan };
+  return { kind: 'map', entries, source, start, end };
 }
 
 /** The value of an expression that reads an unknown value: it is unknown as well. */
@@ -140,10 +158,6 @@ export function nodeOfUnknown(
 function jsonKey(key: null | boolean | bigint | number): string {
   if (key === null) return 'null';
   return typeof key === 'boolean' ? String(key) : (textOfResult(key) ?? '');
-}
-
-function isSafe(value: bigint): boolean {
-  return value >= BigInt(Number.MIN_SAFE_INTEGER) && value <= BigInt(Number.MAX_SAFE_INTEGER);
 }
 
 function isList(data: Data): data is readonly Data[] {

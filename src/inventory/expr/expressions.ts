@@ -56,6 +56,7 @@ export {
   type TemplateText,
   type Unknown,
 } from '@inventory-script/jinja';
+export { openTemplates } from '@inventory-script/jinja/open-templates';
 import { fail, ok, type Result } from '../../base/data/result.js';
 
 /** The parsed result, or the error. */

@@ -12,7 +12,7 @@ import { pathText } from '../../base/text/path-text.js';
 import { contrast, line, maxValueLength, type Block, type ChangeLine } from './change-line.js';
 import { derivedLines, movesConnection, summarizeDerived } from './derived/derived-lines.js';
 import { groupByHosts, type HostGroup } from './host-groups.js';
-import { partDifference, type PartDifference } from './part-differences.js';
+import { maxShortChange, partDifference, type PartDifference } from './part-differences.js';
 import type { Aspect, Cause, Change, Diff, Subject, DisplayValue } from './model.js';
 import { counted } from '../../base/text/counted.js';
 import { shorten } from '../../base/text/shorten.js';
@@ -255,14 +255,14 @@ function valueLines(
     ];
   }
   const [before, after] = contrast(valueText(old), valueText(current));
-  const isLong = valueText(old).length + valueText(current).length > 60;
+  const isLong = valueText(old).length + valueText(current).length > maxShortChange;
   const parts = isLong ? partDifference(old.value, current.value) : undefined;
   if (parts !== undefined)
     return [
       line(sign, [title, hostsText, positionsText({ old, new: current })]),
       ...partLines(parts),
     ];
-  if (before.length + after.length <= 60)
+  if (before.length + after.length <= maxShortChange)
     return [
       line(sign, [title, `${before} → ${after}`, hostsText, positionsText({ old, new: current })]),
     ];

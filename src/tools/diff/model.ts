@@ -170,7 +170,13 @@ export interface DerivedValue {
   /** Several of them may be equal: `joinResults` joins those. */
   readonly results: readonly DerivedResult[];
   /** Sentences about what could make a play see other results. */
-  readonly notes: readonly string[];
+  readonly notes: readonly Note[];
+}
+
+export interface Note {
+  readonly text: string;
+  /** For text and Markdown: without a name that was computed from a value. */
+  readonly published: string;
 }
 
 /** The hosts on which a template has the same old and new result. */
@@ -178,14 +184,16 @@ export interface DerivedResult {
   readonly hosts: readonly string[];
   readonly old: TemplateResult;
   readonly new: TemplateResult;
-  /** True if it has read an unencrypted password, so that only JSON shows it. */
-  readonly hasPassword: boolean;
 }
 
-/** A `node` holds no secret. It is formatted only if it is shown, because most are not. */
+/**
+ * A `node` holds no encrypted secret. Only JSON shows it and the `reason`, because they may quote
+ * any variable. Text and Markdown show what `publish` returns.
+ */
 export type TemplateResult =
-  | { readonly kind: 'value'; readonly node: Node }
-  | { readonly kind: 'unknown'; readonly reason: string }
+  | { readonly kind: 'value'; readonly node: Node; readonly publish: () => Node }
+  | { readonly kind: 'unknown'; readonly reason: string; readonly publish: () => string }
+  | { readonly kind: 'too-large' }
   | { readonly kind: 'omit' }
   | { readonly kind: 'secret' };
 

@@ -4,6 +4,9 @@
  */
 import type { DisplayValue } from './model.js';
 
+/** Up to this length of both values together, a change is printed whole and not in parts. */
+export const maxShortChange = 60;
+
 export interface PartDifference {
   readonly unit: 'items' | 'lines';
   readonly counts: readonly [number, number];

@@ -6,6 +6,7 @@ import { jsonList, jsonObject, type JsonStyle } from '../../inventory/model/json
 import { positionAt } from '../../base/source/position.js';
 import type { Span } from '../../base/source/source.js';
 import { originData } from '../query/explain/explain-text.js';
+import { createAllowance } from './derived/allowance.js';
 import { derivedJson } from './derived/derived-json.js';
 import { hostSets } from './host-groups.js';
 import type { Aspect, Cause, Change, Diff } from './model.js';
@@ -14,8 +15,12 @@ import type { SideName, SideNames } from './render-text.js';
 const style: JsonStyle = { unit: '  ', redact: true, markTemplates: false };
 type Pairs = readonly (readonly [string, string])[];
 
-/** The JSON text with a final newline. */
-export function renderDiffJson({ changes, hosts }: Diff, { old, new: current }: SideNames): string {
+/** The JSON text with a final newline. Diffs in one document share their `allowance`. */
+export function renderDiffJson(
+  { changes, hosts }: Diff,
+  { old, new: current }: SideNames,
+  allowance = createAllowance(),
+): string {
   const setOf = hostSets();
   const sets: (readonly string[])[] = [];
   const numberOf = (names: readonly string[]): number => {
@@ -25,7 +30,7 @@ export function renderDiffJson({ changes, hosts }: Diff, { old, new: current }: 
   };
   // The sets of the changes themselves keep their numbers, whatever their templates add.
   for (const change of changes) if (change.hosts !== undefined) numberOf(change.hosts);
-  const texts = changes.map((change) => changeJson(change, numberOf));
+  const texts = changes.map((change) => changeJson(change, numberOf, allowance));
   const text = jsonObject(
     [
       ['format', '1'],
@@ -84,6 +89,7 @@ export function changeJson(
     derived,
   }: Change,
   numberOf: (names: readonly string[]) => number = () => 0,
+  allowance = createAllowance(),
 ): string {
   return object([
     ['subject', string(subject)],
@@ -112,7 +118,7 @@ export function changeJson(
     ),
     ...optional('host_count', hosts, (names) => String(names.length)),
     ...optional('host_set', hosts, (names) => String(numberOf(names))),
-    ...optional('derived', derived, (values) => derivedJson(values, numberOf)),
+    ...optional('derived', derived, (values) => derivedJson(values, numberOf, allowance)),
   ]);
 }
 

@@ -8,6 +8,7 @@ import { counted } from '../../base/text/counted.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { sectionsOf, summaryOf } from './lines.js';
 import type { Diff } from './model.js';
+import { createAllowance } from './derived/allowance.js';
 import { renderDiffJson } from './render-json.js';
 import { codeSpan, maxMarkdownLength, renderDiffMarkdown, sharesOf } from './render-markdown.js';
 import { renderDiffText, type DiffPaint, type SideNames } from './render-text.js';
@@ -46,6 +47,7 @@ export function renderSeveralText(inventories: readonly InventoryDiff[], paint: 
 /** `{format, equal, inventories: [{file, status, causes, diff?}]}`; `diff` as for one inventory. */
 export function renderSeveralJson(inventories: readonly InventoryDiff[]): string {
   const style: JsonStyle = { unit: '  ', redact: true, markTemplates: false };
+  const allowance = createAllowance();
   const items = inventories.map((inventory) => {
     const { file, causes, result } = inventory;
     const fields = Object.entries({ file, status: statusOf(inventory), causes }).map(
@@ -54,7 +56,7 @@ export function renderSeveralJson(inventories: readonly InventoryDiff[]): string
     if (typeof result === 'object')
       fields.push([
         'diff',
-        renderDiffJson(result.diff, result.names).trimEnd().replaceAll('\n', '\n      '),
+        renderDiffJson(result.diff, result.names, allowance).trimEnd().replaceAll('\n', '\n      '),
       ]);
     return jsonObject(fields, style, '    ');
   });

@@ -185,7 +185,7 @@ describe('with playbooks,', () => {
     expect(stdout.match(/(?<=^~ {3})\w.*/gm)).to.have.members([
       'own  "db.org" → "db.net"  on 1 host: db1',
       'peer  1 → 2  on 2 hosts: web[1:2]',
-      'url  "org/shop" → "net/shop"  on 2 hosts: web[1:2]',
+      'url  "org{{ path }}" → "net{{ path }}"  on 2 hosts: web[1:2]',
     ]);
   });
 

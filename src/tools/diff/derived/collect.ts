@@ -7,18 +7,30 @@ import { memo, oncePerObject } from '../../../base/data/memo.js';
 import { pathText } from '../../../base/text/path-text.js';
 import { isConnectionVariable } from '../../../inventory/model/connection.js';
 import { nodeToJson, type JsonStyle } from '../../../inventory/model/json.js';
-import type { Change, DerivedResult, DerivedValue, TemplateResult } from '../model.js';
+import type { Change, DerivedResult, DerivedValue, SideKey, TemplateResult } from '../model.js';
 import type { Node } from '../../../formats/yaml/node.js';
 import { pushAll } from '../../../base/data/arrays.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
+import { isAssumption } from '../../../ansible/templates/scopes.js';
+import { redacted } from '../../../base/secrecy/secrecy.js';
+import type { Allowance } from './allowance.js';
+import type { Publisher, WrittenValue } from './publish.js';
+
+/** A value of a host on one side, with its result. */
+export interface EvaluatedValue extends WrittenValue {
+  readonly evaluation: Evaluation;
+}
+
+export interface CollectorContext {
+  /** Every value gets these notes. */
+  readonly notes: readonly string[];
+  readonly allowance: Allowance;
+  readonly publishers: Readonly<Record<SideKey, () => Publisher>>;
+  readonly isWritten: (name: string) => boolean;
+}
 
 export interface Collector {
-  readonly add: (
-    cause: Change,
-    host: string,
-    path: Path,
-    results: readonly [old: Evaluation, current: Evaluation],
-  ) => void;
+  readonly add: (cause: Change, results: Readonly<Record<SideKey, EvaluatedValue>>) => void;
   /** Returns a change with what was added for it. */
   readonly attach: (change: Change) => Change;
 }
@@ -34,11 +46,13 @@ const secret: TemplateResult = { kind: 'secret' };
 const omitted: TemplateResult = { kind: 'omit' };
 const style: JsonStyle = { unit: '', redact: true, markTemplates: false };
 
-/** Every value gets the notes in `common`. */
-export function createCollector(common: readonly string[]): Collector {
+export function createCollector(context: CollectorContext): Collector {
+  const { notes: common, allowance, publishers, isWritten } = context;
   const byCause = new Map<Change, Map<unknown, Collected>>();
   return {
-    add(cause, host, path, [before, after]) {
+    add(cause, values) {
+      const { path, pair, evaluation: after } = values.new;
+      const [host, before] = [pair.new.host.name, values.old.evaluation];
       const byPath = memo(byCause, cause, () => new Map<unknown, Collected>());
       const collected = memo(byPath, path.length === 1 ? path[0] : pathText(path), () => ({
         path,
@@ -53,13 +67,17 @@ export function createCollector(common: readonly string[]): Collector {
       }
       // The plain text on one side may be the secret of the other.
       const isSecret = involvesSecret(before) || involvesSecret(after);
-      const old = isSecret ? secret : toResult(before);
-      const current = isSecret ? secret : toResult(after);
       const hasPassword = before.hasPassword || after.hasPassword;
+      const [old, current] = isSecret
+        ? [secret, secret]
+        : allowance(
+            toResult(values.old, publishers.old, hasPassword),
+            toResult(values.new, publishers.new, hasPassword),
+          );
       const hosts = [host];
       collected.last = { before, after, hosts };
-      results.push({ old, new: current, hasPassword, hosts });
-      if (current !== secret && !hasPassword)
+      results.push({ old, new: current, hosts });
+      if (!isSecret && !hasPassword)
         for (const note of [...before.notes.filter(isOldCoreNote), ...notesOf(after)])
           notes.add(note);
     },
@@ -68,7 +86,9 @@ export function createCollector(common: readonly string[]): Collector {
       if (collected === undefined) return change;
       return {
         ...change,
-        derived: [...collected.values()].map(toDerived).sort(connectionFirst),
+        derived: [...collected.values()]
+          .map((value) => toDerived(value, isWritten))
+          .sort(connectionFirst),
       };
     },
   };
@@ -81,27 +101,45 @@ function involvesSecret(evaluation: Evaluation): boolean {
   );
 }
 
-function toResult(evaluation: Evaluation): TemplateResult {
+function toResult(
+  { evaluation, ...written }: EvaluatedValue,
+  publisher: () => Publisher,
+  hasPassword: boolean,
+): TemplateResult {
   if (evaluation.kind === 'omit') return omitted;
-  return evaluation.kind === 'unknown'
-    ? { kind: 'unknown', reason: evaluation.obstacle.message }
-    : { kind: 'value', node: evaluation.value };
+  if (evaluation.kind === 'value')
+    return {
+      kind: 'value',
+      node: evaluation.value,
+      publish: () => publisher().outline(written, hasPassword),
+    };
+  const { obstacle } = evaluation;
+  return {
+    kind: 'unknown',
+    reason: obstacle.message,
+    publish: () => publisher().explain(written, obstacle),
+  };
 }
 
-/** Joins the hosts that have equal results. Gives up if there are more than `limit` different ones. */
+/** Joins the hosts whose results have the same key. Gives up if there are more than `limit` keys. */
 export function joinResults(
   results: readonly DerivedResult[],
+  keyOfResult = keyOfWholeResult,
   limit = Infinity,
 ): readonly DerivedResult[] | undefined {
   const joined = new Map<string, DerivedResult & { readonly hosts: string[] }>();
   for (const result of results) {
-    const old = keyOf(result.old);
-    const key = `${String(result.hasPassword)} ${old.length} ${old}${keyOf(result.new)}`;
-    pushAll(memo(joined, key, () => ({ ...result, hosts: [] })).hosts, result.hosts);
+    const same = memo(joined, keyOfResult(result), () => ({ ...result, hosts: [] }));
+    pushAll(same.hosts, result.hosts);
     if (joined.size > limit) return undefined;
   }
   // Several plays may report the same result for a host.
   return [...joined.values()].map((result) => ({ ...result, hosts: [...new Set(result.hosts)] }));
+}
+
+export function keyOfWholeResult(result: DerivedResult): string {
+  const old = keyOf(result.old);
+  return `${old.length} ${old}${keyOf(result.new)}`;
 }
 
 /** A large result is usually the same object on many hosts. */
@@ -113,15 +151,26 @@ function keyOf(result: TemplateResult): string {
   return result.node.kind === 'string' ? `'${result.node.value}` : keyOfNode(result.node);
 }
 
-function toDerived({ path, results, notes }: Collected): DerivedValue {
+function toDerived(
+  { path, results, notes }: Collected,
+  isWritten: (name: string) => boolean,
+): DerivedValue {
   const keys = path.map(String);
   return {
     name: pathText(keys),
     keys,
     isConnection: isConnectionVariable(keys[0] ?? ''),
     results,
-    notes: [...notes],
+    notes: [...notes].map((text) => ({ text, published: hideComputedName(text, isWritten) })),
   };
+}
+
+/** An assumption names what is missing, as in `hostvars[x]`, where `x` may hold anything. */
+function hideComputedName(note: string, isWritten: (name: string) => boolean): string {
+  if (!isAssumption(note)) return note;
+  return note.replace(/`(.*)`/s, (quoted, name: string) =>
+    name.split(/\W+/).every(isWritten) ? quoted : redacted,
+  );
 }
 
 function connectionFirst(
@@ -137,7 +186,9 @@ export function joinDerived(values: readonly DerivedValue[]): readonly DerivedVa
     .map((same) => ({
       ...same[0],
       results: same.flatMap(({ results }) => results),
-      notes: [...new Set(same.flatMap(({ notes }) => notes))],
+      notes: [
+        ...new Map(same.flatMap(({ notes }) => notes).map((note) => [note.text, note])).values(),
+      ],
     }))
     .sort(connectionFirst);
 }

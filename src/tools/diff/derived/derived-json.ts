@@ -3,6 +3,7 @@ import { withoutUnsafeMarks } from '../../../ansible/templates/evaluate-value.js
 import { nodeToJson, type JsonStyle } from '../../../inventory/model/json.js';
 import { redactedDisplay } from '../display.js';
 import type { DerivedResult, DerivedValue, TemplateResult } from '../model.js';
+import type { Allowance } from './allowance.js';
 import { joinResults } from './collect.js';
 
 const style: JsonStyle = { unit: '', redact: true, markTemplates: false };
@@ -11,12 +12,15 @@ const style: JsonStyle = { unit: '', redact: true, markTemplates: false };
 export function derivedJson(
   values: readonly DerivedValue[],
   numberOf: (hosts: readonly string[]) => number,
+  allowance: Allowance,
 ): string {
-  const resultJson = ({ old, new: current, hosts }: DerivedResult): string =>
-    `{"old": ${sideJson(old)}, "new": ${sideJson(current)}, "host_count": ${hosts.length}, "host_set": ${numberOf(hosts)}}`;
+  const resultJson = ({ hosts, ...result }: DerivedResult): string => {
+    const [old, current] = allowance(result.old, result.new);
+    return `{"old": ${sideJson(old)}, "new": ${sideJson(current)}, "host_count": ${hosts.length}, "host_set": ${numberOf(hosts)}}`;
+  };
   const texts = values.map(
     ({ name, keys, isConnection, results, notes }) =>
-      `{"name": ${JSON.stringify(name)}, "keys": ${JSON.stringify(keys)}, "connection": ${String(isConnection)}, "notes": ${JSON.stringify(notes)}, "results": [${(joinResults(results) ?? []).map(resultJson).join(', ')}]}`,
+      `{"name": ${JSON.stringify(name)}, "keys": ${JSON.stringify(keys)}, "connection": ${String(isConnection)}, "notes": ${JSON.stringify(notes.map(({ text }) => text))}, "results": [${(joinResults(results) ?? []).map(resultJson).join(', ')}]}`,
   );
   return `[${texts.join(', ')}]`;
 }
@@ -27,6 +31,9 @@ function sideJson(result: TemplateResult): string {
       return `{"value": ${nodeToJson(withoutUnsafeMarks(result.node), style, '')}}`;
     case 'unknown':
       return `{"unknown": ${JSON.stringify(result.reason)}}`;
+    case 'too-large':
+      // `omitted` stands for Ansible's `omit`.
+      return '{"unknown": "omitted, because the results exceed the limit on their size", "too_large": true}';
     case 'omit':
       return '{"omitted": true}';
     case 'secret':

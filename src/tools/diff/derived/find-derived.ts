@@ -5,7 +5,7 @@
  * Loads late: only inventories with templates need it.
  */
 import { containsTemplate, type Path } from '../../../ansible/templates/convert-value.js';
-import { createEvaluator, type Evaluator } from '../../../ansible/templates/evaluator.js';
+import { createEvaluator } from '../../../ansible/templates/evaluator.js';
 import {
   toTemplateInventory,
   variablesOfHost,
@@ -15,9 +15,9 @@ import type { Evaluation } from '../../../ansible/templates/template-inventory.j
 import { byCodePoint } from '../../../base/data/order.js';
 import { isSensitive } from '../../../base/secrecy/secrecy.js';
 import { findEntry, type Node } from '../../../formats/yaml/node.js';
-import { createInterpreter } from '../../../inventory/expr/expressions.js';
+import { createInterpreter, type Interpreter } from '../../../inventory/expr/expressions.js';
 import { variableName } from '../../../inventory/model/safe-name.js';
-import type { ResolvedHost, ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
+import type { ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
 import type { HostPair } from '../match-hosts.js';
 import type { Change, Side, SideKey } from '../model.js';
 import { sameValue } from '../node-differences.js';
@@ -29,6 +29,8 @@ import {
   type Start,
 } from './causes.js';
 import { createCollector, type Collector } from './collect.js';
+import { chargingOmitted, createAllowance, type Allowance } from './allowance.js';
+import { createPublisher, type EvaluatedSide } from './publish.js';
 import { followReaders, type Readers } from './reach.js';
 import { once } from '../../../base/data/memo.js';
 
@@ -44,6 +46,8 @@ export interface DerivedRequest {
   readonly viewAll?: (key: SideKey) => ResolvedInventory;
   /** Notes that hold for every result. */
   readonly notes?: readonly string[];
+  /** Pass the same one to requests that are to share the limit on their results. */
+  readonly allowance?: Allowance;
 }
 
 /** The variables of a host that follow from its name and its groups. */
@@ -76,10 +80,19 @@ export function withDerivedValues(
     ...new Set([...everywhere, ...roots.keys(), ...changed.filter((name) => edited.has(name))]),
   ].sort(byCodePoint);
   if (ofTouched.length === 0) return changes;
-  const sides = openSides(request);
+  const interpreter = createInterpreter();
+  const sides = openSides(request, interpreter);
   const [old, current] = [sides.old.evaluator.inventory, sides.new.evaluator.inventory];
   const findCause = createCauseFinder({ index, old, new: current, roots });
-  const collector = createCollector(request.notes ?? []);
+  const collector = createCollector({
+    notes: request.notes ?? [],
+    allowance: chargingOmitted(request.allowance ?? createAllowance(), interpreter),
+    publishers: {
+      old: once(() => createPublisher(sides, 'old', index)),
+      new: once(() => createPublisher(sides, 'new', index)),
+    },
+    isWritten: sides.new.evaluator.isWritten,
+  });
   const touched = listOwnChanges(changes);
   const run: Run = {
     index,
@@ -97,7 +110,7 @@ export function withDerivedValues(
       const onlyCause =
         hasStructure || request.viewAll || ofOthers.has(name) ? undefined : (own ?? undefined);
       const [before, after] = [scopes.old.variables.get(name), scopes.new.variables.get(name)];
-      compareValues({ run, scopes, onlyCause }, [name], before, after);
+      compareValues({ run, pair, scopes, onlyCause }, [name], before, after);
     }
   }
   return changes.map(collector.attach);
@@ -112,14 +125,11 @@ function listOwnChanges(changes: readonly Change[]): ReadonlyMap<string, Change 
   return own;
 }
 
-interface EvaluatedSide {
-  readonly evaluator: Evaluator;
-  readonly openScope: (host: ResolvedHost) => Scope;
-}
-
 /** Both sides share the limits, and the paths of the newer one, so that `inventory_dir` is equal. */
-function openSides(request: DerivedRequest): Readonly<Record<SideKey, EvaluatedSide>> {
-  const interpreter = createInterpreter();
+function openSides(
+  request: DerivedRequest,
+  interpreter: Interpreter,
+): Readonly<Record<SideKey, EvaluatedSide>> {
   const { resolved: newer, documents } = request.new;
   const files =
     newer.ordinaryGroups === undefined
@@ -149,6 +159,7 @@ interface Run {
 
 interface HostRun {
   readonly run: Run;
+  readonly pair: HostPair;
   readonly scopes: Readonly<Record<SideKey, Scope>>;
   /** Set if no other change can reach the variable on this host. */
   readonly onlyCause: Change | undefined;
@@ -172,7 +183,7 @@ function compareValues(
 }
 
 function compareResults(host: HostRun, path: Path, old: Node, current: Node): void {
-  const { run, scopes, onlyCause } = host;
+  const { run, pair, scopes, onlyCause } = host;
   const { sides, index, findCause } = run;
   const before = sides.old.evaluator.evaluate(scopes.old, old, path);
   const after = sides.new.evaluator.evaluate(scopes.new, current, path);
@@ -187,7 +198,11 @@ function compareResults(host: HostRun, path: Path, old: Node, current: Node): vo
     findCause({ evaluator: sides.new.evaluator, scope: scopes.new, node: current, path }) ??
     findCause({ evaluator: sides.old.evaluator, scope: scopes.old, node: old, path }) ??
     (isCertain ? run.fallback : undefined);
-  if (cause !== undefined) run.collector.add(cause, scopes.new.host, path, [before, after]);
+  if (cause === undefined) return;
+  run.collector.add(cause, {
+    old: { pair, path, node: old, evaluation: before },
+    new: { pair, path, node: current, evaluation: after },
+  });
 }
 
 function isPublicResult({ kind, isSecret }: Evaluation): boolean {

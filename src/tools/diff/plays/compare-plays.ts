@@ -25,6 +25,7 @@ import { relativePath } from '../../../base/source/relative-path.js';
 import type { ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
 import { findReach, findLoaded, listUncompared, listInVarsFolders } from './find-reach.js';
 import { amendDiff } from './amend-diff.js';
+import { createAllowance } from '../derived/allowance.js';
 import { joinDerived } from '../derived/collect.js';
 
 export interface PlayChanges {
@@ -70,7 +71,12 @@ function compareSides(
 ): PlayChanges {
   const { old, new: current } = mapBoth(sides, ({ side }) => side.resolved);
   const { pairs, added } = matchHosts(old, current);
-  const comparison = { sides, pairs, renames: findTagRenames(old, current) };
+  const comparison = {
+    sides,
+    pairs,
+    renames: findTagRenames(old, current),
+    allowance: createAllowance(),
+  };
   const changedFolders = new Set(owners.map(({ side, parent }) => relativePath(side.root, parent)));
   const isBesideChange = ({ folder }: Play): boolean =>
     [sides.old, sides.new].some(({ root }) => changedFolders.has(relativePath(root, folder.path)));

@@ -20,10 +20,13 @@ import { relativePath } from '../../../base/source/relative-path.js';
 import { safeName } from '../../../inventory/model/safe-name.js';
 import { compareUnreadFiles } from '../unread-files.js';
 import type { ResolvedInventory } from '../../../inventory/resolve/resolved-host.js';
+import type { Allowance } from '../derived/allowance.js';
 import { addDerivedValues } from '../derived/add-derived.js';
 
 export interface Comparison {
   readonly sides: Both<PlaySide>;
+  /** For the results of templates in all plays. */
+  readonly allowance: Allowance;
   readonly pairs: readonly HostPair[];
   readonly renames: TagRenames;
 }
@@ -243,7 +246,7 @@ type CaseResult = Pick<ViewChanges, 'changes' | 'differences'>;
 
 /** With a `basis`, the layers are complete, and templates are evaluated. */
 function compareCase(
-  { sides, renames }: Comparison,
+  { sides, renames, allowance }: Comparison,
   { contexts, hosts }: Case,
   basis?: 'inventory' | 'play',
 ): CaseResult {
@@ -275,6 +278,7 @@ function compareCase(
           ...views,
           pairs,
           viewAll,
+          allowance,
           notes: basis === 'play' ? [] : [withoutPlayVars],
         });
   const unread = compareUnreadFiles(views.old, views.new);

@@ -1,4 +1,5 @@
 /** `hosts --evaluate`: filters hosts by a condition, and replaces the templates that are printed by their results. */
+import { createRoom, type TakeRoom } from '../../../ansible/templates/result-room.js';
 import { containsTemplate } from '../../../ansible/templates/convert-value.js';
 import {
   evaluateValue,
@@ -68,14 +69,18 @@ interface Problem {
 interface Run {
   readonly notes: Set<string>;
   isEvaluated: boolean;
-  /** What is left of `maxOutput`. */
-  room: number;
+  readonly takeRoom: TakeRoom;
   /** By the sentence that describes them. */
   readonly unknownValues: Map<string, Problem>;
 }
 
 function startRun(): Run {
-  return { notes: new Set(), isEvaluated: false, room: maxOutput, unknownValues: new Map() };
+  return {
+    notes: new Set(),
+    isEvaluated: false,
+    takeRoom: createRoom(maxOutput, smallResult),
+    unknownValues: new Map(),
+  };
 }
 
 export function evaluateHosts(
@@ -235,19 +240,8 @@ const maxOutput = 200_000_000;
 const smallResult = 2_000;
 const tooLarge = 'the results for all hosts are too large to print';
 
-/** Deducts roughly the printed size of a result. If it does not fit, returns the reason. */
+/** If a result does not fit, returns the reason. */
 function takeRoom(run: Run, result: Node | undefined): string | undefined {
-  let left = run.room + smallResult;
-  const fits = (node: Node, depth: number, key = ''): boolean => {
-    const value = 'value' in node ? String(node.value) : '';
-    left -= 8 + 2 * depth + key.length + value.length;
-    if (left < 0) return false;
-    if (node.kind === 'list') return node.items.every((item) => fits(item, depth + 1));
-    return (
-      node.kind !== 'map' || node.entries.every((entry) => fits(entry.value, depth + 1, entry.key))
-    );
-  };
-  const isFitting = result === undefined || fits(result, 0);
-  run.room = Math.max(0, Math.min(run.room, left));
+  const isFitting = result === undefined || run.takeRoom([result]);
   return isFitting ? undefined : tooLarge;
 }
