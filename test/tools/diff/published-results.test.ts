@@ -48,11 +48,8 @@ describe('a result in the text of diff', () => {
     ['{{ a if region == "north" else b }}', notShown, { a: 's3cr-a', b: 's3cr-b' }],
     ['run {{ args }}', notShown, { args: '{{ code }} {{ region }}' }],
     ['{{ fixed }} {{ region }}', '"{{ fixed }} south"', { fixed: 's3cr-{{ port }}' }],
-    [
-      ['-k', 's3cr', '{{ code }}', '{{ region }}', 1],
-      '["<redacted>", "<redacted>", "{{ code }}", "south", 1]',
-    ],
-    [[{ id: 's3cr', at: '{{ region }}' }], '[{"id": "<redacted>", "at": "south"}]'],
+    [['-k', 's3cr', '{{ code }}', '{{ region }}', 1], '["…", "…", "{{ code }}", "south", 1]'],
+    [[{ id: 's3cr', at: '{{ region }}' }], '[{"id": "…", "at": "south"}]'],
     [{ a: '{{ code }}/{{ region }}' }, 'x.a  "{{ code }}/north" → "{{ code }}/south"'],
     ['{{ db.at }} {{ db.id }}', '"south {{ db.id }}"', { db: { id: 's3cr', at: '{{ region }}' } }],
     ['{{ db.values() | join }}', notShown, { db: { id: 's3cr', at: '{{ region }}' } }],

@@ -10,7 +10,7 @@ import { hideValues } from '../../../ansible/templates/obstacles.js';
 import type { Scope } from '../../../ansible/templates/scopes.js';
 import type { Evaluation, Obstacle } from '../../../ansible/templates/template-inventory.js';
 import { memo, oncePerObject } from '../../../base/data/memo.js';
-import { asSensitive } from '../../../base/secrecy/secrecy.js';
+import { asSensitive, isSensitive } from '../../../base/secrecy/secrecy.js';
 import { spanOf } from '../../../base/source/source.js';
 import { findEntry, type Node, type StringNode } from '../../../formats/yaml/node.js';
 import { listParts } from '../../../formats/yaml/walk.js';
@@ -114,7 +114,8 @@ function outline(context: Context, node: Node, marked: Node | undefined): Node |
     const items = node.items.flatMap((item, index) => outline(context, item, parts[index]) ?? []);
     return { ...node, items };
   }
-  if (node.kind !== 'map') return marked ?? hiddenAt(node);
+  if (node.kind !== 'map')
+    return marked === undefined || isSensitive(marked) ? elided(node) : marked;
   const entries = node.entries.flatMap((entry, index) => {
     const value = outline(context, entry.value, parts[index]);
     return value === undefined ? [] : { ...entry, value };
@@ -172,6 +173,11 @@ function splitTemplate(node: StringNode): readonly (string | Output)[] | undefin
     });
     return text.endsWith('\n') ? [...pieces, '\n'] : pieces;
   });
+}
+
+/** Most strings beside a template in a list are no secrets, and should not look like one. */
+function elided(node: Node): Node {
+  return { ...spanOf(node), kind: 'string', value: '…' };
 }
 
 function hiddenAt(node: Node): Node {
