@@ -15,6 +15,8 @@ export interface DumpOptions {
   readonly indent: string | undefined;
   readonly sortKeys: boolean;
   readonly ascii: boolean;
+  /** True for Python's own encoder. That of Ansible writes dates as text. */
+  readonly refusesDates?: boolean;
   readonly separators: readonly [string, string] | undefined;
 }
 
@@ -76,7 +78,7 @@ function dumpValue(run: Run, value: Value, options: Settings, margin: string): s
       ),
     );
   }
-  if (resolved.kind === 'datetime')
+  if (resolved.kind === 'datetime' && options.refusesDates !== true)
     return quoteJson(formatDateTime(resolved).replace(' ', 'T'), options.ascii);
   return resolved.kind === 'vault'
     ? failWithSafeMessage('unsupported', vaultErrorMessage)

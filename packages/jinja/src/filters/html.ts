@@ -77,6 +77,7 @@ function toJson(run: Run, value: Value, args: BoundArguments): string {
     indent: indent === null ? undefined : ' '.repeat(Math.min(1000, Number(args.int('indent')))),
     sortKeys: true,
     ascii: true,
+    refusesDates: true,
     separators: undefined,
   });
   return text.replace(

@@ -4,7 +4,8 @@ import { spendText } from '../limits.js';
 import { toFloat } from '../floats.js';
 import { floatText, repr, str } from '../repr.js';
 import { requireDefined, type Arguments, type Run } from '../run.js';
-import { isNumber, typeName, type Value } from '../values.js';
+import { isNumber, isObject, typeName, type Value } from '../values.js';
+import { strftime } from './strftime.js';
 import { fixed, general, pad, scientific } from './number.js';
 
 export function formatBraces(run: Run, text: string, args: Arguments): string {
@@ -112,6 +113,11 @@ const specification =
 /** Python's `format(value, spec)`. */
 export function formatValue(run: Run, value: Value, spec: string): string {
   if (spec === '') return str(run, value);
+  if (isObject(value) && value.kind === 'datetime') return strftime(value, spec);
+  return formatScalar(value, spec);
+}
+
+function formatScalar(value: Value, spec: string): string {
   const match =
     specification.exec(spec) ?? fail('value', `invalid format specification \`${spec}\``);
   const [, fill, align, sign, , alternative, zero, width, group, precision, type] = match;
