@@ -132,7 +132,8 @@ ansible/unread-play-file:
 ansible/uncertain-value:
   cause: >-
     With `--playbook`, a value depends on the play, on the version of Ansible, or on a task such as `set_fact`,
-    `include_vars` or `group_by`. Conditions are not evaluated, so only a run can decide.
+    `include_vars` or `group_by`. Conditions are not evaluated, so only a run can decide. The warning also names a
+    setting such as `playbook_vars_root`, whose effect on values is not followed in full.
   example:
     inventory.yaml: |
       hosts:
