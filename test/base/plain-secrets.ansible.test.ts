@@ -27,6 +27,7 @@ describe('unencrypted secrets', () => {
     ['pass: "open\nb: 1', '"open'],
     ['secret:\n  token: one\n  b: 2\npass: {token: two}', 'one', 'two'],
     ['pass: "{{ x }}"\ntoken: !vault |\n  00\nsecret: no\nbypass: x\nx: &a 1\ny: *a\npasswd:'],
+    ['a: x\rtokens:\r- one\r\n- two\rb: x', 'one', 'two'],
     ['x: &a one\napikey: *a', 'one'],
     ['tokens: [one, "t w o"]\ndb_passwords: {app: three, user: x}', 'one', 't w o', 'three'],
     ['api_token:\n- one # c\n- name: x\nb:\n- x', 'one'],

@@ -73,7 +73,7 @@ const blockMember = new RegExp(
   'dmy',
 );
 /** The indentation of the next line that is neither empty nor a comment. */
-const nextLine = /\n( *)(?=[^\s#])/g;
+const nextLine = /[\r\n]( *)(?=[^\s#])/g;
 
 /** The scalars directly in the list that begins at `start`, or in the map if `key` is a plural. */
 function listMembers(
@@ -119,7 +119,7 @@ function* listChildLines(text: string, keyStart: number): Generator<number> {
 
 function textBeforeKey(text: string, keyStart: number): string {
   const before = text.slice(Math.max(0, keyStart - maxKeyColumn), keyStart);
-  return before.slice(before.lastIndexOf('\n') + 1);
+  return before.slice(Math.max(before.lastIndexOf('\n'), before.lastIndexOf('\r')) + 1);
 }
 
 /** How far the start of a line is searched for. Only flow style makes lines this long. */
