@@ -103,13 +103,13 @@ function listTexts(
 
 /** An attribute without a fixed type is stored as `{value, type}`. What is inside is not wrapped again. */
 function unwrap(node: Node, isInstance = false): Node {
-  if (node.kind !== 'map') return mapParts(node, unwrap);
+  if (node.kind !== 'map') return mapParts(node, (part) => unwrap(part));
   const [value, type] = ['value', 'type'].map((key) => findEntry(node, key)?.value);
   const isType = /^(?:string|number|bool|list|set|map|object|tuple)$/.test(
     textOf(type?.kind === 'list' ? type.items[0] : type) ?? '',
   );
   if (!isInstance && node.entries.length === 2 && value !== undefined && isType) return value;
-  return mapParts(node, unwrap);
+  return mapParts(node, (part) => unwrap(part));
 }
 
 /** Follows a path of `sensitive_attributes`. A step into a set has no key, so the whole set counts. */
