@@ -2,7 +2,7 @@
  * The folders of Python packages in which Ansible looks for collections after its collections
  * paths. They follow from where Ansible is installed, so no Python is started.
  */
-import { delimiter, dirname, join, resolve } from 'node:path';
+import { basename, delimiter, dirname, join, resolve } from 'node:path';
 import { expandPath } from '../../formats/ansible-config/expand-path.js';
 import type { AnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import type { System } from '../../base/platform/system.js';
@@ -33,10 +33,20 @@ function listPrefixes(system: System): readonly string[] {
   const ansible =
     findBesideWheel(system, 'ansible-inventory') ?? findProgram(system, 'ansible-inventory');
   if (ansible === undefined) return [];
-  const prefix = dirname(dirname(system.realPath(ansible)));
+  const prefix = dirname(dirname(system.realPath(followShim(system, ansible))));
   if (system.kindOf(join(prefix, 'pyvenv.cfg')) === 'file') return [prefix];
   const local = prefix === '/usr' ? ['/usr/local'] : [];
   return [expandPath(system, system.cwd, '~/.local'), ...local, prefix];
+}
+
+/** The program behind a shim of pyenv, if only one of its Pythons has it. */
+function followShim(system: System, path: string): string {
+  if (basename(dirname(path)) !== 'shims') return path;
+  const versions = join(dirname(dirname(path)), 'versions');
+  const [only, ...others] = (system.listFolder(versions) ?? [])
+    .map((version) => join(versions, version, 'bin', basename(path)))
+    .filter((program) => system.kindOf(program) === 'file');
+  return only === undefined || others.length > 0 ? path : only;
 }
 
 function listBelowPrefix(system: System, prefix: string): readonly string[] {

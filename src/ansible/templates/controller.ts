@@ -21,7 +21,7 @@ export function readController(system: System, play: PlaySettings): Controller {
   return { connectionDefaults, oldCore: isOld ? { ...rest, version } : undefined };
 }
 
-/** Undefined without Ansible, or if its command is a wrapper such as a shim of pyenv. */
+/** Undefined without Ansible, or if its command is a wrapper. */
 function findCoreVersion(system: System): string | undefined {
   for (const folder of listInstallationFolders(system)) {
     const read = system.readFile(join(folder, 'ansible/release.py'));
