@@ -18,6 +18,7 @@ import type { Node } from '../../src/formats/yaml/node.js';
 import { temporaryFolder } from './ansible.js';
 import { fixtureFolder } from './golden.js';
 import { varyNotation } from './vary-notation.js';
+import { openFiles } from '../../src/ansible/files/files.js';
 
 const groups = ['all', 'a', 'B', 'g10', 'g9', 'z'];
 const hosts = ['h1', 'h2', 'h3'];
@@ -159,7 +160,9 @@ export async function compareWithAnsible(
     after(flag).map((value) => `${flag}=${value}`),
   );
   const request = { ...detected, vault, playbookDir: after('--playbook-dir')[0], runsSources };
-  const { resolved, valid, diagnostics } = resolveOrdinary(await loadOrdinary(system, request));
+  const { resolved, valid, diagnostics } = resolveOrdinary(
+    await loadOrdinary(openFiles(system), request),
+  );
   if (expected === undefined) {
     const unread = listAllFiles(resolved.hosts).filter((file) => file.unread);
     expect(!valid || unread.length > 0, 'Ansible rejects the sources').to.equal(true);

@@ -20,6 +20,7 @@ import { shorten } from '../../base/text/shorten.js';
 import { withoutWrittenSecrets } from '../../base/diagnostics/conceal-plain.js';
 import { hasShebang } from '../../base/text/shebang.js';
 import { locateYamlFault } from './yaml-groups.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
 
 /** Finds the name that a message is about. */
 export type Locate = (message: string) => Span | undefined;
@@ -244,6 +245,6 @@ function scriptOutputFault(span: Span): Diagnostic {
 function originOf(system: System, { origin }: Pick<AnsibleMessage, 'origin'>): Span | undefined {
   const source = origin && readSource(system, resolve(system.cwd, origin.path)).value;
   if (origin === undefined || source === undefined) return undefined;
-  if (source.text.startsWith('$ANSIBLE_VAULT;')) return fileStart(system, source.path);
+  if (isVaultText(source.text)) return fileStart(system, source.path);
   return { source, ...lineRange(source, origin.line) };
 }

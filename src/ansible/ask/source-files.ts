@@ -12,6 +12,7 @@ import type { AnsibleSettings } from './settings.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { memo } from '../../base/data/memo.js';
 import type { VarsFolder } from '../vars-files/vars-folder.js';
+import { isVaultText, vaultHeader } from '../../base/secrecy/vault-text.js';
 
 /** The absolute paths of variables files by group or host, in ascending precedence. */
 export interface VarsFiles {
@@ -113,14 +114,12 @@ function mayHoldHosts(name: string): boolean {
   );
 }
 
-const vaultMark = '$ANSIBLE_VAULT;';
-
 /** The files that are fully encrypted. */
 export function vaultedFiles(system: System, paths: Iterable<string>): readonly string[] {
   return [...new Set(paths)].filter((path) => {
     const read = system.readFile(path);
     return (
-      'bytes' in read && decodeLeniently(read.bytes.subarray(0, vaultMark.length)) === vaultMark
+      'bytes' in read && isVaultText(decodeLeniently(read.bytes.subarray(0, vaultHeader.length)))
     );
   });
 }

@@ -13,11 +13,10 @@ import { type VarsFolder, varsKinds } from '../vars-files/vars-folder.js';
 import { findFileReaders, type FileReader } from './file-readers.js';
 import { findOtherInventories } from './other-inventories.js';
 import { openProjectText, type ProjectText } from './project-text.js';
-import type { System } from '../../base/platform/system.js';
-import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import { nameIdlePlugins } from '../ordinary/confine.js';
 import { openProject } from '../playbooks/project.js';
 import { readPlaySettings } from '../vars-files/play-settings.js';
+import type { Files } from '../files/files.js';
 
 /** Why a file may be in use. */
 export interface Use {
@@ -57,11 +56,12 @@ export interface FileUseOptions {
 
 /** `sources` are the absolute paths of the inventory's own files and folders. */
 export function openFileUse(
-  system: System,
+  files: Files,
   sources: readonly string[],
   { playbooks = [], importedHosts = [] }: FileUseOptions = {},
 ): FileUse {
-  const project = openWholeProject(system, sources, playbooks);
+  const { system } = files;
+  const project = openWholeProject(files, sources, playbooks);
   const text = openProjectText(project);
   const listOthers = findOtherInventories(project, sources, importedHosts);
   const expected = once(() => listExpectedNames(project, text));
@@ -70,7 +70,7 @@ export function openFileUse(
     project,
     text,
     hasVarsPlugins: once(() => {
-      const config = readAnsibleConfig(system);
+      const config = files.config();
       return (
         nameIdlePlugins(system, config, readPlaySettings(system, sources, undefined, config)).vars
           .length > 0
@@ -110,11 +110,12 @@ export function openFileUse(
 
 /** An inventory outside the project brings what lies beside its variables folders. */
 function openWholeProject(
-  system: System,
+  files: Files,
   inventories: readonly string[],
   named: readonly string[],
 ): Project {
-  const searched = openProject(system, { inventories });
+  const { system } = files;
+  const searched = openProject(files, { inventories });
   const outside = searched.inventoryFolders
     .map((folder) => system.realPath(folder))
     .filter(
@@ -122,16 +123,13 @@ function openWholeProject(
         !searched.files.admits(folder) &&
         varsKinds.some((kind) => system.kindOf(join(folder, kind))),
     );
-  const others = outside.map((root) => openProject(system, { inventories, root }));
+  const others = outside.map((root) => openProject(files, { inventories, root }));
   const listPaths = ({ playbooks }: Project): readonly string[] =>
     playbooks.map(({ path }) => path);
   const added = [...others.flatMap(listPaths), ...named];
-  const project =
-    added.length === 0
-      ? searched
-      : openProject(system, { inventories, playbooks: [...listPaths(searched), ...added] });
-  for (const folder of outside) project.files.addInstalled(folder);
-  return project;
+  if (added.length + outside.length === 0) return searched;
+  const playbooks = added.length === 0 ? [] : [...listPaths(searched), ...added];
+  return openProject(files, { inventories, playbooks, otherRoots: outside });
 }
 
 /** These tools generate an inventory. */

@@ -11,6 +11,7 @@ import { isList, recognize } from '../../inventory/load/recognize.js';
 import { expandRange } from '../../inventory/model/host-range.js';
 import type { Project } from '../playbooks/model.js';
 import { listProjectFiles } from '../playbooks/all-files.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
 
 export interface OtherInventory {
   readonly source: Source;
@@ -82,8 +83,7 @@ function mayBeSourceOf(other: OtherInventory, hosts: readonly string[]): boolean
 
 function classify(path: string, text: string): 'static' | 'dynamic' | undefined {
   const name = basename(path);
-  if (text.startsWith('$ANSIBLE_VAULT;'))
-    return /hosts|inventory|^[^.]+$|\.ini$/.test(name) ? 'dynamic' : undefined;
+  if (isVaultText(text)) return /hosts|inventory|^[^.]+$|\.ini$/.test(name) ? 'dynamic' : undefined;
   if (text.startsWith('#!'))
     return text.includes('--list') && /--host\b|_meta/.test(text) ? 'dynamic' : undefined;
   if (name.endsWith('.toml'))

@@ -13,6 +13,7 @@ import type { VarsFolder } from '../vars-files/vars-folder.js';
 import type { FileUse } from './file-use.js';
 import { isNotForAnsible } from './project-text.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
 
 export interface OwnerNames {
   readonly group_vars: ReadonlySet<string>;
@@ -165,6 +166,6 @@ function holdsVariables(text: string, isNamedLikeVariables: boolean): boolean {
   const first = /^(?!---|#)\S.*/m.exec(text)?.[0] ?? '';
   return (
     /^\{\s*(?:"|$)|^\w+:(?:\s|$)/.test(first) ||
-    (isNamedLikeVariables && /^\$ANSIBLE_VAULT;|^\w+\s*=|^\[[\w-]+:vars\]/.test(first))
+    (isNamedLikeVariables && (isVaultText(first) || /^\w+\s*=|^\[[\w-]+:vars\]/.test(first)))
   );
 }

@@ -7,6 +7,7 @@ import { hostDescriber } from '../../inventory/resolve/host-list.js';
 import { withoutSilenced } from '../../formats/yaml/ignore-comments.js';
 import { viewAsPlay } from './play-view.js';
 import { openTyped } from './open-inventory.js';
+import { openFiles } from '../files/files.js';
 
 /**
  * Adds a warning for each violation. Only a valid inventory is checked, so every violation is due to
@@ -20,7 +21,9 @@ export function withFileWarnings(
   const { loaded, valid, diagnostics, silencing } = resolution;
   const declared = loaded.declarations?.variables.variables ?? [];
   if (!valid || declared.length === 0) return resolution;
-  const view = viewAsPlay(openTyped(system, loaded), resolution.resolved, { playbookDir });
+  const view = viewAsPlay(openTyped(openFiles(system), loaded), resolution.resolved, {
+    playbookDir,
+  });
   const hosts = view.value.hosts.filter(({ files }) => files !== undefined);
   const violations = checkDeclaredVariables(hosts, {
     declared,

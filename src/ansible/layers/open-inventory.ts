@@ -4,9 +4,7 @@
  */
 import { once } from '../../base/data/memo.js';
 import type { Diagnostic, Outcome } from '../../base/diagnostics/diagnostic.js';
-import type { System } from '../../base/platform/system.js';
 import { spanOf, nowhere } from '../../base/source/source.js';
-import type { ParseText } from '../../formats/yaml/read/parse.js';
 import type { VarsFile, HostFiles, HostStages } from '../../inventory/resolve/host-files.js';
 import type { Layer, RankedGroup } from '../../inventory/resolve/layer.js';
 import type { ResolvedInventory, ResolvedHost } from '../../inventory/resolve/resolved-host.js';
@@ -24,17 +22,17 @@ import {
 } from '../vars-files/play-settings.js';
 import type { GroupLinks } from '../vars-files/precedence.js';
 import { splitLayers } from './split-layers.js';
+import type { Files } from '../files/files.js';
 
 export interface OpenInventory {
   readonly format: 'typed' | 'ansible';
   /** Where its files are: on this machine, or in a revision. */
-  readonly system: System;
+  readonly files: Files;
   readonly loaded: LoadedInventory;
   /** Warnings about what was not run or read, and may have changed any value. */
   readonly warnings: readonly Diagnostic[];
   /** The variables files that have been read so far, by path. */
   readonly varsFiles: Map<string, VarsFile>;
-  readonly parse?: ParseText | undefined;
   /**
    * Present if Ansible has confirmed the values of one host only. Those of the others lack what is
    * in a file that Ansible can read and we cannot.
@@ -57,16 +55,18 @@ interface TypedOptions {
   /** All hosts, if the caller has resolved them already. */
   readonly whole?: ResolvedInventory | undefined;
   readonly settings?: PlaySettings;
-  readonly parse?: ParseText | undefined;
 }
 
 export function openTyped(
-  system: System,
+  files: Files,
   loaded: LoadedInventory,
-  { whole, settings, parse }: TypedOptions = {},
+  { whole, settings }: TypedOptions = {},
 ): OpenInventory {
   const { inventory } = loaded;
-  const readSettings = once(() => settings ?? readPlaySettings(system, [inventory.path]));
+  const { system } = files;
+  const readSettings = once(
+    () => settings ?? readPlaySettings(system, [inventory.path], undefined, files.config()),
+  );
   const withGroupNames = (outcome: Outcome<ResolvedInventory>): Outcome<ResolvedInventory> =>
     inventory.ansible.groupNames === 'verbatim' && readSettings().renamesGroups
       ? { ...outcome, value: { ...outcome.value, hasRenamedGroups: true } }
@@ -80,11 +80,10 @@ export function openTyped(
   const groupLayers = once(() => listGroupMaps(resolveAll().value));
   return {
     format: 'typed',
-    system,
+    files,
     loaded,
     warnings: [],
     varsFiles: new Map(),
-    parse,
     select: (selection) =>
       selection === everything ? resolveAll() : withGroupNames(resolveHosts(loaded, selection)),
     listGroups: once(() => {
@@ -98,7 +97,7 @@ export function openTyped(
       mergesMaps && inventory.ansible.groupVariables ? (groupLayers().get(name) ?? []) : [],
     findCarried: (host) =>
       (inventory.ansible.variables === 'hosts' ? undefined : carried()(host)) ?? new Map(),
-    listHostLayers: (host, files) => splitLayers(host, files, inventory),
+    listHostLayers: (host, own) => splitLayers(host, own, inventory),
   };
 }
 

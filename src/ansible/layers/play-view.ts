@@ -73,7 +73,7 @@ export async function viewAsPlayDecrypted(
   const plan = planPlay(inventory, resolved, options);
   for (const [planned, file] of plan.files) {
     if (!file.isEncrypted || inventory.varsFiles.has(planned.path)) continue;
-    const decrypted = await decryptVarsFile(file, options.openKeyring());
+    const decrypted = await decryptVarsFile(inventory.files, file, options.openKeyring());
     inventory.varsFiles.set(planned.path, decrypted);
     plan.files.set(planned, decrypted);
   }
@@ -93,7 +93,8 @@ function planPlay(
   shown: ResolvedInventory,
   { playbookDir, addedGroups, playLayers }: PlayRequest,
 ): PlayPlan {
-  const { system, varsFiles, parse, format, loaded } = inventory;
+  const { varsFiles, format, loaded } = inventory;
+  const { system } = inventory.files;
   const listed = shown.hosts.map((host) => host.files?.listed ?? host);
   const resolved = shown.listed === undefined ? shown : { ...shown.listed, hosts: listed };
   const settings = inventory.readSettings(playbookDir);
@@ -109,7 +110,7 @@ function planPlay(
     : new Map<string, HostPlan>();
   const files = new Map<VarsPath, VarsFile>();
   for (const planned of listPlannedFiles(hosts)) {
-    const file = varsFiles.get(planned.path) ?? readVarsFile(system, planned, parse);
+    const file = varsFiles.get(planned.path) ?? readVarsFile(inventory.files, planned);
     if (file.unread === undefined) varsFiles.set(planned.path, file);
     files.set(planned, file);
   }

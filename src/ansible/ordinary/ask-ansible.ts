@@ -45,6 +45,8 @@ import { readUsedFiles, type UsedFiles } from './used-files.js';
 import { checkSettings } from '../vars-files/check-settings.js';
 import { findAnsible } from '../ask/start-driver.js';
 import { checkLimits } from '../ask/check-limits.js';
+import type { Files } from '../files/files.js';
+import { openRevisionFiles } from '../files/revision-files.js';
 
 export interface OrdinaryRequest {
   /** Absolute paths, or lists of hosts such as `web1,web2`. */
@@ -61,6 +63,8 @@ export interface OrdinaryRequest {
 }
 
 export interface AnsibleAnswer extends UsedFiles {
+  /** Those on this machine, or those of the revision. */
+  readonly files: Files;
   readonly reading: DriverReading;
   readonly play: PlaySettings;
   /** Warnings about what may have changed any value. */
@@ -76,9 +80,10 @@ interface Setup {
 
 /** The value is undefined if there is an error. */
 export async function askAnsible(
-  system: System,
+  machine: Files,
   request: OrdinaryRequest,
 ): Promise<Outcome<AnsibleAnswer | undefined>> {
+  const { system } = machine;
   const { sources, playbookDir, tree, runsSources } = request;
   const config = await readConfig(system, tree);
   const refused = checkSettings(system, config);
@@ -102,7 +107,7 @@ export async function askAnsible(
       const failure = tree && (await copyRevision(system, tree, { ...request, play, prefix }));
       return failure
         ? refuse([temporaryFileFault(failure)])
-        : await ask(files, session, request, { config, play, prefix });
+        : await ask(openRevisionFiles(machine, tree), session, request, { config, play, prefix });
     },
     (folder) => ({
       ...(runsSources ? system.env : confineEnvironment(system, config, folder)),
@@ -128,12 +133,13 @@ export async function readConfig(
 }
 
 async function ask(
-  files: System,
+  all: Files,
   session: AnsibleSession,
   request: OrdinaryRequest,
   { config, play, prefix }: Setup,
 ): Promise<Outcome<AnsibleAnswer | undefined>> {
   const { sources, runsSources, vault } = request;
+  const files = all.system;
   const { read, skipped } = findSourceFiles(files, sources, session.settings);
   const refusals = [
     ...(runsSources ? [] : refuseRunning(files, read)),
@@ -159,7 +165,7 @@ async function ask(
   const ignored = skippedFiles(files, skipped, true);
   if (reading.hosts.length === 0 && ignored.length > 0) return refuse(ignored.map(asError));
   const plugins = new Map(log.map(({ source, plugin }) => [source, plugin]));
-  const used = await readUsedFiles(files, session, {
+  const used = await readUsedFiles(all, session, {
     reading,
     play: readsVarsFiles(config)
       ? play
@@ -173,7 +179,7 @@ async function ask(
     ...[...findComplaints(files, log).map(asWarning), ...messages].filter(isAboutSkipping),
   ];
   return {
-    value: { ...used, reading, play: { ...play, coreVersion: session.settings.version }, warnings },
+    value: { ...used, files: all, reading, play: { ...play, coreVersion: session.settings.version }, warnings },
     diagnostics: [...messages.filter((message) => !isAboutSkipping(message)), ...ignored],
   };
 }

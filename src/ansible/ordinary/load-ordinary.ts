@@ -10,7 +10,6 @@ import { fileStart } from '../ask/log-diagnostics.js';
 import { createEmptyInventory } from '../../inventory/model/empty-inventory.js';
 import type { Host, Inventory, Name, Tag } from '../../inventory/model/inventory.js';
 import type { LoadedInventory } from '../../pipeline.js';
-import type { System } from '../../base/platform/system.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolved-host.js';
 import type { Span } from '../../base/source/source.js';
 import { askAnsible, type AnsibleAnswer, type OrdinaryRequest } from './ask-ansible.js';
@@ -21,16 +20,21 @@ import { type Selection, everything } from '../../inventory/resolve/select.js';
 import { type OpenInventory, openTyped } from '../layers/open-inventory.js';
 import { viewAsPlay } from '../layers/play-view.js';
 import { withPlaybookFolder } from '../vars-files/play-settings.js';
+import type { Files } from '../files/files.js';
+import { openRevisionFiles } from '../files/revision-files.js';
 
 /** Without sources, or after an error, the inventory is empty. */
 export async function loadOrdinary(
-  system: System,
+  machine: Files,
   request: OrdinaryRequest,
 ): Promise<Outcome<OpenInventory>> {
+  const { system } = machine;
   const [first] = request.sources;
   const start = fileStart(system, first ?? '');
   const { value: answer, diagnostics } =
-    first === undefined ? { value: undefined, diagnostics: [] } : await askAnsible(system, request);
+    first === undefined
+      ? { value: undefined, diagnostics: [] }
+      : await askAnsible(machine, request);
   const empty = createEmptyInventory(start.source.path);
   const inventory: Inventory = {
     ...empty,
@@ -55,11 +59,13 @@ export async function loadOrdinary(
   };
   const sound = answer !== undefined || first === undefined;
   const rest = { declarations: undefined, exports: [], sound, lacksLayer: () => false };
-  const [files, loaded] = [request.tree?.system ?? system, { workspace, inventory, ...rest }];
+  const loaded = { workspace, inventory, ...rest };
   const loadWhole = once(
-    async () => (await loadOrdinary(system, { ...request, host: undefined })).value,
+    async () => (await loadOrdinary(machine, { ...request, host: undefined })).value,
   );
-  const value = answer ? open(files, loaded, answer, loadWhole) : openTyped(files, loaded);
+  const value = answer
+    ? open(loaded, answer, loadWhole)
+    : openTyped(openRevisionFiles(machine, request.tree), loaded);
   return { value, diagnostics };
 }
 
@@ -104,12 +110,12 @@ function defineMembers(
 }
 
 function open(
-  system: System,
   loaded: LoadedInventory,
   answer: AnsibleAnswer,
   loadWhole: () => Promise<OpenInventory>,
 ): OpenInventory {
-  const { reading, play } = answer;
+  const { files, reading, play } = answer;
+  const { system } = files;
   const listInline = createInlineLister(system, answer);
   const finals = new Map(reading.hosts.filter(([, json]) => json !== null));
   const isWhole = finals.size === reading.hosts.length;
@@ -123,7 +129,7 @@ function open(
   };
   const written: OpenInventory = {
     format: 'ansible',
-    system,
+    files,
     loaded,
     warnings: answer.warnings,
     varsFiles: new Map(answer.varsFiles),

@@ -3,7 +3,6 @@ import { fail, ok } from '../../base/data/result.js';
 import type { AnsibleSession, DriverReading } from '../ask/session.js';
 import { scanIni } from '../../formats/inventory-text/scan-ini.js';
 import { readSource } from '../../inventory/load/read-source.js';
-import type { System } from '../../base/platform/system.js';
 import type { VarsFile } from '../../inventory/resolve/host-files.js';
 import type { Source } from '../../base/source/source.js';
 import type { PlaySettings } from '../vars-files/play-settings.js';
@@ -12,12 +11,13 @@ import {
   decryptVarsFile,
   passwordHelp,
   readVarsFile,
-  type Decrypter,
   type VarsPath,
 } from '../vars-files/read-vars-file.js';
 import { Positions, type Written } from './positions.js';
 import { withPythonTypes } from './python-types.js';
 import { type Node, type Entry, findEntry } from '../../formats/yaml/node.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
+import type { Decrypter, Files } from '../files/files.js';
 
 export interface UsedFiles {
   /** By path. */
@@ -35,15 +35,16 @@ interface FilesRequest {
 }
 
 export async function readUsedFiles(
-  system: System,
+  files: Files,
   session: AnsibleSession,
   { reading, play, inventories, hasPassword }: FilesRequest,
 ): Promise<UsedFiles> {
+  const { system } = files;
   const decrypt = async (text: string): Promise<string | undefined> =>
     (await session.decrypt([text])).result?.[0] ?? undefined;
   const keyring = borrowKeyring(decrypt, hasPassword);
   const readFile = (path: VarsPath): Promise<VarsFile> =>
-    decryptVarsFile(readVarsFile(system, path), keyring);
+    decryptVarsFile(files, readVarsFile(files, path), keyring);
   const positions = new Positions(new Set(reading.groups.map(({ name }) => name)));
   const hosts = reading.hosts.filter(([, json]) => json !== null).map(([name]) => name);
   const plans = openPlayFolders(system, play).planHosts(hosts, rankGroups(reading.groups));
@@ -56,7 +57,7 @@ export async function readUsedFiles(
     const source = readSource(system, path, undefined, { windows1252: plugin === 'ini' }).value;
     if (source === undefined) continue;
     inventoryFiles.push(source);
-    const isEncrypted = source.text.startsWith('$ANSIBLE_VAULT;');
+    const isEncrypted = isVaultText(source.text);
     if (isEncrypted) positions.conceal(path);
     if (plugin === 'yaml')
       positions.addYaml((await readFile({ kind: 'group_vars', owner: 'all', path })).vars);

@@ -1,7 +1,6 @@
 /** All roles and files of a project, for questions about the whole of it. This reads every file. */
 import { basename, dirname, join } from 'node:path';
 import { memo, oncePerObject } from '../../base/data/memo.js';
-import { walkFolders } from '../../base/platform/walk-folders.js';
 import type { Entry } from '../../formats/yaml/node.js';
 import { mapsOf } from './fields.js';
 import { listRoleFolders } from './locations.js';
@@ -57,8 +56,7 @@ export const listProjectFiles = oncePerObject((project: Project): readonly strin
     root,
     ...new Set([...inventoryFolders, ...plays.map(({ folder }) => folder.path)]),
   ];
-  const walked = walkFolders(
-    files.system,
+  const walked = files.all.walk(
     roots.filter((folder) => files.admits(folder)),
     { maxEntries },
   ).files;

@@ -2,14 +2,13 @@
 import { basename, dirname, join } from 'node:path';
 import { workTreeOf } from '../../base/git/work-tree.js';
 import type { System } from '../../base/platform/system.js';
-import { walkFolders } from '../../base/platform/walk-folders.js';
 import { displayName } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { nowhere } from '../../base/source/source.js';
 import type { AnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import { maxEntries, type ProjectFiles } from './project-files.js';
-import { oncePerObject, memo } from '../../base/data/memo.js';
 import { varsKinds } from '../vars-files/vars-folder.js';
+import type { Files } from '../files/files.js';
 
 /** The Git working tree that holds the inventory, or the folder of `ansible.cfg`, or the working directory. */
 export function findRoot(system: System, folder: string, { file }: AnsibleConfig): string {
@@ -73,7 +72,7 @@ export function findPlaybookFiles(files: ProjectFiles, search: Search): readonly
   const isForeign = (folder: string): boolean =>
     (isSkippedFolder(system, folder) || roleFolders.includes(folder)) &&
     !ownFolders.some((own) => isWithin(folder, own));
-  const walk = walkFolders(system, [root], { maxEntries, skipsFolder: isForeign });
+  const walk = files.all.walk([root], { maxEntries, skipsFolder: isForeign });
   if (!walk.isComplete) {
     const name = displayName(system.cwd, root);
     const message = `the search for playbooks in \`${name}\` stopped after ${maxEntries} entries`;
@@ -96,18 +95,16 @@ export interface Outline {
   readonly varsParents: readonly string[];
 }
 
-const outlines = oncePerObject((_system: System) => new Map<string, Outline>());
-
-/** Several inventories of a run share the walk. */
-export function outlineProject(system: System, root: string): Outline {
-  return memo(outlines(system), root, () => {
+export function outlineProject(all: Files, root: string): Outline {
+  const { system } = all;
+  return all.keep(outlineProject, root, () => {
     const folders = [root];
     const skipsFolder = (folder: string): boolean => {
       const isSkipped = basename(folder) === 'roles' || basename(folder) === 'ansible_collections';
       if (!isSkipped) folders.push(folder);
       return isSkipped;
     };
-    const { files } = walkFolders(system, [root], { maxEntries, skipsFolder });
+    const { files } = all.walk([root], { maxEntries, skipsFolder });
     const hasVars = (folder: string): boolean =>
       varsKinds.some((kind) => system.kindOf(join(folder, kind)) === 'folder');
     return { files, varsParents: folders.filter(hasVars) };

@@ -4,7 +4,7 @@ import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.j
 import { nowhere } from '../../base/source/source.js';
 import { passwordHelp } from '../vars-files/read-vars-file.js';
 import { lineOf } from './model.js';
-import type { Gap } from './project-files.js';
+import { distinctGaps, type Gap } from './project-files.js';
 
 /** Starts a sentence about what could not be read. */
 export const gapLead = 'plays may see other values, because';
@@ -25,7 +25,7 @@ const plurals: Readonly<Record<Gap['kind'], string>> = {
 };
 
 export function describeGaps(gaps: Iterable<Gap>): readonly { kind: Gap['kind']; text: string }[] {
-  return [...groupedBy(new Set(gaps), ({ kind }) => kind)].flatMap(([kind, similar]) => {
+  return [...groupedBy(distinctGaps(gaps), ({ kind }) => kind)].flatMap(([kind, similar]) => {
     if (similar.length <= maxSeparateLines)
       return similar.map(({ message, span }) => ({
         kind,

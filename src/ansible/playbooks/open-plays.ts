@@ -57,13 +57,15 @@ export function openProjectOf(
   inventory: OpenInventory,
   request: Omit<ProjectRequest, 'inventories'> = {},
 ): Project {
-  const inventories = inventory.readSettings(undefined).inventoryFolders;
-  return openProject(inventory.system, {
-    inventories,
-    inventoryFiles: inventory.loaded.workspace.documents.map(({ source }) => source.path),
-    services: listServices(inventory),
-    ...request,
-  });
+  const { files, loaded } = inventory;
+  return files.keep(inventory, `project ${JSON.stringify(request)}`, () =>
+    openProject(files, {
+      inventories: inventory.readSettings(undefined).inventoryFolders,
+      inventoryFiles: loaded.workspace.documents.map(({ source }) => source.path),
+      services: listServices(inventory),
+      ...request,
+    }),
+  );
 }
 
 /**

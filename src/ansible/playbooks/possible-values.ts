@@ -147,7 +147,7 @@ export function listGaps(plays: Plays, play: Play, host: string): readonly Gap[]
 
 const groupsWithFiles = oncePerObject(({ inventory }: Plays) =>
   oncePerObject((folder: PlaybookFolder): readonly string[] =>
-    openPlayFolders(inventory.system, inventory.readSettings(folder.path))
+    openPlayFolders(inventory.files.system, inventory.readSettings(folder.path))
       .all.filter(({ kind }) => kind === 'group_vars')
       .flatMap((varsFolder) => varsFolder.entries.map((entry) => varsFolder.findOwner(entry))),
   ),

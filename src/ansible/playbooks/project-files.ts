@@ -1,22 +1,21 @@
 /**
- * The files of playbooks and roles, each read and parsed at most once, and a record of what could not
- * be read. Gives out nothing from outside the project and the folders of installed content. No
+ * The files of playbooks and roles, and a record of what could not be read.
+ * Gives out nothing from outside the project and the folders of installed content. No
  * message quotes a file, which may hold secrets.
  */
 import { join, sep } from 'node:path';
 import { memo } from '../../base/data/memo.js';
-import { openScanner, type FolderEntry } from '../../base/platform/scan-files.js';
 import type { System } from '../../base/platform/system.js';
 import { asSensitive } from '../../base/secrecy/secrecy.js';
-import { decodeText } from '../../base/source/decode.js';
 import { displayName } from '../../base/source/display-name.js';
 import { positionAt } from '../../base/source/position.js';
 import { startOf, type Source, type Span } from '../../base/source/source.js';
 import type { Node } from '../../formats/yaml/node.js';
-import { parseAnsibleYaml } from '../../formats/yaml/read/ansible-yaml.js';
-import type { Decrypter } from '../vars-files/read-vars-file.js';
 import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import { shorten } from '../../base/text/shorten.js';
+import type { Result } from '../../base/data/result.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
+import type { Decrypter, Files, NotRead } from '../files/files.js';
 
 /** Something that a play needs, and that could not be read. */
 export interface Gap {
@@ -59,6 +58,8 @@ export function noteWrongKind(files: ProjectFiles, { source }: Node, expected: s
 }
 
 export interface ProjectFiles {
+  /** All files, also those outside the project. */
+  readonly all: Files;
   readonly system: System;
   /** The file, if its text passes the test and it may be read. */
   readIf(path: string, test: TextTest): Source | undefined;
@@ -72,7 +73,7 @@ export interface ProjectFiles {
   /** Allows reading a folder of roles or collections outside the project. */
   addInstalled(folder: string): void;
   isInstalled(path: string): boolean;
-  /** Records a gap, and returns the first with the same kind and name. */
+  /** Records a gap. Equal calls return the same object. */
   note(kind: Gap['kind'], name: string, span: Span, message: string): Gap;
   /** The gaps that were met so far. */
   gaps(): readonly Gap[];
@@ -83,66 +84,66 @@ export interface ProjectFiles {
 /** No playbook or template is that large, and parsing it would take seconds. */
 const maxLength = 4 * 1024 * 1024;
 export const maxEntries = 100_000;
-const vaultHeader = '$ANSIBLE_VAULT;';
 
-type Content = string | { readonly kind: Gap['kind']; readonly reason: string };
+type Content = Source | { readonly kind: Gap['kind']; readonly reason: string };
 
 /** `roots` are the real paths of the project's folders. */
-export function openProjectFiles(system: System, roots: readonly string[]): ProjectFiles {
+export function openProjectFiles(all: Files, roots: readonly string[]): ProjectFiles {
+  const { system } = all;
   const places = trackPlaces(system, roots);
-  const folders = openFolders(system, places.admits);
   const gaps = new Map<string, Gap>();
   const contents = new Map<string, Content>();
-  const sources = new Map<string, Source>();
   const parsed = new Map<string, ParsedFile>();
   /** The encrypted files that were asked for, and whether decrypting them has been tried. */
   const encrypted = new Map<string, boolean>();
-  const contentOf = (path: string): Content => memo(contents, path, folders.readText);
+  const read = (path: string): Content => describeContent(all.read(path, maxLength));
+  const contentOf = (path: string): Content => memo(contents, path, read);
+  const keyOf = (kind: Gap['kind'], name: string, path: string, start = 0): string =>
+    `${kind} ${name}\n${path}:${start}`;
   const note: ProjectFiles['note'] = (kind, name, span, message) =>
-    memo(gaps, `${kind} ${name}`, () => withShortName({ kind, name, span, message }));
+    memo(gaps, keyOf(kind, name, span.source.path, span.start), () =>
+      withShortName({ kind, name, span, message }),
+    );
   const unread = (kind: Gap['kind'], path: string, reason: string): ParsedFile => {
     const name = displayName(system.cwd, path);
     return { gap: note(kind, name, startOf({ path, name, text: '' }), `\`${name}\` ${reason}`) };
   };
-  const sourceOf = (path: string, text: string): Source =>
-    memo(sources, path, () => ({ path, name: displayName(system.cwd, path), text }));
-  const parse = (path: string, text: string): ParsedFile => {
+  const parse = (path: string, source: Source): ParsedFile => {
     if (!places.admits(path)) return unread('outside', path, 'is outside the project');
-    const result = parseAnsibleYaml(sourceOf(path, text));
+    const result = all.parse(source);
     if (result.ok) return { root: encrypted.has(path) ? asSensitive(result.value) : result.value };
     return unread('invalid', path, describeError(result.error));
   };
   return {
     ...places,
-    ...folders,
+    ...openFolders(system, places.admits),
+    all,
     system,
     note,
-    gaps: () => [...gaps.values()],
+    gaps: () => distinctGaps(gaps.values()),
     readIf(path, test) {
-      const text = contentOf(path);
-      if (typeof text !== 'string' || !test(text)) return undefined;
-      return places.admits(path) ? sourceOf(path, text) : undefined;
+      const source = contentOf(path);
+      return 'text' in source && test(source.text) && places.admits(path) ? source : undefined;
     },
     parseIf(path, test) {
-      const text = contentOf(path);
-      if (typeof text !== 'string') return unread(text.kind, path, text.reason);
-      if (text.startsWith(vaultHeader) && places.admits(path)) {
+      const source = contentOf(path);
+      if (!('text' in source)) return unread(source.kind, path, source.reason);
+      if (isVaultText(source.text) && places.admits(path)) {
         memo(encrypted, path, () => false);
         return unread('encrypted', path, 'is encrypted');
       }
-      return test?.(text) === false ? {} : memo(parsed, path, () => parse(path, text));
+      return test?.(source.text) === false ? {} : memo(parsed, path, () => parse(path, source));
     },
     async decrypt(openKeyring) {
       let hasOpened = false;
       for (const [path, wasTried] of encrypted) {
-        const text = contentOf(path);
-        if (wasTried || typeof text !== 'string' || !openKeyring().isConfigured) continue;
+        const source = contentOf(path);
+        if (wasTried || !('text' in source) || !openKeyring().isConfigured) continue;
         encrypted.set(path, true);
-        const result = await openKeyring().decrypt(text);
-        gaps.delete(`encrypted ${displayName(system.cwd, path)}`);
-        sources.delete(path);
+        const result = await all.decrypt(source, openKeyring());
+        gaps.delete(keyOf('encrypted', source.name, path));
         const reason = result.ok ? '' : `cannot be decrypted (${result.error.message})`;
-        contents.set(path, result.ok ? result.value.plaintext : { kind: 'encrypted', reason });
+        contents.set(path, result.ok ? result.value : { kind: 'encrypted', reason });
         hasOpened = true;
       }
       return hasOpened;
@@ -150,67 +151,70 @@ export function openProjectFiles(system: System, roots: readonly string[]): Proj
   };
 }
 
+/** The first gap of each kind and name. */
+export function distinctGaps(gaps: Iterable<Gap>): readonly Gap[] {
+  const distinct = new Map<string, Gap>();
+  for (const gap of gaps) memo(distinct, `${gap.kind} ${gap.name}`, () => gap);
+  return [...distinct.values()];
+}
+
 function describeError({ span, code }: Diagnostic): string {
   return `has an error in line ${positionAt(span.source, span.start).line} (${code})`;
 }
 
-function readText(system: System, path: string): Content {
-  const read = system.readFile(path);
-  if (!('bytes' in read))
-    return read.failure === 'missing'
-      ? { kind: 'missing-file', reason: 'does not exist' }
-      : { kind: 'invalid', reason: `cannot be opened (${read.detail})` };
-  if (read.bytes.length > maxLength) return { kind: 'limit', reason: 'is larger than 4 MiB' };
-  const decoded = decodeText(read.bytes);
-  return decoded.ok ? decoded.value.text : { kind: 'invalid', reason: 'is not UTF-8 text' };
+function describeContent(read: Result<Source, NotRead>): Content {
+  if (read.ok) return read.value;
+  switch (read.error.failure) {
+    case 'missing':
+      return { kind: 'missing-file', reason: 'does not exist' };
+    case 'too-large':
+      return { kind: 'limit', reason: 'is larger than 4 MiB' };
+    case 'not-text':
+      return { kind: 'invalid', reason: 'is not UTF-8 text' };
+    default:
+      return { kind: 'invalid', reason: `cannot be opened (${read.error.detail})` };
+  }
 }
 
 function trackPlaces(
   system: System,
   roots: readonly string[],
 ): Pick<ProjectFiles, 'admits' | 'addInstalled' | 'isInstalled'> {
-  const installed = new Set<string>();
-  const targets = new Map<string, string>();
-  const isBelow = (folders: Iterable<string>, path: string): boolean => {
-    const target = memo(targets, path, () => system.realPath(path) + sep);
-    return [...folders].some((folder) => target.startsWith(join(folder, sep)));
+  const own = roots.map((folder) => join(folder, sep));
+  const installed: string[] = [];
+  const isBelow = (folders: readonly string[], path: string): boolean => {
+    const target = system.realPath(path);
+    return folders.some((folder) => target.startsWith(folder) || target + sep === folder);
   };
+  const admits = (path: string): boolean => isBelow(own, path) || isBelow(installed, path);
   return {
-    admits: (path) => isBelow(roots, path) || isBelow(installed, path),
+    admits,
     addInstalled(folder) {
-      if (!isBelow(roots, folder) && !isBelow(installed, folder))
-        installed.add(system.realPath(folder));
+      if (!admits(folder)) installed.push(join(system.realPath(folder), sep));
     },
-    isInstalled: (path) =>
-      !isBelow(roots, path) || path.includes(`${sep}ansible_collections${sep}`),
+    isInstalled: (path) => !isBelow(own, path) || path.includes(`${sep}ansible_collections${sep}`),
   };
 }
 
 function openFolders(
   system: System,
   admits: (path: string) => boolean,
-): Pick<ProjectFiles, 'listFiles' | 'listNames'> & { readText: (path: string) => Content } {
-  const scanner = openScanner(system);
-  const entries = new Map<string, readonly FolderEntry[]>();
-  const lists = new Map<string, readonly string[]>();
-  const plainFiles = new Set<string>();
-  const list = (folder: string): readonly FolderEntry[] =>
-    (
-      scanner?.list(folder) ??
-      system.listFolder(folder)?.map((name) => ({ name, kind: undefined })) ??
-      []
-    )
-      .filter(({ name }) => !name.startsWith('.'))
-      .sort((a, b) => (a.name < b.name ? -1 : 1));
+): Pick<ProjectFiles, 'listFiles' | 'listNames'> {
+  const [names, lists] = [
+    new Map<string, readonly string[]>(),
+    new Map<string, readonly string[]>(),
+  ];
+  const list = (folder: string): readonly string[] =>
+    system.listFolder(folder)?.filter((name) => !name.startsWith('.')) ?? [];
+  const listNames = (folder: string): readonly string[] => memo(names, folder, list);
   const collect = (start: string): readonly string[] => {
     const [files, folders]: [string[], string[]] = [[], [start]];
     const entered = new Set<string>();
     for (const folder of folders)
-      for (const { name, kind } of memo(entries, folder, list)) {
+      for (const name of listNames(folder)) {
         const path = folder + sep + name;
         if (files.length + folders.length > maxEntries) return files;
-        if (kind === 'file') plainFiles.add(path);
-        if (kind === 'file' || system.kindOf(path) !== 'folder') files.push(path);
+        if (system.kindOf(path) !== 'folder') files.push(path);
         else if (admits(path) && !entered.has(system.realPath(path))) {
           entered.add(system.realPath(path));
           folders.push(path);
@@ -218,17 +222,7 @@ function openFolders(
       }
     return files;
   };
-  return {
-    listNames: (folder) => memo(entries, folder, list).map(({ name }) => name),
-    listFiles: (folder) => memo(lists, folder, collect),
-    readText(path) {
-      const isText =
-        plainFiles.has(path) &&
-        (path.endsWith('.yml') || path.endsWith('.yaml') || path.endsWith('.j2'));
-      const text = isText ? scanner?.readText(path) : undefined;
-      return text === undefined || text.length > maxLength ? readText(system, path) : text;
-    },
-  };
+  return { listNames, listFiles: (folder) => memo(lists, folder, collect) };
 }
 
 const maxNameLength = 300;

@@ -5,10 +5,8 @@
 import { dirname, join, resolve } from 'node:path';
 import { memo } from '../../base/data/memo.js';
 import { workTreeOf } from '../../base/git/work-tree.js';
-import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { isWithin } from '../../base/source/relative-path.js';
-import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import type { MapNode, Node } from '../../formats/yaml/node.js';
 import { findSourceFolders } from '../vars-files/play-settings.js';
 import { mapsOf, textOf } from './fields.js';
@@ -19,6 +17,7 @@ import type { Play, PlaybookFolder, Project, ServicePlay } from './model.js';
 import { isTemplated, replaceTemplates } from './name-pattern.js';
 import { shortPluginName } from '../../base/text/ansible-names.js';
 import { noteWrongKind, openProjectFiles, type ProjectFiles } from './project-files.js';
+import type { Files } from '../files/files.js';
 
 export interface ProjectRequest {
   /** The sources of the inventory, as after `-i`. */
@@ -32,10 +31,36 @@ export interface ProjectRequest {
   readonly services?: readonly ServicePlay[];
   /** The folder of the project, if it is not to be found by the usual rules. */
   readonly root?: string | undefined;
+  /** The real paths of more folders that may be read. */
+  readonly otherRoots?: readonly string[];
 }
 
-export function openProject(system: System, request: ProjectRequest): Project {
-  const config = readAnsibleConfig(system);
+/** Equal requests give the same project, until a file changes. */
+export function openProject(all: Files, { services = [], ...request }: ProjectRequest): Project {
+  const { inventories, playbooks = [], isSearched, inventoryFiles, root, otherRoots } = request;
+  const key = [
+    inventories,
+    playbooks,
+    isSearched,
+    playbooks.length > 0 || inventoryFiles,
+    root,
+    otherRoots,
+  ];
+  return withServices(
+    all.keep(openProject, JSON.stringify(key), () => readProject(all, request)),
+    services,
+  );
+}
+
+/** The roles and task files of services count like plays. */
+export function withServices(project: Project, services: readonly ServicePlay[]): Project {
+  const plays = services.map((play) => ({ ...play, folder: project.openFolder(play.folder) }));
+  return plays.length === 0 ? project : { ...project, plays: [...project.plays, ...plays] };
+}
+
+function readProject(all: Files, request: ProjectRequest): Project {
+  const { system } = all;
+  const config = all.config();
   const inventoryFolders = findSourceFolders(system, request.inventories);
   const root = request.root ?? findRoot(system, inventoryFolders[0] ?? system.cwd, config);
   const named = (request.playbooks ?? []).map((path) => resolve(system.cwd, path));
@@ -43,7 +68,7 @@ export function openProject(system: System, request: ProjectRequest): Project {
     .map((path) => dirname(system.realPath(path)))
     .filter((folder) => !isWithin(root, folder))
     .map((folder) => workTreeOf(system, folder) ?? folder);
-  const files = openProjectFiles(system, [root, ...otherRoots]);
+  const files = openProjectFiles(all, [root, ...otherRoots, ...(request.otherRoots ?? [])]);
   const ownFolders = [...inventoryFolders, ...(config.file ? [dirname(config.file.path)] : [])];
   const paths =
     named.length > 0 || request.isSearched === false
@@ -63,17 +88,14 @@ export function openProject(system: System, request: ProjectRequest): Project {
   const playbooks = paths
     .map((path) => ({ path, plays: readPlays(path) }))
     .filter(({ plays }) => plays.length > 0);
-  const services = (request.services ?? []).map((play) => ({
-    ...play,
-    folder: openFolder(play.folder),
-  }));
-  const plays = [...new Set(playbooks.flatMap((playbook) => playbook.plays)), ...services];
+  const plays = [...new Set(playbooks.flatMap((playbook) => playbook.plays))];
   return {
     root,
     files,
     inventoryFolders,
     playbooks,
     plays,
+    openFolder,
     gaps: files.gaps(),
     isNamed: named.length > 0,
   };

@@ -1,9 +1,7 @@
 /** Finds the roles and the files that the tasks of services use, directly or through each other. */
 import { dirname } from 'node:path';
-import type { System } from '../../base/platform/system.js';
 import { pathFrom } from '../../base/source/path-from.js';
 import { isWithin } from '../../base/source/relative-path.js';
-import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import type { Service } from '../../inventory/model/inventory.js';
 import { taskFiles } from '../../inventory/model/service-files.js';
 import { textOf } from './fields.js';
@@ -15,6 +13,7 @@ import { openProject } from './project.js';
 import { listTasks } from './scope-files.js';
 import { contentsOf } from './scopes.js';
 import { describeServices } from './service-plays.js';
+import type { Files } from '../files/files.js';
 
 export interface ServiceCode {
   readonly service: Service;
@@ -24,7 +23,7 @@ export interface ServiceCode {
 }
 
 export function findServiceCode(
-  system: System,
+  all: Files,
   inventoryPath: string,
   services: readonly Service[],
 ): readonly ServiceCode[] {
@@ -32,9 +31,9 @@ export function findServiceCode(
     return describeServices(inventoryPath, [service], () => []).map((play) => ({ service, play }));
   });
   if (withTasks.length === 0) return [];
-  const [folder, config] = [system.realPath(dirname(inventoryPath)), readAnsibleConfig(system)];
-  const root = findRoot(system, folder, config);
-  const project = openProject(system, {
+  const folder = all.system.realPath(dirname(inventoryPath));
+  const root = findRoot(all.system, folder, all.config());
+  const project = openProject(all, {
     inventories: [inventoryPath],
     services: withTasks.map(({ play }) => play),
     isSearched: false,

@@ -14,7 +14,7 @@ export function findFileSetters(
   host: string,
 ): readonly Span[] {
   const { system } = files;
-  const { files: walked, varsParents } = outlineProject(system, root);
+  const { files: walked, varsParents } = outlineProject(files.all, root);
   const inVarsFolders = varsParents
     .flatMap((folder) => varsKinds.map((kind) => join(folder, kind)))
     .filter((folder) => system.kindOf(folder) === 'folder' && files.admits(folder))

@@ -102,7 +102,7 @@ function listFolderLayers(
   const pathsOf = (all: readonly ResolvedHost[]): ReadonlyMap<string, MapNode> =>
     new Map(
       listAllFiles(all).map(({ vars }) => [
-        plays.inventory.system.realPath(vars.source.path),
+        plays.inventory.files.system.realPath(vars.source.path),
         vars,
       ]),
     );

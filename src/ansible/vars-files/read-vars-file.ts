@@ -4,8 +4,6 @@
  */
 import { fail, ok, type Result } from '../../base/data/result.js';
 import { diagnostic } from '../../base/diagnostics/diagnostic.js';
-import { readSource } from '../../inventory/load/read-source.js';
-import type { System } from '../../base/platform/system.js';
 import type { VarsFile } from '../../inventory/resolve/host-files.js';
 import { withValue } from '../../inventory/resolve/overlay.js';
 import { asSensitive } from '../../base/secrecy/secrecy.js';
@@ -13,9 +11,8 @@ import { displayName } from '../../base/source/display-name.js';
 import { positionAt } from '../../base/source/position.js';
 import { startOf, type Source } from '../../base/source/source.js';
 import type { MapNode, Node } from '../../formats/yaml/node.js';
-import { parseDocument, type ParseText } from '../../formats/yaml/read/parse.js';
-import type { VaultFault } from '../../formats/vault/identities.js';
-import { parseAnsibleYaml } from '../../formats/yaml/read/ansible-yaml.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
+import type { Decrypter, Files } from '../files/files.js';
 
 /** A file, and the group or host that it is for. */
 export interface VarsPath extends Pick<VarsFile, 'kind' | 'owner'> {
@@ -23,38 +20,32 @@ export interface VarsPath extends Pick<VarsFile, 'kind' | 'owner'> {
 }
 
 /** An encrypted file is returned as unread: pass it to `decryptVarsFile`. */
-export function readVarsFile(
-  system: System,
-  { kind, owner, path }: VarsPath,
-  parse: ParseText = parseDocument,
-): VarsFile {
-  const { value: source, diagnostics } = readSource(system, path);
-  const file = { kind, owner, isEncrypted: source?.text.startsWith('$ANSIBLE_VAULT;') === true };
-  if (source === undefined) {
-    const isText = diagnostics[0]?.code !== 'load/not-text';
-    const empty = { path, name: displayName(system.cwd, path), text: '' };
+export function readVarsFile(files: Files, { kind, owner, path }: VarsPath): VarsFile {
+  const read = files.read(path);
+  const file = { kind, owner, isEncrypted: read.ok && isVaultText(read.value.text) };
+  if (!read.ok) {
+    const empty = { path, name: displayName(files.system.cwd, path), text: '' };
+    const isText = read.error.failure !== 'not-text';
     return asUnread(file, empty, isText ? 'cannot be opened' : 'is not UTF-8 text');
   }
-  if (file.isEncrypted) return asUnread(file, source, 'is encrypted', passwordHelp);
-  const vars = parseVars(source, parse);
+  if (file.isEncrypted) return asUnread(file, read.value, 'is encrypted', passwordHelp);
+  const vars = parseVars(files, read.value);
   return vars.ok
     ? { ...file, vars: vars.value, unread: undefined }
-    : asUnread(file, source, vars.error);
-}
-
-/** The part of a `Keyring` that opens a file. */
-export interface Decrypter {
-  readonly isConfigured: boolean;
-  decrypt(text: string): Promise<Result<{ readonly plaintext: string }, VaultFault>>;
+    : asUnread(file, read.value, vars.error);
 }
 
 export const passwordHelp = 'pass its password with `--vault-password-file FILE` or `--vault-id`';
 
 /** Positions in the result count the lines of the decrypted text, as `ansible-vault view` shows it. */
-export async function decryptVarsFile(file: VarsFile, keyring: Decrypter): Promise<VarsFile> {
+export async function decryptVarsFile(
+  files: Files,
+  file: VarsFile,
+  keyring: Decrypter,
+): Promise<VarsFile> {
   if (!file.isEncrypted || !keyring.isConfigured) return file;
   const { source } = file.vars;
-  const decrypted = await keyring.decrypt(source.text);
+  const decrypted = await files.decrypt(source, keyring);
   if (!decrypted.ok)
     return asUnread(
       file,
@@ -62,7 +53,7 @@ export async function decryptVarsFile(file: VarsFile, keyring: Decrypter): Promi
       `cannot be decrypted (${decrypted.error.message})`,
       decrypted.error.help,
     );
-  const vars = parseVars({ ...source, text: decrypted.value.plaintext }, parseDocument);
+  const vars = parseVars(files, decrypted.value);
   if (!vars.ok) return asUnread(file, source, vars.error);
   const entries = vars.value.entries.map((entry) => withValue(entry, asSensitive(entry.value)));
   return { ...file, vars: { ...vars.value, entries }, unread: undefined };
@@ -84,8 +75,8 @@ function emptyMap(source: Source): MapNode {
   return { kind: 'map', entries: [], ...startOf(source) };
 }
 
-function parseVars(source: Source, parse: ParseText): Result<MapNode> {
-  const root = parseAnsibleYaml(source, parse);
+function parseVars(files: Files, source: Source): Result<MapNode> {
+  const root = files.parse(source);
   if (!root.ok) {
     const { span, code } = root.error;
     return fail(`has an error in line ${positionAt(source, span.start).line} (${code})`);

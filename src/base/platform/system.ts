@@ -194,7 +194,8 @@ export const nodeSystem: System = {
   },
   kindOf(path) {
     try {
-      const stats = statSync(rawPath(path));
+      const stats = statSync(rawPath(path), { throwIfNoEntry: false });
+      if (stats === undefined) return undefined;
       if (stats.isFile()) return 'file';
       return stats.isDirectory() ? 'folder' : 'other';
     } catch {

@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import { compareInventories } from '../../tools/diff/compare.js';
 import type { Compared } from '../../tools/diff/render-several.js';
 import type { GitFailure } from '../../base/git/repository.js';
-import type { ParseText } from '../../formats/yaml/read/parse.js';
 import type { System } from '../../base/platform/system.js';
 import { formatLocation } from '../../base/source/position.js';
 import { escapeControls } from '../../base/text/terminal.js';
@@ -18,6 +17,7 @@ import type { RevisionTree } from '../../base/git/revision-tree.js';
 import { openUnignored } from '../../base/git/unignored-tree.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import type { OpenSide } from '../../tools/diff/plays/play-side.js';
+import type { Files } from '../../ansible/files/files.js';
 
 export interface Origins {
   readonly old: SideOrigin;
@@ -25,14 +25,15 @@ export interface Origins {
 }
 
 export interface CompareSettings {
-  readonly parse: ParseText;
+  /** The files on this machine. */
+  readonly machine: Files;
   /** Folders of inventories that may use the exports; undefined if not requested. */
   readonly consumers: readonly string[] | undefined;
   readonly play: PlaybookOptions;
   /** The work trees that were opened in this run, by their roots. */
   readonly workTrees: Map<string, Promise<RevisionTree | undefined>>;
   /** Loads a side of an inventory that is not in our format. */
-  readonly load?: ((origin: SideOrigin) => Promise<LoadedSide>) | undefined;
+  readonly load?: ((origin: SideOrigin, machine: Files) => Promise<LoadedSide>) | undefined;
 }
 
 export type SideOutcome = Pick<LoadedSide, 'name' | 'valid' | 'diagnostics'>;
@@ -57,7 +58,7 @@ export async function compareOrigins(
   const [before, after] = loaded.value;
   const path = after.path ?? before.path;
   if (path === undefined) return undefined;
-  const { parse, consumers } = settings;
+  const { machine, consumers } = settings;
   const sides = [before, after].map(({ name, valid, diagnostics }) => ({
     name,
     valid,
@@ -65,8 +66,7 @@ export async function compareOrigins(
   }));
   if (!before.valid || !after.valid) return ok({ result: 'errors', sides, files: [] });
   const uses =
-    consumers &&
-    (await findUses(system, { folders: consumers, tree: origins.new.tree }, path, parse));
+    consumers && (await findUses(machine, { folders: consumers, tree: origins.new.tree }, path));
   if (uses?.ok === false) return uses;
   const [old, current] = [openSide(before, visible.old), openSide(after, visible.new)];
   const inPlays =
@@ -111,15 +111,16 @@ async function withoutIgnored(
 async function loadSides(
   system: System,
   origins: Origins,
-  { parse, play, load }: CompareSettings,
+  { machine, play, load }: CompareSettings,
 ): Promise<Result<readonly [LoadedSide, LoadedSide], GitFailure>> {
-  if (load !== undefined) return ok([await load(origins.old), await load(origins.new)]);
+  if (load !== undefined)
+    return ok([await load(origins.old, machine), await load(origins.new, machine)]);
   const [oldEntry, newEntry] = [findEntry(system, origins.old), findEntry(system, origins.new)];
   if (!oldEntry.ok) return oldEntry;
   if (!newEntry.ok) return newEntry;
   return ok([
-    await loadSide(system, origins.old, oldEntry.value, { parse, play }),
-    await loadSide(system, origins.new, newEntry.value, { parse, play }),
+    await loadSide(machine, origins.old, oldEntry.value, play),
+    await loadSide(machine, origins.new, newEntry.value, play),
   ]);
 }
 

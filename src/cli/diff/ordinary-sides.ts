@@ -17,6 +17,7 @@ import type { Context } from '../arguments/context.js';
 import { detectOrdinary, type OrdinaryFlagValues } from '../inventory/ordinary-flags.js';
 import { resolveOrdinary } from '../inventory/with-inventory.js';
 import { viewAsPlay } from '../../ansible/layers/play-view.js';
+import type { Files } from '../../ansible/files/files.js';
 
 export interface OrdinarySides {
   /** The operands that name the two sides. */
@@ -24,7 +25,7 @@ export interface OrdinarySides {
   /** A path in the repository; undefined if two paths are compared. */
   readonly file: string | undefined;
   readonly runsSources: boolean;
-  readonly load: (origin: SideOrigin) => Promise<LoadedSide>;
+  readonly load: (origin: SideOrigin, machine: Files) => Promise<LoadedSide>;
 }
 
 /** Undefined if the inventory is in our format. */
@@ -45,7 +46,7 @@ export function findOrdinarySides(
   if (ordinary === undefined || revisions.length > 2) return undefined;
   const areTwoPaths = paths.length === 2 && operands.length + context.files.length === 2;
   const namesEachSide = areTwoPaths || inRevisions.length > 0;
-  const load = async (origin: SideOrigin): Promise<LoadedSide> => {
+  const load = async (origin: SideOrigin, machine: Files): Promise<LoadedSide> => {
     const { tree, target } = origin;
     const configured = ordinary.areConfigured
       ? (await readConfig(system, tree)).get(settings.DEFAULT_HOST_LIST)?.value
@@ -60,7 +61,7 @@ export function findOrdinarySides(
       system,
       origin,
       sources,
-      await loadOrdinary(system, { ...ordinary, sources, tree }),
+      await loadOrdinary(machine, { ...ordinary, sources, tree }),
     );
   };
   const isMisspelt = (source: string): boolean =>

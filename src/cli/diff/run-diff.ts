@@ -47,7 +47,7 @@ import {
 } from '../../tools/diff/pair-inventories.js';
 import { listChangedYaml, noteUncompared } from '../../tools/diff/plays/uncompared-files.js';
 import { commitsOf, failureText } from '../../tools/diff/revision-range.js';
-import { cachingParser, type SideOrigin } from '../../tools/diff/side.js';
+import { type SideOrigin } from '../../tools/diff/side.js';
 import { fileVariable } from '../../tools/discover/find-inventory.js';
 import type { CommandRequest } from '../arguments/context.js';
 import { locateInventory } from '../inventory/locate.js';
@@ -57,6 +57,7 @@ import { diagnosticsText } from '../terminal/report-failure.js';
 import type { OrdinarySides } from './ordinary-sides.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import { displayName } from '../../base/source/display-name.js';
+import { openFiles } from '../../ansible/files/files.js';
 
 export interface DiffOptions extends PairOptions {
   readonly format: 'text' | 'json' | 'markdown';
@@ -73,9 +74,9 @@ export async function runDiff(
   options: DiffOptions,
 ): Promise<CommandResult> {
   const { ordinary } = options;
-  const parse = cachingParser();
+  const machine = openFiles(system);
   const settings = {
-    parse,
+    machine,
     consumers: options.consumers,
     play: options.play,
     colour: request.colour,
@@ -84,7 +85,7 @@ export async function runDiff(
   };
   const pairs = ordinary
     ? undefined
-    : await pairInventories(system, { ...options, playbooks: options.play.playbooks }, parse);
+    : await pairInventories(machine, { ...options, playbooks: options.play.playbooks });
   if (pairs !== undefined)
     return pairs.ok
       ? await diffSeveral(system, pairs.value, options, settings)
@@ -119,7 +120,7 @@ export async function runDiff(
     exitCode,
     exitCodeOnWriteError: 2,
     stdout: render[options.format](),
-    stderr: stderr + noteUncompared(system, origins.value.new.target, changed, files),
+    stderr: stderr + noteUncompared(machine, origins.value.new.target, changed, files),
   };
 }
 
@@ -164,7 +165,12 @@ async function noteForSeveral(system: System, pairs: readonly InventoryPair[]): 
   const compared = pairs.flatMap(({ causes = [] }) =>
     causes.map(({ file }) => resolve(system.cwd, file)),
   );
-  return noteUncompared(system, first.new.target, await listChangedYaml(system, first), compared);
+  return noteUncompared(
+    openFiles(system),
+    first.new.target,
+    await listChangedYaml(system, first),
+    compared,
+  );
 }
 
 /**

@@ -5,13 +5,13 @@
 import type { ExportUse } from '../../tools/diff/exports.js';
 import type { LoadedInventory } from '../../pipeline.js';
 import { pathAt } from '../../formats/yaml/path-at.js';
-import { parseDocument } from '../../formats/yaml/read/parse.js';
 import type { System } from '../../base/platform/system.js';
 import { counted } from '../../base/text/counted.js';
 import { offsetAt, formatLocation, positionAt } from '../../base/source/position.js';
 import type { Span } from '../../base/source/source.js';
 import { escapeControls } from '../../base/text/terminal.js';
 import { findUses } from '../../tools/diff/consumers.js';
+import { openFiles } from '../../ansible/files/files.js';
 
 /** An export of the inventory and the references to it, ordered by file and position. */
 export interface ExportConsumers {
@@ -35,10 +35,9 @@ export async function consumersAt(
   if (section?.key !== 'exports' || exported?.entry === undefined) return undefined;
   const { key: name } = exported.entry;
   const uses = await findUses(
-    system,
+    openFiles(system),
     { folders: ['.'], tree: undefined },
     workspace.path,
-    parseDocument,
   );
   return {
     name,

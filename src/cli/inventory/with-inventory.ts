@@ -12,6 +12,7 @@ import { failure } from '../terminal/report-failure.js';
 import { locateInventory } from './locate.js';
 import { loadOrdinary } from '../../ansible/ordinary/load-ordinary.js';
 import { type OpenInventory, openTyped } from '../../ansible/layers/open-inventory.js';
+import { openFiles } from '../../ansible/files/files.js';
 
 type Run<Need> = (need: Need) => CommandResult | Promise<CommandResult>;
 
@@ -31,14 +32,14 @@ export async function withOpenInventory(
   run: Run<Outcome<OpenInventory>>,
 ): Promise<CommandResult> {
   if (request.ordinary !== undefined) {
-    const opened = await loadOrdinary(system, request.ordinary);
+    const opened = await loadOrdinary(openFiles(system), request.ordinary);
     return opened.value.loaded.sound
       ? await run(opened)
       : failure(system, opened.diagnostics, request.colour);
   }
   return await withInventoryPath(system, request, async (path) => {
     const { value, diagnostics } = await loadApplied(system, path);
-    return run({ value: openTyped(system, value), diagnostics });
+    return run({ value: openTyped(openFiles(system), value), diagnostics });
   });
 }
 
@@ -63,7 +64,7 @@ export async function withResolvedInventory(
 }
 
 export function openResolution(system: System, resolution: Resolution): OpenResolution {
-  return { ...resolution, inventory: openTyped(system, resolution.loaded) };
+  return { ...resolution, inventory: openTyped(openFiles(system), resolution.loaded) };
 }
 
 export function resolveOrdinary(

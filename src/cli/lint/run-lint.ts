@@ -47,6 +47,7 @@ import {
   openProjectsOf,
 } from '../../tools/lint/plays/open-project.js';
 import { mostSeriousFirst } from '../../tools/lint/seriousness.js';
+import { openFiles } from '../../ansible/files/files.js';
 
 /** The request of `lint`. */
 export interface LintRequest extends CommandRequest {
@@ -102,7 +103,7 @@ async function lintOne(system: System, settings: LintRunOptions): Promise<CheckR
   const located = locateInventory(system, settings);
   if (!located.ok) return { diagnostics: [located.error], lines: ['no inventory'] };
   const path = located.value;
-  const project = openProjectRules(system, [path], settings);
+  const project = openProjectRules(openFiles(system), [path], settings);
   if (!settings.fix) return check(system, validatePath(system, path), { ...settings, project });
   const { report, edited } = planFixes(system, path, { ...settings, project });
   const failure = await write(system, edited, settings);
@@ -114,22 +115,18 @@ async function lintSources(
   request: OrdinaryRequest,
   settings: LintRunOptions,
 ): Promise<CheckReport> {
+  const files = openFiles(system);
   const {
     inventory,
     loaded,
     resolved,
     valid,
     diagnostics: read,
-  } = resolveOrdinary(await loadOrdinary(system, request));
+  } = resolveOrdinary(await loadOrdinary(files, request));
   const findings = inReadingOrder(
     loaded,
     valid
-      ? lintOrdinary(
-          inventory,
-          resolved,
-          openLintedProject(system, request.sources, settings),
-          read,
-        )
+      ? lintOrdinary(inventory, resolved, openLintedProject(files, request.sources, settings), read)
       : read,
   );
   const diagnostics = settings.strict ? findings.map(asStrict) : findings;
@@ -151,7 +148,7 @@ async function lintSeveral(
   const inventories = await chooseInventories(system, scope);
   const { store, paths, allPaths } = inventories;
   const peers = peersOf(store, allPaths);
-  const projects = openProjectsOf(store.system, paths, settings);
+  const projects = openProjectsOf(inventories.files, paths, settings);
   const settingsOf = (path: string): TypedOptions => ({ ...settings, project: projects(path) });
   if (!settings.fix)
     return combineReports(

@@ -4,6 +4,7 @@
  */
 import { lazyPackage } from '../../base/platform/lazy-package.js';
 import { defaultLabel, type VaultText } from './vault-text.js';
+import { vaultHeader } from '../../base/secrecy/vault-text.js';
 
 /** A password and its vault ID. Passwords are bytes, since a password file need not be text. */
 export interface VaultPassword {
@@ -36,7 +37,7 @@ export function encrypt(plaintext: string, { label, bytes }: VaultPassword): str
 export function decrypt({ payload }: VaultText, { bytes }: VaultPassword): string | undefined {
   const vault = new (library().Vault)({ password: bytes });
   try {
-    return vault.decryptSync(`$ANSIBLE_VAULT;1.1;AES256\n${payload}`);
+    return vault.decryptSync(`${vaultHeader}1.1;AES256\n${payload}`);
   } catch {
     return undefined;
   }

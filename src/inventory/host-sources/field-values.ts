@@ -8,6 +8,7 @@ import type { Node } from '../../formats/yaml/node.js';
 import { isReservedKey } from '../../base/text/reserved-keys.js';
 import { plainType, type Type, enumTexts } from '../types/type.js';
 import { passes } from '../types/find-mismatches.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
 
 const { source, start, end } = nowhere;
 
@@ -103,7 +104,7 @@ export function findForbidden(node: Node): string | undefined {
       return 'is encrypted with Ansible Vault';
     case 'string':
     case 'unsafe':
-      if (node.value.startsWith('$ANSIBLE_VAULT;')) return 'is encrypted with Ansible Vault';
+      if (isVaultText(node.value)) return 'is encrypted with Ansible Vault';
       return /\p{Cs}/u.test(node.value) ? 'is not valid Unicode text' : undefined;
     case 'float':
       return Number.isFinite(node.value) ? undefined : 'is not a finite number';

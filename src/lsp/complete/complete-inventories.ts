@@ -4,7 +4,6 @@
  */
 import { basename, dirname, relative, resolve, sep } from 'node:path';
 import { isInventoryName, readForSearch, recognize } from '../../inventory/load/recognize.js';
-import { walkFolders } from '../../base/platform/walk-folders.js';
 import { workTreeOf } from '../../base/git/work-tree.js';
 import { isPlainText, quoted } from '../../formats/yaml/format/scalar-style.js';
 import type { System } from '../../base/platform/system.js';
@@ -12,6 +11,7 @@ import { candidate, type Candidate, type CompletionContext } from './candidate.j
 import { isWithin } from '../../base/source/relative-path.js';
 import { isIncludable } from '../session/recognize.js';
 import type { CompletionTarget } from './completion-target.js';
+import { openFiles } from '../../ansible/files/files.js';
 
 const maxEntries = 5000;
 const maxCandidates = 100;
@@ -73,6 +73,6 @@ function yamlFilesAround(system: System, start: string, top: string): readonly s
   const roots = [start];
   for (let folder = start; folder !== top && isWithin(top, folder); roots.push(folder))
     folder = dirname(folder);
-  const { files } = walkFolders(system, roots, { followsLinks: true, maxEntries });
+  const { files } = openFiles(system).walk(roots, { followsLinks: true, maxEntries });
   return files.filter((path) => /\.ya?ml$/.test(path));
 }

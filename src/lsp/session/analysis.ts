@@ -30,6 +30,7 @@ import { findNearestConfig } from '../../tools/discover/configured-sources.js';
 import { readPlaySettings } from '../../ansible/vars-files/play-settings.js';
 import { viewAsPlay } from '../../ansible/layers/play-view.js';
 import { openTyped } from '../../ansible/layers/open-inventory.js';
+import { openFiles } from '../../ansible/files/files.js';
 
 /** One file of an inventory. */
 export type Draft = Member;
@@ -114,7 +115,8 @@ function withPlayedHosts(
     const cwd = dirname(findNearestConfig(system, path) ?? path);
     const settings = readPlaySettings(overlay(system, { cwd }), [path]);
     const { loaded, resolved } = analysis.bestResolution();
-    return viewAsPlay(openTyped(system, loaded, { whole: resolved, settings }), resolved).value;
+    return viewAsPlay(openTyped(openFiles(system), loaded, { whole: resolved, settings }), resolved)
+      .value;
   };
   return { ...analysis, playedHosts: () => (played ??= view()) };
 }

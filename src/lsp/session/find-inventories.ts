@@ -4,10 +4,10 @@
  */
 import { dirname, join } from 'node:path';
 import { isInventoryName, mayBeInventory, recognizeFile } from '../../inventory/load/recognize.js';
-import { walkFolders } from '../../base/platform/walk-folders.js';
 import type { System } from '../../base/platform/system.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { inventoryNames } from '../../base/text/inventory-names.js';
+import { openFiles } from '../../ansible/files/files.js';
 
 /** The maximum number of files to inspect per folder when looking for a file's inventory. */
 const maxNeighbours = 60;
@@ -62,7 +62,8 @@ export function inventoryFinder(system: System): FindInventories {
     return isMatch;
   };
   return (folders) =>
-    walkFolders(system, folders, { followsLinks: true, maxEntries })
+    openFiles(system)
+      .walk(folders, { followsLinks: true, maxEntries })
       .files.filter(mayBeInventory)
       .filter(isInventory);
 }

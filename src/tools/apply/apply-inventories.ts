@@ -4,12 +4,12 @@ import type { ExportUse } from '../diff/exports.js';
 import { findUses } from '../diff/consumers.js';
 import { createFileStore } from '../../inventory/load/file-store.js';
 import type { System } from '../../base/platform/system.js';
-import { parseDocument } from '../../formats/yaml/read/parse.js';
 import type { CommandFor } from '../../base/text/own-command.js';
 import type { VaultOptions } from '../../formats/vault/identities.js';
 import { openKeyring } from '../../formats/vault/keyring.js';
 import { applyAll, type AppliedStep } from './apply-all.js';
 import { applyInventory, type ApplyRequest } from './apply-inventory.js';
+import { openFiles } from '../../ansible/files/files.js';
 
 export interface ApplySettings {
   readonly isDryRun: boolean;
@@ -68,6 +68,6 @@ async function findConsumers(
   path: string,
 ): Promise<Result<readonly ExportUse[] | undefined>> {
   if (folders.length === 0) return ok(undefined);
-  const uses = await findUses(system, { folders, tree: undefined }, path, parseDocument);
+  const uses = await findUses(openFiles(system), { folders, tree: undefined }, path);
   return uses.ok ? uses : fail(uses.error.problem);
 }

@@ -5,7 +5,6 @@
  */
 import { dirname, resolve } from 'node:path';
 import { searchFolders } from '../discover/search-folders.js';
-import { createFileStore } from '../../inventory/load/file-store.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { ExportUse } from './exports.js';
 import type { GitFailure } from '../../base/git/repository.js';
@@ -16,6 +15,8 @@ import type { System } from '../../base/platform/system.js';
 import { formatLocation } from '../../base/source/position.js';
 import { pathFrom } from '../../base/source/path-from.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
+import type { Files } from '../../ansible/files/files.js';
+import { openRevisionFiles, readFetching } from '../../ansible/files/revision-files.js';
 
 /** The folders to search for consumers, either in a revision or on disk. */
 interface ConsumerScope {
@@ -25,11 +26,11 @@ interface ConsumerScope {
 
 /** Finds the references to exports of the inventory at `path`, ordered by file and position. */
 export async function findUses(
-  system: System,
+  machine: Files,
   { folders, tree }: ConsumerScope,
   path: string,
-  parse: ParseText,
 ): Promise<Result<readonly ExportUse[], GitFailure>> {
+  const { system } = machine;
   const files = tree?.system ?? system;
   const roots = folders.map((folder) => resolve(system.cwd, folder));
   const missing = roots.findIndex((root) => files.kindOf(root) !== 'folder');
@@ -38,15 +39,11 @@ export async function findUses(
   await tree?.prefetch(
     (file) => roots.some((root) => isWithin(root, file)) && /\.ya?ml$/.test(file),
   );
-  let uses: readonly ExportUse[];
-  do {
-    const inventories = searchFolders(createFileStore(files, parse), roots, {
-      followsLinks: true,
-    }).paths;
-    uses = inventories
-      .filter((inventory) => inventory !== path)
-      .flatMap((inventory) => usesIn(files, inventory, path, parse));
-  } while ((await tree?.fetchMissing()) === true);
+  const uses = await readFetching(tree, openRevisionFiles(machine, tree), (own) =>
+    searchFolders(own, roots, { followsLinks: true })
+      .paths.filter((inventory) => inventory !== path)
+      .flatMap((inventory) => usesIn(own.system, inventory, path, machine.texts.parseTyped)),
+  );
   // Remove duplicates: several inventories can include the same file.
   return ok([...new Map(uses.map((use) => [formatLocation(use.span), use])).values()]);
 }

@@ -4,6 +4,7 @@ import { actionOf, type Aspect, type Change, type TemplateFile } from './model.j
 import type { System } from '../../base/platform/system.js';
 import { decodeLeniently } from '../../base/source/decode.js';
 import { displayName } from '../../base/source/display-name.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
 
 export function toFile(system: System, path: string, bytes: Uint8Array): TemplateFile {
   return {
@@ -52,9 +53,7 @@ function isSame(left: TemplateFile | undefined, right: TemplateFile | undefined)
 
 /** Whether a file is encrypted, or is not text. */
 function isOpaque(file: TemplateFile | undefined): boolean {
-  return (
-    file !== undefined && (file.source.text.startsWith('$ANSIBLE_VAULT;') || file.bytes.includes(0))
-  );
+  return file !== undefined && (isVaultText(file.source.text) || file.bytes.includes(0));
 }
 
 /** The start of the first line of `text` that differs. */

@@ -10,9 +10,7 @@ import {
   type GitFailure,
   type Repository,
 } from '../../base/git/repository.js';
-import { openRevision, readFully } from '../../base/git/revision-tree.js';
-import type { ParseText } from '../../formats/yaml/read/parse.js';
-import type { FileStore } from '../../inventory/load/file-store.js';
+import { openRevision } from '../../base/git/revision-tree.js';
 import type { System } from '../../base/platform/system.js';
 import { pushAll } from '../../base/data/arrays.js';
 import { displayName } from '../../base/source/display-name.js';
@@ -20,10 +18,11 @@ import { byCodePoint } from '../../base/data/order.js';
 import { affectedInventories, type AffectingFile } from '../discover/affected-inventories.js';
 import type { Scope } from '../discover/scope.js';
 import { searchFolders, searchUnignored } from '../discover/search-folders.js';
-import { shareFiles } from '../discover/share-files.js';
 import { resolveRange } from './revision-range.js';
 import { findEntry, type SideOrigin } from './side.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
+import type { Files } from '../../ansible/files/files.js';
+import { openRevisionFiles, readFetching } from '../../ansible/files/revision-files.js';
 
 export interface InventoryPair {
   /** The display name of the inventory. */
@@ -53,10 +52,10 @@ export interface PairOptions {
  * Returns the pairs, sorted by path; undefined if the command line specifies a single inventory.
  */
 export async function pairInventories(
-  system: System,
+  machine: Files,
   options: PairOptions,
-  parse: ParseText,
 ): Promise<Result<readonly InventoryPair[], GitFailure> | undefined> {
+  const { system } = machine;
   const { operands, files, recursive, git } = options;
   const words = [...operands, ...files];
   const paths: string[] = [];
@@ -64,16 +63,14 @@ export async function pairInventories(
   for (const word of operands) ((await isPath(system, word, git)) ? paths : revisions).push(word);
   const [oldFolder, newFolder] = paths;
   if (oldFolder !== undefined && newFolder !== undefined && words.length === 2 && !git)
-    return recursive
-      ? await pairFolders(shareFiles(system, parse), oldFolder, newFolder)
-      : undefined;
+    return recursive ? await pairFolders(machine, oldFolder, newFolder) : undefined;
   pushAll(paths, files);
   // A range counts as two operands, so a path next to it selects an inventory.
   const ranges = revisions.filter((revision) => /^[^:]*\.\./.test(revision));
   if (!recursive && new Set(paths).size < 2 && operands.length + ranges.length < 3)
     return undefined;
   return await pairRevisions(
-    { system, parse },
+    machine,
     { operands: paths.length === 0 ? ['.'] : paths, isRecursive: recursive, revisions },
     options.playbooks,
   );
@@ -99,17 +96,17 @@ async function isPath(system: System, word: string, prefersRevisions: boolean): 
 }
 
 async function pairFolders(
-  store: FileStore,
+  files: Files,
   oldFolder: string,
   newFolder: string,
 ): Promise<Result<readonly InventoryPair[], GitFailure>> {
-  const { system } = store;
+  const { system } = files;
   const names = new Set<string>();
   for (const argument of [oldFolder, newFolder]) {
     const root = resolve(system.cwd, argument);
     if (system.kindOf(root) !== 'folder')
       return fail({ problem: `\`${argument}\` is not a folder` });
-    for (const path of await searchUnignored(store, root)) names.add(relative(root, path));
+    for (const path of await searchUnignored(files, root)) names.add(relative(root, path));
   }
   if (names.size === 0)
     return fail({ problem: `no inventory found below \`${oldFolder}\` or \`${newFolder}\`` });
@@ -122,23 +119,15 @@ async function pairFolders(
   return ok(pairs);
 }
 
-/**
- * The system, and a parser that reuses the syntax trees of files that are the same on both sides.
- */
-interface SnapshotReader {
-  readonly system: System;
-  readonly parse: ParseText;
-}
-
 /** A revision or the working tree. */
 type Snapshot = Omit<SideOrigin, 'target'>;
 
 async function pairRevisions(
-  reader: SnapshotReader,
+  machine: Files,
   { operands, isRecursive, revisions = [] }: Scope,
   playbooks: readonly string[] = [],
 ): Promise<Result<readonly InventoryPair[], GitFailure>> {
-  const { system } = reader;
+  const { system } = machine;
   const resolved = await resolveRange(system, operands, revisions);
   if (!resolved.ok) return resolved;
   const range = resolved.value;
@@ -150,8 +139,8 @@ async function pairRevisions(
   for (const operand of operands) {
     const target = throughFolderLinks(system, resolve(system.cwd, operand));
     const paths = [
-      ...(await inventoriesAt(reader, { ...before.value, target }, isRecursive)),
-      ...(await inventoriesAt(reader, { ...after.value, target }, isRecursive)),
+      ...(await inventoriesAt(machine, { ...before.value, target }, isRecursive)),
+      ...(await inventoriesAt(machine, { ...after.value, target }, isRecursive)),
     ];
     if (paths.length === 0)
       return fail({
@@ -161,8 +150,8 @@ async function pairRevisions(
     for (const path of paths) inventories.add(path);
   }
   const targets = [...inventories].sort(byCodePoint);
-  const causes = await readingFrom(reader, after.value, (sideStore) =>
-    affectedInventories(sideStore, targets, range.changed, { playbooks, machine: system }),
+  const causes = await readingFrom(machine, after.value, (files) =>
+    affectedInventories(files.store(), targets, range.changed, { playbooks, machine: system }),
   );
   const pairs = targets.map((target) => ({
     file: displayName(system.cwd, target),
@@ -196,29 +185,28 @@ async function openSnapshot(
 }
 
 async function inventoriesAt(
-  reader: SnapshotReader,
+  machine: Files,
   origin: SideOrigin,
   isRecursive: boolean,
 ): Promise<readonly string[]> {
   const { target, tree } = origin;
-  if (isRecursive && (tree ?? reader).system.kindOf(target) === 'folder') {
-    return await readingFrom(reader, origin, async (sideStore) =>
+  if (isRecursive && (tree ?? machine).system.kindOf(target) === 'folder') {
+    return await readingFrom(machine, origin, async (files) =>
       tree === undefined
-        ? await searchUnignored(sideStore, target)
-        : searchFolders(sideStore, [target]).paths,
+        ? await searchUnignored(files, target)
+        : searchFolders(files, [target]).paths,
     );
   }
-  const entry = findEntry(reader.system, origin);
+  const entry = findEntry(machine.system, origin);
   // Keep an ambiguous folder, so that the comparison reports the problem.
   if (!entry.ok) return [target];
   return entry.value === undefined ? [] : [entry.value];
 }
 
-/** Repeats `read` until all the files that it needs have been fetched from Git. */
-async function readingFrom<T>(
-  { system, parse }: SnapshotReader,
+function readingFrom<T>(
+  machine: Files,
   { tree }: Snapshot,
-  read: (store: FileStore) => T | Promise<T>,
+  read: (files: Files) => T | Promise<T>,
 ): Promise<T> {
-  return await readFully(tree, () => read(shareFiles(tree?.system ?? system, parse)));
+  return readFetching(tree, openRevisionFiles(machine, tree), read);
 }

@@ -4,21 +4,22 @@ import { findServiceCode } from '../../ansible/playbooks/service-code.js';
 import { memo } from '../../base/data/memo.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { readBytes } from '../../base/platform/read-bytes.js';
-import type { System } from '../../base/platform/system.js';
 import { relativePath } from '../../base/source/relative-path.js';
 import type { Inventory } from '../../inventory/model/inventory.js';
 import { compareContents, toFile } from './contents.js';
 import type { Change, ServiceTasks, Side, TemplateFile } from './model.js';
+import type { Files } from '../../ansible/files/files.js';
 
-type Files = ServiceTasks['files'];
+type Contents = ServiceTasks['files'];
 
 /** By the name of the service. */
 export function readServiceTasks(
-  system: System,
+  all: Files,
   { path, services }: Inventory,
 ): ReadonlyMap<string, ServiceTasks> {
+  const { system } = all;
   const contents = new Map<string, TemplateFile | undefined>();
-  const read = (folder: string, paths: readonly string[]): Files =>
+  const read = (folder: string, paths: readonly string[]): Contents =>
     new Map(
       paths
         .filter((file) => !file.endsWith('.pyc'))
@@ -31,7 +32,7 @@ export function readServiceTasks(
         ]),
     );
   return new Map(
-    findServiceCode(system, path, [...services.values()]).map(({ service, roles, files }) => [
+    findServiceCode(all, path, [...services.values()]).map(({ service, roles, files }) => [
       service.name,
       {
         roles: new Map(roles.map((role) => [role.name, read(role.path, role.files())])),
@@ -45,7 +46,7 @@ export function readServiceTasks(
 export function compareServiceTasks(old: Side, current: Side, name: string): Change[] {
   const [before, after] = [old.serviceTasks?.get(name), current.serviceTasks?.get(name)];
   if (before === undefined || after === undefined) return [];
-  const compare = (keys: readonly string[], left: Files, right: Files): Change[] =>
+  const compare = (keys: readonly string[], left: Contents, right: Contents): Change[] =>
     [...new Set([...left.keys(), ...right.keys()])]
       .sort(byCodePoint)
       .flatMap((file) =>

@@ -13,13 +13,10 @@ import { everything } from '../../inventory/resolve/select.js';
 import { stateDeclarationOf } from '../../inventory/state/declaration.js';
 import { findApplied } from '../../inventory/state/state.js';
 import { readState } from '../../inventory/state/read-state.js';
-import type { Document } from '../../formats/yaml/node.js';
-import { parseDocument, type ParseText } from '../../formats/yaml/read/parse.js';
 import type { System } from '../../base/platform/system.js';
 import { displayName } from '../../base/source/display-name.js';
 import { inventoryNames } from '../../base/text/inventory-names.js';
 import { startOf, type Source, type Span } from '../../base/source/source.js';
-import type { Outcome } from '../../base/diagnostics/diagnostic.js';
 import { markSecrets } from '../../inventory/types/sensitive-fields.js';
 import type { OwnExport } from '../../inventory/upstream/own-exports.js';
 import { readController } from '../../ansible/templates/controller.js';
@@ -31,6 +28,8 @@ import type { GitFailure } from '../../base/git/repository.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
 import { openTyped, type OpenInventory } from '../../ansible/layers/open-inventory.js';
 import { readServiceTasks } from './service-tasks.js';
+import type { Files } from '../../ansible/files/files.js';
+import { openRevisionFiles, readFetching } from '../../ansible/files/revision-files.js';
 
 /** The origin of a side. */
 export interface SideOrigin {
@@ -81,16 +80,14 @@ export function findEntry(
  */
 const maxPrefetchedFiles = 500;
 
-/**
- * Loads and resolves the inventory at `path`. Pass the same `parse` for both sides to share syntax
- * trees.
- */
+/** Loads and resolves the inventory at `path`. */
 export async function loadSide(
-  system: System,
+  machine: Files,
   origin: SideOrigin,
   path: string | undefined,
-  { parse, play }: { readonly parse: ParseText; readonly play: PlayOptions },
+  play: PlayOptions,
 ): Promise<LoadedSide> {
+  const { system } = machine;
   const { kind, name, commit, target, tree } = origin;
   const sideName: SideName = {
     kind,
@@ -108,16 +105,28 @@ export async function loadSide(
   );
   const states = tree?.withUntracked ?? system;
   const { loaded, applied } = await readFully(tree, async () => {
-    const outcome = await loadApplied(files, path, system, { parse, states });
+    const outcome = await loadApplied(files, path, system, {
+      parse: machine.texts.parseTyped,
+      states,
+    });
     return { loaded: outcome, applied: await withApplied(states, outcome.value) };
   });
   const { value: listed, diagnostics } = resolveHosts(loaded.value, everything);
   // An `ansible.cfg` that Git does not track applies to both sides.
   const settings = await readFully(tree, () => readPlaySettings(states, [path], play.playbookDir));
-  const inventory = openTyped(files, loaded.value, { whole: listed, settings, parse });
-  const { value: resolved, diagnostics: unread } = await readFully(tree, () =>
-    viewAsPlayDecrypted(inventory, inventory.select(everything).value, play),
+  const { inventory, view, serviceTasks } = await readFetching(
+    tree,
+    openRevisionFiles(machine, tree),
+    async (own) => {
+      const open = openTyped(own, loaded.value, { whole: listed, settings });
+      return {
+        inventory: open,
+        view: await viewAsPlayDecrypted(open, open.select(everything).value, play),
+        serviceTasks: readServiceTasks(own, listed.inventory),
+      };
+    },
   );
+  const { value: resolved, diagnostics: unread } = view;
   const unsorted = [...loaded.diagnostics, ...diagnostics, ...applied.diagnostics, ...unread];
   const allDiagnostics = inReadingOrder(loaded.value, unsorted);
   const { documents, upstreams } = loaded.value.workspace;
@@ -131,7 +140,7 @@ export async function loadSide(
       uses: upstreams?.uses ?? [],
       folder: dirname(path),
       controller: readController(system, settings),
-      serviceTasks: await readFully(tree, () => readServiceTasks(files, listed.inventory)),
+      serviceTasks,
       templates: await readFully(tree, () =>
         readTemplates(files, listed.inventory, settings.playbookFolder),
       ),
@@ -142,23 +151,6 @@ export async function loadSide(
         : allDiagnostics.map((diagnostic) => withRevision(diagnostic, name, tree)),
     valid: allDiagnostics.every(({ severity }) => severity !== 'error'),
     path,
-  };
-}
-
-/** Returns a parser that caches its results, so that each version of a file is parsed only once. */
-export function cachingParser(): ParseText {
-  const outcomesByPath = new Map<string, Outcome<Document>[]>();
-  return (source) => {
-    // Relative paths in a linked file may resolve differently on each side.
-    if (source.link !== undefined) return parseDocument(source);
-    const sameName = outcomesByPath.get(source.path) ?? [];
-    const cached = sameName.find(
-      ({ value }) => value.source.text === source.text && value.source.name === source.name,
-    );
-    if (cached !== undefined) return cached;
-    const parsed = parseDocument(source);
-    outcomesByPath.set(source.path, [...sameName, parsed]);
-    return parsed;
   };
 }
 

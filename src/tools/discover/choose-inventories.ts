@@ -9,7 +9,7 @@ import { nowhere } from '../../base/source/source.js';
 import { affectedInventories, type AffectingFile } from './affected-inventories.js';
 import type { Scope } from './scope.js';
 import { searchUnignored } from './search-folders.js';
-import { shareFiles } from './share-files.js';
+import { openFiles, type Files } from '../../ansible/files/files.js';
 
 export interface Inventories {
   /**
@@ -22,6 +22,7 @@ export interface Inventories {
   readonly causes: ReadonlyMap<string, readonly AffectingFile[]> | undefined;
   /** One error for each operand that does not lead to an inventory. */
   readonly errors: readonly Diagnostic[];
+  readonly files: Files;
   readonly store: FileStore;
 }
 
@@ -33,31 +34,32 @@ export interface Choice extends Pick<Scope, 'operands' | 'isRecursive'> {
 }
 
 export async function chooseInventories(system: System, choice: Choice): Promise<Inventories> {
-  const store = shareFiles(system);
+  const files = openFiles(system);
+  const store = files.store();
   const paths = new Set<string>();
   const errors: Diagnostic[] = [];
   for (const operand of choice.operands) {
-    const inventories = await expandOperand(store, operand, choice);
+    const inventories = await expandOperand(files, operand, choice);
     if (inventories.ok) for (const path of inventories.value) paths.add(path);
     else errors.push(inventories.error);
   }
   const allPaths = [...paths];
   const causes = choice.changedPaths && affectedInventories(store, allPaths, choice.changedPaths);
-  return { paths: causes ? [...causes.keys()] : allPaths, allPaths, causes, errors, store };
+  return { paths: causes ? [...causes.keys()] : allPaths, allPaths, causes, errors, files, store };
 }
 
 async function expandOperand(
-  store: FileStore,
+  files: Files,
   operand: string,
   { isRecursive, locate }: Choice,
 ): Promise<Result<readonly string[], Diagnostic>> {
-  const { system } = store;
+  const { system } = files;
   const path = resolve(system.cwd, operand);
   if (!isRecursive || system.kindOf(path) !== 'folder') {
     const located = locate(operand);
     return located.ok ? ok([located.value]) : located;
   }
-  const paths = await searchUnignored(store, path);
+  const paths = await searchUnignored(files, path);
   if (paths.length > 0) return ok(paths);
   const message = `no inventory found below \`${displayName(system.cwd, path)}\``;
   return fail(

@@ -20,6 +20,7 @@ import {
   recognize,
 } from '../../inventory/load/recognize.js';
 import { hasShebang } from '../../base/text/shebang.js';
+import { isVaultText } from '../../base/secrecy/vault-text.js';
 
 type Format = 'own' | 'ordinary' | 'unknown';
 
@@ -43,7 +44,7 @@ export function findOrdinarySources(
   { files, scriptPath, isRecursive, hasPassword = false }: SourcesRequest,
 ): OrdinarySources | undefined {
   const isLocked = (path: string): boolean =>
-    !hasPassword && isInventoryName(basename(path)) && readText(system, path).startsWith(vaultMark);
+    !hasPassword && isInventoryName(basename(path)) && isVaultText(readText(system, path));
   const chosen = findSources(system, { files, scriptPath, isRecursive });
   const paths = chosen?.sources.flatMap((path) => [
     path,
@@ -93,7 +94,6 @@ function accept(
   return formats.has('ordinary') && !formats.has('own') ? { sources, areConfigured } : undefined;
 }
 
-const vaultMark = '$ANSIBLE_VAULT;';
 const skippedNames = /^\.|^(?:node_modules|host_vars|group_vars|vars_plugins)$/;
 
 /** `visited` has the real paths of the folders that were entered. */
@@ -119,7 +119,7 @@ function classifyFile(system: System, path: string, isNamed: boolean): Format {
   const extension = extname(path);
   if (!isNamed && !/^(?:\.(?:ya?ml|json|ini|toml|py|sh))?$/.test(extension)) return 'unknown';
   const text = readText(system, path);
-  if (text.startsWith(vaultMark)) return 'ordinary';
+  if (isVaultText(text)) return 'ordinary';
   if (recognize(path, text) !== undefined) return 'own';
   const isYaml = /^\.(?:ya?ml|json)$/.test(extension);
   const isProgram = hasShebang(text) || text.startsWith('\x7fELF');

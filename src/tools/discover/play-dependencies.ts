@@ -18,6 +18,7 @@ import { readAnsibleConfig } from '../../formats/ansible-config/read-config.js';
 import type { Service } from '../../inventory/model/inventory.js';
 import { openProjectFiles } from '../../ansible/playbooks/project-files.js';
 import { listOwnFiles } from '../../ansible/playbooks/service-code.js';
+import { openFiles } from '../../ansible/files/files.js';
 
 export interface PlayDependencies {
   /** The variables folders beside the playbooks, and the files of such folders that plays load by name. */
@@ -42,10 +43,11 @@ export function playDependencyLister(
   isChanged: (path: string) => boolean,
 ): PlayDependencyLister {
   const config = readAnsibleConfig(machine);
+  const all = openFiles(system);
   const results = new Map<string, PlayDependencies>();
   const hasChangedVars = (root: string): boolean => {
-    const files = openProjectFiles(system, [root]);
-    return outlineProject(system, root)
+    const files = openProjectFiles(all, [root]);
+    return outlineProject(all, root)
       .varsParents.flatMap((parent) => varsKinds.map((kind) => join(parent, kind)))
       .some((folder) => isChanged(folder) || files.listFiles(folder).some(isChanged));
   };
@@ -56,7 +58,7 @@ export function playDependencyLister(
     const skipped = pathAndParents(folder).find((parent) => isSkippedFolder(system, parent));
     const { variables, others } = memo(results, `${root}\n${skipped ?? ''}`, () => {
       if (playbooks.length === 0 && !hasChangedVars(root)) return { variables: [], others: [] };
-      const project = openProject(system, { ...request, playbooks });
+      const project = openProject(all, { ...request, playbooks });
       return {
         variables: listVariables(project),
         others: project.isNamed ? listPlayFiles(project) : [],
@@ -66,7 +68,7 @@ export function playDependencyLister(
     const ofServices =
       plays.length === 0
         ? []
-        : listPlayFiles(openProject(system, { ...request, services: plays, isSearched: false }));
+        : listPlayFiles(openProject(all, { ...request, services: plays, isSearched: false }));
     return { variables, others: [...others, ...ofServices] };
   };
 }

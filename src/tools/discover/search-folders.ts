@@ -11,7 +11,8 @@ import {
   recognizeFile,
   type Likelihood,
 } from '../../inventory/load/recognize.js';
-import { walkFolders, type WalkOptions } from '../../base/platform/walk-folders.js';
+import type { Files } from '../../ansible/files/files.js';
+import type { WalkOptions } from '../../ansible/files/walk-folders.js';
 
 export interface SearchResult {
   /** Absolute paths, sorted by code point. */
@@ -21,30 +22,27 @@ export interface SearchResult {
 }
 
 export function searchFolders(
-  store: FileStore,
+  files: Files,
   folders: readonly string[],
   options: WalkOptions = {},
 ): SearchResult {
-  const { files, isComplete } = walkFolders(store.system, folders, options);
-  return { paths: pickInventories(store, files), isComplete };
+  const walk = files.walk(folders, options);
+  return { paths: pickInventories(files.store(), walk.files), isComplete: walk.isComplete };
 }
 
 /** The inventories that a command checks: not those that Git ignores, nor those in linked folders. */
-export async function searchUnignored(
-  store: FileStore,
-  folder: string,
-): Promise<readonly string[]> {
+export async function searchUnignored(files: Files, folder: string): Promise<readonly string[]> {
   const ignored = new Set<string>();
   const asked = new Set<string>();
   // Each repository has its own rules, and may ignore the repositories inside it.
   for (let repositories = [folder]; ;) {
     for (const repository of repositories) {
       asked.add(repository);
-      for (const path of await ignoredFiles(store.system, repository)) ignored.add(path);
+      for (const path of await ignoredFiles(files.system, repository)) ignored.add(path);
     }
-    const walk = walkFolders(store.system, [folder], { ignored });
+    const walk = files.walk([folder], { ignored });
     const unasked = walk.repositories.filter((repository) => !asked.has(repository));
-    if (unasked.length === 0) return pickInventories(store, walk.files);
+    if (unasked.length === 0) return pickInventories(files.store(), walk.files);
     repositories = unasked;
   }
 }

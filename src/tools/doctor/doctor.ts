@@ -28,6 +28,7 @@ import { refusePluginConfig } from './plugin.js';
 import { openTyped } from '../../ansible/layers/open-inventory.js';
 import { viewAsPlay } from '../../ansible/layers/play-view.js';
 import { inspectSlowPlays } from './slow-plays.js';
+import { openFiles } from '../../ansible/files/files.js';
 
 export interface DoctorRequest {
   /**
@@ -109,7 +110,7 @@ export async function examineInventory(
   const namedFolder = findNamedFolder(system, named);
   const resolution = validatePath(system, path, everything, { store });
   const { loaded, resolved, valid } = resolution;
-  const inventory = openTyped(system, loaded, { whole: resolved, settings });
+  const inventory = openTyped(openFiles(system), loaded, { whole: resolved, settings });
   const played = valid ? { inventory, view: viewAsPlay(inventory, resolved).value } : undefined;
   return [
     inspectValidity(

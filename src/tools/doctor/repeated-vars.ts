@@ -4,7 +4,6 @@ import { readVarsFile } from '../../ansible/vars-files/read-vars-file.js';
 import type { VarsFolder } from '../../ansible/vars-files/vars-folder.js';
 import { groupedBy } from '../../base/data/grouped-by.js';
 import { byCodePoint } from '../../base/data/order.js';
-import type { System } from '../../base/platform/system.js';
 import { shellWord } from '../../base/text/shell-word.js';
 import { agreeing, someNames } from '../../base/text/some-names.js';
 import type { Entry } from '../../formats/yaml/node.js';
@@ -12,6 +11,7 @@ import type { FileLayer } from '../../inventory/resolve/host-files.js';
 import type { VarsKind } from '../../inventory/resolve/layer.js';
 import type { FileValue } from './file-values.js';
 import type { CheckResult } from './finding.js';
+import type { Files } from '../../ansible/files/files.js';
 
 export function isReportedAsRepeated({
   isRepeated,
@@ -23,7 +23,7 @@ export function isReportedAsRepeated({
 
 /** One finding for all files that can be deleted, and one for each other file with repeated variables. */
 export function inspectRepeated(
-  system: System,
+  files: Files,
   folders: readonly VarsFolder[],
   values: readonly FileValue[],
 ): readonly CheckResult[] {
@@ -36,7 +36,7 @@ export function inspectRepeated(
     if (repeated.length === 0) continue;
     const removable = repeated.filter(({ isRemovable }) => isRemovable);
     // A layer may show fewer variables than its file has.
-    const written = readVarsFile(system, { ...file, path: file.vars.source.path }).vars.entries;
+    const written = readVarsFile(files, { ...file, path: file.vars.source.path }).vars.entries;
     if (removable.length === written.length && !hidesAnother(folders, file)) redundant.push(file);
     else {
       const single = removable.filter(({ entry }) => !hasAnchor(entry));

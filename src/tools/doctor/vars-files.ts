@@ -33,8 +33,9 @@ export function inspectVarsFiles(
   const unreadable = folders.flatMap((folder) => inspectReadable(system, folder));
   if (played === undefined) return unreadable;
   const { hosts, path: inventoryPath } = played.inventory.loaded.inventory;
+  const { files } = played.inventory;
   const use = once(() =>
-    openFileUse(system, [inventoryPath], { importedHosts: hosts.map(({ name }) => name) }),
+    openFileUse(files, [inventoryPath], { importedHosts: hosts.map(({ name }) => name) }),
   );
   const groups = once(() => relateGroups(played.inventory.listGroups(), use()));
   const values = compareFileValues(
@@ -53,7 +54,7 @@ export function inspectVarsFiles(
   byPath.sort((a, b) => rankOf(a.path) - rankOf(b.path) || byCodePoint(a.path, b.path));
   const findings = [
     ...unreadable,
-    ...inspectRepeated(system, folders, values),
+    ...inspectRepeated(files, folders, values),
     ...byPath.map(({ finding }) => finding),
   ].map((finding) => withCondition(finding, folders, use));
   const hasGroupVars = folders.some(

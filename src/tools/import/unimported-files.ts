@@ -9,6 +9,7 @@ import type { VarsFolder } from '../../ansible/vars-files/vars-folder.js';
 import { diagnostic, type Diagnostic } from '../../base/diagnostics/diagnostic.js';
 import type { System } from '../../base/platform/system.js';
 import { controllerNames } from '../../base/text/ansible-names.js';
+import { openFiles } from '../../ansible/files/files.js';
 
 /** `sources` are the absolute paths of the inventory's files. */
 export function reportUnimportedFiles(
@@ -22,7 +23,7 @@ export function reportUnimportedFiles(
 ): readonly Diagnostic[] {
   if (unread.length === 0) return [];
   const owners = { group_vars: new Set(groups.keys()), host_vars: new Set(hosts) };
-  const unused = findUnusedVarsFiles(openFileUse(system, sources), folders, owners);
+  const unused = findUnusedVarsFiles(openFileUse(openFiles(system), sources), folders, owners);
   const certain = new Map(
     unused
       .filter(({ severity }) => severity === 'warning')

@@ -40,7 +40,8 @@ export function lintOrdinary(
   project: LintedProject,
   earlier: readonly Diagnostic[],
 ): readonly Diagnostic[] {
-  const { system, loaded } = inventory;
+  const { loaded } = inventory;
+  const { system } = inventory.files;
   const { use, playbookDir } = project;
   const views = openPlayViews(inventory, resolved, use.project.plays, playbookDir);
   const hosts = views.all.flatMap((view) => view.listHosts());
@@ -87,7 +88,7 @@ export function lintOrdinary(
 
 /** Those beside the inventory, beside each playbook, and in the working directory. */
 function listVarsFolders(inventory: OpenInventory, views: PlayViews): readonly VarsFolder[] {
-  const { system } = inventory;
+  const { system } = inventory.files;
   const folders = [undefined, ...views.all.map(({ folder }) => folder)].flatMap(
     (folder) => openPlayFolders(system, inventory.readSettings(folder)).all,
   );

@@ -5,7 +5,6 @@
  */
 import { dirname } from 'node:path';
 import { searchFolders } from '../discover/search-folders.js';
-import { createFileStore } from '../../inventory/load/file-store.js';
 import { resolvePath, type Resolution } from '../../pipeline.js';
 import { readBytes } from '../../base/platform/read-bytes.js';
 import { everything } from '../../inventory/resolve/select.js';
@@ -18,6 +17,8 @@ import { isWithin } from '../../base/source/relative-path.js';
 import { runSteps } from '../../base/data/steps.js';
 import type { Neighbours, LintedOptions } from './linted.js';
 import { findOtherSources } from '../discover/configured-sources.js';
+import { openFiles } from '../../ansible/files/files.js';
+import { createParsedTexts } from '../../ansible/files/parsed-texts.js';
 
 /** How many files and folders are searched. Beyond that, included files count as shared. */
 const maxSearchedEntries = 100_000;
@@ -56,7 +57,7 @@ function* findNeighbours(
   const included = new Set([...ownPaths].filter((path) => path !== entry));
   const hasParts = loaded.workspace.documents.length > 1;
   const search = searchFolders(
-    createFileStore(system, parse),
+    openFiles(system, createParsedTexts(parse)),
     [...(hasParts ? [inventoryFolder] : []), ...consumers],
     { followsLinks: true, maxEntries: maxSearchedEntries },
   );

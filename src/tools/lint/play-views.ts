@@ -36,7 +36,7 @@ export function openPlayViews(
   plays: readonly Play[],
   playbookDir: string | undefined,
 ): PlayViews {
-  const { system } = inventory;
+  const { system } = inventory.files;
   const views = new Map<string | undefined, FolderView>();
   const listTargets = (folder: string): readonly string[] =>
     varsKinds

@@ -3,12 +3,12 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
 import { searchFolders } from '../../../src/tools/discover/search-folders.js';
-import { shareFiles } from '../../../src/tools/discover/share-files.js';
 import { schemaOf } from '../../../src/inventory/schema/locate.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { memorySystem } from '../../support/memory-system.js';
 import { testRepository, type Files, type TestRepository } from '../../support/repository.js';
 import { sections } from '../../../src/inventory/schema/sections.js';
+import { openFiles } from '../../../src/ansible/files/files.js';
 
 const hosts = 'hosts:\n  - name: web1\n';
 
@@ -84,9 +84,7 @@ describe('the search for inventories', () => {
   ];
   for (const [title, files, inventories] of rows)
     it(title, () => {
-      expect(searchFolders(shareFiles(memorySystem(files)), ['/']).paths).to.deep.equal(
-        inventories,
-      );
+      expect(searchFolders(openFiles(memorySystem(files)), ['/']).paths).to.deep.equal(inventories);
     });
 
   it('knows every section of the format', () => {

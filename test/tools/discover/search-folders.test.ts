@@ -8,9 +8,9 @@ import { lintOptionsFor } from '../../../src/tools/lint/neighbours.js';
 import { inventoryFinder } from '../../../src/lsp/session/find-inventories.js';
 import { resolvePath } from '../../../src/pipeline.js';
 import { overlay } from '../../../src/base/platform/system.js';
-import { parseDocument } from '../../../src/formats/yaml/read/parse.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { memorySystem } from '../../support/memory-system.js';
+import { openFiles } from '../../../src/ansible/files/files.js';
 
 const consumer = 'upstreams: {net: {source: /net}}\nvars: {a: "${net.id}"}\nhosts: [{name: a}]\n';
 
@@ -51,10 +51,9 @@ describe('the same inventories are found by', () => {
       ]).neighbours.resolutions.map(({ loaded }) => loaded.workspace.path),
     'diff --consumers': async () => {
       const uses = await findUses(
-        system,
+        openFiles(system),
         { folders: ['/w'], tree: undefined },
         '/net/inventory.yaml',
-        parseDocument,
       );
       return uses.ok ? uses.value.map(({ span }) => span.source.path) : [];
     },

@@ -18,6 +18,7 @@ import {
 import type { OutlinedFile, Owner } from './outline.js';
 import { scanIni } from '../../../formats/inventory-text/scan-ini.js';
 import { scanYaml } from '../../../formats/inventory-text/scan-yaml.js';
+import { isVaultText } from '../../../base/secrecy/vault-text.js';
 
 export interface InputFile {
   readonly path: string;
@@ -53,7 +54,7 @@ export async function readOutline(
   for (const { path, content } of inputs) {
     const source = content === 'script' ? undefined : readSource(system, path).value;
     if (source === undefined) continue;
-    const isEncrypted = source.text.startsWith('$ANSIBLE_VAULT;');
+    const isEncrypted = isVaultText(source.text);
     const text = isEncrypted ? (await session.decrypt([source.text])).result?.[0] : source.text;
     addFile(reading, { ...source, text: text ?? '' }, content, isEncrypted ? source : undefined);
   }

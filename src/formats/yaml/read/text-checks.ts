@@ -1,6 +1,7 @@
 /** Checks that run before parsing: whole-file encryption and raw control characters. */
 import { diagnostic, type Diagnostic } from '../../../base/diagnostics/diagnostic.js';
 import type { Source } from '../../../base/source/source.js';
+import { isVaultText } from '../../../base/secrecy/vault-text.js';
 
 /**
  * Characters that PyYAML rejects: lone surrogates, and anything unprintable except tabs and line
@@ -11,7 +12,7 @@ const allForbidden = new RegExp(forbidden.source, 'gu');
 
 /** Reports a file that is entirely encrypted with Ansible Vault. */
 export function findWholeFileVault(source: Source): Diagnostic | undefined {
-  if (!source.text.startsWith('$ANSIBLE_VAULT;')) return undefined;
+  if (!isVaultText(source.text)) return undefined;
   const end = /[\r\n]|$/.exec(source.text)?.index ?? 0;
   return diagnostic(
     'syntax/whole-file-vault',

@@ -19,7 +19,7 @@ export interface OwnerFiles {
 
 export function findChangedOwners(sides: Both<PlaySide>): readonly OwnerFiles[] {
   const isShared =
-    sides.old.inventory.system === sides.new.inventory.system && sides.old.root === sides.new.root;
+    sides.old.inventory.files === sides.new.inventory.files && sides.old.root === sides.new.root;
   const owners = mapBoth(sides, (side) => listOwners(side, isShared));
   return [...new Map([...owners.old, ...owners.new])].flatMap(
     ([id, { kind, owner, parent, side }]) => {
@@ -38,10 +38,9 @@ export function haveSameText(sides: Both<PlaySide>, paths: Both<readonly string[
 }
 
 function readText({ inventory }: PlaySide, path: string): string | undefined {
-  const file = inventory.varsFiles.get(path);
-  if (file !== undefined && !file.isEncrypted && file.unread === undefined)
-    return file.vars.source.text;
-  const read = inventory.system.readFile(path);
+  const source = inventory.files.read(path);
+  if (source.ok) return source.value.text;
+  const read = inventory.files.system.readFile(path);
   return 'bytes' in read ? decodeLeniently(read.bytes) : undefined;
 }
 
@@ -50,10 +49,10 @@ type Owner = Omit<OwnerFiles, 'paths'> & { readonly files: readonly string[] };
 /** If both sides are in the same project, only the folders beside the inventories can differ. */
 function listOwners(side: PlaySide, isShared: boolean): ReadonlyMap<string, Owner> {
   const { inventory, root, identify } = side;
-  const { system } = inventory;
+  const { system } = inventory.files;
   const { inventoryFolders, extensions, readsVarsFiles } = inventory.readSettings(undefined);
   const parents = [
-    ...(isShared ? [] : outlineProject(system, root).varsParents),
+    ...(isShared ? [] : outlineProject(inventory.files, root).varsParents),
     ...inventoryFolders.map((folder) => system.realPath(folder)),
   ];
   const owners = new Map<string, Owner>();

@@ -80,7 +80,7 @@ function nameUnread(
     const own = mapBoth(paths, (list) =>
       list.filter((other) => basename(other) === basename(path)),
     );
-    const name = displayName(sides.new.inventory.system.cwd, path);
+    const name = displayName(sides.new.inventory.files.system.cwd, path);
     const aspects = mapBoth(own, ([other]) =>
       other === undefined
         ? undefined
@@ -108,10 +108,10 @@ export function readMaps(side: PlaySide, paths: readonly string[]): readonly Map
 function parseShown(side: PlaySide, path: string): ParsedFile {
   const { files, inventoryFolders } = side.plays().project;
   const isOwn = inventoryFolders.some((folder) =>
-    isWithin(side.inventory.system.realPath(folder), path),
+    isWithin(side.inventory.files.system.realPath(folder), path),
   );
   const own = isOwn
-    ? readVarsFile(side.inventory.system, { kind: 'group_vars', owner: '', path })
+    ? readVarsFile(side.inventory.files, { kind: 'group_vars', owner: '', path })
     : undefined;
   if (own !== undefined && own.unread === undefined) return { root: own.vars };
   const parsed = files.parseIf(path);

@@ -39,13 +39,13 @@ const maxPrefetchedFiles = 20_000;
 /** Undefined if the playbooks have nothing to add. */
 export async function comparePlays(
   system: System,
-  open: Both<OpenSide>,
+  start: Both<OpenSide>,
   { playbooks, openKeyring }: PlaybookOptions,
 ): Promise<PlayChanges | undefined> {
   const fetchMissing = async (): Promise<boolean> =>
-    [await open.old.tree?.fetchMissing(), await open.new.tree?.fetchMissing()].includes(true);
+    [await start.old.tree?.fetchMissing(), await start.new.tree?.fetchMissing()].includes(true);
   const isNamed = playbooks.length > 0;
-  for (;;) {
+  for (let open = start; ; open = mapBoth(open, retry)) {
     const sides = openPlaySides(system, open, playbooks);
     const owners = findChangedOwners(sides);
     if (await fetchMissing()) continue;
@@ -62,6 +62,11 @@ export async function comparePlays(
     const result = await sides.old.plays().withDecrypted(openKeyring, inner);
     if (!(await fetchMissing())) return result;
   }
+}
+
+function retry(side: OpenSide): OpenSide {
+  const { inventory, tree } = side;
+  return tree ? { ...side, inventory: { ...inventory, files: inventory.files.retry() } } : side;
 }
 
 function compareSides(

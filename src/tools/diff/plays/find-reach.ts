@@ -32,7 +32,7 @@ export function findReach(
   const isBeside = (folder: string): boolean =>
     side.identify(join(folder, kind, owner)) === files.side.identify(join(parent, kind, owner));
   const isOwn = project.inventoryFolders.some((folder) =>
-    isBeside(side.inventory.system.realPath(folder)),
+    isBeside(side.inventory.files.system.realPath(folder)),
   );
   const readers = project.plays.filter(({ folder }) => isOwn || isBeside(folder.path));
   const reach = (hosts: readonly string[], where: string): ReachedFiles => ({
@@ -152,7 +152,8 @@ export function listInVarsFolders(side: PlaySide): readonly Loaded[] {
 /** The files of the plays that are not among their certain and readable layers. */
 export function listUncompared(side: PlaySide): readonly Loaded[] {
   const plays = side.plays();
-  const pathOf = ({ vars }: Layer): string => side.inventory.system.realPath(vars.source.path);
+  const pathOf = ({ vars }: Layer): string =>
+    side.inventory.files.system.realPath(vars.source.path);
   const layers = plays.project.plays.flatMap((play) => {
     const hosts = side.side.resolved.hosts.filter(
       ({ host }) => plays.appliesTo(play, host.name) !== 'no',
@@ -205,7 +206,7 @@ export function findLoaded(
     const paths = mapBoth(sides, (side, own) => {
       const counterpart =
         loaded[own].get(id)?.[0].path ?? resolve(side.root, relativePath(sides[key].root, path));
-      return side.inventory.system.kindOf(counterpart) === 'file' ? [counterpart] : [];
+      return side.inventory.files.system.kindOf(counterpart) === 'file' ? [counterpart] : [];
     });
     if (!sides[key].plays().project.files.admits(path) || haveSameText(sides, paths)) return [];
     const hostsOf = (play: Play): readonly string[] =>

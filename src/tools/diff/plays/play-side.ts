@@ -52,7 +52,7 @@ export function openPlaySides(
     );
     const folders = inventory
       .readSettings(undefined)
-      .inventoryFolders.map((folder) => inventory.system.realPath(folder));
+      .inventoryFolders.map((folder) => inventory.files.system.realPath(folder));
     const identify = (path: string): string => {
       const index = folders.findIndex(
         (folder) =>

@@ -16,6 +16,7 @@ import { fileWord } from '../../../base/text/shell-word.js';
 import { escapeControls } from '../../../base/text/terminal.js';
 import type { SideOrigin } from '../side.js';
 import type { Both } from './play-side.js';
+import type { Files } from '../../../ansible/files/files.js';
 
 /** Hidden folders, the folders that are compared anyway, and the parts of roles without variables. */
 const otherFolder =
@@ -48,16 +49,17 @@ const maxNames = 3;
  * that `--playbook` can name, and only if a changed file is not among the `compared` ones.
  */
 export function noteUncompared(
-  system: System,
+  files: Files,
   inventory: string,
   changed: readonly string[],
   compared: readonly string[],
 ): string {
+  const { system } = files;
   if (changed.length === 0) return '';
   const comparedPaths = new Set(compared.map((path) => system.realPath(path)));
   const paths = changed.filter((path) => !comparedPaths.has(system.realPath(path)));
   if (paths.length === 0) return '';
-  const project = openProject(system, { inventories: [inventory] });
+  const project = openProject(files, { inventories: [inventory] });
   const pathsOf = oncePerObject((play: Play) => listVariablePaths(project, play));
   // A playbook that imports the others comes first.
   const playbooks = [...project.playbooks]

@@ -8,7 +8,7 @@ import { isNotForAnsible } from '../../../ansible/file-use/project-text.js';
 import type { OpenInventory } from '../../../ansible/layers/open-inventory.js';
 import type { VarsFolder } from '../../../ansible/vars-files/vars-folder.js';
 import { groupedBy } from '../../../base/data/grouped-by.js';
-import { readSource } from '../../../inventory/load/read-source.js';
+import { isVaultText } from '../../../base/secrecy/vault-text.js';
 
 export interface LintedFile extends ScannedFile {
   /** An inventory in one of two formats, or a variables file. */
@@ -17,7 +17,7 @@ export interface LintedFile extends ScannedFile {
 
 /** The inventory's own files, and all that Ansible would read from the folders for some group or host. */
 export function scanFiles(
-  { system, loaded, varsFiles: read }: OpenInventory,
+  { files, loaded, varsFiles: read }: OpenInventory,
   folders: readonly VarsFolder[],
 ): readonly LintedFile[] {
   const inventories = loaded.workspace.documents.flatMap(({ source }) => {
@@ -25,10 +25,10 @@ export function scanFiles(
     return (content && scanFile(source, content)) ?? [];
   });
   const paths = allVarsFiles(folders).filter((path) => read.has(path) || !isNotForAnsible(path));
-  const varsFiles = [...groupedBy(paths, (path) => system.realPath(path))].flatMap(
+  const varsFiles = [...groupedBy(paths, (path) => files.system.realPath(path))].flatMap(
     ([target, links]) => {
-      const source = readSource(system, links.includes(target) ? target : links[0]).value;
-      return (source && scanFile(source, 'vars')) ?? [];
+      const read = files.read(links.includes(target) ? target : links[0]);
+      return (read.ok ? scanFile(read.value, 'vars') : undefined) ?? [];
     },
   );
   return [...inventories, ...varsFiles];
@@ -43,7 +43,7 @@ function classify({ path, text }: Source): 'ini' | 'yaml' | undefined {
 
 /** Undefined for an encrypted file and for invalid YAML. */
 export function scanFile(source: Source, content: LintedFile['content']): LintedFile | undefined {
-  if (source.text.startsWith('$ANSIBLE_VAULT;')) return undefined;
+  if (isVaultText(source.text)) return undefined;
   const scanned = content === 'ini' ? scanIni(source) : scanYaml(source);
   return scanned && { ...scanned, content };
 }

@@ -1,6 +1,6 @@
 /** The one walk over folders in search of inventories or playbooks: which entries it enters, and when it stops. */
 import { join } from 'node:path';
-import type { System } from './system.js';
+import type { System } from '../../base/platform/system.js';
 
 export interface WalkOptions {
   /** Absolute paths of files and folders to skip. */

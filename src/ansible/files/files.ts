@@ -1,0 +1,180 @@
+/**
+ * The files of a project at one moment. Each folder is listed, and each file read, decrypted and
+ * parsed, at most once. A change gives new `Files`, which share all but the changed file with the old.
+ * Nothing here knows what a file means, or writes one.
+ */
+import { memo, once } from '../../base/data/memo.js';
+import { fail, ok, type Result } from '../../base/data/result.js';
+import type { Diagnostic } from '../../base/diagnostics/diagnostic.js';
+import {
+  overlay,
+  type FileRead,
+  type System,
+  type Unreadable,
+} from '../../base/platform/system.js';
+import { decodeText } from '../../base/source/decode.js';
+import { displayName } from '../../base/source/display-name.js';
+import type { Source } from '../../base/source/source.js';
+import { readAnsibleConfig, type AnsibleConfig } from '../../formats/ansible-config/read-config.js';
+import type { VaultFault } from '../../formats/vault/identities.js';
+import type { Node } from '../../formats/yaml/node.js';
+import { createFileStore, type FileStore } from '../../inventory/load/file-store.js';
+import { openFolders, type Folders } from './folders.js';
+import { createParsedTexts, type ParsedTexts } from './parsed-texts.js';
+import { findTarget, withUnsavedTexts } from './unsaved-texts.js';
+import { walkFolders, type Walk, type WalkOptions } from './walk-folders.js';
+
+export interface Files {
+  /** Shows unsaved texts, and remembers what exists. Do not write through it, or ask it about what was written. */
+  readonly system: System;
+  readonly texts: ParsedTexts;
+  /** The settings that Ansible uses in the working directory. */
+  config(): AnsibleConfig;
+  /** What the loader of typed inventories reads through. */
+  store(): FileStore;
+  /** The text of a file. One of more than `maxBytes` is neither decoded nor kept. */
+  read(path: string, maxBytes?: number): Result<Source, NotRead>;
+  /** Parses a file as Ansible does. The error may quote the file. */
+  parse(source: Source): Result<Node, Diagnostic>;
+  /** The plain text of a file that is encrypted as a whole. */
+  decrypt(source: Source, keyring: Decrypter): Promise<Result<Source, VaultFault>>;
+  walk(roots: readonly string[], options?: WalkOptions): Walk;
+  /** Keeps a result that depends on several files, until any of them changes. `owner` tells keys apart. */
+  keep<T>(owner: object, key: string, compute: () => T): T;
+  /** With `text` in place of what the disk has. Without it, the file is read again, and may be new or gone. */
+  change(path: string, text?: string): Files;
+  /** Without unsaved texts. This is what another program, such as Ansible, reads. */
+  saved(): Files;
+  /** Tries again what could not be read. For a revision that has fetched more of its files. */
+  retry(): Files;
+  /** As Ansible sees them if it is started with this `ansible.cfg`. */
+  withConfig(path: string): Files;
+}
+
+export type NotRead = Unreadable | { readonly failure: 'not-text'; readonly detail: string };
+
+/** The part of a `Keyring` that opens a file. */
+export interface Decrypter {
+  readonly isConfigured: boolean;
+  decrypt(text: string): Promise<Result<{ readonly plaintext: string }, VaultFault>>;
+}
+
+interface State {
+  readonly disk: System;
+  readonly texts: ParsedTexts;
+  readonly folders: Folders;
+  /** What the disk has. */
+  readonly contents: Map<string, Result<Source, NotRead>>;
+  /** The YAML files that were read through `system`. Other files may be large, and are not kept. */
+  readonly bytes: Map<string, FileRead>;
+  /** By real path. */
+  readonly unsaved: ReadonlyMap<string, string>;
+  readonly decrypted: WeakMap<Source, Source>;
+}
+
+/** Pass the `texts` of other files to share the syntax trees of those that are equal. */
+export function openFiles(disk: System, texts: ParsedTexts = createParsedTexts()): Files {
+  const [folders, decrypted] = [openFolders(disk), new WeakMap<Source, Source>()];
+  return present({ disk, texts, folders, ...unread(), unsaved: new Map(), decrypted });
+}
+
+function unread(): Pick<State, 'contents' | 'bytes'> {
+  return { contents: new Map(), bytes: new Map() };
+}
+
+function present(state: State): Files {
+  const { disk, texts, folders, contents, bytes, unsaved, decrypted } = state;
+  const { listFolder, kindOf, realPath } = folders;
+  const readFile = (path: string): FileRead =>
+    /\.ya?ml$/.test(path) ? memo(bytes, path, () => disk.readFile(path)) : disk.readFile(path);
+  const saved = overlay(disk, { cwd: disk.cwd, listFolder, kindOf, realPath, readFile });
+  const system = withUnsavedTexts(saved, unsaved);
+  const kept = new Map<object, Map<string, unknown>>();
+  const toSource = (path: string, text: string): Source =>
+    texts.share({ path, name: displayName(system.cwd, path), text });
+  const files: Files = {
+    system,
+    texts,
+    config: once(() => readAnsibleConfig(system)),
+    store: once(() => createFileStore(system, texts.parseTyped)),
+    read(path, maxBytes = Infinity) {
+      const text = unsaved.size === 0 ? undefined : unsaved.get(findTarget(saved, path));
+      const content =
+        text === undefined
+          ? (contents.get(path) ?? readSaved(state, path, maxBytes, toSource))
+          : ok(toSource(path, text));
+      return content.ok && content.value.text.length > maxBytes ? tooLarge : content;
+    },
+    parse: texts.parse,
+    async decrypt(source, keyring) {
+      const earlier = decrypted.get(source);
+      if (earlier !== undefined) return ok(earlier);
+      const result = await keyring.decrypt(source.text);
+      if (!result.ok) return result;
+      return ok(memo(decrypted, source, () => ({ ...source, text: result.value.plaintext })));
+    },
+    walk: (roots, options) => walkFolders(system, roots, options),
+    keep: <T>(owner: object, key: string, compute: () => T): T =>
+      memo(
+        memo(kept, owner, () => new Map<string, unknown>()),
+        key,
+        compute,
+      ) as T,
+    change: (path, text) => present(applyChange(state, saved, path, text)),
+    saved: once(() => (unsaved.size === 0 ? files : present({ ...state, unsaved: new Map() }))),
+    retry: () =>
+      present({
+        ...state,
+        folders: openFolders(disk),
+        contents: new Map([...contents].filter(([, content]) => content.ok)),
+        bytes: new Map([...bytes].filter(([, read]) => 'bytes' in read)),
+      }),
+    withConfig: (path) =>
+      files.keep(present, path, () =>
+        present({ ...state, disk: overlay(disk, { env: { ...disk.env, ANSIBLE_CONFIG: path } }) }),
+      ),
+  };
+  return files;
+}
+
+const tooLarge = fail<NotRead>({ failure: 'too-large', detail: 'it is too large' });
+
+function readSaved(
+  { disk, folders, contents, bytes }: State,
+  path: string,
+  maxBytes: number,
+  toSource: (path: string, text: string) => Source,
+): Result<Source, NotRead> {
+  const text = bytes.has(path) ? undefined : folders.readQuickly(path);
+  if (text !== undefined)
+    return text.length > maxBytes ? tooLarge : memo(contents, path, () => ok(toSource(path, text)));
+  const read = bytes.get(path) ?? disk.readFile(path);
+  if ('bytes' in read && read.bytes.length > maxBytes) return tooLarge;
+  return memo(contents, path, () => {
+    if (!('bytes' in read)) return fail(read);
+    const decoded = decodeText(read.bytes);
+    return decoded.ok
+      ? ok(toSource(path, decoded.value.text))
+      : fail({ failure: 'not-text', detail: 'it is not UTF-8 text' });
+  });
+}
+
+function applyChange(state: State, saved: System, path: string, text: string | undefined): State {
+  const { disk } = state;
+  const target = findTarget(saved, path);
+  const unsaved = new Map(state.unsaved);
+  if (text !== undefined) return { ...state, unsaved: unsaved.set(target, text) };
+  unsaved.delete(target);
+  // A new or removed folder or link can change what any other path leads to.
+  const isSameFile =
+    saved.kindOf(path) === 'file' && disk.kindOf(path) === 'file' && disk.realPath(path) === target;
+  if (!isSameFile) return { ...state, unsaved, folders: openFolders(disk), ...unread() };
+  const keepOthers = <T>(byPath: ReadonlyMap<string, T>): Map<string, T> =>
+    new Map([...byPath].filter(([other]) => saved.realPath(other) !== target));
+  return {
+    ...state,
+    unsaved,
+    contents: keepOthers(state.contents),
+    bytes: keepOthers(state.bytes),
+  };
+}
