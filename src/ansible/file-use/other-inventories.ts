@@ -7,11 +7,10 @@ import { memo, once } from '../../base/data/memo.js';
 import { pathAndParents } from '../../base/source/path-and-parents.js';
 import { isWithin, relativePath } from '../../base/source/relative-path.js';
 import type { Source } from '../../base/source/source.js';
-import { isList, recognize } from '../../inventory/load/recognize.js';
 import { expandRange } from '../../inventory/model/host-range.js';
 import type { Project } from '../playbooks/model.js';
 import { listProjectFiles } from '../playbooks/all-files.js';
-import { isVaultText } from '../../base/secrecy/vault-text.js';
+import { findKind, isNeverInventory } from '../files/file-kind.js';
 
 export interface OtherInventory {
   readonly source: Source;
@@ -29,8 +28,6 @@ export interface Sharing {
 
 const foreignFolder =
   /(?:^|\/)(?:roles|templates|files|ansible_collections|group_vars|host_vars)\//;
-const foreignFile =
-  /^requirements|^(?:README|LICENSE|Makefile)|\.(?:md|rst|cfg|retry|bak|orig)$|~$/i;
 
 /**
  * Returns a function that lists the inventories that read a variables folder, except `sources`. Every
@@ -49,11 +46,14 @@ export function findOtherInventories(
     listProjectFiles(project).flatMap((path): readonly OtherInventory[] => {
       const isForeign =
         foreignFolder.test(relativePath(root, path)) && !besideOwn.has(dirname(path));
-      if (isForeign || foreignFile.test(basename(path))) return [];
-      const source = files.readIf(path, (content) => classify(path, content) !== undefined);
+      if (isForeign || isNeverInventory(path)) return [];
+      const source = files.readIf(path, () => true);
       if (source === undefined || own.some((ours) => isWithin(ours, path))) return [];
+      const kind = findKind(source);
+      if (kind === 'other' || kind === 'playbook') return [];
+      if (kind === 'encrypted' && !isNamedLikeInventory(path, besideOwn)) return [];
       const words = once(() => listWords(source));
-      const isDynamic = classify(path, source.text) === 'dynamic';
+      const isDynamic = kind === 'dynamic' || kind === 'encrypted';
       return [{ source, isDynamic, mentions: (name) => words().has(name) }];
     }),
   );
@@ -72,41 +72,20 @@ export function findOtherInventories(
     });
 }
 
+/** Nothing else shows whether an encrypted file is an inventory. Passwords and keys have no extension either. */
+function isNamedLikeInventory(path: string, inventoryFolders: ReadonlySet<string>): boolean {
+  const [folder, name] = [dirname(path), basename(path)];
+  const isAmongInventories =
+    inventoryFolders.has(folder) || /^(?:inventor|environments$)/.test(basename(folder));
+  return /hosts|inventory|\.ini$/.test(name) || (isAmongInventories && !name.includes('.'));
+}
+
 function mayBeSourceOf(other: OtherInventory, hosts: readonly string[]): boolean {
-  const { path, text } = other.source;
   return (
     hosts.length > 0 &&
-    recognize(path, text) === undefined &&
+    findKind(other.source) !== 'typed' &&
     hosts.every((host) => other.mentions(host))
   );
-}
-
-function classify(path: string, text: string): 'static' | 'dynamic' | undefined {
-  const name = basename(path);
-  if (isVaultText(text)) return /hosts|inventory|^[^.]+$|\.ini$/.test(name) ? 'dynamic' : undefined;
-  if (text.startsWith('#!'))
-    return text.includes('--list') && /--host\b|_meta/.test(text) ? 'dynamic' : undefined;
-  if (name.endsWith('.toml'))
-    return /^\[.*\bhosts\b|^(?:hosts|children)\b/m.test(text) ? 'static' : undefined;
-  if (!/\.(?:ya?ml|json)$/.test(name) && isIni(name, text)) return 'static';
-  if (!/^[^.]+$|\.(?:ya?ml|json)\b/.test(name) || isList(text)) return undefined;
-  if (/^plugin: *["']?(?!inventory-script)\w/m.test(text)) return 'dynamic';
-  return /(?:^ {0,8}|[{,] *)["']?(?:hosts|children)["']? *:/m.test(text) ? 'static' : undefined;
-}
-
-const hostLine = /^[\p{L}\w[][\p{L}\w.:[\]-]*(?:$|\s+(?:#|\w+=))|\{[{%]|[$%]\{/u;
-
-/** Other INI files have `key = value` where an inventory has hosts. */
-function isIni(name: string, text: string): boolean {
-  if (!/^\[[^\s\]]+\]/m.test(text) && !/^[^.]+$|\.ini$|hosts|inventory/.test(name)) return false;
-  let isInVars = false;
-  for (const [raw] of text.matchAll(/^.+/gm)) {
-    const line = raw.trim();
-    if (/^\[[^\s\]]+\]\s*(?:#|$)/.test(line)) isInVars = line.includes(':vars]');
-    else if (!isInVars && /^[^#;]/.test(line) && (!hostLine.test(line) || line.endsWith(':')))
-      return false;
-  }
-  return true;
 }
 
 function listWords({ path, text }: Source): ReadonlySet<string> {

@@ -9,6 +9,7 @@ import type { AnsibleConfig } from '../../formats/ansible-config/read-config.js'
 import { maxEntries, type ProjectFiles } from './project-files.js';
 import { varsKinds } from '../vars-files/vars-folder.js';
 import type { Files } from '../files/files.js';
+import { looksLikePlaybook } from '../files/file-kind.js';
 
 /** The Git working tree that holds the inventory, or the folder of `ansible.cfg`, or the working directory. */
 export function findRoot(system: System, folder: string, { file }: AnsibleConfig): string {
@@ -37,24 +38,6 @@ export function isSkippedFolder(system: System, folder: string): boolean {
     system.kindOf(join(folder, 'ansible.cfg')) === 'file' ||
     system.kindOf(join(folder, '.git')) !== undefined
   );
-}
-
-const playKey = String.raw`["']?(?:hosts|(?:ansible\.\w+\.)?import_playbook)["']? *:`;
-const keyOfItem = new RegExp(String.raw`^(?: {0,2}- +| {2,4})${playKey}|[{,] *${playKey}`, 'm');
-const firstContent = /^[ \t]*(?!---|[#%\s])(.)/m;
-
-function looksLikePlaybook(text: string): boolean {
-  const first = firstContent.exec(text)?.[1];
-  if (first !== '-' && first !== '[') return false;
-  return keyOfItem.test(text) || hasIndentedPlayKey(text);
-}
-
-/** The first item of a list shows how far its dashes and keys are indented. */
-function hasIndentedPlayKey(text: string): boolean {
-  const [start = '', indent = ''] = /^( {0,80})-(?:\r?\n)? {1,80}(?=\S)/m.exec(text) ?? [];
-  const column = start.length - start.lastIndexOf('\n') - 1;
-  if (indent.length <= 2 && column <= 4) return false;
-  return new RegExp(`^(?:${indent}- +| {${column}})${playKey}`, 'm').test(text);
 }
 
 export interface Search {

@@ -9,7 +9,7 @@
 import { join, resolve } from 'node:path';
 import { readSettingsFile } from '../../formats/ansible-config/read-config.js';
 import { settings } from '../../formats/ansible-config/settings.js';
-import { hasPluginKey } from '../../tools/discover/plugin-use.js';
+import { hasPluginKey } from '../../ansible/environments/plugin-use.js';
 import { decodeLeniently } from '../../base/source/decode.js';
 import { displayName } from '../../base/source/display-name.js';
 import type { System } from '../../base/platform/system.js';

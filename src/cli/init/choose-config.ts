@@ -7,7 +7,7 @@ import { decodeLeniently } from '../../base/source/decode.js';
 import { displayName } from '../../base/source/display-name.js';
 import { shellWord } from '../../base/text/shell-word.js';
 import { escapeControls } from '../../base/text/terminal.js';
-import { findNearestConfig } from '../../tools/discover/configured-sources.js';
+import { findNearestConfig } from '../../ansible/environments/configured-sources.js';
 
 const configName = 'ansible.cfg';
 

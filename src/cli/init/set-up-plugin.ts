@@ -13,7 +13,7 @@ import { fail, ok, type Result } from '../../base/data/result.js';
 import { replaceFile } from '../../base/platform/replace-file.js';
 import { overlay, type System } from '../../base/platform/system.js';
 import { pluginName } from '../../base/text/collection-names.js';
-import { enablesPlugin } from '../../tools/discover/plugin-use.js';
+import { enablesPlugin } from '../../ansible/environments/plugin-use.js';
 import { decodeText, describeNotText } from '../../base/source/decode.js';
 import { displayName } from '../../base/source/display-name.js';
 import { escapeControls } from '../../base/text/terminal.js';

@@ -19,7 +19,7 @@ import {
 } from '../../tools/discover/find-inventory.js';
 import { foldersWithInventory } from '../../tools/discover/inventories-below.js';
 import { fail, ok, type Result } from '../../base/data/result.js';
-import { findMissingSource } from '../../tools/discover/configured-sources.js';
+import { findMissingSource } from '../../ansible/environments/configured-sources.js';
 
 const [firstName, secondName] = inventoryNames;
 const maxShownFolders = 6;

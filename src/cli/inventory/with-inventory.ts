@@ -3,16 +3,16 @@
  * and runs only if the inventory exists. Errors inside the inventory are left to the command.
  */
 import { hasErrors, type Outcome } from '../../base/diagnostics/diagnostic.js';
-import { loadApplied, resolveApplied, type Resolution } from '../../pipeline.js';
+import { resolveApplied, type Resolution } from '../../pipeline.js';
 import type { System } from '../../base/platform/system.js';
 import { everything, type Selection } from '../../inventory/resolve/select.js';
 import type { CommandRequest } from '../arguments/context.js';
 import type { CommandResult } from '../terminal/output.js';
 import { failure } from '../terminal/report-failure.js';
 import { locateInventory } from './locate.js';
-import { loadOrdinary } from '../../ansible/ordinary/load-ordinary.js';
 import { type OpenInventory, openTyped } from '../../ansible/layers/open-inventory.js';
 import { openFiles } from '../../ansible/files/files.js';
+import { openAnalysis } from '../../ansible/analysis/analysis.js';
 
 type Run<Need> = (need: Need) => CommandResult | Promise<CommandResult>;
 
@@ -32,15 +32,14 @@ export async function withOpenInventory(
   run: Run<Outcome<OpenInventory>>,
 ): Promise<CommandResult> {
   if (request.ordinary !== undefined) {
-    const opened = await loadOrdinary(openFiles(system), request.ordinary);
+    const opened = await openAnalysis(system).openOrdinary(request.ordinary);
     return opened.value.loaded.sound
       ? await run(opened)
       : failure(system, opened.diagnostics, request.colour);
   }
-  return await withInventoryPath(system, request, async (path) => {
-    const { value, diagnostics } = await loadApplied(system, path);
-    return run({ value: openTyped(openFiles(system), value), diagnostics });
-  });
+  return await withInventoryPath(system, request, async (path) =>
+    run(await openAnalysis(system).openTyped(path)),
+  );
 }
 
 /** The selected hosts of an inventory, with the diagnostics of loading and resolving. */

@@ -26,7 +26,7 @@ import { unknownType } from '../../inventory/types/type.js';
 import type { OwnExport } from '../../inventory/upstream/own-exports.js';
 import { mentionsIn, type Mention } from '../navigate/mentions.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
-import { findNearestConfig } from '../../tools/discover/configured-sources.js';
+import { findNearestConfig } from '../../ansible/environments/configured-sources.js';
 import { readPlaySettings } from '../../ansible/vars-files/play-settings.js';
 import { viewAsPlay } from '../../ansible/layers/play-view.js';
 import { openTyped } from '../../ansible/layers/open-inventory.js';

@@ -4,7 +4,7 @@
  * are not reported.
  */
 import { dirname, resolve } from 'node:path';
-import { searchFolders } from '../discover/search-folders.js';
+import { searchFolders } from '../../ansible/environments/search-folders.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import type { ExportUse } from './exports.js';
 import type { GitFailure } from '../../base/git/repository.js';

@@ -17,7 +17,7 @@ import { displayName } from '../../base/source/display-name.js';
 import { byCodePoint } from '../../base/data/order.js';
 import { affectedInventories, type AffectingFile } from '../discover/affected-inventories.js';
 import type { Scope } from '../discover/scope.js';
-import { searchFolders, searchUnignored } from '../discover/search-folders.js';
+import { searchFolders, searchUnignored } from '../../ansible/environments/search-folders.js';
 import { resolveRange } from './revision-range.js';
 import { findEntry, type SideOrigin } from './side.js';
 import { fail, ok, type Result } from '../../base/data/result.js';

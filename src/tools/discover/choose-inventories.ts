@@ -8,7 +8,7 @@ import { displayName } from '../../base/source/display-name.js';
 import { nowhere } from '../../base/source/source.js';
 import { affectedInventories, type AffectingFile } from './affected-inventories.js';
 import type { Scope } from './scope.js';
-import { searchUnignored } from './search-folders.js';
+import { searchUnignored } from '../../ansible/environments/search-folders.js';
 import { openFiles, type Files } from '../../ansible/files/files.js';
 
 export interface Inventories {

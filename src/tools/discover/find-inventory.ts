@@ -8,7 +8,7 @@ import { dirname, join, resolve } from 'node:path';
 import { readBytes } from '../../base/platform/read-bytes.js';
 import type { System } from '../../base/platform/system.js';
 import { inventoryNames } from '../../base/text/inventory-names.js';
-import { findConfiguredInventories } from './configured-sources.js';
+import { findConfiguredInventories } from '../../ansible/environments/configured-sources.js';
 
 export interface FindRequest {
   /** FILE or `-i FILE`, if specified. */

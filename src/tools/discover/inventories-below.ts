@@ -5,7 +5,7 @@
 import { basename, dirname } from 'node:path';
 import type { System } from '../../base/platform/system.js';
 import { isInventoryName } from '../../inventory/load/recognize.js';
-import { searchFolders } from './search-folders.js';
+import { searchFolders } from '../../ansible/environments/search-folders.js';
 import { openFiles } from '../../ansible/files/files.js';
 
 /** A hint is not worth a long search. */

@@ -23,7 +23,7 @@ import { counted } from '../../base/text/counted.js';
 import { readPlaySettings } from '../../ansible/vars-files/play-settings.js';
 import { inspectHostSources } from './host-sources.js';
 import { inspectConnections } from './connections.js';
-import { readPluginConfig } from '../discover/plugin-use.js';
+import { readPluginConfig } from '../../ansible/environments/plugin-use.js';
 import { refusePluginConfig } from './plugin.js';
 import { openTyped } from '../../ansible/layers/open-inventory.js';
 import { viewAsPlay } from '../../ansible/layers/play-view.js';

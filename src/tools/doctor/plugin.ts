@@ -18,7 +18,7 @@ import {
   hasPluginKey,
   readPluginConfig,
   type PluginConfig,
-} from '../discover/plugin-use.js';
+} from '../../ansible/environments/plugin-use.js';
 import type { Source } from '../../base/source/source.js';
 import { displayName } from '../../base/source/display-name.js';
 import { shellWord, fileWord } from '../../base/text/shell-word.js';

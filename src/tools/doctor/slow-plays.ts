@@ -1,7 +1,7 @@
 /** Suggests the inventory plugin if plays would start much sooner with it. */
 import type { System } from '../../base/platform/system.js';
 import type { ResolvedInventory } from '../../inventory/resolve/resolve.js';
-import { mayUsePlugin } from '../discover/plugin-use.js';
+import { mayUsePlugin } from '../../ansible/environments/plugin-use.js';
 import { describeWaste } from '../lint/shared-values.js';
 import type { CheckResult } from './finding.js';
 

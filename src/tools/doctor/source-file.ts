@@ -4,7 +4,7 @@
  */
 import { basename, dirname, extname, isAbsolute, join } from 'node:path';
 
-import { hasPluginKey } from '../discover/plugin-use.js';
+import { hasPluginKey } from '../../ansible/environments/plugin-use.js';
 import { displayName } from '../../base/source/display-name.js';
 import type { System } from '../../base/platform/system.js';
 import { commandFor } from '../../base/text/own-command.js';

@@ -4,19 +4,19 @@
  * and subfolders. Reads through the `System`.
  */
 import { dirname } from 'node:path';
-import { searchFolders } from '../discover/search-folders.js';
+import { searchFolders } from '../../ansible/environments/search-folders.js';
 import { resolvePath, type Resolution } from '../../pipeline.js';
 import { readBytes } from '../../base/platform/read-bytes.js';
 import { everything } from '../../inventory/resolve/select.js';
 import { decodeLeniently } from '../../base/source/decode.js';
 import type { ParseText } from '../../formats/yaml/read/parse.js';
-import { mayUsePlugin } from '../discover/plugin-use.js';
+import { mayUsePlugin } from '../../ansible/environments/plugin-use.js';
 import type { System } from '../../base/platform/system.js';
 import { pathFrom } from '../../base/source/path-from.js';
 import { isWithin } from '../../base/source/relative-path.js';
 import { runSteps } from '../../base/data/steps.js';
 import type { Neighbours, LintedOptions } from './linted.js';
-import { findOtherSources } from '../discover/configured-sources.js';
+import { findOtherSources } from '../../ansible/environments/configured-sources.js';
 import { openFiles } from '../../ansible/files/files.js';
 import { createParsedTexts } from '../../ansible/files/parsed-texts.js';
 

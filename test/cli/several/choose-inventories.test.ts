@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'chai';
-import { searchFolders } from '../../../src/tools/discover/search-folders.js';
+import { searchFolders } from '../../../src/ansible/environments/search-folders.js';
 import { schemaOf } from '../../../src/inventory/schema/locate.js';
 import { runCommandLine } from '../../support/command-line.js';
 import { memorySystem } from '../../support/memory-system.js';

@@ -17,7 +17,7 @@ import { groupedBy } from '../../../base/data/grouped-by.js';
 import { listServices } from '../../../ansible/playbooks/service-plays.js';
 import { memo } from '../../../base/data/memo.js';
 import { workTreeOf } from '../../../base/git/work-tree.js';
-import { findNearestConfig } from '../../discover/configured-sources.js';
+import { findNearestConfig } from '../../../ansible/environments/configured-sources.js';
 import type { PlaybookOptions } from '../../../ansible/playbooks/named-plays.js';
 import type { Files } from '../../../ansible/files/files.js';
 

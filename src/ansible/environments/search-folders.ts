@@ -11,8 +11,8 @@ import {
   recognizeFile,
   type Likelihood,
 } from '../../inventory/load/recognize.js';
-import type { Files } from '../../ansible/files/files.js';
-import type { WalkOptions } from '../../ansible/files/walk-folders.js';
+import type { Files } from '../files/files.js';
+import type { WalkOptions } from '../files/walk-folders.js';
 
 export interface SearchResult {
   /** Absolute paths, sorted by code point. */
@@ -30,8 +30,12 @@ export function searchFolders(
   return { paths: pickInventories(files.store(), walk.files), isComplete: walk.isComplete };
 }
 
-/** The inventories that a command checks: not those that Git ignores, nor those in linked folders. */
 export async function searchUnignored(files: Files, folder: string): Promise<readonly string[]> {
+  return pickInventories(files.store(), await listUnignored(files, folder));
+}
+
+/** The files that a command checks: not those that Git ignores, nor those in linked folders. */
+export async function listUnignored(files: Files, folder: string): Promise<readonly string[]> {
   const ignored = new Set<string>();
   const asked = new Set<string>();
   // Each repository has its own rules, and may ignore the repositories inside it.
@@ -42,12 +46,13 @@ export async function searchUnignored(files: Files, folder: string): Promise<rea
     }
     const walk = files.walk([folder], { ignored });
     const unasked = walk.repositories.filter((repository) => !asked.has(repository));
-    if (unasked.length === 0) return pickInventories(files.store(), walk.files);
+    if (unasked.length === 0) return walk.files;
     repositories = unasked;
   }
 }
 
-function pickInventories(store: FileStore, files: readonly string[]): readonly string[] {
+/** The typed inventories among these files. */
+export function pickInventories(store: FileStore, files: readonly string[]): readonly string[] {
   const pathsBy: Record<Likelihood, string[]> = { marked: [], possible: [] };
   for (const path of files) {
     const likelihood = recognizeFile(store.system, path);

@@ -20,6 +20,11 @@ import { readPluginConfig } from './plugin-use.js';
 /** The absolute paths of the listed inventories in our format, in Ansible's order. */
 export function findConfiguredInventories(system: System): readonly string[] {
   const sources = readAnsibleConfig(system).get(settings.DEFAULT_HOST_LIST)?.value ?? [];
+  return listTypedSources(system, sources);
+}
+
+/** The inventories in our format that these sources are, hold or stand for. */
+export function listTypedSources(system: System, sources: readonly string[]): readonly string[] {
   const files = listSourceFiles(system, sources).flatMap((file) =>
     // A link to this program reads the inventory beside it.
     /[\\/]inventory-script$/.test(system.realPath(file))

@@ -1,0 +1,50 @@
+/**
+ * One analysis of a project, from which every command gets its answers. It reads what a question
+ * needs and keeps the result, but no answer depends on what was asked before. It never changes:
+ * `change` gives a new analysis, which parses only the changed file again.
+ */
+import type { Outcome } from '../../base/diagnostics/diagnostic.js';
+import type { System } from '../../base/platform/system.js';
+import { loadApplied } from '../../pipeline.js';
+import type { Environment } from '../environments/environment.js';
+import { findEnvironments } from '../environments/find-environments.js';
+import { listUnignored } from '../environments/search-folders.js';
+import { openFiles, type Files } from '../files/files.js';
+import { openTyped, type OpenInventory } from '../layers/open-inventory.js';
+import type { OrdinaryRequest } from '../ordinary/ask-ansible.js';
+import { loadOrdinary } from '../ordinary/load-ordinary.js';
+
+export interface Analysis {
+  readonly files: Files;
+  /** The environments below a folder, without those that Git ignores. */
+  listEnvironments(folder: string): Promise<readonly Environment[]>;
+  /** The diagnostics are those of loading. */
+  openTyped(path: string): Promise<Outcome<OpenInventory>>;
+  openOrdinary(request: OrdinaryRequest): Promise<Outcome<OpenInventory>>;
+  /** With `text` in place of what the disk has. Without it, the file is read again, and may be new or gone. */
+  change(path: string, text?: string): Analysis;
+}
+
+export function openAnalysis(system: System): Analysis {
+  return analyse(system, openFiles(system));
+}
+
+/** States are read from the `machine`, because another run may be writing them. */
+function analyse(machine: System, files: Files): Analysis {
+  return {
+    files,
+    listEnvironments: (folder) =>
+      files.keep(findEnvironments, folder, async () =>
+        findEnvironments(files, folder, await listUnignored(files, folder)),
+      ),
+    openTyped: (path) =>
+      files.keep(openTyped, path, async () => {
+        const options = { parse: files.texts.parseTyped, states: machine };
+        const { value, diagnostics } = await loadApplied(files.system, path, machine, options);
+        return { value: openTyped(files, value), diagnostics };
+      }),
+    openOrdinary: (request) =>
+      files.keep(loadOrdinary, JSON.stringify(request), () => loadOrdinary(files, request)),
+    change: (path, text) => analyse(machine, files.change(path, text)),
+  };
+}

@@ -1,0 +1,24 @@
+/** An environment: a list of inventory sources that Ansible would merge, such as those of staging. */
+import { isAbsolute } from 'node:path';
+import { displayName } from '../../base/source/display-name.js';
+
+export interface Environment {
+  /** Absolute paths of files and folders, or lists of hosts, in Ansible's order. They need not exist. */
+  readonly sources: readonly string[];
+  /** The inventories in our format among the sources, or in their folders. */
+  readonly typed: readonly string[];
+  /** `named`: on the command line. `configured`: by Ansible's settings. `found`: by a search. */
+  readonly origin: 'named' | 'configured' | 'found';
+  /** The `ansible.cfg` that names it, or else the nearest one above it in the searched folder. */
+  readonly config: string | undefined;
+}
+
+/** Such as `inventories/staging/hosts`, or `hosts.ini, cloud.yml`. */
+export function describeEnvironment(
+  cwd: string,
+  { sources }: Pick<Environment, 'sources'>,
+): string {
+  return sources
+    .map((source) => (isAbsolute(source) ? displayName(cwd, source) : source))
+    .join(', ');
+}
