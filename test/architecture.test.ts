@@ -128,6 +128,13 @@ describe('in the sources,', () => {
     expect(wrong).to.deep.equal([]);
   });
 
+  it('only the files of the analysis walk and scan a project', () => {
+    const walkers = imports
+      .filter(({ to }) => /\/(?:walk-folders|scan-files)\.js$/.test(to))
+      .map(({ from }) => from);
+    expect(walkers).to.have.members(['ansible/files/files.ts', 'ansible/files/folders.ts']);
+  });
+
   it('there are no import cycles, not even between types', () => {
     for (const folder of [root, join(packages, 'jinja/src'), join(packages, 'report-page/src')]) {
       expect(importCycles(folder)).to.deep.equal([]);

@@ -11,8 +11,7 @@ import {
   recognizeFile,
   type Likelihood,
 } from '../../inventory/load/recognize.js';
-import type { Files } from '../files/files.js';
-import type { WalkOptions } from '../files/walk-folders.js';
+import type { Files, WalkOptions } from '../files/files.js';
 
 export interface SearchResult {
   /** Absolute paths, sorted by code point. */

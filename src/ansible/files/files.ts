@@ -24,6 +24,8 @@ import { createParsedTexts, type ParsedTexts } from './parsed-texts.js';
 import { findTarget, withUnsavedTexts } from './unsaved-texts.js';
 import { walkFolders, type Walk, type WalkOptions } from './walk-folders.js';
 
+export type { WalkOptions };
+
 export interface Files {
   /** Shows unsaved texts, and remembers what exists. Do not write through it, or ask it about what was written. */
   readonly system: System;

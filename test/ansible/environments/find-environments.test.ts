@@ -1,0 +1,117 @@
+/** Which files form an environment. */
+import { expect } from 'chai';
+import { describeEnvironment } from '../../../src/ansible/environments/environment.js';
+import { findEnvironments } from '../../../src/ansible/environments/find-environments.js';
+import { openFiles } from '../../../src/ansible/files/files.js';
+import { memorySystem } from '../../support/memory-system.js';
+
+const web = '[web]\nweb1\n';
+const db = '[db]\ndb1\n';
+const vars = 'port: 80\n';
+const typed = 'plugin: inventory-script\nhosts: [{name: web1}]\n';
+const configure = (sources: string) => `[defaults]\ninventory = ${sources}\n`;
+
+const rows: readonly (readonly [string, Record<string, string>, readonly string[]])[] = [
+  [
+    'each ansible.cfg names one, whose sources need not exist',
+    {
+      'ansible.cfg': configure('hosts,cloud.ini'),
+      hosts: web,
+      'lab/ansible.cfg': configure('inv'),
+    },
+    ['configured hosts, cloud.ini', 'configured lab/inv'],
+  ],
+  [
+    'two ansible.cfg that name the same sources give one',
+    { 'ansible.cfg': configure('a/hosts'), 'a/ansible.cfg': configure('hosts'), 'a/hosts': web },
+    ['configured a/hosts'],
+  ],
+  [
+    'the files of a configured folder are not found again',
+    {
+      'ansible.cfg': configure('inventories/prod'),
+      'inventories/prod/hosts': web,
+      'inventories/staging/hosts': web,
+    },
+    ['configured inventories/prod', 'found inventories/staging/hosts'],
+  ],
+  [
+    'a typed inventory is one, unless ansible.cfg names it',
+    {
+      'ansible.cfg': configure('fleet.yaml,old.ini'),
+      'fleet.yaml': typed,
+      'lab/inventory.yaml': typed,
+    },
+    ['configured fleet.yaml, old.ini', 'found lab/inventory.yaml'],
+  ],
+  [
+    'a static file counts beside group_vars, or below `environments`, but not elsewhere',
+    {
+      'a/hosts': web,
+      'a/group_vars/all': vars,
+      'environments/b/c.yml': 'web: {hosts: {web1: }}\n',
+      'd/hosts': web,
+    },
+    ['found a/hosts', 'found environments/b/c.yml'],
+  ],
+  [
+    'roles, collections, tests and examples have none',
+    Object.fromEntries(
+      ['roles/a', 'collections/b', 'molecule/c', 'tests', 'examples'].flatMap((folder) => [
+        [`${folder}/inventory/hosts`, web],
+        [`${folder}/ansible.cfg`, configure('other')],
+      ]),
+    ),
+    [],
+  ],
+  [
+    'siblings that complete each other are one, with their plugins and files of children',
+    {
+      'i/a': web,
+      'i/b': db,
+      'i/c': '[prod:children]\nweb\n',
+      'i/d.config': 'plugin: constructed\n',
+      'i/README.md': web,
+      'i/group_vars/all': vars,
+    },
+    ['found i/a, i/b, i/c, i/d.config'],
+  ],
+  [
+    'siblings that fill the same group are separate',
+    { a: web, b: web + db, 'group_vars/all': vars },
+    ['found a', 'found b'],
+  ],
+  [
+    'siblings beside a playbook are separate',
+    { a: web, b: db, 'site.yml': '- hosts: all\n', 'group_vars/all': vars },
+    ['found a', 'found b'],
+  ],
+  [
+    'siblings without group_vars are separate',
+    { 'inventory/a': web, 'inventory/b': db },
+    ['found inventory/a', 'found inventory/b'],
+  ],
+  [
+    'files without hosts, templates, lists of words and data are none',
+    {
+      'inventory/empty': '[web]\n# web1\n',
+      'inventory/hosts.tpl': web,
+      'inventory/generated': '[web]\n${name}\n',
+      'inventory/VERSION': '1.2\n',
+      'inventory/racks.yml': 'rack_a:\n  hosts: [web1]\n',
+    },
+    [],
+  ],
+];
+
+describe('among the environments of a project,', () => {
+  for (const [title, project, expected] of rows)
+    it(title, () => {
+      const entries = Object.entries(project).map(([name, text]) => [`/p/${name}`, text] as const);
+      const files = openFiles(memorySystem(Object.fromEntries(entries), { cwd: '/p' }));
+      const environments = findEnvironments(files, '/p', files.walk(['/p']).files);
+      expect(
+        environments.map((each) => `${each.origin} ${describeEnvironment('/p', each)}`),
+      ).to.deep.equal(expected);
+    });
+});

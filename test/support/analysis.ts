@@ -1,0 +1,90 @@
+/** Random questions for an analysis, and random edits of the project under it. */
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import type { Analysis } from '../../src/ansible/analysis/analysis.js';
+import type { OpenInventory } from '../../src/ansible/layers/open-inventory.js';
+import { viewAsNamed } from '../../src/ansible/playbooks/named-plays.js';
+import type { Outcome } from '../../src/base/diagnostics/diagnostic.js';
+import { explainInPlays } from '../../src/cli/explain/explain-in-plays.js';
+import { getEvaluated } from '../../src/cli/inventory/evaluate-templates.js';
+import { readPlayFlags } from '../../src/cli/inventory/play-flags.js';
+import { everything } from '../../src/inventory/resolve/select.js';
+import { plainText } from '../../src/tools/query/show/look-up-value.js';
+import { writeFiles, type Files } from './repository.js';
+import { hostNames, variableNames } from './role-projects.js';
+
+export const question = fc.record({
+  command: fc.constantFrom('explain', 'explain all', 'get'),
+  host: fc.constantFrom(...hostNames),
+  name: fc.constantFrom(...variableNames),
+  playbook: fc.constantFrom([], ['site.yml']),
+});
+
+export type Question = typeof question extends fc.Arbitrary<infer T> ? T : never;
+
+/** The answer with all its warnings, as plain data. */
+export async function ask(
+  { value: inventory, diagnostics }: Outcome<OpenInventory>,
+  { command, host, name, playbook }: Question,
+): Promise<unknown> {
+  const { system } = inventory.files;
+  const play = {
+    ...readPlayFlags(system, { 'playbook-dir': undefined }),
+    playbooks: playbook,
+  };
+  const selected = inventory.select({ ...everything, hosts: [host] }).value;
+  const view = await viewAsNamed(inventory, selected, play);
+  const warnings = [...diagnostics, ...view.diagnostics].map(({ message }) => message);
+  if (command === 'get') {
+    const { value, notes } = await getEvaluated(
+      { inventory, shown: view.value, play },
+      name,
+      false,
+    );
+    return { warnings, notes, value: value?.ok ? plainText(value.value, true) : value?.error };
+  }
+  const keys = command === 'explain' ? [name] : [];
+  const { text, data } = await explainInPlays(inventory, selected, keys, play);
+  return { warnings, text, data: JSON.stringify(data) };
+}
+
+export const edit = fc.record({
+  file: fc.nat(),
+  kind: fc.constantFrom('other', 'other', 'other', 'template', 'broken', 'removed'),
+  isSaved: fc.boolean(),
+});
+
+export type Edit = typeof edit extends fc.Arbitrary<infer T> ? T : never;
+
+export interface EditedProject {
+  readonly folder: string;
+  readonly analysis: Analysis;
+  /** By absolute path. */
+  readonly unsaved: ReadonlyMap<string, string>;
+}
+
+/** Takes a file of `other`, which the project may not have yet. Removing a file is always saved. */
+export function applyEdit(
+  project: EditedProject,
+  other: Files,
+  { file, kind, isSaved }: Edit,
+): EditedProject {
+  const { folder, analysis } = project;
+  const names = Object.keys(other);
+  const name = names[file % names.length] ?? '';
+  const path = join(folder, name);
+  const text = {
+    other: String(other[name]),
+    template: `${variableNames[0] ?? ''}: "{{ ${variableNames[1] ?? ''} | default(hostvars.h1.size) }}"\n`,
+    broken: `${variableNames.join(': [')}\n`,
+    removed: undefined,
+  }[kind];
+  const unsaved = new Map(project.unsaved);
+  if (text !== undefined && !isSaved)
+    return { folder, analysis: analysis.change(path, text), unsaved: unsaved.set(path, text) };
+  if (text === undefined) rmSync(path, { force: true });
+  else writeFiles(folder, { [name]: text });
+  unsaved.delete(path);
+  return { folder, analysis: analysis.change(path), unsaved };
+}
