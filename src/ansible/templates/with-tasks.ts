@@ -109,7 +109,7 @@ function createOtherHosts(start: OpenInventory, options: PlaybookOptions): Other
   let inventory = start;
   const selectAll = oncePerObject((own: OpenInventory) => own.select(everything).value);
   const listAll = (): ResolvedInventory => selectAll(inventory);
-  const controller = readController(start.system, start.readSettings(undefined));
+  const controller = readController(start.files.system, start.readSettings(undefined));
   const views = new Map<string | undefined, ResolvedInventory>();
   return {
     describe: (folder) => ({

@@ -5,6 +5,7 @@
  */
 import { isSensitive, type InspectedValue } from './secrecy.js';
 import { classifyName, isDescription } from './secret-names.js';
+import { isVaultText } from './vault-text.js';
 
 export interface KeyedValue extends InspectedValue {
   readonly items?: readonly KeyedValue[];
@@ -44,7 +45,11 @@ function isBase64(text: string): boolean {
 }
 
 /** SOPS and eyaml write `ENC[METHOD,…]`. */
-const ciphertext = /^\s*(?:ENC\[\w+,[^\]]*\]\s*$|\$ANSIBLE_VAULT;)/;
+const ciphertext = /^ENC\[\w+,[^\]]*\]$/;
+
+function isEncrypted(text: string): boolean {
+  return ciphertext.test(text) || isVaultText(text);
+}
 
 /**
  * The secrets that a key holds without any encryption: its value, or the items and values directly
@@ -59,6 +64,6 @@ export function listUnencrypted<T extends KeyedValue>(key: string, node: T): rea
   if (name === 'secrets' && /secrets/i.test(key)) return [];
   const candidates = node.items ?? (name === 'secret' ? [node] : (values ?? []));
   return (candidates as readonly T[]).filter(
-    (value) => canBeSecret(value, key) && !ciphertext.test(String(value.value)),
+    (value) => canBeSecret(value, key) && !isEncrypted(String(value.value).trim()),
   );
 }
